@@ -5,23 +5,23 @@
     <name>das</name>
     <message>
         <source>the installation folder of %1 is missing; add its &quot;home&quot; to the plan, or create bundles</source>
-        <translation>%1 بلا «home» يُكتب فيه؛ حدّد لها مجلدًا، أو أنشئ رزمًا</translation>
+        <translation>مجلد تثبيت %1 مفقود؛ أضف قيمة &quot;home&quot; الخاصة بها إلى الخطة، أو أنشئ رزمًا</translation>
     </message>
     <message>
         <source>the plan has no nodes</source>
-        <translation>لا عقد في الخطة</translation>
+        <translation>لا تحتوي الخطة على عقد</translation>
     </message>
     <message>
         <source>node &quot;%1&quot; is not in the plan</source>
-        <translation>لا توجد عقدة باسم «%1» في الخطة</translation>
+        <translation>العقدة &quot;%1&quot; ليست في الخطة</translation>
     </message>
     <message>
         <source>%1: restored after an interrupted deployment</source>
-        <translation>%1: أُلغيت عملية تطبيق لم تكتمل</translation>
+        <translation>%1: تمت الاستعادة بعد عملية نشر منقطعة</translation>
     </message>
     <message>
         <source>nothing was changed; stop the server, or use --yes</source>
-        <translation>لم يُكتب شيء؛ أوقف الخادم، أو أضف --yes</translation>
+        <translation>لم يتغير شيء؛ أوقف الخادم، أو استخدم --yes</translation>
     </message>
     <message>
         <source>backup: %1</source>
@@ -29,7 +29,7 @@
     </message>
     <message>
         <source>All nodes on this computer are up to date</source>
-        <translation>كل العقد على هذا الحاسوب محدّثة</translation>
+        <translation>كل العقد على هذا الحاسوب محدَّثة</translation>
     </message>
     <message>
         <source>errors: %1, warnings: %2, hints: %3</source>
@@ -37,19 +37,19 @@
     </message>
     <message>
         <source>product: &quot;%1&quot; is not supported; see `das-setup products`</source>
-        <translation>product: «%1» غير مدعوم؛ يعرض `das-setup products` المنتجات المدعومة</translation>
+        <translation>product: القيمة &quot;%1&quot; غير مدعومة؛ راجع `das-setup products`</translation>
     </message>
     <message>
         <source>source: enter the product pack: the zip from WSO2, or its unpacked folder</source>
-        <translation>source: لم تُحدَّد حزمة أصلية؛ حدّد ملف zip الخاص بها أو مجلدها بعد فك الضغط</translation>
+        <translation>source: أدخل حزمة المنتج: ملف zip من WSO2، أو مجلده بعد فك الضغط</translation>
     </message>
     <message>
         <source>%1: not deployed to %2</source>
-        <translation>%1: لم يُكتب شيء في %2</translation>
+        <translation>%1: لم تُنشر في %2</translation>
     </message>
     <message>
         <source>--only: unknown test %1; use %2</source>
-        <translation>--only: لا يوجد اختبار باسم %1؛ استخدم %2</translation>
+        <translation>--only: الاختبار %1 غير معروف؛ استخدم %2</translation>
     </message>
     <message numerus="yes">
         <source>%1  %2  %n files</source>
@@ -64,11 +64,11 @@
     </message>
     <message>
         <source>was edited after the last deployment</source>
-        <translation>عُدّل بعد كتابته</translation>
+        <translation>عُدّل بعد آخر عملية نشر</translation>
     </message>
     <message>
         <source>nothing was changed; --force restores the files and keeps a backup of the edited ones</source>
-        <translation>لم يتغير شيء؛ يعيد --force الملفات الأقدم ويحفظ الملفات المعدّلة في النسخة الاحتياطية</translation>
+        <translation>لم يتغير شيء؛ يستعيد --force الملفات ويحتفظ بنسخة احتياطية من الملفات المعدَّلة</translation>
     </message>
     <message>
         <source>Nothing to restore</source>
@@ -76,87 +76,87 @@
     </message>
     <message>
         <source>--product: &quot;%1&quot; is not supported; see `das-setup products`</source>
-        <translation>--product: «%1» غير مدعوم؛ يعرض `das-setup products` المنتجات المدعومة</translation>
+        <translation>--product: المنتج &quot;%1&quot; غير مدعوم؛ راجع `das-setup products`</translation>
     </message>
     <message>
         <source>--pattern: unknown pattern &quot;%1&quot;; use fully-distributed, minimum-ha or custom</source>
-        <translation>--pattern: «%1» غير معروف؛ استخدم fully-distributed أو minimum-ha أو custom</translation>
+        <translation>--pattern: النمط &quot;%1&quot; غير معروف؛ استخدم fully-distributed أو minimum-ha أو custom</translation>
     </message>
     <message>
         <source>--pattern: %1 does not support %2; use %3</source>
-        <translation>--pattern: لا يتوفر %1 بالنمط %2؛ استخدم %3</translation>
+        <translation>--pattern: لا يدعم %1 النمط %2؛ استخدم %3</translation>
     </message>
     <message>
         <source>--out: the sample pack is always %1; remove --product</source>
-        <translation>--out: الحزمة التجريبية هي %1؛ لا تستخدم --product</translation>
+        <translation>--out: الحزمة النموذجية هي دائمًا %1؛ أزل --product</translation>
     </message>
     <message>
         <source>other users can access this file; run chmod 600 on it</source>
-        <translation>يمكن لآخرين قراءة هذا الملف أو تغييره؛ نفّذ عليه chmod 600</translation>
+        <translation>يستطيع مستخدمون آخرون الوصول إلى هذا الملف؛ نفّذ عليه chmod 600</translation>
     </message>
     <message>
         <source>must be a JSON object: {...}</source>
-        <translation>يجب أن يكون كائنًا {...}</translation>
+        <translation>يجب أن يكون كائن JSON: {...}</translation>
     </message>
     <message>
         <source>%1: must be text in quotes</source>
-        <translation>%1: يجب أن تكون القيمة نصًا بين علامتي اقتباس</translation>
+        <translation>%1: يجب أن يكون نصًا بين علامتي اقتباس</translation>
     </message>
     <message>
         <source>%1: duplicate key</source>
-        <translation>%1: مكرر</translation>
+        <translation>%1: مفتاح مكرر</translation>
     </message>
     <message>
         <source>Waiting for the keyring. You may have to unlock it.</source>
-        <translation>في انتظار حلقة مفاتيح سطح المكتب؛ قد تطلب فتح قفلها.</translation>
+        <translation>في انتظار حلقة المفاتيح. قد يلزمك فتح قفلها.</translation>
     </message>
     <message>
         <source>%1 is missing. Enter it when prompted, or use --secrets FILE or %2</source>
-        <translation>مطلوب: %1؛ قدّمه عبر --secrets FILE أو في %2 أو في الطرفية عند السؤال</translation>
+        <translation>%1 مفقودة. أدخلها عند طلبها، أو استخدم --secrets FILE أو %2</translation>
     </message>
     <message>
         <source>--logs: &quot;%1&quot; is not valid; use NODE=FILE with a node of the plan</source>
-        <translation>--logs: «%1» ليس بالصيغة NODE=FILE مع عقدة من الخطة</translation>
+        <translation>--logs: القيمة &quot;%1&quot; غير صالحة؛ استخدم NODE=FILE مع عقدة من الخطة</translation>
     </message>
     <message>
         <source>--logs: the file is missing in &quot;%1&quot;</source>
-        <translation>--logs: لا يذكر «%1» أي ملف</translation>
+        <translation>--logs: الملف مفقود في &quot;%1&quot;</translation>
     </message>
     <message>
         <source>Sets up a cluster of WSO2 DAS or EI Analytics.</source>
-        <translation>يُعِدّ عنقودًا من WSO2 DAS أو EI Analytics.</translation>
+        <translation>يُعدّ عنقودًا من WSO2 DAS أو EI Analytics.</translation>
     </message>
     <message>
         <source>Plan to open.</source>
-        <translation>الخطة المطلوب فتحها.</translation>
+        <translation>الخطة المراد فتحها.</translation>
     </message>
     <message>
         <source>Saves a picture of every page and exits.</source>
-        <translation>حفظ صورة لكل صفحة ثم الخروج.</translation>
+        <translation>يحفظ صورة لكل صفحة ثم يخرج.</translation>
     </message>
     <message>
         <source>%1: the installation folder is missing; unpack the product pack there</source>
-        <translation>%1: لا يوجد مجلد كهذا؛ فك ضغط الحزمة هناك أولًا</translation>
+        <translation>%1: مجلد التثبيت مفقود؛ فك ضغط حزمة المنتج هناك</translation>
     </message>
     <message>
         <source>was edited after the changes were computed; review them again</source>
-        <translation>تغيّر بعد حساب التغييرات؛ راجعها مرة أخرى</translation>
+        <translation>عُدّل بعد حساب التغييرات؛ راجعها مرة أخرى</translation>
     </message>
     <message>
         <source>%1 and %2 have the same installation folder; choose another one</source>
-        <translation>سيكتب كل من %1 و%2 هنا؛ حدّد لكل منهما مجلد تثبيت خاصًا به</translation>
+        <translation>للعقدتين %1 و%2 مجلد التثبيت نفسه؛ اختر مجلدًا آخر</translation>
     </message>
     <message>
         <source>stopped; nothing was changed</source>
-        <translation>أُوقفت العملية؛ لم يُكتب شيء</translation>
+        <translation>تم الإيقاف؛ لم يتغير شيء</translation>
     </message>
     <message>
         <source>is not a file list of a das-setup backup</source>
-        <translation>ليس قائمة من قوائم das-setup</translation>
+        <translation>ليس قائمة ملفات لنسخة احتياطية من das-setup</translation>
     </message>
     <message>
         <source>the file name contains a line break; rename it</source>
-        <translation>لا يمكن كتابة اسم ملف يحتوي على فاصل أسطر؛ أعد تسميته</translation>
+        <translation>يحتوي اسم الملف على فاصل أسطر؛ أعد تسميته</translation>
     </message>
     <message>
         <source>cannot be removed</source>
@@ -164,63 +164,63 @@
     </message>
     <message>
         <source>%1 must have the form FILE//XPATH,false; correct or remove the line</source>
-        <translation>لا يتبع %1 الصيغة FILE//XPATH,false؛ صحّح السطر أو احذفه</translation>
+        <translation>يجب أن يكون %1 بالصيغة FILE//XPATH,false؛ صحّح السطر أو أزله</translation>
     </message>
     <message>
         <source>%1 refers to %2, which is missing from the product pack; correct or remove the line. Otherwise ciphertool.sh fails</source>
-        <translation>يشير %1 إلى %2، وهو غير موجود في الحزمة؛ سيتوقف ciphertool.sh في منتصف العمل. صحّح السطر أو احذفه</translation>
+        <translation>يشير %1 إلى %2، وهو غير موجود في حزمة المنتج؛ صحّح السطر أو أزله، وإلا فشل ciphertool.sh</translation>
     </message>
     <message>
         <source>the XPath of %1 is not supported; use a plain path to the element</source>
-        <translation>يتعذر فحص مسار %1؛ اكتب مسارًا ينزل إلى العنصر خطوة بخطوة</translation>
+        <translation>تعبير XPath الخاص بـ %1 غير مدعوم؛ استخدم مسارًا بسيطًا إلى العنصر</translation>
     </message>
     <message>
         <source>the XPath of %1 matches nothing in %2; correct or remove the line. Otherwise ciphertool.sh fails</source>
-        <translation>لا يطابق مسار %1 شيئًا في %2؛ سيتوقف ciphertool.sh في منتصف العمل. صحّح السطر أو احذفه</translation>
+        <translation>تعبير XPath الخاص بـ %1 لا يطابق شيئًا في %2؛ صحّح السطر أو أزله، وإلا فشل ciphertool.sh</translation>
     </message>
     <message>
         <source>%1 is missing from cipher-text.properties; add it, or remove the alias. Otherwise the alias becomes the password</source>
-        <translation>لا سطر لـ %1 في cipher-text.properties: سيصبح الاسم المستعار نفسه كلمة المرور. أضف سطرًا، أو احذف الاسم المستعار</translation>
+        <translation>%1 غير موجود في cipher-text.properties؛ أضفه، أو أزل الاسم المستعار، وإلا أصبح الاسم المستعار هو كلمة المرور</translation>
     </message>
     <message>
         <source>%1 is missing from cipher-tool.properties; add it, or remove the password. Otherwise ciphertool.sh fails</source>
-        <translation>لا سطر لـ %1 في cipher-tool.properties، وسيتوقف ciphertool.sh عنده. أضف سطرًا، أو احذف كلمة المرور</translation>
+        <translation>%1 غير موجود في cipher-tool.properties؛ أضفه، أو أزل كلمة المرور، وإلا فشل ciphertool.sh</translation>
     </message>
     <message>
         <source>contains more than %1 aliases, which is not supported</source>
-        <translation>يحتوي على أكثر من %1 اسم مستعار، ويتعذر فحصها</translation>
+        <translation>يتجاوز عدد الأسماء المستعارة فيه %1، وهذا غير مدعوم</translation>
     </message>
     <message>
         <source>%1 is missing from the product pack; the start command replaces it</source>
-        <translation>%1 غير موجود في الحزمة؛ يؤدي سطر التشغيل دوره</translation>
+        <translation>%1 غير موجود في حزمة المنتج؛ يحل أمر التشغيل محله</translation>
     </message>
     <message>
         <source>%1 is missing from the product pack; set on the node: %2</source>
-        <translation>%1 غير موجود في الحزمة؛ اضبط فيه على العقدة: %2</translation>
+        <translation>%1 غير موجود في حزمة المنتج؛ اضبط على العقدة: %2</translation>
     </message>
     <message>
         <source>%1 contains %2 encrypted passwords, which are not changed. To change one, run ciphertool.sh -Dchange</source>
-        <translation>يحتوي %1 على كلمات مرور مشفّرة من قبل (عددها %2)، وقد تُركت كما هي. كلمة المرور التي تغيّرت تُعطى لـ ciphertool.sh -Dchange</translation>
+        <translation>يحتوي %1 على كلمات مرور مشفرة عددها %2، ولن تتغير. لتغيير إحداها، شغّل ciphertool.sh -Dchange</translation>
     </message>
     <message>
         <source>%1 contains ${, which the product replaces; choose another password</source>
-        <translation>يحتوي %1 على ${، وسيستبدله المنتج؛ اختر كلمة مرور لا تحتويه</translation>
+        <translation>تحتوي %1 على ${ التي يستبدلها المنتج؛ اختر كلمة مرور أخرى</translation>
     </message>
     <message>
         <source>%1 contains a line break or another unsupported character; choose another password</source>
-        <translation>يحتوي %1 على فاصل أسطر أو محرف آخر لا تستطيع الملفات حمله؛ اختر كلمة مرور بدونه</translation>
+        <translation>تحتوي %1 على فاصل أسطر أو حرف آخر غير مدعوم؛ اختر كلمة مرور أخرى</translation>
     </message>
     <message>
         <source>enter a password for %1: Secure Vault does not support empty ones</source>
-        <translation>كلمة المرور الخاصة بـ %1 فارغة، ولا يستطيع Secure Vault حفظها؛ اختر كلمة مرور، أو استغنِ عن Secure Vault</translation>
+        <translation>أدخل كلمة مرور لـ %1: لا يدعم Secure Vault كلمات المرور الفارغة</translation>
     </message>
     <message>
         <source>choose a password without ] for %1: Secure Vault does not support it</source>
-        <translation>كلمة المرور الخاصة بـ %1 تحتوي على ]، وسيقطعها ciphertool.sh عنده؛ اختر كلمة بدونه، أو استغنِ عن Secure Vault</translation>
+        <translation>اختر لـ %1 كلمة مرور خالية من ]: لا يدعم Secure Vault هذا الحرف</translation>
     </message>
     <message>
         <source>is too long; the limit is %1 MB</source>
-        <translation>حجمه أكبر من %1 ميغابايت؛ لا يبلغ أي ملف إعداد هذا الحجم</translation>
+        <translation>طويل جدًا؛ الحد الأقصى %1 ميغابايت</translation>
     </message>
     <message>
         <source>contains a NUL byte; it is not a text file</source>
@@ -228,51 +228,51 @@
     </message>
     <message>
         <source>duplicate key %1 on lines %2; keep one of them</source>
-        <translation>المفتاح %1 مكرر في الأسطر %2؛ أبقِ واحدًا منها</translation>
+        <translation>المفتاح %1 مكرر في الأسطر %2؛ أبقِ واحدًا فقط</translation>
     </message>
     <message>
         <source>a properties file supports only keys and values</source>
-        <translation>لا يحتوي ملف الخصائص إلا على مفاتيح وقيم</translation>
+        <translation>لا يدعم ملف properties إلا المفاتيح والقيم</translation>
     </message>
     <message>
         <source>the key is missing</source>
-        <translation>لم يُذكر مفتاح</translation>
+        <translation>المفتاح مفقود</translation>
     </message>
     <message>
         <source>the key %1 is missing</source>
-        <translation>المفتاح %1 غير موجود</translation>
+        <translation>المفتاح %1 مفقود</translation>
     </message>
     <message>
         <source>duplicate %1 on lines %2; keep one of them</source>
-        <translation>%1 مكرر في الأسطر %2؛ أبقِ واحدًا منها</translation>
+        <translation>%1 مكرر في الأسطر %2؛ أبقِ واحدًا فقط</translation>
     </message>
     <message>
         <source>%1 is not a valid variable name</source>
-        <translation>%1 ليس اسم متغير</translation>
+        <translation>%1 ليس اسم متغير صالحًا</translation>
     </message>
     <message>
         <source>the java command that starts %1 is missing</source>
-        <translation>لا يحتوي على أمر java يشغّل %1</translation>
+        <translation>أمر java الذي يشغّل %1 مفقود</translation>
     </message>
     <message>
         <source>%1 is not a valid Java option; use the form -Dname</source>
-        <translation>%1 ليس خيار Java مثل -Dname</translation>
+        <translation>%1 ليس خيار Java صالحًا؛ استخدم الصيغة -Dname</translation>
     </message>
     <message>
         <source>the line %1= is missing</source>
-        <translation>لا يحتوي على سطر يبدأ بـ %1=</translation>
+        <translation>السطر %1= مفقود</translation>
     </message>
     <message>
         <source>a shell script supports only variables and Java options</source>
-        <translation>لا يحتوي سكربت الصدفة إلا على متغيرات وخيارات Java</translation>
+        <translation>لا يدعم برنامج shell النصي إلا المتغيرات وخيارات Java</translation>
     </message>
     <message>
         <source>the quotes around %1 do not match</source>
-        <translation>علامات الاقتباس حول %1 لا تبيّن حدود قيمته</translation>
+        <translation>علامتا الاقتباس حول %1 غير متطابقتين</translation>
     </message>
     <message>
         <source>the new value of %1 contains a line break</source>
-        <translation>القيمة الجديدة لـ %1 تحتوي على نهاية سطر</translation>
+        <translation>تحتوي قيمة %1 الجديدة على فاصل أسطر</translation>
     </message>
     <message>
         <source>the encoding %1 is not supported; save the file as UTF-8</source>
@@ -280,7 +280,7 @@
     </message>
     <message>
         <source>is not valid %1; correct the file or its declared encoding</source>
-        <translation>البايتات ليست بترميز %1؛ صحّح الملف أو الترميز المعلن فيه</translation>
+        <translation>ليس بترميز %1 صالح؛ صحّح الملف أو الترميز المعلن فيه</translation>
     </message>
     <message>
         <source>two edits overlap, or one is outside the text</source>
@@ -288,63 +288,63 @@
     </message>
     <message>
         <source>the encoding %1 does not support a character of the new text</source>
-        <translation>يفتقر الترميز %1 إلى محرف مطلوب كتابته</translation>
+        <translation>لا يدعم الترميز %1 أحد أحرف النص الجديد</translation>
     </message>
     <message>
         <source>contains an internal DTD subset, which is not supported; remove it</source>
-        <translation>يحتوي على نوع مستند ذي مجموعة داخلية لا يمكن تعديلها بأمان؛ احذفها</translation>
+        <translation>يحتوي على مجموعة DTD فرعية داخلية، وهذا غير مدعوم؛ أزلها</translation>
     </message>
     <message>
         <source>contains a tag with more than %1 attributes, which is not supported</source>
-        <translation>يحتوي على وسم فيه أكثر من %1 سمة</translation>
+        <translation>يحتوي على وسم يتجاوز عدد سماته %1، وهذا غير مدعوم</translation>
     </message>
     <message>
         <source>%1 matches %2 elements, on lines %3; keep one of them</source>
-        <translation>يطابق %1 عدة مواضع (%2) في الأسطر %3؛ اجعلها موضعًا واحدًا</translation>
+        <translation>يطابق %1 عناصر عددها %2، في الأسطر %3؛ أبقِ واحدًا فقط</translation>
     </message>
     <message>
         <source>%1 is missing; %2 exists</source>
-        <translation>لا شيء يطابق %1؛ الموجود هو %2</translation>
+        <translation>%1 مفقود؛ والموجود %2</translation>
     </message>
     <message>
         <source>%1 is missing</source>
-        <translation>لا شيء يطابق %1</translation>
+        <translation>%1 مفقود</translation>
     </message>
     <message>
         <source>%1 is not a sibling of %2</source>
-        <translation>%1 ليس شقيقًا لـ %2</translation>
+        <translation>%1 ليس عنصرًا شقيقًا لـ %2</translation>
     </message>
     <message>
         <source>the new element does not match %1</source>
-        <translation>النص المطلوب كتابته لا يطابق %1</translation>
+        <translation>العنصر الجديد لا يطابق %1</translation>
     </message>
     <message>
         <source>the path %1 must end with an element</source>
-        <translation>يجب أن يشير المسار %1 إلى عنصر</translation>
+        <translation>يجب أن ينتهي المسار %1 بعنصر</translation>
     </message>
     <message>
         <source>an XML file does not support Java options</source>
-        <translation>لا يحتوي ملف XML على خيارات Java</translation>
+        <translation>لا يدعم ملف XML خيارات Java</translation>
     </message>
     <message>
         <source>the new value contains a character that XML does not support</source>
-        <translation>تحتوي القيمة الجديدة على محرف لا يستطيع XML حمله</translation>
+        <translation>تحتوي القيمة الجديدة على حرف لا يدعمه XML</translation>
     </message>
     <message>
         <source>the new XML contains characters that the file&apos;s encoding does not support</source>
-        <translation>يحتوي XML المطلوب إدراجه على محارف لا يدعمها ترميز الملف، في اسم أو تعليق أو قسم CDATA</translation>
+        <translation>يحتوي XML الجديد على أحرف لا يدعمها ترميز الملف</translation>
     </message>
     <message>
         <source>the element %1 contains text; elements cannot be added</source>
-        <translation>يحتوي العنصر %1 على نص، فلا يمكن وضع عنصر فيه</translation>
+        <translation>يحتوي العنصر %1 على نص؛ لا يمكن إضافة عناصر إليه</translation>
     </message>
     <message>
         <source>the new XML contains a NUL byte</source>
-        <translation>يحتوي XML المطلوب إدراجه على بايت NUL</translation>
+        <translation>يحتوي XML الجديد على بايت NUL</translation>
     </message>
     <message>
         <source>the new XML %1</source>
-        <translation>XML المطلوب إدراجه %1</translation>
+        <translation>نص XML الجديد %1</translation>
     </message>
     <message>
         <source>is not well-formed XML: %1</source>
@@ -352,15 +352,15 @@
     </message>
     <message>
         <source>is not well-formed XML: unknown entity. Write &amp; as &amp;amp;</source>
-        <translation>ليس XML سليم البنية: لا تبدأ &amp; كيانًا معروفًا؛ تُكتب في النص &amp;amp;</translation>
+        <translation>ليس XML سليم البنية: كيان غير معروف. اكتب &amp; بالصيغة &amp;amp;</translation>
     </message>
     <message>
         <source>contains more than %1 levels of elements, which is not supported</source>
-        <translation>يحتوي على أكثر من %1 مستوى من العناصر</translation>
+        <translation>يتجاوز عدد مستويات العناصر فيه %1، وهذا غير مدعوم</translation>
     </message>
     <message>
         <source>contains default attributes, which are not supported</source>
-        <translation>يحتوي على سمات غير مكتوبة في الوسم</translation>
+        <translation>يحتوي على سمات افتراضية، وهي غير مدعومة</translation>
     </message>
     <message>
         <source>the end of the path</source>
@@ -384,27 +384,27 @@
     </message>
     <message>
         <source>the path %1 is not valid: expected %2 at column %3</source>
-        <translation>المسار %1 خاطئ: المتوقع %2 في العمود %3</translation>
+        <translation>المسار %1 غير صالح: المتوقع %2 عند العمود %3</translation>
     </message>
     <message>
         <source>the element %1 contains elements; its text cannot be set</source>
-        <translation>يحتوي العنصر %1 على عناصر، فلا يمكن وضع نص فيه</translation>
+        <translation>يحتوي العنصر %1 على عناصر؛ لا يمكن تعيين نصه</translation>
     </message>
     <message>
         <source>cluster/secureVault: playbooks do not support Secure Vault, which asks for the keystore password on each host; create bundles and follow the runbook, or turn Secure Vault off</source>
-        <translation>cluster/secureVault: مع Secure Vault يطلب ciphertool.sh كلمة مرور مخزن المفاتيح على كل مضيف، وكذلك كل بدء تشغيل، ولا تستطيع أدلة Ansible (playbooks) الإجابة؛ صدّر الرزم واتبع دليل التشغيل، أو أوقف Secure Vault</translation>
+        <translation>cluster/secureVault: لا تدعم ملفات playbook ميزة Secure Vault، التي تطلب كلمة مرور مخزن المفاتيح على كل مضيف؛ أنشئ رزمًا واتبع دليل التشغيل، أو عطّل Secure Vault</translation>
     </message>
     <message>
         <source>&quot;%1&quot; is not a valid node name; use letters, digits and -</source>
-        <translation>لا يصلح معرّف العقدة «%1» اسمًا لملف؛ استخدم الحروف اللاتينية والأرقام و-</translation>
+        <translation>&quot;%1&quot; ليس اسم عقدة صالحًا؛ استخدم الأحرف والأرقام و -</translation>
     </message>
     <message>
         <source>duplicate node name &quot;%1&quot;; rename one</source>
-        <translation>عقدتان باسم «%1»؛ أعطِ كلًا منهما معرّفًا خاصًا</translation>
+        <translation>اسم العقدة &quot;%1&quot; مكرر؛ أعد تسمية إحداهما</translation>
     </message>
     <message>
         <source>not enough disk space: %1 free, %3 needed for %2 whole packs; free some, or choose another folder</source>
-        <translation>المساحة الحرة هنا %1، لكن الحزم الكاملة لكل العقد (%2) تحتاج إلى %3؛ وفّر مساحة، أو اختر مجلدًا آخر</translation>
+        <translation>مساحة القرص غير كافية: الخالي %1، والمطلوب %3 لحزم كاملة عددها %2؛ أخلِ مساحة، أو اختر مجلدًا آخر</translation>
     </message>
     <message>
         <source>cannot be created</source>
@@ -420,11 +420,11 @@
     </message>
     <message>
         <source>is not a folder; remove it, or choose another folder</source>
-        <translation>يشغل الموضع وليس مجلدًا؛ احذفه، أو اختر مجلدًا آخر</translation>
+        <translation>ليس مجلدًا؛ أزله، أو اختر مجلدًا آخر</translation>
     </message>
     <message>
         <source>is not a file; remove it, or choose another folder</source>
-        <translation>يشغل الموضع وليس ملفًا؛ احذفه، أو اختر مجلدًا آخر</translation>
+        <translation>ليس ملفًا؛ أزله، أو اختر مجلدًا آخر</translation>
     </message>
     <message>
         <source>cannot be written: %1</source>
@@ -432,15 +432,15 @@
     </message>
     <message>
         <source>was changed while it was read; try again</source>
-        <translation>تغيّر بعد قراءته؛ ابدأ من جديد</translation>
+        <translation>تغيّر أثناء قراءته؛ حاول مرة أخرى</translation>
     </message>
     <message>
         <source>is a folder, but whole packs need a zip; set &quot;source&quot; to the zip from WSO2, or create bundles of the changed files</source>
-        <translation>هو مجلد؛ تُنشأ الحزم الكاملة من ملف zip: حدّد ملف zip الخاص بالحزمة كما نُزّل في «source»، أو اكتب رزمًا بالملفات المتغيرة</translation>
+        <translation>مجلد، لكن الحزم الكاملة تحتاج إلى ملف zip؛ اضبط &quot;source&quot; على ملف zip من WSO2، أو أنشئ رزمًا بالملفات المتغيرة</translation>
     </message>
     <message>
         <source>cannot be added to the zip: %1</source>
-        <translation>يتعذر وضعه في ملف zip: %1</translation>
+        <translation>تتعذر إضافته إلى ملف zip: %1</translation>
     </message>
     <message>
         <source>cannot be read</source>
@@ -452,11 +452,11 @@
     </message>
     <message>
         <source>the URL parameters</source>
-        <translation>خيارات عنوان URL</translation>
+        <translation>معاملات URL</translation>
     </message>
     <message>
         <source>the driver class</source>
-        <translation>صنف برنامج التشغيل</translation>
+        <translation>فئة برنامج التشغيل</translation>
     </message>
     <message>
         <source>the use of Secure Vault</source>
@@ -464,7 +464,7 @@
     </message>
     <message>
         <source>%1 of %2</source>
-        <translation>%1 في %2</translation>
+        <translation>%1 لـ %2</translation>
     </message>
     <message>
         <source>on %1</source>
@@ -472,23 +472,23 @@
     </message>
     <message>
         <source>on %1 others</source>
-        <translation>على عقد أخرى (%1)</translation>
+        <translation>على %1 من العقد الأخرى</translation>
     </message>
     <message>
         <source>%1: %2 is &quot;%3&quot;, but &quot;%4&quot; %5</source>
-        <translation>%1: قيمة %2 هي «%3»، لكنها «%4» %5</translation>
+        <translation>%1: قيمة %2 هي &quot;%3&quot;، لكنها &quot;%4&quot; %5</translation>
     </message>
     <message>
         <source>Set &quot;%1&quot; there, or this value on all others</source>
-        <translation>اكتب «%1» هناك، أو اكتب القيمة الحالية هنا على كل العقد الأخرى</translation>
+        <translation>عيّن &quot;%1&quot; هناك، أو عيّن هذه القيمة على كل العقد الأخرى</translation>
     </message>
     <message>
         <source>A plan cannot contain the value &quot;%1&quot;</source>
-        <translation>«%1» ليست قيمة يمكن أن تحملها الخطة</translation>
+        <translation>لا يمكن أن تحتوي الخطة على القيمة &quot;%1&quot;</translation>
     </message>
     <message>
         <source>The product does not accept it either, or replaces it at the start.</source>
-        <translation>ولن يقبلها المنتج أيضًا، أو أنه يملؤها عند بدء تشغيله.</translation>
+        <translation>لا يقبلها المنتج أيضًا، أو يستبدلها عند التشغيل.</translation>
     </message>
     <message>
         <source>Correct it there, or enter it in the plan</source>
@@ -496,15 +496,15 @@
     </message>
     <message>
         <source>%1 does not list %2 (%3) as a member</source>
-        <translation>لا تذكر %1 العقدة %2 (%3) بين الأعضاء</translation>
+        <translation>لا تدرج %1 العقدة %2 (%3) ضمن الأعضاء</translation>
     </message>
     <message>
         <source>It finds that node only through others.</source>
-        <translation>لا تجد تلك العقدة إلا عبر غيرها.</translation>
+        <translation>لا تعثر على تلك العقدة إلا عبر عقد أخرى.</translation>
     </message>
     <message>
         <source>It lists no other node at all.</source>
-        <translation>لا تذكر أي عقدة أخرى إطلاقًا.</translation>
+        <translation>لا تدرج أي عقدة أخرى إطلاقًا.</translation>
     </message>
     <message>
         <source>Add the member</source>
@@ -512,63 +512,63 @@
     </message>
     <message>
         <source>%1 has the member %2, which was not imported</source>
-        <translation>تذكر %1 العضو %2، وهو ليس من مجلدات التثبيت</translation>
+        <translation>لدى %1 العضو %2، ولم يُستورد</translation>
     </message>
     <message>
         <source>Its installation folder is missing here, or the address is wrong.</source>
-        <translation>لم يُعطَ مجلد تثبيته، أو أن العنوان خاطئ.</translation>
+        <translation>مجلد تثبيته غير موجود هنا، أو العنوان خاطئ.</translation>
     </message>
     <message>
         <source>Import its installation folder too, or remove the member</source>
-        <translation>استورد مجلد تثبيته أيضًا، أو احذف العضو</translation>
+        <translation>استورد مجلد تثبيته أيضًا، أو أزل العضو</translation>
     </message>
     <message>
         <source>%1 lists itself, %2, as a member</source>
-        <translation>تذكر %1 نفسها (%2) بين الأعضاء</translation>
+        <translation>تدرج %1 نفسها، %2، ضمن الأعضاء</translation>
     </message>
     <message>
         <source>It cannot find other nodes there.</source>
-        <translation>لا توجد عقدة أخرى عند هذا العنوان.</translation>
+        <translation>لا يمكنها العثور على عقد أخرى هناك.</translation>
     </message>
     <message>
         <source>List the other nodes instead</source>
-        <translation>اذكر العقد الأخرى بدلًا منها</translation>
+        <translation>أدرج العقد الأخرى بدلًا من ذلك</translation>
     </message>
     <message>
         <source>%1 and %2 both commit</source>
-        <translation>تودع %1، وتودع %2 أيضًا</translation>
+        <translation>تودع كل من %1 و%2</translation>
     </message>
     <message>
         <source>Two nodes that commit overwrite each other&apos;s artifacts.</source>
-        <translation>إذا أودعت عقدتان طمست كل منهما عمل الأخرى.</translation>
+        <translation>إذا أودعت عقدتان، كتبت كل منهما فوق العناصر البرمجية للأخرى.</translation>
     </message>
     <message>
         <source>Set AutoCommit to false on all but one</source>
-        <translation>اضبط AutoCommit على false على كل العقد إلا واحدة</translation>
+        <translation>اضبط AutoCommit على false في كل العقد عدا واحدة</translation>
     </message>
     <message>
         <source>%1: %2 is an H2 file on that node only</source>
-        <translation>%1: القاعدة %2 من نوع H2، أي ملف على تلك العقدة وحدها</translation>
+        <translation>%1: %2 ملف H2 على تلك العقدة وحدها</translation>
     </message>
     <message>
         <source>Other nodes cannot read it.</source>
-        <translation>لا ترى أي عقدة أخرى ما فيها.</translation>
+        <translation>لا تستطيع العقد الأخرى قراءته.</translation>
     </message>
     <message>
         <source>%1: the URL of %2 still contains a placeholder from the guide</source>
-        <translation>%1: ما زال عنوان URL في %2 يحتوي على نص نائب من الدليل</translation>
+        <translation>%1: لا يزال عنوان URL لـ %2 يحتوي على عنصر نائب من الدليل</translation>
     </message>
     <message>
         <source>%1: the URL of %2 does not have the form jdbc:mysql://HOST:PORT/DATABASE</source>
-        <translation>%1: عنوان URL في %2 ليس بالصيغة jdbc:mysql://HOST:PORT/DATABASE</translation>
+        <translation>%1: عنوان URL لـ %2 ليس بالصيغة jdbc:mysql://HOST:PORT/DATABASE</translation>
     </message>
     <message>
         <source>A plan needs this form.</source>
-        <translation>لا تعرف الخطة إلا خادم MySQL واحدًا.</translation>
+        <translation>تحتاج الخطة إلى هذه الصيغة.</translation>
     </message>
     <message>
         <source>Replace the placeholder</source>
-        <translation>اكتب القيمة الفعلية بدلًا منه</translation>
+        <translation>استبدل العنصر النائب</translation>
     </message>
     <message>
         <source>Correct it, or enter the database in the plan</source>
@@ -576,11 +576,11 @@
     </message>
     <message>
         <source>%1: a URL or user of %2 is in Secure Vault</source>
-        <translation>%1: عنوان URL أو المستخدم في %2 محفوظ في Secure Vault</translation>
+        <translation>%1: عنوان URL أو مستخدم لـ %2 محفوظ في Secure Vault</translation>
     </message>
     <message>
         <source>The file contains only its alias.</source>
-        <translation>لا يوجد في الملف إلا اسمه المستعار.</translation>
+        <translation>لا يحتوي الملف إلا على اسمه المستعار.</translation>
     </message>
     <message>
         <source>Enter it in the plan</source>
@@ -588,51 +588,51 @@
     </message>
     <message>
         <source>%1: the URL of %2 contains a password</source>
-        <translation>%1: يحتوي عنوان URL في %2 على كلمة مرور</translation>
+        <translation>%1: يحتوي عنوان URL لـ %2 على كلمة مرور</translation>
     </message>
     <message>
         <source>The plan does not contain it.</source>
-        <translation>تستبعدها الخطة.</translation>
+        <translation>لا تحتوي الخطة عليها.</translation>
     </message>
     <message>
         <source>Remove it from the URL. It has its own element</source>
-        <translation>أخرجها من عنوان URL؛ فلها موضعها الخاص</translation>
+        <translation>أزلها من عنوان URL، فلها عنصر خاص بها</translation>
     </message>
     <message>
         <source>%1: %2 uses the datasource &quot;%3&quot;, which is missing</source>
-        <translation>%1 (%2): مصدر البيانات المستخدم «%3» غير موجود</translation>
+        <translation>%1: يستخدم %2 مصدر البيانات &quot;%3&quot;، وهو مفقود</translation>
     </message>
     <message>
         <source>It may be in a comment, or have another name.</source>
-        <translation>قد يكون داخل تعليق، أو باسم آخر.</translation>
+        <translation>قد يكون داخل تعليق، أو له اسم آخر.</translation>
     </message>
     <message>
         <source>Enter an existing datasource</source>
-        <translation>اذكر مصدر بيانات موجودًا</translation>
+        <translation>أدخل مصدر بيانات موجودًا</translation>
     </message>
     <message>
         <source>%1: %2 has no datasource</source>
-        <translation>%1 (%2): لم يُذكر مصدر بيانات</translation>
+        <translation>%1: لا يوجد مصدر بيانات لـ %2</translation>
     </message>
     <message>
         <source>The element is missing or misspelled.</source>
-        <translation>العنصر غير موجود، أو كُتب بطريقة أخرى.</translation>
+        <translation>العنصر مفقود أو فيه خطأ إملائي.</translation>
     </message>
     <message>
         <source>Enter a datasource; `das-setup diff` shows where</source>
-        <translation>اذكر مصدر بيانات؛ يبيّن `das-setup diff` الموضع</translation>
+        <translation>أدخل مصدر بيانات؛ لمعرفة الموضع راجع `das-setup diff`</translation>
     </message>
     <message>
         <source>%1 keeps %2 in its own database</source>
-        <translation>%1 (%2): الحفظ في قاعدة بيانات العقدة نفسها</translation>
+        <translation>تحتفظ %1 بـ %2 في قاعدة بياناتها الخاصة</translation>
     </message>
     <message>
         <source>&quot;%1&quot; is what this node&apos;s registry uses.</source>
-        <translation>«%1» هو ما يستخدمه سجل Registry الخاص بهذه العقدة.</translation>
+        <translation>&quot;%1&quot; هو ما يستخدمه سجل موارد هذه العقدة.</translation>
     </message>
     <message>
         <source>Enter the datasource that all nodes share</source>
-        <translation>اذكر مصدر البيانات الذي تشترك فيه كل العقد</translation>
+        <translation>أدخل مصدر البيانات الذي تتشاركه كل العقد</translation>
     </message>
     <message>
         <source>%1: no store uses the datasource %2</source>
@@ -644,43 +644,43 @@
     </message>
     <message>
         <source>Enter it in analytics-config.xml, or remove it</source>
-        <translation>اذكره في analytics-config.xml، أو احذفه</translation>
+        <translation>أدخله في analytics-config.xml، أو أزله</translation>
     </message>
     <message>
         <source>%1 runs in HA mode, but is not a receiver</source>
-        <translation>تشغّل %1 وضع HA، لكنها ليست مستقبِلًا</translation>
+        <translation>تعمل %1 في وضع HA، لكنها ليست مستقبِلًا</translation>
     </message>
     <message>
         <source>It may become active instead of a receiver.</source>
-        <translation>قد تأخذ الدور النشط من أحد المستقبِلات.</translation>
+        <translation>قد تصبح هي النشطة بدلًا من أحد المستقبِلات.</translation>
     </message>
     <message>
         <source>Turn off HA mode there</source>
-        <translation>أوقف وضع HA هناك</translation>
+        <translation>عطّل وضع HA هناك</translation>
     </message>
     <message>
         <source>%1 runs in HA mode, like two other receivers</source>
-        <translation>تشغّل %1 وضع HA، كما يشغّله مستقبِلان آخران</translation>
+        <translation>تعمل %1 في وضع HA، مثل مستقبِلين آخرين</translation>
     </message>
     <message>
         <source>It publishes each event again.</source>
-        <translation>تنشر كل حدث مرة إضافية.</translation>
+        <translation>فهي تنشر كل حدث مرة أخرى.</translation>
     </message>
     <message>
         <source>%1 is a receiver without HA mode</source>
-        <translation>%1 مستقبِل بلا وضع HA</translation>
+        <translation>%1 مستقبِل دون وضع HA</translation>
     </message>
     <message>
         <source>No mode is enabled, so each receiver publishes every event.</source>
-        <translation>لم يُفعَّل أي وضع. لذا ينشر كل مستقبِل كل الأحداث.</translation>
+        <translation>لا يوجد وضع مفعَّل، لذا ينشر كل مستقبِل كل حدث.</translation>
     </message>
     <message>
         <source>The mode &quot;%1&quot; is enabled first, so each receiver publishes every event.</source>
-        <translation>الوضع «%1» هو أول وضع مفعّل، ولا يُعتد إلا بالأول. لذا ينشر كل مستقبِل كل الأحداث.</translation>
+        <translation>الوضع &quot;%1&quot; هو المفعَّل أولًا، لذا ينشر كل مستقبِل كل حدث.</translation>
     </message>
     <message>
         <source>Enable the mode HA, and disable the modes before it</source>
-        <translation>فعّل الوضع HA، ولا تفعّل أي وضع قبله</translation>
+        <translation>فعّل الوضع HA، وعطّل الأوضاع التي قبله</translation>
     </message>
     <message>
         <source>%1 has no %2</source>
@@ -688,23 +688,23 @@
     </message>
     <message>
         <source>Every pack of %1 contains it.</source>
-        <translation>يوجد في كل حزمة من %1.</translation>
+        <translation>تحتوي عليه كل حزم %1.</translation>
     </message>
     <message>
         <source>Copy it from the pack</source>
-        <translation>خذه من الحزمة</translation>
+        <translation>انسخه من الحزمة</translation>
     </message>
     <message>
         <source>%1: %2 exists twice</source>
-        <translation>%1: %2 مكرر هناك</translation>
+        <translation>%1: يوجد %2 مرتين</translation>
     </message>
     <message>
         <source>The product uses line %1.</source>
-        <translation>يقرأ المنتج ما في السطر %1.</translation>
+        <translation>يستخدم المنتج السطر %1.</translation>
     </message>
     <message>
         <source>Remove the other one</source>
-        <translation>احذف الآخر</translation>
+        <translation>أزل الآخر</translation>
     </message>
     <message>
         <source>%1 defines the datasource %2 twice</source>
@@ -712,11 +712,11 @@
     </message>
     <message>
         <source>The first is in %1, line %2. The server then loads no further datasource.</source>
-        <translation>الأول في %1، السطر %2. ولن يحمّل الخادم بعده أي مصدر بيانات آخر.</translation>
+        <translation>الأول في %1، السطر %2. عندئذ لا يحمّل الخادم أي مصدر بيانات بعده.</translation>
     </message>
     <message>
         <source>Remove one of them</source>
-        <translation>احذف أحدهما</translation>
+        <translation>أزل أحدهما</translation>
     </message>
     <message>
         <source>%1: %2 is not separated from its value</source>
@@ -724,19 +724,19 @@
     </message>
     <message>
         <source>The server ignores the line.</source>
-        <translation>يُعدّ السطر كله اسمًا لا يطلبه شيء.</translation>
+        <translation>يتجاهل الخادم هذا السطر.</translation>
     </message>
     <message>
         <source>Add a space after %1</source>
-        <translation>ضع مسافة بعد %1</translation>
+        <translation>أضف مسافة بعد %1</translation>
     </message>
     <message>
         <source>The roles of %1 are only in its start command. DAS Setup assumes %2</source>
-        <translation>ما تفعله %1 محدد في سطر تشغيلها، وهو ليس في مجلد التثبيت؛ اعتُبرت %2</translation>
+        <translation>أدوار %1 مذكورة في أمر تشغيلها فقط. يفترض DAS Setup أنها %2</translation>
     </message>
     <message>
         <source>A node that starts without options has all roles.</source>
-        <translation>العقدة التي تُشغَّل بلا خيار تفعل كل شيء.</translation>
+        <translation>العقدة التي تُشغَّل دون خيارات لها كل الأدوار.</translation>
     </message>
     <message>
         <source>Correct the roles in the plan</source>
@@ -744,19 +744,19 @@
     </message>
     <message>
         <source>%1 is an original %2</source>
-        <translation>%1 هو %2 كما فُك ضغطه</translation>
+        <translation>%1 نسخة أصلية من %2</translation>
     </message>
     <message>
         <source>It is not configured for a cluster.</source>
-        <translation>لم يُعَدّ فيه شيء يخص العنقود.</translation>
+        <translation>ليست مكوَّنة للعمل في عنقود.</translation>
     </message>
     <message>
         <source>Configure it, or do not import it</source>
-        <translation>قم بإعداده، أو استبعده</translation>
+        <translation>كوّنها، أو لا تستوردها</translation>
     </message>
     <message>
         <source>its own registry</source>
-        <translation>سجل Registry الخاص بها</translation>
+        <translation>سجل مواردها</translation>
     </message>
     <message>
         <source>the user store</source>
@@ -764,7 +764,7 @@
     </message>
     <message>
         <source>the mounted registry</source>
-        <translation>سجل Registry الموصول</translation>
+        <translation>سجل الموارد المركَّب</translation>
     </message>
     <message>
         <source>the metrics</source>
@@ -772,67 +772,67 @@
     </message>
     <message>
         <source>the processed data</source>
-        <translation>البيانات المعالجة</translation>
+        <translation>البيانات المعالَجة</translation>
     </message>
     <message>
         <source>is not a folder; choose the installation folder of a node</source>
-        <translation>ليس مجلدًا؛ حدّد مجلد تثبيت عقدة</translation>
+        <translation>ليس مجلدًا؛ اختر مجلد تثبيت إحدى العقد</translation>
     </message>
     <message>
         <source>is %1, but the folders before it are %2. A cluster has one product</source>
-        <translation>هو %1، لكن مجلدات التثبيت قبله هي %2؛ للعنقود منتج واحد</translation>
+        <translation>هو %1، لكن المجلدات التي قبله %2. للعنقود منتج واحد</translation>
     </message>
     <message>
         <source>is a duplicate</source>
-        <translation>مذكور مرتين</translation>
+        <translation>مكرر</translation>
     </message>
     <message>
         <source>%1 does not mount %2</source>
-        <translation>%1: المسار %2 غير موصول</translation>
+        <translation>لا تركّب %1 المسار %2</translation>
     </message>
     <message>
         <source>It does not share that part of the registry.</source>
-        <translation>تحتفظ بذلك الجزء من سجل Registry لنفسها.</translation>
+        <translation>فهي لا تشارك ذلك الجزء من سجل الموارد.</translation>
     </message>
     <message>
         <source>Add the mount; `das-setup diff` shows it</source>
-        <translation>أضف الوصل؛ يبيّنه `das-setup diff`</translation>
+        <translation>أضف نقطة التركيب؛ للاطلاع عليها راجع `das-setup diff`</translation>
     </message>
     <message>
         <source>%1: the mount of %2 has no database</source>
-        <translation>%1: لا يؤدي وصل %2 إلى أي قاعدة بيانات</translation>
+        <translation>%1: ليس لنقطة تركيب %2 قاعدة بيانات</translation>
     </message>
     <message>
         <source>Use the same name for both. Data in the local registry stays there</source>
-        <translation>أعطِ الاثنين الاسم نفسه. ما كتبته العقدة في سجل Registry الخاص بها في الأثناء يبقى هناك</translation>
+        <translation>استخدم الاسم نفسه لكليهما. تبقى بيانات سجل الموارد المحلي في مكانها</translation>
     </message>
     <message>
         <source>The remoteInstance &quot;%1&quot; with a dbConfig is missing.</source>
-        <translation>لا يوجد remoteInstance له dbConfig بالمعرّف «%1».</translation>
+        <translation>العنصر remoteInstance &quot;%1&quot; المزوّد بـ dbConfig مفقود.</translation>
     </message>
     <message>
         <source>The dbConfig &quot;%1&quot; with a dataSource is missing.</source>
-        <translation>لا يوجد dbConfig له dataSource بالاسم «%1».</translation>
+        <translation>العنصر dbConfig &quot;%1&quot; المزوّد بـ dataSource مفقود.</translation>
     </message>
     <message>
         <source>%1: the cacheId is not the user and URL of %2</source>
-        <translation>%1: قيمة cacheId ليست مستخدم %2 وعنوان URL الخاص به</translation>
+        <translation>%1: لا يطابق cacheId مستخدم %2 وعنوان URL الخاص به</translation>
     </message>
     <message>
         <source>It has no effect together with a dbConfig.</source>
-        <translation>لا أثر له بجانب dbConfig.</translation>
+        <translation>لا أثر له مع وجود dbConfig.</translation>
     </message>
     <message>
         <source>bin/version.txt is missing: choose the zip from WSO2, or the folder that contains bin</source>
-        <translation>لا يوجد فيه bin/version.txt: اختر ملف zip الخاص بالحزمة، أو المجلد الذي يقع فيه bin</translation>
+        <translation>الملف bin/version.txt مفقود: اختر ملف zip من WSO2، أو المجلد الذي يحتوي على bin</translation>
     </message>
     <message>
         <source>%1, the successor of Data Analytics Server, is not supported</source>
-        <translation>%1 هو خليفة Data Analytics Server ويُعَدّ بملفات أخرى</translation>
+        <translation>%1، الذي خلف Data Analytics Server، غير مدعوم</translation>
     </message>
     <message>
         <source>this version of %1 is not supported</source>
-        <translation>إصدار %1 غير معروف</translation>
+        <translation>هذا الإصدار من %1 غير مدعوم</translation>
     </message>
     <message>
         <source>%1 is not supported</source>
@@ -840,19 +840,19 @@
     </message>
     <message>
         <source>this pack of %1 does not contain the analytics server: %2 is missing</source>
-        <translation>%1 بلا %2: لا تحتوي هذه الحزمة على خادم التحليلات</translation>
+        <translation>لا تحتوي حزمة %1 هذه على خادم التحليلات: %2 مفقود</translation>
     </message>
     <message>
         <source>choose the top folder of the pack: this is only %2 of %1</source>
-        <translation>هذا مجلد التحليلات في %1: اختر مجلد الحزمة نفسه، وهو فيه %2</translation>
+        <translation>اختر المجلد الأعلى للحزمة: هذا ليس إلا %2 من %1</translation>
     </message>
     <message>
         <source>this pack of %1 contains only the integrator: %2 is missing</source>
-        <translation>%1 بلا %2: تحتوي هذه الحزمة على المُدمِج، لا على خادم التحليلات</translation>
+        <translation>لا تحتوي حزمة %1 هذه إلا على خادم التكامل: %2 مفقود</translation>
     </message>
     <message>
         <source>is missing: choose the folder that contains bin</source>
-        <translation>غير موجود: اختر المجلد الذي يقع فيه bin</translation>
+        <translation>مفقود: اختر المجلد الذي يحتوي على bin</translation>
     </message>
     <message>
         <source>%1. Supported are: %2.</source>
@@ -860,35 +860,35 @@
     </message>
     <message>
         <source>is outside the product pack</source>
-        <translation>ليس مسارًا تحت الحزمة</translation>
+        <translation>يقع خارج حزمة المنتج</translation>
     </message>
     <message>
         <source>is a symbolic link to outside the product pack; replace it with the file</source>
-        <translation>يُوصَل إليه عبر رابط رمزي يخرج من الحزمة؛ ضع الملف نفسه هناك</translation>
+        <translation>رابط رمزي إلى خارج حزمة المنتج؛ ضع الملف مكانه</translation>
     </message>
     <message>
         <source>is not a regular file; download the product pack again</source>
-        <translation>ليس ملفًا؛ في حزمة المنتج ملف هنا</translation>
+        <translation>ليس ملفًا عاديًا؛ نزّل حزمة المنتج مرة أخرى</translation>
     </message>
     <message>
         <source>is too long (%1 bytes); the limit is %2</source>
-        <translation>حجمه %1 بايت؛ لا يزيد أي ملف إعداد عن %2</translation>
+        <translation>طويل جدًا (%1 بايت)؛ الحد الأقصى %2</translation>
     </message>
     <message>
         <source>sample pack</source>
-        <translation>الحزمة التجريبية</translation>
+        <translation>حزمة نموذجية</translation>
     </message>
     <message>
         <source>choose a product pack: the zip from WSO2, or its unpacked folder</source>
-        <translation>لم تُحدَّد حزمة أصلية: اختر ملف zip الخاص بها أو مجلدها بعد فك الضغط</translation>
+        <translation>اختر حزمة منتج: ملف zip من WSO2، أو مجلده بعد فك الضغط</translation>
     </message>
     <message>
         <source>does not exist: choose the zip from WSO2, or its unpacked folder</source>
-        <translation>غير موجود: اختر ملف zip الخاص بحزمة المنتج أو مجلدها بعد فك الضغط</translation>
+        <translation>غير موجود: اختر ملف zip من WSO2، أو مجلده بعد فك الضغط</translation>
     </message>
     <message>
         <source>is a pipe or a device: choose the zip from WSO2, or its unpacked folder</source>
-        <translation>هو أنبوب أو جهاز: اختر ملف zip الخاص بحزمة المنتج أو مجلدها بعد فك الضغط</translation>
+        <translation>أنبوب أو جهاز: اختر ملف zip من WSO2، أو مجلده بعد فك الضغط</translation>
     </message>
     <message>
         <source>cannot be read: %1</source>
@@ -896,43 +896,43 @@
     </message>
     <message>
         <source>is damaged; download the pack again</source>
-        <translation>تالف؛ نزّل الحزمة من جديد</translation>
+        <translation>تالف؛ نزّل الحزمة مرة أخرى</translation>
     </message>
     <message>
         <source>&quot;%1&quot; is both a file and a folder; download the pack again</source>
-        <translation>المدخل «%1» ملف ومجلد في آن واحد؛ نزّل الحزمة من جديد</translation>
+        <translation>&quot;%1&quot; ملف ومجلد في آن واحد؛ نزّل الحزمة مرة أخرى</translation>
     </message>
     <message>
         <source>&quot;%1&quot; is outside the zip&apos;s folder; download the pack again</source>
-        <translation>المدخل «%1» يخرج من مجلد zip نفسه؛ نزّل الحزمة من جديد</translation>
+        <translation>يقع &quot;%1&quot; خارج مجلد ملف zip؛ نزّل الحزمة مرة أخرى</translation>
     </message>
     <message>
         <source>duplicate entry &quot;%1&quot;; download the pack again</source>
-        <translation>المدخل «%1» مكرر؛ نزّل الحزمة من جديد</translation>
+        <translation>الإدخال &quot;%1&quot; مكرر؛ نزّل الحزمة مرة أخرى</translation>
     </message>
     <message>
         <source>cannot be opened as a zip: %1; choose the zip from WSO2, or its unpacked folder</source>
-        <translation>يتعذر فتحه كملف zip: %1؛ اختر ملف zip الخاص بالحزمة أو مجلدها بعد فك الضغط</translation>
+        <translation>يتعذر فتحه كملف zip: %1؛ اختر ملف zip من WSO2، أو مجلده بعد فك الضغط</translation>
     </message>
     <message>
         <source>is encrypted; download the pack again</source>
-        <translation>مشفّر؛ استخدم الحزمة كما نُزّلت</translation>
+        <translation>مشفر؛ نزّل الحزمة مرة أخرى</translation>
     </message>
     <message>
         <source>cannot be read: %1; download the pack again</source>
-        <translation>تتعذر قراءته: %1؛ نزّل الحزمة من جديد</translation>
+        <translation>تتعذر قراءته: %1؛ نزّل الحزمة مرة أخرى</translation>
     </message>
     <message>
         <source>Number too big</source>
-        <translation>العدد كبير جدًا</translation>
+        <translation>الرقم كبير جدًا</translation>
     </message>
     <message>
         <source>nested too deeply</source>
-        <translation>التداخل أعمق من اللازم</translation>
+        <translation>التداخل عميق جدًا</translation>
     </message>
     <message>
         <source>is longer than %1 MB, the maximum for a plan</source>
-        <translation>حجمه أكبر من %1 ميغابايت؛ لا تبلغ أي خطة هذا الحجم</translation>
+        <translation>يتجاوز %1 ميغابايت، وهو الحد الأقصى للخطة</translation>
     </message>
     <message>
         <source>not valid JSON: %1</source>
@@ -952,7 +952,7 @@
     </message>
     <message>
         <source>is out of range</source>
-        <translation>خارج المدى المسموح</translation>
+        <translation>خارج المدى المسموح به</translation>
     </message>
     <message>
         <source>must be true or false</source>
@@ -960,7 +960,7 @@
     </message>
     <message>
         <source>&quot;%1&quot; is not valid; use %2</source>
-        <translation>«%1» غير معروف؛ استخدم %2</translation>
+        <translation>&quot;%1&quot; غير صالح؛ استخدم %2</translation>
     </message>
     <message>
         <source>must be a list [...]</source>
@@ -968,51 +968,51 @@
     </message>
     <message>
         <source>is missing</source>
-        <translation>غير موجود</translation>
+        <translation>مفقود</translation>
     </message>
     <message>
         <source>duplicate key</source>
-        <translation>مكرر</translation>
+        <translation>مفتاح مكرر</translation>
     </message>
     <message>
         <source>a plan cannot contain a password; use --secrets FILE or the environment</source>
-        <translation>لا تحتوي الخطة على كلمة مرور أبدًا؛ استخدم --secrets FILE أو متغيرات البيئة</translation>
+        <translation>لا يمكن أن تحتوي الخطة على كلمة مرور؛ استخدم --secrets FILE أو متغيرات البيئة</translation>
     </message>
     <message>
         <source>a cluster can have at most %1 nodes</source>
-        <translation>لا يُقبل عنقود يزيد على %1 عقدة</translation>
+        <translation>الحد الأقصى لعدد عقد العنقود هو %1</translation>
     </message>
     <message>
         <source>The clocks of %1 and this computer agree</source>
-        <translation>ساعة %1 وساعة هذا الجهاز متفقتان</translation>
+        <translation>ساعة %1 متوافقة مع ساعة هذا الحاسوب</translation>
     </message>
     <message>
         <source>The clock of %1 is %2 ahead of this computer&apos;s</source>
-        <translation>ساعة %1 متقدمة بمقدار %2 على ساعة هذا الجهاز</translation>
+        <translation>ساعة %1 متقدمة بمقدار %2 على ساعة هذا الحاسوب</translation>
     </message>
     <message>
         <source>The clock of %1 is %2 behind this computer&apos;s</source>
-        <translation>ساعة %1 متأخرة بمقدار %2 عن ساعة هذا الجهاز</translation>
+        <translation>ساعة %1 متأخرة بمقدار %2 عن ساعة هذا الحاسوب</translation>
     </message>
     <message>
         <source>Synchronize the clocks of all hosts (NTP)</source>
-        <translation>اجعل خادم وقت واحدًا يضبط ساعات كل الأجهزة</translation>
+        <translation>زامن ساعات كل المضيفات (NTP)</translation>
     </message>
     <message>
         <source>Synchronize the clocks of all hosts (NTP) before the first start. Otherwise HBase rejects region servers, and events get wrong times</source>
-        <translation>اضبط الساعات قبل أول بدء تشغيل: يرفض HBase خوادم المناطق وتقع الأحداث في وقت خاطئ. اجعل خادم وقت واحدًا يضبط ساعات كل الأجهزة</translation>
+        <translation>زامن ساعات كل المضيفات (NTP) قبل أول تشغيل، وإلا رفض HBase خوادم المناطق، وحملت الأحداث أوقاتًا خاطئة</translation>
     </message>
     <message>
         <source>not a frame of Hadoop&apos;s RPC</source>
-        <translation>ليس إطارًا من RPC الخاص بـ Hadoop</translation>
+        <translation>ليس إطار RPC من Hadoop</translation>
     </message>
     <message>
         <source>not a response of Hadoop&apos;s RPC</source>
-        <translation>ليس ردًا من RPC الخاص بـ Hadoop</translation>
+        <translation>ليست استجابة RPC من Hadoop</translation>
     </message>
     <message>
         <source>an incomplete response of Hadoop&apos;s RPC</source>
-        <translation>رد مقطوع من RPC الخاص بـ Hadoop</translation>
+        <translation>استجابة RPC غير مكتملة من Hadoop</translation>
     </message>
     <message>
         <source>%1 and %2 more</source>
@@ -1020,7 +1020,7 @@
     </message>
     <message>
         <source>HBase is older than 0.96, which DAS does not support</source>
-        <translation>HBase أقدم من 0.96: لا يستطيع DAS قراءة عقد znode الخاصة به</translation>
+        <translation>إصدار HBase أقدم من 0.96، ولا يدعمه DAS</translation>
     </message>
     <message>
         <source>DAS needs HBase 1.1.2 or later</source>
@@ -1028,15 +1028,15 @@
     </message>
     <message>
         <source>HBase is too old</source>
-        <translation>HBase قديم جدًا</translation>
+        <translation>إصدار HBase قديم جدًا</translation>
     </message>
     <message>
         <source>HBase is registered in ZooKeeper at %1</source>
-        <translation>HBase مسجّل في ZooKeeper عند %1</translation>
+        <translation>HBase مسجل في ZooKeeper عند %1</translation>
     </message>
     <message>
         <source>The HBase version is unknown</source>
-        <translation>لا يفصح HBase عن إصداره</translation>
+        <translation>إصدار HBase غير معروف</translation>
     </message>
     <message>
         <source>HBase %1</source>
@@ -1044,19 +1044,19 @@
     </message>
     <message>
         <source>%1 is %2 on this computer, but %3 in the plan</source>
-        <translation>%1 هو %2 هنا، و%3 في الخطة</translation>
+        <translation>عنوان %1 هو %2 على هذا الحاسوب، لكنه %3 في الخطة</translation>
     </message>
     <message>
         <source>HBase uses host names that this computer cannot resolve: %1</source>
-        <translation>يوجّه HBase عملاءه إلى أسماء لا تتحول هنا إلى عناوين: %1</translation>
+        <translation>يستخدم HBase أسماء مضيفات يتعذر على هذا الحاسوب حلّها: %1</translation>
     </message>
     <message>
         <source>The names do not resolve</source>
-        <translation>الأسماء لا تتحول إلى عناوين</translation>
+        <translation>يتعذر حل الأسماء</translation>
     </message>
     <message>
         <source>HBase has no active master</source>
-        <translation>ليس في HBase master نشط</translation>
+        <translation>ليس لـ HBase خادم رئيسي نشط</translation>
     </message>
     <message>
         <source>Use %1</source>
@@ -1064,19 +1064,19 @@
     </message>
     <message>
         <source>The active master is %1</source>
-        <translation>الـ master النشط هو %1</translation>
+        <translation>الخادم الرئيسي النشط هو %1</translation>
     </message>
     <message>
         <source>HBase has no region server</source>
-        <translation>ليس في HBase أي خادم مناطق</translation>
+        <translation>ليس لـ HBase أي خادم مناطق</translation>
     </message>
     <message>
         <source>The time was up</source>
-        <translation>لم يبق وقت</translation>
+        <translation>انتهت المهلة</translation>
     </message>
     <message>
         <source>ZooKeeper does not know the HBase servers</source>
-        <translation>لا يذكر ZooKeeper أين يعمل HBase</translation>
+        <translation>خوادم HBase غير مسجلة في ZooKeeper</translation>
     </message>
     <message>
         <source>Znodes</source>
@@ -1092,7 +1092,7 @@
     </message>
     <message>
         <source>Master</source>
-        <translation>Master</translation>
+        <translation>الخادم الرئيسي</translation>
     </message>
     <message>
         <source>Region servers</source>
@@ -1108,15 +1108,15 @@
     </message>
     <message>
         <source>%1 is missing in ZooKeeper: HBase has never started with it</source>
-        <translation>لا يوجد %1 في ZooKeeper: لم يبدأ HBase معه قط</translation>
+        <translation>%1 غير موجود في ZooKeeper: لم يسبق تشغيل HBase معه</translation>
     </message>
     <message>
         <source>Start HBase with this quorum, or enter the quorum that it uses</source>
-        <translation>شغّل HBase مع هذا النصاب، أو حدّد النصاب الذي يستخدمه</translation>
+        <translation>شغّل HBase بهذا النصاب، أو أدخل النصاب الذي يستخدمه</translation>
     </message>
     <message>
         <source>HBase uses %1 in ZooKeeper, but DAS expects %2</source>
-        <translation>في ZooKeeper يوجد %1، لا %2 الذي يبحث DAS فيه عن HBase</translation>
+        <translation>يستخدم HBase المسار %1 في ZooKeeper، لكن DAS يتوقع %2</translation>
     </message>
     <message>
         <source>%1 in ZooKeeper cannot be read: %2</source>
@@ -1124,31 +1124,31 @@
     </message>
     <message>
         <source>No ZooKeeper server of the quorum opens a session: %1</source>
-        <translation>لا يمنح أي عضو في النصاب جلسة: %1</translation>
+        <translation>لا يفتح أي خادم ZooKeeper في النصاب جلسة: %1</translation>
     </message>
     <message>
         <source>The NameNode does not respond</source>
-        <translation>NameNode لا يجيب</translation>
+        <translation>لا يستجيب NameNode</translation>
     </message>
     <message>
         <source>%1 is not a NameNode, but a web server</source>
-        <translation>%1 ليس NameNode: يتحدث HTTP</translation>
+        <translation>%1 ليس NameNode، بل خادم ويب</translation>
     </message>
     <message>
         <source>Enter the port of fs.defaultFS, usually 8020 or 9000, not the web port</source>
-        <translation>أدخل منفذ fs.defaultFS، وهو عادة 8020 أو 9000، لا منفذ صفحات الويب</translation>
+        <translation>أدخل منفذ fs.defaultFS، وهو عادةً 8020 أو 9000، وليس منفذ الويب</translation>
     </message>
     <message>
         <source>%1 requires Kerberos</source>
-        <translation>يشترط %1 استخدام Kerberos</translation>
+        <translation>يتطلب %1 استخدام Kerberos</translation>
     </message>
     <message>
         <source>DAS does not support it. Use a cluster whose hadoop.security.authentication is simple</source>
-        <translation>يسجّل DAS الدخول إلى HDFS بدونه: استخدم عنقودًا قيمة hadoop.security.authentication فيه simple</translation>
+        <translation>لا يدعمه DAS. استخدم عنقودًا تكون فيه قيمة hadoop.security.authentication هي simple</translation>
     </message>
     <message>
         <source>%1 is a Hadoop server, but not a NameNode</source>
-        <translation>%1 خادم من خوادم Hadoop، لكنه ليس NameNode</translation>
+        <translation>%1 خادم Hadoop، لكنه ليس NameNode</translation>
     </message>
     <message>
         <source>Enter the host and port of fs.defaultFS in core-site.xml</source>
@@ -1156,7 +1156,7 @@
     </message>
     <message>
         <source>%1 is still starting</source>
-        <translation>%1 ما زال يبدأ التشغيل</translation>
+        <translation>لا يزال %1 قيد البدء</translation>
     </message>
     <message>
         <source>Test again in a minute</source>
@@ -1172,11 +1172,11 @@
     </message>
     <message>
         <source>A NameNode. Only its superuser can see the version</source>
-        <translation>NameNode؛ لا يفصح عن إصداره إلا للمستخدم المتميز</translation>
+        <translation>خادم NameNode. لا يرى إصداره إلا مستخدمه الفائق</translation>
     </message>
     <message>
         <source>A NameNode of Hadoop %1</source>
-        <translation>NameNode من Hadoop %1</translation>
+        <translation>خادم NameNode من Hadoop %1</translation>
     </message>
     <message>
         <source>DAS needs Hadoop 2.6.0 or later</source>
@@ -1188,63 +1188,63 @@
     </message>
     <message>
         <source>The NameNode is in state %1 and does not serve files</source>
-        <translation>هو NameNode في الحالة %1: لا يقدّم ملفات</translation>
+        <translation>NameNode في الحالة %1 ولا يقدّم الملفات</translation>
     </message>
     <message>
         <source>Enter the active NameNode in the plan</source>
-        <translation>اذكر NameNode النشط في الخطة</translation>
+        <translation>أدخل NameNode النشط في الخطة</translation>
     </message>
     <message>
         <source>Only the active NameNode provides this</source>
-        <translation>لا يستطيع الإجابة إلا NameNode النشط</translation>
+        <translation>لا يوفر هذا إلا NameNode النشط</translation>
     </message>
     <message>
         <source>The NameNode does not provide this: %1</source>
-        <translation>لا يفصح NameNode: %1</translation>
+        <translation>لا يوفر NameNode هذا: %1</translation>
     </message>
     <message>
         <source>The NameNode is in safe mode, which is read-only</source>
-        <translation>NameNode في الوضع الآمن: لا أحد يستطيع الكتابة الآن</translation>
+        <translation>NameNode في الوضع الآمن، وهو للقراءة فقط</translation>
     </message>
     <message>
         <source>Safe mode is off</source>
-        <translation>الوضع الآمن متوقف</translation>
+        <translation>الوضع الآمن معطّل</translation>
     </message>
     <message>
         <source>Start the nodes after it has left safe mode: hdfs dfsadmin -safemode wait</source>
-        <translation>لا تشغّل أي عقدة قبل خروجه من الوضع الآمن: hdfs dfsadmin -safemode wait</translation>
+        <translation>شغّل العقد بعد خروجه من الوضع الآمن: hdfs dfsadmin -safemode wait</translation>
     </message>
     <message>
         <source>%1 blocks are missing, %2 are corrupt</source>
-        <translation>الكتل المفقودة: %1، التالفة: %2</translation>
+        <translation>الكتل المفقودة: %1، والتالفة: %2</translation>
     </message>
     <message>
         <source>Start the missing DataNodes, then run hdfs fsck /</source>
-        <translation>شغّل عقد DataNode المتوقفة، ثم نفّذ hdfs fsck /</translation>
+        <translation>شغّل خوادم DataNode الناقصة، ثم نفّذ hdfs fsck /</translation>
     </message>
     <message>
         <source>Only %1 of %2 are free</source>
-        <translation>المساحة الحرة %1 فقط من %2</translation>
+        <translation>المساحة الخالية %1 فقط من %2</translation>
     </message>
     <message>
         <source>Add space to the DataNodes</source>
-        <translation>أضف مساحة إلى عقد DataNode</translation>
+        <translation>أضف مساحة إلى خوادم DataNode</translation>
     </message>
     <message>
         <source>No DataNode has joined, so HDFS has no space</source>
-        <translation>لم تنضم أي DataNode: لا توجد مساحة</translation>
+        <translation>لم ينضم أي DataNode، لذا لا مساحة في HDFS</translation>
     </message>
     <message>
         <source>Start the DataNodes, and check their logs</source>
-        <translation>شغّل عقد DataNode، وراجع سجلاتها</translation>
+        <translation>شغّل خوادم DataNode، وراجع سجلاتها</translation>
     </message>
     <message>
         <source>%1 of %2 are free</source>
-        <translation>المساحة الحرة %1 من %2</translation>
+        <translation>المساحة الخالية %1 من %2</translation>
     </message>
     <message>
         <source>The NameNode responds with an error: %1</source>
-        <translation>يجيب NameNode بخطأ: %1</translation>
+        <translation>يستجيب NameNode بخطأ: %1</translation>
     </message>
     <message>
         <source>Server</source>
@@ -1268,7 +1268,7 @@
     </message>
     <message>
         <source>Check the port. It is in fs.defaultFS of the NameNode&apos;s core-site.xml, usually 8020 or 9000, not the web port</source>
-        <translation>تحقق من المنفذ: هو منفذ fs.defaultFS في core-site.xml الخاص بـ NameNode، وهو عادة 8020 أو 9000، لا منفذ صفحات الويب</translation>
+        <translation>تحقق من المنفذ. تجده في fs.defaultFS في ملف core-site.xml لـ NameNode، وهو عادةً 8020 أو 9000، وليس منفذ الويب</translation>
     </message>
     <message>
         <source>%1 is not a NameNode: %2</source>
@@ -1276,43 +1276,43 @@
     </message>
     <message>
         <source>it is an HBase server</source>
-        <translation>يتحدث HBase</translation>
+        <translation>إنه خادم HBase</translation>
     </message>
     <message>
         <source>%1 uses version %2 of Hadoop&apos;s IPC, so it is older than Hadoop 2.1</source>
-        <translation>يتحدث %1 الإصدار %2 من IPC الخاص بـ Hadoop: هو أقدم من Hadoop 2.1</translation>
+        <translation>يستخدم %1 الإصدار %2 من بروتوكول IPC في Hadoop، فهو أقدم من Hadoop 2.1</translation>
     </message>
     <message>
         <source>Check the port. ZooKeeper&apos;s clientPort is usually 2181</source>
-        <translation>تحقق من المنفذ: يتصل عملاء ZooKeeper بمنفذ clientPort، وهو عادة 2181</translation>
+        <translation>تحقق من المنفذ. قيمة clientPort في ZooKeeper هي عادةً 2181</translation>
     </message>
     <message>
         <source>The ZooKeeper server %1 has no quorum, or is still starting</source>
-        <translation>%1 خادم ZooKeeper لا يخدم أحدًا: لا نصاب له، أو ما زال يبدأ التشغيل</translation>
+        <translation>لم يكتمل نصاب خادم ZooKeeper %1، أو لا يزال قيد البدء</translation>
     </message>
     <message>
         <source>Start the other ZooKeeper servers, and check the server lines in zoo.cfg</source>
-        <translation>شغّل الأعضاء الآخرين، وافحص أسطر server في ملف zoo.cfg الخاص به</translation>
+        <translation>شغّل خوادم ZooKeeper الأخرى، وتحقق من أسطر server في zoo.cfg</translation>
     </message>
     <message>
         <source>not a response of ZooKeeper</source>
-        <translation>ليس ردًا من ZooKeeper</translation>
+        <translation>ليست استجابة من ZooKeeper</translation>
     </message>
     <message>
         <source>it does not respond to srvr</source>
-        <translation>لا يجيب على srvr</translation>
+        <translation>لا يستجيب للأمر srvr</translation>
     </message>
     <message>
         <source>%1 is not a ZooKeeper server: %2</source>
-        <translation>%1 لا يتحدث ZooKeeper: %2</translation>
+        <translation>%1 ليس خادم ZooKeeper: %2</translation>
     </message>
     <message>
         <source>It is the only server of the quorum</source>
-        <translation>هو العضو الوحيد في النصاب</translation>
+        <translation>هو الخادم الوحيد في النصاب</translation>
     </message>
     <message>
         <source>The quorum needs %1 of its %2 servers</source>
-        <translation>يبقى النصاب قائمًا ما دام %1 من %2 من أعضائه يعمل</translation>
+        <translation>يحتاج النصاب إلى %1 من خوادمه البالغ عددها %2</translation>
     </message>
     <message>
         <source>A ZooKeeper server</source>
@@ -1320,35 +1320,35 @@
     </message>
     <message>
         <source>The server does not respond</source>
-        <translation>الخادم لا يجيب</translation>
+        <translation>لا يستجيب الخادم</translation>
     </message>
     <message>
         <source>Check the log of that server</source>
-        <translation>راجع سجل ذلك العضو</translation>
+        <translation>راجع سجل ذلك الخادم</translation>
     </message>
     <message>
         <source>No session</source>
-        <translation>لا توجد جلسة</translation>
+        <translation>لا جلسة</translation>
     </message>
     <message>
         <source>Opens a session: the quorum is complete</source>
-        <translation>يمنح جلسة: النصاب قائم</translation>
+        <translation>يفتح جلسة: النصاب مكتمل</translation>
     </message>
     <message>
         <source>Opens a session</source>
-        <translation>يمنح جلسة</translation>
+        <translation>يفتح جلسة</translation>
     </message>
     <message>
         <source>It does not respond to the command srvr</source>
-        <translation>لا يجيب على الأمر srvr</translation>
+        <translation>لا يستجيب للأمر srvr</translation>
     </message>
     <message>
         <source>It runs standalone, without the %1 other servers</source>
-        <translation>يعمل وحده ولا يعرف شيئًا عن الأعضاء الآخرين (%1)</translation>
+        <translation>يعمل مستقلًا، دون الخوادم الأخرى (%1)</translation>
     </message>
     <message>
         <source>Add a server line for every server to each zoo.cfg, or enter only this server in the plan</source>
-        <translation>أضف إلى zoo.cfg لدى كل عضو سطر server لكل الأعضاء، أو اذكر هذا العضو وحده في الخطة</translation>
+        <translation>أضف سطر server لكل خادم إلى كل ملف zoo.cfg، أو أدخل هذا الخادم وحده في الخطة</translation>
     </message>
     <message>
         <source>ZooKeeper %1, %2</source>
@@ -1368,43 +1368,43 @@
     </message>
     <message>
         <source>ZooKeeper did not respond for %1 within %2</source>
-        <translation>لم يجب ZooKeeper عن %1 خلال %2</translation>
+        <translation>لم يستجب ZooKeeper بشأن %1 خلال %2</translation>
     </message>
     <message>
         <source>ZooKeeper denies access to %1</source>
-        <translation>لا يسمح لنا ZooKeeper بقراءة %1</translation>
+        <translation>يرفض ZooKeeper الوصول إلى %1</translation>
     </message>
     <message>
         <source>ZooKeeper cannot read %1: %2</source>
-        <translation>لا يستطيع ZooKeeper تقديم %1: %2</translation>
+        <translation>يتعذر على ZooKeeper قراءة %1: %2</translation>
     </message>
     <message>
         <source>%1 is not a valid ZooKeeper address</source>
-        <translation>%1 ليس عنوانًا لـ ZooKeeper</translation>
+        <translation>%1 ليس عنوان ZooKeeper صالحًا</translation>
     </message>
     <message>
         <source>%1 does not open a session within %2</source>
-        <translation>لم يمنح %1 جلسة خلال %2</translation>
+        <translation>لا يفتح %1 جلسة خلال %2</translation>
     </message>
     <message>
         <source>the name server did not respond for %1 within %2</source>
-        <translation>لم يجب محوّل الأسماء عن %1 خلال %2</translation>
+        <translation>لم يستجب خادم الأسماء بشأن %1 خلال %2</translation>
     </message>
     <message>
         <source>this computer cannot resolve %1</source>
-        <translation>لا يتحول %1 إلى عنوان على هذا الجهاز</translation>
+        <translation>يتعذر على هذا الحاسوب حل الاسم %1</translation>
     </message>
     <message>
         <source>Stopped</source>
-        <translation>أُوقف الاختبار</translation>
+        <translation>متوقفة</translation>
     </message>
     <message>
         <source>All %1 ports of %2 are free</source>
-        <translation>كل منافذ %2 حرة (%1)</translation>
+        <translation>كل منافذ %2 (%1) متاحة</translation>
     </message>
     <message>
         <source>%1 is already running (process %2) and uses %3</source>
-        <translation>%1 تعمل بالفعل (العملية %2): المنافذ المشغولة %3</translation>
+        <translation>%1 تعمل بالفعل (العملية %2) وتستخدم %3</translation>
     </message>
     <message>
         <source>Stop it before its files are replaced</source>
@@ -1412,19 +1412,19 @@
     </message>
     <message>
         <source>Another program on this computer uses ports of %1: %2</source>
-        <translation>شيء ما على هذا الجهاز يشغل منافذ %1: %2</translation>
+        <translation>يستخدم برنامج آخر على هذا الحاسوب منافذ %1: %2</translation>
     </message>
     <message>
         <source>Find it with “ss -ltnp” and stop it, or use another port or port offset for %1</source>
-        <translation>اعرف من يشغلها بالأمر «ss -ltnp»؛ أوقفه، أو أعطِ %1 منفذًا آخر أو إزاحة منافذ أخرى</translation>
+        <translation>اعثر عليه باستخدام &quot;ss -ltnp&quot; وأوقفه، أو استخدم منفذًا آخر أو إزاحة منافذ أخرى لـ %1</translation>
     </message>
     <message>
         <source>Free ports</source>
-        <translation>المنافذ الحرة</translation>
+        <translation>المنافذ المتاحة</translation>
     </message>
     <message>
         <source>Hosts</source>
-        <translation>المضيفون</translation>
+        <translation>المضيفات</translation>
     </message>
     <message>
         <source>Created before that: %1</source>
@@ -1432,55 +1432,55 @@
     </message>
     <message>
         <source>The URL parameters require encryption, which the server does not support</source>
-        <translation>تشترط خيارات عنوان URL التشفير، والخادم لا يوفره</translation>
+        <translation>تتطلب معاملات URL التشفير، والخادم لا يدعمه</translation>
     </message>
     <message>
         <source>The plan has no driver class</source>
-        <translation>لا تذكر الخطة صنف برنامج التشغيل</translation>
+        <translation>ليس في الخطة فئة برنامج تشغيل</translation>
     </message>
     <message>
         <source>Use com.mysql.jdbc.Driver, or %1 from Connector/J 8 on</source>
-        <translation>استخدم com.mysql.jdbc.Driver، أو %1 ابتداءً من Connector/J 8</translation>
+        <translation>استخدم com.mysql.jdbc.Driver، أو %1 بدءًا من Connector/J 8</translation>
     </message>
     <message>
         <source>%1 does not contain the class %2</source>
-        <translation>لا يوجد الصنف %2 في %1</translation>
+        <translation>لا يحتوي %1 على الفئة %2</translation>
     </message>
     <message>
         <source>%1 is too old for %2</source>
-        <translation>%1 أقدم مما يتطلبه %2</translation>
+        <translation>%1 أقدم من أن يعمل مع %2</translation>
     </message>
     <message>
         <source>%1 works with %2</source>
-        <translation>%1 يعمل مع %2</translation>
+        <translation>يعمل %1 مع %2</translation>
     </message>
     <message>
         <source>Access denied for %1 on %2: wrong user or password</source>
-        <translation>لا يسمح %2 بدخول %1: المستخدم أو كلمة المرور خطأ</translation>
+        <translation>رُفض وصول %1 على %2: المستخدم أو كلمة المرور خاطئان</translation>
     </message>
     <message>
         <source>Check both, and whether this user can connect from this computer. Response: %3</source>
-        <translation>تحقق منهما، ومن السماح لهذا الحساب بالاتصال من هذا الجهاز. يقول الخادم: %3</translation>
+        <translation>تحقق من كليهما، ومما إذا كان هذا المستخدم يستطيع الاتصال من هذا الحاسوب. الاستجابة: %3</translation>
     </message>
     <message>
         <source>%1 cannot sign in to %2 with a password</source>
-        <translation>لا يسجّل %1 الدخول إلى %2 بكلمة مرور</translation>
+        <translation>لا يستطيع %1 تسجيل الدخول إلى %2 بكلمة مرور</translation>
     </message>
     <message>
         <source>This user exists only for local sign-in. Create a user with a password for the cluster</source>
-        <translation>يستخدم الحساب تسجيل الدخول الخاص بجهازه. أنشئ مستخدمًا بكلمة مرور للعنقود</translation>
+        <translation>هذا المستخدم مخصص لتسجيل الدخول المحلي فقط. أنشئ للعنقود مستخدمًا بكلمة مرور</translation>
     </message>
     <message>
         <source>%2 does not allow connections from this computer</source>
-        <translation>لا يسمح %2 بدخول أحد من هذا الجهاز</translation>
+        <translation>لا يسمح %2 بالاتصالات من هذا الحاسوب</translation>
     </message>
     <message>
         <source>Create the user for the addresses of all nodes and of this computer: CREATE USER &apos;name&apos;@&apos;address&apos;. Response: %3</source>
-        <translation>أنشئ الحساب لعناوين كل العقد، ولهذا الجهاز لاختباره: CREATE USER &apos;name&apos;@&apos;address&apos;. يقول الخادم: %3</translation>
+        <translation>أنشئ المستخدم لعناوين كل العقد وعنوان هذا الحاسوب: CREATE USER &apos;name&apos;@&apos;address&apos;. الاستجابة: %3</translation>
     </message>
     <message>
         <source>%2 blocks this computer after too many connection errors</source>
-        <translation>يحظر %2 هذا الجهاز بعد كثرة الاتصالات المقطوعة</translation>
+        <translation>يحظر %2 هذا الحاسوب بعد أخطاء اتصال كثيرة</translation>
     </message>
     <message>
         <source>Run FLUSH HOSTS on the server, and increase max_connect_errors</source>
@@ -1488,27 +1488,27 @@
     </message>
     <message>
         <source>%2 has too many connections</source>
-        <translation>لا يقبل %2 مزيدًا من الاتصالات</translation>
+        <translation>عدد الاتصالات على %2 كبير جدًا</translation>
     </message>
     <message>
         <source>Increase max_connections, or the limit of the user. Response: %3</source>
-        <translation>ارفع max_connections أو حد المستخدم. يقول الخادم: %3</translation>
+        <translation>ارفع max_connections، أو حدّ المستخدم. الاستجابة: %3</translation>
     </message>
     <message>
         <source>%1 does not have the privileges on %2: %3</source>
-        <translation>لا يحق لـ %1 ذلك على %2: %3</translation>
+        <translation>لا يملك %1 الامتيازات على %2: %3</translation>
     </message>
     <message>
         <source>Ask an administrator to run GRANT ALL PRIVILEGES ON database.* TO the user</source>
-        <translation>اطلب من مسؤول منح الصلاحية: GRANT ALL PRIVILEGES ON database.* TO المستخدم</translation>
+        <translation>اطلب من أحد المسؤولين تنفيذ GRANT ALL PRIVILEGES ON database.* TO لهذا المستخدم</translation>
     </message>
     <message>
         <source>The password of %1 has an old format that is no longer supported</source>
-        <translation>كلمة مرور %1 بالصيغة القديمة التي لم يعد يقبلها شيء</translation>
+        <translation>كلمة مرور %1 بتنسيق قديم لم يعد مدعومًا</translation>
     </message>
     <message>
         <source>Set the password again with old_passwords=0</source>
-        <translation>عيّن كلمة المرور من جديد مع old_passwords=0</translation>
+        <translation>أعد تعيين كلمة المرور مع old_passwords=0</translation>
     </message>
     <message>
         <source>The password of %1 has expired</source>
@@ -1516,35 +1516,35 @@
     </message>
     <message>
         <source>Set a new password with ALTER USER, without expiry</source>
-        <translation>عيّن كلمة جديدة بالأمر ALTER USER، بلا انتهاء صلاحية</translation>
+        <translation>عيّن كلمة مرور جديدة باستخدام ALTER USER، دون انتهاء صلاحية</translation>
     </message>
     <message>
         <source>The user %1 is locked</source>
-        <translation>الحساب %1 مقفل</translation>
+        <translation>المستخدم %1 مقفل</translation>
     </message>
     <message>
         <source>Unlock it with ALTER USER ... ACCOUNT UNLOCK. Response: %3</source>
-        <translation>افتح قفله بالأمر ALTER USER ... ACCOUNT UNLOCK. يقول الخادم: %3</translation>
+        <translation>افتح قفله باستخدام ALTER USER ... ACCOUNT UNLOCK. الاستجابة: %3</translation>
     </message>
     <message>
         <source>%2 accepts only encrypted connections</source>
-        <translation>لا يقبل %2 إلا الاتصالات المشفّرة</translation>
+        <translation>لا يقبل %2 إلا الاتصالات المشفرة</translation>
     </message>
     <message>
         <source>Remove useSSL=false from the JDBC URL</source>
-        <translation>احذف useSSL=false من خيارات عنوان URL</translation>
+        <translation>أزل useSSL=false من عنوان JDBC URL</translation>
     </message>
     <message>
         <source>%1 uses a sign-in method that is not available here: %3</source>
-        <translation>يسجّل %1 الدخول بطريقة غير متاحة هنا: %3</translation>
+        <translation>يستخدم %1 طريقة تسجيل دخول غير متاحة هنا: %3</translation>
     </message>
     <message>
         <source>%2 requires a sign-in method for %1 that is not secure, or not supported here</source>
-        <translation>يطلب %2 من %1 تسجيل الدخول بطريقة قد تكشف كلمة المرور، أو غير معروفة هنا</translation>
+        <translation>يتطلب %2 للمستخدم %1 طريقة تسجيل دخول غير آمنة، أو غير مدعومة هنا</translation>
     </message>
     <message>
         <source>Set the user&apos;s method to mysql_native_password or caching_sha2_password</source>
-        <translation>أعطِ الحساب mysql_native_password أو caching_sha2_password</translation>
+        <translation>اضبط طريقة المستخدم على mysql_native_password أو caching_sha2_password</translation>
     </message>
     <message>
         <source>The sign-in of %1 was interrupted: %3</source>
@@ -1552,27 +1552,27 @@
     </message>
     <message>
         <source>caching_sha2_password requires TLS, or an RSA key on the server and allowPublicKeyRetrieval=true in the JDBC URL. Or use mysql_native_password for this user</source>
-        <translation>مع caching_sha2_password يحتاج الخادم إلى TLS أو إلى مفتاح RSA الخاص به؛ وعندها يحتاج Connector/J إلى allowPublicKeyRetrieval=true في خيارات عنوان URL. أو أعطِ الحساب mysql_native_password</translation>
+        <translation>تتطلب caching_sha2_password استخدام TLS، أو مفتاح RSA على الخادم مع allowPublicKeyRetrieval=true في عنوان JDBC URL. أو استخدم mysql_native_password لهذا المستخدم</translation>
     </message>
     <message>
         <source>Cannot establish an encrypted connection to %2: %3</source>
-        <translation>تعذر إنشاء اتصال مشفّر مع %2: %3</translation>
+        <translation>يتعذر إنشاء اتصال مشفر مع %2: %3</translation>
     </message>
     <message>
         <source>Check the server&apos;s certificate and tls_version, or add useSSL=false to the JDBC URL</source>
-        <translation>تحقق من شهادة الخادم ومن tls_version، أو اضبط useSSL=false في خيارات عنوان URL</translation>
+        <translation>تحقق من شهادة الخادم ومن tls_version، أو أضف useSSL=false إلى عنوان JDBC URL</translation>
     </message>
     <message>
         <source>%2 is currently not connected to its Galera cluster: %3</source>
-        <translation>%2 ليس الآن جزءًا من عنقود Galera الخاص به: %3</translation>
+        <translation>%2 غير متصل حاليًا بعنقود Galera الخاص به: %3</translation>
     </message>
     <message>
         <source>Reconnect it, or enter another server of that cluster</source>
-        <translation>دعه ينضم من جديد، أو اذكر عقدة أخرى من ذلك العنقود</translation>
+        <translation>أعد توصيله، أو أدخل خادمًا آخر من ذلك العنقود</translation>
     </message>
     <message>
         <source>%2 is shutting down</source>
-        <translation>%2 قيد الإيقاف</translation>
+        <translation>يجري إيقاف تشغيل %2</translation>
     </message>
     <message>
         <source>Start it, then test again</source>
@@ -1580,11 +1580,11 @@
     </message>
     <message>
         <source>%2 is read-only: %3</source>
-        <translation>لا يقبل %2 التغييرات: %3</translation>
+        <translation>%2 للقراءة فقط: %3</translation>
     </message>
     <message>
         <source>Enter the primary server, not a replica, or turn off read_only</source>
-        <translation>اذكر الخادم الأساسي لا نسخة متماثلة، أو أوقف read_only</translation>
+        <translation>أدخل الخادم الأساسي لا نسخة متماثلة، أو عطّل read_only</translation>
     </message>
     <message>
         <source>%2 does not accept the name: %3</source>
@@ -1592,15 +1592,15 @@
     </message>
     <message>
         <source>Use at most 64 letters, digits and underscores</source>
-        <translation>اختر حروفًا لاتينية وأرقامًا وشرطات سفلية، 64 على الأكثر</translation>
+        <translation>استخدم ما لا يزيد على 64 من الأحرف والأرقام والشرطات السفلية</translation>
     </message>
     <message>
         <source>%2 sends an invalid MySQL response: %3</source>
-        <translation>يخالف %2 بروتوكول MySQL: %3</translation>
+        <translation>يرسل %2 استجابة MySQL غير صالحة: %3</translation>
     </message>
     <message>
         <source>Check the port, and proxies or firewalls on the way</source>
-        <translation>تحقق من المنفذ، ومما يقع بين هذا الجهاز والخادم</translation>
+        <translation>تحقق من المنفذ، ومن الخوادم الوكيلة أو جدران الحماية في الطريق</translation>
     </message>
     <message>
         <source>%2 closed the connection</source>
@@ -1608,11 +1608,11 @@
     </message>
     <message>
         <source>Check the error log of the server. Response: %3</source>
-        <translation>راجع سجل أخطاء الخادم. يقول هنا: %3</translation>
+        <translation>راجع سجل أخطاء الخادم. الاستجابة: %3</translation>
     </message>
     <message>
         <source>%1 needs a password on %2</source>
-        <translation>لا يسمح %2 بدخول %1 بلا كلمة مرور</translation>
+        <translation>يحتاج %1 إلى كلمة مرور على %2</translation>
     </message>
     <message>
         <source>Enter the password</source>
@@ -1620,7 +1620,7 @@
     </message>
     <message>
         <source>Response of %2: %3</source>
-        <translation>يقول %2: %3</translation>
+        <translation>استجابة %2: %3</translation>
     </message>
     <message>
         <source>Look up error %1 in the server&apos;s manual</source>
@@ -1640,11 +1640,11 @@
     </message>
     <message>
         <source>Privileges</source>
-        <translation>الصلاحيات</translation>
+        <translation>الامتيازات</translation>
     </message>
     <message>
         <source>Character sets</source>
-        <translation>مجموعات المحارف</translation>
+        <translation>مجموعات الأحرف</translation>
     </message>
     <message>
         <source>Settings</source>
@@ -1660,59 +1660,59 @@
     </message>
     <message>
         <source>%1 responds: %2</source>
-        <translation>%1 يجيب: %2</translation>
+        <translation>يستجيب %1: %2</translation>
     </message>
     <message>
         <source>Turn on TLS on the server, or add useSSL=false to the JDBC URL</source>
-        <translation>شغّل TLS على الخادم، أو اضبط useSSL=false في خيارات عنوان URL</translation>
+        <translation>فعّل TLS على الخادم، أو أضف useSSL=false إلى عنوان JDBC URL</translation>
     </message>
     <message>
         <source>The connection is not encrypted: the server does not support it</source>
-        <translation>تطلب خيارات عنوان URL التشفير، والخادم لا يوفره: تنتقل البيانات مكشوفة</translation>
+        <translation>الاتصال غير مشفر: الخادم لا يدعم التشفير</translation>
     </message>
     <message>
         <source>The connection is not encrypted</source>
-        <translation>لا يوفر الخادم التشفير، ولم يُطلب منه</translation>
+        <translation>الاتصال غير مشفر</translation>
     </message>
     <message>
         <source>The connection ended before this check</source>
-        <translation>لم يصل الاتصال إلى هذه المرحلة</translation>
+        <translation>انتهى الاتصال قبل هذا الفحص</translation>
     </message>
     <message>
         <source>The URL parameters turn off encryption, which the server supports</source>
-        <translation>يوفر الخادم التشفير؛ لكن خيارات عنوان URL توقفه</translation>
+        <translation>تعطّل معاملات URL التشفير، مع أن الخادم يدعمه</translation>
     </message>
     <message>
         <source>Encrypted with %1; the driver also checks the certificate, which this test does not</source>
-        <translation>مشفّر بواسطة %1؛ ويتحقق برنامج التشغيل من الشهادة أيضًا، ولا يتحقق منها هذا الاختبار</translation>
+        <translation>مشفر باستخدام %1؛ يتحقق برنامج التشغيل من الشهادة أيضًا، بخلاف هذا الاختبار</translation>
     </message>
     <message>
         <source>Import it into Java&apos;s truststore on each node, or add verifyServerCertificate=false to the JDBC URL</source>
-        <translation>استوردها إلى مخزن الثقة في Java على كل عقدة، أو أضف verifyServerCertificate=false إلى خيارات عنوان URL</translation>
+        <translation>استوردها إلى مخزن ثقة Java على كل عقدة، أو أضف verifyServerCertificate=false إلى عنوان JDBC URL</translation>
     </message>
     <message>
         <source>Encrypted with %1; the certificate is not checked</source>
-        <translation>مشفّر بواسطة %1؛ ولا يُتحقق من الشهادة</translation>
+        <translation>مشفر باستخدام %1؛ دون التحقق من الشهادة</translation>
     </message>
     <message>
         <source>%1 can sign in only over an encrypted connection</source>
-        <translation>لا يُسمح لـ %1 بتسجيل الدخول إلا عبر اتصال مشفّر</translation>
+        <translation>لا يستطيع %1 تسجيل الدخول إلا عبر اتصال مشفر</translation>
     </message>
     <message>
         <source>Requires the sign-in</source>
-        <translation>يحتاج إلى تسجيل الدخول</translation>
+        <translation>يتطلب تسجيل الدخول</translation>
     </message>
     <message>
         <source>Requires the encryption</source>
-        <translation>يحتاج إلى التشفير</translation>
+        <translation>يتطلب التشفير</translation>
     </message>
     <message>
         <source>Requires the databases</source>
-        <translation>يحتاج إلى قواعد البيانات</translation>
+        <translation>يتطلب قواعد البيانات</translation>
     </message>
     <message>
         <source>Requires the server</source>
-        <translation>يحتاج إلى الخادم</translation>
+        <translation>يتطلب الخادم</translation>
     </message>
     <message>
         <source>%1 and %2</source>
@@ -1720,27 +1720,27 @@
     </message>
     <message>
         <source>The server has %1. Names are case-sensitive. </source>
-        <translation>في الخادم %1، وهو يميّز حالة الأحرف. </translation>
+        <translation>يوجد على الخادم %1. الأسماء حساسة لحالة الأحرف. </translation>
     </message>
     <message>
         <source>%1 are the same database on this server</source>
-        <translation>%1 قاعدة بيانات واحدة على هذا الخادم</translation>
+        <translation>الأسماء %1 تشير إلى قاعدة البيانات نفسها على هذا الخادم</translation>
     </message>
     <message>
         <source>Names are not case-sensitive there (lower_case_table_names is %1). Use different names</source>
-        <translation>لا يميّز حالة الأحرف (قيمة lower_case_table_names هي %1). أعطها أسماء تختلف بغير ذلك</translation>
+        <translation>الأسماء هناك غير حساسة لحالة الأحرف (قيمة lower_case_table_names هي %1). استخدم أسماء مختلفة</translation>
     </message>
     <message>
         <source>%1 of %2 databases are missing, or not visible to %3, who cannot create them: %4</source>
-        <translation>قواعد بيانات غائبة أو مخفية عن %3 (%1 من %2)، ولا يحق له إنشاؤها: %4</translation>
+        <translation>%1 من %2 من قواعد البيانات مفقودة، أو غير مرئية للمستخدم %3 الذي لا يستطيع إنشاءها: %4</translation>
     </message>
     <message>
         <source>Ask an administrator to run the SQL of das-setup databases, and then: GRANT ALL PRIVILEGES ON %1 TO %2</source>
-        <translation>اطلب من مسؤول تنفيذ SQL الذي يعرضه das-setup databases، ثم: GRANT ALL PRIVILEGES ON %1 TO %2</translation>
+        <translation>اطلب من أحد المسؤولين تنفيذ عبارات SQL الناتجة عن das-setup databases، ثم: GRANT ALL PRIVILEGES ON %1 TO %2</translation>
     </message>
     <message>
         <source>%1 of %2 databases are missing: %3</source>
-        <translation>قواعد بيانات غائبة (%1 من %2): %3</translation>
+        <translation>%1 من %2 من قواعد البيانات مفقودة: %3</translation>
     </message>
     <message>
         <source>%1 can create them: das-setup databases PLAN --create</source>
@@ -1748,11 +1748,11 @@
     </message>
     <message>
         <source>%1 has all privileges on every database</source>
-        <translation>يستطيع %1 إنشاء الجداول واستخدامها في كل قاعدة بيانات</translation>
+        <translation>يملك %1 كل الامتيازات على كل قواعد البيانات</translation>
     </message>
     <message>
         <source>%1 needs the privileges %2 on %3</source>
-        <translation>تنقص %1 صلاحيات على %3: %2</translation>
+        <translation>يحتاج %1 إلى الامتيازات %2 على %3</translation>
     </message>
     <message>
         <source>For each of them: GRANT ALL PRIVILEGES ON %1 TO %2</source>
@@ -1760,7 +1760,7 @@
     </message>
     <message>
         <source>%1 nodes with %2 pools of %3 each. </source>
-        <translation>العقد: %1، ولكل منها %2 من مجمعات الاتصالات بسعة %3. </translation>
+        <translation>عدد العقد %1، ولكل منها %2 من مجمّعات الاتصالات سعة كل منها %3. </translation>
     </message>
     <message>
         <source>Set max_connections to %1 in my.cnf</source>
@@ -1768,23 +1768,23 @@
     </message>
     <message>
         <source>Increase MAX_USER_CONNECTIONS of the user to %1</source>
-        <translation>ارفع MAX_USER_CONNECTIONS للحساب إلى %1</translation>
+        <translation>ارفع MAX_USER_CONNECTIONS للمستخدم إلى %1</translation>
     </message>
     <message>
         <source>Before it has tables: ALTER DATABASE %1 CHARACTER SET latin1</source>
-        <translation>قبل أن تحتوي على جداول: ALTER DATABASE %1 CHARACTER SET latin1</translation>
+        <translation>قبل إنشاء جداولها: ALTER DATABASE %1 CHARACTER SET latin1</translation>
     </message>
     <message>
         <source>%1 is %2, but the script of this version expects latin1</source>
-        <translation>مجموعة محارف %1 هي %2؛ وسكربت هذا الإصدار معدّ لـ latin1</translation>
+        <translation>تستخدم %1 مجموعة الأحرف %2، لكن البرنامج النصي لهذا الإصدار يتوقع latin1</translation>
     </message>
     <message>
         <source>Use a server with a simple replica, or the same cluster member for all nodes</source>
-        <translation>استخدم خادمًا له نسخة متماثلة عادية، أو اجعل كل العقد تستخدم عضوًا واحدًا</translation>
+        <translation>استخدم خادمًا له نسخة متماثلة بسيطة، أو عضو العنقود نفسه لكل العقد</translation>
     </message>
     <message>
         <source>MyISAM is disabled on the server, but the stores use it</source>
-        <translation>يعطّل الخادم MyISAM، والمخازن تستخدمه</translation>
+        <translation>MyISAM معطّل على الخادم، لكن المخازن تستخدمه</translation>
     </message>
     <message>
         <source>The server is read-only</source>
@@ -1792,31 +1792,31 @@
     </message>
     <message>
         <source>The server&apos;s clock is %1 ahead of this computer&apos;s</source>
-        <translation>ساعة الخادم متقدمة بمقدار %1 على ساعة هذا الجهاز</translation>
+        <translation>ساعة الخادم متقدمة بمقدار %1 على ساعة هذا الحاسوب</translation>
     </message>
     <message>
         <source>The server&apos;s clock is %1 behind this computer&apos;s</source>
-        <translation>ساعة الخادم متأخرة بمقدار %1 عن ساعة هذا الجهاز</translation>
+        <translation>ساعة الخادم متأخرة بمقدار %1 عن ساعة هذا الحاسوب</translation>
     </message>
     <message>
         <source>sql_mode contains NO_ZERO_DATE, so dbscripts/mysql.sql and -Dsetup fail with error 1067</source>
-        <translation>في sql_mode القيمة NO_ZERO_DATE: يفشل dbscripts/mysql.sql، ومعه -Dsetup، بالخطأ 1067</translation>
+        <translation>يحتوي sql_mode على NO_ZERO_DATE، لذا يفشل dbscripts/mysql.sql و -Dsetup بالخطأ 1067</translation>
     </message>
     <message>
         <source>Run %1 yourself before the first start, and do not use -Dsetup</source>
-        <translation>شغّل %1 يدويًا قبل أول بدء تشغيل وبلا -Dsetup</translation>
+        <translation>شغّل %1 بنفسك قبل أول تشغيل، ولا تستخدم -Dsetup</translation>
     </message>
     <message>
         <source>Run %1 yourself before the first start, after SET SESSION sql_mode=&apos;&apos;. Or remove NO_ZERO_DATE from the server&apos;s sql_mode</source>
-        <translation>شغّل %1 يدويًا في جلسة مع SET SESSION sql_mode=&apos;&apos; قبل أول بدء تشغيل، أو احذف NO_ZERO_DATE من sql_mode في الخادم</translation>
+        <translation>شغّل %1 بنفسك قبل أول تشغيل، بعد تنفيذ SET SESSION sql_mode=&apos;&apos;. أو أزل NO_ZERO_DATE من sql_mode في الخادم</translation>
     </message>
     <message>
         <source>The character sets are correct</source>
-        <translation>مجموعات المحارف مناسبة للسكربتات والفهارس</translation>
+        <translation>مجموعات الأحرف صحيحة</translation>
     </message>
     <message>
         <source>%1 or -Dsetup creates the tables</source>
-        <translation>تأتي الجداول من %1، أو من -Dsetup</translation>
+        <translation>ينشئ %1 أو -Dsetup الجداول</translation>
     </message>
     <message>
         <source>%1 is not a MySQL server: %2</source>
@@ -1828,11 +1828,11 @@
     </message>
     <message>
         <source>%1 is too slow: not finished within %2</source>
-        <translation>%1 يجيب ببطء شديد: لم ينتهِ خلال %2</translation>
+        <translation>%1 بطيء جدًا: لم ينتهِ خلال %2</translation>
     </message>
     <message>
         <source>Check the load of the server, or allow more time for the test</source>
-        <translation>تحقق من حمل الخادم، أو أعطِ الاختبار وقتًا أطول</translation>
+        <translation>تحقق من الحمل على الخادم، أو امنح الاختبار وقتًا أطول</translation>
     </message>
     <message>
         <source>%1 s</source>
@@ -1840,7 +1840,7 @@
     </message>
     <message>
         <source>Not tested</source>
-        <translation>لم يُجرَّب</translation>
+        <translation>لم يُختبر</translation>
     </message>
     <message>
         <source>%1 refuses the connection</source>
@@ -1848,7 +1848,7 @@
     </message>
     <message>
         <source>%1 did not respond within %2</source>
-        <translation>لم يجب %1 خلال %2</translation>
+        <translation>لم يستجب %1 خلال %2</translation>
     </message>
     <message>
         <source>%1 cannot be reached: %2</source>
@@ -1856,11 +1856,11 @@
     </message>
     <message>
         <source>%1 accepts the connection, but does not respond within %2</source>
-        <translation>يقبل %1 الاتصال ثم يظل صامتًا مدة %2</translation>
+        <translation>يقبل %1 الاتصال، لكنه لا يستجيب خلال %2</translation>
     </message>
     <message>
         <source>%1 closes the connection before the %2 handshake</source>
-        <translation>يغلق %1 الاتصال قبل أن يتحدث %2</translation>
+        <translation>يغلق %1 الاتصال قبل مصافحة %2</translation>
     </message>
     <message>
         <source>%1: %2</source>
@@ -1868,19 +1868,19 @@
     </message>
     <message>
         <source>Check the port, and whether the server is running and listens on that address</source>
-        <translation>تحقق من المنفذ، ومن أن الخادم يعمل ويستمع على ذلك العنوان</translation>
+        <translation>تحقق من المنفذ، ومما إذا كان الخادم يعمل ويستمع على ذلك العنوان</translation>
     </message>
     <message>
         <source>Check the address %1, the firewall, and whether the host is running</source>
-        <translation>تحقق من جدار الحماية، ومن أن الجهاز يعمل، ومن العنوان %1</translation>
+        <translation>تحقق من العنوان %1 ومن جدار الحماية، ومما إذا كان المضيف يعمل</translation>
     </message>
     <message>
         <source>Check the port and the load of the server, or allow more time for the test</source>
-        <translation>تحقق من المنفذ وحمل الخادم، أو أعطِ الاختبار وقتًا أطول</translation>
+        <translation>تحقق من المنفذ ومن الحمل على الخادم، أو امنح الاختبار وقتًا أطول</translation>
     </message>
     <message>
         <source>Check the port, and whether the server allows connections from this computer</source>
-        <translation>تحقق من المنفذ، ومن سماح الخادم بدخول هذا الجهاز</translation>
+        <translation>تحقق من المنفذ، ومما إذا كان الخادم يسمح بالاتصالات من هذا الحاسوب</translation>
     </message>
     <message>
         <source>Check host and port</source>
@@ -1888,19 +1888,19 @@
     </message>
     <message>
         <source>it responds with %1</source>
-        <translation>يتحدث %1</translation>
+        <translation>يستجيب بـ %1</translation>
     </message>
     <message>
         <source>response: “%1”</source>
-        <translation>قال «%1»</translation>
+        <translation>الاستجابة: &quot;%1&quot;</translation>
     </message>
     <message>
         <source>it uses another protocol</source>
-        <translation>أرسل بايتات بروتوكول آخر</translation>
+        <translation>يستخدم بروتوكولًا آخر</translation>
     </message>
     <message>
         <source>this computer does not trust its issuer</source>
-        <translation>أصدرتها جهة لا يثق بها هذا الجهاز</translation>
+        <translation>لا يثق هذا الحاسوب بجهة إصدارها</translation>
     </message>
     <message>
         <source>it was issued for another host name</source>
@@ -1920,11 +1920,11 @@
     </message>
     <message>
         <source>Use http:// for this port, or enter the https port</source>
-        <translation>استخدم http:// لهذا المنفذ، أو المنفذ الذي يتحدث https</translation>
+        <translation>استخدم http:// لهذا المنفذ، أو أدخل منفذ https</translation>
     </message>
     <message>
         <source>Use http:// for this port, or enter the port of svnserve, usually 3690</source>
-        <translation>استخدم http:// لهذا المنفذ، أو منفذ svnserve، وهو عادة 3690</translation>
+        <translation>استخدم http:// لهذا المنفذ، أو أدخل منفذ svnserve، وهو عادةً 3690</translation>
     </message>
     <message>
         <source>Use svn:// for this port</source>
@@ -1932,11 +1932,11 @@
     </message>
     <message>
         <source>Check scheme and port. svnserve usually has port 3690, web servers 80 or 443</source>
-        <translation>تحقق من المخطط والمنفذ: يستمع svnserve عادة على 3690، وخوادم الويب على 80 و443</translation>
+        <translation>تحقق من البروتوكول والمنفذ. منفذ svnserve عادةً 3690، ومنفذ خوادم الويب 80 أو 443</translation>
     </message>
     <message>
         <source>%1 does not use %2: %3</source>
-        <translation>%1 لا يتحدث %2: %3</translation>
+        <translation>لا يستخدم %1 البروتوكول %2: %3</translation>
     </message>
     <message>
         <source>Repository</source>
@@ -1960,75 +1960,75 @@
     </message>
     <message>
         <source>The user can commit. The test committed nothing</source>
-        <translation>يحق للمستخدم الإيداع؛ لم يودع الاختبار شيئًا</translation>
+        <translation>يستطيع المستخدم الإيداع. لم يودع الاختبار شيئًا</translation>
     </message>
     <message>
         <source>Not tested: the time was up</source>
-        <translation>لم يُجرَّب: لم يبق وقت</translation>
+        <translation>لم يُختبر: انتهت المهلة</translation>
     </message>
     <message>
         <source>Not tested: no Subversion server responded</source>
-        <translation>لم يُجرَّب: لم يجب أي خادم Subversion</translation>
+        <translation>لم يُختبر: لم يستجب أي خادم Subversion</translation>
     </message>
     <message>
         <source>%1 responds</source>
-        <translation>%1 يجيب</translation>
+        <translation>يستجيب %1</translation>
     </message>
     <message>
         <source>Not tested: the server is not trusted</source>
-        <translation>لم يُجرَّب: لا يُرسل شيء إلى خادم غير موثوق</translation>
+        <translation>لم يُختبر: الخادم غير موثوق به</translation>
     </message>
     <message>
         <source>Not tested: not signed in</source>
-        <translation>لم يُجرَّب: لم يُسجَّل الدخول</translation>
+        <translation>لم يُختبر: لم يتم تسجيل الدخول</translation>
     </message>
     <message>
         <source>Not visible</source>
-        <translation>لم يُرَ: لا يعرض الخادم شيئًا</translation>
+        <translation>غير مرئي</translation>
     </message>
     <message>
         <source>Not tested: cannot read</source>
-        <translation>لم يُجرَّب: تتعذر القراءة</translation>
+        <translation>لم يُختبر: تتعذر القراءة</translation>
     </message>
     <message>
         <source>Not tested: the repository is missing</source>
-        <translation>لم يُجرَّب: لا يوجد مستودع</translation>
+        <translation>لم يُختبر: المستودع مفقود</translation>
     </message>
     <message>
         <source>Committing requires a user</source>
-        <translation>لا يحق لأحد الإيداع بلا تسجيل دخول</translation>
+        <translation>يتطلب الإيداع مستخدمًا</translation>
     </message>
     <message>
         <source>Reading requires a user</source>
-        <translation>لا يحق لأحد القراءة بلا تسجيل دخول</translation>
+        <translation>تتطلب القراءة مستخدمًا</translation>
     </message>
     <message>
         <source>Enter a user of the repository and the password</source>
-        <translation>أدخل أحد مستخدمي المستودع وكلمة المرور</translation>
+        <translation>أدخل أحد مستخدمي المستودع وكلمة مروره</translation>
     </message>
     <message>
         <source>%1 can sign in, but not commit</source>
-        <translation>يسجّل %1 الدخول ولا يحق له الإيداع</translation>
+        <translation>يستطيع %1 تسجيل الدخول، لكن لا يستطيع الإيداع</translation>
     </message>
     <message>
         <source>%1 can sign in, but not read</source>
-        <translation>يسجّل %1 الدخول ولا تحق له القراءة</translation>
+        <translation>يستطيع %1 تسجيل الدخول، لكن لا يستطيع القراءة</translation>
     </message>
     <message>
         <source>Grant %1 read and write access (rw) to the repository&apos;s folder</source>
-        <translation>امنح %1 صلاحية القراءة والكتابة (rw) على مجلد المستودع</translation>
+        <translation>امنح %1 حق القراءة والكتابة (rw) في مجلد المستودع</translation>
     </message>
     <message>
         <source>No repository at %1</source>
-        <translation>لا يوجد مستودع عند %1</translation>
+        <translation>لا يوجد مستودع في %1</translation>
     </message>
     <message>
         <source>Check the path of the URL. It starts with the name of the repository</source>
-        <translation>تحقق من مسار عنوان URL: يبدأ باسم المستودع</translation>
+        <translation>تحقق من المسار في عنوان URL. فهو يبدأ باسم المستودع</translation>
     </message>
     <message>
         <source>A web server, but without Subversion at this URL: %1</source>
-        <translation>خادم ويب، ولا يوجد Subversion عند عنوان URL هذا: %1</translation>
+        <translation>خادم ويب، لكن دون Subversion على عنوان URL هذا: %1</translation>
     </message>
     <message>
         <source>Check host, port and path</source>
@@ -2036,7 +2036,7 @@
     </message>
     <message>
         <source>The server responds with an error: %1</source>
-        <translation>يجيب الخادم بخطأ: %1</translation>
+        <translation>يستجيب الخادم بخطأ: %1</translation>
     </message>
     <message>
         <source>Check the log of the Subversion server</source>
@@ -2044,15 +2044,15 @@
     </message>
     <message>
         <source>Access denied for %1: wrong user or password</source>
-        <translation>رُفض وصول %1: المستخدم أو كلمة المرور خطأ</translation>
+        <translation>رُفض وصول %1: المستخدم أو كلمة المرور خاطئان</translation>
     </message>
     <message>
         <source>Check user and password. Both are case-sensitive</source>
-        <translation>تحقق من المستخدم وكلمة المرور؛ حالة الأحرف مهمة في كليهما</translation>
+        <translation>تحقق من المستخدم وكلمة المرور. كلاهما حساس لحالة الأحرف</translation>
     </message>
     <message>
         <source>The server redirects to %1</source>
-        <translation>يحوّل الخادم إلى %1</translation>
+        <translation>يعيد الخادم التوجيه إلى %1</translation>
     </message>
     <message>
         <source>Enter that URL</source>
@@ -2060,19 +2060,19 @@
     </message>
     <message>
         <source>The certificate is trusted</source>
-        <translation>الشهادة موثوقة</translation>
+        <translation>الشهادة موثوق بها</translation>
     </message>
     <message>
         <source>The certificate is not trusted: %1. Subject %2, issuer %3, valid from %4 until %5, SHA-256 %6, SHA-1 %7</source>
-        <translation>الشهادة غير موثوقة: %1. صاحبها %2، وجهة إصدارها %3، وهي صالحة من %4 إلى %5، SHA-256 %6، SHA-1 %7</translation>
+        <translation>الشهادة غير موثوق بها: %1. الموضوع %2، جهة الإصدار %3، صالحة من %4 حتى %5، SHA-256 %6، SHA-1 %7</translation>
     </message>
     <message>
         <source>Signed in as %1</source>
-        <translation>سُجّل الدخول باسم %1</translation>
+        <translation>تم تسجيل الدخول باسم %1</translation>
     </message>
     <message>
         <source>The server does not require a user so far</source>
-        <translation>لم يطلب الخادم مستخدمًا حتى الآن</translation>
+        <translation>لا يتطلب الخادم مستخدمًا حتى الآن</translation>
     </message>
     <message>
         <source>A repository at revision %1</source>
@@ -2080,7 +2080,7 @@
     </message>
     <message>
         <source>The version of the server is unknown</source>
-        <translation>لا يفصح الخادم عن إصداره</translation>
+        <translation>إصدار الخادم غير معروف</translation>
     </message>
     <message>
         <source>Subversion %1 or later</source>
@@ -2096,11 +2096,7 @@
     </message>
     <message>
         <source>The time of the server is unknown</source>
-        <translation>لا يذكر الخادم وقته</translation>
-    </message>
-    <message>
-        <source>Not tested: the URL is missing</source>
-        <translation>لم يُجرَّب: لا يوجد عنوان URL لتجربته</translation>
+        <translation>وقت الخادم غير معروف</translation>
     </message>
     <message>
         <source>Subversion</source>
@@ -2108,27 +2104,27 @@
     </message>
     <message>
         <source>svn+ssh is not supported. The servers support http, https and svn</source>
-        <translation>لا يعمل svn+ssh: عميل Subversion في الخوادم يتحدث http وhttps وsvn</translation>
+        <translation>svn+ssh غير مدعوم. تدعم الخوادم http وhttps وsvn</translation>
     </message>
     <message>
         <source>Enter an https URL of the repository</source>
-        <translation>وفّر المستودع عبر https وأدخل عنوان URL ذاك</translation>
+        <translation>أدخل عنوان URL للمستودع ببروتوكول https</translation>
     </message>
     <message>
         <source>file:// is a folder on one host. Each node would have its own</source>
-        <translation>تشير file:// إلى مجلد على جهاز واحد: سيكون لكل عقدة مجلدها</translation>
+        <translation>يشير file:// إلى مجلد على مضيف واحد. سيكون لكل عقدة مجلدها الخاص</translation>
     </message>
     <message>
         <source>Enter an https or svn URL of the repository</source>
-        <translation>وفّر المستودع عبر https أو svn وأدخل عنوان URL ذاك</translation>
+        <translation>أدخل عنوان URL للمستودع ببروتوكول https أو svn</translation>
     </message>
     <message>
         <source>The repository URL has no scheme</source>
-        <translation>عنوان URL للمستودع بلا مخطط</translation>
+        <translation>عنوان URL للمستودع بلا بروتوكول</translation>
     </message>
     <message>
         <source>Subversion does not support %1://</source>
-        <translation>لا يعرف Subversion المخطط %1://</translation>
+        <translation>لا يدعم Subversion البروتوكول %1://</translation>
     </message>
     <message>
         <source>Enter a URL that starts with http://, https:// or svn://</source>
@@ -2136,7 +2132,7 @@
     </message>
     <message>
         <source>The URL is not valid</source>
-        <translation>هذا ليس عنوان URL</translation>
+        <translation>عنوان URL غير صالح</translation>
     </message>
     <message>
         <source>Enter the URL of your repository</source>
@@ -2144,11 +2140,11 @@
     </message>
     <message>
         <source>The repository URL has no host</source>
-        <translation>عنوان URL للمستودع لا يذكر مضيفًا</translation>
+        <translation>عنوان URL للمستودع بلا مضيف</translation>
     </message>
     <message>
         <source>This is the example URL of the product pack</source>
-        <translation>هذا عنوان URL من carbon.xml الأصلي، ولا يؤدي إلى شيء</translation>
+        <translation>هذا عنوان URL الوارد مثالًا في حزمة المنتج</translation>
     </message>
     <message>
         <source>The repository URL has the port 0</source>
@@ -2160,7 +2156,7 @@
     </message>
     <message>
         <source>Remove it. User and password have their own fields</source>
-        <translation>احذفه: للمستخدم وكلمة المرور موضعان خاصان</translation>
+        <translation>أزله. للمستخدم وكلمة المرور حقلان خاصان بهما</translation>
     </message>
     <message>
         <source>Cluster membership (Hazelcast)</source>
@@ -2168,15 +2164,15 @@
     </message>
     <message>
         <source>is not a regular file</source>
-        <translation>ليس ملفًا بل مجلد أو أنبوب أو جهاز</translation>
+        <translation>ليس ملفًا عاديًا</translation>
     </message>
     <message>
         <source>cannot be replaced</source>
-        <translation>يتعذر وضعه في مكانه</translation>
+        <translation>يتعذر استبداله</translation>
     </message>
     <message>
         <source>fully distributed</source>
-        <translation>موزّع بالكامل</translation>
+        <translation>موزَّع بالكامل</translation>
     </message>
     <message>
         <source>minimum high availability</source>
@@ -2184,39 +2180,7 @@
     </message>
     <message>
         <source>custom</source>
-        <translation>مخصّص</translation>
-    </message>
-    <message>
-        <source>1 node</source>
-        <translation>عقدة واحدة</translation>
-    </message>
-    <message>
-        <source>%1 nodes</source>
-        <translation>%1 من العقد</translation>
-    </message>
-    <message>
-        <source>1 error</source>
-        <translation>خطأ واحد</translation>
-    </message>
-    <message>
-        <source>%1 errors</source>
-        <translation>%1 من الأخطاء</translation>
-    </message>
-    <message>
-        <source>1 warning</source>
-        <translation>تحذير واحد</translation>
-    </message>
-    <message>
-        <source>%1 warnings</source>
-        <translation>%1 من التحذيرات</translation>
-    </message>
-    <message>
-        <source>1 hint</source>
-        <translation>تلميح واحد</translation>
-    </message>
-    <message>
-        <source>%1 hints</source>
-        <translation>%1 من التلميحات</translation>
+        <translation>مخصص</translation>
     </message>
     <message>
         <source>Receiver</source>
@@ -2224,11 +2188,11 @@
     </message>
     <message>
         <source>Indexer</source>
-        <translation>مفهرِس</translation>
+        <translation>مفهرس</translation>
     </message>
     <message>
         <source>Analyzer</source>
-        <translation>محلِّل</translation>
+        <translation>محلل</translation>
     </message>
     <message>
         <source>Dashboard</source>
@@ -2240,11 +2204,11 @@
     </message>
     <message>
         <source>Indexers</source>
-        <translation>المفهرِسات</translation>
+        <translation>المفهرسات</translation>
     </message>
     <message>
         <source>Analyzers</source>
-        <translation>المحلِّلات</translation>
+        <translation>المحللات</translation>
     </message>
     <message>
         <source>All roles</source>
@@ -2260,7 +2224,7 @@
     </message>
     <message>
         <source>Binary</source>
-        <translation>Binary</translation>
+        <translation>ثنائي</translation>
     </message>
     <message>
         <source>HA sync</source>
@@ -2272,15 +2236,7 @@
     </message>
     <message>
         <source>Spark web UI</source>
-        <translation>صفحات Spark</translation>
-    </message>
-    <message>
-        <source>1 database</source>
-        <translation>قاعدة بيانات واحدة</translation>
-    </message>
-    <message>
-        <source>%1 databases</source>
-        <translation>%1 من قواعد البيانات</translation>
+        <translation>واجهة ويب Spark</translation>
     </message>
     <message>
         <source>warning</source>
@@ -2292,15 +2248,15 @@
     </message>
     <message>
         <source>not tested</source>
-        <translation>لم يُختبر</translation>
+        <translation>لم تُختبر</translation>
     </message>
     <message>
         <source>Switch to Custom</source>
-        <translation>استخدم النمط المخصّص</translation>
+        <translation>بدّل إلى النمط المخصص</translation>
     </message>
     <message>
         <source>&quot;%1&quot; is not supported</source>
-        <translation>«%1» غير مدعوم</translation>
+        <translation>&quot;%1&quot; غير مدعوم</translation>
     </message>
     <message>
         <source>DAS Setup does not support this product.</source>
@@ -2308,7 +2264,7 @@
     </message>
     <message>
         <source>%1 does not support the pattern %2</source>
-        <translation>لا يتوفر %1 بالنمط %2</translation>
+        <translation>لا يدعم %1 النمط %2</translation>
     </message>
     <message>
         <source>Its guides describe other patterns.</source>
@@ -2316,35 +2272,35 @@
     </message>
     <message>
         <source>Switch to %1</source>
-        <translation>استخدم النمط %1</translation>
+        <translation>بدّل إلى %1</translation>
     </message>
     <message>
         <source>The product pack is missing</source>
-        <translation>حزمة المنتج ناقصة</translation>
+        <translation>حزمة المنتج مفقودة</translation>
     </message>
     <message>
         <source>Bundles are created from it.</source>
-        <translation>منها تُنشأ الرزم.</translation>
+        <translation>تُنشأ الرزم منها.</translation>
     </message>
     <message>
         <source>Choose the zip or folder of the product pack</source>
-        <translation>حدّد مجلد الحزمة أو ملف zip الخاص بها</translation>
+        <translation>اختر ملف zip لحزمة المنتج أو مجلدها</translation>
     </message>
     <message>
         <source>The cluster has no nodes</source>
-        <translation>لا عقد في العنقود</translation>
+        <translation>لا يحتوي العنقود على عقد</translation>
     </message>
     <message>
         <source>Add the nodes of the cluster</source>
-        <translation>أضف عقده</translation>
+        <translation>أضف عقد العنقود</translation>
     </message>
     <message>
         <source>%1 is the only well-known member</source>
-        <translation>%1 هي العضو المعروف الوحيد</translation>
+        <translation>%1 هي العضو المعروف (well-known) الوحيد</translation>
     </message>
     <message>
         <source>If it is down, no node can join.</source>
-        <translation>ما دامت متوقفة، لا تستطيع أي عقدة الانضمام.</translation>
+        <translation>إذا توقفت، فلن تستطيع أي عقدة الانضمام.</translation>
     </message>
     <message>
         <source>Add a second node</source>
@@ -2352,39 +2308,39 @@
     </message>
     <message>
         <source>If all of them are down, no node can join.</source>
-        <translation>ما دامت كلها متوقفة، لا تستطيع أي عقدة الانضمام.</translation>
+        <translation>إذا توقفت كلها، فلن تستطيع أي عقدة الانضمام.</translation>
     </message>
     <message>
         <source>Let each node list all others</source>
-        <translation>اجعل كل عقدة تذكر كل العقد الأخرى</translation>
+        <translation>اجعل كل عقدة تدرج كل العقد الأخرى</translation>
     </message>
     <message>
         <source>In %1, Spark cannot read encrypted passwords.</source>
-        <translation>تقرأ منفّذات Spark (executors) على %1 ذلك الملف بلا Secure Vault.</translation>
+        <translation>في %1، لا يستطيع Spark قراءة كلمات المرور المشفرة.</translation>
     </message>
     <message>
         <source>Allow only the server&apos;s user to read that file</source>
-        <translation>اسمح لحساب الخادم وحده بقراءة ذلك الملف</translation>
+        <translation>اسمح لمستخدم الخادم وحده بقراءة ذلك الملف</translation>
     </message>
     <message>
         <source>Each of %1 nodes has all others as well-known members</source>
-        <translation>كل عقدة من العقد (%1) تذكر كل العقد الأخرى</translation>
+        <translation>تدرج كل عقدة من العقد (%1) كل العقد الأخرى ضمن الأعضاء المعروفين</translation>
     </message>
     <message>
         <source>Each new node changes a file on all others. Receivers start first, so they can be the only well-known members.</source>
-        <translation>كل عقدة جديدة تغيّر ملفًا عليها كلها. يمكن أن تكون المستقبِلات، وهي أول ما يبدأ، الأعضاء المعروفين الوحيدين: عن طريقها تُعرف العقد الأخرى، ما دام مستقبِل واحد يعمل عند بدء تشغيل أي عقدة.</translation>
+        <translation>كل عقدة جديدة تغيّر ملفًا على كل العقد الأخرى. تبدأ المستقبِلات أولًا، لذا يمكن قصر الأعضاء المعروفين عليها.</translation>
     </message>
     <message>
         <source>List only the receivers</source>
-        <translation>اذكر المستقبِلات فقط</translation>
+        <translation>أدرج المستقبِلات فقط</translation>
     </message>
     <message>
         <source>The cluster needs every role at least once.</source>
-        <translation>يحتاج العنقود إلى كل دور مرة على الأقل.</translation>
+        <translation>يحتاج العنقود إلى كل دور مرة واحدة على الأقل.</translation>
     </message>
     <message>
         <source>Give a node the role %1</source>
-        <translation>أعطِ إحدى العقد الدور %1</translation>
+        <translation>أسند الدور %1 إلى إحدى العقد</translation>
     </message>
     <message>
         <source>%1 has no role</source>
@@ -2392,11 +2348,11 @@
     </message>
     <message>
         <source>It would do nothing.</source>
-        <translation>ستبدأ ولا تفعل شيئًا.</translation>
+        <translation>لن تؤدي أي عمل.</translation>
     </message>
     <message>
         <source>Choose a role</source>
-        <translation>اختر ما تفعله</translation>
+        <translation>اختر دورًا</translation>
     </message>
     <message>
         <source>%1 has several roles</source>
@@ -2404,11 +2360,11 @@
     </message>
     <message>
         <source>In a fully distributed cluster, each node has one role.</source>
-        <translation>النمط الموزّع بالكامل يعني دورًا واحدًا لكل عقدة.</translation>
+        <translation>في العنقود الموزَّع بالكامل، لكل عقدة دور واحد.</translation>
     </message>
     <message>
         <source>If it fails, no other node takes over.</source>
-        <translation>ما دامت متوقفة، لا يؤدي أحد عملها.</translation>
+        <translation>إذا تعطلت، فلن تحل محلها أي عقدة أخرى.</translation>
     </message>
     <message>
         <source>Only one receiver node</source>
@@ -2416,39 +2372,39 @@
     </message>
     <message>
         <source>If it fails, events are lost.</source>
-        <translation>إذا تعطل، تُفقد الأحداث.</translation>
+        <translation>إذا تعطلت، فُقدت الأحداث.</translation>
     </message>
     <message>
         <source>Add a second receiver node</source>
-        <translation>أضف مستقبِلًا ثانيًا</translation>
+        <translation>أضف عقدة مستقبِل ثانية</translation>
     </message>
     <message>
         <source>HA mode supports two receivers; this plan has %1</source>
-        <translation>عدد المستقبِلات %1؛ ووضع HA لا يعرف إلا اثنين</translation>
+        <translation>يدعم وضع HA مستقبِلين اثنين؛ وفي هذه الخطة %1</translation>
     </message>
     <message>
         <source>%1 and %2 process events in HA mode. The other receivers publish each event again.</source>
-        <translation>تشغّل %1 و%2 معالج الأحداث في وضع HA. ويبقى على العقد الأخرى في الوضع المنفرد، فتنشر خطط التنفيذ الفورية هناك كل حدث مرة أخرى.</translation>
+        <translation>تعالج %1 و%2 الأحداث في وضع HA. أما المستقبِلات الأخرى فتنشر كل حدث مرة أخرى.</translation>
     </message>
     <message>
         <source>Use two receivers, or do not deploy real-time plans</source>
-        <translation>أبقِ مستقبِلين، أو لا تنشر خطط تنفيذ فورية</translation>
+        <translation>استخدم مستقبِلين اثنين، أو لا تنشر خطط تنفيذ فورية</translation>
     </message>
     <message>
         <source>%1 indexers for %2 shards</source>
-        <translation>عدد المفهرِسات %1 وعدد أجزاء الفهرس (shards) %2</translation>
+        <translation>عدد المفهرسات %1 وعدد أجزاء الفهرس %2</translation>
     </message>
     <message>
         <source>Indexers without a shard are idle. The number of shards cannot change after the first start.</source>
-        <translation>المفهرِس الذي ليس له جزء لا عمل له. ولا يمكن تغيير عدد الأجزاء بعد أول بدء تشغيل.</translation>
+        <translation>تبقى المفهرسات التي بلا جزء فهرس خاملة. لا يمكن تغيير عدد الأجزاء بعد أول تشغيل.</translation>
     </message>
     <message>
         <source>Use %1 indexers, or increase shardCount in analytics-config.xml of the product pack</source>
-        <translation>أبقِ %1 من المفهرِسات، أو ارفع shardCount في analytics-config.xml في حزمة المنتج</translation>
+        <translation>اجعل عدد المفهرسات %1، أو ارفع shardCount في analytics-config.xml بحزمة المنتج</translation>
     </message>
     <message>
         <source>Minimum high availability needs exactly two nodes; this plan has %1</source>
-        <translation>للحد الأدنى من التوافر العالي عقدتان، وعدد عقد هذه الخطة %1</translation>
+        <translation>يتطلب الحد الأدنى من التوافر العالي عقدتين بالضبط؛ وفي هذه الخطة %1</translation>
     </message>
     <message>
         <source>%1 does not have all four roles</source>
@@ -2456,43 +2412,43 @@
     </message>
     <message>
         <source>In minimum high availability, each node has all roles.</source>
-        <translation>في الحد الأدنى من التوافر العالي تفعل كل عقدة كل شيء.</translation>
+        <translation>في الحد الأدنى من التوافر العالي، لكل عقدة كل الأدوار.</translation>
     </message>
     <message>
         <source>Give it all four roles</source>
-        <translation>أعطها الأدوار الأربعة كلها</translation>
+        <translation>أسند إليها الأدوار الأربعة كلها</translation>
     </message>
     <message>
         <source>Two nodes risk a split brain</source>
-        <translation>عقدتان معرضتان لانقسام العنقود (split brain)</translation>
+        <translation>مع عقدتين يوجد خطر انقسام العنقود (split brain)</translation>
     </message>
     <message>
         <source>If the network between them fails, both become active and publish each event twice.</source>
-        <translation>عندما تنقطع الشبكة بينهما تصبح كلتاهما نشطة وتنشران كل حدث مرتين.</translation>
+        <translation>إذا تعطلت الشبكة بينهما، أصبحت كلتاهما نشطة ونُشر كل حدث مرتين.</translation>
     </message>
     <message>
         <source>Restart one of them after a network failure</source>
-        <translation>أعد تشغيل إحداهما بعد انقطاع الشبكة</translation>
+        <translation>أعد تشغيل إحداهما بعد أي عطل في الشبكة</translation>
     </message>
     <message>
         <source>%1 uses the ports of the integrator</source>
-        <translation>للعقدة %1 منافذ المُدمِج</translation>
+        <translation>تستخدم %1 منافذ خادم التكامل</translation>
     </message>
     <message>
         <source>The product pack has port offset %1, so that both servers can run on one host.</source>
-        <translation>إزاحة الحزمة %1، ليتمكن خادماها من العمل على جهاز واحد.</translation>
+        <translation>إزاحة المنافذ في حزمة المنتج %1، كي يعمل الخادمان على مضيف واحد.</translation>
     </message>
     <message>
         <source>Use port offset %1</source>
-        <translation>استخدم الإزاحة %1</translation>
+        <translation>استخدم إزاحة المنافذ %1</translation>
     </message>
     <message>
         <source>The cluster domain is missing</source>
-        <translation>العنقود بلا نطاق</translation>
+        <translation>نطاق العنقود مفقود</translation>
     </message>
     <message>
         <source>Nodes with the same domain form a cluster.</source>
-        <translation>تجد العقد بعضها بعضًا باسمه.</translation>
+        <translation>تشكّل العقد ذات النطاق نفسه عنقودًا.</translation>
     </message>
     <message>
         <source>Use wso2.das.domain</source>
@@ -2500,47 +2456,47 @@
     </message>
     <message>
         <source>The domain &quot;%1&quot; contains spaces</source>
-        <translation>يحتوي النطاق «%1» على مسافات</translation>
+        <translation>يحتوي النطاق &quot;%1&quot; على مسافات</translation>
     </message>
     <message>
         <source>It must be identical on every node.</source>
-        <translation>هو اسم مجموعة ويجب أن يكون واحدًا على كل عقدة، بمسافاته نفسها.</translation>
+        <translation>يجب أن يكون متطابقًا على كل العقد.</translation>
     </message>
     <message>
         <source>Remove the spaces</source>
-        <translation>احذف المسافات</translation>
+        <translation>أزل المسافات</translation>
     </message>
     <message>
         <source>The name of the database &quot;%1&quot; is missing</source>
-        <translation>قاعدة البيانات «%1» بلا اسم</translation>
+        <translation>اسم قاعدة البيانات &quot;%1&quot; مفقود</translation>
     </message>
     <message>
         <source>The database of the event store is missing</source>
-        <translation>مخزن الأحداث بلا قاعدة بيانات</translation>
+        <translation>قاعدة بيانات مخزن الأحداث مفقودة</translation>
     </message>
     <message>
         <source>By default, it is a file on each node that other nodes cannot read.</source>
-        <translation>القاعدة الأصلية ملف على كل عقدة لا تراه العقد الأخرى.</translation>
+        <translation>هي افتراضيًا ملف على كل عقدة لا تستطيع العقد الأخرى قراءته.</translation>
     </message>
     <message>
         <source>&quot;%1&quot; is not a valid database name</source>
-        <translation>لا يصلح «%1» اسمًا لقاعدة بيانات</translation>
+        <translation>&quot;%1&quot; ليس اسم قاعدة بيانات صالحًا</translation>
     </message>
     <message>
         <source>Use at most 64 letters, digits, underscores, hyphens and $.</source>
-        <translation>الحروف اللاتينية والأرقام والشرطة السفلية والشرطة و$، 64 على الأكثر، لا تحتاج إلى علامات اقتباس.</translation>
+        <translation>استخدم ما لا يزيد على 64 من الأحرف والأرقام والشرطات السفلية والواصلات والرمز $.</translation>
     </message>
     <message>
         <source>%1 and %2 use the same database, %3</source>
-        <translation>%1 و%2 قاعدة بيانات واحدة، %3</translation>
+        <translation>يستخدم %1 و%2 قاعدة البيانات نفسها، %3</translation>
     </message>
     <message>
         <source>You cannot back up or move them separately.</source>
-        <translation>هذا يعمل، لكن لم يعد ممكنًا نسخها احتياطيًا أو نقلها أو إفراغها كل على حدة.</translation>
+        <translation>لا يمكنك نسخهما احتياطيًا أو نقلهما كلٌّ على حدة.</translation>
     </message>
     <message>
         <source>Enter the host name or address of the database server</source>
-        <translation>أدخل عنوانه أو اسم مضيفه</translation>
+        <translation>أدخل اسم مضيف خادم قاعدة البيانات أو عنوانه</translation>
     </message>
     <message>
         <source>Enter only the host</source>
@@ -2548,15 +2504,15 @@
     </message>
     <message>
         <source>&quot;%1&quot; is not a valid host</source>
-        <translation>«%1» ليس مضيفًا</translation>
+        <translation>&quot;%1&quot; ليس مضيفًا صالحًا</translation>
     </message>
     <message>
         <source>Enter a host name or an IP address, without a port.</source>
-        <translation>أدخل اسم مضيف أو عنوان IP بلا منفذ.</translation>
+        <translation>أدخل اسم مضيف أو عنوان IP، دون منفذ.</translation>
     </message>
     <message>
         <source>%1 is a different host on each node</source>
-        <translation>%1 جهاز مختلف على كل عقدة</translation>
+        <translation>يشير %1 إلى مضيف مختلف على كل عقدة</translation>
     </message>
     <message>
         <source>Enter the server&apos;s address, as seen from the nodes</source>
@@ -2564,123 +2520,123 @@
     </message>
     <message>
         <source>%1 is not a valid port</source>
-        <translation>%1 ليس منفذًا</translation>
+        <translation>%1 ليس منفذًا صالحًا</translation>
     </message>
     <message>
         <source>Enter a port from 1 to 65535.</source>
-        <translation>تتراوح المنافذ بين 1 و65535.</translation>
+        <translation>أدخل منفذًا من 1 إلى 65535.</translation>
     </message>
     <message>
         <source>All datasources sign in as this user.</source>
-        <translation>به يسجّل كل مصدر بيانات الدخول.</translation>
+        <translation>تسجّل كل مصادر البيانات الدخول بهذا المستخدم.</translation>
     </message>
     <message>
         <source>The URL parameters contain a password</source>
-        <translation>تحتوي خيارات عنوان URL على كلمة مرور</translation>
+        <translation>تحتوي معاملات URL على كلمة مرور</translation>
     </message>
     <message>
         <source>It would be visible in the plan and in logs.</source>
-        <translation>ستظهر في الخطة وفي كل فرق وفي سجلات الخوادم.</translation>
+        <translation>ستكون ظاهرة في الخطة وفي السجلات.</translation>
     </message>
     <message>
         <source>Remove it</source>
-        <translation>احذفها</translation>
+        <translation>أزل ذلك</translation>
     </message>
     <message>
         <source>The URL parameters start with &quot;%1&quot;</source>
-        <translation>تبدأ خيارات عنوان URL بـ «%1»</translation>
+        <translation>تبدأ معاملات URL بـ &quot;%1&quot;</translation>
     </message>
     <message>
         <source>DAS Setup adds the &quot;?&quot; itself.</source>
-        <translation>تُضاف «?» إلى عنوان URL تلقائيًا.</translation>
+        <translation>يضيف DAS Setup العلامة &quot;?&quot; بنفسه.</translation>
     </message>
     <message>
         <source>The URL parameters contain &quot;&amp;amp;&quot;</source>
-        <translation>تحتوي خيارات عنوان URL على «&amp;amp;»</translation>
+        <translation>تحتوي معاملات URL على &quot;&amp;amp;&quot;</translation>
     </message>
     <message>
         <source>DAS Setup escapes values itself.</source>
-        <translation>تُهرَّب القيم عند كتابتها؛ وستُهرَّب هذه مرتين.</translation>
+        <translation>يرمّز DAS Setup الأحرف الخاصة في القيم بنفسه.</translation>
     </message>
     <message>
         <source>Use a plain &amp;</source>
-        <translation>استخدم &amp; مجردة</translation>
+        <translation>استخدم العلامة &amp; وحدها</translation>
     </message>
     <message>
         <source>&quot;%1&quot; is not a URL parameter</source>
-        <translation>«%1» ليس خيارًا لعنوان URL</translation>
+        <translation>&quot;%1&quot; ليس معامل URL</translation>
     </message>
     <message>
         <source>Write parameters as key=value, separated by &amp;.</source>
-        <translation>الخيارات بالصيغة key=value، وتفصل بينها &amp;.</translation>
+        <translation>اكتب المعاملات بالصيغة key=value، وافصل بينها بالعلامة &amp;.</translation>
     </message>
     <message>
         <source>Correct or remove it</source>
-        <translation>صحّحه أو احذفه</translation>
+        <translation>صحّحه أو أزله</translation>
     </message>
     <message>
         <source>%1 is not a class of Connector/J</source>
-        <translation>%1 ليس صنفًا من Connector/J</translation>
+        <translation>%1 ليست من فئات Connector/J</translation>
     </message>
     <message>
         <source>Use %1, or %2 from Connector/J 8 on.</source>
-        <translation>الصنف هو %1، و%2 ابتداءً من Connector/J 8.</translation>
+        <translation>استخدم %1، أو %2 بدءًا من Connector/J 8.</translation>
     </message>
     <message>
         <source>Use %1. The old name still works, but logs a warning.</source>
-        <translation>هو %1. ما زال الاسم القديم يعمل ويسجّل تحذيرًا.</translation>
+        <translation>استخدم %1. لا يزال الاسم القديم يعمل، لكنه يسجّل تحذيرًا.</translation>
     </message>
     <message>
         <source>No datasource could connect.</source>
-        <translation>لن يُفتح أي مصدر بيانات.</translation>
+        <translation>لن يتمكن أي مصدر بيانات من الاتصال.</translation>
     </message>
     <message>
         <source>&quot;%1&quot; is not a jar file</source>
-        <translation>«%1» ليس ملف jar</translation>
+        <translation>&quot;%1&quot; ليس ملف jar</translation>
     </message>
     <message>
         <source>Connector/J is often downloaded as an archive that contains the jar file.</source>
-        <translation>يُنزَّل Connector/J غالبًا كأرشيف يحتوي على ملف jar.</translation>
+        <translation>كثيرًا ما يُنزَّل Connector/J في أرشيف يحتوي على ملف jar.</translation>
     </message>
     <message>
         <source>Choose the jar file itself</source>
-        <translation>حدّد ملف jar نفسه</translation>
+        <translation>اختر ملف jar نفسه</translation>
     </message>
     <message>
         <source>The name of %1 is missing</source>
-        <translation>%1 بلا معرّف</translation>
+        <translation>اسم %1 مفقود</translation>
     </message>
     <message>
         <source>&quot;%1&quot; is not a valid node name</source>
-        <translation>لا يصلح «%1» معرّفًا</translation>
+        <translation>&quot;%1&quot; ليس اسم عقدة صالحًا</translation>
     </message>
     <message>
         <source>Use at most 64 letters, digits, dots, underscores and hyphens. Start with a letter or digit.</source>
-        <translation>استخدم 64 حرفًا أو رقمًا أو نقطة أو شرطة سفلية أو واصلة على الأكثر. ابدأ بحرف أو رقم.</translation>
+        <translation>استخدم ما لا يزيد على 64 من الأحرف والأرقام والنقاط والشرطات السفلية والواصلات. ابدأ بحرف أو رقم.</translation>
     </message>
     <message>
         <source>Rename it to %1</source>
-        <translation>سمّها %1</translation>
+        <translation>غيّر اسمها إلى %1</translation>
     </message>
     <message>
         <source>Two nodes have the name %1</source>
-        <translation>عقدتان باسم %1</translation>
+        <translation>تحمل عقدتان الاسم %1</translation>
     </message>
     <message>
         <source>Their bundles would have the same name.</source>
-        <translation>سيكون لرزمتيهما اسم واحد.</translation>
+        <translation>ستحمل رزمتاهما الاسم نفسه.</translation>
     </message>
     <message>
         <source>Rename the second one to %1</source>
-        <translation>سمّ الثانية %1</translation>
+        <translation>غيّر اسم الثانية إلى %1</translation>
     </message>
     <message>
         <source>The address of %1 is missing</source>
-        <translation>%1 بلا عنوان</translation>
+        <translation>عنوان %1 مفقود</translation>
     </message>
     <message>
         <source>The other nodes connect to this address.</source>
-        <translation>يعطيه Hazelcast للعقد الأخرى لتصل إلى هذه العقدة.</translation>
+        <translation>تتصل العقد الأخرى بهذا العنوان.</translation>
     </message>
     <message>
         <source>Enter the IPv4 address of the node</source>
@@ -2688,23 +2644,23 @@
     </message>
     <message>
         <source>%1 has the loopback address %2</source>
-        <translation>عنوان %1 هو عنوان الاسترجاع %2</translation>
+        <translation>تستخدم %1 عنوان الاسترجاع (loopback) %2</translation>
     </message>
     <message>
         <source>Other nodes cannot reach it there.</source>
-        <translation>كل عقدة أخرى تُعطى هذا العنوان تتصل بنفسها.</translation>
+        <translation>لا تستطيع العقد الأخرى الوصول إليها عبره.</translation>
     </message>
     <message>
         <source>Enter an address that the other nodes can reach</source>
-        <translation>أدخل العنوان الذي تصل به العقد الأخرى إليها</translation>
+        <translation>أدخل عنوانًا تستطيع العقد الأخرى الوصول إليه</translation>
     </message>
     <message>
         <source>%1 is not the address of a single node</source>
-        <translation>%1 ليس عنوان عقدة واحدة</translation>
+        <translation>%1 ليس عنوان عقدة مفردة</translation>
     </message>
     <message>
         <source>Other nodes cannot connect to it.</source>
-        <translation>يُعطى للعقد الأخرى كما هو، ولا يؤدي إلى شيء.</translation>
+        <translation>لا تستطيع العقد الأخرى الاتصال به.</translation>
     </message>
     <message>
         <source>Enter the node&apos;s own address</source>
@@ -2712,15 +2668,15 @@
     </message>
     <message>
         <source>&quot;%1&quot; is not an IP address</source>
-        <translation>«%1» ليس عنوان IP</translation>
+        <translation>&quot;%1&quot; ليس عنوان IP</translation>
     </message>
     <message>
         <source>The host name of %1 is missing</source>
-        <translation>%1 بلا اسم مضيف</translation>
+        <translation>اسم مضيف %1 مفقود</translation>
     </message>
     <message>
         <source>Users and clients reach the node by this name.</source>
-        <translation>يتطلب carbon.xml الاسم الذي يصل به المستخدمون والعملاء إلى العقدة.</translation>
+        <translation>يصل المستخدمون والعملاء إلى العقدة بهذا الاسم.</translation>
     </message>
     <message>
         <source>Use its address</source>
@@ -2728,11 +2684,11 @@
     </message>
     <message>
         <source>The management host name of %1 is missing</source>
-        <translation>%1 بلا اسم مضيف للإدارة</translation>
+        <translation>اسم مضيف الإدارة لـ %1 مفقود</translation>
     </message>
     <message>
         <source>It is the host name of the management console.</source>
-        <translation>هو اسم وحدة تحكم الإدارة الخاصة بها.</translation>
+        <translation>هو اسم مضيف وحدة تحكم الإدارة.</translation>
     </message>
     <message>
         <source>Use its host name</source>
@@ -2740,11 +2696,11 @@
     </message>
     <message>
         <source>&quot;%1&quot; is not a valid host name</source>
-        <translation>«%1» ليس اسم مضيف</translation>
+        <translation>&quot;%1&quot; ليس اسم مضيف صالحًا</translation>
     </message>
     <message>
         <source>Use only letters, digits, hyphens and dots.</source>
-        <translation>يتكوّن اسم المضيف من حروف لاتينية وأرقام وشرطات ونقاط؛ بلا مخطط ولا منفذ ولا شرطة سفلية.</translation>
+        <translation>استخدم الأحرف والأرقام والواصلات والنقاط فقط.</translation>
     </message>
     <message>
         <source>Enter a host name</source>
@@ -2752,55 +2708,55 @@
     </message>
     <message>
         <source>%1 and %2 have the same host name, %3</source>
-        <translation>للعقدتين %1 و%2 اسم المضيف %3</translation>
+        <translation>للعقدتين %1 و%2 اسم المضيف نفسه، %3</translation>
     </message>
     <message>
         <source>The installation folder of %1 is missing</source>
-        <translation>%1 بلا مجلد تثبيت</translation>
+        <translation>مجلد تثبيت %1 مفقود</translation>
     </message>
     <message>
         <source>Enter the folder that contains its product pack</source>
-        <translation>أدخل مجلد حزمتها</translation>
+        <translation>أدخل المجلد الذي يحتوي على حزمة المنتج الخاصة بها</translation>
     </message>
     <message>
         <source>The installation folder &quot;%1&quot; is not a full path</source>
-        <translation>مجلد التثبيت «%1» ليس مسارًا مطلقًا</translation>
+        <translation>مجلد التثبيت &quot;%1&quot; ليس مسارًا كاملًا</translation>
     </message>
     <message>
         <source>Scripts and the symbolic link need the full path.</source>
-        <translation>تحتاج السكربتات والرابط الرمزي إلى المسار الكامل.</translation>
+        <translation>تحتاج البرامج النصية والرابط الرمزي إلى المسار الكامل.</translation>
     </message>
     <message>
         <source>%1 and %2 have the same installation folder on %3</source>
-        <translation>للعقدتين %1 و%2 مجلد تثبيت واحد على %3</translation>
+        <translation>للعقدتين %1 و%2 مجلد التثبيت نفسه على %3</translation>
     </message>
     <message>
         <source>Each node needs its own installation folder.</source>
-        <translation>تحتاج كل عقدة إلى حزمة خاصة بها.</translation>
+        <translation>تحتاج كل عقدة إلى مجلد تثبيت خاص بها.</translation>
     </message>
     <message>
         <source>Enter a different folder for each node</source>
-        <translation>أعطِ كل عقدة مجلدًا خاصًا بها</translation>
+        <translation>أدخل مجلدًا مختلفًا لكل عقدة</translation>
     </message>
     <message>
         <source>The database of %1 is missing</source>
-        <translation>%1 بلا قاعدة بيانات</translation>
+        <translation>قاعدة بيانات %1 مفقودة</translation>
     </message>
     <message>
         <source>Each node needs its own database for the local registry.</source>
-        <translation>يحتاج سجل Registry المحلي الخاص بها، WSO2_CARBON_DB، إلى قاعدة مستقلة.</translation>
+        <translation>تحتاج كل عقدة إلى قاعدة بيانات خاصة بها لسجل الموارد المحلي.</translation>
     </message>
     <message>
         <source>%1 and %2 share the database %3</source>
-        <translation>تشترك %1 و%2 في قاعدة البيانات %3</translation>
+        <translation>تتشارك %1 و%2 قاعدة البيانات %3</translation>
     </message>
     <message>
         <source>%1 uses the shared database %2 for its local registry</source>
-        <translation>تستخدم %1 قاعدة البيانات المشتركة %2 قاعدةً خاصة بها</translation>
+        <translation>تستخدم %1 قاعدة البيانات المشتركة %2 لسجل مواردها المحلي</translation>
     </message>
     <message>
         <source>Its data would mix with the data that all nodes share.</source>
-        <translation>سيختلط سجل Registry المحلي الخاص بها بما تشترك فيه كل العقد.</translation>
+        <translation>ستختلط بياناتها بالبيانات التي تتشاركها كل العقد.</translation>
     </message>
     <message>
         <source>The product pack</source>
@@ -2812,43 +2768,43 @@
     </message>
     <message>
         <source>The product pack cannot be used</source>
-        <translation>لا يمكن استخدام حزمة المنتج</translation>
+        <translation>يتعذر استخدام حزمة المنتج</translation>
     </message>
     <message>
         <source>The product pack is %1, but the plan is for %2</source>
-        <translation>حزمة المنتج هي %1، لكن الخطة مخصصة لـ %2</translation>
+        <translation>حزمة المنتج هي %1، لكن الخطة لـ %2</translation>
     </message>
     <message>
         <source>The files differ between versions.</source>
-        <translation>تختلف ملفات كل إصدار عن ملفات غيره.</translation>
+        <translation>تختلف الملفات بين الإصدارات.</translation>
     </message>
     <message>
         <source>Change the plan to %1</source>
-        <translation>خطّط لـ %1</translation>
+        <translation>غيّر الخطة إلى %1</translation>
     </message>
     <message>
         <source>%1 is missing in the product pack</source>
-        <translation>لا يوجد %1 في حزمة المنتج</translation>
+        <translation>%1 غير موجود في حزمة المنتج</translation>
     </message>
     <message>
         <source>The nodes need this file.</source>
-        <translation>تحتاج العقد إلى تغييره.</translation>
+        <translation>تحتاج العقد إلى هذا الملف.</translation>
     </message>
     <message>
         <source>Use the original pack, as downloaded</source>
-        <translation>استخدم الحزمة كما نُزّلت</translation>
+        <translation>استخدم الحزمة الأصلية، كما نُزّلت</translation>
     </message>
     <message>
         <source>It contains %1.</source>
-        <translation>يوجد فيه %1.</translation>
+        <translation>يحتوي على %1.</translation>
     </message>
     <message>
         <source>%1 is missing.</source>
-        <translation>لا يوجد فيه %1.</translation>
+        <translation>%1 مفقود.</translation>
     </message>
     <message>
         <source>The installation folder of %1 does not contain %2</source>
-        <translation>مجلد تثبيت %1 ليس حزمة %2</translation>
+        <translation>لا يحتوي مجلد تثبيت %1 على %2</translation>
     </message>
     <message>
         <source>Unpack the product pack there</source>
@@ -2856,19 +2812,19 @@
     </message>
     <message>
         <source>Use a pack that was never started, or delete the file</source>
-        <translation>استخدم حزمة لم تُشغَّل قط، أو احذف الملف</translation>
+        <translation>استخدم حزمة لم يسبق تشغيلها، أو احذف الملف</translation>
     </message>
     <message>
         <source>%1 and %2 have the same node ID</source>
-        <translation>للعقدتين %1 و%2 معرّف عقدة واحد</translation>
+        <translation>للعقدتين %1 و%2 معرّف العقدة نفسه</translation>
     </message>
     <message>
         <source>%1 has a running server: process %2</source>
-        <translation>%1: خادم قيد التشغيل، العملية %2</translation>
+        <translation>في %1 خادم قيد التشغيل: العملية %2</translation>
     </message>
     <message>
         <source>A server reads its files only when it starts.</source>
-        <translation>لا يقرأ الخادم ملفاته إلا عند بدء التشغيل.</translation>
+        <translation>لا يقرأ الخادم ملفاته إلا عند بدء تشغيله.</translation>
     </message>
     <message>
         <source>Stop it before its files change</source>
@@ -2876,63 +2832,63 @@
     </message>
     <message>
         <source>%1 has been started: it contains a wso2carbon.pid</source>
-        <translation>%1: سبق التشغيل، إذ يوجد wso2carbon.pid</translation>
+        <translation>سبق تشغيل %1: يوجد هناك ملف wso2carbon.pid</translation>
     </message>
     <message>
         <source>It may contain data of that run.</source>
-        <translation>قد توجد فيه بيانات من ذلك التشغيل.</translation>
+        <translation>قد توجد هناك بيانات من ذلك التشغيل.</translation>
     </message>
     <message>
         <source>Use a pack that was never started</source>
-        <translation>استخدم حزمة لم تُشغَّل قط</translation>
+        <translation>استخدم حزمة لم يسبق تشغيلها</translation>
     </message>
     <message>
         <source>%1 has a hazelcast.xml, which overrides the members of this plan</source>
-        <translation>%1: يوجد hazelcast.xml، وهو يتجاوز أعضاء هذه الخطة</translation>
+        <translation>في %1 ملف hazelcast.xml، وهو يتجاوز أعضاء هذه الخطة</translation>
     </message>
     <message>
         <source>The server then ignores the network settings in axis2.xml.</source>
-        <translation>يقرؤه الخادم بدلًا من إعدادات الشبكة في axis2.xml.</translation>
+        <translation>عندئذ يتجاهل الخادم إعدادات الشبكة في axis2.xml.</translation>
     </message>
     <message>
         <source>Remove %1</source>
-        <translation>احذف %1</translation>
+        <translation>أزل %1</translation>
     </message>
     <message>
         <source>%1: the server also loads %2, which is not valid XML</source>
-        <translation>%1: يُحمَّل %2 أيضًا، وليس XML</translation>
+        <translation>%1: يحمّل الخادم أيضًا %2، وهو ليس XML صالحًا</translation>
     </message>
     <message>
         <source>%1: the server also loads %2, which defines %3 again</source>
-        <translation>%1: يُحمَّل %2 أيضًا، ويعرّف %3 مرة أخرى</translation>
+        <translation>%1: يحمّل الخادم أيضًا %2، وهو يعرّف %3 مرة أخرى</translation>
     </message>
     <message>
         <source>The server loads every *-datasources.xml in that folder, and no further datasource after such an error.</source>
-        <translation>يقرأ الخادم كل ملف *-datasources.xml في ذلك المجلد، وبعد خطأ كهذا لا يحمّل أي مصدر بيانات آخر.</translation>
+        <translation>يحمّل الخادم كل ملفات *-datasources.xml في ذلك المجلد، ولا يحمّل أي مصدر بيانات آخر بعد خطأ كهذا.</translation>
     </message>
     <message>
         <source>Remove it, or rename it so that it does not end in -datasources.xml</source>
-        <translation>احذفه، أو أعد تسميته بحيث لا ينتهي بـ -datasources.xml</translation>
+        <translation>أزله، أو أعد تسميته بحيث لا ينتهي بـ -datasources.xml</translation>
     </message>
     <message>
         <source>it contains a das-setup folder</source>
-        <translation>يوجد فيها مجلد das-setup</translation>
+        <translation>تحتوي على مجلد das-setup</translation>
     </message>
     <message>
         <source>The product pack was configured before: %1</source>
-        <translation>سبق إعداد حزمة المنتج: %1</translation>
+        <translation>سبق تكوين حزمة المنتج: %1</translation>
     </message>
     <message>
         <source>Every node would get these settings, unless the plan changes them.</source>
-        <translation>ستحصل كل عقدة على هذه الإعدادات ما لم تغيّرها الخطة.</translation>
+        <translation>ستأخذ كل العقد هذه الإعدادات، ما لم تغيّرها الخطة.</translation>
     </message>
     <message>
         <source>Without them, nothing is synchronized.</source>
-        <translation>بدونه يبدأ الخادم، ويسجّل خطأ واحدًا، ولا يزامن شيئًا.</translation>
+        <translation>من دونها لا تتم مزامنة أي شيء.</translation>
     </message>
     <message>
         <source>Choose a free port</source>
-        <translation>اختر منفذًا حرًا</translation>
+        <translation>اختر منفذًا متاحًا</translation>
     </message>
     <message>
         <source>Use port %1 for %2</source>
@@ -2940,19 +2896,19 @@
     </message>
     <message>
         <source>Move the nodes to different hosts</source>
-        <translation>ضع العقد على أجهزة مختلفة</translation>
+        <translation>انقل العقد إلى مضيفات مختلفة</translation>
     </message>
     <message>
         <source>Use port offset %1 for %2</source>
-        <translation>استخدم الإزاحة %1 لـ %2</translation>
+        <translation>استخدم إزاحة المنافذ %1 لـ %2</translation>
     </message>
     <message>
         <source>%1 and %2 have the same address and port, %3:%4</source>
-        <translation>تشترك %1 و%2 في %3:%4</translation>
+        <translation>للعقدتين %1 و%2 العنوان والمنفذ نفساهما، %3:%4</translation>
     </message>
     <message>
         <source>Hazelcast would move one of them to another port, where other nodes cannot find it.</source>
-        <translation>سينقل Hazelcast إحداهما إلى المنفذ الحر التالي، حيث لا تبحث عنها العقد الأخرى.</translation>
+        <translation>سينقل Hazelcast إحداهما إلى منفذ آخر لا تجدها عليه العقد الأخرى.</translation>
     </message>
     <message>
         <source>Port offset %1 is not valid</source>
@@ -2960,11 +2916,11 @@
     </message>
     <message>
         <source>The port offset must be 0 or more.</source>
-        <translation>الإزاحة 0 أو أكثر.</translation>
+        <translation>يجب أن تكون إزاحة المنافذ 0 أو أكثر.</translation>
     </message>
     <message>
         <source>A port would become %1. The highest port is 65535.</source>
-        <translation>ستنقل منفذًا إلى %1؛ وآخر منفذ هو 65535.</translation>
+        <translation>سيصبح أحد المنافذ %1. أعلى منفذ هو 65535.</translation>
     </message>
     <message>
         <source>%1 opens %2 twice</source>
@@ -2972,19 +2928,19 @@
     </message>
     <message>
         <source>Two of its services use this port.</source>
-        <translation>خدمتان من خدماتها تطلبان ذلك المنفذ.</translation>
+        <translation>تستخدم اثنتان من خدماتها هذا المنفذ.</translation>
     </message>
     <message>
         <source>%1 and %2 both open %3</source>
-        <translation>تفتح %1 و%2 كلتاهما %3</translation>
+        <translation>تفتح كل من %1 و%2 المنفذ %3</translation>
     </message>
     <message>
         <source>No other service on the host may use the cluster port. The port offset does not change it.</source>
-        <translation>يحتاج منفذ العنقود إلى رقم لا تستخدمه أي خدمة أخرى على الجهاز؛ ولا تنقله الإزاحة.</translation>
+        <translation>يجب ألا تستخدم أي خدمة أخرى على المضيف منفذ العنقود. لا تغيّره إزاحة المنافذ.</translation>
     </message>
     <message>
         <source>Both run on %1. The second one would fail to start. Nodes on one host need different port offsets.</source>
-        <translation>تلتقيان على %1، فتفشل الثانية في بدء التشغيل. تحتاج العقد على جهاز واحد إلى إزاحات مختلفة.</translation>
+        <translation>كلتاهما تعملان على %1. سيفشل تشغيل الثانية. تحتاج العقد التي على مضيف واحد إلى إزاحات منافذ مختلفة.</translation>
     </message>
     <message>
         <source>node %1</source>
@@ -2992,35 +2948,35 @@
     </message>
     <message>
         <source>Spark waits for all its masters, so it would never start.</source>
-        <translation>ينتظر Spark كل رؤسائه، لذا لن يبدأ أبدًا.</translation>
+        <translation>ينتظر Spark كل خوادمه الرئيسية، لذا لن يبدأ أبدًا.</translation>
     </message>
     <message>
         <source>Spark needs at least one master</source>
-        <translation>يحتاج Spark إلى رئيس واحد على الأقل</translation>
+        <translation>يحتاج Spark إلى خادم رئيسي واحد على الأقل</translation>
     </message>
     <message>
         <source>No standby Spark master</source>
-        <translation>لا يوجد رئيس Spark احتياطي</translation>
+        <translation>لا يوجد خادم Spark رئيسي احتياطي</translation>
     </message>
     <message>
         <source>There are enough analyzers for two masters.</source>
-        <translation>توجد محلِّلات تكفي لاثنين.</translation>
+        <translation>عدد المحللات يكفي لخادمين رئيسيين.</translation>
     </message>
     <message>
         <source>&quot;%1&quot; is not a full path</source>
-        <translation>«%1» ليس مسارًا مطلقًا</translation>
+        <translation>&quot;%1&quot; ليس مسارًا كاملًا</translation>
     </message>
     <message>
         <source>The link must have the same path on every analyzer.</source>
-        <translation>يجب أن يكون الرابط في الموضع نفسه على كل محلِّل.</translation>
+        <translation>يجب أن يكون للرابط المسار نفسه على كل محلل.</translation>
     </message>
     <message>
         <source>The installation folders of the analyzers differ</source>
-        <translation>مجلدات تثبيت المحلِّلات مختلفة</translation>
+        <translation>مجلدات تثبيت المحللات مختلفة</translation>
     </message>
     <message>
         <source>Spark needs one path for all of them: a symbolic link.</source>
-        <translation>يعمل Spark بمسار واحد في كل مكان: رابط رمزي إلى كل مجلد تثبيت.</translation>
+        <translation>يحتاج Spark إلى مسار واحد لها كلها: رابط رمزي.</translation>
     </message>
     <message>
         <source>%1 is an installation folder</source>
@@ -3028,19 +2984,19 @@
     </message>
     <message>
         <source>The link cannot have the path of its target.</source>
-        <translation>لا يمكن وضع رابط في موضع هدفه.</translation>
+        <translation>لا يمكن أن يكون مسار الرابط هو مسار هدفه.</translation>
     </message>
     <message>
         <source>%1 and %2 use the same link on %3</source>
-        <translation>تشترك %1 و%2 في رابط واحد على %3</translation>
+        <translation>تستخدم %1 و%2 الرابط نفسه على %3</translation>
     </message>
     <message>
         <source>It can point to only one installation folder.</source>
-        <translation>يشير إلى مجلد تثبيت واحد فقط؛ ومنه تعمل منفّذات العقدتين.</translation>
+        <translation>لا يمكن أن يشير إلا إلى مجلد تثبيت واحد.</translation>
     </message>
     <message>
         <source>Move the analyzers to different hosts</source>
-        <translation>ضع المحلِّلات على أجهزة مختلفة</translation>
+        <translation>انقل المحللات إلى مضيفات مختلفة</translation>
     </message>
     <message>
         <source>The ZooKeeper quorum is empty</source>
@@ -3048,39 +3004,39 @@
     </message>
     <message>
         <source>The nodes find HBase through ZooKeeper.</source>
-        <translation>عن طريقه يُعثر على HBase؛ وبدونه تسأل كل عقدة نفسها.</translation>
+        <translation>تعثر العقد على HBase عبر ZooKeeper.</translation>
     </message>
     <message>
         <source>Enter the ZooKeeper hosts</source>
-        <translation>أدخل مضيفي ZooKeeper</translation>
+        <translation>أدخل مضيفات ZooKeeper</translation>
     </message>
     <message>
         <source>Enter host names only</source>
-        <translation>أدخل أسماء المضيفين فقط</translation>
+        <translation>أدخل أسماء المضيفات فقط</translation>
     </message>
     <message>
         <source>Enter only the hosts. The port has its own field.</source>
-        <translation>النصاب قائمة مضيفين؛ ومنفذهم قيمة مستقلة.</translation>
+        <translation>أدخل المضيفات فقط. للمنفذ حقل خاص به.</translation>
     </message>
     <message>
         <source>The quorum contains a host twice</source>
-        <translation>يذكر النصاب مضيفًا مرتين</translation>
+        <translation>يحتوي النصاب على مضيف مكرر</translation>
     </message>
     <message>
         <source>Remove the duplicate</source>
-        <translation>اذكره مرة واحدة</translation>
+        <translation>أزل التكرار</translation>
     </message>
     <message>
         <source>The quorum has an even number of hosts: %1</source>
-        <translation>عدد أعضاء النصاب %1 عدد زوجي</translation>
+        <translation>عدد مضيفات النصاب زوجي: %1</translation>
     </message>
     <message>
         <source>It survives no more failures than a quorum of %1.</source>
-        <translation>لا يتحمل من الأعطال أكثر مما يتحمله نصاب من %1.</translation>
+        <translation>لا يتحمل أعطالًا أكثر مما يتحمله نصاب من %1.</translation>
     </message>
     <message>
         <source>Check whether a host is missing</source>
-        <translation>تحقق من عدم نسيان مضيف</translation>
+        <translation>تحقق مما إذا كان ينقص مضيف</translation>
     </message>
     <message>
         <source>Use 2181</source>
@@ -3096,7 +3052,7 @@
     </message>
     <message>
         <source>&quot;%1&quot; does not have the form host:port</source>
-        <translation>«%1» ليس بالصيغة host:port</translation>
+        <translation>&quot;%1&quot; ليس بالصيغة host:port</translation>
     </message>
     <message>
         <source>Enter hdfs://host:port of the NameNode</source>
@@ -3104,11 +3060,11 @@
     </message>
     <message>
         <source>The HDFS address is missing</source>
-        <translation>HDFS بلا عنوان</translation>
+        <translation>عنوان HDFS مفقود</translation>
     </message>
     <message>
         <source>%1 stores its index files there.</source>
-        <translation>يحفظ %1 بيانات الفهرس هناك.</translation>
+        <translation>يخزّن %1 ملفات فهرسه هناك.</translation>
     </message>
     <message>
         <source>Enter hdfs://host:port</source>
@@ -3120,7 +3076,7 @@
     </message>
     <message>
         <source>&quot;%1&quot; does not have the form hdfs://host:port</source>
-        <translation>«%1» ليس بالصيغة hdfs://host:port</translation>
+        <translation>&quot;%1&quot; ليس بالصيغة hdfs://host:port</translation>
     </message>
     <message>
         <source>HDFS is not used</source>
@@ -3128,39 +3084,39 @@
     </message>
     <message>
         <source>%1 stores its index files on the nodes.</source>
-        <translation>يحفظ %1 بيانات الفهرس على أقراصه.</translation>
+        <translation>يخزّن %1 ملفات فهرسه على العقد.</translation>
     </message>
     <message>
         <source>Remove the value</source>
-        <translation>استبعده</translation>
+        <translation>أزل القيمة</translation>
     </message>
     <message>
         <source>Every node must resolve every Hadoop host, through DNS or its hosts file.</source>
-        <translation>يجب أن تحوّل كل عقدة اسم كل مضيف من مضيفي Hadoop إلى عنوان، عبر DNS أو ملف hosts لديها.</translation>
+        <translation>يجب أن تحلّ كل عقدة اسم كل مضيف Hadoop، عبر DNS أو ملف hosts الخاص بها.</translation>
     </message>
     <message>
         <source>It would make the hosts file invalid.</source>
-        <translation>سيفسد ملف hosts.</translation>
+        <translation>سيجعل ملف hosts غير صالح.</translation>
     </message>
     <message>
         <source>Remove the line</source>
-        <translation>احذف السطر</translation>
+        <translation>أزل السطر</translation>
     </message>
     <message>
         <source>Only the first line would be used.</source>
-        <translation>يُعتد بالسطر الأول.</translation>
+        <translation>لن يُستخدم إلا السطر الأول.</translation>
     </message>
     <message>
         <source>Remove the second line</source>
-        <translation>احذف السطر الثاني</translation>
+        <translation>أزل السطر الثاني</translation>
     </message>
     <message>
         <source>&quot;%1&quot; is not a valid IPv4 address</source>
-        <translation>«%1» ليس عنوان IPv4</translation>
+        <translation>&quot;%1&quot; ليس عنوان IPv4 صالحًا</translation>
     </message>
     <message>
         <source>It is the address of %1.</source>
-        <translation>يمثّل %1.</translation>
+        <translation>هو عنوان %1.</translation>
     </message>
     <message>
         <source>Enter the host&apos;s address</source>
@@ -3168,7 +3124,7 @@
     </message>
     <message>
         <source>On each node, this address is the node itself.</source>
-        <translation>كل عقدة تبحث عن الاسم ستسأل نفسها.</translation>
+        <translation>على كل عقدة، يشير هذا العنوان إلى العقدة نفسها.</translation>
     </message>
     <message>
         <source>Enter the address, as seen from the nodes</source>
@@ -3176,19 +3132,19 @@
     </message>
     <message>
         <source>The nodes are not synchronized</source>
-        <translation>لا شيء يزامن العقد</translation>
+        <translation>العقد غير متزامنة</translation>
     </message>
     <message>
         <source>Artifacts that you deploy on one node are missing on the others.</source>
-        <translation>ما تنشره على عقدة لا يصل إلى العقد الأخرى.</translation>
+        <translation>العناصر البرمجية التي تنشرها على عقدة لا تصل إلى العقد الأخرى.</translation>
     </message>
     <message>
         <source>Deploy every artifact on every node, or use Subversion</source>
-        <translation>انشر كل تطبيق على كل عقدة، أو استخدم Subversion</translation>
+        <translation>انشر كل عنصر برمجي على كل عقدة، أو استخدم Subversion</translation>
     </message>
     <message>
         <source>The repository URL is missing</source>
-        <translation>المستودع بلا عنوان URL</translation>
+        <translation>عنوان URL للمستودع مفقود</translation>
     </message>
     <message>
         <source>Enter the URL of a Subversion repository</source>
@@ -3196,71 +3152,71 @@
     </message>
     <message>
         <source>It must start with http://, https:// or svn://.</source>
-        <translation>يبدأ بـ http:// أو https:// أو svn://.</translation>
+        <translation>يجب أن يبدأ بـ http:// أو https:// أو svn://.</translation>
     </message>
     <message>
         <source>Add http://</source>
-        <translation>ضع http:// قبله</translation>
+        <translation>أضف http://</translation>
     </message>
     <message>
         <source>svn+ssh is not supported</source>
-        <translation>لا يعمل svn+ssh هنا</translation>
+        <translation>svn+ssh غير مدعوم</translation>
     </message>
     <message>
         <source>The servers support http, https and svn.</source>
-        <translation>يتحدث عميل Subversion في الخوادم http وhttps وsvn.</translation>
+        <translation>تدعم الخوادم http وhttps وsvn.</translation>
     </message>
     <message>
         <source>The repository URL is a placeholder</source>
-        <translation>عنوان URL للمستودع نص نائب</translation>
+        <translation>عنوان URL للمستودع عنصر نائب</translation>
     </message>
     <message>
         <source>It is an example from a guide or from the product pack.</source>
-        <translation>مأخوذ من دليل أو من حزمة المنتج ولا يؤدي إلى شيء.</translation>
+        <translation>هو مثال من أحد الأدلة أو من حزمة المنتج.</translation>
     </message>
     <message>
         <source>It would be visible in logs. User and password have their own fields.</source>
-        <translation>للمستخدم وكلمة المرور موضعان خاصان؛ وهنا سيظهران في السجلات والفروق.</translation>
+        <translation>سيكون ظاهرًا في السجلات. للمستخدم وكلمة المرور حقلان خاصان بهما.</translation>
     </message>
     <message>
         <source>The repository user is missing</source>
-        <translation>المستودع بلا مستخدم</translation>
+        <translation>مستخدم المستودع مفقود</translation>
     </message>
     <message>
         <source>No node commits</source>
-        <translation>لا توجد عقدة تودع</translation>
+        <translation>لا توجد عقدة إيداع</translation>
     </message>
     <message>
         <source>Exactly one node must commit. It is usually a receiver.</source>
-        <translation>تودع عقدة واحدة بالضبط. والمعتاد أن تكون مستقبِلًا.</translation>
+        <translation>يجب أن تتولى الإيداع عقدة واحدة بالضبط. وتكون عادةً مستقبِلًا.</translation>
     </message>
     <message>
         <source>The node %1 does not exist</source>
-        <translation>لا توجد عقدة باسم %1</translation>
+        <translation>العقدة %1 غير موجودة</translation>
     </message>
     <message>
         <source>No node would commit.</source>
-        <translation>لذا لن تودع أي عقدة.</translation>
+        <translation>لن تتولى أي عقدة الإيداع.</translation>
     </message>
     <message>
         <source>%1 commits and is not a receiver</source>
-        <translation>تودع %1 وليست مستقبِلًا</translation>
+        <translation>تتولى %1 الإيداع وهي ليست مستقبِلًا</translation>
     </message>
     <message>
         <source>Receivers start first, so use one of them.</source>
-        <translation>تبدأ المستقبِلات أولًا، فالأفضل أن تكون العقدة المودِعة منها.</translation>
+        <translation>تبدأ المستقبِلات أولًا، فاستخدم أحدها.</translation>
     </message>
     <message>
         <source>The SVN client libraries are missing</source>
-        <translation>لم يُحدَّد عميل Subversion</translation>
+        <translation>مكتبات عميل SVN مفقودة</translation>
     </message>
     <message>
         <source>&quot;%1&quot; contains ${</source>
-        <translation>يحتوي «%1» على ${</translation>
+        <translation>يحتوي &quot;%1&quot; على ${</translation>
     </message>
     <message>
         <source>The server replaces ${name} with a system property.</source>
-        <translation>يستبدل الخادم ${name} بخاصية نظام.</translation>
+        <translation>يضع الخادم خاصية نظام مكان ${name}.</translation>
     </message>
     <message>
         <source>Enter the value itself</source>
@@ -3268,11 +3224,11 @@
     </message>
     <message>
         <source>&quot;%1&quot; contains @das-setup:</source>
-        <translation>يحتوي «%1» على @das-setup:</translation>
+        <translation>يحتوي &quot;%1&quot; على @das-setup:</translation>
     </message>
     <message>
         <source>Ansible replaces it with a password.</source>
-        <translation>يضع التوزيع عبر Ansible كلمات المرور في ذلك الموضع.</translation>
+        <translation>يضع Ansible كلمة مرور مكانه.</translation>
     </message>
     <message>
         <source>Enter another value</source>
@@ -3280,27 +3236,27 @@
     </message>
     <message>
         <source>A value contains a line break, control character or direction mark</source>
-        <translation>تحتوي إحدى القيم على فاصل أسطر أو محرف تحكم أو علامة اتجاه</translation>
+        <translation>تحتوي إحدى القيم على فاصل أسطر أو حرف تحكم أو علامة اتجاه</translation>
     </message>
     <message>
         <source>It could break a file, or change how the value is displayed.</source>
-        <translation>لا يمكن كتابتها في سطر واحد من ملف، أو ستظهر على غير حقيقتها.</translation>
+        <translation>قد يُتلف ذلك ملفًا، أو يغيّر طريقة عرض القيمة.</translation>
     </message>
     <message>
         <source>&quot;%1&quot; starts or ends with a space</source>
-        <translation>حول «%1» مسافات</translation>
+        <translation>يبدأ &quot;%1&quot; بمسافة أو ينتهي بها</translation>
     </message>
     <message>
         <source>The servers treat spaces as part of the value.</source>
-        <translation>تعدّها الخوادم جزءًا من القيمة.</translation>
+        <translation>تعامل الخوادم المسافات كجزء من القيمة.</translation>
     </message>
     <message>
         <source>Remove them</source>
-        <translation>احذفها</translation>
+        <translation>أزلها</translation>
     </message>
     <message>
         <source>Read the log from this line</source>
-        <translation>اقرأ السجل ابتداءً من هذا السطر</translation>
+        <translation>اقرأ السجل بدءًا من هذا السطر</translation>
     </message>
     <message>
         <source>started in %1 s</source>
@@ -3312,47 +3268,47 @@
     </message>
     <message>
         <source>Spark master</source>
-        <translation>رئيس Spark</translation>
+        <translation>Spark الرئيسي</translation>
     </message>
     <message>
         <source>An index is too long for the database&apos;s character set</source>
-        <translation>مجموعة محارف قاعدة البيانات تستهلك بايتات أكثر مما يسمح به الفهرس</translation>
+        <translation>أحد الفهارس أطول مما تسمح به مجموعة أحرف قاعدة البيانات</translation>
     </message>
     <message>
         <source>Drop the database, create it with CHARACTER SET latin1, and run the pack&apos;s script again</source>
-        <translation>احذفها، وأنشئها مع CHARACTER SET latin1، وشغّل سكربت الحزمة من جديد</translation>
+        <translation>احذف قاعدة البيانات، وأنشئها مع CHARACTER SET latin1، ثم شغّل البرنامج النصي للحزمة مرة أخرى</translation>
     </message>
     <message>
         <source>The script for MySQL 5.6 does not work on this server</source>
-        <translation>شُغّل سكربت MySQL 5.6 على خادم أحدث</translation>
+        <translation>لا يعمل البرنامج النصي الخاص بـ MySQL 5.6 على هذا الخادم</translation>
     </message>
     <message>
         <source>Drop the database and create it as described in the runbook, without -Dsetup</source>
-        <translation>احذف قاعدة البيانات، وأنشئها من جديد، وشغّل السكربت كما في دليل التشغيل، بلا -Dsetup</translation>
+        <translation>احذف قاعدة البيانات وأنشئها كما يوضح دليل التشغيل، دون -Dsetup</translation>
     </message>
     <message>
         <source>Increase max_connections. Each node uses about 50 for each database</source>
-        <translation>ارفع max_connections: تفتح كل عقدة نحو 50 اتصالًا بكل قاعدة بيانات</translation>
+        <translation>ارفع max_connections. تستخدم كل عقدة نحو 50 اتصالًا لكل قاعدة بيانات</translation>
     </message>
     <message>
         <source>The JDBC URL is not valid: the &quot;?&quot; before the URL parameters is missing</source>
-        <translation>فُهم أحد خيارات عنوان URL لـ JDBC على أنه اسم قاعدة البيانات: علامة «?» ناقصة</translation>
+        <translation>عنوان JDBC URL غير صالح: العلامة &quot;?&quot; قبل معاملات URL مفقودة</translation>
     </message>
     <message>
         <source>A database is missing</source>
-        <translation>إحدى قواعد البيانات غير موجودة</translation>
+        <translation>إحدى قواعد البيانات مفقودة</translation>
     </message>
     <message>
         <source>Create it: das-setup databases</source>
-        <translation>أنشئها: يعرض das-setup databases أوامر SQL</translation>
+        <translation>أنشئها: das-setup databases</translation>
     </message>
     <message>
         <source>A statement of a database script failed</source>
-        <translation>فشلت تعليمة في سكربت قاعدة بيانات</translation>
+        <translation>فشلت إحدى عبارات برنامج نصي لقاعدة البيانات</translation>
     </message>
     <message>
         <source>Read the cause below this line. Empty the database before you run the script again</source>
-        <translation>اقرأ السبب تحتها؛ السكربت الذي انقطع يحتاج إلى قاعدة بيانات فارغة</translation>
+        <translation>اقرأ السبب تحت هذا السطر. أفرغ قاعدة البيانات قبل إعادة تشغيل البرنامج النصي</translation>
     </message>
     <message>
         <source>The tables of a database could not be created</source>
@@ -3360,31 +3316,31 @@
     </message>
     <message>
         <source>Run the pack&apos;s script on an empty database, as described in the runbook</source>
-        <translation>شغّل سكربت الحزمة يدويًا على قاعدة بيانات فارغة، كما في دليل التشغيل</translation>
+        <translation>شغّل البرنامج النصي للحزمة على قاعدة بيانات فارغة، كما يوضح دليل التشغيل</translation>
     </message>
     <message>
         <source>The provider of a datasource is disabled</source>
-        <translation>موفّر أحد مصادر البيانات غير مفعّل</translation>
+        <translation>موفّر أحد مصادر البيانات معطّل</translation>
     </message>
     <message>
         <source>Uncomment the provider in analytics-datasources.xml</source>
-        <translation>أخرج سطر الموفّر في analytics-datasources.xml من التعليق</translation>
+        <translation>أزل علامات التعليق عن الموفّر في analytics-datasources.xml</translation>
     </message>
     <message>
         <source>A datasource file is not well-formed XML</source>
-        <translation>ملف مصادر بيانات غير سليم البنية، وغالبًا بسبب &amp; مجردة في عنوان URL؛ لم يُحمَّل أي من مصادر بياناته</translation>
+        <translation>أحد ملفات مصادر البيانات ليس XML سليم البنية</translation>
     </message>
     <message>
         <source>In the file named in this line, write &amp;amp; instead of &amp;</source>
-        <translation>اكتب &amp;amp; في الملف المذكور في السطر</translation>
+        <translation>في الملف المذكور في هذا السطر، اكتب &amp;amp; بدلًا من &amp;</translation>
     </message>
     <message>
         <source>Duplicate datasource name</source>
-        <translation>لمصدري بيانات اسم واحد</translation>
+        <translation>اسم مصدر بيانات مكرر</translation>
     </message>
     <message>
         <source>Remove the second datasource, or the copy of a *-datasources.xml</source>
-        <translation>احذف الثاني، وهو غالبًا نسخة من ملف *-datasources.xml بجانب الأصل</translation>
+        <translation>أزل مصدر البيانات الثاني، أو النسخة المكررة من ملف *-datasources.xml</translation>
     </message>
     <message>
         <source>The provider of a datasource could not be loaded</source>
@@ -3392,15 +3348,15 @@
     </message>
     <message>
         <source>Compare the provider&apos;s class with the original file</source>
-        <translation>قارن صنف الموفّر في الملف بالملف الأصلي</translation>
+        <translation>قارن فئة الموفّر بما في الملف الأصلي</translation>
     </message>
     <message>
         <source>The datasources of a file could not be loaded</source>
-        <translation>تعذر إعداد مصادر بيانات أحد الملفات</translation>
+        <translation>تعذر تحميل مصادر البيانات من أحد الملفات</translation>
     </message>
     <message>
         <source>Read the reason at the end of this line</source>
-        <translation>اقرأ السبب في نهاية السطر</translation>
+        <translation>اقرأ السبب في نهاية هذا السطر</translation>
     </message>
     <message>
         <source>HDFS was in safe mode when the node started</source>
@@ -3408,23 +3364,23 @@
     </message>
     <message>
         <source>Wait until the NameNode has left safe mode, then restart the node</source>
-        <translation>انتظر خروج NameNode منه، ثم أعد تشغيل العقدة</translation>
+        <translation>انتظر حتى يخرج NameNode من الوضع الآمن، ثم أعد تشغيل العقدة</translation>
     </message>
     <message>
         <source>The event store does not support this JDBC driver</source>
-        <translation>تسمّي قاعدة البيانات نفسها باسم لا يعرفه المخزن</translation>
+        <translation>لا يدعم مخزن الأحداث برنامج تشغيل JDBC هذا</translation>
     </message>
     <message>
         <source>Use MySQL Connector/J instead of MariaDB Connector/J</source>
-        <translation>استخدم MySQL Connector/J: الخاص بـ MariaDB يعطي اسم منتج آخر</translation>
+        <translation>استخدم MySQL Connector/J بدلًا من MariaDB Connector/J</translation>
     </message>
     <message>
         <source>The database of a store cannot be reached</source>
-        <translation>تعذر الاتصال بقاعدة بيانات أحد المخازن</translation>
+        <translation>يتعذر الوصول إلى قاعدة بيانات أحد المخازن</translation>
     </message>
     <message>
         <source>The HBase datasource is not valid</source>
-        <translation>مصدر بيانات HBase غير معرّف كما يتوقعه المخزن</translation>
+        <translation>مصدر بيانات HBase غير صالح</translation>
     </message>
     <message>
         <source>Compare it with the plan: das-setup diff</source>
@@ -3436,7 +3392,7 @@
     </message>
     <message>
         <source>The HDFS datasource is not valid</source>
-        <translation>مصدر بيانات HDFS غير معرّف كما يتوقعه نظام الملفات</translation>
+        <translation>مصدر بيانات HDFS غير صالح</translation>
     </message>
     <message>
         <source>HDFS cannot be reached</source>
@@ -3444,7 +3400,7 @@
     </message>
     <message>
         <source>A record store could not be created</source>
-        <translation>تعذر إنشاء مخزن سجلات</translation>
+        <translation>تعذر إنشاء مخزن سجلات بيانات</translation>
     </message>
     <message>
         <source>Compare analytics-config.xml with the plan: das-setup diff</source>
@@ -3452,11 +3408,11 @@
     </message>
     <message>
         <source>The primary store in analytics-config.xml does not exist</source>
-        <translation>يذكر analytics-config.xml مخزنًا أساسيًا غير موجود</translation>
+        <translation>المخزن الأساسي المذكور في analytics-config.xml غير موجود</translation>
     </message>
     <message>
         <source>The datasource of a record store is missing</source>
-        <translation>يذكر مخزن سجلات مصدر بيانات غير موجود</translation>
+        <translation>مصدر البيانات لأحد مخازن سجلات البيانات مفقود</translation>
     </message>
     <message>
         <source>Compare the names in analytics-config.xml and analytics-datasources.xml</source>
@@ -3464,43 +3420,43 @@
     </message>
     <message>
         <source>The event stores failed to start</source>
-        <translation>المخازن غير جاهزة؛ يبدأ الخادم رغم ذلك بدونها</translation>
+        <translation>فشل تشغيل مخازن الأحداث</translation>
     </message>
     <message>
         <source>Read the reason at the end of this line, then restart the node</source>
-        <translation>اقرأ السبب في نهاية السطر، ثم أعد تشغيل العقدة</translation>
+        <translation>اقرأ السبب في نهاية هذا السطر، ثم أعد تشغيل العقدة</translation>
     </message>
     <message>
         <source>The datasource in registry.xml does not exist</source>
-        <translation>يذكر registry.xml مصدر بيانات غير موجود</translation>
+        <translation>مصدر البيانات المذكور في registry.xml غير موجود</translation>
     </message>
     <message>
         <source>Compare registry.xml with master-datasources.xml</source>
-        <translation>قارن registry.xml مع master-datasources.xml</translation>
+        <translation>قارن registry.xml بالملف master-datasources.xml</translation>
     </message>
     <message>
         <source>The JNDI name in registry.xml does not belong to a datasource</source>
-        <translation>لا يوجد مصدر بيانات باسم JNDI الذي يطلبه registry.xml</translation>
+        <translation>اسم JNDI في registry.xml لا يخص أي مصدر بيانات</translation>
     </message>
     <message>
         <source>Duplicate mount in registry.xml</source>
-        <translation>في registry.xml وصل للمثيل نفسه مرتين</translation>
+        <translation>نقطة تركيب مكررة في registry.xml</translation>
     </message>
     <message>
         <source>Remove the second mount</source>
-        <translation>احذف الثاني</translation>
+        <translation>أزل نقطة التركيب الثانية</translation>
     </message>
     <message>
         <source>The path of a mount already exists in the local registry</source>
-        <translation>وصل من تشغيل سابق، أو مورد، يشغل الموضع في قاعدة بيانات العقدة نفسها</translation>
+        <translation>مسار إحدى نقاط التركيب موجود بالفعل في سجل الموارد المحلي</translation>
     </message>
     <message>
         <source>Delete that path from the local registry, or use an empty database</source>
-        <translation>احذف ما في ذلك المسار من قاعدة بيانات العقدة نفسها، أو ابدأ بقاعدة فارغة</translation>
+        <translation>احذف ذلك المسار من سجل الموارد المحلي، أو استخدم قاعدة بيانات فارغة</translation>
     </message>
     <message>
         <source>A mount has no registry instance and is ignored</source>
-        <translation>وصل لا يذكر مثيلًا، فهو مهمل</translation>
+        <translation>إحدى نقاط التركيب بلا مثيل لسجل الموارد، فتُتجاهل</translation>
     </message>
     <message>
         <source>Compare registry.xml with the plan: das-setup diff</source>
@@ -3508,19 +3464,19 @@
     </message>
     <message>
         <source>The user store failed to start</source>
-        <translation>مخزن المستخدمين غير جاهز، وكثير من الأجزاء لا يبدأ بدونه</translation>
+        <translation>فشل تشغيل مخزن المستخدمين</translation>
     </message>
     <message>
         <source>Check the user database, its user, tables and driver</source>
-        <translation>تحقق من قاعدة بيانات المستخدمين وحسابها وجداولها وبرنامج التشغيل</translation>
+        <translation>تحقق من قاعدة بيانات المستخدمين ومستخدمها وجداولها وبرنامج تشغيلها</translation>
     </message>
     <message>
         <source>This node announces itself to the others as 127.0.0.1</source>
-        <translation>تُعطى العقد الأخرى العنوان 127.0.0.1 للوصول إلى هذه العقدة</translation>
+        <translation>تعلن هذه العقدة نفسها للعقد الأخرى بالعنوان 127.0.0.1</translation>
     </message>
     <message>
         <source>The membership scheme in axis2.xml is not valid</source>
-        <translation>يذكر axis2.xml نظام عضوية غير موجود</translation>
+        <translation>نظام العضوية في axis2.xml غير صالح</translation>
     </message>
     <message>
         <source>Set membershipScheme to wka</source>
@@ -3528,55 +3484,55 @@
     </message>
     <message>
         <source>Clustering failed to start</source>
-        <translation>تعذر إعداد التجميع العنقودي</translation>
+        <translation>فشل بدء وضع العنقود</translation>
     </message>
     <message>
         <source>Read the cause below this line</source>
-        <translation>اقرأ السبب تحته</translation>
+        <translation>اقرأ السبب تحت هذا السطر</translation>
     </message>
     <message>
         <source>The node stopped, because too few nodes were running</source>
-        <translation>لم يبق عدد كافٍ من العقد، فأوقفت العقدة نفسها</translation>
+        <translation>توقفت العقدة، لأن عدد العقد العاملة لم يكن كافيًا</translation>
     </message>
     <message>
         <source>Start the missing nodes, or reduce the static quorum</source>
-        <translation>شغّل العقد المفقودة، أو اخفض النصاب الثابت</translation>
+        <translation>شغّل العقد الناقصة، أو قلّل النصاب الثابت</translation>
     </message>
     <message>
         <source>The server failed to start completely</source>
-        <translation>تعذر إكمال بدء التشغيل</translation>
+        <translation>لم يكتمل تشغيل الخادم</translation>
     </message>
     <message>
         <source>The server failed to start</source>
-        <translation>لم يعمل الخادم</translation>
+        <translation>فشل تشغيل الخادم</translation>
     </message>
     <message>
         <source>Harmless in DAS 3.0.1 at a start with -Dsetup</source>
-        <translation>يسجّل DAS 3.0.1 هذا عند بدء التشغيل مع -Dsetup؛ ولا ضرر منه</translation>
+        <translation>غير ضار في DAS 3.0.1 عند التشغيل مع -Dsetup</translation>
     </message>
     <message>
         <source>Nothing to do</source>
-        <translation>لا يلزم شيء</translation>
+        <translation>لا يلزم أي إجراء</translation>
     </message>
     <message>
         <source>Stop the program that uses it, or choose another port offset</source>
-        <translation>أوقف ما يشغله، أو أعطِ العقدة إزاحة منافذ أخرى</translation>
+        <translation>أوقف البرنامج الذي يستخدمه، أو اختر إزاحة منافذ أخرى</translation>
     </message>
     <message>
         <source>The JMX port is in use</source>
-        <translation>منفذ JMX مشغول</translation>
+        <translation>منفذ JMX قيد الاستخدام</translation>
     </message>
     <message>
         <source>The port for Thrift events is in use</source>
-        <translation>منفذ أحداث Thrift مشغول</translation>
+        <translation>منفذ أحداث Thrift قيد الاستخدام</translation>
     </message>
     <message>
         <source>The port for binary events is in use</source>
-        <translation>منفذ الأحداث الثنائية (binary) مشغول</translation>
+        <translation>منفذ الأحداث الثنائية قيد الاستخدام</translation>
     </message>
     <message>
         <source>The event sync port is in use, or its address is wrong</source>
-        <translation>منفذ مزامنة الأحداث مشغول، أو عنوانه ليس من عناوين هذه العقدة</translation>
+        <translation>منفذ مزامنة الأحداث قيد الاستخدام، أو عنوانه خاطئ</translation>
     </message>
     <message>
         <source>Compare eventSync in event-processor.xml with the node&apos;s address</source>
@@ -3584,7 +3540,7 @@
     </message>
     <message>
         <source>The HA management port is in use, or its address is wrong</source>
-        <translation>منفذ إدارة HA مشغول، أو عنوانه ليس من عناوين هذه العقدة</translation>
+        <translation>منفذ إدارة HA قيد الاستخدام، أو عنوانه خاطئ</translation>
     </message>
     <message>
         <source>Compare management in event-processor.xml with the node&apos;s address</source>
@@ -3592,83 +3548,83 @@
     </message>
     <message>
         <source>A port is in use</source>
-        <translation>أحد المنافذ مشغول</translation>
+        <translation>أحد المنافذ قيد الاستخدام</translation>
     </message>
     <message>
         <source>All modes in event-processor.xml are disabled</source>
-        <translation>لا يفعّل event-processor.xml أي وضع</translation>
+        <translation>كل الأوضاع في event-processor.xml معطّلة</translation>
     </message>
     <message>
         <source>An address in event-processor.xml is wrong</source>
-        <translation>يعطي event-processor.xml العقدة الأخرى عنوانًا لا يؤدي إلى شيء</translation>
+        <translation>أحد العناوين في event-processor.xml خاطئ</translation>
     </message>
     <message>
         <source>Set the host names of eventSync, management and presentation to the node&apos;s address</source>
-        <translation>اضبط أسماء المضيف في eventSync وmanagement وpresentation على عنوان العقدة</translation>
+        <translation>اضبط أسماء مضيفات eventSync وmanagement وpresentation على عنوان العقدة</translation>
     </message>
     <message>
         <source>The passive node could not copy the state of the active one</source>
-        <translation>لم تحصل العقدة الخاملة على حالة العقدة النشطة</translation>
+        <translation>تعذر على العقدة الاحتياطية نسخ حالة العقدة النشطة</translation>
     </message>
     <message>
         <source>Open the HA management port between them, then restart the passive node</source>
-        <translation>افتح منفذ إدارة HA بين العقدتين، ثم أعد تشغيل العقدة الخاملة</translation>
+        <translation>افتح منفذ إدارة HA بينهما، ثم أعد تشغيل العقدة الاحتياطية</translation>
     </message>
     <message>
         <source>The other node does not respond on its event sync port</source>
-        <translation>لم يجب منفذ مزامنة الأحداث في العقدة الأخرى؛ وهذا متوقع ما دامت متوقفة</translation>
+        <translation>لا تستجيب العقدة الأخرى على منفذ مزامنة الأحداث الخاص بها</translation>
     </message>
     <message>
         <source>Start that node, or open the port between them</source>
-        <translation>إذا كانت تعمل، فافتح المنفذ بين العقدتين</translation>
+        <translation>شغّل تلك العقدة، أو افتح المنفذ بينهما</translation>
     </message>
     <message>
         <source>The value of carbon.spark.master is not valid in this version</source>
-        <translation>لا يعرف هذا الإصدار قيمة carbon.spark.master</translation>
+        <translation>قيمة carbon.spark.master غير صالحة في هذا الإصدار</translation>
     </message>
     <message>
         <source>Set it to local in DAS 3.0.x, to carbon in later versions</source>
-        <translation>اضبطها على local في DAS 3.0.x، وعلى carbon في الإصدارات الأحدث</translation>
+        <translation>اضبطه على local في DAS 3.0.x، وعلى carbon في الإصدارات الأحدث</translation>
     </message>
     <message>
         <source>Spark requires clustering, which is off</source>
-        <translation>مطلوب من Spark استخدام التجميع العنقودي، وهو متوقف</translation>
+        <translation>يتطلب Spark وضع العنقود، وهو معطّل</translation>
     </message>
     <message>
         <source>Turn clustering on in axis2.xml</source>
-        <translation>شغّل التجميع العنقودي في axis2.xml</translation>
+        <translation>فعّل وضع العنقود في axis2.xml</translation>
     </message>
     <message>
         <source>Spark&apos;s symbolic link is missing</source>
-        <translation>الرابط الرمزي المعطى لـ Spark غير موجود</translation>
+        <translation>الرابط الرمزي لـ Spark مفقود</translation>
     </message>
     <message>
         <source>Create the link to the installation folder, with the same path on every node</source>
-        <translation>أنشئ الرابط إلى مجلد التثبيت على كل عقدة، في المسار نفسه</translation>
+        <translation>أنشئ الرابط إلى مجلد التثبيت، بالمسار نفسه على كل عقدة</translation>
     </message>
     <message>
         <source>No Spark master is running</source>
-        <translation>لا يوجد محلِّل يشغّل رئيس Spark</translation>
+        <translation>لا يعمل أي خادم Spark رئيسي</translation>
     </message>
     <message>
         <source>Restart the analyzers</source>
-        <translation>أعد تشغيل المحلِّلات</translation>
+        <translation>أعد تشغيل المحللات</translation>
     </message>
     <message>
         <source>Spark failed to start</source>
-        <translation>لم يعمل Spark</translation>
+        <translation>فشل تشغيل Spark</translation>
     </message>
     <message>
         <source>A script was started on a node that is not an analyzer</source>
-        <translation>كان على سكربت أن يعمل على عقدة ليست محلِّلًا</translation>
+        <translation>شُغّل برنامج نصي على عقدة ليست محللًا</translation>
     </message>
     <message>
         <source>Run it on an analyzer. Compare this node&apos;s start command with the runbook</source>
-        <translation>شغّله على محلِّل؛ وقارن سطر تشغيل هذه العقدة بدليل التشغيل</translation>
+        <translation>شغّله على محلل. قارن أمر تشغيل هذه العقدة بدليل التشغيل</translation>
     </message>
     <message>
         <source>This version requires &quot;local&quot; to create a Spark cluster</source>
-        <translation>لا يشكّل هذا الإصدار عنقود Spark الخاص به إلا مع «local»</translation>
+        <translation>يتطلب هذا الإصدار القيمة &quot;local&quot; لإنشاء عنقود Spark</translation>
     </message>
     <message>
         <source>Set carbon.spark.master to local</source>
@@ -3676,7 +3632,7 @@
     </message>
     <message>
         <source>&quot;local&quot; is deprecated; use &quot;carbon&quot;</source>
-        <translation>ما زالت «local» تعمل في هذا الإصدار، لكن المقصود «carbon»</translation>
+        <translation>القيمة &quot;local&quot; مهملة؛ استخدم &quot;carbon&quot;</translation>
     </message>
     <message>
         <source>Set carbon.spark.master to carbon</source>
@@ -3684,43 +3640,43 @@
     </message>
     <message>
         <source>A script was started before the Spark cluster was ready</source>
-        <translation>أراد سكربت أن يعمل قبل جاهزية عنقود Spark</translation>
+        <translation>شُغّل برنامج نصي قبل أن يصبح عنقود Spark جاهزًا</translation>
     </message>
     <message>
         <source>If this continues, start at least as many analyzers as carbon.spark.master.count</source>
-        <translation>إذا استمر ذلك: شغّل من المحلِّلات بقدر ما في carbon.spark.master.count</translation>
+        <translation>إذا استمر هذا، فشغّل عددًا من المحللات لا يقل عن carbon.spark.master.count</translation>
     </message>
     <message>
         <source>A Spark worker stopped responding</source>
-        <translation>فُقد أحد عمال Spark</translation>
+        <translation>توقف أحد عمال Spark عن الاستجابة</translation>
     </message>
     <message>
         <source>Check that the analyzer runs and has enough memory</source>
-        <translation>تحقق من عمل ذلك المحلِّل، ومن ذاكرته</translation>
+        <translation>تأكد من أن المحلل يعمل ولديه ذاكرة كافية</translation>
     </message>
     <message>
         <source>An indexer cannot be reached</source>
-        <translation>تعذر الوصول إلى مفهرِس</translation>
+        <translation>يتعذر الوصول إلى أحد المفهرسات</translation>
     </message>
     <message>
         <source>Start all indexers, and check that they have joined the cluster</source>
-        <translation>تحقق من عمل كل المفهرِسات ومن وجودها في العنقود</translation>
+        <translation>شغّل كل المفهرسات، وتأكد من أنها انضمت إلى العنقود</translation>
     </message>
     <message>
         <source>More than one node commits</source>
-        <translation>عقدة أخرى تودع أيضًا</translation>
+        <translation>تتولى الإيداع أكثر من عقدة</translation>
     </message>
     <message>
         <source>Set AutoCommit to true on one node only</source>
-        <translation>اضبط AutoCommit على true على عقدة واحدة فقط</translation>
+        <translation>اضبط AutoCommit على true في عقدة واحدة فقط</translation>
     </message>
     <message>
         <source>Add the SVNKit and Trilead jars, then restart the server</source>
-        <translation>ضع ملفي jar لـ SVNKit وTrilead في مكانهما، وأعد التشغيل</translation>
+        <translation>أضف ملفات jar لـ SVNKit وTrilead، ثم أعد تشغيل الخادم</translation>
     </message>
     <message>
         <source>The URL of the deployment synchronizer is not valid</source>
-        <translation>ليس لمزامن النشر عنوان URL صالح</translation>
+        <translation>عنوان URL لمُزامِن النشر غير صالح</translation>
     </message>
     <message>
         <source>Compare DeploymentSynchronizer in carbon.xml with the plan: das-setup diff</source>
@@ -3732,27 +3688,27 @@
     </message>
     <message>
         <source>Artifacts could not be checked out from Subversion</source>
-        <translation>تعذر جلب عناصر النشر من Subversion</translation>
+        <translation>تعذر سحب العناصر البرمجية من Subversion</translation>
     </message>
     <message>
         <source>Artifacts could not be committed to Subversion</source>
-        <translation>تعذر إيداع عناصر النشر في Subversion</translation>
+        <translation>تعذر إيداع العناصر البرمجية في Subversion</translation>
     </message>
     <message>
         <source>The deployment synchronizer failed to start</source>
-        <translation>لم يبدأ مزامن النشر</translation>
+        <translation>فشل تشغيل مُزامِن النشر</translation>
     </message>
     <message>
         <source>A run of the deployment synchronizer failed</source>
-        <translation>فشلت إحدى دورات مزامن النشر</translation>
+        <translation>فشلت إحدى دورات مُزامِن النشر</translation>
     </message>
     <message>
         <source>Unversioned files block the checkout from Subversion</source>
-        <translation>ملفات لا يعرفها Subversion تعترض العمل</translation>
+        <translation>تمنع ملفات غير خاضعة للتحكم بالإصدارات السحب من Subversion</translation>
     </message>
     <message>
         <source>If this continues, move deployment/server away and restart the server</source>
-        <translation>إذا استمر ذلك: انقل deployment/server جانبًا وأعد التشغيل</translation>
+        <translation>إذا استمر هذا، فانقل deployment/server إلى مكان آخر وأعد تشغيل الخادم</translation>
     </message>
     <message>
         <source>the log cannot be read: %1</source>
@@ -3760,31 +3716,31 @@
     </message>
     <message>
         <source>the log is a pipe or a device, not a file</source>
-        <translation>السجل ليس ملفًا: هو أنبوب أو جهاز</translation>
+        <translation>السجل أنبوب أو جهاز، وليس ملفًا</translation>
     </message>
     <message>
         <source>Log missing: %1</source>
-        <translation>لا يوجد سجل: %1</translation>
+        <translation>السجل مفقود: %1</translation>
     </message>
     <message>
         <source>The log contains no server messages</source>
-        <translation>لا يحتوي السجل على أي سطر من خادم</translation>
+        <translation>لا يحتوي السجل على رسائل من الخادم</translation>
     </message>
     <message>
         <source>Start the node, or choose its wso2carbon.log with --logs %1=FILE</source>
-        <translation>شغّل العقدة، أو حدّد wso2carbon.log الخاص بها عبر --logs %1=FILE</translation>
+        <translation>شغّل العقدة، أو اختر ملف wso2carbon.log الخاص بها باستخدام --logs %1=FILE</translation>
     </message>
     <message>
         <source>Copy the older wso2carbon.log.YYYY-MM-DD to the same folder</source>
-        <translation>أبقِ الملف الأقدم wso2carbon.log.YYYY-MM-DD بجانبه</translation>
+        <translation>انسخ ملفات wso2carbon.log.YYYY-MM-DD الأقدم إلى المجلد نفسه</translation>
     </message>
     <message>
         <source>The server waits for %1 servers of task type %2</source>
-        <translation>ينتظر بدء التشغيل خوادم (%1) لنوع المهام %2</translation>
+        <translation>ينتظر الخادم %1 من خوادم نوع المهمة %2</translation>
     </message>
     <message>
         <source>The server waits for %1</source>
-        <translation>ينتظر بدء التشغيل %1</translation>
+        <translation>ينتظر الخادم %1</translation>
     </message>
     <message>
         <source>Find the first error above this line</source>
@@ -3792,75 +3748,75 @@
     </message>
     <message>
         <source>The server is still starting</source>
-        <translation>لم يكتمل بدء التشغيل</translation>
+        <translation>لا يزال الخادم قيد البدء</translation>
     </message>
     <message>
         <source>The server is stopped</source>
-        <translation>أُوقف الخادم</translation>
+        <translation>الخادم متوقف</translation>
     </message>
     <message>
         <source>Clustering is off</source>
-        <translation>التجميع العنقودي متوقف</translation>
+        <translation>وضع العنقود معطّل</translation>
     </message>
     <message>
         <source>Hazelcast uses %1 instead of axis2.xml</source>
-        <translation>إعداد Hazelcast مأخوذ من %1، لذا لا يسري axis2.xml</translation>
+        <translation>يستخدم Hazelcast الملف %1 بدلًا من axis2.xml</translation>
     </message>
     <message>
         <source>Remove hazelcast.xml or -Dhazelcast.config</source>
-        <translation>احذف hazelcast.xml أو -Dhazelcast.config</translation>
+        <translation>أزل hazelcast.xml أو -Dhazelcast.config</translation>
     </message>
     <message>
         <source>The membership scheme is %1 instead of wka</source>
-        <translation>نظام العضوية هو %1 وليس wka: لا تُستخدم قائمة الأعضاء</translation>
+        <translation>نظام العضوية هو %1 بدلًا من wka</translation>
     </message>
     <message>
         <source>The cluster domain is %1 instead of %2</source>
-        <translation>نطاق العنقود هو %1 وليس %2: عنقود مستقل</translation>
+        <translation>نطاق العنقود هو %1 بدلًا من %2</translation>
     </message>
     <message>
         <source>Hazelcast uses port %1 instead of %2</source>
-        <translation>يستمع Hazelcast على المنفذ %1، لا على %2 حيث تبحث عنه العقد الأخرى</translation>
+        <translation>يستخدم Hazelcast المنفذ %1 بدلًا من %2</translation>
     </message>
     <message>
         <source>Free port %1, compare axis2.xml with das-setup diff, then restart the node</source>
-        <translation>كان المنفذ %1 مشغولًا، أو أن axis2.xml مختلف: حرّر المنفذ، وقارن بواسطة das-setup diff، وأعد التشغيل</translation>
+        <translation>حرّر المنفذ %1، وقارن axis2.xml باستخدام das-setup diff، ثم أعد تشغيل العقدة</translation>
     </message>
     <message>
         <source>Hazelcast announces this node at %1 instead of %2</source>
-        <translation>يخبر Hazelcast العقد الأخرى أن هذه العقدة عند %1، لا عند %2</translation>
+        <translation>يعلن Hazelcast هذه العقدة بالعنوان %1 بدلًا من %2</translation>
     </message>
     <message>
         <source>Open the cluster port in both directions, then restart one of them</source>
-        <translation>إذا كانت كلتاهما تعمل، فقد انقطعت الشبكة بينهما: افتح منفذ العنقود في الاتجاهين، ثم أعد تشغيل إحداهما</translation>
+        <translation>افتح منفذ العنقود في الاتجاهين، ثم أعد تشغيل إحداهما</translation>
     </message>
     <message>
         <source>Not in one cluster with %1</source>
-        <translation>لا يُظهر أي سجل وجودها في عنقود واحد مع %1</translation>
+        <translation>ليست في عنقود واحد مع %1</translation>
     </message>
     <message>
         <source>Compare domain, addresses and members (das-setup diff). Open the cluster port in both directions</source>
-        <translation>قارن النطاق والعناوين والأعضاء (das-setup diff)، وافتح منفذ العنقود في الاتجاهين</translation>
+        <translation>قارن النطاق والعناوين والأعضاء (das-setup diff). افتح منفذ العنقود في الاتجاهين</translation>
     </message>
     <message>
         <source>%1 is in the cluster, but not in the plan</source>
-        <translation>%1 في العنقود، لكنها ليست عقدة من الخطة</translation>
+        <translation>%1 في العنقود، لكنها ليست في الخطة</translation>
     </message>
     <message>
         <source>Add it to the plan, correct its address, or give it another domain</source>
-        <translation>أضفها إلى الخطة، أو أعطها نطاقًا آخر؛ وقد يكون لعقدة من الخطة عنوان غير المخطط لها</translation>
+        <translation>أضفها إلى الخطة، أو صحّح عنوانها، أو عيّن لها نطاقًا آخر</translation>
     </message>
     <message>
         <source>Split brain: %1 is also coordinator</source>
-        <translation>هي المنسّق، وكذلك %1: أكثر من عنقود</translation>
+        <translation>انقسام العنقود: %1 منسّق أيضًا</translation>
     </message>
     <message>
         <source>Compare domain and members, and open the cluster port in both directions. Then restart the smaller cluster</source>
-        <translation>قارن النطاق والأعضاء، وافتح منفذ العنقود في الاتجاهين، ثم أعد تشغيل العنقود الأصغر</translation>
+        <translation>قارن النطاق والأعضاء، وافتح منفذ العنقود في الاتجاهين. ثم أعد تشغيل العنقود الأصغر</translation>
     </message>
     <message>
         <source>Split brain: its leader is %1, unlike that of %2</source>
-        <translation>تذكر %1 قائدًا لمجموعة خدمة البيانات، بخلاف %2: أكثر من عنقود</translation>
+        <translation>انقسام العنقود: قائدها %1، بخلاف قائد %2</translation>
     </message>
     <message>
         <source>Compare the node&apos;s files with the plan: das-setup diff</source>
@@ -3872,86 +3828,86 @@
     </message>
     <message>
         <source>Spark runs only on this node</source>
-        <translation>يعمل Spark على هذه العقدة وحدها</translation>
+        <translation>يعمل Spark على هذه العقدة فقط</translation>
     </message>
     <message>
         <source>Spark did not start</source>
-        <translation>محلِّل لم يبدأ Spark عليه</translation>
+        <translation>لم يبدأ Spark</translation>
     </message>
     <message>
         <source>Compare its start command with the runbook, and find errors above this line</source>
-        <translation>قارن سطر تشغيلها بدليل التشغيل، وابحث عن أخطاء في الأعلى</translation>
+        <translation>قارن أمر تشغيلها بدليل التشغيل، وابحث عن الأخطاء فوق هذا السطر</translation>
     </message>
     <message>
         <source>Spark cannot run scripts; %1 of %2 masters are running</source>
-        <translation>Spark غير صالح للاستخدام: لم يشغّل أي محلِّل عميلًا؛ يعمل %1 من %2 من الرؤساء</translation>
+        <translation>لا يستطيع Spark تشغيل البرامج النصية؛ يعمل %1 من %2 من الخوادم الرئيسية</translation>
     </message>
     <message>
         <source>Start at least as many analyzers as carbon.spark.master.count</source>
-        <translation>شغّل من المحلِّلات بقدر ما في carbon.spark.master.count، في عنقود واحد</translation>
+        <translation>شغّل عددًا من المحللات لا يقل عن carbon.spark.master.count</translation>
     </message>
     <message>
         <source>A Spark master runs, but the node is not an analyzer</source>
-        <translation>يعمل رئيس Spark على عقدة ليست محلِّلًا</translation>
+        <translation>يعمل خادم Spark رئيسي، لكن العقدة ليست محللًا</translation>
     </message>
     <message>
         <source>Restart it with the start command from the runbook</source>
-        <translation>شغّلها بسطر التشغيل الوارد في دليل التشغيل</translation>
+        <translation>أعد تشغيل العقدة بأمر التشغيل الوارد في دليل التشغيل</translation>
     </message>
     <message>
         <source>It indexes, but is not an indexer</source>
-        <translation>تفهرس، لكنها ليست مفهرِسًا</translation>
+        <translation>تقوم بالفهرسة، لكنها ليست مفهرسًا</translation>
     </message>
     <message>
         <source>The indexer does not index</source>
-        <translation>مفهرِس لا يفهرس</translation>
+        <translation>المفهرس لا يقوم بالفهرسة</translation>
     </message>
     <message>
         <source>Event processing is not in HA mode: every result is published twice</source>
-        <translation>تُعالَج الأحداث في الوضع المنفرد: ينشر كل مستقبِل كل نتيجة</translation>
+        <translation>معالجة الأحداث ليست في وضع HA: تُنشر كل نتيجة مرتين</translation>
     </message>
     <message>
         <source>Event processing did not start in HA mode</source>
-        <translation>لم تصبح عضوًا نشطًا ولا خاملًا في معالجة الأحداث في وضع HA</translation>
+        <translation>لم تبدأ معالجة الأحداث في وضع HA</translation>
     </message>
     <message>
         <source>Compare event-processor.xml with the plan (das-setup diff), and find errors above this line</source>
-        <translation>قارن event-processor.xml بالخطة (das-setup diff)، وابحث عن أخطاء في الأعلى</translation>
+        <translation>قارن event-processor.xml بالخطة (das-setup diff)، وابحث عن الأخطاء فوق هذا السطر</translation>
     </message>
     <message>
         <source>%1 is also active: every result is published twice</source>
-        <translation>هي العضو النشط، وكذلك %1: تُنشر النتائج مرتين</translation>
+        <translation>%1 نشطة أيضًا: تُنشر كل نتيجة مرتين</translation>
     </message>
     <message>
         <source>Compare domain and members, then restart one of them</source>
-        <translation>اجمع العقدتين في عنقود واحد، ثم أعد تشغيل إحداهما</translation>
+        <translation>قارن النطاق والأعضاء، ثم أعد تشغيل إحداهما</translation>
     </message>
     <message>
         <source>The stores may not be running</source>
-        <translation>لا يُظهر أي سطر جاهزية المخازن</translation>
+        <translation>ربما لا تعمل المخازن</translation>
     </message>
     <message>
         <source>Find errors above this line</source>
-        <translation>ابحث عن أخطاء في الأعلى؛ فشل مخزن لا يوقف بدء التشغيل</translation>
+        <translation>ابحث عن الأخطاء فوق هذا السطر</translation>
     </message>
     <message>
         <source>The shared registry is not mounted</source>
-        <translation>لا يوجد سجل Registry مشترك موصول</translation>
+        <translation>سجل الموارد المشترك غير مركَّب</translation>
     </message>
     <message>
         <source>It commits artifacts, but only %1 may</source>
-        <translation>تودع عناصر النشر، ولا ينبغي أن يودعها إلا %1</translation>
+        <translation>تودع العناصر البرمجية، لكن ذلك مقصور على %1</translation>
     </message>
     <message>
         <source>the node that commits</source>
-        <translation>عقدة مع AutoCommit</translation>
+        <translation>عقدة الإيداع</translation>
     </message>
     <message numerus="yes">
         <source> (%n times)</source>
         <translation>
-            <numerusform> (صفر مرة)</numerusform>
+            <numerusform> (%n مرة)</numerusform>
             <numerusform> (مرة واحدة)</numerusform>
-            <numerusform> (مرتين)</numerusform>
+            <numerusform> (مرتان)</numerusform>
             <numerusform> (%n مرات)</numerusform>
             <numerusform> (%n مرة)</numerusform>
             <numerusform> (%n مرة)</numerusform>
@@ -3959,7 +3915,7 @@
     </message>
     <message>
         <source>HBase master</source>
-        <translation>HBase master</translation>
+        <translation>خادم HBase الرئيسي</translation>
     </message>
     <message>
         <source>NameNode</source>
@@ -3971,23 +3927,23 @@
     </message>
     <message>
         <source>Creates Ansible playbooks that deploy the bundles</source>
-        <translation>كتابة مخزون (inventory) ومتغيرات وأدلة Ansible (playbooks) توزّع الرزم؛ لا يطلب كلمة مرور</translation>
+        <translation>ينشئ ملفات playbook لـ Ansible تنشر الرزم</translation>
     </message>
     <message>
         <source>README.md in the folder lists what to enter and what to run. No password is needed.</source>
-        <translation>يذكر README.md في المجلد ما يجب تعبئته وما يجب تشغيله.</translation>
+        <translation>يوضح الملف README.md في المجلد ما يلزم إدخاله وتشغيله. لا حاجة إلى كلمة مرور.</translation>
     </message>
     <message>
         <source>The output folder. It is created if it is missing</source>
-        <translation>المجلد الذي يُكتب فيه؛ يُنشأ إذا لم يكن موجودًا</translation>
+        <translation>مجلد الإخراج. يُنشأ إن لم يكن موجودًا</translation>
     </message>
     <message>
         <source>Deploys the plan to the installation folders on this computer</source>
-        <translation>الكتابة في مجلدات التثبيت الواردة في الخطة: فيها كلها أو لا شيء</translation>
+        <translation>ينشر الخطة في مجلدات التثبيت على هذا الحاسوب</translation>
     </message>
     <message>
         <source>It changes all of them or none, and keeps a backup. A plan with errors is rejected: see `das-setup check`.</source>
-        <translation>يُحفظ ما كان هناك في das-setup-backup داخل كل مجلد تثبيت. تُرفض الخطة التي يجد فيها `das-setup check` خطأ.</translation>
+        <translation>يغيّرها كلها أو لا يغيّر أيًا منها، ويحتفظ بنسخة احتياطية. تُرفض الخطة التي فيها أخطاء: راجع `das-setup check`.</translation>
     </message>
     <message>
         <source>Only this node</source>
@@ -3995,31 +3951,31 @@
     </message>
     <message>
         <source>Deploys even if a server is running</source>
-        <translation>الكتابة حتى لو كان خادم يعمل في أحد مجلدات التثبيت</translation>
+        <translation>ينشر حتى لو كان أحد الخوادم قيد التشغيل</translation>
     </message>
     <message>
         <source>Creates a zip for each node, and a folder for the whole cluster</source>
-        <translation>كتابة ملف zip لكل عقدة، ومجلد للعنقود كله</translation>
+        <translation>ينشئ ملف zip لكل عقدة، ومجلدًا للعنقود كله</translation>
     </message>
     <message>
         <source>The zips contain passwords. Share them only over a secure channel. Continue with cluster/RUNBOOK.md.</source>
-        <translation>تحتوي ملفات zip على كلمات مرور، لذا لا يستطيع قراءتها سواك. يشرح das-setup/README.md في كل منها لمسؤول تلك العقدة ما عليه فعله، ويشرح cluster/RUNBOOK.md كيفية بدء تشغيل العنقود.</translation>
+        <translation>تحتوي ملفات zip على كلمات مرور. لا تشاركها إلا عبر قناة آمنة. تابع بالاطلاع على cluster/RUNBOOK.md.</translation>
     </message>
     <message>
         <source>Includes the whole product pack, which must be a zip</source>
-        <translation>وضع الحزمة الكاملة في كل ملف zip؛ يجب أن يكون «source» في الخطة ملف zip</translation>
+        <translation>يضمّن حزمة المنتج كاملة، ويجب أن تكون ملف zip</translation>
     </message>
     <message>
         <source>Prints one line for each issue: severity, rule, key, message, fix. Exit code 1: an error was found.</source>
-        <translation>سطر لكل ملاحظة: الخطورة، القاعدة، الموضع في الخطة، الخلل، ما يجب فعله. رمز الخروج 1: يوجد خطأ.</translation>
+        <translation>يطبع سطرًا لكل مشكلة: الخطورة، القاعدة، المفتاح، الرسالة، الحل. رمز الخروج 1: عُثر على خطأ.</translation>
     </message>
     <message>
         <source>unknown argument: %1</source>
-        <translation>غير معروف هنا: %1</translation>
+        <translation>وسيطة غير معروفة: %1</translation>
     </message>
     <message>
         <source>%1 takes one value</source>
-        <translation>يأخذ %1 قيمة واحدة</translation>
+        <translation>يقبل %1 قيمة واحدة</translation>
     </message>
     <message>
         <source>See `%1`.</source>
@@ -4031,27 +3987,27 @@
     </message>
     <message>
         <source>JSON file with the passwords, readable only by you</source>
-        <translation>ملف JSON فيه كلمات المرور؛ لا يجوز أن يقرأه إلا مالكه</translation>
+        <translation>ملف JSON يحتوي على كلمات المرور، ولا يمكن لغيرك قراءته</translation>
     </message>
     <message>
         <source>Prints the SQL that creates the databases, or creates them</source>
-        <translation>طباعة أوامر SQL التي تنشئ قواعد البيانات، أو إنشاء الناقص منها</translation>
+        <translation>يطبع عبارات SQL التي تنشئ قواعد البيانات، أو ينشئها</translation>
     </message>
     <message>
         <source>Draws the cluster as an SVG file</source>
-        <translation>رسم العنقود في ملف SVG</translation>
+        <translation>يرسم العنقود في ملف SVG</translation>
     </message>
     <message>
         <source>The SVG file to create</source>
-        <translation>ملف SVG المطلوب كتابته</translation>
+        <translation>ملف SVG المراد إنشاؤه</translation>
     </message>
     <message>
         <source>Shows every line that will change, as a unified diff</source>
-        <translation>عرض ما سيتغير بصيغة unified diff</translation>
+        <translation>يعرض كل سطر سيتغير، بتنسيق diff الموحد</translation>
     </message>
     <message>
         <source>Shows what the last deployment changed, and what was edited since</source>
-        <translation>لما كتبه apply: الأصلي مقابل المكتوب، والمكتوب مقابل الموجود الآن؛ رمز الخروج 1 إذا عُدّل ملف بعد ذلك</translation>
+        <translation>يعرض ما غيّرته آخر عملية نشر، وما عُدّل بعدها</translation>
     </message>
     <message>
         <source>%1 (default: %2)</source>
@@ -4059,7 +4015,7 @@
     </message>
     <message>
         <source>Prints this help</source>
-        <translation>طباعة هذه المساعدة</translation>
+        <translation>يطبع هذه المساعدة</translation>
     </message>
     <message>
         <source>Usage: %1</source>
@@ -4067,39 +4023,31 @@
     </message>
     <message>
         <source>Examples:</source>
-        <translation>مثال:</translation>
+        <translation>أمثلة:</translation>
     </message>
     <message>
         <source>First steps:</source>
-        <translation>الترتيب المعتاد:</translation>
+        <translation>الخطوات الأولى:</translation>
     </message>
     <message>
         <source>creates a sample plan to edit</source>
-        <translation>خطة تبدأ منها؛ عدّلها</translation>
+        <translation>ينشئ خطة نموذجية لتعديلها</translation>
     </message>
     <message>
         <source>lists its issues</source>
-        <translation>ما فيها من أخطاء</translation>
+        <translation>يسرد مشكلاتها</translation>
     </message>
     <message>
         <source>tests the connections</source>
-        <translation>هل تستجيب الخدمات</translation>
+        <translation>يختبر الاتصالات</translation>
     </message>
     <message>
         <source>shows every line that will change</source>
-        <translation>كل سطر سيتغير</translation>
-    </message>
-    <message>
-        <source>creates a zip for each node</source>
-        <translation>ملف zip لكل عقدة</translation>
-    </message>
-    <message>
-        <source>verifies the running cluster</source>
-        <translation>هل تشكّل العقد عنقودًا واحدًا</translation>
+        <translation>يعرض كل سطر سيتغير</translation>
     </message>
     <message>
         <source>The password of the %1 user</source>
-        <translation>كلمة مرور حساب %1</translation>
+        <translation>كلمة مرور مستخدم %1</translation>
     </message>
     <message>
         <source>Environment:</source>
@@ -4107,7 +4055,7 @@
     </message>
     <message>
         <source>Passwords are read from the --secrets file, the environment or the keyring. If one is missing, the terminal asks for it.</source>
-        <translation>تؤخذ كلمات المرور من ملف --secrets أو من متغيرات البيئة أو من حلقة مفاتيح سطح المكتب؛ وفي الطرفية تُسأل عنها.</translation>
+        <translation>تُقرأ كلمات المرور من ملف --secrets أو من متغيرات البيئة أو من حلقة المفاتيح. وإذا نقصت إحداها، تُطلب في الطرفية.</translation>
     </message>
     <message>
         <source>Exit codes:</source>
@@ -4115,23 +4063,23 @@
     </message>
     <message>
         <source>successful</source>
-        <translation>اكتملت العملية؛ لم يُعثر على شيء</translation>
+        <translation>نجاح</translation>
     </message>
     <message>
         <source>errors or differences were found, or a test failed</source>
-        <translation>الجواب لا: وُجد خطأ، أو فشل فحص، أو يوجد فرق</translation>
+        <translation>عُثر على أخطاء أو فروق، أو فشل اختبار</translation>
     </message>
     <message>
         <source>the command or the plan is not valid; nothing was changed</source>
-        <translation>الاستدعاء أو الخطة فيه خطأ؛ لم يُمسّ شيء</translation>
+        <translation>الأمر أو الخطة غير صالحين؛ لم يتغير شيء</translation>
     </message>
     <message>
         <source>reading or writing failed; existing files are unchanged</source>
-        <translation>فشلت القراءة أو الكتابة؛ ما كان موجودًا ما زال موجودًا</translation>
+        <translation>فشلت القراءة أو الكتابة؛ لم تتغير الملفات الموجودة</translation>
     </message>
     <message>
         <source>Sets up a cluster of WSO2 DAS or other WSO2 analytics from one plan file.</source>
-        <translation>يُعِدّ عنقودًا من WSO2 DAS أو EI Analytics من ملف خطة واحد: يفحصه، ويعرض كل سطر سيتغير، ويكتب رزمة لكل عقدة.</translation>
+        <translation>يُعدّ عنقودًا من WSO2 DAS أو غيره من منتجات تحليلات WSO2 انطلاقًا من ملف خطة واحد.</translation>
     </message>
     <message>
         <source>Options:</source>
@@ -4139,51 +4087,51 @@
     </message>
     <message>
         <source>Prints the version</source>
-        <translation>طباعة الإصدار</translation>
+        <translation>يطبع الإصدار</translation>
     </message>
     <message>
         <source>More: %1</source>
-        <translation>للمزيد: %1</translation>
+        <translation>المزيد: %1</translation>
     </message>
     <message>
         <source>Arguments:</source>
-        <translation>الوسائط:</translation>
+        <translation>الوسيطات:</translation>
     </message>
     <message>
         <source>Imports an existing cluster into a plan, and lists its issues</source>
-        <translation>قراءة مجلدات تثبيت مُعدَّة وتحويلها إلى خطة، مع ذكر مواضع اختلافها</translation>
+        <translation>يستورد عنقودًا موجودًا إلى خطة، ويسرد مشكلاته</translation>
     </message>
     <message>
         <source>The plan takes the value that most nodes have. Passwords are not imported. Exit code 1: an error was found.</source>
-        <translation>توضع في الخطة القيم التي ترد في معظم مجلدات التثبيت. لا تُقرأ أي كلمة مرور. رمز الخروج 1: يوجد خطأ.</translation>
+        <translation>تأخذ الخطة القيمة الموجودة في معظم العقد. لا تُستورد كلمات المرور. رمز الخروج 1: عُثر على خطأ.</translation>
     </message>
     <message>
         <source>The plan file to create</source>
-        <translation>كتابة الخطة في هذا الملف</translation>
+        <translation>ملف الخطة المراد إنشاؤه</translation>
     </message>
     <message>
         <source>Timeout for each target, in seconds</source>
-        <translation>المهلة القصوى لكل هدف بالثواني</translation>
+        <translation>مهلة كل هدف، بالثواني</translation>
     </message>
     <message>
         <source>Lists the supported products</source>
-        <translation>عرض المنتجات المدعومة</translation>
+        <translation>يسرد المنتجات المدعومة</translation>
     </message>
     <message>
         <source>Prints the id for the plan file, and the title.</source>
-        <translation>سطر لكل منتج: المعرّف الذي تذكره الخطة في «product»، والعنوان.</translation>
+        <translation>يطبع المعرّف المستخدم في ملف الخطة، والاسم.</translation>
     </message>
     <message>
         <source>Checks the product profiles for mistakes</source>
-        <translation>التحقق من كل ملفات التعريف: الحقائق معروفة، والمسارات صالحة، والمعرّفات فريدة</translation>
+        <translation>يفحص ملفات تعريف المنتجات بحثًا عن أخطاء</translation>
     </message>
     <message>
         <source>Restores the files as they were before the last deployment</source>
-        <translation>استعادة الملفات كما كانت قبل آخر نشر</translation>
+        <translation>يستعيد الملفات كما كانت قبل آخر عملية نشر</translation>
     </message>
     <message>
         <source>If files were edited since, it prints the differences and changes nothing. Exit code 1: files were edited.</source>
-        <translation>رمز الخروج 1: عُدّل ملف بعد ذلك؛ يُطبع الفرق، ولم يتغير شيء.</translation>
+        <translation>إذا عُدّلت ملفات منذ ذلك الحين، يطبع الفروق ولا يغيّر شيئًا. رمز الخروج 1: عُدّلت ملفات.</translation>
     </message>
     <message>
         <source>The installation folders</source>
@@ -4191,31 +4139,31 @@
     </message>
     <message>
         <source>Lists the backups only</source>
-        <translation>عرض النسخ الاحتياطية لمجلدات التثبيت فقط</translation>
+        <translation>يكتفي بسرد النسخ الاحتياطية</translation>
     </message>
     <message>
         <source>Also replaces files that were edited since. A backup of them is kept</source>
-        <translation>استبدال الملفات التي عُدّلت بعد ذلك؛ تُحفظ في النسخة الاحتياطية</translation>
+        <translation>يستبدل أيضًا الملفات التي عُدّلت لاحقًا، مع الاحتفاظ بنسخة احتياطية منها</translation>
     </message>
     <message>
         <source>Prints a complete sample plan</source>
-        <translation>طباعة خطة كاملة تبدأ منها</translation>
+        <translation>يطبع خطة نموذجية كاملة</translation>
     </message>
     <message>
         <source>Replace its hosts, addresses and names with your own.</source>
-        <translation>ثم ضع فيها مضيفيك وعناوينك وأسماءك.</translation>
+        <translation>ضع مضيفاتك وعناوينك وأسماءك مكان ما فيها.</translation>
     </message>
     <message>
         <source>fully-distributed, minimum-ha or custom. Default: depends on the product</source>
-        <translation>fully-distributed أو minimum-ha أو custom؛ الافتراضي أول نمط للمنتج</translation>
+        <translation>fully-distributed أو minimum-ha أو custom. الافتراضي: حسب المنتج</translation>
     </message>
     <message>
         <source>A product id. See `das-setup products`</source>
-        <translation>معرّف من المعرّفات التي يعرضها `das-setup products`</translation>
+        <translation>معرّف منتج. راجع `das-setup products`</translation>
     </message>
     <message>
         <source>Creates the plan and a small sample pack in this folder</source>
-        <translation>كتابة الخطة وحزمة تجريبية صغيرة تعمل عليها في هذا المجلد</translation>
+        <translation>ينشئ الخطة وحزمة نموذجية صغيرة في هذا المجلد</translation>
     </message>
     <message>
         <source>Cannot create the folder %1.</source>
@@ -4227,47 +4175,47 @@
     </message>
     <message>
         <source>Page to open: %1.</source>
-        <translation>الصفحة المطلوب فتحها: %1.</translation>
+        <translation>الصفحة المراد فتحها: %1.</translation>
     </message>
     <message>
         <source>Unknown page %1. Pages: %2.</source>
-        <translation>لا توجد صفحة باسم %1. الصفحات: %2.</translation>
+        <translation>الصفحة %1 غير معروفة. الصفحات: %2.</translation>
     </message>
     <message>
         <source>the output is incomplete: writing failed</source>
-        <translation>تعذرت كتابة المخرجات حتى نهايتها</translation>
+        <translation>المخرجات غير مكتملة: فشلت الكتابة</translation>
     </message>
     <message>
         <source>%1: backup of the previous file</source>
-        <translation>%1: حُفظ هنا ما كان موجودًا من قبل</translation>
+        <translation>%1: نسخة احتياطية من الملف السابق</translation>
     </message>
     <message>
         <source>Choose the product: --product %1</source>
-        <translation>حدّد أيها هو: --product %1</translation>
+        <translation>اختر المنتج: --product %1</translation>
     </message>
     <message>
         <source>The product, if it is not detected. For ids, see `das-setup products`</source>
-        <translation>المنتج، إن لم يتبيّن من مجلدات التثبيت؛ معرّف من `das-setup products`</translation>
+        <translation>المنتج، إن لم يُكتشف. لمعرفة المعرّفات، راجع `das-setup products`</translation>
     </message>
     <message>
         <source>unknown key; use %1 and %2</source>
-        <translation>أحد المفاتيح غير معروف؛ استخدم %1 و%2</translation>
+        <translation>مفتاح غير معروف؛ استخدم %1 و%2</translation>
     </message>
     <message>
         <source>is damaged: the list of saved files is empty</source>
-        <translation>تالف: لا يذكر أيًا من الملفات المحفوظة</translation>
+        <translation>تالف: قائمة الملفات المحفوظة فارغة</translation>
     </message>
     <message>
         <source>permission denied; run this as its owner or as root</source>
-        <translation>تتعذر قراءته؛ شغّل هذا بحساب مالكه أو بحساب root</translation>
+        <translation>رُفض الإذن؛ شغّل هذا الأمر بصفة مالكه أو بصفة root</translation>
     </message>
     <message>
         <source>another das-setup is deploying here (process %1 on %2); try again later. If that process has ended, remove %3</source>
-        <translation>يكتب das-setup آخر في مجلد التثبيت هذا، وهو العملية %1 على %2؛ أعد المحاولة بعد انتهائه. إذا لم توجد هذه العملية فاحذف %3</translation>
+        <translation>تنشر هنا نسخة أخرى من das-setup (العملية %1 على %2)؛ حاول لاحقًا. إذا كانت تلك العملية قد انتهت، فأزل %3</translation>
     </message>
     <message>
         <source>is damaged; nothing was changed</source>
-        <translation>تالف؛ لم يُوضع أي ملف في مكانه</translation>
+        <translation>تالف؛ لم يتغير شيء</translation>
     </message>
     <message>
         <source>MySQL 5.7 or newer</source>
@@ -4278,96 +4226,32 @@
         <translation>MySQL 5.6</translation>
     </message>
     <message>
-        <source>Install the bundles</source>
-        <translation>وضع كل رزمة على عقدتها</translation>
-    </message>
-    <message>
-        <source>Encrypt the passwords</source>
-        <translation>تشفير كلمات المرور</translation>
-    </message>
-    <message>
-        <source>Start the receiver</source>
-        <translation>تشغيل المستقبِل</translation>
-    </message>
-    <message>
-        <source>Start the receivers</source>
-        <translation>تشغيل المستقبِلات</translation>
-    </message>
-    <message>
-        <source>Start the analyzer</source>
-        <translation>تشغيل المحلِّل</translation>
-    </message>
-    <message>
-        <source>Start the analyzers</source>
-        <translation>تشغيل المحلِّلات</translation>
-    </message>
-    <message>
-        <source>Start the indexer</source>
-        <translation>تشغيل المفهرِس</translation>
-    </message>
-    <message>
         <source>Start the indexers</source>
-        <translation>تشغيل المفهرِسات</translation>
-    </message>
-    <message>
-        <source>Start the dashboard</source>
-        <translation>تشغيل لوحة المعلومات</translation>
-    </message>
-    <message>
-        <source>Start the dashboards</source>
-        <translation>تشغيل لوحات المعلومات</translation>
-    </message>
-    <message>
-        <source>Start %1</source>
-        <translation>تشغيل %1</translation>
-    </message>
-    <message>
-        <source>Start the nodes, %1 first</source>
-        <translation>تشغيل %1 والعقد المماثلة لها</translation>
-    </message>
-    <message>
-        <source>First wait until all earlier nodes log &quot;WSO2 Carbon started in&quot;.</source>
-        <translation>بعد أن يظهر «WSO2 Carbon started in» في سجل كل ما سبق.</translation>
-    </message>
-    <message>
-        <source>Start %1 first: it creates the folder in Subversion.</source>
-        <translation>%1 أولًا: فهي تنشئ المجلد في Subversion.</translation>
-    </message>
-    <message>
-        <source>Start these nodes together.</source>
-        <translation>لا تنتظر بين عقدة وأخرى.</translation>
-    </message>
-    <message>
-        <source>Create the databases</source>
-        <translation>إنشاء قواعد البيانات</translation>
-    </message>
-    <message>
-        <source>Add the host names</source>
-        <translation>إضافة أسماء المضيفين</translation>
+        <translation>تشغيل المفهرسات</translation>
     </message>
     <message>
         <source>is %1, not %2</source>
-        <translation>هو %1، لا %2</translation>
+        <translation>هو %1، وليس %2</translation>
     </message>
     <message>
         <source>%1 is not supported: from version %2 on, it is based on Stream Processor</source>
-        <translation>%1 مبني على Stream Processor: ابتداءً من الإصدار %2 لا تحتوي تحليلاته على أي من ملفات Data Analytics Server</translation>
+        <translation>%1 غير مدعوم: فهو مبني على Stream Processor بدءًا من الإصدار %2</translation>
     </message>
     <message>
         <source>&quot;%1&quot; does not contain Data Analytics Server</source>
-        <translation>«%1» ليس Data Analytics Server ولا منتجًا يحتوي عليه</translation>
+        <translation>لا يحتوي &quot;%1&quot; على Data Analytics Server</translation>
     </message>
     <message>
         <source>the version of this pack is unknown; it may be %1</source>
-        <translation>لا تذكر هذه الحزمة إصدارها؛ قد تكون %1</translation>
+        <translation>إصدار هذه الحزمة غير معروف؛ قد يكون %1</translation>
     </message>
     <message>
         <source>Users and permissions</source>
-        <translation>المستخدمون والصلاحيات</translation>
+        <translation>المستخدمون والأذونات</translation>
     </message>
     <message>
         <source>Shared registry</source>
-        <translation>سجل Registry المشترك</translation>
+        <translation>سجل الموارد المشترك</translation>
     </message>
     <message>
         <source>Metrics</source>
@@ -4375,7 +4259,7 @@
     </message>
     <message>
         <source>Processed data</source>
-        <translation>البيانات المعالجة</translation>
+        <translation>البيانات المعالَجة</translation>
     </message>
     <message>
         <source>Events</source>
@@ -4391,11 +4275,11 @@
     </message>
     <message>
         <source>not a response of HBase</source>
-        <translation>ليس ردًا من HBase</translation>
+        <translation>ليست استجابة من HBase</translation>
     </message>
     <message>
         <source>%1 is not an HBase server: %2</source>
-        <translation>%1 لا يتحدث HBase: %2</translation>
+        <translation>%1 ليس خادم HBase: %2</translation>
     </message>
     <message>
         <source>Check the HBase logs</source>
@@ -4403,19 +4287,19 @@
     </message>
     <message>
         <source>DAS does not support Kerberos for HBase</source>
-        <translation>يسجّل DAS الدخول إلى HBase بدونه</translation>
+        <translation>لا يدعم DAS استخدام Kerberos مع HBase</translation>
     </message>
     <message>
         <source>%1 is not ready yet: %2</source>
-        <translation>%1 لا يقدّم الخدمة بعد: %2</translation>
+        <translation>%1 غير جاهز بعد: %2</translation>
     </message>
     <message>
         <source>Check its log. HBase waits while HDFS is in safe mode</source>
-        <translation>راجع سجله: ينتظر HBase ما دام HDFS في الوضع الآمن</translation>
+        <translation>راجع سجله. ينتظر HBase ما دام HDFS في الوضع الآمن</translation>
     </message>
     <message>
         <source>The host names of the HBase servers resolve: %1</source>
-        <translation>أسماء خوادم HBase معروفة: %1</translation>
+        <translation>أمكن حل أسماء مضيفات خوادم HBase: %1</translation>
     </message>
     <message>
         <source>Start it: bin/hbase-daemon.sh start master</source>
@@ -4423,71 +4307,63 @@
     </message>
     <message>
         <source>The plan has %1. DAS finds the master through ZooKeeper, so this is only a difference in the documents</source>
-        <translation>المذكور في الخطة %1. يعثر DAS على HBase master عبر ZooKeeper؛ ولا يذكر ما في الخطة إلا ports.csv ومصدر البيانات</translation>
+        <translation>تذكر الخطة %1. يعثر DAS على الخادم الرئيسي عبر ZooKeeper، لذا فهذا اختلاف في المستندات فقط</translation>
     </message>
     <message>
         <source>Check the master&apos;s log. It waits while HDFS is in safe mode</source>
-        <translation>راجع سجل HBase master: ينتظر ما دام HDFS في الوضع الآمن</translation>
+        <translation>راجع سجل الخادم الرئيسي. فهو ينتظر ما دام HDFS في الوضع الآمن</translation>
     </message>
     <message>
         <source>Start them. If they run: </source>
-        <translation>شغّلها. إذا كانت تعمل: </translation>
+        <translation>شغّلها. وإن كانت تعمل: </translation>
     </message>
     <message>
         <source>HBase is still starting: its catalog is not available yet</source>
-        <translation>HBase ما زال يبدأ التشغيل: لا خادم يقدّم كتالوجه</translation>
-    </message>
-    <message>
-        <source>1 region server is running</source>
-        <translation>خادم مناطق واحد يقدّم الخدمة</translation>
-    </message>
-    <message>
-        <source>%1 region servers are running</source>
-        <translation>خوادم المناطق التي تقدّم الخدمة: %1</translation>
+        <translation>لا يزال HBase قيد البدء: الكتالوج الخاص به غير متاح بعد</translation>
     </message>
     <message>
         <source>HBase requires Kerberos</source>
-        <translation>يشترط HBase استخدام Kerberos</translation>
+        <translation>يتطلب HBase استخدام Kerberos</translation>
     </message>
     <message>
         <source>DAS does not support it. Use an HBase whose hbase.security.authentication is simple</source>
-        <translation>يسجّل DAS الدخول إلى HBase بدونه: استخدم HBase قيمة hbase.security.authentication فيه simple</translation>
+        <translation>لا يدعمه DAS. استخدم HBase تكون فيه قيمة hbase.security.authentication هي simple</translation>
     </message>
     <message>
         <source>Add the property zookeeper.znode.parent to the datasource WSO2_ANALYTICS_RS_DB_HBASE of the product pack</source>
-        <translation>أضف الخاصية zookeeper.znode.parent إلى مصدر البيانات WSO2_ANALYTICS_RS_DB_HBASE في حزمة المنتج؛ ويبقى HBase كما هو</translation>
+        <translation>أضف الخاصية zookeeper.znode.parent إلى مصدر البيانات WSO2_ANALYTICS_RS_DB_HBASE في حزمة المنتج</translation>
     </message>
     <message>
         <source>not the address of a server of HBase</source>
-        <translation>ليس عنوان خادم من خوادم HBase</translation>
+        <translation>ليس عنوان خادم HBase</translation>
     </message>
     <message>
         <source>For an HA nameservice, enter the active NameNode as host:port. DAS does not follow a failover</source>
-        <translation>إذا كان HA nameservice فاذكر NameNode النشط بالصيغة host:port؛ يتوقف DAS عند تجاوز الفشل (failover)</translation>
+        <translation>في حالة خدمة أسماء HA، أدخل NameNode النشط بالصيغة host:port. لا يتبع DAS تجاوز الفشل</translation>
     </message>
     <message>
         <source>The NameNode does not show the permissions</source>
-        <translation>لا يفصح NameNode عمّن تحق له الكتابة</translation>
+        <translation>لا يعرض NameNode الأذونات</translation>
     </message>
     <message>
         <source>%1 can write to %2</source>
-        <translation>تحق لـ %1 الكتابة في %2</translation>
+        <translation>يستطيع %1 الكتابة في %2</translation>
     </message>
     <message>
         <source>Only %1 can write to %2, where DAS stores its indexes</source>
-        <translation>لا تحق الكتابة إلا لـ %1 في %2، حيث يحفظ DAS فهارسه</translation>
+        <translation>لا يستطيع إلا %1 الكتابة في %2، حيث يخزّن DAS فهارسه</translation>
     </message>
     <message>
         <source>Run DAS as %1 on every node, or with HADOOP_USER_NAME=%1</source>
-        <translation>شغّل DAS بحساب %1 على كل عقدة، أو مع HADOOP_USER_NAME=%1</translation>
+        <translation>شغّل DAS بصفة %1 على كل عقدة، أو مع HADOOP_USER_NAME=%1</translation>
     </message>
     <message>
         <source>As %1, with the user who runs DAS on every node: hdfs dfs -mkdir /_data; hdfs dfs -chown USER /_data</source>
-        <translation>بحساب %1، مع وضع الحساب الذي يعمل به DAS على كل عقدة مكان ACCOUNT: hdfs dfs -mkdir /_data; hdfs dfs -chown ACCOUNT /_data</translation>
+        <translation>نفّذ بصفة %1، مع اسم المستخدم الذي يشغّل DAS على كل عقدة: hdfs dfs -mkdir /_data; hdfs dfs -chown USER /_data</translation>
     </message>
     <message>
         <source>Not tested: the NameNode&apos;s web pages do not list them</source>
-        <translation>لم تُجرَّب: لا تذكرها صفحات الويب الخاصة بـ NameNode</translation>
+        <translation>لم يُختبر: لا تسردها صفحات ويب NameNode</translation>
     </message>
     <message>
         <source>Accept connections: %1</source>
@@ -4495,7 +4371,7 @@
     </message>
     <message>
         <source>Open the firewall. If a DataNode joined as 127.0.0.1, correct its hosts file and restart it</source>
-        <translation>افتح جدار الحماية. إذا انضمت عقدة DataNode بالعنوان 127.0.0.1 فاسمها بجانب هذا العنوان في ملف hosts لديها: صحّح الملف وأعد تشغيلها</translation>
+        <translation>افتح جدار الحماية. إذا انضم DataNode بالعنوان 127.0.0.1، فصحّح ملف hosts الخاص به وأعد تشغيله</translation>
     </message>
     <message>
         <source>Writing</source>
@@ -4503,11 +4379,11 @@
     </message>
     <message>
         <source>DataNodes</source>
-        <translation>عقد DataNode</translation>
+        <translation>خوادم DataNode</translation>
     </message>
     <message>
         <source>Use MySQL Connector/J 5.1.49, which also supports MariaDB</source>
-        <translation>استخدم MySQL Connector/J 5.1.49، فهو يعمل مع MariaDB أيضًا</translation>
+        <translation>استخدم MySQL Connector/J 5.1.49، فهو يدعم MariaDB أيضًا</translation>
     </message>
     <message>
         <source>MariaDB Connector/J requires URL parameters</source>
@@ -4515,7 +4391,7 @@
     </message>
     <message>
         <source>Add %1 to the JDBC URL, or use MySQL Connector/J 5.1.49</source>
-        <translation>أضف %1 إلى خيارات عنوان URL، أو استخدم MySQL Connector/J 5.1.49</translation>
+        <translation>أضف %1 إلى عنوان JDBC URL، أو استخدم MySQL Connector/J 5.1.49</translation>
     </message>
     <message>
         <source>MariaDB Connector/J works</source>
@@ -4527,95 +4403,95 @@
     </message>
     <message>
         <source>Add useSSL=false to the JDBC URL, or use Connector/J %1 or newer</source>
-        <translation>أضف useSSL=false إلى خيارات عنوان URL، أو استخدم Connector/J %1 أو أحدث</translation>
+        <translation>أضف useSSL=false إلى عنوان JDBC URL، أو استخدم Connector/J %1 أو أحدث</translation>
     </message>
     <message>
         <source>Not every Connector/J can connect to %1</source>
-        <translation>لا يستطيع كل إصدار من Connector/J الاتصال بـ %1</translation>
+        <translation>لا تستطيع بعض إصدارات Connector/J الاتصال بـ %1</translation>
     </message>
     <message>
         <source>%1 supports no TLS version that Java accepts since 8u291</source>
-        <translation>لا يوفر %1 أي إصدار TLS تقبله Java منذ 8u291</translation>
+        <translation>لا يدعم %1 أي إصدار TLS تقبله Java منذ 8u291</translation>
     </message>
     <message>
         <source>The driver rejects %1 without encryption until another client has signed in</source>
-        <translation>يرفض برنامج التشغيل %1 بلا تشفير إلى أن يسجّل أحد الدخول</translation>
+        <translation>يرفض برنامج التشغيل %1 دون تشفير إلى أن يسجّل عميل آخر الدخول</translation>
     </message>
     <message>
         <source>Add allowPublicKeyRetrieval=true to the JDBC URL</source>
-        <translation>أضف allowPublicKeyRetrieval=true إلى خيارات عنوان URL</translation>
+        <translation>أضف allowPublicKeyRetrieval=true إلى عنوان JDBC URL</translation>
     </message>
     <message>
         <source>Connector/J 5.1 encrypts the connection only if the JDBC URL requires it</source>
-        <translation>يوفر الخادم التشفير؛ ولا يستخدمه Connector/J 5.1 إلا إذا طلبته خيارات عنوان URL</translation>
+        <translation>لا يشفّر Connector/J 5.1 الاتصال إلا إذا تطلب عنوان JDBC URL ذلك</translation>
     </message>
     <message>
         <source>Use Connector/J 5.1.49, and replace useSSL=false in the JDBC URL with useSSL=true&amp;verifyServerCertificate=false&amp;enabledTLSProtocols=TLSv1.2</source>
-        <translation>استخدم Connector/J 5.1.49، وضع في خيارات عنوان URL القيم useSSL=true&amp;verifyServerCertificate=false&amp;enabledTLSProtocols=TLSv1.2 بدل useSSL=false</translation>
+        <translation>استخدم Connector/J 5.1.49، وضع مكان useSSL=false في عنوان JDBC URL ما يلي: useSSL=true&amp;verifyServerCertificate=false&amp;enabledTLSProtocols=TLSv1.2</translation>
     </message>
     <message>
         <source>%1 is %2: its tables would fail with error %3</source>
-        <translation>مجموعة محارف %1 هي %2، وهي أعرض مما ينبغي: يفشل إنشاء جداولها بالخطأ %3</translation>
+        <translation>تستخدم %1 مجموعة الأحرف %2: سيفشل إنشاء جداولها بالخطأ %3</translation>
     </message>
     <message>
         <source>%1 contains only some of its tables: a script or -Dsetup was interrupted</source>
-        <translation>لا يوجد في %1 إلا جزء من جداولها: انقطع سكربت أو -Dsetup</translation>
+        <translation>لا تحتوي %1 إلا على بعض جداولها: انقطع برنامج نصي أو -Dsetup</translation>
     </message>
     <message>
         <source>Drop %1 and create it again before you run its script</source>
-        <translation>احذف %1 وأنشئها من جديد قبل تشغيل السكربت الخاص بها</translation>
+        <translation>احذف %1 وأنشئها من جديد قبل تشغيل برنامجها النصي</translation>
     </message>
     <message>
         <source>User names can contain only Latin letters. To change this before it has tables: ALTER DATABASE %1 CHARACTER SET utf8</source>
-        <translation>لا تُحفظ في أسماء المستخدمين إلا الحروف اللاتينية. لحفظ غيرها، قبل أن تحتوي على جداول: ALTER DATABASE %1 CHARACTER SET utf8</translation>
+        <translation>تقتصر أسماء المستخدمين على الأحرف اللاتينية. لتغيير ذلك قبل إنشاء الجداول: ALTER DATABASE %1 CHARACTER SET utf8</translation>
     </message>
     <message>
         <source>User names can contain only Latin letters. To change this, add characterEncoding=UTF-8 to the JDBC URL</source>
-        <translation>لا تُحفظ في أسماء المستخدمين إلا الحروف اللاتينية: أضف characterEncoding=UTF-8 إلى خيارات عنوان URL</translation>
+        <translation>تقتصر أسماء المستخدمين على الأحرف اللاتينية. لتغيير ذلك، أضف characterEncoding=UTF-8 إلى عنوان JDBC URL</translation>
     </message>
     <message>
         <source>The databases are missing. das-setup creates them with the correct character set</source>
-        <translation>لا توجد قواعد بيانات بعد؛ وما ينشئه das-setup منها يحصل على مجموعة المحارف المناسبة</translation>
+        <translation>قواعد البيانات مفقودة. ينشئها das-setup بمجموعة الأحرف الصحيحة</translation>
     </message>
     <message>
         <source>The repository already contains files. They replace folders of the same names on a new node</source>
-        <translation>في المستودع ملفات من قبل: تفقد العقدة الجديدة مجلداتها التي تحمل الأسماء نفسها</translation>
+        <translation>يحتوي المستودع على ملفات بالفعل. ستحل محل المجلدات التي لها الأسماء نفسها على أي عقدة جديدة</translation>
     </message>
     <message>
         <source>Use an empty folder for a new cluster</source>
-        <translation>استخدم مجلدًا فارغًا لعنقود جديد</translation>
+        <translation>استخدم مجلدًا فارغًا للعنقود الجديد</translation>
     </message>
     <message>
         <source>, or create the missing folder: svn mkdir --parents %1</source>
-        <translation>، أو أنشئ له المجلد الناقص: svn mkdir --parents %1</translation>
+        <translation>، أو أنشئ المجلد المفقود: svn mkdir --parents %1</translation>
     </message>
     <message>
         <source>The nodes accept it, but this test does not. Add its issuer to the trusted certificates of this computer to test the rest</source>
-        <translation>تقبلها العقد رغم ذلك؛ ولا يقبلها هذا الاختبار. اجعل هذا الجهاز يثق بجهة إصدارها لاختبار الباقي</translation>
+        <translation>تقبلها العقد، لكن هذا الاختبار لا يقبلها. أضف جهة إصدارها إلى الشهادات الموثوق بها على هذا الحاسوب لاختبار الباقي</translation>
     </message>
     <message>
         <source>%1 is too old: 1.7 or newer is required</source>
-        <translation>%1: يتطلب عميل المنتجات 1.7 أو أحدث</translation>
+        <translation>%1 قديم جدًا: يلزم الإصدار 1.7 أو أحدث</translation>
     </message>
     <message>
         <source>All nodes share it, so it must be on %1.</source>
-        <translation>تشترك فيها كل العقد، لذا يجب أن تكون على %1.</translation>
+        <translation>تتشاركها كل العقد، لذا يجب أن تكون على %1.</translation>
     </message>
     <message>
         <source>%1 is not a MySQL driver</source>
-        <translation>لا يحتوي %1 على برنامج تشغيل MySQL</translation>
+        <translation>%1 ليس برنامج تشغيل MySQL</translation>
     </message>
     <message>
         <source>It contains another library.</source>
-        <translation>يذكر ملف manifest فيه مكتبة أخرى.</translation>
+        <translation>يحتوي على مكتبة أخرى.</translation>
     </message>
     <message>
         <source>%1 is not an OSGi bundle, so the servers ignore it</source>
-        <translation>%1 ليس OSGi bundle: تتجاهله الخوادم</translation>
+        <translation>%1 ليس وحدة OSGi، لذا تتجاهله الخوادم</translation>
     </message>
     <message>
         <source>With %1 large events are lost</source>
-        <translation>مع %1 تضيع الأحداث الكبيرة</translation>
+        <translation>مع %1 تُفقد الأحداث الكبيرة</translation>
     </message>
     <message>
         <source>With %1 no event can be stored</source>
@@ -4623,27 +4499,27 @@
     </message>
     <message>
         <source>Connector/J 5.1 then fails to store events.</source>
-        <translation>يفشل Connector/J 5.1 حيث تكتب خدمة التحليلات بياناتها؛ ولا يفشل الإصدار 8.</translation>
+        <translation>عندئذ يفشل Connector/J 5.1 في تخزين الأحداث.</translation>
     </message>
     <message>
         <source>Remove the parameter</source>
-        <translation>احذف الخيار</translation>
+        <translation>أزل المعامل</translation>
     </message>
     <message>
         <source>It requires Java 17. These servers run on Java 7 or 8.</source>
-        <translation>يحتاج إلى Java 17، وهذه الخوادم تعمل على 7 أو 8.</translation>
+        <translation>يتطلب Java 17. تعمل هذه الخوادم على Java 7 أو 8.</translation>
     </message>
     <message>
         <source>Analytics does not recognize the database through this driver.</source>
-        <translation>لا تجد خدمة التحليلات إعدادات لقاعدة البيانات التي يبلّغ عنها.</translation>
+        <translation>لا تتعرف التحليلات على قاعدة البيانات عبر برنامج التشغيل هذا.</translation>
     </message>
     <message>
         <source>Use MySQL Connector/J, which also supports MariaDB</source>
-        <translation>استخدم MySQL Connector/J، فهو يعمل مع MariaDB أيضًا</translation>
+        <translation>استخدم MySQL Connector/J، فهو يدعم MariaDB أيضًا</translation>
     </message>
     <message>
         <source>Without them, analytics does not recognize the database. MySQL Connector/J also supports MariaDB.</source>
-        <translation>لا تجد خدمة التحليلات إعدادات لقاعدة البيانات التي يبلّغ عنها من تلقاء نفسه. يعمل MySQL Connector/J مع MariaDB أيضًا.</translation>
+        <translation>من دونها لا تتعرف التحليلات على قاعدة البيانات. يدعم MySQL Connector/J خادم MariaDB أيضًا.</translation>
     </message>
     <message>
         <source>Add %1</source>
@@ -4651,7 +4527,7 @@
     </message>
     <message>
         <source>The driver class has another name from Connector/J 8 on</source>
-        <translation>لصنف برنامج التشغيل اسم آخر في Connector/J 8 وما بعده</translation>
+        <translation>لفئة برنامج التشغيل اسم آخر بدءًا من Connector/J 8</translation>
     </message>
     <message>
         <source>The installation folder of %1 has a space in its path</source>
@@ -4659,11 +4535,11 @@
     </message>
     <message>
         <source>The server does not start from such a folder.</source>
-        <translation>لا يشغّل مشغّل الخادم شيئًا هناك، ولا يعطي أي رسالة.</translation>
+        <translation>لا يبدأ الخادم من مجلد كهذا.</translation>
     </message>
     <message>
         <source>Unpack the product pack in a folder without spaces</source>
-        <translation>فك ضغط الحزمة في مجلد بلا مسافات في مساره</translation>
+        <translation>فك ضغط حزمة المنتج في مجلد بلا مسافات</translation>
     </message>
     <message>
         <source>Indexers treat nodes with the same ID as one node.</source>
@@ -4671,47 +4547,47 @@
     </message>
     <message>
         <source>The product pack has been started: every node would get its node ID, %1</source>
-        <translation>سبق تشغيل حزمة المنتج: معرّف العقدة فيها، %1، سيصبح معرّف كل عقدة</translation>
+        <translation>سبق تشغيل حزمة المنتج: ستأخذ كل العقد معرّف العقدة الخاص بها، %1</translation>
     </message>
     <message>
         <source>Delete %1 in the installation folder of %2 before it starts</source>
-        <translation>احذف %1 من مجلد تثبيت %2 قبل بدء تشغيلها</translation>
+        <translation>احذف %1 من مجلد تثبيت %2 قبل تشغيلها</translation>
     </message>
     <message>
         <source>%1 has no %2 driver</source>
-        <translation>لا يوجد في %1 برنامج تشغيل %2</translation>
+        <translation>%1 بلا برنامج تشغيل %2</translation>
     </message>
     <message>
         <source>This version loads the %1 driver from %2. Without it, no datasource connects.</source>
-        <translation>لا يوجد ملف jar الخاص بـ %1 في %2، حيث يبحث هذا الإصدار. بدونه لا يُفتح أي مصدر بيانات.</translation>
+        <translation>يحمّل هذا الإصدار برنامج تشغيل %1 من %2. ومن دونه لا يتصل أي مصدر بيانات.</translation>
     </message>
     <message>
         <source>The events are stored in %1.</source>
-        <translation>الأحداث محفوظة في %1.</translation>
+        <translation>تُخزَّن الأحداث في %1.</translation>
     </message>
     <message>
         <source>the log contains several containers, such as %1; save each in a separate file</source>
-        <translation>السجل لعدة حاويات، منها %1: احفظ سجل كل حاوية على حدة</translation>
+        <translation>يحتوي السجل على عدة حاويات، مثل %1؛ احفظ كلًا منها في ملف منفصل</translation>
     </message>
     <message>
         <source>Spark uses the address %1 instead of %2</source>
-        <translation>يستمع Spark على %1، وهو عنوان آخر للجهاز غير %2</translation>
+        <translation>يستخدم Spark العنوان %1 بدلًا من %2</translation>
     </message>
     <message>
         <source>Restart the node with SPARK_LOCAL_IP=%1 before the start command</source>
-        <translation>شغّل العقدة مع وضع SPARK_LOCAL_IP=%1 قبل سطر تشغيلها</translation>
+        <translation>أعد تشغيل العقدة مع وضع SPARK_LOCAL_IP=%1 قبل أمر التشغيل</translation>
     </message>
     <message>
         <source>Remove the network interface that was added last, such as docker0</source>
-        <translation>يستخدم هذا الإصدار أحدث واجهة شبكة أُنشئت، مثل docker0: أزلها</translation>
+        <translation>أزل آخر واجهة شبكة أضيفت، مثل docker0</translation>
     </message>
     <message>
         <source>the pack is %1, but the plan is for %2; choose another pack or product</source>
-        <translation>هذه الحزمة هي %1، لكن الخطة مخصصة لـ %2؛ اختر الحزمة الأخرى أو المنتج الآخر</translation>
+        <translation>الحزمة هي %1، لكن الخطة لـ %2؛ اختر حزمة أخرى أو منتجًا آخر</translation>
     </message>
     <message>
         <source>&quot;%1&quot; is damaged: %2; download the pack again</source>
-        <translation>المدخل «%1» تالف: %2؛ نزّل الحزمة من جديد</translation>
+        <translation>&quot;%1&quot; تالف: %2؛ نزّل الحزمة مرة أخرى</translation>
     </message>
     <message>
         <source>A disk of the node is full</source>
@@ -4719,139 +4595,139 @@
     </message>
     <message>
         <source>An index is locked by a server that was killed</source>
-        <translation>ترك خادم أُنهي قسرًا قفله على فهرس، ولم يُكتب في الفهرس منذ ذلك</translation>
+        <translation>أحد الفهارس أقفله خادم أُنهي قسرًا</translation>
     </message>
     <message>
         <source>A table is missing</source>
-        <translation>أحد الجداول غير موجود: لم يُشغَّل سكربت قاعدة البيانات</translation>
+        <translation>أحد الجداول مفقود</translation>
     </message>
     <message>
         <source>Add the URL parameter allowPublicKeyRetrieval=true</source>
-        <translation>أضف allowPublicKeyRetrieval=true إلى خيارات عنوان JDBC URL</translation>
+        <translation>أضف معامل URL التالي: allowPublicKeyRetrieval=true</translation>
     </message>
     <message>
         <source>All connections of a datasource are in use</source>
-        <translation>كل الاتصالات في مجمع أحد مصادر البيانات مستخدمة</translation>
+        <translation>كل اتصالات أحد مصادر البيانات قيد الاستخدام</translation>
     </message>
     <message>
         <source>Harmless at a start with -Dsetup</source>
-        <translation>عند بدء التشغيل مع -Dsetup يُسجَّل هذا قبل إنشاء الجداول؛ ولا ضرر منه</translation>
+        <translation>غير ضار عند التشغيل مع -Dsetup</translation>
     </message>
     <message>
         <source>Start the DataNodes, check their addresses, and open their port</source>
-        <translation>تحقق من أن عقد DataNode تعمل، ومن أنها سُجّلت بعناوين يصل إليها غيرها، ومن أن منفذها مفتوح</translation>
+        <translation>شغّل خوادم DataNode، وتحقق من عناوينها، وافتح منفذها</translation>
     </message>
     <message>
         <source>Compare rdbms-config.xml with the original file. It may be from an older version</source>
-        <translation>قارن rdbms-config.xml بملف الحزمة: وُضعت نسخة أقدم منه في حزمة أحدث</translation>
+        <translation>قارن rdbms-config.xml بالملف الأصلي. قد يكون من إصدار أقدم</translation>
     </message>
     <message>
         <source>Correct the name in the hosts file. From DAS 3.1.0 on, you can also put SPARK_LOCAL_IP=ADDRESS before the start command</source>
-        <translation>صحّح ذلك الاسم في ملف hosts؛ يقبل DAS 3.1.0 وما بعده أيضًا SPARK_LOCAL_IP=ADDRESS قبل سطر التشغيل</translation>
+        <translation>صحّح الاسم في ملف hosts. بدءًا من DAS 3.1.0، يمكنك أيضًا وضع SPARK_LOCAL_IP=ADDRESS قبل أمر التشغيل</translation>
     </message>
     <message>
         <source>Drop the database and create it with CHARACTER SET latin1</source>
-        <translation>احذف قاعدة البيانات، وأنشئها مع CHARACTER SET latin1</translation>
+        <translation>احذف قاعدة البيانات وأنشئها مع CHARACTER SET latin1</translation>
     </message>
     <message>
         <source>HBase was still starting</source>
-        <translation>كان HBase ما زال يبدأ التشغيل</translation>
+        <translation>كان HBase لا يزال قيد البدء</translation>
     </message>
     <message>
         <source>Permission denied by HDFS for the server&apos;s user</source>
-        <translation>لا يسمح HDFS لحساب هذا الخادم بالكتابة</translation>
+        <translation>رفض HDFS الإذن لمستخدم الخادم</translation>
     </message>
     <message>
         <source>Free disk space, then restart the server</source>
-        <translation>أفرغ مساحة، وأعد تشغيل الخادم</translation>
+        <translation>أخلِ مساحة على القرص، ثم أعد تشغيل الخادم</translation>
     </message>
     <message>
         <source>Create the folder /_data with that user as owner. Use the same user on all nodes</source>
-        <translation>أنشئ المجلد /_data واجعل ذلك الحساب مالكه؛ تعمل كل العقد بحساب واحد، أو بقيمة واحدة لـ HADOOP_USER_NAME</translation>
+        <translation>أنشئ المجلد /_data واجعل ذلك المستخدم مالكه. استخدم المستخدم نفسه على كل العقد</translation>
     </message>
     <message>
         <source>The JDBC driver may not retrieve the server&apos;s public key</source>
-        <translation>يسجّل MySQL 8 دخول الحساب بمفتاح لا يحق لبرنامج التشغيل طلبه</translation>
+        <translation>غير مسموح لبرنامج تشغيل JDBC بجلب المفتاح العام للخادم</translation>
     </message>
     <message>
         <source>Enter the active NameNode in the plan, then deploy again</source>
-        <translation>اذكر NameNode النشط في الخطة، واكتب الملفات من جديد، وأعد تشغيل العقدة</translation>
+        <translation>أدخل NameNode النشط في الخطة، ثم انشر مرة أخرى</translation>
     </message>
     <message>
         <source>This node cannot reach any HDFS DataNode</source>
-        <translation>لا يمكن الوصول من هذه العقدة إلى أي DataNode في HDFS</translation>
+        <translation>لا تستطيع هذه العقدة الوصول إلى أي DataNode في HDFS</translation>
     </message>
     <message>
         <source>Nothing to do, unless it is repeated</source>
-        <translation>لا شيء مطلوب، إلا إذا استمر ذلك</translation>
+        <translation>لا يلزم أي إجراء، ما لم يتكرر</translation>
     </message>
     <message>
         <source>Increase maxActive of the datasource and max_connections of the database</source>
-        <translation>ارفع maxActive لمصدر البيانات، وارفع معه max_connections لقاعدة البيانات</translation>
+        <translation>ارفع maxActive لمصدر البيانات وmax_connections لقاعدة البيانات</translation>
     </message>
     <message>
         <source>Increase the user&apos;s limit (nofile), then restart the server</source>
-        <translation>ارفع حد هذا الحساب (nofile)، وأعد تشغيل الخادم</translation>
+        <translation>ارفع حدّ المستخدم (nofile)، ثم أعد تشغيل الخادم</translation>
     </message>
     <message>
         <source>Run the pack&apos;s script on that database, as described in the runbook</source>
-        <translation>شغّل سكربت الحزمة على قاعدة البيانات تلك، كما في دليل التشغيل</translation>
+        <translation>شغّل البرنامج النصي للحزمة على قاعدة البيانات تلك، كما يوضح دليل التشغيل</translation>
     </message>
     <message>
         <source>recordMergeQuery and recordInsertQuery are missing in rdbms-config.xml</source>
-        <translation>لا يستطيع Spark كتابة جدوله: ينقص recordMergeQuery وrecordInsertQuery في القسم الساري من rdbms-config.xml</translation>
+        <translation>recordMergeQuery وrecordInsertQuery غير موجودين في rdbms-config.xml</translation>
     </message>
     <message>
         <source>The host name leads to an address that this host does not have</source>
-        <translation>يأخذ Spark العنوان الذي يؤدي إليه اسم الجهاز، وليس للجهاز هذا العنوان</translation>
+        <translation>يؤدي اسم المضيف إلى عنوان لا يملكه هذا المضيف</translation>
     </message>
     <message>
         <source>Stop the node, delete the write.lock named in this line, then start the node</source>
-        <translation>أوقف العقدة، واحذف write.lock المذكور في السطر، وأعد تشغيلها</translation>
+        <translation>أوقف العقدة، واحذف ملف write.lock المذكور في هذا السطر، ثم شغّل العقدة</translation>
     </message>
     <message>
         <source>The NameNode in the plan is on standby</source>
-        <translation>NameNode المذكور في الخطة ليس النشط</translation>
+        <translation>خادم NameNode المذكور في الخطة في وضع الاحتياط</translation>
     </message>
     <message>
         <source>The server&apos;s user has reached the limit of open files</source>
-        <translation>لا يحق لحساب الخادم فتح كل ما يحتاج إليه من ملفات</translation>
+        <translation>بلغ مستخدم الخادم الحد الأقصى للملفات المفتوحة</translation>
     </message>
     <message>
         <source>The server ran out of memory</source>
-        <translation>نفدت ذاكرة الخادم، وربما توقف جزء منه</translation>
+        <translation>نفدت ذاكرة الخادم</translation>
     </message>
     <message>
         <source>The event store does not support the character sets utf8 and utf8mb4</source>
-        <translation>لا تتسع قاعدة بيانات بترميز utf8 أو utf8mb4 لجداول المخازن</translation>
+        <translation>لا يدعم مخزن الأحداث مجموعتي الأحرف utf8 وutf8mb4</translation>
     </message>
     <message>
         <source>This node still uses a member that has left the cluster</source>
-        <translation>ما زالت هذه العقدة تعتمد على عضو لم يعد موجودًا، لذا تفشل سكربتاتها</translation>
+        <translation>لا تزال هذه العقدة تستخدم عضوًا غادر العنقود</translation>
     </message>
     <message>
         <source>Wait until HBase is ready and HDFS is out of safe mode, then restart the node</source>
-        <translation>انتظر حتى يقدّم الجداول، وهو لا يقدّمها ما دام HDFS في الوضع الآمن؛ ثم أعد تشغيل العقدة</translation>
+        <translation>انتظر حتى يصبح HBase جاهزًا ويخرج HDFS من الوضع الآمن، ثم أعد تشغيل العقدة</translation>
     </message>
     <message>
         <source>%1 is missing. Enter it when prompted, or use --secrets FILE</source>
-        <translation>مطلوب: %1؛ قدّمه عبر --secrets FILE أو في الطرفية عند السؤال</translation>
+        <translation>%1 مفقودة. أدخلها عند طلبها، أو استخدم --secrets FILE</translation>
     </message>
     <message>
         <source>the external Spark master</source>
-        <translation>رئيس Spark الخارجي</translation>
+        <translation>خادم Spark الرئيسي الخارجي</translation>
     </message>
     <message>
         <source>%1. Without this change, the node keeps working as now.</source>
-        <translation>%1. إذا تُرك مجلد التثبيت كما هو فسيستمر في العمل كما يعمل الآن.</translation>
+        <translation>%1. من دون هذا التغيير، تواصل العقدة العمل كما هي الآن.</translation>
     </message>
     <message>
         <source>Deploy the plan, or leave the node unchanged</source>
-        <translation>طبّق الخطة، أو اترك مجلد التثبيت كما هو</translation>
+        <translation>انشر الخطة، أو اترك العقدة دون تغيير</translation>
     </message>
     <message>
         <source>all %1</source>
-        <translation>كل العقد (%1)</translation>
+        <translation>الكل (%1)</translation>
     </message>
     <message>
         <source>the kind of database server</source>
@@ -4867,7 +4743,7 @@
     </message>
     <message>
         <source>The other nodes use a server. It works, but is lost with the node.</source>
-        <translation>هي على خادم لدى العقد الأخرى. تعمل، لكنها تضيع بضياع العقدة.</translation>
+        <translation>تستخدم العقد الأخرى خادمًا. الملف يعمل، لكنه يضيع بضياع العقدة.</translation>
     </message>
     <message>
         <source>Use a database on the server</source>
@@ -4875,71 +4751,71 @@
     </message>
     <message>
         <source>%1 mounts %2 twice</source>
-        <translation>%1: المسار %2 موصول مرتين</translation>
+        <translation>تركّب %1 المسار %2 مرتين</translation>
     </message>
     <message>
         <source>The first is in line %1. The registry then does not start.</source>
-        <translation>الأول في السطر %1. ولن يبدأ سجل Registry عندئذ.</translation>
+        <translation>الأولى في السطر %1. عندئذ لا يبدأ سجل الموارد.</translation>
     </message>
     <message>
         <source>Remove one of the two</source>
-        <translation>احذف أحدهما</translation>
+        <translation>أزل إحدى الاثنتين</translation>
     </message>
     <message>
         <source>Shared configuration registry</source>
-        <translation>سجل Registry المشترك للإعداد (config)</translation>
+        <translation>سجل موارد التكوين المشترك</translation>
     </message>
     <message>
         <source>the mounted configuration registry</source>
-        <translation>سجل Registry الموصول للإعداد (config)</translation>
+        <translation>سجل موارد التكوين المركَّب</translation>
     </message>
     <message>
         <source>must contain at least one</source>
-        <translation>يجب أن يحتوي على اسم واحد على الأقل</translation>
+        <translation>يجب أن يحتوي على عنصر واحد على الأقل</translation>
     </message>
     <message>
         <source>use only letters, digits, - and _, not &quot;%1&quot;</source>
-        <translation>«%1» لا يصلح اسمًا؛ استخدم الحروف اللاتينية والأرقام و- و_</translation>
+        <translation>استخدم الأحرف والأرقام و - و _ فقط، وليس &quot;%1&quot;</translation>
     </message>
     <message>
         <source>%1 is not supported; this program supports versions up to %2</source>
-        <translation>الإصدار %1 غير معروف؛ يقرأ هذا البرنامج الإصدارات حتى %2</translation>
+        <translation>%1 غير مدعوم؛ يدعم هذا البرنامج الإصدارات حتى %2</translation>
     </message>
     <message>
         <source>The database &quot;%1&quot; is a separate file on each node</source>
-        <translation>قاعدة البيانات «%1» ملف على كل عقدة</translation>
+        <translation>قاعدة البيانات &quot;%1&quot; ملف منفصل على كل عقدة</translation>
     </message>
     <message>
         <source>Move it to the database server</source>
-        <translation>ضعها على الخادم</translation>
+        <translation>انقلها إلى خادم قاعدة البيانات</translation>
     </message>
     <message>
         <source>The %1 host is missing</source>
-        <translation>خادم %1 بلا مضيف</translation>
+        <translation>مضيف %1 مفقود</translation>
     </message>
     <message>
         <source>The nodes run on several hosts and share one %1 server.</source>
-        <translation>العقد على عدة أجهزة وتتشارك خادم %1 واحدًا.</translation>
+        <translation>تعمل العقد على عدة مضيفات وتتشارك خادم %1 واحدًا.</translation>
     </message>
     <message>
         <source>The %1 user is missing</source>
-        <translation>خادم %1 بلا مستخدم</translation>
+        <translation>مستخدم %1 مفقود</translation>
     </message>
     <message>
         <source>The %1 driver is missing</source>
-        <translation>لم يُحدَّد ملف jar الخاص بـ %1</translation>
+        <translation>برنامج تشغيل %1 مفقود</translation>
     </message>
     <message>
         <source>Product packs do not include the %1 driver. Without it, no datasource connects.</source>
-        <translation>لا تحتوي الحزم على برنامج تشغيل %1. بدونه لا يُفتح أي مصدر بيانات.</translation>
+        <translation>لا تتضمن حزم المنتج برنامج تشغيل %1. ومن دونه لا يتصل أي مصدر بيانات.</translation>
     </message>
     <message>
         <source>The %1 service name is missing</source>
-        <translation>خادم %1 بلا اسم خدمة</translation>
+        <translation>اسم خدمة %1 مفقود</translation>
     </message>
     <message>
         <source>The JDBC URL needs a service name or a SID.</source>
-        <translation>يذكر عنوان URL اسم خدمة أو SID.</translation>
+        <translation>يحتاج عنوان JDBC URL إلى اسم خدمة أو SID.</translation>
     </message>
     <message>
         <source>Enter the service name or SID</source>
@@ -4947,7 +4823,7 @@
     </message>
     <message>
         <source>Use IP addresses for all nodes, or DNS names for all.</source>
-        <translation>استخدم عناوين IP لكل العقد أو أسماء DNS لها كلها.</translation>
+        <translation>استخدم عناوين IP لكل العقد، أو أسماء DNS لها كلها.</translation>
     </message>
     <message>
         <source>the service</source>
@@ -4955,79 +4831,63 @@
     </message>
     <message>
         <source>Deploy anyway?</source>
-        <translation>هل تريد الكتابة رغم ذلك؟</translation>
+        <translation>هل تريد النشر على أي حال؟</translation>
     </message>
     <message>
         <source>Tests the connections to databases, ZooKeeper, HBase, HDFS, Subversion and hosts</source>
-        <translation>الاتصال بقواعد البيانات وZooKeeper/HBase وHDFS وSVN والمضيفين المذكورين؛ لا يغيّر شيئًا</translation>
+        <translation>يختبر الاتصالات بقواعد البيانات وZooKeeper وHBase وHDFS وSubversion والمضيفات</translation>
     </message>
     <message>
         <source>Only these services: databases, zookeeper, hbase, hdfs, svn, hosts</source>
-        <translation>هذه فقط، مفصولة بفواصل: databases, zookeeper, hbase, hdfs, svn, hosts</translation>
+        <translation>هذه الخدمات فقط: databases, zookeeper, hbase, hdfs, svn, hosts</translation>
     </message>
     <message>
         <source>nothing was changed; use --yes to confirm</source>
-        <translation>لم يتغير شيء؛ يجيب --yes عن السؤال</translation>
+        <translation>لم يتغير شيء؛ استخدم --yes للتأكيد</translation>
     </message>
     <message>
         <source>%1 (press Enter to keep the current one)</source>
-        <translation>%1 (Enter: يبقى كما هو هناك)</translation>
-    </message>
-    <message>
-        <source>Set the mail server for alerts</source>
-        <translation>تحديد خادم بريد التنبيهات</translation>
-    </message>
-    <message>
-        <source>To send alerts by e-mail, set the same values on every receiver, in %1.</source>
-        <translation>على كل مستقبِل، في %1، إذا كان يجب إرسال التنبيهات بالبريد الإلكتروني: القيم نفسها على الجميع، لأن كلًا منها قد يصبح المرسِل.</translation>
+        <translation>%1 (اضغط Enter للإبقاء على الحالية)</translation>
     </message>
     <message>
         <source>Send events from API Manager</source>
-        <translation>جعل API Manager يرسل أحداثه</translation>
+        <translation>إرسال الأحداث من API Manager</translation>
     </message>
     <message>
         <source>On every API Manager node, replace these elements of &lt;Analytics&gt; in repository/conf/api-manager.xml. API Manager&apos;s administrator must exist on the analytics nodes, with the same password.</source>
-        <translation>على كل عقدة من عقد API Manager، في repository/conf/api-manager.xml: داخل &lt;Analytics&gt;، بدل العناصر التي تحمل هذه الأسماء. الحساب هو مسؤول API Manager نفسه، ويجب أن تعرفه عقد التحليلات بكلمة المرور نفسها.</translation>
+        <translation>على كل عقدة API Manager، استبدل هذه العناصر ضمن &lt;Analytics&gt; في repository/conf/api-manager.xml. يجب أن يكون مسؤول API Manager موجودًا على عقد التحليلات، بكلمة المرور نفسها.</translation>
     </message>
     <message>
         <source>Show statistics in API Manager</source>
-        <translation>جعل API Manager يقرأ الإحصاءات</translation>
+        <translation>عرض الإحصاءات في API Manager</translation>
     </message>
     <message>
         <source>On every API Manager node, replace this datasource in repository/conf/datasources/master-datasources.xml. Enter the database password, then restart API Manager.</source>
-        <translation>على كل عقدة من عقد API Manager، في repository/conf/datasources/master-datasources.xml: بدل مصدر البيانات الذي يحمل هذا الاسم، مع كلمة مرور قاعدة البيانات. ثم أعد تشغيل API Manager.</translation>
+        <translation>على كل عقدة API Manager، استبدل مصدر البيانات هذا في repository/conf/datasources/master-datasources.xml. أدخل كلمة مرور قاعدة البيانات، ثم أعد تشغيل API Manager.</translation>
     </message>
     <message>
         <source>Send events from Identity Server</source>
-        <translation>جعل Identity Server يرسل أحداثه</translation>
-    </message>
-    <message>
-        <source>On every Identity Server node, replace this property in IsAnalytics-Publisher-wso2event-AuthenticationData.xml and IsAnalytics-Publisher-wso2event-SessionData.xml. Both are in repository/deployment/server/eventpublishers. Enter a user of the analytics nodes there.</source>
-        <translation>على كل عقدة من عقد Identity Server، في repository/deployment/server/eventpublishers: في IsAnalytics-Publisher-wso2event-AuthenticationData.xml وIsAnalytics-Publisher-wso2event-SessionData.xml، بدل الخاصية التي تحمل هذا الاسم. اسم المستخدم وكلمة المرور فيهما لحساب على عقد التحليلات، وهو admin في حزمة المنتج.</translation>
+        <translation>إرسال الأحداث من Identity Server</translation>
     </message>
     <message>
         <source>Publish sign-ins and sessions from Identity Server</source>
-        <translation>جعل Identity Server يبلّغ عن عمليات تسجيل الدخول والجلسات</translation>
+        <translation>نشر عمليات تسجيل الدخول والجلسات من Identity Server</translation>
     </message>
     <message>
         <source>On every Identity Server node, replace these listeners in repository/conf/identity/identity.xml. Then restart Identity Server.</source>
-        <translation>على كل عقدة من عقد Identity Server، في repository/conf/identity/identity.xml: بدل المستمعات التي تحمل هذه الأسماء. ثم أعد تشغيل Identity Server.</translation>
+        <translation>على كل عقدة Identity Server، استبدل هذه المستمعات في repository/conf/identity/identity.xml. ثم أعد تشغيل Identity Server.</translation>
     </message>
     <message>
         <source>Send events from the ESB</source>
-        <translation>جعل ESB يرسل أحداثه</translation>
-    </message>
-    <message>
-        <source>On every ESB node, replace this property in MessageFlowConfigurationPublisher.xml and MessageFlowStatisticsPublisher.xml. Both are in repository/deployment/server/eventpublishers. Enter a user of the analytics nodes there.</source>
-        <translation>على كل عقدة من عقد ESB، في repository/deployment/server/eventpublishers: في MessageFlowConfigurationPublisher.xml وMessageFlowStatisticsPublisher.xml، بدل الخاصية التي تحمل هذا الاسم. اسم المستخدم وكلمة المرور فيهما لحساب على عقد التحليلات، وهو admin في حزمة المنتج.</translation>
+        <translation>إرسال الأحداث من ESB</translation>
     </message>
     <message>
         <source>Collect statistics in the ESB</source>
-        <translation>جعل ESB يجمع الإحصاءات</translation>
+        <translation>جمع الإحصاءات في ESB</translation>
     </message>
     <message>
         <source>On every ESB node, replace this line in repository/conf/synapse.properties. Then restart the ESB.</source>
-        <translation>على كل عقدة من عقد ESB، في repository/conf/synapse.properties: بدل السطر الذي يحمل هذا الاسم. ثم أعد تشغيل ESB.</translation>
+        <translation>على كل عقدة ESB، استبدل هذا السطر في repository/conf/synapse.properties. ثم أعد تشغيل ESB.</translation>
     </message>
     <message>
         <source>Statistics of API Manager</source>
@@ -5051,7 +4911,7 @@
     </message>
     <message>
         <source>The plan has no %1 server</source>
-        <translation>لا تذكر الخطة أي خادم %1</translation>
+        <translation>ليس في الخطة خادم %1</translation>
     </message>
     <message>
         <source>tables: %1</source>
@@ -5059,19 +4919,19 @@
     </message>
     <message>
         <source>all empty</source>
-        <translation>وهي فارغة</translation>
+        <translation>كلها فارغة</translation>
     </message>
     <message>
         <source>%1 of %2 databases are missing, and %3 cannot create them: %4</source>
-        <translation>قواعد بيانات غائبة (%1 من %2)، ولا يحق لـ %3 إنشاؤها: %4</translation>
+        <translation>%1 من %2 من قواعد البيانات مفقودة، ولا يستطيع %3 إنشاءها: %4</translation>
     </message>
     <message>
         <source>User and databases were not tested</source>
-        <translation>لم يُجرَّب الحساب ولا قواعد البيانات</translation>
+        <translation>لم يُختبر المستخدم ولا قواعد البيانات</translation>
     </message>
     <message>
         <source>Install Java on this computer, and choose the JDBC driver in the plan</source>
-        <translation>ثبّت Java هنا، واختر ملف jar لبرنامج التشغيل في الخطة</translation>
+        <translation>ثبّت Java على هذا الحاسوب، واختر برنامج تشغيل JDBC في الخطة</translation>
     </message>
     <message>
         <source>%1 accepts connections</source>
@@ -5079,91 +4939,91 @@
     </message>
     <message>
         <source>%1 needs a newer Java than this computer has</source>
-        <translation>يحتاج %1 إلى إصدار Java أحدث مما على هذا الجهاز</translation>
+        <translation>يحتاج %1 إلى إصدار Java أحدث من الموجود على هذا الحاسوب</translation>
     </message>
     <message>
         <source>Choose a driver for the Java version of the nodes</source>
-        <translation>اختر برنامج تشغيل يلائم إصدار Java على العقد</translation>
+        <translation>اختر برنامج تشغيل يناسب إصدار Java على العقد</translation>
     </message>
     <message>
         <source>%1 cannot connect to %2 as %3: %4</source>
-        <translation>لا يفتح %1 قاعدة البيانات %2 باسم %3: %4</translation>
+        <translation>يتعذر على %1 الاتصال بـ %2 باسم %3: %4</translation>
     </message>
     <message>
         <source>The servers will use the same driver, URL and user: %1</source>
-        <translation>ستستخدم الخوادم برنامج التشغيل وعنوان URL والحساب نفسها: %1</translation>
+        <translation>ستستخدم الخوادم برنامج التشغيل نفسه وعنوان URL نفسه والمستخدم نفسه: %1</translation>
     </message>
     <message>
         <source>%1 cannot connect to %2 within %3</source>
-        <translation>لم يفتح %1 قاعدة البيانات %2 خلال %3</translation>
+        <translation>يتعذر على %1 الاتصال بـ %2 خلال %3</translation>
     </message>
     <message>
         <source>%1 connects to every datasource: %2 %3</source>
-        <translation>يفتح %1 كل مصادر البيانات: %2 %3</translation>
+        <translation>يتصل %1 بكل مصادر البيانات: %2 %3</translation>
     </message>
     <message>
         <source>The URL parameters turn off encryption</source>
-        <translation>توقف خيارات عنوان URL التشفير</translation>
+        <translation>تعطّل معاملات URL التشفير</translation>
     </message>
     <message>
         <source>Add sslrootcert with the CA certificate to the JDBC URL, or set sslmode=require</source>
-        <translation>اذكر شهادة جهة الإصدار بالخيار sslrootcert في خيارات عنوان URL، أو اضبط sslmode=require</translation>
+        <translation>أضف sslrootcert مع شهادة المرجع المصدق إلى عنوان JDBC URL، أو عيّن sslmode=require</translation>
     </message>
     <message>
         <source>%1 signed in</source>
-        <translation>دخل %1</translation>
+        <translation>سجّل %1 الدخول</translation>
     </message>
     <message>
         <source>%1 did not finish the sign-in of %2 within %3</source>
-        <translation>بدأ %1 تسجيل دخول %2 ثم توقف عن الرد: لم ينتهِ خلال %3</translation>
+        <translation>لم يُكمل %1 تسجيل دخول %2 خلال %3</translation>
     </message>
     <message>
         <source>Check the load of the server, and proxies or firewalls on the way. Or allow more time for the test</source>
-        <translation>تحقق من حمل الخادم، ومما يقع بين هذا الجهاز والخادم؛ أو امنح الاختبار وقتًا أطول</translation>
+        <translation>تحقق من الحمل على الخادم، ومن الخوادم الوكيلة أو جدران الحماية في الطريق. أو امنح الاختبار وقتًا أطول</translation>
     </message>
     <message>
         <source>similar problems with %1</source>
-        <translation>والحال نفسها أو أسوأ مع %1</translation>
+        <translation>مشكلات مماثلة في %1</translation>
     </message>
     <message>
         <source>As the owner of the database %1: </source>
-        <translation>في قاعدة البيانات %1، باسم مالكها: </translation>
+        <translation>بصفة مالك قاعدة البيانات %1: </translation>
     </message>
     <message>
         <source>%1 has no schema %2 for %3</source>
-        <translation>لا يوجد في %1 المخطط (schema) %2 لـ %3</translation>
+        <translation>ليس في %1 مخطط %2 لـ %3</translation>
     </message>
     <message>
         <source>%1 cannot create tables in %2</source>
-        <translation>لا يحق لـ %1 إنشاء جداول في %2</translation>
+        <translation>لا يستطيع %1 إنشاء جداول في %2</translation>
     </message>
     <message>
         <source>%1 cannot read and write %2 of the %3 tables in %4</source>
-        <translation>لا يحق لـ %1 القراءة والكتابة في بعض الجداول (%2 من %3) في %4</translation>
+        <translation>لا يستطيع %1 القراءة والكتابة في %2 من أصل %3 من جداول %4</translation>
     </message>
     <message>
         <source>Ask an administrator to run the SQL of das-setup databases, or ALTER ROLE %1 CREATEDB</source>
-        <translation>اطلب من مسؤول تنفيذ SQL الذي يعرضه das-setup databases، أو ALTER ROLE %1 CREATEDB</translation>
+        <translation>اطلب من أحد المسؤولين تنفيذ عبارات SQL الناتجة عن das-setup databases، أو ALTER ROLE %1 CREATEDB</translation>
     </message>
     <message>
         <source>%1 cannot store all letters of user names</source>
-        <translation>تفقد أسماء المستخدمين حروفًا في %1</translation>
+        <translation>لا تستطيع %1 تخزين كل أحرف أسماء المستخدمين</translation>
     </message>
     <message>
         <source>Create the databases again with ENCODING &apos;UTF8&apos; TEMPLATE template0</source>
-        <translation>قبل أن تحتوي على جداول، أنشئها من جديد مع ENCODING &apos;UTF8&apos; TEMPLATE template0</translation>
+        <translation>أنشئ قواعد البيانات من جديد مع ENCODING &apos;UTF8&apos; TEMPLATE template0</translation>
     </message>
     <message>
         <source>The databases are missing</source>
-        <translation>لا توجد أي قاعدة بيانات بعد</translation>
+        <translation>قواعد البيانات مفقودة</translation>
     </message>
     <message>
         <source>Enter the primary server, not a standby. Or add targetServerType=primary to the JDBC URL</source>
-        <translation>اذكر الخادم الأساسي لا خادمًا احتياطيًا (standby)؛ أو أضف targetServerType=primary إلى خيارات عنوان URL، فيعثر عليه برنامج التشغيل</translation>
+        <translation>أدخل الخادم الأساسي لا خادمًا احتياطيًا. أو أضف targetServerType=primary إلى عنوان JDBC URL</translation>
     </message>
     <message>
         <source>PostgreSQL %1 does not support ON CONFLICT, which Spark and the event store use</source>
-        <translation>لا يعرف PostgreSQL %1 الأمر ON CONFLICT، الذي يحدّث به Spark ومخزن الأحداث الجداول</translation>
+        <translation>لا يدعم PostgreSQL %1 العبارة ON CONFLICT التي يستخدمها Spark ومخزن الأحداث</translation>
     </message>
     <message>
         <source>Use PostgreSQL 9.5 or newer</source>
@@ -5171,7 +5031,7 @@
     </message>
     <message>
         <source>A standby, which the driver skips</source>
-        <translation>خادم احتياطي (standby)، يتجاوزه برنامج التشغيل</translation>
+        <translation>خادم احتياطي، يتخطاه برنامج التشغيل</translation>
     </message>
     <message>
         <source>Set max_connections to %1 in postgresql.conf and restart the server</source>
@@ -5179,71 +5039,71 @@
     </message>
     <message>
         <source>Use PostgreSQL JDBC 42.2.29 with Java 8 on the nodes. For Java 7, SET password_encryption = &apos;md5&apos;, set the user&apos;s password again, and use md5 in pg_hba.conf</source>
-        <translation>استخدم PostgreSQL JDBC 42.2.29 مع Java 8 على العقد. لا يصلح لذلك أي برنامج تشغيل على Java 7: نفّذ عندئذٍ SET password_encryption = &apos;md5&apos;، وأعطِ الحساب كلمة مروره من جديد، واكتب md5 في pg_hba.conf</translation>
+        <translation>استخدم PostgreSQL JDBC 42.2.29 مع Java 8 على العقد. أما مع Java 7 فنفّذ SET password_encryption = &apos;md5&apos;، وأعد تعيين كلمة مرور المستخدم، واستخدم md5 في pg_hba.conf</translation>
     </message>
     <message>
         <source>All drivers can sign in</source>
-        <translation>يستطيع كل برنامج تشغيل تسجيل الدخول هنا</translation>
+        <translation>تستطيع كل برامج التشغيل تسجيل الدخول</translation>
     </message>
     <message>
         <source>The user has a SCRAM password, which not every driver supports</source>
-        <translation>للحساب كلمة مرور SCRAM، ولا يعرفها كل برنامج تشغيل</translation>
+        <translation>للمستخدم كلمة مرور SCRAM، ولا تدعمها بعض برامج التشغيل</translation>
     </message>
     <message>
         <source>%1 does not support SCRAM passwords, which the user has</source>
-        <translation>لا يعرف %1 كلمات مرور SCRAM، وللحساب كلمة مرور منها</translation>
+        <translation>لا يدعم %1 كلمات مرور SCRAM، وكلمة مرور المستخدم منها</translation>
     </message>
     <message>
         <source>%1 supports the user&apos;s SCRAM password</source>
-        <translation>يسجّل %1 الدخول بكلمة مرور SCRAM الخاصة بالحساب</translation>
+        <translation>يدعم %1 كلمة مرور SCRAM الخاصة بالمستخدم</translation>
     </message>
     <message>
         <source>It requires Java 8 on the nodes</source>
-        <translation>يحتاج إلى Java 8 على العقد</translation>
+        <translation>يتطلب Java 8 على العقد</translation>
     </message>
     <message>
         <source>The role %1 cannot sign in</source>
-        <translation>%1 دور (role) لا يسجّل الدخول</translation>
+        <translation>لا يستطيع الدور %1 تسجيل الدخول</translation>
     </message>
     <message>
         <source>Ask an administrator to run ALTER ROLE ... LOGIN for it</source>
-        <translation>اطلب من مسؤول تنفيذ ALTER ROLE ... LOGIN له</translation>
+        <translation>اطلب من أحد المسؤولين تنفيذ ALTER ROLE ... LOGIN له</translation>
     </message>
     <message>
         <source>%2 does not allow %1 to connect from this computer</source>
-        <translation>لا يسمح %2 بدخول %1 من هذا الجهاز</translation>
+        <translation>لا يسمح %2 للمستخدم %1 بالاتصال من هذا الحاسوب</translation>
     </message>
     <message>
         <source>Add the addresses of all nodes and of this computer to pg_hba.conf, and reload the server. Response: %3</source>
-        <translation>أضف عناوين كل العقد إلى pg_hba.conf، وعنوان هذا الجهاز لاختباره، وأعد تحميل إعداد الخادم. يقول الخادم: %3</translation>
+        <translation>أضف عناوين كل العقد وعنوان هذا الحاسوب إلى pg_hba.conf، وأعد تحميل تكوين الخادم. الاستجابة: %3</translation>
     </message>
     <message>
         <source>Increase max_connections, or the limit of the user or database. Response: %3</source>
-        <translation>ارفع max_connections، أو حد الحساب أو قاعدة البيانات. يقول الخادم: %3</translation>
+        <translation>ارفع max_connections، أو حدّ المستخدم أو قاعدة البيانات. الاستجابة: %3</translation>
     </message>
     <message>
         <source>%2 does not accept connections now: %3</source>
-        <translation>لا يقبل %2 أحدًا الآن: %3</translation>
+        <translation>لا يقبل %2 الاتصالات الآن: %3</translation>
     </message>
     <message>
         <source>Wait until it has started, then test again</source>
-        <translation>انتظر حتى يكتمل بدء تشغيله، ثم اختبر من جديد</translation>
+        <translation>انتظر حتى يكتمل تشغيله، ثم أعد الاختبار</translation>
     </message>
     <message>
         <source>Ask an administrator to do it, or to grant the privileges</source>
-        <translation>اطلب من مسؤول تنفيذ ذلك أو منح الصلاحية</translation>
+        <translation>اطلب من أحد المسؤولين تنفيذ ذلك، أو منح الامتيازات</translation>
     </message>
     <message>
         <source>Enter the primary server, not a standby</source>
-        <translation>اذكر الخادم الأساسي لا خادمًا احتياطيًا (standby)</translation>
+        <translation>أدخل الخادم الأساسي لا خادمًا احتياطيًا</translation>
     </message>
     <message>
         <source>The user does not exist on %2: %3</source>
-        <translation>لا يعرف %2 الحساب: %3</translation>
+        <translation>المستخدم غير موجود على %2: %3</translation>
     </message>
     <message>
         <source>Ask an administrator to create it first: CREATE ROLE ... LOGIN PASSWORD ...</source>
-        <translation>اطلب من مسؤول إنشاءه أولًا: CREATE ROLE ... LOGIN PASSWORD ...</translation>
+        <translation>اطلب من أحد المسؤولين إنشاءه أولًا: CREATE ROLE ... LOGIN PASSWORD ...</translation>
     </message>
     <message>
         <source>%1 is not a PostgreSQL server: %2</source>
@@ -5255,11 +5115,11 @@
     </message>
     <message>
         <source>Turn on ssl on the server, or set sslmode=prefer in the JDBC URL</source>
-        <translation>شغّل ssl على الخادم، أو اضبط sslmode=prefer في خيارات عنوان URL</translation>
+        <translation>فعّل ssl على الخادم، أو عيّن sslmode=prefer في عنوان JDBC URL</translation>
     </message>
     <message>
         <source>Cannot establish an encrypted connection to %1: %2</source>
-        <translation>تعذر إنشاء اتصال مشفّر مع %1: %2</translation>
+        <translation>يتعذر إنشاء اتصال مشفر مع %1: %2</translation>
     </message>
     <message>
         <source>Check the server&apos;s certificate and ssl_min_protocol_version</source>
@@ -5267,11 +5127,11 @@
     </message>
     <message>
         <source>%1 requests the password of %2 unencrypted. It was not sent</source>
-        <translation>يطلب %1 كلمة مرور %2 بصيغة يستطيع أي أحد على الطريق قراءتها؛ لم تُرسل</translation>
+        <translation>يطلب %1 كلمة مرور %2 دون تشفير. لم تُرسل كلمة المرور</translation>
     </message>
     <message>
         <source>Use scram-sha-256 or md5 instead of password in pg_hba.conf, or turn on ssl on the server</source>
-        <translation>اكتب scram-sha-256 أو md5 بدل password في pg_hba.conf، أو شغّل ssl على الخادم</translation>
+        <translation>استخدم scram-sha-256 أو md5 بدلًا من password في pg_hba.conf، أو فعّل ssl على الخادم</translation>
     </message>
     <message>
         <source>Check the error log of the server</source>
@@ -5279,178 +5139,154 @@
     </message>
     <message>
         <source>Check both, and whether the server allows SQL Server authentication</source>
-        <translation>تحقق منهما، ومن أن الخادم يقبل حسابات خاصة به إلى جانب حسابات Windows</translation>
+        <translation>تحقق من كليهما، ومما إذا كان الخادم يسمح بمصادقة SQL Server</translation>
     </message>
     <message>
         <source>Add this user to db_owner there</source>
-        <translation>اجعله عضوًا في db_owner هناك</translation>
+        <translation>أضف هذا المستخدم إلى db_owner هناك</translation>
     </message>
     <message>
         <source>Ask an administrator to run the SQL of das-setup databases</source>
-        <translation>اطلب من مسؤول تنفيذ SQL الذي يعرضه das-setup databases</translation>
+        <translation>اطلب من أحد المسؤولين تنفيذ عبارات SQL الناتجة عن das-setup databases</translation>
     </message>
     <message>
         <source>The users can create tables in every database</source>
-        <translation>يحق للحسابات إنشاء الجداول في كل قاعدة بيانات</translation>
+        <translation>يستطيع المستخدمون إنشاء جداول في كل قواعد البيانات</translation>
     </message>
     <message>
         <source>Requires Java, and the JDBC driver in the plan</source>
-        <translation>يحتاج إلى Java، وإلى ملف jar لبرنامج التشغيل في الخطة</translation>
+        <translation>يتطلب Java، وبرنامج تشغيل JDBC في الخطة</translation>
     </message>
     <message>
         <source>Ansible ended without a message</source>
-        <translation>انتهى Ansible بلا أي رسالة</translation>
+        <translation>انتهى Ansible دون رسالة</translation>
     </message>
     <message>
         <source>On %1, the passwords in %2 are not encrypted</source>
-        <translation>تبقى كلمات المرور في %2 على %1 نصًا مكشوفًا</translation>
+        <translation>على %1، كلمات المرور في %2 غير مشفرة</translation>
     </message>
     <message>
         <source>API Manager and all nodes share it, so it must be on %1.</source>
-        <translation>يشترك فيها API Manager وكل العقد، لذا يجب أن تكون على %1.</translation>
+        <translation>يتشاركها API Manager وكل العقد، لذا يجب أن تكون على %1.</translation>
     </message>
     <message>
         <source>The config registry of the nodes is mounted at /_system/config</source>
-        <translation>يذهب سجل Registry للإعداد الخاص بالعقد إلى /_system/config</translation>
+        <translation>سجل موارد التكوين الخاص بالعقد مركَّب عند /_system/config</translation>
     </message>
     <message>
         <source>The product that sends the events uses the same path. They would overwrite each other&apos;s data.</source>
-        <translation>المنتج الذي تصل أحداثه إلى هنا يحفظ سجله هناك: في قاعدة بيانات واحدة سيغيّر كل منهما ما يخص الآخر.</translation>
+        <translation>يستخدم المنتج الذي يرسل الأحداث المسار نفسه. سيكتب كل منهما فوق بيانات الآخر.</translation>
     </message>
     <message>
         <source>%1 and %2 have different mail settings</source>
-        <translation>سيرسل %1 و%2 البريد الإلكتروني بطريقتين مختلفتين</translation>
+        <translation>إعدادات البريد مختلفة بين %1 و%2</translation>
     </message>
     <message>
         <source>Either of them may send the alerts.</source>
-        <translation>المستقبِل النشط هو الذي يرسل التنبيهات، وقد يصبح أي منها نشطًا.</translation>
+        <translation>قد ترسل أي منهما التنبيهات.</translation>
     </message>
     <message>
         <source>Enter the same mail server in output-event-adapters.xml of both</source>
-        <translation>اكتب خادم البريد نفسه في output-event-adapters.xml لدى كليهما</translation>
+        <translation>أدخل خادم البريد نفسه في output-event-adapters.xml على كلتيهما</translation>
     </message>
     <message>
         <source>Drop the database and create it with CHARACTER SET latin1. Its tables appear after some minutes</source>
-        <translation>احذفها، وأنشئها مع CHARACTER SET latin1: تظهر جداولها بعد دقائق</translation>
+        <translation>احذف قاعدة البيانات وأنشئها مع CHARACTER SET latin1. تظهر جداولها بعد بضع دقائق</translation>
     </message>
     <message>
         <source>Find datasource errors above this line. Compare stats-datasources.xml with the plan: das-setup diff</source>
-        <translation>ابحث عن خطأ في مصادر البيانات في الأعلى، وقارن stats-datasources.xml بالخطة: das-setup diff</translation>
+        <translation>ابحث عن أخطاء مصادر البيانات فوق هذا السطر. قارن stats-datasources.xml بالخطة: das-setup diff</translation>
     </message>
     <message>
         <source>The statistics database of API Manager must use the character set latin1</source>
-        <translation>قاعدة بيانات إحصاءات API Manager ليست بمجموعة المحارف latin1، فتعذر إنشاء جداولها</translation>
+        <translation>يجب أن تستخدم قاعدة بيانات إحصاءات API Manager مجموعة الأحرف latin1</translation>
     </message>
     <message>
         <source>API Manager&apos;s statistics database is not available to Spark</source>
-        <translation>لا تجد سكربتات Spark قاعدة بيانات لإحصاءات API Manager</translation>
+        <translation>قاعدة بيانات إحصاءات API Manager غير متاحة لـ Spark</translation>
     </message>
     <message>
         <source>%1 is missing (the password of %2). Enter it on the Databases page, or use --secrets FILE</source>
-        <translation>يلزم %1 لأن %2 يسجّل الدخول به: أدخله في صفحة «قواعد البيانات»، أو مرّره عبر --secrets FILE</translation>
+        <translation>%1 مفقودة (كلمة مرور %2). أدخلها في صفحة قواعد البيانات، أو استخدم --secrets FILE</translation>
     </message>
     <message>
         <source>With --create: also creates the tables</source>
-        <translation>مع --create: تشغيل سكربتات الحزمة أيضًا في قواعد البيانات التي بلا جداول</translation>
+        <translation>مع --create: ينشئ الجداول أيضًا</translation>
     </message>
     <message>
         <source>Creates a report about the cluster</source>
-        <translation>كتابة صفحة عن العنقود لتسليمها</translation>
+        <translation>ينشئ تقريرًا عن العنقود</translation>
     </message>
     <message>
         <source>It contains the topology, nodes, databases, services and past deployments, but no passwords.</source>
-        <translation>فيها الرسم، والعقد مع عناوينها ومنافذها، وقواعد البيانات والخدمات، وما كُتب في مجلدات التثبيت على هذا الجهاز ومتى كُتب. لا تحتوي على أي كلمة مرور.</translation>
+        <translation>يحتوي على الطوبولوجيا والعقد وقواعد البيانات والخدمات وعمليات النشر السابقة، دون كلمات مرور.</translation>
     </message>
     <message>
         <source>The HTML file to create</source>
-        <translation>ملف HTML المطلوب كتابته</translation>
+        <translation>ملف HTML المراد إنشاؤه</translation>
     </message>
     <message numerus="yes">
         <source>%n unknown host keys. Trust them?</source>
         <translation>
-            <numerusform>يعرف SSH كل المضيفين.</numerusform>
-            <numerusform>لا يعرف SSH هذا المضيف بعد. هل تثق به؟</numerusform>
-            <numerusform>لا يعرف SSH هذين المضيفين بعد. هل تثق بهما؟</numerusform>
-            <numerusform>لا يعرف SSH %n مضيفين بعد. هل تثق بهم؟</numerusform>
-            <numerusform>لا يعرف SSH %n مضيفًا بعد. هل تثق بهم؟</numerusform>
-            <numerusform>لا يعرف SSH %n مضيف بعد. هل تثق بهم؟</numerusform>
+            <numerusform>لا توجد مفاتيح مضيفات غير معروفة. هل تريد الوثوق؟</numerusform>
+            <numerusform>مفتاح مضيف واحد غير معروف. هل تثق به؟</numerusform>
+            <numerusform>مفتاحا مضيف غير معروفين. هل تثق بهما؟</numerusform>
+            <numerusform>%n مفاتيح مضيفات غير معروفة. هل تثق بها؟</numerusform>
+            <numerusform>%n مفتاح مضيف غير معروف. هل تثق بها؟</numerusform>
+            <numerusform>%n مفتاح مضيف غير معروف. هل تثق بها؟</numerusform>
         </translation>
     </message>
     <message>
         <source>Restore the files as they were before the last deployment? Servers that it started stop; all others restart.</source>
-        <translation>هل تريد استعادة ما غيّره آخر توزيع؟ تتوقف الخوادم التي شغّلها، ويُعاد تشغيل التي كانت تعمل من قبل بملفاتها القديمة.</translation>
+        <translation>هل تريد استعادة الملفات كما كانت قبل آخر عملية نشر؟ ستتوقف الخوادم التي شغّلتها تلك العملية، وسيعاد تشغيل البقية.</translation>
     </message>
     <message>
         <source>nothing was changed; use --new-keys to trust unknown host keys</source>
-        <translation>لم يتغير شيء؛ يثق --new-keys بالمضيفين الجدد</translation>
+        <translation>لم يتغير شيء؛ استخدم --new-keys للوثوق بمفاتيح المضيفات غير المعروفة</translation>
     </message>
     <message>
         <source>Shows what would be done on each node, and changes nothing</source>
-        <translation>فحص العقد فقط، وذكر ما سيُنفَّذ على كل منها، بهذا الترتيب</translation>
+        <translation>يعرض ما سيُنفَّذ على كل عقدة، ولا يغيّر شيئًا</translation>
     </message>
     <message>
         <source>Checks the nodes only: Java, disk space, clock, host names, ports, limits and connections</source>
-        <translation>فحص جاهزية كل عقدة منها نفسها فقط: Java والمساحة والساعة والأسماء والمنافذ والحدود، وهل تصل إلى العقد الأخرى وكل الخدمات</translation>
+        <translation>يكتفي بفحص العقد: Java ومساحة القرص والساعة وأسماء المضيفات والمنافذ والحدود والاتصالات</translation>
     </message>
     <message>
         <source>Does not create databases and tables</source>
-        <translation>قواعد البيانات والجداول موجودة: عدم إنشائها قبل أول بدء تشغيل</translation>
+        <translation>لا ينشئ قواعد البيانات والجداول</translation>
     </message>
     <message>
         <source>Trusts unknown host keys. A changed host key is always rejected</source>
-        <translation>الوثوق بلا سؤال بالمضيفين الذين لا يعرفهم SSH بعد؛ يُرفض المفتاح المتغيّر دائمًا</translation>
-    </message>
-    <message>
-        <source>Run once, in the cluster folder. The host needs the %1 client and an installation folder.</source>
-        <translation>مرة واحدة، في مجلد cluster، حيث يوجد عميل %1 وأي مجلد تثبيت. ينشئ الجداول أيضًا، ويطلب كلمة المرور مرة واحدة.</translation>
-    </message>
-    <message>
-        <source>Each server becomes a systemd service. Use systemctl to start and stop it.</source>
-        <translation>يجعل هذا كل خادم خدمة من خدمات systemd. ابتداءً من بدء تشغيله التالي، يشغّله systemctl ويوقفه.</translation>
-    </message>
-    <message>
-        <source>Save the keystore password in the file password-persist.</source>
-        <translation>لن يكون هناك عندئذٍ من يُدخل كلمة مرور مخزن المفاتيح: احفظها في ملف باسم password-persist.</translation>
-    </message>
-    <message>
-        <source>Start the servers at boot</source>
-        <translation>تشغيل الخوادم تلقائيًا بعد إعادة تشغيل الجهاز</translation>
+        <translation>يثق بمفاتيح المضيفات غير المعروفة. يُرفض دائمًا مفتاح المضيف الذي تغيّر</translation>
     </message>
     <message>
         <source>Load balancing: to all receivers in turn</source>
-        <translation>إلى كل مستقبِل بالتناوب</translation>
+        <translation>موازنة الأحمال: إلى كل المستقبِلات بالتناوب</translation>
     </message>
     <message>
         <source>Failover: to the first receiver that responds</source>
-        <translation>إلى أول مستقبِل يجيب</translation>
+        <translation>تجاوز الفشل: إلى أول مستقبِل يستجيب</translation>
     </message>
     <message>
         <source>Send events</source>
         <translation>إرسال الأحداث</translation>
     </message>
     <message>
-        <source>Enter one of these URLs as the receiver URL in your event publisher. Add a user and password that exist on the nodes.</source>
-        <translation>عنوان URL للمستقبِل، لناشر أحداث (event publisher) أو لـ DataPublisher في برنامج خاص بك، بحسب البروتوكول. ويُستخدم معه حساب من حسابات العقد.</translation>
-    </message>
-    <message>
         <source>Load balance the dashboards with nginx</source>
-        <translation>وضع nginx أمام لوحات المعلومات</translation>
-    </message>
-    <message>
-        <source>Or with HAProxy</source>
-        <translation>أو HAProxy</translation>
+        <translation>موازنة أحمال لوحات المعلومات باستخدام nginx</translation>
     </message>
     <message>
         <source>Another program is creating its tables. Try again later</source>
-        <translation>ينشئ طرف آخر جداولها الآن؛ أعد المحاولة بعد انتهائه</translation>
+        <translation>ينشئ برنامج آخر جداولها الآن. حاول لاحقًا</translation>
     </message>
     <message>
         <source>It may contain only some of its tables. Drop it to create it again</source>
-        <translation>قد تحتوي على جزء من جداولها: احذفها، وستُنشأ من جديد</translation>
+        <translation>قد لا تحتوي إلا على بعض جداولها. احذفها لإنشائها من جديد</translation>
     </message>
     <message>
         <source>%1 has no schema there for the tables</source>
-        <translation>لا يوجد هناك لـ %1 مخطط (schema) يقبل جداوله</translation>
+        <translation>ليس لدى %1 هناك مخطط للجداول</translation>
     </message>
     <message numerus="yes">
         <source>created the tables of %n databases</source>
@@ -5465,43 +5301,43 @@
     </message>
     <message>
         <source>creating databases and tables</source>
-        <translation>يجري إنشاء قواعد البيانات والجداول</translation>
+        <translation>جارٍ إنشاء قواعد البيانات والجداول</translation>
     </message>
     <message>
         <source>%1 would leave the cluster, because its domain or membership settings change. Stop all servers, then deploy again</source>
-        <translation>ستغادر %1 العنقود: يتغير اسمه أو طريقة التقاء أعضائه، ولا تلتقي خوادم العنقود القديم والجديد أبدًا. أوقف كل الخوادم، ثم أعد التوزيع</translation>
+        <translation>ستغادر %1 العنقود، لأن نطاقها أو إعدادات عضويتها تتغير. أوقف كل الخوادم، ثم انشر مرة أخرى</translation>
     </message>
     <message>
         <source>starts</source>
-        <translation>تبدأ</translation>
+        <translation>تُشغَّل</translation>
     </message>
     <message>
         <source>%1: its server stops, and its original files are restored</source>
-        <translation>%1: يتوقف خادمها، وتعود ملفاتها كما في الحزمة</translation>
+        <translation>%1: يتوقف خادمها، وتُستعاد ملفاتها الأصلية</translation>
     </message>
     <message>
         <source>restarts with its previous files</source>
-        <translation>يُعاد تشغيلها بملفاتها القديمة</translation>
+        <translation>يعاد تشغيلها بملفاتها السابقة</translation>
     </message>
     <message>
         <source>restarts, because its start command changes</source>
-        <translation>يُعاد تشغيلها، لأن طريقة تشغيلها تغيّرت</translation>
+        <translation>يعاد تشغيلها لأن أمر تشغيلها يتغير</translation>
     </message>
     <message>
         <source>restarts: %1</source>
-        <translation>يُعاد تشغيلها: %1</translation>
+        <translation>يعاد تشغيلها: %1</translation>
     </message>
     <message>
         <source>%1; no other node takes over meanwhile</source>
-        <translation>%1؛ ولا تؤدي عملها أي عقدة أخرى في أثناء ذلك</translation>
+        <translation>%1؛ لا تحل محلها أي عقدة أخرى في هذه الأثناء</translation>
     </message>
     <message>
         <source>keeps running unchanged</source>
-        <translation>تستمر في العمل كما هي</translation>
+        <translation>تواصل العمل دون تغيير</translation>
     </message>
     <message>
         <source>keeps running, and reads %1 at its next start</source>
-        <translation>تستمر في العمل، وتقرأ %1 عند بدء تشغيلها التالي</translation>
+        <translation>تواصل العمل، وتقرأ %1 عند تشغيلها التالي</translation>
     </message>
     <message>
         <source>is replaced</source>
@@ -5513,11 +5349,11 @@
     </message>
     <message>
         <source>does not change</source>
-        <translation>تبقى كما هي</translation>
+        <translation>لا تتغير</translation>
     </message>
     <message>
         <source>It is running again with its previous files</source>
-        <translation>تعمل من جديد بملفاتها القديمة</translation>
+        <translation>عادت إلى العمل بملفاتها السابقة</translation>
     </message>
     <message>
         <source>%1 cannot be read</source>
@@ -5525,11 +5361,11 @@
     </message>
     <message>
         <source>The file is missing, or not a jar file.</source>
-        <translation>الملف غير موجود، أو ليس ملف jar.</translation>
+        <translation>الملف مفقود، أو ليس ملف jar.</translation>
     </message>
     <message>
         <source>DAS Setup can create a bundle for it, but cannot deploy to it.</source>
-        <translation>يمكن إنشاء رزمة لها، لكن لا يمكن كتابة شيء فيها من هنا.</translation>
+        <translation>يستطيع DAS Setup إنشاء رزمة لها، لكن لا يستطيع النشر عليها.</translation>
     </message>
     <message>
         <source>The installation folders of %1</source>
@@ -5537,7 +5373,7 @@
     </message>
     <message>
         <source>%1 have no %2 driver</source>
-        <translation>لا يوجد في %1 برنامج تشغيل %2</translation>
+        <translation>%1 بلا برنامج تشغيل %2</translation>
     </message>
     <message>
         <source>Enter the full path</source>
@@ -5545,7 +5381,7 @@
     </message>
     <message>
         <source>Only the file permissions protect the key.</source>
-        <translation>يعرفها الجميع: لا يحمي المفتاح إلا أذونات الملف.</translation>
+        <translation>لا يحمي المفتاح إلا أذونات الملف.</translation>
     </message>
     <message>
         <source>Choose a supported product</source>
@@ -5556,64 +5392,44 @@
         <translation>اختر حزمة منتج مدعوم</translation>
     </message>
     <message>
-        <source>Create the index folder in HDFS</source>
-        <translation>إنشاء مجلد الفهارس في HDFS</translation>
-    </message>
-    <message>
-        <source>Run once, as HDFS superuser. Replace ACCOUNT with the servers&apos; user, which must be the same on every node.</source>
-        <translation>مرة واحدة، بصفة المستخدم الأعلى في HDFS، للحساب الذي يشغّل الخوادم. يجب أن يكون هو نفسه على كل عقدة، أو أن يُضبط HADOOP_USER_NAME للجميع.</translation>
-    </message>
-    <message>
         <source>%1: renamed, because it is no longer in the plan</source>
-        <translation>%1: أُعيدت تسميته، إذ لم يعد في الخطة شيء بهذا الاسم</translation>
+        <translation>%1: أعيدت تسميته لأنه لم يعد في الخطة</translation>
     </message>
     <message>
         <source>%1 on %2: the administrator must save the SQL below as %3 and run: %4</source>
-        <translation>يُترك %1 على %2 لمسؤوله، الذي يحفظ SQL أدناه باسم %3 ثم ينفّذ: %4</translation>
+        <translation>%1 على %2: يجب أن يحفظ المسؤول عبارات SQL أدناه باسم %3 ثم يشغّل: %4</translation>
     </message>
     <message>
         <source>To create the tables as well, run %1 of `das-setup bundle`</source>
-        <translation>%1 من `das-setup bundle` يفعل ذلك أيضًا، وينشئ الجداول</translation>
+        <translation>لإنشاء الجداول أيضًا، شغّل %1 الناتج عن `das-setup bundle`</translation>
     </message>
     <message>
         <source>Creates what is missing on the server. For Oracle and SQL Server, it prints the SQL instead</source>
-        <translation>إنشاء ما ينقص على الخادم؛ ولا يتغير فيه شيء آخر. بالنسبة إلى Oracle و SQL Server يعرض ما ينفّذه مسؤولوهما</translation>
+        <translation>ينشئ ما هو مفقود على الخادم. أما مع Oracle وSQL Server فيطبع عبارات SQL بدلًا من ذلك</translation>
     </message>
     <message>
         <source>%1: only its symbolic link changed</source>
-        <translation>%1: لم يتغير إلا الرابط الرمزي إليه</translation>
+        <translation>%1: لم يتغير إلا رابطها الرمزي</translation>
     </message>
     <message>
         <source>cannot create a symbolic link to %1</source>
-        <translation>لا يمكن إنشاء رابط رمزي إلى %1</translation>
-    </message>
-    <message>
-        <source>JDK 7 or 8, and JAVA_HOME for the server&apos;s user</source>
-        <translation>JDK 7 أو 8، و JAVA_HOME للحساب الذي يشغّل الخادم</translation>
-    </message>
-    <message>
-        <source>%1, unpacked and never started</source>
-        <translation>%1، بعد فك ضغطه ودون تشغيله من قبل</translation>
+        <translation>يتعذر إنشاء رابط رمزي إلى %1</translation>
     </message>
     <message>
         <source>%1 in %2</source>
         <translation>%1 في %2</translation>
     </message>
     <message>
-        <source>Prepare each node</source>
-        <translation>تجهيز كل عقدة</translation>
-    </message>
-    <message>
         <source>If these are copies, enter the installation folders in the plan. Otherwise use a symbolic link</source>
-        <translation>إن كانت هذه نسخًا فأدخل في الخطة مواضع مجلدات التثبيت؛ وإلا فاستخدم رابطًا رمزيًا</translation>
+        <translation>إذا كانت هذه نسخًا، فأدخل مجلدات التثبيت في الخطة. وإلا فاستخدم رابطًا رمزيًا</translation>
     </message>
     <message>
         <source>An administrator must create the databases of %1, with %2 from the bundles. Then deploy again without creating databases</source>
-        <translation>ينشئ قواعد بيانات %1 مسؤولها، باستخدام %2 من الرزم. وعندما تصبح موجودة، أعد التوزيع دون إنشاء قواعد بيانات</translation>
+        <translation>يجب أن ينشئ أحد المسؤولين قواعد بيانات %1، باستخدام %2 من الرزم. ثم انشر مرة أخرى دون إنشاء قواعد البيانات</translation>
     </message>
     <message>
         <source>was removed by the last deployment and stays stopped: deploy a plan that contains it to add it again</source>
-        <translation>أُخرجت في آخر عملية توزيع وبقيت متوقفة: لإعادتها وزّع خطة تتضمنها</translation>
+        <translation>أزالتها آخر عملية نشر وتبقى متوقفة: لإضافتها من جديد، انشر خطة تحتوي عليها</translation>
     </message>
     <message>
         <source>%1 cannot use Secure Vault</source>
@@ -5621,74 +5437,66 @@
     </message>
     <message>
         <source>Its ciphertool.sh requires %1, which is missing in wso2/analytics/conf.</source>
-        <translation>يحتاج ciphertool.sh الخاص به إلى %1، وهو غير موجود في wso2/analytics/conf.</translation>
+        <translation>يتطلب ciphertool.sh فيه %1، وهو غير موجود في wso2/analytics/conf.</translation>
     </message>
     <message>
         <source>Turn off Secure Vault</source>
-        <translation>الاستغناء عن Secure Vault</translation>
+        <translation>عطّل Secure Vault</translation>
     </message>
     <message>
         <source>More Spark masters than analyzers: %1 for %2</source>
-        <translation>رؤساء Spark أكثر من المحلِّلات: %1 مقابل %2</translation>
+        <translation>خوادم Spark الرئيسية أكثر من المحللات: %1 مقابل %2</translation>
     </message>
     <message>
         <source>%1 of %2 others</source>
-        <translation>%1 من %2 أخرى</translation>
+        <translation>%1 من %2 من العقد الأخرى</translation>
     </message>
     <message>
         <source>Unknown rule %1. `das-setup explain` lists all rules.</source>
-        <translation>لا توجد قاعدة باسم %1. يعرض `das-setup explain` كل القواعد.</translation>
+        <translation>القاعدة %1 غير معروفة. يسرد `das-setup explain` كل القواعد.</translation>
     </message>
     <message>
         <source>Explains a rule, or lists all rules</source>
-        <translation>شرح قاعدة من قواعد check، أو عرض كل القواعد</translation>
+        <translation>يشرح قاعدة، أو يسرد كل القواعد</translation>
     </message>
     <message>
         <source>Shows the fact behind the rule, and its source.</source>
-        <translation>يبيّن سلوك المنتج أو قاعدة البيانات أو العميل الذي بُنيت عليه القاعدة، وكيف عُرف ذلك.</translation>
+        <translation>يعرض الحقيقة التي تستند إليها القاعدة، ومصدرها.</translation>
     </message>
     <message>
         <source>The rule&apos;s id, from the output of check</source>
-        <translation>معرّف قاعدة، كما يعرضه check</translation>
+        <translation>معرّف القاعدة، من مخرجات check</translation>
     </message>
     <message numerus="yes">
         <source>%n nodes are not in the plan. Stop their servers and restore the original files?</source>
         <translation>
-            <numerusform>لا توجد عقد خارج الخطة. هل تريد إيقاف خوادمها واستعادة ملفاتها الأصلية؟</numerusform>
-            <numerusform>عقدة واحدة ليست في الخطة. هل تريد إيقاف خادمها واستعادة ملفاتها الأصلية؟</numerusform>
-            <numerusform>عقدتان ليستا في الخطة. هل تريد إيقاف خادميهما واستعادة ملفاتهما الأصلية؟</numerusform>
-            <numerusform>%n عقد ليست في الخطة. هل تريد إيقاف خوادمها واستعادة ملفاتها الأصلية؟</numerusform>
-            <numerusform>%n عقدة ليست في الخطة. هل تريد إيقاف خوادمها واستعادة ملفاتها الأصلية؟</numerusform>
-            <numerusform>%n عقدة ليست في الخطة. هل تريد إيقاف خوادمها واستعادة ملفاتها الأصلية؟</numerusform>
+            <numerusform>لا توجد عقد خارج الخطة. هل تريد إيقاف الخوادم واستعادة الملفات الأصلية؟</numerusform>
+            <numerusform>عقدة واحدة ليست في الخطة. هل تريد إيقاف خادمها واستعادة الملفات الأصلية؟</numerusform>
+            <numerusform>عقدتان ليستا في الخطة. هل تريد إيقاف خادميهما واستعادة الملفات الأصلية؟</numerusform>
+            <numerusform>%n عقد ليست في الخطة. هل تريد إيقاف خوادمها واستعادة الملفات الأصلية؟</numerusform>
+            <numerusform>%n عقدة ليست في الخطة. هل تريد إيقاف خوادمها واستعادة الملفات الأصلية؟</numerusform>
+            <numerusform>%n عقدة ليست في الخطة. هل تريد إيقاف خوادمها واستعادة الملفات الأصلية؟</numerusform>
         </translation>
     </message>
     <message>
         <source>It checks all nodes first, and configures all of them or none. Missing databases and tables are created. Running servers restart one after another, and only if their files changed. Ctrl-C stops after the current step; the same command resumes from there. Exit code 1: a node failed.</source>
-        <translation>تُفحص كل العقد قبل تغيير أي منها. يُفك ضغط الحزمة حيث لا يوجد مجلد تثبيت. تُعَدّ كل العقد أو لا شيء منها؛ وتُنشأ قواعد البيانات والجداول الناقصة؛ ثم تبدأ العقد بترتيبها. حيث تعمل خوادم، يذكر الأمر ما يتغير على كل عقدة، ويعيد تشغيل ما يحتاج إلى ذلك واحدة بعد الأخرى؛ والعقدة التي لا تنضم تُستعاد ملفاتها القديمة. تُوقف العقد التي لم تعد في الخطة بعد موافقتك. يوقف Ctrl-C العملية بعد الخطوة الجارية، ويتابع الأمر نفسه من هناك. رمز الخروج 1: لم تصل عقدة إلى النهاية؛ ويبيّن سطرها السبب.</translation>
+        <translation>يفحص كل العقد أولًا، ثم يكوّنها كلها أو لا يكوّن أيًا منها. تُنشأ قواعد البيانات والجداول المفقودة. يعاد تشغيل الخوادم العاملة واحدًا تلو الآخر، وفقط إذا تغيرت ملفاتها. يوقف Ctrl-C العملية بعد الخطوة الحالية؛ ويستأنفها الأمر نفسه من حيث توقفت. رمز الخروج 1: فشلت إحدى العقد.</translation>
     </message>
     <message>
         <source>must not be a symbolic link; remove it</source>
-        <translation>رابط رمزي لا ينشئه das-setup هناك أبدًا؛ احذفه</translation>
+        <translation>يجب ألا يكون رابطًا رمزيًا؛ أزله</translation>
     </message>
     <message>
         <source>belongs to another user; deploy this node separately, as that user or as root</source>
-        <translation>يملكه مستخدم آخر؛ اكتب فيه وحده، بحساب ذلك المستخدم أو root</translation>
+        <translation>يملكه مستخدم آخر؛ انشر هذه العقدة على حدة، بصفة ذلك المستخدم أو بصفة root</translation>
     </message>
     <message>
         <source>the XPath of %1 matches different passwords in %2; use a separate alias and path for each</source>
-        <translation>يطابق مسار %1 كلمات مرور مختلفة في %2، وسيحتفظ ciphertool.sh بواحدة منها فقط. اكتب مسارًا لكل منها</translation>
+        <translation>تعبير XPath الخاص بـ %1 يطابق كلمات مرور مختلفة في %2؛ استخدم اسمًا مستعارًا ومسارًا منفصلين لكل منها</translation>
     </message>
     <message>
         <source>These secrets are not in Secure Vault and stay plain text: %1</source>
-        <translation>لا يحتوي Secure Vault على هذه الأسرار. تبقى نصًا مكشوفًا: %1</translation>
-    </message>
-    <message>
-        <source>%1 is in Secure Vault as %2. Turn Secure Vault on, run `das-setup restore --force`, or remove svns:secretAlias</source>
-        <translation>%1 محفوظ في Secure Vault باسم %2، وسيظل الخادم يبحث عنه هناك. شغّل Secure Vault، أو عُد إلى الحال السابقة بالأمر `das-setup restore --force`، أو احذف svns:secretAlias</translation>
-    </message>
-    <message>
-        <source>At the very first start, start %1 alone. Start the others when it logs &quot;Cluster initialization completed&quot;.</source>
-        <translation>قبل أول بدء تشغيل على الإطلاق للعقد الأخرى، انتظر حتى يظهر «Cluster initialization completed» في سجل %1.</translation>
+        <translation>هذه الأسرار ليست في Secure Vault وتبقى نصًا عاديًا: %1</translation>
     </message>
     <message>
         <source>contains the files of another plan, %1; choose another folder</source>
@@ -5696,39 +5504,39 @@
     </message>
     <message>
         <source>%1 has only an IPv6 address, but the servers support only IPv4</source>
-        <translation>ليس لـ %1 إلا عنوان IPv6، والخوادم تعمل بعناوين IPv4</translation>
+        <translation>ليس لـ %1 إلا عنوان IPv6، والخوادم لا تدعم إلا IPv4</translation>
     </message>
     <message>
         <source>the server no longer offers it</source>
-        <translation>كان التشفير متاحًا في البداية، ولم يعد كذلك الآن</translation>
+        <translation>لم يعد الخادم يوفره</translation>
     </message>
     <message>
         <source>%2 now requests the password of %1 with a weaker method. It was not sent</source>
-        <translation>يطلب %2 الآن كلمة مرور %1 بطريقة أضعف مما طلبها في البداية؛ لم تُرسل</translation>
+        <translation>يطلب %2 الآن كلمة مرور %1 بطريقة أضعف. لم تُرسل كلمة المرور</translation>
     </message>
     <message>
         <source>Make sure that this is your server. Use one method for all databases in pg_hba.conf</source>
-        <translation>تأكد من أن هذا خادمك. اكتب في pg_hba.conf طريقة واحدة لكل قواعد البيانات</translation>
+        <translation>تأكد من أن هذا هو خادمك. استخدم طريقة واحدة لكل قواعد البيانات في pg_hba.conf</translation>
     </message>
     <message>
         <source>%1 requests an unencrypted password. It was not sent</source>
-        <translation>يطلب %1 كلمة مرور يستطيع أي أحد على الطريق قراءتها؛ لم تُرسل</translation>
+        <translation>يطلب %1 كلمة مرور غير مشفرة. لم تُرسل كلمة المرور</translation>
     </message>
     <message>
         <source>Turn on CRAM-MD5 or DIGEST-MD5 in svnserve, or use https</source>
-        <translation>اجعل svnserve يوفر CRAM-MD5 أو DIGEST-MD5، أو استخدم https</translation>
+        <translation>فعّل CRAM-MD5 أو DIGEST-MD5 في svnserve، أو استخدم https</translation>
     </message>
     <message>
         <source>keeps running with its previous files</source>
-        <translation>تواصل العمل بملفاتها القديمة</translation>
+        <translation>تواصل العمل بملفاتها السابقة</translation>
     </message>
     <message>
         <source>%1 is an IPv6 address, but the servers support only IPv4</source>
-        <translation>%1 عنوان IPv6؛ والخوادم لا تعمل إلا بعناوين IPv4</translation>
+        <translation>%1 عنوان IPv6، والخوادم لا تدعم إلا IPv4</translation>
     </message>
     <message>
         <source>Their start script sets -Djava.net.preferIPv4Stack=true.</source>
-        <translation>يضبط سكربت تشغيلها -Djava.net.preferIPv4Stack=true.</translation>
+        <translation>يعيّن البرنامج النصي لتشغيلها -Djava.net.preferIPv4Stack=true.</translation>
     </message>
     <message>
         <source>Enter the IPv4 address</source>
@@ -5736,23 +5544,23 @@
     </message>
     <message>
         <source>Another server created the users at the same time</source>
-        <translation>ملأ خادم آخر قاعدة بيانات المستخدمين الفارغة في الوقت نفسه</translation>
+        <translation>أنشأ خادم آخر المستخدمين في الوقت نفسه</translation>
     </message>
     <message>
         <source>Restart this server</source>
-        <translation>شغّل هذا الخادم من جديد</translation>
+        <translation>أعد تشغيل هذا الخادم</translation>
     </message>
     <message>
         <source>Stop the program that uses it, or choose another port offset. Then restart the server</source>
-        <translation>أوقف ما يشغله وشغّل الخادم من جديد، أو أعطِ العقدة إزاحة منافذ أخرى</translation>
+        <translation>أوقف البرنامج الذي يستخدمه، أو اختر إزاحة منافذ أخرى. ثم أعد تشغيل الخادم</translation>
     </message>
     <message>
         <source>The port of the web console is in use</source>
-        <translation>منفذ الويب مشغول، فلا يصل أحد إلى وحدة تحكم هذا الخادم</translation>
+        <translation>منفذ وحدة تحكم الويب قيد الاستخدام</translation>
     </message>
     <message>
         <source>Removes restored backups, which still contain passwords</source>
-        <translation>إزالة النسخ الاحتياطية التي تمت استعادتها؛ فهي لا تزال تحتوي على كلمات مرور</translation>
+        <translation>يزيل النسخ الاحتياطية المستعادة، التي لا تزال تحتوي على كلمات مرور</translation>
     </message>
     <message>
         <source>the schema</source>
@@ -5760,7 +5568,7 @@
     </message>
     <message>
         <source>%1 is the driver class of %2, not of %3</source>
-        <translation>%1 هو صنف برنامج تشغيل %2 وليس %3</translation>
+        <translation>%1 هي فئة برنامج تشغيل %2، وليس %3</translation>
     </message>
     <message>
         <source>Enter the database user</source>
@@ -5772,7 +5580,7 @@
     </message>
     <message>
         <source>Another deployment has not finished (%1). Continue anyway?</source>
-        <translation>لم تنتهِ عملية نشر أخرى (%1). هل تريد المتابعة رغم ذلك؟</translation>
+        <translation>هناك عملية نشر أخرى لم تنتهِ (%1). هل تريد المتابعة على أي حال؟</translation>
     </message>
     <message>
         <source>its files change</source>
@@ -5780,7 +5588,7 @@
     </message>
     <message>
         <source>restarts with changed files</source>
-        <translation>يُعاد تشغيلها بملفات متغيرة</translation>
+        <translation>يعاد تشغيلها بملفات متغيرة</translation>
     </message>
     <message>
         <source>its previous files are restored</source>
@@ -5788,27 +5596,27 @@
     </message>
     <message>
         <source>stops, and its previous files are restored</source>
-        <translation>تتوقف وتُستعاد ملفاتها السابقة</translation>
+        <translation>تتوقف، وتُستعاد ملفاتها السابقة</translation>
     </message>
     <message>
         <source>%1 has &quot;%2&quot;, but needs &quot;%3&quot;</source>
-        <translation>في %1 القيمة «%2» لكن المطلوب «%3»</translation>
+        <translation>في %1 القيمة &quot;%2&quot;، لكن المطلوب &quot;%3&quot;</translation>
     </message>
     <message>
         <source>Set &quot;%1&quot; there</source>
-        <translation>اضبط «%1» هناك</translation>
+        <translation>عيّن &quot;%1&quot; هناك</translation>
     </message>
     <message>
         <source>%1. Download it from %2, and enter it in the plan</source>
-        <translation>%1. نزّله من %2 وأدخله في الخطة</translation>
+        <translation>%1. نزّله من %2، وأدخله في الخطة</translation>
     </message>
     <message>
         <source>Downloads missing jars with Maven and includes them</source>
-        <translation>ينزّل ملفات jar الناقصة عبر Maven ويضمّنها</translation>
+        <translation>ينزّل ملفات jar المفقودة باستخدام Maven ويضمّنها</translation>
     </message>
     <message>
         <source>On every ESB node, replace this line in conf/synapse.properties. Then restart the ESB.</source>
-        <translation>في كل عقدة ESB، استبدل هذا السطر في conf/synapse.properties. ثم أعد تشغيل ESB.</translation>
+        <translation>على كل عقدة ESB، استبدل هذا السطر في conf/synapse.properties. ثم أعد تشغيل ESB.</translation>
     </message>
     <message>
         <source>%1 is a standalone server</source>
@@ -5820,7 +5628,7 @@
     </message>
     <message>
         <source>%1 only counts for the quorum</source>
-        <translation>%1 يُحتسب للنصاب فقط</translation>
+        <translation>يُحتسب %1 في النصاب فقط</translation>
     </message>
     <message>
         <source>DAS Setup does not change this server or the member lists.</source>
@@ -5840,11 +5648,11 @@
     </message>
     <message>
         <source>The download has a wrong checksum</source>
-        <translation>المجموع الاختباري للتنزيل خاطئ</translation>
+        <translation>المجموع الاختباري للملف المنزَّل خاطئ</translation>
     </message>
     <message>
         <source>Maven failed. To see why, run: %1</source>
-        <translation>فشل Maven. لمعرفة السبب نفّذ: %1</translation>
+        <translation>فشل Maven. لمعرفة السبب، شغّل: %1</translation>
     </message>
     <message>
         <source>Publishers</source>
@@ -5856,7 +5664,7 @@
     </message>
     <message>
         <source>Use separate databases only for a new cluster</source>
-        <translation>استخدم قواعد بيانات منفصلة للعنقود الجديد فقط</translation>
+        <translation>لا تستخدم قواعد بيانات منفصلة إلا لعنقود جديد</translation>
     </message>
     <message>
         <source>DAS Setup does not manage %1 databases</source>
@@ -5864,43 +5672,43 @@
     </message>
     <message>
         <source>Only %1 would be used</source>
-        <translation>سيُستخدم %1 فقط</translation>
+        <translation>لن يُستخدم إلا %1</translation>
     </message>
     <message>
         <source>Enter one host, or a JDBC URL with %1</source>
-        <translation>أدخل مضيفًا واحدًا أو عنوان JDBC يتضمن %1</translation>
+        <translation>أدخل مضيفًا واحدًا، أو عنوان JDBC URL يتضمن %1</translation>
     </message>
     <message>
         <source>%1 rejects self-signed certificates</source>
-        <translation>%1 يرفض الشهادات الموقّعة ذاتيًا</translation>
+        <translation>يرفض %1 الشهادات الموقعة ذاتيًا</translation>
     </message>
     <message>
         <source>Add encrypt=true or encrypt=false to the JDBC URL</source>
-        <translation>أضف encrypt=true أو encrypt=false إلى عنوان JDBC</translation>
+        <translation>أضف encrypt=true أو encrypt=false إلى عنوان JDBC URL</translation>
     </message>
     <message>
         <source>The plan keeps those of each node. A new node would not join.</source>
-        <translation>تُبقي الخطة إعدادات كل عقدة. لن تنضم العقدة الجديدة.</translation>
+        <translation>تُبقي الخطة على إعدادات كل عقدة. لن تنضم أي عقدة جديدة.</translation>
     </message>
     <message>
         <source>A table name is too long for this version of Oracle</source>
-        <translation>اسم جدول أطول مما يقبله هذا الإصدار من Oracle</translation>
+        <translation>اسم أحد الجداول أطول مما يسمح به إصدار Oracle هذا</translation>
     </message>
     <message>
         <source>Access denied by the database server: wrong user, password or host, or a missing Secure Vault entry</source>
-        <translation>رفض خادم قاعدة البيانات الوصول: خطأ في المستخدم أو كلمة المرور أو المضيف، أو مدخل ناقص في Secure Vault</translation>
+        <translation>رفض خادم قاعدة البيانات الوصول: خطأ في المستخدم أو كلمة المرور أو المضيف، أو إدخال مفقود في Secure Vault</translation>
     </message>
     <message>
         <source>Add the driver&apos;s jar, as described in the bundle&apos;s README, then restart the server</source>
-        <translation>أضف ملف jar لبرنامج التشغيل كما في README الحزمة، ثم أعد تشغيل الخادم</translation>
+        <translation>أضف ملف jar لبرنامج التشغيل، كما يوضح README في الرزمة، ثم أعد تشغيل الخادم</translation>
     </message>
     <message>
         <source>Compare KeyAlias in carbon.xml with keytool -list</source>
-        <translation>قارن KeyAlias في carbon.xml بناتج keytool -list</translation>
+        <translation>قارن KeyAlias في carbon.xml بمخرجات keytool -list</translation>
     </message>
     <message>
         <source>Harmless while the passive node starts</source>
-        <translation>غير ضار أثناء بدء العقدة الخاملة</translation>
+        <translation>غير ضار أثناء بدء العقدة الاحتياطية</translation>
     </message>
     <message>
         <source>Import the server&apos;s certificate into the client&apos;s client-truststore.jks</source>
@@ -5908,11 +5716,11 @@
     </message>
     <message>
         <source>Increase Oracle&apos;s parameter PROCESSES</source>
-        <translation>زد قيمة المعامل PROCESSES في Oracle</translation>
+        <translation>ارفع قيمة المعامل PROCESSES في Oracle</translation>
     </message>
     <message>
         <source>One side of a connection does not trust the other&apos;s certificate</source>
-        <translation>أحد طرفي الاتصال لا يثق بشهادة الآخر</translation>
+        <translation>لا يثق أحد طرفي اتصال بشهادة الطرف الآخر</translation>
     </message>
     <message>
         <source>Spark has stopped, for example after a database outage</source>
@@ -5920,7 +5728,7 @@
     </message>
     <message>
         <source>The JDBC driver is missing</source>
-        <translation>برنامج تشغيل JDBC غير موجود</translation>
+        <translation>برنامج تشغيل JDBC مفقود</translation>
     </message>
     <message>
         <source>The database server cannot be reached from the node</source>
@@ -5928,11 +5736,11 @@
     </message>
     <message>
         <source>The database server has too many connections</source>
-        <translation>اتصالات خادم قاعدة البيانات كثيرة جدًا</translation>
+        <translation>عدد الاتصالات على خادم قاعدة البيانات كبير جدًا</translation>
     </message>
     <message>
         <source>The key alias in carbon.xml may be missing in the keystore</source>
-        <translation>قد لا يوجد اسم المفتاح المذكور في carbon.xml في مخزن المفاتيح</translation>
+        <translation>قد يكون الاسم المستعار للمفتاح في carbon.xml غير موجود في مخزن المفاتيح</translation>
     </message>
     <message>
         <source>The service name or SID does not exist on the Oracle server</source>
@@ -5944,19 +5752,19 @@
     </message>
     <message>
         <source>This node waited for an indexer that had left</source>
-        <translation>انتظرت هذه العقدة مفهرسًا غادر العنقود</translation>
+        <translation>انتظرت هذه العقدة مفهرسًا كان قد غادر</translation>
     </message>
     <message>
         <source>Skipped; %1 answers the question: %2</source>
-        <translation>جرى التخطي؛ يجيب %1 عن السؤال: %2</translation>
+        <translation>تم التخطي؛ يجيب %1 عن السؤال: %2</translation>
     </message>
     <message numerus="yes">
         <source>Sign in to %n more hosts of the cluster?</source>
         <translation>
-            <numerusform>لا مضيفين آخرين في العنقود لتسجيل الدخول إليهم.</numerusform>
+            <numerusform>هل تريد تسجيل الدخول إلى %n مضيف آخر في العنقود؟</numerusform>
             <numerusform>هل تريد تسجيل الدخول إلى مضيف آخر في العنقود؟</numerusform>
-            <numerusform>هل تريد تسجيل الدخول إلى مضيفين اثنين آخرين في العنقود؟</numerusform>
-            <numerusform>هل تريد تسجيل الدخول إلى %n مضيفين آخرين في العنقود؟</numerusform>
+            <numerusform>هل تريد تسجيل الدخول إلى مضيفين آخرين في العنقود؟</numerusform>
+            <numerusform>هل تريد تسجيل الدخول إلى %n مضيفات أخرى في العنقود؟</numerusform>
             <numerusform>هل تريد تسجيل الدخول إلى %n مضيفًا آخر في العنقود؟</numerusform>
             <numerusform>هل تريد تسجيل الدخول إلى %n مضيف آخر في العنقود؟</numerusform>
         </translation>
@@ -5967,23 +5775,23 @@
     </message>
     <message>
         <source>Skipped: %1 needs a password for sudo, or another SSH user</source>
-        <translation>جرى التخطي: يحتاج %1 إلى كلمة مرور sudo أو إلى مستخدم SSH آخر</translation>
+        <translation>تم التخطي: يحتاج %1 إلى كلمة مرور sudo، أو إلى مستخدم SSH آخر</translation>
     </message>
     <message>
         <source>Signs in to the other members without asking</source>
-        <translation>تسجيل الدخول إلى الأعضاء الآخرين دون سؤال</translation>
+        <translation>يسجّل الدخول إلى الأعضاء الآخرين دون سؤال</translation>
     </message>
     <message>
         <source>Prints a script that takes a snapshot on a node</source>
-        <translation>طباعة سكربت ينشئ لقطة على عقدة</translation>
+        <translation>يطبع برنامجًا نصيًا يأخذ لقطة على عقدة</translation>
     </message>
     <message>
         <source>A snapshot contains the configuration without passwords. `das-setup import` reads it.</source>
-        <translation>تحتوي اللقطة على الإعدادات دون كلمات المرور. يقرؤها الأمر `das-setup import`.</translation>
+        <translation>تحتوي اللقطة على التكوين دون كلمات المرور. يقرؤها `das-setup import`.</translation>
     </message>
     <message>
         <source>%1 takes the settings of %2, whose files are not on this computer; deploy over SSH, or enter a snapshot of %2</source>
-        <translation>تأخذ %1 إعدادات %2 التي ليست ملفاتها على هذا الجهاز؛ انشر عبر SSH أو أدخل لقطة من %2</translation>
+        <translation>تأخذ %1 إعدادات %2 التي ليست ملفاتها على هذا الحاسوب؛ انشر عبر SSH، أو أدخل لقطة من %2</translation>
     </message>
     <message>
         <source>As on %1</source>
@@ -5991,11 +5799,11 @@
     </message>
     <message>
         <source>%1 is not copied, because %2 has other roles</source>
-        <translation>لا يُنسخ %1 لأن أدوار %2 مختلفة</translation>
+        <translation>لن يُنسخ %1، لأن أدوار %2 مختلفة</translation>
     </message>
     <message>
         <source>%1 is installed already; create bundles without the whole product</source>
-        <translation>%1 مثبّتة بالفعل؛ أنشئ الرزم دون الحزمة الكاملة</translation>
+        <translation>%1 مثبتة بالفعل؛ أنشئ الرزم دون المنتج الكامل</translation>
     </message>
     <message>
         <source>%1 is not running</source>
@@ -6007,7 +5815,7 @@
     </message>
     <message>
         <source>the snapshot is incomplete or was edited; create it again</source>
-        <translation>اللقطة ناقصة أو جرى تعديلها؛ أنشئها من جديد</translation>
+        <translation>اللقطة غير مكتملة أو عُدّلت؛ أنشئها من جديد</translation>
     </message>
     <message>
         <source>contains several servers; give snapshot.sh the folder of one</source>
@@ -6015,11 +5823,11 @@
     </message>
     <message>
         <source>%1 has lost its configuration; choose the node whose settings it takes (&quot;like&quot;)</source>
-        <translation>فقدت %1 إعداداتها؛ اختر العقدة التي تأخذ منها الإعدادات (&quot;like&quot;)</translation>
+        <translation>فقدت %1 تكوينها؛ اختر العقدة التي تأخذ إعداداتها (&quot;like&quot;)</translation>
     </message>
     <message>
         <source>%1 is a new node; choose a product pack</source>
-        <translation>%1 عقدة جديدة؛ اختر حزمة المنتج</translation>
+        <translation>%1 عقدة جديدة؛ اختر حزمة منتج</translation>
     </message>
     <message>
         <source>The member %1 was not imported</source>
@@ -6027,7 +5835,7 @@
     </message>
     <message>
         <source>Import again, and enter its address too</source>
-        <translation>أعد الاستيراد وأدخل عنوانه أيضًا</translation>
+        <translation>أعد الاستيراد، وأدخل عنوانه أيضًا</translation>
     </message>
     <message>
         <source>no node was imported</source>
@@ -6055,15 +5863,15 @@
     </message>
     <message>
         <source>Take the settings of %1</source>
-        <translation>أخذ إعدادات %1</translation>
+        <translation>خذ إعدادات %1</translation>
     </message>
     <message>
         <source>Let each new node take the settings of a running node (&quot;like&quot;)</source>
-        <translation>اجعل كل عقدة جديدة تأخذ إعدادات عقدة قيد التشغيل (&quot;like&quot;)</translation>
+        <translation>اجعل كل عقدة جديدة تأخذ إعدادات عقدة عاملة (&quot;like&quot;)</translation>
     </message>
     <message>
         <source>%1 cannot be skipped: a new node takes its settings</source>
-        <translation>لا يمكن تخطي %1: تأخذ عقدة جديدة إعداداتها</translation>
+        <translation>لا يمكن تخطي %1: هناك عقدة جديدة تأخذ إعداداتها</translation>
     </message>
     <message>
         <source>stops</source>
@@ -6071,11 +5879,11 @@
     </message>
     <message>
         <source>restarts together with all others, because the database password changes</source>
-        <translation>يُعاد تشغيلها مع كل العقد الأخرى لأن كلمة مرور قاعدة البيانات تتغير</translation>
+        <translation>يعاد تشغيلها مع كل العقد الأخرى، لأن كلمة مرور قاعدة البيانات تتغير</translation>
     </message>
     <message>
         <source>%1 is on another host, %2; deploy over SSH, or create bundles</source>
-        <translation>%1 على مضيف آخر هو %2؛ انشر عبر SSH أو أنشئ رزمًا</translation>
+        <translation>%1 على مضيف آخر، %2؛ انشر عبر SSH، أو أنشئ رزمًا</translation>
     </message>
     <message>
         <source>Enter a heap size such as 4g or 2048m</source>
@@ -6086,168 +5894,164 @@
         <translation>لا تبدأ Java بأقل من %1؛ أدخل حجم كومة أكبر</translation>
     </message>
     <message>
-        <source>SVN client libraries, as README.md of each bundle describes</source>
-        <translation>مكتبات عميل SVN، كما يصف README.md في كل رزمة</translation>
-    </message>
-    <message>
         <source>&amp;Server</source>
-        <translation>الخا&amp;دم</translation>
+        <translation>الخادم(&amp;S)</translation>
     </message>
     <message>
         <source>The type of database server. It determines the JDBC URL, the driver and the SQL.</source>
-        <translation>ما توجد فيه قواعد البيانات. يتبعه عنوان URL وبرنامج التشغيل والأسماء والأوامر.</translation>
+        <translation>نوع خادم قاعدة البيانات. يحدد عنوان JDBC URL وبرنامج التشغيل وعبارات SQL.</translation>
     </message>
     <message>
         <source>&amp;Host</source>
-        <translation>ال&amp;مضيف</translation>
+        <translation>المضيف(&amp;H)</translation>
     </message>
     <message>
         <source>The host of the database server in every JDBC URL. All nodes must reach it, so do not enter localhost. Separate several fail-over hosts with commas.</source>
-        <translation>جهاز خادم قاعدة البيانات، في عنوان URL لكل مصدر بيانات. يجب أن تصل إليه كل عقدة بهذا الاسم: مع localhost ستبحث كل منها عن خادم لديها. عند وجود عدة مضيفين لتجاوز الأعطال، تُكتب متتالية وبينها فواصل.</translation>
+        <translation>مضيف خادم قاعدة البيانات في كل عنوان JDBC URL. يجب أن تصل إليه كل العقد، فلا تُدخل localhost. افصل بين مضيفات تجاوز الفشل المتعددة بفواصل.</translation>
     </message>
     <message>
         <source>P&amp;ort</source>
-        <translation>المن&amp;فذ</translation>
+        <translation>المنفذ(&amp;O)</translation>
     </message>
     <message>
         <source>The port of the database server in every JDBC URL.</source>
-        <translation>منفذ خادم قاعدة البيانات، في عناوين URL نفسها.</translation>
+        <translation>منفذ خادم قاعدة البيانات في كل عنوان JDBC URL.</translation>
     </message>
     <message>
         <source>&amp;User</source>
-        <translation>المست&amp;خدم</translation>
+        <translation>المستخدم(&amp;U)</translation>
     </message>
     <message>
         <source>Needs all privileges on these databases, from every node.</source>
-        <translation>يحتاج إلى كل الصلاحيات على قواعد البيانات هذه من كل عقدة.</translation>
+        <translation>يحتاج إلى كل الامتيازات على قواعد البيانات هذه، من كل عقدة.</translation>
     </message>
     <message>
         <source>Ser&amp;vice</source>
-        <translation>الخدم&amp;ة</translation>
+        <translation>الخدمة(&amp;V)</translation>
     </message>
     <message>
         <source>The Oracle service name in every JDBC URL. Enter a SID as :SID.</source>
-        <translation>الخدمة التي يعرفها مستمع (listener) الخادم، في كل عنوان URL. يُكتب SID بالصيغة :SID.</translation>
+        <translation>اسم خدمة Oracle في كل عنوان JDBC URL. أدخل SID بالصيغة :SID.</translation>
     </message>
     <message>
         <source>Ins&amp;tance</source>
-        <translation>الم&amp;ثيل</translation>
+        <translation>المثيل(&amp;T)</translation>
     </message>
     <message>
         <source>A named instance of SQL Server. Leave it empty to connect to the port.</source>
-        <translation>مثيل مسمّى من SQL Server، في كل عنوان URL بدل المنفذ. اتركه فارغًا لاستخدام المثيل الموجود على ذلك المنفذ.</translation>
+        <translation>مثيل مسمّى من SQL Server. اتركه فارغًا للاتصال بالمنفذ.</translation>
     </message>
     <message>
         <source>UR&amp;L</source>
-        <translation>عن&amp;وان URL</translation>
+        <translation>URL(&amp;L)</translation>
     </message>
     <message>
         <source>The JDBC URL of every datasource, with its URL parameters. Do not enter a password in it.</source>
-        <translation>عنوان JDBC URL لكل مصدر بيانات، مع خيارات برنامج التشغيل. لا مكان فيه لكلمة مرور.</translation>
+        <translation>عنوان JDBC URL لكل مصدر بيانات، مع معاملات URL الخاصة به. لا تُدخل فيه كلمة مرور.</translation>
     </message>
     <message>
         <source>Data&amp;base</source>
-        <translation>&amp;قاعدة البيانات</translation>
+        <translation>قاعدة البيانات(&amp;B)</translation>
     </message>
     <message>
         <source>The database of the datasource WSO2_ANALYTICS_EVENT_STORE_DB in analytics-datasources.xml.</source>
-        <translation>قاعدة بيانات الأحداث، في عنوان URL لمصدر البيانات WSO2_ANALYTICS_EVENT_STORE_DB في analytics-datasources.xml.</translation>
+        <translation>قاعدة بيانات مصدر البيانات WSO2_ANALYTICS_EVENT_STORE_DB في analytics-datasources.xml.</translation>
     </message>
     <message>
         <source>HBase ma&amp;ster</source>
-        <translation>HBase m&amp;aster</translation>
+        <translation>خادم HBase الرئيسي(&amp;S)</translation>
     </message>
     <message>
         <source>Sets hbase.master in analytics-datasources.xml: host and port of the master.</source>
-        <translation>اسم HBase master ومنفذه: hbase.master في analytics-datasources.xml.</translation>
+        <translation>يعيّن hbase.master في analytics-datasources.xml: مضيف الخادم الرئيسي ومنفذه.</translation>
     </message>
     <message>
         <source>The port on all of these hosts, usually 2181. Sets hbase.zookeeper.property.clientPort in analytics-datasources.xml.</source>
-        <translation>المنفذ على كل هؤلاء المضيفين، عادةً 2181. يضبط hbase.zookeeper.property.clientPort في analytics-datasources.xml.</translation>
+        <translation>المنفذ على كل هذه المضيفات، وهو عادةً 2181. يعيّن hbase.zookeeper.property.clientPort في analytics-datasources.xml.</translation>
     </message>
     <message>
         <source>HDFS NameNod&amp;e</source>
-        <translation>HDFS NameNod&amp;e</translation>
+        <translation>HDFS NameNode(&amp;E)</translation>
     </message>
     <message>
         <source>Sets fs.default.name in analytics-datasources.xml: hdfs://, host and port of the NameNode.</source>
-        <translation>hdfs:// ثم اسم NameNode ومنفذه: fs.default.name في analytics-datasources.xml.</translation>
+        <translation>يعيّن fs.default.name في analytics-datasources.xml: البادئة hdfs:// ثم مضيف NameNode ومنفذه.</translation>
     </message>
     <message>
         <source>&amp;Data folder</source>
-        <translation>م&amp;جلد البيانات</translation>
+        <translation>مجلد البيانات(&amp;D)</translation>
     </message>
     <message>
         <source>Sets dfs.data.dir in analytics-datasources.xml. Use the value from Hadoop&apos;s own configuration.</source>
-        <translation>الخاصية dfs.data.dir في analytics-datasources.xml: حيث تحفظ أجهزة Hadoop نصيبها من HDFS، كما في إعداداتها.</translation>
+        <translation>يعيّن dfs.data.dir في analytics-datasources.xml. استخدم القيمة الموجودة في تكوين Hadoop نفسه.</translation>
     </message>
     <message>
         <source>Repository &amp;URL</source>
-        <translation>عنوان &amp;URL للمستودع</translation>
+        <translation>عنوان URL للمستودع(&amp;U)</translation>
     </message>
     <message>
         <source>Sets SvnUrl in carbon.xml. All nodes must reach this URL.</source>
-        <translation>SvnUrl في carbon.xml على كل عقدة. العقدة التي لا تصل إليه لا تحصل على شيء مما يُنشر.</translation>
+        <translation>يعيّن SvnUrl في carbon.xml. يجب أن تصل كل العقد إلى عنوان URL هذا.</translation>
     </message>
     <message>
         <source>Use&amp;r</source>
-        <translation>المست&amp;خدم</translation>
+        <translation>المستخدم(&amp;R)</translation>
     </message>
     <message>
         <source>Sets SvnUser in carbon.xml. This user needs write access to the repository.</source>
-        <translation>SvnUser في carbon.xml على كل عقدة. إذا لم تكن له صلاحية الكتابة فلن يُودَع شيء.</translation>
+        <translation>يعيّن SvnUser في carbon.xml. يحتاج هذا المستخدم إلى حق الكتابة في المستودع.</translation>
     </message>
     <message>
         <source>Append the &amp;tenant ID to the URL</source>
-        <translation>إ&amp;لحاق معرّف المستأجر بعنوان URL</translation>
+        <translation>إلحاق معرّف المستأجر بعنوان URL(&amp;T)</translation>
     </message>
     <message>
         <source>Sets SvnUrlAppendTenantId in carbon.xml. Otherwise all tenants share one folder.</source>
-        <translation>SvnUrlAppendTenantId في carbon.xml على كل عقدة. بدونه يتشارك كل المستأجرين مجلدًا واحدًا، فتختلط عناصر النشر الخاصة بهم.</translation>
+        <translation>يعيّن SvnUrlAppendTenantId في carbon.xml. وإلا تشارك كل المستأجرين مجلدًا واحدًا.</translation>
     </message>
     <message>
         <source>Turns on AutoCommit in carbon.xml of this node only. Deploy artifacts here; other nodes do not commit them.</source>
-        <translation>AutoCommit في carbon.xml: مفعّل لهذه العقدة ومعطّل لكل العقد الأخرى. انشر هنا فقط؛ ما يُنشر على عقدة أخرى يبقى عليها.</translation>
+        <translation>يفعّل AutoCommit في carbon.xml لهذه العقدة فقط. انشر العناصر البرمجية هنا؛ فالعقد الأخرى لا تودعها.</translation>
     </message>
     <message>
         <source>Cluster &amp;domain</source>
-        <translation>&amp;نطاق العنقود</translation>
+        <translation>نطاق العنقود(&amp;D)</translation>
     </message>
     <message>
         <source>Sets the cluster domain in axis2.xml. Nodes with another domain do not join.</source>
-        <translation>نطاق العنقود في axis2.xml على كل عقدة. العقدة ذات النطاق المختلف تبدأ، لكنها لا تنضم أبدًا.</translation>
+        <translation>يعيّن نطاق العنقود في axis2.xml. لا تنضم العقد ذات النطاق المختلف.</translation>
     </message>
     <message>
         <source>Encrypt passwords (Secure &amp;Vault)</source>
-        <translation>حفظ كلمات المرور في Secure &amp;Vault</translation>
+        <translation>تشفير كلمات المرور (Secure Vault)(&amp;V)</translation>
     </message>
     <message>
         <source>Configuration files then contain aliases instead of passwords. Run ciphertool.sh on each node before its first start.</source>
-        <translation>توضع في ملفات الإعداد أسماء مستعارة بدل كلمات المرور. لا يستطيع خادم العقدة قراءتها قبل تشغيل ciphertool.sh عليها.</translation>
+        <translation>عندئذ تحتوي ملفات التكوين على أسماء مستعارة بدلًا من كلمات المرور. شغّل ciphertool.sh على كل عقدة قبل أول تشغيل لها.</translation>
     </message>
     <message>
         <source>Spark &amp;masters</source>
-        <translation>&amp;رؤساء Spark</translation>
+        <translation>خوادم Spark الرئيسية(&amp;M)</translation>
     </message>
     <message>
         <source>Sets carbon.spark.master.count in spark-defaults.conf. Spark starts only when that many analyzers run.</source>
-        <translation>carbon.spark.master.count في spark-defaults.conf على المحلِّلات. ينتظر Spark حتى يعمل هذا العدد من المحلِّلات: إذا كان العدد أكبر مما يجب فلن يبدأ أبدًا.</translation>
+        <translation>يعيّن carbon.spark.master.count في spark-defaults.conf. لا يبدأ Spark إلا عندما يعمل هذا العدد من المحللات.</translation>
     </message>
     <message>
         <source>Symbolic &amp;link</source>
-        <translation>الرابط الر&amp;مزي</translation>
+        <translation>الرابط الرمزي(&amp;L)</translation>
     </message>
     <message>
         <source>Sets carbon.das.symbolic.link in spark-defaults.conf. Spark finds the server&apos;s libraries through this link. Leave it empty if all installation folders have the same path.</source>
-        <translation>carbon.das.symbolic.link في spark-defaults.conf على المحلِّلات. إذا كان الرابط مفقودًا أو يؤدي إلى موضع آخر، فلن يجد Spark مكتبات الخادم. اتركه فارغًا إذا كان لكل مجلدات التثبيت المسار نفسه.</translation>
+        <translation>يعيّن carbon.das.symbolic.link في spark-defaults.conf. يعثر Spark على مكتبات الخادم عبر هذا الرابط. اتركه فارغًا إذا كان لكل مجلدات التثبيت المسار نفسه.</translation>
     </message>
     <message>
         <source>Persist event-processing stat&amp;e</source>
-        <translation>&amp;حفظ حالة معالجة الأحداث</translation>
+        <translation>حفظ حالة معالجة الأحداث(&amp;E)</translation>
     </message>
     <message>
         <source>Sets persistence in event-processor.xml of the receivers. The server never deletes its files in cep_persistence.</source>
-        <translation>يضبط الحفظ في event-processor.xml للمستقبِلات. لا يحذف الخادم أبدًا ملفاته في cep_persistence.</translation>
+        <translation>يعيّن الحفظ الدائم في event-processor.xml للمستقبِلات. لا يحذف الخادم ملفاته في cep_persistence أبدًا.</translation>
     </message>
     <message>
         <source>Node</source>
@@ -6255,7 +6059,7 @@
     </message>
     <message>
         <source>A short name, such as receiver1. Its bundle has the same name.</source>
-        <translation>اسم قصير مثل receiver1. تُسمّى به الرزمة والعقدة في كل قائمة؛ ولا يرد في أي ملف من ملفات المنتج.</translation>
+        <translation>اسم قصير، مثل receiver1. تحمل رزمتها الاسم نفسه.</translation>
     </message>
     <message>
         <source>Address</source>
@@ -6263,7 +6067,7 @@
     </message>
     <message>
         <source>Sets localMemberHost in axis2.xml. All other nodes must reach this address, so do not enter localhost.</source>
-        <translation>localMemberHost في axis2.xml، وسطر في قائمة الأعضاء على كل العقد الأخرى. مع localhost أو عنوان لا تصل إليه العقد الأخرى تبقى العقدة وحدها.</translation>
+        <translation>يعيّن localMemberHost في axis2.xml. يجب أن تصل كل العقد الأخرى إلى هذا العنوان، فلا تُدخل localhost.</translation>
     </message>
     <message>
         <source>Cluster port</source>
@@ -6271,7 +6075,7 @@
     </message>
     <message>
         <source>Sets localMemberPort in axis2.xml, without the port offset. Open this port between all nodes. Nodes on one host need different ports.</source>
-        <translation>localMemberPort في axis2.xml؛ لا تنقله الإزاحة. يجب أن يكون مفتوحًا بين كل العقد، وتحتاج عقدتان على العنوان نفسه إلى منفذين مختلفين.</translation>
+        <translation>يعيّن localMemberPort في axis2.xml، دون إزاحة المنافذ. افتح هذا المنفذ بين كل العقد. تحتاج العقد التي على مضيف واحد إلى منافذ مختلفة.</translation>
     </message>
     <message>
         <source>Port offset</source>
@@ -6279,7 +6083,7 @@
     </message>
     <message>
         <source>Sets Offset in carbon.xml, which is added to the server&apos;s ports. Nodes on one host need different offsets.</source>
-        <translation>Offset في carbon.xml، وتُضاف إلى منافذ الخادم. تحتاج العقد التي على جهاز واحد إلى إزاحات لا يتعارض معها منفذان؛ وإلا فلن تعمل العقدة الثانية.</translation>
+        <translation>يعيّن Offset في carbon.xml، وهي قيمة تضاف إلى منافذ الخادم. تحتاج العقد التي على مضيف واحد إلى إزاحات مختلفة.</translation>
     </message>
     <message>
         <source>Heap size</source>
@@ -6287,7 +6091,7 @@
     </message>
     <message>
         <source>Sets -Xmx in wso2server.sh, such as 4g or 2048m. Leave it empty to keep the size that is there.</source>
-        <translation>يضبط -Xmx في wso2server.sh، مثل 4g أو 2048m. اتركه فارغًا للإبقاء على الحجم الحالي.</translation>
+        <translation>يعيّن -Xmx في wso2server.sh، مثل 4g أو 2048m. اتركه فارغًا للإبقاء على الحجم الحالي.</translation>
     </message>
     <message>
         <source>Host name</source>
@@ -6295,7 +6099,7 @@
     </message>
     <message>
         <source>Sets HostName in carbon.xml, which appears in links. Users and clients must resolve it.</source>
-        <translation>HostName في carbon.xml: الاسم الوارد في الروابط التي يتلقاها المستخدمون والعملاء. إذا لم يتحول إلى عنوان فلن تؤدي الروابط إلى شيء.</translation>
+        <translation>يعيّن HostName في carbon.xml، وهو يظهر في الروابط. يجب أن يتمكن المستخدمون والعملاء من حلّه.</translation>
     </message>
     <message>
         <source>Management host name</source>
@@ -6303,7 +6107,7 @@
     </message>
     <message>
         <source>Sets MgtHostName in carbon.xml: the host name of the management console.</source>
-        <translation>MgtHostName في carbon.xml: اسم وحدة تحكم الإدارة.</translation>
+        <translation>يعيّن MgtHostName في carbon.xml: اسم مضيف وحدة تحكم الإدارة.</translation>
     </message>
     <message>
         <source>Database</source>
@@ -6311,7 +6115,7 @@
     </message>
     <message>
         <source>The local registry: WSO2_CARBON_DB in master-datasources.xml. Each node needs its own database. Not used if the Databases page keeps local registries in H2 files.</source>
-        <translation>سجل Registry الخاص بالعقدة: WSO2_CARBON_DB في master-datasources.xml. إذا استخدمت عقدتان قاعدة بيانات واحدة أفسدت كل منهما سجل الأخرى. ولا تُستخدم ما دامت صفحة «قواعد البيانات» تُبقي كل سجل في مجلد تثبيته.</translation>
+        <translation>سجل الموارد المحلي: WSO2_CARBON_DB في master-datasources.xml. تحتاج كل عقدة إلى قاعدة بيانات خاصة بها. لا تُستخدم إذا كانت صفحة قواعد البيانات تُبقي سجلات الموارد المحلية في ملفات H2.</translation>
     </message>
     <message>
         <source>Installation folder</source>
@@ -6319,51 +6123,51 @@
     </message>
     <message>
         <source>The folder on the node that contains the unpacked product pack (DAS_HOME).</source>
-        <translation>المجلد على العقدة الذي يحتوي على حزمة المنتج بعد فكها (DAS_HOME).</translation>
+        <translation>المجلد الذي يحتوي على حزمة المنتج بعد فك ضغطها على العقدة (DAS_HOME).</translation>
     </message>
     <message>
         <source>Settings from</source>
-        <translation>مصدر الإعدادات</translation>
+        <translation>الإعدادات من</translation>
     </message>
     <message>
         <source>For a new or lost node: the node whose configuration, keystores and jars it gets.</source>
-        <translation>لعقدة جديدة أو مفقودة: العقدة التي تأخذ منها الإعدادات ومخازن المفاتيح وملفات jar.</translation>
+        <translation>للعقدة الجديدة أو المفقودة: العقدة التي تأخذ منها التكوين ومخازن المفاتيح وملفات jar.</translation>
     </message>
     <message>
         <source>Use the SVN client libraries in %1</source>
-        <translation>استخدام مكتبات عميل SVN في %1</translation>
+        <translation>استخدم مكتبات عميل SVN الموجودة في %1</translation>
     </message>
     <message>
         <source>The heap size of %1 is not valid: %2</source>
-        <translation>حجم الكومة في %1 غير صالح: %2</translation>
+        <translation>حجم الكومة لـ %1 غير صالح: %2</translation>
     </message>
     <message>
         <source>Java needs at least 256m to start the server.</source>
-        <translation>تحتاج Java إلى 256m على الأقل لبدء الخادم.</translation>
+        <translation>تحتاج Java إلى 256m على الأقل لتشغيل الخادم.</translation>
     </message>
     <message>
         <source>%1 needs SVN client libraries</source>
-        <translation>%1: مكتبات عميل SVN مطلوبة</translation>
+        <translation>%1 بحاجة إلى مكتبات عميل SVN</translation>
     </message>
     <message>
         <source>%1 need SVN client libraries</source>
-        <translation>%1: مكتبات عميل SVN مطلوبة</translation>
+        <translation>%1 بحاجة إلى مكتبات عميل SVN</translation>
     </message>
     <message>
         <source>Receives and stores events. Starts with -receiverNode.</source>
-        <translation>يستقبل الأحداث ويخزّنها؛ يُشغَّل بالخيار -receiverNode.</translation>
+        <translation>يستقبل الأحداث ويخزّنها. يُشغَّل بالخيار -receiverNode.</translation>
     </message>
     <message>
         <source>Indexes stored events for search. Starts with -indexerNode.</source>
-        <translation>يجعل الأحداث المخزّنة قابلة للبحث؛ يُشغَّل بالخيار -indexerNode.</translation>
+        <translation>يفهرس الأحداث المخزَّنة للبحث. يُشغَّل بالخيار -indexerNode.</translation>
     </message>
     <message>
         <source>Runs the Spark scripts. Starts with -analyzerNode.</source>
-        <translation>يشغّل سكربتات Spark؛ يُشغَّل بالخيار -analyzerNode.</translation>
+        <translation>يشغّل برامج Spark النصية. يُشغَّل بالخيار -analyzerNode.</translation>
     </message>
     <message>
         <source>Shows the results in dashboards.</source>
-        <translation>تعرض النتائج على المستخدمين.</translation>
+        <translation>يعرض النتائج في لوحات المعلومات.</translation>
     </message>
     <message>
         <source>HTTPS</source>
@@ -6371,19 +6175,19 @@
     </message>
     <message>
         <source>The port of the management console, computed from the port offset.</source>
-        <translation>منفذ وحدة تحكم الإدارة، محسوبًا من الإزاحة.</translation>
+        <translation>منفذ وحدة تحكم الإدارة، محسوبًا من إزاحة المنافذ.</translation>
     </message>
     <message>
         <source>&quot;%1&quot; is not a number</source>
-        <translation>«%1» ليس عددًا</translation>
+        <translation>&quot;%1&quot; ليس رقمًا</translation>
     </message>
     <message>
         <source>%1 is computed and cannot be changed</source>
-        <translation>%1 قيمة محسوبة</translation>
+        <translation>قيمة %1 محسوبة ولا يمكن تغييرها</translation>
     </message>
     <message>
         <source>Enter yes or no, not &quot;%1&quot;</source>
-        <translation>«%1» ليس نعم ولا لا</translation>
+        <translation>أدخل yes أو no، وليس &quot;%1&quot;</translation>
     </message>
     <message>
         <source>Create the folder .subversion there, and make this user its owner</source>
@@ -6391,31 +6195,27 @@
     </message>
     <message>
         <source>Increase the heap size of this node in the plan, then deploy</source>
-        <translation>زِد حجم الكومة لهذه العقدة في الخطة، ثم انشر</translation>
+        <translation>زد حجم الكومة لهذه العقدة في الخطة، ثم انشر</translation>
     </message>
     <message>
         <source>The SVN client cannot write to the home directory of the server&apos;s user</source>
-        <translation>يتعذر على عميل SVN الكتابة في المجلد الرئيسي لمستخدم الخادم</translation>
+        <translation>لا يستطيع عميل SVN الكتابة في المجلد الرئيسي لمستخدم الخادم</translation>
     </message>
     <message>
         <source>restarts together with all others; the database must accept the previous password</source>
-        <translation>يُعاد تشغيلها مع كل العقد الأخرى؛ يجب أن تقبل قاعدة البيانات كلمة المرور السابقة</translation>
+        <translation>يعاد تشغيلها مع كل العقد الأخرى؛ يجب أن تقبل قاعدة البيانات كلمة المرور السابقة</translation>
     </message>
     <message>
         <source>%1 would not join: the plan keeps the membership settings of axis2.xml, which the original file lacks. Choose the node whose settings it takes (&quot;like&quot;)</source>
-        <translation>لن تنضم %1: تحتفظ الخطة بإعدادات العضوية في axis2.xml، وهي ليست في الملف الأصلي. اختر العقدة التي تأخذ إعداداتها (&quot;like&quot;)</translation>
+        <translation>لن تنضم %1: تُبقي الخطة على إعدادات العضوية في axis2.xml، وهي ليست في الملف الأصلي. اختر العقدة التي تأخذ إعداداتها (&quot;like&quot;)</translation>
     </message>
     <message>
         <source>The datasource %1 in %2 is not changed; enter a new address or password there too</source>
-        <translation>لا يتغير مصدر البيانات %1 في %2؛ أدخل العنوان الجديد أو كلمة المرور الجديدة هناك أيضًا</translation>
-    </message>
-    <message>
-        <source>JDK 8, and JAVA_HOME for the server&apos;s user</source>
-        <translation>JDK 8، و JAVA_HOME للحساب الذي يشغّل الخادم</translation>
+        <translation>لن يتغير مصدر البيانات %1 في %2؛ أدخل العنوان الجديد أو كلمة المرور الجديدة هناك أيضًا</translation>
     </message>
     <message>
         <source>Also in %1, line %2</source>
-        <translation>وكذلك في %1، السطر %2</translation>
+        <translation>وأيضًا في %1، السطر %2</translation>
     </message>
     <message>
         <source>%1 announces %2, but is listed as %3</source>
@@ -6423,7 +6223,7 @@
     </message>
     <message>
         <source>Correct this line, or the member lists</source>
-        <translation>صحّح هذا السطر أو قوائم الأعضاء</translation>
+        <translation>صحّح هذا السطر، أو قوائم الأعضاء</translation>
     </message>
     <message>
         <source>%1 contains Data Analytics Server, but is not supported yet</source>
@@ -6431,15 +6231,15 @@
     </message>
     <message>
         <source>For a new node, create its tables and add the driver by hand</source>
-        <translation>للعقدة الجديدة، أنشئ جداولها وأضف المشغّل يدويًا</translation>
+        <translation>للعقدة الجديدة، أنشئ جداولها وأضف برنامج التشغيل يدويًا</translation>
     </message>
     <message>
         <source>%1 lacks the cluster&apos;s membership settings in axis2.xml</source>
-        <translation>%1: إعدادات عضوية العنقود غير موجودة في axis2.xml</translation>
+        <translation>لا توجد في %1 إعدادات عضوية العنقود في axis2.xml</translation>
     </message>
     <message>
         <source>The server that counts for the quorum is not in the plan</source>
-        <translation>الخادم الذي يُحتسب للنصاب ليس في الخطة</translation>
+        <translation>الخادم الذي يُحتسب في النصاب ليس في الخطة</translation>
     </message>
     <message>
         <source>If you change the domain or an address, change it there too</source>
@@ -6447,27 +6247,27 @@
     </message>
     <message>
         <source>Nodes that have run keep their config registry in the old database</source>
-        <translation>العقد التي سبق تشغيلها تُبقي سجل الإعداد في قاعدة البيانات القديمة</translation>
+        <translation>العقد التي سبق تشغيلها تُبقي سجل موارد التكوين في قاعدة البيانات القديمة</translation>
     </message>
     <message>
         <source>The local registry remembers the mount.</source>
-        <translation>يتذكر السجل المحلي هذا الوصل.</translation>
+        <translation>يحتفظ سجل الموارد المحلي بنقطة التركيب.</translation>
     </message>
     <message>
         <source>Use the original pack. For installed nodes, import their snapshots</source>
-        <translation>استخدم الحزمة الأصلية. وللعقد المثبّتة، استورد لقطاتها</translation>
+        <translation>استخدم الحزمة الأصلية. أما العقد المثبتة فاستورد لقطاتها</translation>
     </message>
     <message>
         <source>A certificate has expired</source>
-        <translation>انتهت صلاحية إحدى الشهادات</translation>
+        <translation>انتهت صلاحية شهادة</translation>
     </message>
     <message>
         <source>A certificate was issued for another host name</source>
-        <translation>صدرت إحدى الشهادات لاسم مضيف آخر</translation>
+        <translation>صدرت شهادة لاسم مضيف آخر</translation>
     </message>
     <message>
         <source>A script reads an event table that does not exist</source>
-        <translation>يقرأ أحد السكربتات جدول أحداث غير موجود</translation>
+        <translation>يقرأ برنامج نصي جدول أحداث غير موجود</translation>
     </message>
     <message>
         <source>An index is too long for the page size of DB2</source>
@@ -6475,7 +6275,7 @@
     </message>
     <message>
         <source>Connect with the name in the certificate, or replace the certificate</source>
-        <translation>اتصل بالاسم الوارد في الشهادة، أو استبدل الشهادة</translation>
+        <translation>اتصل بالاسم الموجود في الشهادة، أو استبدل الشهادة</translation>
     </message>
     <message>
         <source>Create the database with a page size of 32 K</source>
@@ -6483,15 +6283,15 @@
     </message>
     <message>
         <source>Deploy the same execution plans on both receivers</source>
-        <translation>انشر خطط التنفيذ نفسها على المستقبِلَين</translation>
+        <translation>انشر خطط التنفيذ نفسها على كلا المستقبِلين</translation>
     </message>
     <message>
         <source>Deploy the stream of that table, or remove the script</source>
-        <translation>انشر تدفق ذلك الجدول، أو أزل السكربت</translation>
+        <translation>انشر دفق ذلك الجدول، أو أزل البرنامج النصي</translation>
     </message>
     <message>
         <source>Read the cause below this line, or turn off JDBC reporting in metrics.xml</source>
-        <translation>اقرأ السبب تحت هذا السطر، أو أوقف تقارير JDBC في metrics.xml</translation>
+        <translation>اقرأ السبب تحت هذا السطر، أو عطّل تقارير JDBC في metrics.xml</translation>
     </message>
     <message>
         <source>Replace it in the keystore and in the clients&apos; truststores</source>
@@ -6499,15 +6299,15 @@
     </message>
     <message>
         <source>Test the password in the configuration with keytool -list</source>
-        <translation>اختبر كلمة المرور الواردة في الإعداد باستخدام keytool -list</translation>
+        <translation>اختبر كلمة المرور الموجودة في التكوين باستخدام keytool -list</translation>
     </message>
     <message>
         <source>The database rejected the metrics. Events are not affected</source>
-        <translation>رفضت قاعدة البيانات المقاييس. الأحداث غير متأثرة</translation>
+        <translation>رفضت قاعدة البيانات المقاييس. لا تتأثر الأحداث بذلك</translation>
     </message>
     <message>
         <source>The passive node lacks execution plans of the active one</source>
-        <translation>تنقص العقدة الخاملة خطط تنفيذ موجودة في العقدة النشطة</translation>
+        <translation>تنقص العقدة الاحتياطية خطط تنفيذ موجودة في العقدة النشطة</translation>
     </message>
     <message>
         <source>The password of a keystore is wrong</source>
@@ -6515,15 +6315,15 @@
     </message>
     <message>
         <source>The registry cannot use its database</source>
-        <translation>يتعذر على السجل استخدام قاعدة بياناته</translation>
+        <translation>لا يستطيع سجل الموارد استخدام قاعدة بياناته</translation>
     </message>
     <message>
         <source>%1 is missing; use --secrets FILE</source>
-        <translation>%1 غير موجود؛ استخدم --secrets FILE</translation>
+        <translation>%1 مفقودة؛ استخدم --secrets FILE</translation>
     </message>
     <message>
         <source>Start the other nodes of this role. If they run, restart this one</source>
-        <translation>شغّل العقد الأخرى ذات هذا الدور. إن كانت تعمل فأعد تشغيل هذه العقدة</translation>
+        <translation>شغّل العقد الأخرى التي لها هذا الدور. وإن كانت تعمل، فأعد تشغيل هذه العقدة</translation>
     </message>
     <message>
         <source>today %1</source>
@@ -6544,29 +6344,29 @@
     <message numerus="yes">
         <source>%n tables</source>
         <translation>
-            <numerusform>لا جداول فيها</numerusform>
-            <numerusform>فيها جدول واحد</numerusform>
-            <numerusform>فيها جدولان</numerusform>
-            <numerusform>فيها %n جداول</numerusform>
-            <numerusform>فيها %n جدولًا</numerusform>
-            <numerusform>فيها %n جدول</numerusform>
+            <numerusform>لا جداول</numerusform>
+            <numerusform>جدول واحد</numerusform>
+            <numerusform>جدولان</numerusform>
+            <numerusform>%n جداول</numerusform>
+            <numerusform>%n جدولًا</numerusform>
+            <numerusform>%n جدول</numerusform>
         </translation>
     </message>
     <message>
         <source>test outdated</source>
-        <translation>تغيّر بعده</translation>
+        <translation>اختبار قديم</translation>
     </message>
     <message>
         <source>testing</source>
-        <translation>يُختبر</translation>
+        <translation>قيد الاختبار</translation>
     </message>
     <message>
         <source>missing</source>
-        <translation>غير موجودة بعد</translation>
+        <translation>مفقودة</translation>
     </message>
     <message>
         <source>%1 of %2 missing</source>
-        <translation>غير موجودة بعد: %1 من %2</translation>
+        <translation>%1 من %2 مفقودة</translation>
     </message>
     <message>
         <source>all exist</source>
@@ -6579,7 +6379,7 @@
             <numerusform>خطأ واحد</numerusform>
             <numerusform>خطآن</numerusform>
             <numerusform>%n أخطاء</numerusform>
-            <numerusform>%n خطأ</numerusform>
+            <numerusform>%n خطأً</numerusform>
             <numerusform>%n خطأ</numerusform>
         </translation>
     </message>
@@ -6600,7 +6400,7 @@
     </message>
     <message>
         <source>running</source>
-        <translation>جارية</translation>
+        <translation>قيد التنفيذ</translation>
     </message>
     <message>
         <source>locked</source>
@@ -6612,23 +6412,19 @@
     </message>
     <message>
         <source>not visited</source>
-        <translation>لم تُزَر</translation>
+        <translation>لم تُفتح بعد</translation>
     </message>
     <message>
         <source>today, %1</source>
-        <translation>%1 اليوم</translation>
+        <translation>اليوم، %1</translation>
     </message>
     <message>
         <source>yesterday, %1</source>
-        <translation>%1 أمس</translation>
-    </message>
-    <message>
-        <source>An earlier deployment was interrupted. Restore it first: choose &quot;On this computer&quot; on the other tab</source>
-        <translation>انقطعت عملية نشر سابقة. استعدها أولًا: اختر «على هذا الحاسوب» في علامة التبويب الأخرى</translation>
+        <translation>أمس، %1</translation>
     </message>
     <message>
         <source>%1 (custom URL)</source>
-        <translation>%1 حسب عنوان URL</translation>
+        <translation>%1 (URL مخصص)</translation>
     </message>
     <message>
         <source>%1 on %2</source>
@@ -6636,23 +6432,23 @@
     </message>
     <message>
         <source>Testing %1 of %2. You can keep working.</source>
-        <translation>يجري الاختبار، %1 من %2. يمكنك متابعة العمل.</translation>
+        <translation>جارٍ اختبار %1 من %2. يمكنك متابعة العمل.</translation>
     </message>
     <message>
         <source>Changed since the test at %1</source>
-        <translation>تغيّر بعد الاختبار في %1</translation>
+        <translation>تغيّر منذ الاختبار عند %1</translation>
     </message>
     <message>
         <source>Stopped at %1. %2</source>
-        <translation>أُوقف في %1. %2</translation>
+        <translation>أُوقف عند %1. %2</translation>
     </message>
     <message>
         <source>Duplicate name: %1</source>
-        <translation>%1 مكررة</translation>
+        <translation>اسم مكرر: %1</translation>
     </message>
     <message>
         <source>&quot;%1&quot; is not a role</source>
-        <translation>«%1» ليس دورًا</translation>
+        <translation>&quot;%1&quot; ليس دورًا</translation>
     </message>
     <message>
         <source>Roles</source>
@@ -6669,19 +6465,19 @@
     <message>
         <source>passed</source>
         <comment>a test</comment>
-        <translation>نجح</translation>
+        <translation>ناجح</translation>
     </message>
     <message>
         <source>failed</source>
-        <translation>فشل</translation>
+        <translation>فاشل</translation>
     </message>
     <message>
         <source>skipped</source>
-        <translation>جرى تخطيه</translation>
+        <translation>متخطّى</translation>
     </message>
     <message>
         <source>not tested: stopped</source>
-        <translation>لم يُختبر: أُوقف</translation>
+        <translation>لم يُختبر: تم الإيقاف</translation>
     </message>
     <message>
         <source>waiting</source>
@@ -6691,7 +6487,7 @@
         <source>Create %n databases...</source>
         <translation>
             <numerusform>إنشاء قواعد البيانات...</numerusform>
-            <numerusform>إنشاء قاعدة بيانات واحدة...</numerusform>
+            <numerusform>إنشاء قاعدة بيانات...</numerusform>
             <numerusform>إنشاء قاعدتي بيانات...</numerusform>
             <numerusform>إنشاء %n قواعد بيانات...</numerusform>
             <numerusform>إنشاء %n قاعدة بيانات...</numerusform>
@@ -6708,19 +6504,19 @@
     </message>
     <message>
         <source>%1 similar</source>
-        <translation>%1 أخرى مثلها</translation>
+        <translation>%1 مماثلة</translation>
     </message>
     <message>
         <source>%1 is not a valid product pack</source>
-        <translation>لا يمكن استخدام %1 حزمةً أصلية</translation>
+        <translation>%1 ليس حزمة منتج صالحة</translation>
     </message>
     <message>
         <source>Choose the zip or folder of the product pack. You can continue without it.</source>
-        <translation>اختر ملف zip أو مجلد حزمة المنتج. يمكنك المتابعة بدونها.</translation>
+        <translation>اختر ملف zip لحزمة المنتج أو مجلدها. يمكنك المتابعة من دونها.</translation>
     </message>
     <message>
         <source>Detected from bin/version.txt. %1.</source>
-        <translation>عُرفت من bin/version.txt. %1.</translation>
+        <translation>اكتُشفت من bin/version.txt. %1.</translation>
     </message>
     <message>
         <source>Which version is this pack?</source>
@@ -6728,11 +6524,11 @@
     </message>
     <message>
         <source>Its files match several versions.</source>
-        <translation>ملفاتها تطابق عدة إصدارات.</translation>
+        <translation>تطابق ملفاتها عدة إصدارات.</translation>
     </message>
     <message>
         <source>The range has more than %1 nodes</source>
-        <translation>يمثّل هذا أكثر من %1 عقدة</translation>
+        <translation>يتجاوز عدد العقد في المدى %1</translation>
     </message>
     <message>
         <source>A number is missing</source>
@@ -6740,43 +6536,43 @@
     </message>
     <message>
         <source>The end of the range is missing</source>
-        <translation>ليس للمدى نهاية</translation>
+        <translation>نهاية المدى مفقودة</translation>
     </message>
     <message>
         <source>The range ends before it begins: %1 is less than %2</source>
-        <translation>ينتهي المدى قبل بدايته: %1 أصغر من %2</translation>
+        <translation>ينتهي المدى قبل أن يبدأ: %1 أقل من %2</translation>
     </message>
     <message>
         <source>The bracket &quot;[&quot; is missing</source>
-        <translation>القوس «]» ليس له قوس بداية</translation>
+        <translation>القوس &quot;[&quot; مفقود</translation>
     </message>
     <message>
         <source>The bracket &quot;]&quot; is missing</source>
-        <translation>القوس «[» غير مغلق</translation>
+        <translation>القوس &quot;]&quot; مفقود</translation>
     </message>
     <message>
         <source>Started</source>
-        <translation>بدأت</translation>
+        <translation>تم التشغيل</translation>
     </message>
     <message>
         <source>%1 and %2 share the datasource %3; give both the same database and user</source>
-        <translation>يتشارك %1 و%2 مصدر البيانات %3؛ أعطِ كليهما قاعدة البيانات نفسها والمستخدم نفسه</translation>
+        <translation>يتشارك %1 و%2 مصدر البيانات %3؛ عيّن لهما قاعدة البيانات نفسها والمستخدم نفسه</translation>
     </message>
     <message>
         <source>The user store in %1 is not changed; enter a new address or password there too</source>
-        <translation>لا يتغير مخزن المستخدمين في %1؛ أدخل العنوان الجديد أو كلمة المرور الجديدة هناك أيضًا</translation>
+        <translation>لن يتغير مخزن المستخدمين في %1؛ أدخل العنوان الجديد أو كلمة المرور الجديدة هناك أيضًا</translation>
     </message>
     <message>
         <source>The password of %1 stays in %2; set a new one there</source>
-        <translation>تبقى كلمة مرور %1 في %2؛ عيّن كلمة المرور الجديدة هناك</translation>
+        <translation>تبقى كلمة مرور %1 في %2؛ عيّن كلمة مرور جديدة هناك</translation>
     </message>
     <message>
         <source>%1 still contains the old address %2; change it there if it means this node</source>
-        <translation>ما زال %1 يحتوي على العنوان القديم %2؛ غيّره هناك إن كان يعني هذه العقدة</translation>
+        <translation>لا يزال %1 يحتوي على العنوان القديم %2؛ غيّره هناك إن كان يشير إلى هذه العقدة</translation>
     </message>
     <message>
         <source>The keystore %1 is not copied; copy it from %2</source>
-        <translation>لا يُنسخ مخزن المفاتيح %1؛ انسخه من %2</translation>
+        <translation>لن يُنسخ مخزن المفاتيح %1؛ انسخه من %2</translation>
     </message>
     <message>
         <source>The host %1 is not used</source>
@@ -6796,11 +6592,11 @@
     </message>
     <message>
         <source>This is not a text file. It is replaced completely.</source>
-        <translation>هذا الملف ليس نصًا: يُستبدل كاملًا.</translation>
+        <translation>هذا ليس ملفًا نصيًا. يُستبدل بالكامل.</translation>
     </message>
     <message>
         <source>Changes in the file</source>
-        <translation>فرق الملف</translation>
+        <translation>التغييرات في الملف</translation>
     </message>
     <message>
         <source>Files</source>
@@ -6808,7 +6604,7 @@
     </message>
     <message>
         <source>Cannot read the pack</source>
-        <translation>حزمة غير مقروءة</translation>
+        <translation>تتعذر قراءة الحزمة</translation>
     </message>
     <message>
         <source>Choose another pack</source>
@@ -6816,7 +6612,7 @@
     </message>
     <message>
         <source>Pack not supported</source>
-        <translation>حزمة غير مدعومة</translation>
+        <translation>الحزمة غير مدعومة</translation>
     </message>
     <message>
         <source>Choose a supported pack</source>
@@ -6832,11 +6628,11 @@
     </message>
     <message>
         <source>Pack not found</source>
-        <translation>الحزمة غير موجودة</translation>
+        <translation>لم يُعثر على الحزمة</translation>
     </message>
     <message>
         <source>The product pack does not contain %1, which creates the tables. Choose the original pack, as downloaded</source>
-        <translation>لا يوجد في الحزمة %1 الذي ينشئ الجداول: حدّد الحزمة الكاملة كما نُزّلت في «source»</translation>
+        <translation>لا تحتوي حزمة المنتج على %1 الذي ينشئ الجداول. اختر الحزمة الأصلية، كما نُزّلت</translation>
     </message>
     <message>
         <source>%1, at character %2</source>
@@ -6848,1630 +6644,1598 @@
     </message>
     <message>
         <source>is not a regular file; replace it with the original file</source>
-        <translation>ليس ملفًا عاديًا؛ استبدل به الملف الأصلي</translation>
+        <translation>ليس ملفًا عاديًا؛ ضع الملف الأصلي مكانه</translation>
     </message>
     <message>
         <source>Prints a JSON array of objects with these keys: %1</source>
-        <translation type="unfinished"></translation>
+        <translation>يطبع مصفوفة JSON من كائنات بهذه المفاتيح: %1</translation>
     </message>
     <message>
         <source>The password of the first database connection, whatever its type</source>
-        <translation type="unfinished"></translation>
+        <translation>كلمة مرور أول اتصال بقاعدة بيانات، أيًا كان نوعه</translation>
     </message>
     <message>
         <source>Prints the issues instead of the plan, as a JSON array of objects with these keys: %1</source>
-        <translation type="unfinished"></translation>
+        <translation>يطبع المشكلات بدلًا من الخطة، في مصفوفة JSON من كائنات بهذه المفاتيح: %1</translation>
     </message>
     <message>
         <source>With --list: prints a JSON array of objects with these keys: %1</source>
-        <translation type="unfinished"></translation>
+        <translation>مع --list: يطبع مصفوفة JSON من كائنات بهذه المفاتيح: %1</translation>
     </message>
     <message>
         <source>The user that owns the installation folders and runs the servers. Requires sudo. Default: the owner of each folder, who must be the SSH user unless that is root</source>
-        <translation type="unfinished"></translation>
+        <translation>المستخدم الذي يملك مجلدات التثبيت ويشغّل الخوادم. يتطلب sudo. الافتراضي: مالك كل مجلد، ويجب أن يكون هو مستخدم SSH ما لم يكن الأخير root</translation>
     </message>
     <message>
         <source>root cannot switch to the owner of this folder; run das-setup as that user</source>
-        <translation type="unfinished"></translation>
+        <translation>لا يستطيع root التبديل إلى مالك هذا المجلد؛ شغّل das-setup بصفة ذلك المستخدم</translation>
     </message>
     <message>
         <source>was deployed to or restored in the meantime; nothing was changed</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Create the symbolic links</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Each start needs the file password-tmp. See section 5 of the runbook.</source>
-        <translation type="unfinished">يحتاج كل بدء تشغيل إلى ملف password-tmp: القسم 4 من دليل التشغيل. {5 ?}</translation>
+        <translation>جرى النشر فيه أو استعادته في هذه الأثناء؛ لم يتغير شيء</translation>
     </message>
     <message>
         <source>not all nodes returned a snapshot</source>
-        <translation type="unfinished"></translation>
+        <translation>لم تُرجع بعض العقد لقطة</translation>
     </message>
     <message>
         <source>The snapshots of the plan were not updated (%1). Import the cluster again to update them.</source>
-        <translation type="unfinished"></translation>
+        <translation>لم تُحدَّث لقطات الخطة (%1). استورد العنقود مرة أخرى لتحديثها.</translation>
     </message>
     <message>
         <source>%1 needs %2 as a link to its installation folder</source>
-        <translation type="unfinished"></translation>
+        <translation>تحتاج %1 إلى %2 رابطًا إلى مجلد تثبيتها</translation>
     </message>
     <message>
         <source>To avoid them, give all analyzers the same installation folder</source>
-        <translation type="unfinished"></translation>
+        <translation>لتجنبها، عيّن لكل المحللات مجلد التثبيت نفسه</translation>
     </message>
     <message>
         <source>Using these downloaded jars from %1: %2</source>
-        <translation type="unfinished"></translation>
+        <translation>تُستخدم ملفات jar المنزَّلة التالية من %1: %2</translation>
     </message>
     <message>
         <source>Stopping after the current step. Running servers keep running. Press Ctrl-C again to stop at once</source>
-        <translation type="unfinished"></translation>
+        <translation>سيتم التوقف بعد الخطوة الحالية. تبقى الخوادم العاملة قيد التشغيل. اضغط Ctrl-C مرة أخرى للتوقف فورًا</translation>
     </message>
     <message>
         <source>Password for SSH on %1</source>
-        <translation type="unfinished"></translation>
+        <translation>كلمة مرور SSH على %1</translation>
     </message>
     <message>
         <source>nothing was changed, because another deployment has not finished (%1). If it is no longer running, use --take-over</source>
-        <translation type="unfinished"></translation>
+        <translation>لم يتغير شيء لأن هناك عملية نشر أخرى لم تنتهِ (%1). إن لم تعد جارية، فاستخدم --take-over</translation>
     </message>
     <message>
         <source>%1 cannot be used with %2</source>
-        <translation type="unfinished"></translation>
+        <translation>لا يمكن استخدام %1 مع %2</translation>
     </message>
     <message>
         <source>--node can only be used with --local</source>
-        <translation type="unfinished"></translation>
+        <translation>لا يمكن استخدام --node إلا مع --local</translation>
     </message>
     <message>
         <source>Uses the installation folders on this computer instead of SSH</source>
-        <translation type="unfinished"></translation>
+        <translation>يستخدم مجلدات التثبيت على هذا الحاسوب بدلًا من SSH</translation>
     </message>
     <message>
         <source>Takes over the nodes from another deployment that has not finished</source>
-        <translation type="unfinished"></translation>
+        <translation>يتسلّم العقد من عملية نشر أخرى لم تنتهِ</translation>
     </message>
     <message>
         <source>The SSH user. Default: from the plan, or from your SSH configuration</source>
-        <translation type="unfinished"></translation>
+        <translation>مستخدم SSH. الافتراضي: من الخطة، أو من تكوين SSH لديك</translation>
     </message>
     <message>
         <source>Settings for the hosts, as in settings.yml of `das-setup ansible`</source>
-        <translation type="unfinished"></translation>
+        <translation>إعدادات المضيفات، كما في الملف settings.yml الناتج عن `das-setup ansible`</translation>
     </message>
     <message>
         <source>With --local: only this node</source>
-        <translation type="unfinished"></translation>
+        <translation>مع --local: هذه العقدة فقط</translation>
     </message>
     <message>
         <source>Removes nodes without asking. With --local: deploys even if a server runs</source>
-        <translation type="unfinished"></translation>
+        <translation>يزيل العقد دون سؤال. مع --local: ينشر حتى لو كان أحد الخوادم قيد التشغيل</translation>
     </message>
     <message>
         <source>Deploys the plan over SSH, or to folders on this computer</source>
-        <translation type="unfinished"></translation>
+        <translation>ينشر الخطة عبر SSH، أو في مجلدات على هذا الحاسوب</translation>
     </message>
     <message>
         <source>The plan file, or installation folders on this computer</source>
-        <translation type="unfinished"></translation>
+        <translation>ملف الخطة، أو مجلدات التثبيت على هذا الحاسوب</translation>
     </message>
     <message>
         <source>Does not ask for confirmation</source>
-        <translation type="unfinished"></translation>
+        <translation>لا يطلب التأكيد</translation>
     </message>
     <message>
         <source>Undoes the last deployment</source>
-        <translation type="unfinished"></translation>
+        <translation>يتراجع عن آخر عملية نشر</translation>
     </message>
     <message>
         <source>Run it again to undo the deployment before. If files were edited since, it changes nothing. The options --list, --force and --remove-restored are for folders on this computer. Exit code 1: a node failed, or files were edited.</source>
-        <translation type="unfinished"></translation>
+        <translation>شغّله مرة أخرى للتراجع عن عملية النشر التي قبلها. إذا عُدّلت ملفات منذ ذلك الحين، فلا يغيّر شيئًا. الخيارات --list و --force و --remove-restored مخصصة للمجلدات على هذا الحاسوب. رمز الخروج 1: فشلت إحدى العقد، أو عُدّلت ملفات.</translation>
     </message>
     <message>
         <source>Downloading the missing jars with Maven. This can take a few minutes.</source>
-        <translation type="unfinished"></translation>
+        <translation>جارٍ تنزيل ملفات jar المفقودة باستخدام Maven. قد يستغرق ذلك بضع دقائق.</translation>
     </message>
     <message>
         <source>Skipped: %1 needs an SSH password, or a key that you have copied to it with ssh-copy-id</source>
-        <translation type="unfinished"></translation>
+        <translation>تم التخطي: يحتاج %1 إلى كلمة مرور SSH، أو إلى مفتاح نسخته إليه باستخدام ssh-copy-id</translation>
     </message>
     <message>
         <source>--timeout: %1 is not valid; enter more than 0 and at most 3600 seconds</source>
-        <translation type="unfinished"></translation>
+        <translation>--timeout: القيمة %1 غير صالحة؛ أدخل قيمة أكبر من 0 ولا تتجاوز 3600 ثانية</translation>
     </message>
     <message>
         <source>is a symbolic link that leads out of the installation folder; replace it with its target</source>
-        <translation type="unfinished"></translation>
+        <translation>رابط رمزي يؤدي إلى خارج مجلد التثبيت؛ ضع هدفه مكانه</translation>
     </message>
     <message>
         <source>; fix the cause, then run das-setup undo again</source>
-        <translation type="unfinished"></translation>
+        <translation>؛ عالج السبب، ثم شغّل das-setup undo مرة أخرى</translation>
     </message>
     <message>
         <source>was edited after an interrupted deployment; run das-setup undo here to see the differences</source>
-        <translation type="unfinished"></translation>
+        <translation>عُدّل بعد عملية نشر منقطعة؛ شغّل das-setup undo هنا لرؤية الفروق</translation>
     </message>
     <message>
         <source>an earlier deployment was interrupted; run das-setup undo first</source>
-        <translation type="unfinished"></translation>
+        <translation>انقطعت عملية نشر سابقة؛ شغّل das-setup undo أولًا</translation>
     </message>
     <message>
         <source>; not all files were restored (%1): fix the cause, then run das-setup undo</source>
-        <translation type="unfinished"></translation>
+        <translation>؛ لم تُستعد كل الملفات (%1): عالج السبب، ثم شغّل das-setup undo</translation>
     </message>
     <message>
         <source>%1: %2 needs passwords that its snapshot lacks; run `das-setup deploy --local` on the node</source>
-        <translation type="unfinished"></translation>
+        <translation>%1: يحتاج %2 إلى كلمات مرور ليست في اللقطة؛ شغّل `das-setup deploy --local` على العقدة</translation>
     </message>
     <message>
         <source>%1 needs the passwords and keystores of %2; deploy over SSH, or create its snapshot with the option --with-secrets</source>
-        <translation type="unfinished"></translation>
+        <translation>تحتاج %1 إلى كلمات مرور %2 ومخازن مفاتيحها؛ انشر عبر SSH، أو أنشئ لقطتها بالخيار --with-secrets</translation>
     </message>
     <message>
         <source>%1 (and %2 more)</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 (و%2 أخرى)</translation>
     </message>
     <message>
         <source>node.sh has ended unexpectedly, with exit code %1</source>
-        <translation type="unfinished"></translation>
+        <translation>انتهى node.sh على نحو غير متوقع، برمز الخروج %1</translation>
     </message>
     <message>
         <source>The status of the node is incomplete</source>
-        <translation type="unfinished"></translation>
+        <translation>حالة العقدة غير مكتملة</translation>
     </message>
     <message>
         <source>Try again</source>
-        <translation type="unfinished"></translation>
+        <translation>حاول مرة أخرى</translation>
     </message>
     <message>
         <source>correct this setting: %1</source>
-        <translation type="unfinished"></translation>
+        <translation>صحّح هذا الإعداد: %1</translation>
     </message>
     <message>
         <source>Its step was not awaited, and may still be running</source>
-        <translation type="unfinished"></translation>
+        <translation>لم يُنتظر انتهاء خطوتها، وقد تكون لا تزال جارية</translation>
     </message>
     <message>
         <source>Run the same command again to continue</source>
-        <translation type="unfinished"></translation>
+        <translation>شغّل الأمر نفسه مرة أخرى للمتابعة</translation>
     </message>
     <message>
         <source>Its deployment history in das-setup-backup is damaged, so it is unknown what to undo</source>
-        <translation type="unfinished"></translation>
+        <translation>محفوظات النشر الخاصة بها في das-setup-backup تالفة، لذا لا يُعرف ما يجب التراجع عنه</translation>
     </message>
     <message>
         <source>Run &quot;node.sh undo&quot; on each node, or deploy the previous plan</source>
-        <translation type="unfinished"></translation>
+        <translation>شغّل &quot;node.sh undo&quot; على كل عقدة، أو انشر الخطة السابقة</translation>
     </message>
     <message>
         <source>%1 does not contain the product</source>
-        <translation type="unfinished"></translation>
+        <translation>لا يحتوي %1 على المنتج</translation>
     </message>
     <message>
         <source>Unpack the product pack there, or choose its zip</source>
-        <translation type="unfinished"></translation>
+        <translation>فك ضغط حزمة المنتج هناك، أو اختر ملف zip الخاص بها</translation>
     </message>
     <message>
         <source>Its JDBC driver is missing: %1</source>
-        <translation type="unfinished"></translation>
+        <translation>برنامج تشغيل JDBC الخاص بها مفقود: %1</translation>
     </message>
     <message>
         <source>Add the driver&apos;s jar to the plan, or download it with --fetch-jars</source>
-        <translation type="unfinished"></translation>
+        <translation>أضف ملف jar لبرنامج التشغيل إلى الخطة، أو نزّله باستخدام --fetch-jars</translation>
     </message>
     <message>
         <source>%1 GB free</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 غيغابايت خالية</translation>
     </message>
     <message>
         <source>Its server is not running</source>
-        <translation type="unfinished"></translation>
+        <translation>خادمها لا يعمل</translation>
     </message>
     <message>
         <source>runs, but the logs do not show whether it has joined</source>
-        <translation type="unfinished"></translation>
+        <translation>تعمل، لكن السجلات لا تبيّن ما إذا كانت قد انضمت</translation>
     </message>
     <message>
         <source>password (%1)</source>
-        <translation type="unfinished"></translation>
+        <translation>كلمة المرور (%1)</translation>
     </message>
     <message>
         <source>restarts, because its files have changed since it started</source>
-        <translation type="unfinished"></translation>
+        <translation>يعاد تشغيلها لأن ملفاتها تغيرت منذ بدء تشغيلها</translation>
     </message>
     <message>
         <source>is no longer in the plan, but cannot be reached. If its server still runs, stop it there</source>
-        <translation type="unfinished"></translation>
+        <translation>لم تعد في الخطة، لكن يتعذر الوصول إليها. إذا كان خادمها لا يزال يعمل، فأوقفه هناك</translation>
     </message>
     <message>
         <source>is not part of this cluster, and stays as it is</source>
-        <translation type="unfinished"></translation>
+        <translation>ليست جزءًا من هذا العنقود، وتبقى كما هي</translation>
     </message>
     <message>
         <source>The host finishes a step that it has begun. Run the same command again when it responds</source>
-        <translation type="unfinished"></translation>
+        <translation>يُكمل المضيف الخطوة التي بدأها. شغّل الأمر نفسه مرة أخرى عندما يستجيب</translation>
     </message>
     <message>
         <source>Its server is still running</source>
-        <translation type="unfinished"></translation>
+        <translation>لا يزال خادمها يعمل</translation>
     </message>
     <message>
         <source>its folder is now %1: delete it once nobody needs it</source>
-        <translation type="unfinished"></translation>
+        <translation>مجلدها الآن هو %1: احذفه متى لم يعد أحد بحاجة إليه</translation>
     </message>
     <message>
         <source>It was not restarted, because %1 is not running and has to take over in the meantime</source>
-        <translation type="unfinished"></translation>
+        <translation>لم يُعَد تشغيلها، لأن %1 لا تعمل ويجب أن تحل محلها في هذه الأثناء</translation>
     </message>
     <message>
         <source>Run the same command again to start that node first</source>
-        <translation type="unfinished"></translation>
+        <translation>شغّل الأمر نفسه مرة أخرى لتشغيل تلك العقدة أولًا</translation>
     </message>
     <message>
         <source>joins the cluster</source>
-        <translation type="unfinished"></translation>
+        <translation>تنضم إلى العنقود</translation>
     </message>
     <message>
         <source>Its server has ended while other nodes were joining</source>
-        <translation type="unfinished"></translation>
+        <translation>توقف خادمها أثناء انضمام عقد أخرى</translation>
     </message>
     <message>
         <source>It runs, but is not in one cluster with %1</source>
-        <translation type="unfinished"></translation>
+        <translation>تعمل، لكنها ليست في عنقود واحد مع %1</translation>
     </message>
     <message>
         <source>Let each node reach the other&apos;s cluster port, and stop servers that were started with older files</source>
-        <translation type="unfinished"></translation>
+        <translation>أتح لكل عقدة الوصول إلى منفذ العنقود في الأخرى، وأوقف الخوادم التي شُغّلت بملفات أقدم</translation>
     </message>
     <message>
         <source>%1 is a standalone server without an address; create a bundle, or run `das-setup deploy --local` on its host</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>To see what is missing, unzip the bundle on the node and run &quot;node.sh check&quot;.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Copy each zip to its node, then run this there. It keeps a backup.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Only needed if node.sh has no permission to create them. Run as root.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Add them to /etc/hosts on every node, or to DNS. If a host cannot resolve its own name, &quot;node.sh check&quot; prints one more line.</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 خادم مستقل بلا عنوان؛ أنشئ رزمة، أو شغّل `das-setup deploy --local` على مضيفه</translation>
     </message>
     <message>
         <source>%1: `das-setup deploy --local` would write &quot;%2&quot;</source>
-        <translation type="unfinished"></translation>
+        <translation>%1: ستُكتب القيمة &quot;%2&quot; عند استخدام `das-setup deploy --local`</translation>
     </message>
     <message>
         <source>%1: `das-setup deploy --local` would change &quot;%2&quot; to &quot;%3&quot;</source>
-        <translation type="unfinished"></translation>
+        <translation>%1: ستتغير القيمة &quot;%2&quot; إلى &quot;%3&quot; عند استخدام `das-setup deploy --local`</translation>
     </message>
     <message>
         <source>An import signs in to at most %1 members</source>
-        <translation type="unfinished"></translation>
+        <translation>تسجّل عملية الاستيراد الدخول إلى %1 من الأعضاء على الأكثر</translation>
     </message>
     <message>
         <source>Write the settings as a YAML mapping of Ansible variables</source>
-        <translation type="unfinished"></translation>
+        <translation>اكتب الإعدادات في صورة خريطة YAML من متغيرات Ansible</translation>
     </message>
     <message>
         <source>Give %1 a plain value. DAS Setup cannot evaluate templates or encrypted values in connection settings</source>
-        <translation type="unfinished"></translation>
+        <translation>عيّن لـ %1 قيمة بسيطة. لا يستطيع DAS Setup تقييم القوالب أو القيم المشفرة في إعدادات الاتصال</translation>
     </message>
     <message>
         <source>Set ansible_port to a number from 1 to 65535</source>
-        <translation type="unfinished"></translation>
+        <translation>اضبط ansible_port على رقم من 1 إلى 65535</translation>
     </message>
     <message>
         <source>The host allows sudo only in a terminal</source>
-        <translation type="unfinished"></translation>
+        <translation>لا يسمح المضيف باستخدام sudo إلا في طرفية</translation>
     </message>
     <message>
         <source>Remove the option requiretty from the host&apos;s sudoers file</source>
-        <translation type="unfinished"></translation>
+        <translation>أزل الخيار requiretty من ملف sudoers على المضيف</translation>
     </message>
     <message>
         <source>The host has no sudo</source>
-        <translation type="unfinished"></translation>
+        <translation>لا يوجد sudo على المضيف</translation>
     </message>
     <message>
         <source>Install sudo, or sign in as root or as the owner of the installation folder</source>
-        <translation type="unfinished"></translation>
+        <translation>ثبّت sudo، أو سجّل الدخول بصفة root أو مالك مجلد التثبيت</translation>
     </message>
     <message>
         <source>The host does not allow %1 to use sudo</source>
-        <translation type="unfinished"></translation>
+        <translation>لا يسمح المضيف لـ %1 باستخدام sudo</translation>
     </message>
     <message>
         <source>Add the user to the sudoers file, or sign in as root or as the owner of the installation folder</source>
-        <translation type="unfinished"></translation>
+        <translation>أضف المستخدم إلى ملف sudoers، أو سجّل الدخول بصفة root أو مالك مجلد التثبيت</translation>
     </message>
     <message>
         <source>The host&apos;s sudo does not allow %1 to become root</source>
-        <translation type="unfinished"></translation>
+        <translation>لا يسمح sudo على المضيف لـ %1 بأن يصبح root</translation>
     </message>
     <message>
         <source>Allow the user to run commands as root, or sign in as the owner of the installation folder</source>
-        <translation type="unfinished"></translation>
+        <translation>اسمح للمستخدم بتشغيل الأوامر بصفة root، أو سجّل الدخول بصفة مالك مجلد التثبيت</translation>
     </message>
     <message>
         <source>The password for sudo is wrong</source>
-        <translation type="unfinished"></translation>
+        <translation>كلمة مرور sudo خاطئة</translation>
     </message>
     <message>
         <source>Try again, and enter the password of %1</source>
-        <translation type="unfinished"></translation>
+        <translation>حاول مرة أخرى، وأدخل كلمة مرور %1</translation>
     </message>
     <message>
         <source>The host requires a password for sudo</source>
-        <translation type="unfinished"></translation>
+        <translation>يتطلب المضيف كلمة مرور لـ sudo</translation>
     </message>
     <message>
         <source>Enter the password, or set ansible_become_password in the settings file</source>
-        <translation type="unfinished"></translation>
+        <translation>أدخل كلمة المرور، أو عيّن ansible_become_password في ملف الإعدادات</translation>
     </message>
     <message>
         <source>Access denied for %1</source>
-        <translation type="unfinished"></translation>
+        <translation>رُفض وصول %1</translation>
     </message>
     <message>
         <source>The host key has changed</source>
-        <translation type="unfinished"></translation>
+        <translation>تغيّر مفتاح المضيف</translation>
     </message>
     <message>
         <source>If the host was reinstalled, remove the old key with ssh-keygen -R. Otherwise, someone may be intercepting the connection</source>
-        <translation type="unfinished"></translation>
+        <translation>إذا أعيد تثبيت نظام المضيف، فأزل المفتاح القديم باستخدام ssh-keygen -R. وإلا فربما يعترض أحدهم الاتصال</translation>
     </message>
     <message>
         <source>The temporary folder on this computer does not allow programs to run</source>
-        <translation type="unfinished"></translation>
+        <translation>لا يسمح المجلد المؤقت على هذا الحاسوب بتشغيل البرامج</translation>
     </message>
     <message>
         <source>Set TMPDIR to a folder that is not mounted with noexec</source>
-        <translation type="unfinished"></translation>
+        <translation>اضبط TMPDIR على مجلد غير مركَّب بالخيار noexec</translation>
     </message>
     <message>
         <source>The host key is not trusted yet</source>
-        <translation type="unfinished"></translation>
+        <translation>مفتاح المضيف غير موثوق به بعد</translation>
     </message>
     <message>
         <source>Trust the host key, or run ssh once to add it to the known hosts</source>
-        <translation type="unfinished"></translation>
+        <translation>ثق بمفتاح المضيف، أو شغّل ssh مرة واحدة لإضافته إلى المضيفات المعروفة</translation>
     </message>
     <message>
         <source>The host offers only old SSH algorithms</source>
-        <translation type="unfinished"></translation>
+        <translation>لا يوفر المضيف إلا خوارزميات SSH قديمة</translation>
     </message>
     <message>
         <source>Update its SSH server, or allow the algorithms in your SSH configuration, for example with &quot;HostKeyAlgorithms +ssh-rsa&quot; and &quot;PubkeyAcceptedAlgorithms +ssh-rsa&quot;</source>
-        <translation type="unfinished"></translation>
+        <translation>حدّث خادم SSH عليه، أو اسمح بالخوارزميات في تكوين SSH لديك، مثلًا باستخدام &quot;HostKeyAlgorithms +ssh-rsa&quot; و&quot;PubkeyAcceptedAlgorithms +ssh-rsa&quot;</translation>
     </message>
     <message>
         <source>Enter the correct SSH password, choose a key file, load a key with ssh-add, or copy your key to the host with ssh-copy-id</source>
-        <translation type="unfinished"></translation>
+        <translation>أدخل كلمة مرور SSH الصحيحة، أو اختر ملف مفتاح، أو حمّل مفتاحًا باستخدام ssh-add، أو انسخ مفتاحك إلى المضيف باستخدام ssh-copy-id</translation>
     </message>
     <message>
         <source>Choose a key file, load a key with ssh-add, or copy your key to the host with ssh-copy-id</source>
-        <translation type="unfinished"></translation>
+        <translation>اختر ملف مفتاح، أو حمّل مفتاحًا باستخدام ssh-add، أو انسخ مفتاحك إلى المضيف باستخدام ssh-copy-id</translation>
     </message>
     <message>
         <source>Check the address, and make sure that the host is running and that no firewall blocks SSH</source>
-        <translation type="unfinished"></translation>
+        <translation>تحقق من العنوان، وتأكد من أن المضيف يعمل ومن عدم وجود جدار حماية يحظر SSH</translation>
     </message>
     <message>
         <source>The host name is unknown</source>
-        <translation type="unfinished"></translation>
+        <translation>اسم المضيف غير معروف</translation>
     </message>
     <message>
         <source>Correct the name, or use the IP address</source>
-        <translation type="unfinished"></translation>
+        <translation>صحّح الاسم، أو استخدم عنوان IP</translation>
     </message>
     <message>
         <source>The host refused the connection to the SSH port</source>
-        <translation type="unfinished"></translation>
+        <translation>رفض المضيف الاتصال بمنفذ SSH</translation>
     </message>
     <message>
         <source>Start its SSH server, or set the port as ssh.port in the plan or in your SSH configuration</source>
-        <translation type="unfinished"></translation>
+        <translation>شغّل خادم SSH عليه، أو عيّن المنفذ في ssh.port بالخطة أو في تكوين SSH لديك</translation>
     </message>
     <message>
         <source>The connection to the host timed out</source>
-        <translation type="unfinished"></translation>
+        <translation>انتهت مهلة الاتصال بالمضيف</translation>
     </message>
     <message>
         <source>The network has no route to the host</source>
-        <translation type="unfinished"></translation>
+        <translation>لا يوجد في الشبكة مسار إلى المضيف</translation>
     </message>
     <message>
         <source>The host closed the connection before the sign-in</source>
-        <translation type="unfinished"></translation>
+        <translation>أغلق المضيف الاتصال قبل تسجيل الدخول</translation>
     </message>
     <message>
         <source>The connection to the host was lost</source>
-        <translation type="unfinished"></translation>
+        <translation>فُقد الاتصال بالمضيف</translation>
     </message>
     <message>
         <source>the SSH user</source>
-        <translation type="unfinished"></translation>
+        <translation>مستخدم SSH</translation>
     </message>
     <message>
         <source>The SSH connection failed without a message</source>
-        <translation type="unfinished"></translation>
+        <translation>فشل اتصال SSH دون رسالة</translation>
     </message>
     <message>
         <source>The program ssh is not installed on this computer</source>
-        <translation type="unfinished"></translation>
+        <translation>البرنامج ssh غير مثبت على هذا الحاسوب</translation>
     </message>
     <message>
         <source>Install the OpenSSH client</source>
-        <translation type="unfinished"></translation>
+        <translation>ثبّت عميل OpenSSH</translation>
     </message>
     <message>
         <source>The program ssh failed to start: %1</source>
-        <translation type="unfinished"></translation>
+        <translation>فشل تشغيل البرنامج ssh: %1</translation>
     </message>
     <message>
         <source>The host did not finish the command within %1 s</source>
-        <translation type="unfinished"></translation>
+        <translation>لم يُكمل المضيف الأمر خلال %1 ث</translation>
     </message>
     <message>
         <source>The host sent too much output</source>
-        <translation type="unfinished"></translation>
+        <translation>أرسل المضيف مخرجات أكثر من اللازم</translation>
     </message>
     <message>
         <source>The command was cancelled</source>
-        <translation type="unfinished"></translation>
+        <translation>أُلغي الأمر</translation>
     </message>
     <message>
         <source>Spark uses the leading analyzer&apos;s folder on all analyzers. A deployment over SSH and the bundles create such links.</source>
-        <translation type="unfinished"></translation>
+        <translation>يستخدم Spark مجلد المحلل القائد على كل المحللات. ينشئ النشر عبر SSH والرزم مثل هذه الروابط.</translation>
     </message>
     <message>
         <source>%1 is not a valid SSH port</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 ليس منفذ SSH صالحًا</translation>
     </message>
     <message>
         <source>A port is a number from 1 to 65535.</source>
-        <translation type="unfinished"></translation>
+        <translation>المنفذ رقم من 1 إلى 65535.</translation>
     </message>
     <message>
         <source>Use the port from your SSH configuration</source>
-        <translation type="unfinished"></translation>
+        <translation>استخدم المنفذ المحدد في تكوين SSH لديك</translation>
     </message>
     <message>
         <source>&quot;%1&quot; is not a valid name for SSH</source>
-        <translation type="unfinished"></translation>
+        <translation>&quot;%1&quot; ليس اسمًا صالحًا لـ SSH</translation>
     </message>
     <message>
         <source>It could be mistaken for an option or an Ansible template.</source>
-        <translation type="unfinished"></translation>
+        <translation>قد يُفسَّر خطأً على أنه خيار أو قالب Ansible.</translation>
     </message>
     <message>
         <source>Enter a name without spaces, braces or a leading hyphen</source>
-        <translation type="unfinished"></translation>
+        <translation>أدخل اسمًا بلا مسافات أو أقواس معقوفة أو واصلة في أوله</translation>
     </message>
     <message>
         <source>&quot;%1&quot; contains a placeholder of a snapshot</source>
-        <translation type="unfinished"></translation>
+        <translation>يحتوي &quot;%1&quot; على عنصر نائب من لقطة</translation>
     </message>
     <message>
         <source>This part stayed on the node, because it could be a secret.</source>
-        <translation type="unfinished"></translation>
+        <translation>بقي هذا الجزء على العقدة، لأنه قد يكون سرًا.</translation>
     </message>
     <message>
         <source>Set AutoCommit to false on this node: das-setup deploy --local</source>
-        <translation type="unfinished"></translation>
+        <translation>اضبط AutoCommit على false في هذه العقدة: das-setup deploy --local</translation>
     </message>
     <message>
         <source>Add the names of all HBase and ZooKeeper hosts to DNS or the hosts file. Run das-setup test on this node</source>
-        <translation type="unfinished"></translation>
+        <translation>أضف أسماء كل مضيفات HBase وZooKeeper إلى DNS أو ملف hosts. شغّل das-setup test على هذه العقدة</translation>
     </message>
     <message>
         <source>Check address, port and firewall. Run das-setup test on this node</source>
-        <translation type="unfinished"></translation>
+        <translation>تحقق من العنوان والمنفذ وجدار الحماية. شغّل das-setup test على هذه العقدة</translation>
     </message>
     <message>
         <source>Check the NameNode&apos;s name and port. Run das-setup test on this node</source>
-        <translation type="unfinished"></translation>
+        <translation>تحقق من اسم NameNode ومنفذه. شغّل das-setup test على هذه العقدة</translation>
     </message>
     <message>
         <source>Check the user&apos;s permission to commit with das-setup test</source>
-        <translation type="unfinished"></translation>
+        <translation>تحقق من إذن المستخدم بالإيداع باستخدام das-setup test</translation>
     </message>
     <message>
         <source>Deploy the plan again: das-setup deploy --local</source>
-        <translation type="unfinished"></translation>
+        <translation>انشر الخطة مرة أخرى: das-setup deploy --local</translation>
     </message>
     <message>
         <source>Read the SQL message in this line. Run das-setup test on this node</source>
-        <translation type="unfinished"></translation>
+        <translation>اقرأ رسالة SQL في هذا السطر. شغّل das-setup test على هذه العقدة</translation>
     </message>
     <message>
         <source>Set localMemberHost to the node&apos;s address: das-setup deploy --local</source>
-        <translation type="unfinished"></translation>
+        <translation>اضبط localMemberHost على عنوان العقدة: das-setup deploy --local</translation>
     </message>
     <message>
         <source>Test the connection with das-setup test. Compare the datasource with cipher-text.properties</source>
-        <translation type="unfinished"></translation>
+        <translation>اختبر الاتصال باستخدام das-setup test. قارن مصدر البيانات بالملف cipher-text.properties</translation>
     </message>
     <message>
         <source>Test the user with das-setup test. After a conflict, empty deployment/server and restart the server</source>
-        <translation type="unfinished"></translation>
+        <translation>اختبر المستخدم باستخدام das-setup test. بعد حدوث تعارض، أفرغ deployment/server وأعد تشغيل الخادم</translation>
     </message>
     <message>
         <source>The bundles are ready. Continue with %1</source>
-        <translation type="unfinished"></translation>
+        <translation>الرزم جاهزة. تابع بالاطلاع على %1</translation>
     </message>
     <message>
         <source>The product pack %1 does not exist, so its files and jars are not checked</source>
-        <translation type="unfinished"></translation>
+        <translation>حزمة المنتج %1 غير موجودة، لذا لن تُفحص ملفاتها ولا ملفات jar فيها</translation>
     </message>
     <message>
         <source>Enter the path of the zip from WSO2</source>
-        <translation type="unfinished"></translation>
+        <translation>أدخل مسار ملف zip من WSO2</translation>
     </message>
     <message>
         <source>Did you mean &quot;%1&quot;?</source>
-        <translation type="unfinished"></translation>
+        <translation>هل تقصد &quot;%1&quot;؟</translation>
     </message>
     <message>
         <source>unknown option: %1</source>
-        <translation type="unfinished"></translation>
+        <translation>خيار غير معروف: %1</translation>
     </message>
     <message>
         <source>unknown command: %1</source>
-        <translation type="unfinished"></translation>
+        <translation>أمر غير معروف: %1</translation>
     </message>
     <message>
         <source>Next: %1</source>
-        <translation type="unfinished"></translation>
+        <translation>التالي: %1</translation>
     </message>
     <message>
         <source>Management console: %1</source>
-        <translation type="unfinished"></translation>
+        <translation>وحدة تحكم الإدارة: %1</translation>
     </message>
     <message>
         <source>Dashboards: %1</source>
-        <translation type="unfinished"></translation>
+        <translation>لوحات المعلومات: %1</translation>
     </message>
     <message>
         <source>To check that events arrive, run the command &quot;status&quot; with --event.</source>
-        <translation type="unfinished"></translation>
+        <translation>للتحقق من وصول الأحداث، شغّل الأمر &quot;status&quot; مع --event.</translation>
     </message>
     <message>
         <source>files to change: %1</source>
-        <translation type="unfinished"></translation>
+        <translation>الملفات التي ستتغير: %1</translation>
     </message>
     <message>
         <source>Compares the plan with the snapshots, the installation folders on this computer, the last deployment over SSH from this computer, or the original files. Exit code 1: there are differences.</source>
-        <translation type="unfinished"></translation>
+        <translation>يقارن الخطة باللقطات، أو بمجلدات التثبيت على هذا الحاسوب، أو بآخر عملية نشر عبر SSH من هذا الحاسوب، أو بالملفات الأصلية. رمز الخروج 1: توجد فروق.</translation>
     </message>
     <message>
         <source>Downloaded %1 of %2</source>
-        <translation type="unfinished"></translation>
+        <translation>تم تنزيل %1 من %2</translation>
     </message>
     <message>
         <source>tries it on this computer</source>
-        <translation type="unfinished"></translation>
+        <translation>يجرّبه على هذا الحاسوب</translation>
     </message>
     <message>
         <source>Commands:</source>
-        <translation type="unfinished"></translation>
+        <translation>الأوامر:</translation>
     </message>
     <message>
         <source>imported nodes: %1, issues: %2</source>
-        <translation type="unfinished"></translation>
+        <translation>العقد المستوردة: %1، المشكلات: %2</translation>
     </message>
     <message>
         <source>USER@HOST of a node, the installation folders or snapshots of all nodes, or their parent folder</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>%1 targets</source>
-        <translation type="unfinished"></translation>
+        <translation>USER@HOST لإحدى العقد، أو مجلدات تثبيت كل العقد أو لقطاتها، أو مجلدها الأب</translation>
     </message>
     <message>
         <source>failed: %1, warnings: %2, skipped: %3, passed: %4</source>
-        <translation type="unfinished"></translation>
+        <translation>الفاشلة: %1، التحذيرات: %2، المتخطاة: %3، الناجحة: %4</translation>
     </message>
     <message>
         <source>Prints one line for the passed checks of each service, and one for each other check: status, service, target, result, fix. Exit code 1: a test failed.</source>
-        <translation type="unfinished"></translation>
+        <translation>يطبع سطرًا واحدًا للفحوص الناجحة لكل خدمة، وسطرًا لكل فحص آخر: الحالة، الخدمة، الهدف، النتيجة، الحل. رمز الخروج 1: فشل اختبار.</translation>
     </message>
     <message>
         <source>%1 has failed</source>
-        <translation type="unfinished"></translation>
+        <translation>فشل %1</translation>
     </message>
     <message>
         <source>The connection tests have passed, and the plan is deployed.</source>
-        <translation type="unfinished"></translation>
+        <translation>نجحت اختبارات الاتصال، ونُشرت الخطة.</translation>
     </message>
     <message>
         <source>Plan</source>
-        <translation type="unfinished">التخطيط</translation>
+        <translation>الخطة</translation>
     </message>
     <message>
         <source>Passwords</source>
-        <translation type="unfinished"></translation>
+        <translation>كلمات المرور</translation>
     </message>
     <message>
         <source>This pack contains no server, so no jars were downloaded and the nodes cannot start. To start them, use --pack with the zip from WSO2.</source>
-        <translation type="unfinished"></translation>
+        <translation>لا تحتوي هذه الحزمة على خادم، لذا لم تُنزَّل ملفات jar ولا يمكن تشغيل العقد. لتشغيلها، استخدم --pack مع ملف zip من WSO2.</translation>
     </message>
     <message>
         <source>The sandbox runs until you press Ctrl-C. In another terminal, try:</source>
-        <translation type="unfinished"></translation>
+        <translation>تعمل البيئة التجريبية إلى أن تضغط Ctrl-C. جرّب في طرفية أخرى:</translation>
     </message>
     <message>
         <source>Testing the connections...</source>
-        <translation type="unfinished"></translation>
+        <translation>جارٍ اختبار الاتصالات...</translation>
     </message>
     <message>
         <source>Stopping the sandbox...</source>
-        <translation type="unfinished"></translation>
+        <translation>جارٍ إيقاف البيئة التجريبية...</translation>
     </message>
     <message>
         <source>Runs a small cluster on this computer, to try DAS Setup</source>
-        <translation type="unfinished"></translation>
+        <translation>يشغّل عنقودًا صغيرًا على هذا الحاسوب، لتجربة DAS Setup</translation>
     </message>
     <message>
         <source>It starts MariaDB and Subversion on 127.0.0.1, writes DIR/sandbox.dasplan and DIR/secrets.json, creates the databases, and deploys two nodes into DIR. All servers stop with Ctrl-C. The same command starts them again.</source>
-        <translation type="unfinished"></translation>
+        <translation>يشغّل MariaDB وSubversion على 127.0.0.1، ويكتب DIR/sandbox.dasplan وDIR/secrets.json، وينشئ قواعد البيانات، وينشر عقدتين في DIR. تتوقف كل الخوادم عند ضغط Ctrl-C. ويشغّلها الأمر نفسه من جديد.</translation>
     </message>
     <message>
         <source>A new folder, or the folder of an earlier sandbox</source>
-        <translation type="unfinished"></translation>
+        <translation>مجلد جديد، أو مجلد بيئة تجريبية سابقة</translation>
     </message>
     <message>
         <source>The zip from WSO2. With it, the nodes start too, which needs Maven and Java 8. Default: a sample pack without a server</source>
-        <translation type="unfinished"></translation>
+        <translation>ملف zip من WSO2. عند تحديده تُشغَّل العقد أيضًا، ويتطلب ذلك Maven وJava 8. الافتراضي: حزمة نموذجية بلا خادم</translation>
     </message>
     <message>
         <source>Stops the servers as soon as the sandbox is complete</source>
-        <translation type="unfinished"></translation>
+        <translation>يوقف الخوادم فور اكتمال البيئة التجريبية</translation>
     </message>
     <message>
         <source>Reads copied logs instead of asking the nodes</source>
-        <translation type="unfinished"></translation>
+        <translation>يقرأ سجلات منسوخة بدلًا من استعلام العقد</translation>
     </message>
     <message>
         <source>Keeps asking the nodes, and prints each change until you press Ctrl-C</source>
-        <translation type="unfinished"></translation>
+        <translation>يواصل استعلام العقد، ويطبع كل تغيير إلى أن تضغط Ctrl-C</translation>
     </message>
     <message>
         <source>Also sends a test event to each receiver, and reads it back</source>
-        <translation type="unfinished"></translation>
+        <translation>يرسل أيضًا حدث اختبار إلى كل مستقبِل، ثم يعيد قراءته</translation>
     </message>
     <message>
         <source>With --event: deploys the test stream without asking</source>
-        <translation type="unfinished"></translation>
+        <translation>مع --event: ينشر دفق الاختبار دون سؤال</translation>
     </message>
     <message>
         <source>Shows whether the cluster is working, and if not, why not</source>
-        <translation type="unfinished"></translation>
+        <translation>يعرض ما إذا كان العنقود يعمل، والسبب إن لم يكن يعمل</translation>
     </message>
     <message>
         <source>It asks each node over SSH, or directly if all installation folders are on this computer and no SSH user is given. Exit code 1: a node is not running, there is an error, or the test event has not passed. With --logs, only an error in the logs counts.</source>
-        <translation type="unfinished"></translation>
+        <translation>يستعلم كل عقدة عبر SSH، أو مباشرة إذا كانت كل مجلدات التثبيت على هذا الحاسوب ولم يُحدَّد مستخدم SSH. رمز الخروج 1: إحدى العقد لا تعمل، أو يوجد خطأ، أو لم ينجح حدث الاختبار. مع --logs لا يُعتدّ إلا بالأخطاء الواردة في السجلات.</translation>
     </message>
     <message>
         <source>No event was sent. Use --yes to deploy the test stream</source>
-        <translation type="unfinished"></translation>
+        <translation>لم يُرسل أي حدث. استخدم --yes لنشر دفق الاختبار</translation>
     </message>
     <message>
         <source>Waiting for the servers to deploy the test stream, and later to remove it. Each can take a minute</source>
-        <translation type="unfinished"></translation>
+        <translation>في انتظار أن تنشر الخوادم دفق الاختبار، ثم تزيله لاحقًا. قد يستغرق كل منهما دقيقة</translation>
     </message>
     <message>
         <source>Password of the administrator %1</source>
-        <translation type="unfinished"></translation>
+        <translation>كلمة مرور المسؤول %1</translation>
     </message>
     <message>
         <source>the log ends at %1</source>
-        <translation type="unfinished"></translation>
+        <translation>ينتهي السجل عند %1</translation>
     </message>
     <message>
         <source>sees %1 of %2 peers</source>
-        <translation type="unfinished"></translation>
+        <translation>ترى %1 من %2 من النظراء</translation>
     </message>
     <message>
         <source>, not seen: %1</source>
-        <translation type="unfinished"></translation>
+        <translation>، غير المرئية: %1</translation>
     </message>
     <message>
         <source>Starts the sandbox in this folder, and opens its plan.</source>
-        <translation type="unfinished"></translation>
+        <translation>يشغّل البيئة التجريبية في هذا المجلد، ويفتح خطتها.</translation>
     </message>
     <message>
         <source>wso2carbon.log has no line of the running server</source>
-        <translation type="unfinished"></translation>
+        <translation>لا يحتوي wso2carbon.log على أي سطر من الخادم العامل</translation>
     </message>
     <message>
         <source>active receiver since %1</source>
-        <translation type="unfinished"></translation>
+        <translation>المستقبِل النشط منذ %1</translation>
     </message>
     <message>
         <source>standby receiver since %1</source>
-        <translation type="unfinished"></translation>
+        <translation>المستقبِل الاحتياطي منذ %1</translation>
     </message>
     <message>
         <source>Spark leader since %1</source>
-        <translation type="unfinished"></translation>
+        <translation>قائد Spark منذ %1</translation>
     </message>
     <message>
         <source>standby Spark master since %1</source>
-        <translation type="unfinished"></translation>
+        <translation>خادم Spark رئيسي احتياطي منذ %1</translation>
     </message>
     <message>
         <source>%1 of %2 index shards as of %3</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 من %2 من أجزاء الفهرس بتاريخ %3</translation>
     </message>
     <message>
         <source>Deploy the plan</source>
-        <translation type="unfinished"></translation>
+        <translation>انشر الخطة</translation>
     </message>
     <message>
         <source>It is unknown whether the nodes are running.</source>
-        <translation type="unfinished"></translation>
+        <translation>لا يُعرف ما إذا كانت العقد تعمل.</translation>
     </message>
     <message>
         <source>Both nodes are running.</source>
-        <translation type="unfinished"></translation>
+        <translation>كلتا العقدتين تعملان.</translation>
     </message>
     <message numerus="yes">
         <source>All %n nodes are running.</source>
-        <translation type="unfinished">
-            <numerusform></numerusform>
-            <numerusform></numerusform>
-            <numerusform></numerusform>
-            <numerusform></numerusform>
-            <numerusform></numerusform>
-            <numerusform></numerusform>
+        <translation>
+            <numerusform>لا توجد عقد تعمل.</numerusform>
+            <numerusform>العقدة الوحيدة تعمل.</numerusform>
+            <numerusform>كلتا العقدتين تعملان.</numerusform>
+            <numerusform>كل العقد (%n) تعمل.</numerusform>
+            <numerusform>كل العقد (%n) تعمل.</numerusform>
+            <numerusform>كل العقد (%n) تعمل.</numerusform>
         </translation>
     </message>
     <message>
         <source>No node is running.</source>
-        <translation type="unfinished"></translation>
+        <translation>لا تعمل أي عقدة.</translation>
     </message>
     <message numerus="yes">
         <source>%n of %1 nodes are running.</source>
-        <translation type="unfinished">
-            <numerusform></numerusform>
-            <numerusform></numerusform>
-            <numerusform></numerusform>
-            <numerusform></numerusform>
-            <numerusform></numerusform>
-            <numerusform></numerusform>
+        <translation>
+            <numerusform>لا تعمل أي عقدة من أصل %1.</numerusform>
+            <numerusform>تعمل عقدة واحدة من أصل %1.</numerusform>
+            <numerusform>تعمل عقدتان من أصل %1.</numerusform>
+            <numerusform>تعمل %n عقد من أصل %1.</numerusform>
+            <numerusform>تعمل %n عقدة من أصل %1.</numerusform>
+            <numerusform>تعمل %n عقدة من أصل %1.</numerusform>
         </translation>
     </message>
     <message numerus="yes">
         <source>There are %n errors.</source>
-        <translation type="unfinished">
-            <numerusform></numerusform>
-            <numerusform></numerusform>
-            <numerusform></numerusform>
-            <numerusform></numerusform>
-            <numerusform></numerusform>
-            <numerusform></numerusform>
+        <translation>
+            <numerusform>لا توجد أخطاء.</numerusform>
+            <numerusform>يوجد خطأ واحد.</numerusform>
+            <numerusform>يوجد خطآن.</numerusform>
+            <numerusform>توجد %n أخطاء.</numerusform>
+            <numerusform>يوجد %n خطأً.</numerusform>
+            <numerusform>يوجد %n خطأ.</numerusform>
         </translation>
     </message>
     <message numerus="yes">
         <source>There are %n warnings.</source>
-        <translation type="unfinished">
-            <numerusform></numerusform>
-            <numerusform></numerusform>
-            <numerusform></numerusform>
-            <numerusform></numerusform>
-            <numerusform></numerusform>
-            <numerusform></numerusform>
+        <translation>
+            <numerusform>لا توجد تحذيرات.</numerusform>
+            <numerusform>يوجد تحذير واحد.</numerusform>
+            <numerusform>يوجد تحذيران.</numerusform>
+            <numerusform>توجد %n تحذيرات.</numerusform>
+            <numerusform>يوجد %n تحذيرًا.</numerusform>
+            <numerusform>يوجد %n تحذير.</numerusform>
         </translation>
     </message>
     <message>
         <source>it was not read</source>
-        <translation type="unfinished"></translation>
+        <translation>لم يُقرأ</translation>
     </message>
     <message>
         <source>Active</source>
-        <translation type="unfinished"></translation>
+        <translation>نشطة</translation>
     </message>
     <message>
         <source>Standby</source>
-        <translation type="unfinished"></translation>
+        <translation>احتياطية</translation>
     </message>
     <message>
         <source>Spark standby</source>
-        <translation type="unfinished"></translation>
+        <translation>Spark الاحتياطي</translation>
     </message>
     <message>
         <source>Running</source>
-        <translation type="unfinished"></translation>
+        <translation>تعمل</translation>
     </message>
     <message numerus="yes">
         <source>Running, %n errors</source>
-        <translation type="unfinished">
-            <numerusform></numerusform>
-            <numerusform></numerusform>
-            <numerusform></numerusform>
-            <numerusform></numerusform>
-            <numerusform></numerusform>
-            <numerusform></numerusform>
+        <translation>
+            <numerusform>تعمل، لا أخطاء</numerusform>
+            <numerusform>تعمل، خطأ واحد</numerusform>
+            <numerusform>تعمل، خطآن</numerusform>
+            <numerusform>تعمل، %n أخطاء</numerusform>
+            <numerusform>تعمل، %n خطأً</numerusform>
+            <numerusform>تعمل، %n خطأ</numerusform>
         </translation>
     </message>
     <message numerus="yes">
         <source>Running, %n warnings</source>
-        <translation type="unfinished">
-            <numerusform></numerusform>
-            <numerusform></numerusform>
-            <numerusform></numerusform>
-            <numerusform></numerusform>
-            <numerusform></numerusform>
-            <numerusform></numerusform>
+        <translation>
+            <numerusform>تعمل، لا تحذيرات</numerusform>
+            <numerusform>تعمل، تحذير واحد</numerusform>
+            <numerusform>تعمل، تحذيران</numerusform>
+            <numerusform>تعمل، %n تحذيرات</numerusform>
+            <numerusform>تعمل، %n تحذيرًا</numerusform>
+            <numerusform>تعمل، %n تحذير</numerusform>
         </translation>
     </message>
     <message>
         <source>Unknown</source>
-        <translation type="unfinished"></translation>
+        <translation>غير معروفة</translation>
     </message>
     <message>
         <source>Unreachable</source>
-        <translation type="unfinished"></translation>
+        <translation>يتعذر الوصول</translation>
     </message>
     <message>
         <source>Starting</source>
-        <translation type="unfinished"></translation>
+        <translation>قيد البدء</translation>
     </message>
     <message>
         <source>Test event stored</source>
-        <translation type="unfinished"></translation>
+        <translation>خُزّن حدث الاختبار</translation>
     </message>
     <message>
         <source>The password is no longer accepted</source>
-        <translation type="unfinished"></translation>
+        <translation>لم تعد كلمة المرور مقبولة</translation>
     </message>
     <message>
         <source>Send the test event again</source>
-        <translation type="unfinished"></translation>
+        <translation>أرسل حدث الاختبار مرة أخرى</translation>
     </message>
     <message>
         <source>%1 has refused the event: %2</source>
-        <translation type="unfinished"></translation>
+        <translation>رفض %1 الحدث: %2</translation>
     </message>
     <message>
         <source>Read the server&apos;s log</source>
-        <translation type="unfinished"></translation>
+        <translation>اقرأ سجل الخادم</translation>
     </message>
     <message>
         <source>%1 could not check the password: %2</source>
-        <translation type="unfinished"></translation>
+        <translation>تعذر على %1 التحقق من كلمة المرور: %2</translation>
     </message>
     <message>
         <source>Read the server&apos;s log, and test its connection to the user store</source>
-        <translation type="unfinished"></translation>
+        <translation>اقرأ سجل الخادم، واختبر اتصاله بمخزن المستخدمين</translation>
     </message>
     <message>
         <source>The REST API at %1 reports an error (HTTP status %2): %3</source>
-        <translation type="unfinished"></translation>
+        <translation>تبلغ واجهة REST API على %1 عن خطأ (حالة HTTP %2): %3</translation>
     </message>
     <message>
         <source>The REST API at %1 does not respond as expected (HTTP status %2)</source>
-        <translation type="unfinished"></translation>
+        <translation>لا تستجيب واجهة REST API على %1 كما هو متوقع (حالة HTTP %2)</translation>
     </message>
     <message>
         <source>Check that the server has deployed analytics.war and accepts the administrator&apos;s password, or open the table %1 in the console&apos;s Data Explorer</source>
-        <translation type="unfinished"></translation>
+        <translation>تأكد من أن الخادم نشر analytics.war وأنه يقبل كلمة مرور المسؤول، أو افتح الجدول %1 في Data Explorer بوحدة التحكم</translation>
     </message>
     <message>
         <source>The test event could not be read back at the step &quot;%1&quot; on %2</source>
-        <translation type="unfinished"></translation>
+        <translation>تعذرت إعادة قراءة حدث الاختبار في الخطوة &quot;%1&quot; على %2</translation>
     </message>
     <message>
         <source>The test is incomplete, because the step &quot;%1&quot; on %2 was skipped</source>
-        <translation type="unfinished"></translation>
+        <translation>الاختبار غير مكتمل، بسبب تخطي الخطوة &quot;%1&quot; على %2</translation>
     </message>
     <message>
         <source>The test stream could not be removed from %1</source>
-        <translation type="unfinished"></translation>
+        <translation>تعذرت إزالة دفق الاختبار من %1</translation>
     </message>
     <message>
         <source>The test event stopped at the step &quot;%1&quot; on %2</source>
-        <translation type="unfinished"></translation>
+        <translation>توقف حدث الاختبار عند الخطوة &quot;%1&quot; على %2</translation>
     </message>
     <message>
         <source>Sign in</source>
-        <translation type="unfinished">تسجيل الدخول</translation>
+        <translation>تسجيل الدخول</translation>
     </message>
     <message>
         <source>Deploy stream</source>
-        <translation type="unfinished"></translation>
+        <translation>نشر الدفق</translation>
     </message>
     <message>
         <source>Send</source>
-        <translation type="unfinished"></translation>
+        <translation>الإرسال</translation>
     </message>
     <message>
         <source>Store</source>
-        <translation type="unfinished"></translation>
+        <translation>التخزين</translation>
     </message>
     <message>
         <source>Index</source>
-        <translation type="unfinished"></translation>
+        <translation>الفهرسة</translation>
     </message>
     <message>
         <source>Clean up</source>
-        <translation type="unfinished"></translation>
+        <translation>التنظيف</translation>
     </message>
     <message>
         <source>The test was cancelled</source>
-        <translation type="unfinished"></translation>
+        <translation>أُلغي الاختبار</translation>
     </message>
     <message>
         <source>No test event was sent, because no node is a receiver</source>
-        <translation type="unfinished"></translation>
+        <translation>لم يُرسل حدث اختبار، إذ لا توجد عقدة بدور المستقبِل</translation>
     </message>
     <message>
         <source>The test event of each receiver was stored and indexed</source>
-        <translation type="unfinished"></translation>
+        <translation>خُزّن حدث الاختبار لكل مستقبِل وفُهرس</translation>
     </message>
     <message>
         <source>The test event of each receiver was stored</source>
-        <translation type="unfinished"></translation>
+        <translation>خُزّن حدث الاختبار لكل مستقبِل</translation>
     </message>
     <message>
         <source>The server runs, but does not listen on these ports: %1</source>
-        <translation type="unfinished"></translation>
+        <translation>الخادم يعمل، لكنه لا يستمع على هذه المنافذ: %1</translation>
     </message>
     <message>
         <source>Find errors in the log, then restart the server</source>
-        <translation type="unfinished"></translation>
+        <translation>ابحث عن الأخطاء في السجل، ثم أعد تشغيل الخادم</translation>
     </message>
     <message>
         <source>Spark&apos;s executors keep ending, so scripts fail or hang</source>
-        <translation type="unfinished"></translation>
+        <translation>تنتهي منفِّذات Spark باستمرار، لذا تفشل البرامج النصية أو تعلق</translation>
     </message>
     <message>
         <source>Deploy the plan again, which links the other analyzers&apos; installation folders to this one</source>
-        <translation type="unfinished"></translation>
+        <translation>انشر الخطة مرة أخرى، فذلك يربط مجلدات تثبيت المحللات الأخرى بهذا المجلد</translation>
     </message>
     <message>
         <source>Read the executor&apos;s log</source>
-        <translation type="unfinished"></translation>
+        <translation>اقرأ سجل المنفِّذ</translation>
     </message>
     <message>
         <source>The disk has only %1 MB free</source>
-        <translation type="unfinished"></translation>
+        <translation>المساحة الخالية على القرص %1 ميغابايت فقط</translation>
     </message>
     <message>
         <source>Free at least 2 GB for logs, indexes and Spark</source>
-        <translation type="unfinished"></translation>
+        <translation>أخلِ 2 غيغابايت على الأقل للسجلات والفهارس وSpark</translation>
     </message>
     <message>
         <source>The server&apos;s certificate expired on %1</source>
-        <translation type="unfinished"></translation>
+        <translation>انتهت صلاحية شهادة الخادم في %1</translation>
     </message>
     <message>
         <source>The server&apos;s certificate expires on %1</source>
-        <translation type="unfinished"></translation>
+        <translation>تنتهي صلاحية شهادة الخادم في %1</translation>
     </message>
     <message>
         <source>These files have changed since the last deployment: %1</source>
-        <translation type="unfinished"></translation>
+        <translation>تغيرت هذه الملفات منذ آخر عملية نشر: %1</translation>
     </message>
     <message>
         <source>If the changes are intended, make sure that the plan agrees with them</source>
-        <translation type="unfinished"></translation>
+        <translation>إذا كانت التغييرات مقصودة، فتأكد من توافق الخطة معها</translation>
     </message>
     <message>
         <source>The server&apos;s process is suspended</source>
-        <translation type="unfinished"></translation>
+        <translation>عملية الخادم معلّقة</translation>
     </message>
     <message>
         <source>Resume it with kill -CONT, or restart the server</source>
-        <translation type="unfinished"></translation>
+        <translation>استأنفها باستخدام kill -CONT، أو أعد تشغيل الخادم</translation>
     </message>
     <message>
         <source>A deployment to this node has not finished (%1). Wait until it ends, or deploy again</source>
-        <translation type="unfinished"></translation>
+        <translation>لم تنتهِ عملية نشر على هذه العقدة (%1). انتظر انتهاءها، أو انشر مرة أخرى</translation>
     </message>
     <message>
         <source>Check that the server has finished starting, that its port offset is the one in the plan, and that no firewall rejects the port</source>
-        <translation type="unfinished"></translation>
+        <translation>تأكد من اكتمال بدء تشغيل الخادم، ومن أن إزاحة منافذه تطابق الخطة، ومن عدم وجود جدار حماية يرفض المنفذ</translation>
     </message>
     <message>
         <source>This computer cannot connect to %1: %2</source>
-        <translation type="unfinished"></translation>
+        <translation>يتعذر على هذا الحاسوب الاتصال بـ %1: %2</translation>
     </message>
     <message>
         <source>no response</source>
-        <translation type="unfinished"></translation>
+        <translation>لا استجابة</translation>
     </message>
     <message>
         <source>Open port %1 for this computer in the firewall, or send the test event from a computer in the network of the nodes. The event does not use the SSH jump host</source>
-        <translation type="unfinished"></translation>
+        <translation>افتح المنفذ %1 لهذا الحاسوب في جدار الحماية، أو أرسل حدث الاختبار من حاسوب في شبكة العقد. لا يمر الحدث عبر مضيف SSH الوسيط</translation>
     </message>
     <message>
         <source>The TLS handshake with %1 has failed: %2</source>
-        <translation type="unfinished"></translation>
+        <translation>فشلت مصافحة TLS مع %1: %2</translation>
     </message>
     <message>
         <source>Check that the server listens on this port, and that it offers TLS 1.2</source>
-        <translation type="unfinished"></translation>
+        <translation>تأكد من أن الخادم يستمع على هذا المنفذ، وأنه يوفر TLS 1.2</translation>
     </message>
     <message>
         <source>The password was not sent to %1, because this computer does not trust its certificate (SHA-256 %2), and the node&apos;s keystore could not be read</source>
-        <translation type="unfinished"></translation>
+        <translation>لم تُرسل كلمة المرور إلى %1، لأن هذا الحاسوب لا يثق بشهادته (SHA-256 %2)، وتعذرت قراءة مخزن مفاتيح العقدة</translation>
     </message>
     <message>
         <source>Use a keystore in the JKS format, or a certificate that this computer trusts for the node&apos;s address or host name</source>
-        <translation type="unfinished"></translation>
+        <translation>استخدم مخزن مفاتيح بتنسيق JKS، أو شهادة يثق بها هذا الحاسوب لعنوان العقدة أو اسم مضيفها</translation>
     </message>
     <message>
         <source>The password was not sent to %1, because its certificate (SHA-256 %2) is not the one in the node&apos;s keystore, and this computer does not trust it</source>
-        <translation type="unfinished"></translation>
+        <translation>لم تُرسل كلمة المرور إلى %1، لأن شهادته (SHA-256 %2) ليست الشهادة الموجودة في مخزن مفاتيح العقدة، ولا يثق بها هذا الحاسوب</translation>
     </message>
     <message>
         <source>If the keystore was replaced, restart the server. Otherwise check which program responds on this port</source>
-        <translation type="unfinished"></translation>
+        <translation>إذا كان مخزن المفاتيح قد استُبدل، فأعد تشغيل الخادم. وإلا فتحقق من البرنامج الذي يستجيب على هذا المنفذ</translation>
     </message>
     <message>
         <source>%1 does not respond in the expected protocol</source>
-        <translation type="unfinished"></translation>
+        <translation>لا يستجيب %1 بالبروتوكول المتوقع</translation>
     </message>
     <message>
         <source>Check the node&apos;s port offset, and which program listens on this port</source>
-        <translation type="unfinished"></translation>
+        <translation>تحقق من إزاحة منافذ العقدة، ومن البرنامج الذي يستمع على هذا المنفذ</translation>
     </message>
     <message>
         <source>%1 has closed the connection without a response</source>
-        <translation type="unfinished"></translation>
+        <translation>أغلق %1 الاتصال دون استجابة</translation>
     </message>
     <message>
         <source>%1 has not responded within %2 s</source>
-        <translation type="unfinished"></translation>
+        <translation>لم يستجب %1 خلال %2 ث</translation>
     </message>
     <message>
         <source>Read the server&apos;s log, and check the load of its host</source>
-        <translation type="unfinished"></translation>
+        <translation>اقرأ سجل الخادم، وتحقق من الحمل على مضيفه</translation>
     </message>
     <message>
         <source>The node could not be inspected, so its certificate is unknown</source>
-        <translation type="unfinished"></translation>
+        <translation>تعذرت معاينة العقدة، لذا فشهادتها غير معروفة</translation>
     </message>
     <message>
         <source>Start it</source>
-        <translation type="unfinished"></translation>
+        <translation>شغّله</translation>
     </message>
     <message>
         <source>Signing in as %1</source>
-        <translation type="unfinished"></translation>
+        <translation>جارٍ تسجيل الدخول باسم %1</translation>
     </message>
     <message>
         <source>Access denied for %1 with the default password</source>
-        <translation type="unfinished"></translation>
+        <translation>رُفض وصول %1 بكلمة المرور الافتراضية</translation>
     </message>
     <message>
         <source>Enter the administrator&apos;s password (%1)</source>
-        <translation type="unfinished"></translation>
+        <translation>أدخل كلمة مرور المسؤول (%1)</translation>
     </message>
     <message>
         <source>Sending the event</source>
-        <translation type="unfinished"></translation>
+        <translation>جارٍ إرسال الحدث</translation>
     </message>
     <message>
         <source>The server has acknowledged the event</source>
-        <translation type="unfinished"></translation>
+        <translation>أقرّ الخادم باستلام الحدث</translation>
     </message>
     <message>
         <source>Reading the event of %1 from the event store</source>
-        <translation type="unfinished"></translation>
+        <translation>جارٍ قراءة حدث %1 من مخزن الأحداث</translation>
     </message>
     <message>
         <source>The event store has the event of %1</source>
-        <translation type="unfinished"></translation>
+        <translation>حدث %1 موجود في مخزن الأحداث</translation>
     </message>
     <message>
         <source>%1 has acknowledged the event, but the event store does not have it after %2 s</source>
-        <translation type="unfinished"></translation>
+        <translation>أقرّت %1 باستلام الحدث، لكنه لم يظهر في مخزن الأحداث بعد %2 ث</translation>
     </message>
     <message>
         <source>Read the logs of the receivers, test their connection to the event store, and check that %1 uses the same event store</source>
-        <translation type="unfinished"></translation>
+        <translation>اقرأ سجلات المستقبِلات، واختبر اتصالها بمخزن الأحداث، وتأكد من أن %1 تستخدم مخزن الأحداث نفسه</translation>
     </message>
     <message>
         <source>Searching for the event of %1</source>
-        <translation type="unfinished"></translation>
+        <translation>جارٍ البحث عن حدث %1</translation>
     </message>
     <message>
         <source>Start the indexers. All of them are stopped</source>
-        <translation type="unfinished"></translation>
+        <translation>شغّل المفهرسات، فكلها متوقفة</translation>
     </message>
     <message>
         <source>A search finds the event of %1</source>
-        <translation type="unfinished"></translation>
+        <translation>يعثر البحث على حدث %1</translation>
     </message>
     <message>
         <source>The event of %1 is stored, but a search does not find it</source>
-        <translation type="unfinished"></translation>
+        <translation>حدث %1 مخزَّن، لكن البحث لا يعثر عليه</translation>
     </message>
     <message>
         <source>Restart an indexer that has dropped out of its group. If the indexers have a backlog, test again later</source>
-        <translation type="unfinished"></translation>
+        <translation>أعد تشغيل أي مفهرس خرج من مجموعته. إذا كان لدى المفهرسات عمل متراكم، فأعد الاختبار لاحقًا</translation>
     </message>
     <message>
         <source>No event is sent while the state of a receiver is unknown, because each running receiver needs the test stream</source>
-        <translation type="unfinished"></translation>
+        <translation>لا يُرسل أي حدث ما دامت حالة أحد المستقبِلات غير معروفة، لأن كل مستقبِل عامل يحتاج إلى دفق الاختبار</translation>
     </message>
     <message>
         <source>This node commits the artifacts to Subversion, and was not seen running</source>
-        <translation type="unfinished"></translation>
+        <translation>تودع هذه العقدة العناصر البرمجية في Subversion، ولم تُرصد وهي تعمل</translation>
     </message>
     <message>
         <source>Start it, because only this node can deploy the test stream</source>
-        <translation type="unfinished"></translation>
+        <translation>شغّلها، فهي وحدها القادرة على نشر دفق الاختبار</translation>
     </message>
     <message>
         <source>The test needs the stream %1. Its three files are written to %2 and removed afterwards. No server restarts. The table %1 stays in the event store, with one record for each receiver. Deploy the test stream?</source>
-        <translation type="unfinished"></translation>
+        <translation>يحتاج الاختبار إلى الدفق %1. تُكتب ملفاته الثلاثة في %2 ثم تُزال بعد ذلك. لن يعاد تشغيل أي خادم. يبقى الجدول %1 في مخزن الأحداث، وفيه صف واحد لكل مستقبِل. هل تريد نشر دفق الاختبار؟</translation>
     </message>
     <message>
         <source>Deploying the test stream was not confirmed</source>
-        <translation type="unfinished"></translation>
+        <translation>لم يُؤكَّد نشر دفق الاختبار</translation>
     </message>
     <message>
         <source>Waiting for the test stream</source>
-        <translation type="unfinished"></translation>
+        <translation>في انتظار دفق الاختبار</translation>
     </message>
     <message>
         <source>The test stream could not be written to %1</source>
-        <translation type="unfinished"></translation>
+        <translation>تعذرت كتابة دفق الاختبار في %1</translation>
     </message>
     <message>
         <source>The server has deployed the stream %1</source>
-        <translation type="unfinished"></translation>
+        <translation>نشر الخادم الدفق %1</translation>
     </message>
     <message>
         <source>The log does not show within %1 s that the test stream is deployed</source>
-        <translation type="unfinished"></translation>
+        <translation>لم يُظهر السجل خلال %1 ث أن دفق الاختبار قد نُشر</translation>
     </message>
     <message>
         <source>Read the log at this line: %1</source>
-        <translation type="unfinished"></translation>
+        <translation>اقرأ السجل عند هذا السطر: %1</translation>
     </message>
     <message>
         <source>Check that %1 commits to Subversion, and that %2 updates from it</source>
-        <translation type="unfinished"></translation>
+        <translation>تأكد من أن %1 تودع في Subversion، وأن %2 تأخذ التحديثات منه</translation>
     </message>
     <message>
         <source>Check that the server has finished starting, and that it logs messages of the level INFO</source>
-        <translation type="unfinished"></translation>
+        <translation>تأكد من اكتمال بدء تشغيل الخادم، ومن أنه يسجّل الرسائل من المستوى INFO</translation>
     </message>
     <message>
         <source>Removing the test stream</source>
-        <translation type="unfinished"></translation>
+        <translation>جارٍ إزالة دفق الاختبار</translation>
     </message>
     <message>
         <source>Delete the three files named %1 below repository/deployment/server on this node</source>
-        <translation type="unfinished"></translation>
+        <translation>احذف الملفات الثلاثة المسماة %1 ضمن repository/deployment/server على هذه العقدة</translation>
     </message>
     <message>
         <source>The files of the test stream are removed</source>
-        <translation type="unfinished"></translation>
+        <translation>أُزيلت ملفات دفق الاختبار</translation>
     </message>
     <message>
         <source>Checking...</source>
-        <translation type="unfinished"></translation>
+        <translation>جارٍ الفحص...</translation>
     </message>
     <message>
         <source>Reached</source>
-        <translation type="unfinished">تم الوصول</translation>
+        <translation>تم الوصول</translation>
     </message>
     <message>
         <source>Configured</source>
-        <translation type="unfinished">أُعدّت</translation>
+        <translation>تم التكوين</translation>
     </message>
     <message>
         <source>Joined</source>
-        <translation type="unfinished">انضمت</translation>
+        <translation>انضمت</translation>
     </message>
     <message>
         <source>Restored</source>
-        <translation type="unfinished"></translation>
+        <translation>استُعيدت</translation>
     </message>
     <message>
         <source>Removed</source>
-        <translation type="unfinished"></translation>
+        <translation>أُزيلت</translation>
     </message>
     <message>
         <source>Waiting</source>
-        <translation type="unfinished"></translation>
+        <translation>في الانتظار</translation>
     </message>
     <message>
         <source>Failed</source>
-        <translation type="unfinished">فشل</translation>
+        <translation>فشلت</translation>
     </message>
     <message>
         <source>In progress</source>
-        <translation type="unfinished"></translation>
+        <translation>قيد التنفيذ</translation>
     </message>
     <message>
         <source>restarts to join the other indexers</source>
-        <translation type="unfinished"></translation>
+        <translation>يعاد تشغيلها لتنضم إلى المفهرسات الأخرى</translation>
     </message>
     <message>
         <source>It is still not in the group of indexers after two restarts, so searches may miss events</source>
-        <translation type="unfinished"></translation>
+        <translation>لا تزال خارج مجموعة المفهرسات بعد إعادة تشغيلها مرتين، لذا قد تُغفل عمليات البحث بعض الأحداث</translation>
     </message>
     <message>
         <source>Stop all nodes, then run the same command again</source>
-        <translation type="unfinished"></translation>
+        <translation>أوقف كل العقد، ثم شغّل الأمر نفسه مرة أخرى</translation>
     </message>
     <message>
         <source>restarted, because it had dropped out of the group of indexers</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Keep all addresses in one pair of braces. With two pairs, every event counts twice. Send events only to receivers: other nodes acknowledge them too, but discard them.</source>
-        <translation type="unfinished"></translation>
+        <translation>أعيد تشغيلها لأنها خرجت من مجموعة المفهرسات</translation>
     </message>
     <message>
         <source>All nodes must use the same value.</source>
-        <translation type="unfinished"></translation>
+        <translation>يجب أن تستخدم كل العقد القيمة نفسها.</translation>
     </message>
     <message>
         <source>maxActive (%1)</source>
-        <translation type="unfinished"></translation>
+        <translation>maxActive (%1)</translation>
     </message>
     <message>
         <source>Maven cannot reach its repository; check the network</source>
-        <translation type="unfinished"></translation>
+        <translation>يتعذر على Maven الوصول إلى مستودعه؛ تحقق من الشبكة</translation>
     </message>
     <message>
         <source>Unpacking was cancelled</source>
-        <translation type="unfinished"></translation>
+        <translation>أُلغي فك الضغط</translation>
     </message>
     <message>
         <source>unknown key. Did you mean &quot;%1&quot;?</source>
-        <translation type="unfinished"></translation>
+        <translation>مفتاح غير معروف. هل تقصد &quot;%1&quot;؟</translation>
     </message>
     <message>
         <source>Cluster n&amp;ame</source>
-        <translation type="unfinished"></translation>
+        <translation>اسم العنقود(&amp;A)</translation>
     </message>
     <message>
         <source>Names the plan file, the folder of the bundles and the cluster domain.</source>
-        <translation type="unfinished"></translation>
+        <translation>يُسمّى به ملف الخطة ومجلد الرزم ونطاق العنقود.</translation>
     </message>
     <message>
         <source>Committing no&amp;de</source>
-        <translation type="unfinished"></translation>
+        <translation>عقدة الإيداع(&amp;D)</translation>
     </message>
     <message>
         <source>The cluster needs up to %2 connections; the server allows %1, of which other clients use %3</source>
-        <translation type="unfinished"></translation>
+        <translation>يحتاج العنقود إلى ما يصل إلى %2 من الاتصالات؛ ويسمح الخادم بـ %1، يستخدم عملاء آخرون %3 منها</translation>
     </message>
     <message>
         <source>The cluster needs up to %2 connections; the server allows %1</source>
-        <translation type="unfinished"></translation>
+        <translation>يحتاج العنقود إلى ما يصل إلى %2 من الاتصالات؛ ويسمح الخادم بـ %1</translation>
     </message>
     <message>
         <source>Read access is OK</source>
-        <translation type="unfinished"></translation>
+        <translation>القراءة متاحة</translation>
     </message>
     <message>
         <source>Read access is OK. The committing node will create the folder %1</source>
-        <translation type="unfinished"></translation>
+        <translation>القراءة متاحة. ستنشئ عقدة الإيداع المجلد %1</translation>
     </message>
     <message>
         <source>%1 has failed: %2</source>
-        <translation type="unfinished"></translation>
+        <translation>فشل %1: %2</translation>
     </message>
     <message>
         <source>%1 does not respond</source>
-        <translation type="unfinished"></translation>
+        <translation>لا يستجيب %1</translation>
     </message>
     <message>
         <source>%1 has ended: %2</source>
-        <translation type="unfinished"></translation>
+        <translation>انتهى %1: %2</translation>
     </message>
     <message>
         <source>is a folder; choose the zip from WSO2</source>
-        <translation type="unfinished"></translation>
+        <translation>مجلد؛ اختر ملف zip من WSO2</translation>
     </message>
     <message>
         <source>Starting %1...</source>
-        <translation type="unfinished"></translation>
+        <translation>جارٍ تشغيل %1...</translation>
     </message>
     <message>
         <source>is not empty; choose a new folder for the sandbox</source>
-        <translation type="unfinished"></translation>
+        <translation>ليس فارغًا؛ اختر مجلدًا جديدًا للبيئة التجريبية</translation>
     </message>
     <message>
         <source>this sandbox is already running; stop it, or choose another folder</source>
-        <translation type="unfinished"></translation>
+        <translation>هذه البيئة التجريبية تعمل بالفعل؛ أوقفها، أو اختر مجلدًا آخر</translation>
     </message>
     <message>
         <source>this sandbox was created for another pack; choose a new folder</source>
-        <translation type="unfinished"></translation>
+        <translation>أُنشئت هذه البيئة التجريبية لحزمة أخرى؛ اختر مجلدًا جديدًا</translation>
     </message>
     <message>
         <source>this plan uses servers or folders outside the sandbox; move it to another folder</source>
-        <translation type="unfinished"></translation>
+        <translation>تستخدم هذه الخطة خوادم أو مجلدات خارج البيئة التجريبية؛ انقلها إلى مجلد آخر</translation>
     </message>
     <message>
         <source>Downloading the JDBC driver and the SVN client libraries...</source>
-        <translation type="unfinished"></translation>
+        <translation>جارٍ تنزيل برنامج تشغيل JDBC ومكتبات عميل SVN...</translation>
     </message>
     <message>
         <source>Starting MariaDB and Subversion...</source>
-        <translation type="unfinished"></translation>
+        <translation>جارٍ تشغيل MariaDB وSubversion...</translation>
     </message>
     <message>
         <source>Creating the databases...</source>
-        <translation type="unfinished"></translation>
+        <translation>جارٍ إنشاء قواعد البيانات...</translation>
     </message>
     <message>
         <source>Unpacking the product pack for %1...</source>
-        <translation type="unfinished"></translation>
+        <translation>جارٍ فك ضغط حزمة المنتج لـ %1...</translation>
     </message>
     <message>
         <source>The sandbox needs these programs: %1. On Debian, install them with: %2</source>
-        <translation type="unfinished"></translation>
+        <translation>تحتاج البيئة التجريبية إلى هذه البرامج: %1. في Debian، ثبّتها باستخدام: %2</translation>
     </message>
     <message>
         <source>Test passed</source>
-        <translation type="unfinished"></translation>
+        <translation>نجح الاختبار</translation>
     </message>
     <message>
         <source>Warning</source>
-        <translation type="unfinished"></translation>
+        <translation>تحذير</translation>
     </message>
     <message>
         <source>Error</source>
-        <translation type="unfinished"></translation>
+        <translation>خطأ</translation>
     </message>
     <message>
         <source>No response</source>
-        <translation type="unfinished"></translation>
+        <translation>لا استجابة</translation>
     </message>
     <message>
         <source>If the active node fails, the standby node takes over.</source>
-        <translation type="unfinished"></translation>
+        <translation>إذا تعطلت العقدة النشطة، حلّت الاحتياطية محلها.</translation>
     </message>
     <message>
         <source>No address</source>
-        <translation type="unfinished"></translation>
+        <translation>بلا عنوان</translation>
     </message>
     <message>
         <source>(no name)</source>
-        <translation type="unfinished"></translation>
+        <translation>(بلا اسم)</translation>
     </message>
     <message>
         <source>High-availability pair</source>
-        <translation type="unfinished"></translation>
+        <translation>زوج التوافر العالي</translation>
     </message>
     <message>
         <source>Both nodes have all roles</source>
-        <translation type="unfinished"></translation>
+        <translation>للعقدتين كل الأدوار</translation>
     </message>
     <message>
         <source>ZooKeeper: %1 of %2 responded</source>
-        <translation type="unfinished"></translation>
+        <translation>ZooKeeper: استجاب %1 من %2</translation>
     </message>
     <message>
         <source>Event store</source>
-        <translation type="unfinished">مخزن الأحداث</translation>
+        <translation>مخزن الأحداث</translation>
     </message>
     <message>
         <source>Used by all nodes</source>
-        <translation type="unfinished"></translation>
+        <translation>تستخدمها كل العقد</translation>
     </message>
     <message>
         <source>%1 commits</source>
-        <translation type="unfinished"></translation>
+        <translation>الإيداع من %1</translation>
     </message>
     <message>
         <source>Download %1 (%2) with --fetch-jars</source>
-        <translation type="unfinished"></translation>
+        <translation>نزّل %1 (%2) باستخدام --fetch-jars</translation>
     </message>
     <message>
         <source>Download them with --fetch-jars</source>
-        <translation type="unfinished"></translation>
+        <translation>نزّلها باستخدام --fetch-jars</translation>
     </message>
     <message>
         <source>Enter the IP address of %1</source>
-        <translation type="unfinished"></translation>
+        <translation>أدخل عنوان IP لـ %1</translation>
     </message>
     <message>
         <source>Add it under Host names, or to DNS</source>
-        <translation type="unfinished"></translation>
+        <translation>أضفه ضمن أسماء المضيفات، أو إلى DNS</translation>
     </message>
     <message>
         <source>The unknown key &quot;%1&quot; is ignored</source>
-        <translation type="unfinished"></translation>
+        <translation>يُتجاهل المفتاح غير المعروف &quot;%1&quot;</translation>
     </message>
     <message>
         <source>Correct it in the plan file.</source>
-        <translation type="unfinished"></translation>
+        <translation>صحّحه في ملف الخطة.</translation>
     </message>
     <message>
         <source>The indexer runs, but has dropped out of the group of indexers (as of %1)</source>
-        <translation type="unfinished"></translation>
+        <translation>المفهرس يعمل، لكنه خرج من مجموعة المفهرسات (بتاريخ %1)</translation>
     </message>
     <message>
         <source>Restart this indexer</source>
-        <translation type="unfinished"></translation>
+        <translation>أعد تشغيل هذا المفهرس</translation>
     </message>
     <message>
         <source>No indexer is running, so every search finds nothing</source>
-        <translation type="unfinished"></translation>
+        <translation>لا يعمل أي مفهرس، لذا لا يعثر أي بحث على شيء</translation>
     </message>
     <message>
         <source>Searches miss events. Index shards without a running owner: %1 of %2 (as of %3)</source>
-        <translation type="unfinished"></translation>
+        <translation>تُغفل عمليات البحث بعض الأحداث. أجزاء الفهرس التي بلا مالك عامل: %1 من %2 (بتاريخ %3)</translation>
     </message>
     <message>
         <source>Start or restart the indexers, one after another</source>
-        <translation type="unfinished"></translation>
+        <translation>شغّل المفهرسات أو أعد تشغيلها، واحدًا تلو الآخر</translation>
     </message>
     <message>
         <source>Copies of the index belong to a node ID that no node has: %1</source>
-        <translation type="unfinished"></translation>
+        <translation>تنتمي نسخ من الفهرس إلى معرّف عقدة لا تحمله أي عقدة: %1</translation>
     </message>
     <message>
         <source>Give this ID to the indexer that has replaced the former one</source>
-        <translation type="unfinished"></translation>
+        <translation>عيّن هذا المعرّف للمفهرس الذي حل محل المفهرس السابق</translation>
     </message>
     <message>
         <source>&quot;%1&quot;, logged at %2</source>
-        <translation type="unfinished"></translation>
+        <translation>&quot;%1&quot;، سُجّل في %2</translation>
     </message>
     <message>
         <source>&quot;%1&quot;, logged first at %2 and last at %3</source>
-        <translation type="unfinished"></translation>
+        <translation>&quot;%1&quot;، سُجّل أول مرة في %2 وآخر مرة في %3</translation>
     </message>
     <message>
         <source>The log has an error that DAS Setup does not know</source>
-        <translation type="unfinished"></translation>
+        <translation>في السجل خطأ لا يتعرف عليه DAS Setup</translation>
     </message>
     <message>
         <source>Earlier: %1</source>
-        <translation type="unfinished"></translation>
+        <translation>سابقًا: %1</translation>
     </message>
     <message>
         <source>The other nodes lost this server at %1, although it kept running</source>
-        <translation type="unfinished"></translation>
+        <translation>فقدت العقد الأخرى هذا الخادم في %1، مع أنه ظل يعمل</translation>
     </message>
     <message>
         <source>Open the cluster port in both directions, then restart this node</source>
-        <translation type="unfinished"></translation>
+        <translation>افتح منفذ العنقود في الاتجاهين، ثم أعد تشغيل هذه العقدة</translation>
     </message>
     <message>
         <source>The server is down: the other nodes lost it at %1</source>
-        <translation type="unfinished"></translation>
+        <translation>الخادم متوقف: فقدته العقد الأخرى في %1</translation>
     </message>
     <message>
         <source>Check its host, then start the server</source>
-        <translation type="unfinished"></translation>
+        <translation>تحقق من مضيفه، ثم شغّل الخادم</translation>
     </message>
     <message>
         <source>It lost the connection to %1 at %2</source>
-        <translation type="unfinished"></translation>
+        <translation>فقدت الاتصال بـ %1 في %2</translation>
     </message>
     <message>
         <source>Events are not stored, because no running receiver is the active one</source>
-        <translation type="unfinished"></translation>
+        <translation>لا تُخزَّن الأحداث، إذ لا يوجد مستقبِل نشط بين المستقبِلات العاملة</translation>
     </message>
     <message>
         <source>Compare domain and members, then restart this receiver</source>
-        <translation type="unfinished"></translation>
+        <translation>قارن النطاق والأعضاء، ثم أعد تشغيل هذا المستقبِل</translation>
     </message>
     <message>
         <source>Check where log4j.properties sends the log</source>
-        <translation type="unfinished"></translation>
+        <translation>تحقق من الوجهة التي يرسل إليها log4j.properties السجل</translation>
     </message>
     <message>
         <source>Choose its log with --logs %1=FILE</source>
-        <translation type="unfinished"></translation>
+        <translation>اختر سجلها باستخدام --logs %1=FILE</translation>
     </message>
     <message>
         <source>Cluster members and roles are not verified, because the log does not reach back to the start of the server</source>
-        <translation type="unfinished"></translation>
+        <translation>لم يتم التحقق من أعضاء العنقود والأدوار، لأن السجل لا يمتد إلى بدء تشغيل الخادم</translation>
     </message>
     <message>
         <source>Send a test event to check that the cluster works</source>
-        <translation type="unfinished"></translation>
+        <translation>أرسل حدث اختبار للتحقق من أن العنقود يعمل</translation>
     </message>
     <message>
         <source>The server is shutting down</source>
-        <translation type="unfinished"></translation>
+        <translation>يجري إيقاف تشغيل الخادم</translation>
     </message>
     <message>
         <source>Wait until it has stopped, then start it</source>
-        <translation type="unfinished"></translation>
+        <translation>انتظر حتى يتوقف، ثم شغّله</translation>
     </message>
     <message>
         <source>The server has ended without shutting down. Its log ends at %1</source>
-        <translation type="unfinished"></translation>
+        <translation>انتهى الخادم دون إيقاف تشغيل سليم. ينتهي سجله عند %1</translation>
     </message>
     <message>
         <source>Check whether the host has restarted or run out of memory, then start the server</source>
-        <translation type="unfinished"></translation>
+        <translation>تحقق مما إذا كان المضيف قد أعيد تشغيله أو نفدت ذاكرته، ثم شغّل الخادم</translation>
     </message>
     <message>
         <source>The start is stuck, because the cluster has lost the flag for which every starting node waits</source>
-        <translation type="unfinished"></translation>
+        <translation>بدء التشغيل عالق، لأن العنقود فقد العلامة التي تنتظرها كل عقدة عند بدئها</translation>
     </message>
     <message>
         <source>Stop all nodes, then start them. Restarting only this node does not help</source>
-        <translation type="unfinished"></translation>
+        <translation>أوقف كل العقد، ثم شغّلها. لا تفيد إعادة تشغيل هذه العقدة وحدها</translation>
     </message>
     <message>
         <source>The start that began at %1 is stuck</source>
-        <translation type="unfinished"></translation>
+        <translation>عملية التشغيل التي بدأت في %1 عالقة</translation>
     </message>
     <message>
         <source>Read the end of the log, then restart the server</source>
-        <translation type="unfinished"></translation>
+        <translation>اقرأ نهاية السجل، ثم أعد تشغيل الخادم</translation>
     </message>
     <message>
         <source>Wait a few minutes, then check again</source>
-        <translation type="unfinished"></translation>
+        <translation>انتظر بضع دقائق، ثم أعد الفحص</translation>
     </message>
     <message>
         <source>Testing</source>
-        <translation type="unfinished"></translation>
+        <translation>قيد الاختبار</translation>
     </message>
     <message>
         <source>Test outdated</source>
-        <translation type="unfinished"></translation>
+        <translation>اختبار قديم</translation>
     </message>
     <message>
         <source>Tested at %1. %2</source>
-        <translation type="unfinished"></translation>
+        <translation>اختُبر عند %1. %2</translation>
     </message>
     <message>
         <source>%1 → %2</source>
-        <translation type="unfinished"></translation>
+        <translation>من %1 إلى %2</translation>
     </message>
     <message>
         <source>Compared with the installation folders on this computer.</source>
-        <translation type="unfinished"></translation>
+        <translation>بالمقارنة مع مجلدات التثبيت على هذا الحاسوب.</translation>
     </message>
     <message>
         <source>Compared with the files that were last read from the nodes.</source>
-        <translation type="unfinished"></translation>
+        <translation>بالمقارنة مع آخر ملفات قُرئت من العقد.</translation>
     </message>
     <message>
         <source>Compared with the last deployment from this computer.</source>
-        <translation type="unfinished"></translation>
+        <translation>بالمقارنة مع آخر عملية نشر من هذا الحاسوب.</translation>
     </message>
     <message>
         <source>Compared with the original files of the product pack.</source>
-        <translation type="unfinished"></translation>
+        <translation>بالمقارنة مع الملفات الأصلية لحزمة المنتج.</translation>
     </message>
     <message>
         <source>JDBC URL</source>
-        <translation type="unfinished"></translation>
+        <translation>عنوان JDBC URL</translation>
     </message>
     <message>
         <source>No pending changes</source>
-        <translation type="unfinished"></translation>
+        <translation>لا تغييرات معلّقة</translation>
     </message>
     <message>
         <source>%1 on %2 will change</source>
         <comment>28 files, 7 nodes</comment>
-        <translation type="unfinished"></translation>
+        <translation>سيتغير %1 (%2)</translation>
     </message>
     <message numerus="yes">
         <source>%n files</source>
-        <translation type="unfinished">
+        <translation>
             <numerusform>لا ملفات</numerusform>
             <numerusform>ملف واحد</numerusform>
             <numerusform>ملفان</numerusform>
@@ -8482,7 +8246,7 @@
     </message>
     <message numerus="yes">
         <source>%n nodes</source>
-        <translation type="unfinished">
+        <translation>
             <numerusform>لا عقد</numerusform>
             <numerusform>عقدة واحدة</numerusform>
             <numerusform>عقدتان</numerusform>
@@ -8493,1395 +8257,1488 @@
     </message>
     <message>
         <source>Complete cluster configuration</source>
-        <translation type="unfinished"></translation>
+        <translation>تكوين العنقود الكامل</translation>
     </message>
     <message>
         <source>%1 (%2)</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 (%2)</translation>
     </message>
     <message numerus="yes">
         <source>%n more changes</source>
-        <translation type="unfinished">
-            <numerusform></numerusform>
-            <numerusform></numerusform>
-            <numerusform></numerusform>
-            <numerusform></numerusform>
-            <numerusform></numerusform>
-            <numerusform></numerusform>
+        <translation>
+            <numerusform>لا تغييرات أخرى</numerusform>
+            <numerusform>تغيير آخر</numerusform>
+            <numerusform>تغييران آخران</numerusform>
+            <numerusform>%n تغييرات أخرى</numerusform>
+            <numerusform>%n تغييرًا آخر</numerusform>
+            <numerusform>%n تغيير آخر</numerusform>
         </translation>
     </message>
     <message>
         <source>Running servers must restart, and servers with the old and the new values do not form one cluster.</source>
-        <translation type="unfinished"></translation>
+        <translation>يجب إعادة تشغيل الخوادم العاملة، ولا تشكّل الخوادم ذات القيم القديمة والخوادم ذات القيم الجديدة عنقودًا واحدًا.</translation>
     </message>
     <message>
         <source>Running servers must restart to use the new values.</source>
-        <translation type="unfinished"></translation>
+        <translation>يجب إعادة تشغيل الخوادم العاملة لتستخدم القيم الجديدة.</translation>
     </message>
     <message>
         <source>Running servers need no restart.</source>
-        <translation type="unfinished"></translation>
+        <translation>لا تحتاج الخوادم العاملة إلى إعادة تشغيل.</translation>
     </message>
     <message>
         <source>Copied</source>
-        <translation type="unfinished">نُسخ</translation>
+        <translation>تم النسخ</translation>
     </message>
     <message>
         <source>A Carbon application failed to deploy, and the server has removed its artifacts again</source>
-        <translation type="unfinished"></translation>
+        <translation>فشل نشر تطبيق Carbon، فأزال الخادم عناصره البرمجية</translation>
     </message>
     <message>
         <source>A publisher is refused because of its password, so its events are lost</source>
-        <translation type="unfinished"></translation>
+        <translation>يُرفض أحد الناشرين بسبب كلمة مروره، لذا تُفقد أحداثه</translation>
     </message>
     <message>
         <source>A stream was removed before its event receiver</source>
-        <translation type="unfinished"></translation>
+        <translation>أُزيل دفق قبل مستقبِل أحداثه</translation>
     </message>
     <message>
         <source>Accepted events were not stored, or not indexed</source>
-        <translation type="unfinished"></translation>
+        <translation>لم تُخزَّن أحداث مقبولة، أو لم تُفهرس</translation>
     </message>
     <message>
         <source>Add that name to the certificate, or set the hostname in portal/configs/designer.json to a name that it has</source>
-        <translation type="unfinished"></translation>
+        <translation>أضف ذلك الاسم إلى الشهادة، أو اضبط hostname في portal/configs/designer.json على اسم موجود فيها</translation>
     </message>
     <message>
         <source>Check that all indexers and the event store run, and read the cause below this line</source>
-        <translation type="unfinished"></translation>
+        <translation>تأكد من أن كل المفهرسات ومخزن الأحداث تعمل، واقرأ السبب تحت هذا السطر</translation>
     </message>
     <message>
         <source>Check that receiver&apos;s address, certificate and password in the file in deployment/server/eventpublishers</source>
-        <translation type="unfinished"></translation>
+        <translation>تحقق من عنوان ذلك المستقبِل وشهادته وكلمة مروره في الملف الموجود في deployment/server/eventpublishers</translation>
     </message>
     <message>
         <source>Compare the stream&apos;s definition on this node with that of the publisher</source>
-        <translation type="unfinished"></translation>
+        <translation>قارن تعريف الدفق على هذه العقدة بتعريفه لدى الناشر</translation>
     </message>
     <message>
         <source>Correct the password where the publisher keeps it: in api-manager.xml, in its files in deployment/server/eventpublishers, or in its own settings</source>
-        <translation type="unfinished"></translation>
+        <translation>صحّح كلمة المرور حيث يحفظها الناشر: في api-manager.xml، أو في ملفاته في deployment/server/eventpublishers، أو في إعداداته الخاصة</translation>
     </message>
     <message>
         <source>Dashboards stay empty, because the certificate lacks the host name that the portal uses</source>
-        <translation type="unfinished"></translation>
+        <translation>تبقى لوحات المعلومات فارغة، لأن الشهادة لا تتضمن اسم المضيف الذي تستخدمه البوابة</translation>
     </message>
     <message>
         <source>Deploy the stream on this node, in the version that the publisher sends</source>
-        <translation type="unfinished"></translation>
+        <translation>انشر الدفق على هذه العقدة، بالإصدار الذي يرسله الناشر</translation>
     </message>
     <message>
         <source>Events are dropped, because their stream is not deployed on this node</source>
-        <translation type="unfinished"></translation>
+        <translation>تُسقَط أحداث لأن دفقها غير منشور على هذه العقدة</translation>
     </message>
     <message>
         <source>Events are dropped, because they do not match their stream</source>
-        <translation type="unfinished"></translation>
+        <translation>تُسقَط أحداث لأنها لا تطابق دفقها</translation>
     </message>
     <message>
         <source>Events are dropped, because this node cannot pass them on to the address in this line</source>
-        <translation type="unfinished"></translation>
+        <translation>تُسقَط أحداث لأن هذه العقدة لا تستطيع تمريرها إلى العنوان المذكور في هذا السطر</translation>
     </message>
     <message>
         <source>If this continues although all nodes run, restart this node</source>
-        <translation type="unfinished"></translation>
+        <translation>إذا استمر هذا مع أن كل العقد تعمل، فأعد تشغيل هذه العقدة</translation>
     </message>
     <message>
         <source>If you have removed both, or have cancelled a test event, nothing needs to be done</source>
-        <translation type="unfinished"></translation>
+        <translation>إذا كنت قد أزلت كليهما، أو ألغيت حدث اختبار، فلا يلزم أي إجراء</translation>
     </message>
     <message>
         <source>Install Java 8, set JAVA_HOME to it, and start the server again</source>
-        <translation type="unfinished"></translation>
+        <translation>ثبّت Java 8، واضبط JAVA_HOME عليها، ثم شغّل الخادم مرة أخرى</translation>
     </message>
     <message>
         <source>Read the cause below this line, and deploy the file in deployment/server/eventsink again</source>
-        <translation type="unfinished"></translation>
+        <translation>اقرأ السبب تحت هذا السطر، وأعد نشر الملف الموجود في deployment/server/eventsink</translation>
     </message>
     <message>
         <source>Read the error above this line, correct the application, and deploy it again</source>
-        <translation type="unfinished"></translation>
+        <translation>اقرأ الخطأ فوق هذا السطر، وصحّح التطبيق، ثم انشره مرة أخرى</translation>
     </message>
     <message>
         <source>Reduce the heap size of this node in the plan, or add memory</source>
-        <translation type="unfinished"></translation>
+        <translation>قلّل حجم الكومة لهذه العقدة في الخطة، أو أضف ذاكرة</translation>
     </message>
     <message>
         <source>Run das-setup test, which checks the privileges and the server&apos;s settings. If it passes, compare rdbms-config.xml with the original file</source>
-        <translation type="unfinished"></translation>
+        <translation>شغّل das-setup test، فهو يفحص الامتيازات وإعدادات الخادم. إذا نجح، فقارن rdbms-config.xml بالملف الأصلي</translation>
     </message>
     <message>
         <source>Run the script again. If this repeats, let each Spark worker run only one executor</source>
-        <translation type="unfinished"></translation>
+        <translation>شغّل البرنامج النصي مرة أخرى. إذا تكرر هذا، فاجعل كل عامل Spark يشغّل منفِّذًا واحدًا فقط</translation>
     </message>
     <message>
         <source>Spark has lost the connection to another analyzer</source>
-        <translation type="unfinished"></translation>
+        <translation>فقد Spark الاتصال بمحلل آخر</translation>
     </message>
     <message>
         <source>Start all indexers. While it waits, this node may log new members late: check the status again in two minutes</source>
-        <translation type="unfinished"></translation>
+        <translation>شغّل كل المفهرسات. قد تتأخر هذه العقدة في تسجيل الأعضاء الجدد أثناء انتظارها: أعد فحص الحالة بعد دقيقتين</translation>
     </message>
     <message>
         <source>Start that analyzer, and open Spark&apos;s ports between the analyzers</source>
-        <translation type="unfinished"></translation>
+        <translation>شغّل ذلك المحلل، وافتح منافذ Spark بين المحللات</translation>
     </message>
     <message>
         <source>Start the receiver at that address, and let this node reach it</source>
-        <translation type="unfinished"></translation>
+        <translation>شغّل المستقبِل الموجود على ذلك العنوان، وأتح لهذه العقدة الوصول إليه</translation>
     </message>
     <message>
         <source>Stop the server, delete repository/deployment/server/.svn, and start the server</source>
-        <translation type="unfinished"></translation>
+        <translation>أوقف الخادم، واحذف repository/deployment/server/.svn، ثم شغّل الخادم</translation>
     </message>
     <message>
         <source>The database has cancelled a write because of a deadlock, so a script has failed</source>
-        <translation type="unfinished"></translation>
+        <translation>ألغت قاعدة البيانات عملية كتابة بسبب تعارض أقفال (deadlock)، ففشل برنامج نصي</translation>
     </message>
     <message>
         <source>The database refused a write, and the record store does not log the reason</source>
-        <translation type="unfinished"></translation>
+        <translation>رفضت قاعدة البيانات عملية كتابة، ولا يسجّل مخزن سجلات البيانات السبب</translation>
     </message>
     <message>
         <source>The events of a stream are not stored, because its event store could not be deployed</source>
-        <translation type="unfinished"></translation>
+        <translation>لا تُخزَّن أحداث أحد الدفوق، إذ تعذر نشر مخزن أحداثه</translation>
     </message>
     <message>
         <source>The host has too little memory for the server&apos;s heap</source>
-        <translation type="unfinished"></translation>
+        <translation>ذاكرة المضيف لا تكفي لكومة الخادم</translation>
     </message>
     <message>
         <source>The synchronizer fails at every run, probably because its first checkout was interrupted</source>
-        <translation type="unfinished"></translation>
+        <translation>يفشل المُزامِن في كل دورة، على الأرجح لأن أول عملية سحب له انقطعت</translation>
     </message>
     <message>
         <source>This Java is too new for the server</source>
-        <translation type="unfinished"></translation>
+        <translation>إصدار Java هذا أحدث مما يدعمه الخادم</translation>
     </message>
     <message>
         <source>This node cannot sign in at the receiver in this line, so its events do not arrive there</source>
-        <translation type="unfinished"></translation>
+        <translation>لا تستطيع هذه العقدة تسجيل الدخول إلى المستقبِل المذكور في هذا السطر، لذا لا تصل أحداثها إليه</translation>
     </message>
     <message>
         <source>This is the former name of the command status. Exit code 1: a node has an error or no log. Exit code 3: a log cannot be read, or all logs are missing.</source>
-        <translation type="unfinished"></translation>
+        <translation>هذا هو الاسم السابق للأمر status. رمز الخروج 1: في إحدى العقد خطأ أو ليس لها سجل. رمز الخروج 3: تتعذر قراءة سجل، أو كل السجلات مفقودة.</translation>
     </message>
     <message>
         <source>Only one indexer node</source>
-        <translation type="unfinished"></translation>
+        <translation>عقدة مفهرس واحدة فقط</translation>
     </message>
     <message>
         <source>Add a second indexer node</source>
-        <translation type="unfinished"></translation>
+        <translation>أضف عقدة مفهرس ثانية</translation>
     </message>
     <message>
         <source>Only one analyzer node</source>
-        <translation type="unfinished"></translation>
+        <translation>عقدة محلل واحدة فقط</translation>
     </message>
     <message>
         <source>Add a second analyzer node</source>
-        <translation type="unfinished"></translation>
+        <translation>أضف عقدة محلل ثانية</translation>
     </message>
     <message>
         <source>Only one dashboard node</source>
-        <translation type="unfinished"></translation>
+        <translation>عقدة لوحة معلومات واحدة فقط</translation>
     </message>
     <message>
         <source>Add a second dashboard node</source>
-        <translation type="unfinished"></translation>
+        <translation>أضف عقدة لوحة معلومات ثانية</translation>
     </message>
     <message>
         <source>%1: the product pack was unpacked in %2</source>
-        <translation type="unfinished"></translation>
+        <translation>%1: فُك ضغط حزمة المنتج في %2</translation>
     </message>
     <message>
         <source>%1: has moved to %2 with its settings, node ID, index and applications. %3 remains for undo; do not start its server</source>
-        <translation type="unfinished"></translation>
+        <translation>%1: انتقلت إلى %2 مع إعداداتها ومعرّف العقدة والفهرس والتطبيقات. يبقى %3 للتراجع؛ لا تشغّل خادمه</translation>
     </message>
     <message>
         <source>Checks the plan, the product pack, the keystore and the installation folders</source>
-        <translation type="unfinished"></translation>
+        <translation>يفحص الخطة وحزمة المنتج ومخزن المفاتيح ومجلدات التثبيت</translation>
     </message>
     <message>
         <source>A restarting receiver loses events. Close its event ports with a temporary firewall rule until it stores events again?</source>
-        <translation type="unfinished"></translation>
+        <translation>يفقد المستقبِل أحداثًا أثناء إعادة تشغيله. هل تريد إغلاق منافذ أحداثه بقاعدة جدار حماية مؤقتة إلى أن يعود إلى تخزين الأحداث؟</translation>
     </message>
     <message>
         <source>The event ports stay open during restarts. To close them, use --close-event-ports.</source>
-        <translation type="unfinished"></translation>
+        <translation>تبقى منافذ الأحداث مفتوحة أثناء إعادة التشغيل. لإغلاقها، استخدم --close-event-ports.</translation>
     </message>
     <message>
         <source>Move these nodes to their new installation folders: %1?</source>
-        <translation type="unfinished"></translation>
+        <translation>هل تريد نقل هذه العقد إلى مجلدات تثبيتها الجديدة: %1؟</translation>
     </message>
     <message>
         <source>Keeps clients away from each restarting receiver with a temporary firewall rule. This needs root on the hosts</source>
-        <translation type="unfinished"></translation>
+        <translation>يحجب العملاء عن كل مستقبِل أثناء إعادة تشغيله بقاعدة جدار حماية مؤقتة. يتطلب ذلك امتيازات root على المضيفات</translation>
     </message>
     <message>
         <source>The password of the product&apos;s administrator</source>
-        <translation type="unfinished"></translation>
+        <translation>كلمة مرور مسؤول المنتج</translation>
     </message>
     <message>
         <source>The password of the cluster&apos;s keystore</source>
-        <translation type="unfinished"></translation>
+        <translation>كلمة مرور مخزن مفاتيح العنقود</translation>
     </message>
     <message>
         <source>The plan has no keystore to renew. Run `das-setup keys` without --renew, or enter the nodes&apos; keystore as security/keystore</source>
-        <translation type="unfinished"></translation>
+        <translation>ليس في الخطة مخزن مفاتيح لتجديده. شغّل `das-setup keys` دون --renew، أو أدخل مخزن مفاتيح العقد في security/keystore</translation>
     </message>
     <message>
         <source>The plan&apos;s keystore does not exist. Restore it, or remove security/keystore from the plan to create a new key pair</source>
-        <translation type="unfinished"></translation>
+        <translation>مخزن مفاتيح الخطة غير موجود. استعده، أو أزل security/keystore من الخطة لإنشاء زوج مفاتيح جديد</translation>
     </message>
     <message>
         <source>Created a key pair, and entered its keystore in the plan. Keep the keystore private, and back it up.</source>
-        <translation type="unfinished"></translation>
+        <translation>أُنشئ زوج مفاتيح، وأُدخل مخزن مفاتيحه في الخطة. حافظ على سرية مخزن المفاتيح، وانسخه احتياطيًا.</translation>
     </message>
     <message>
         <source>Copied the keystore into the JKS format, and entered the copy in the plan.</source>
-        <translation type="unfinished"></translation>
+        <translation>نُسخ مخزن المفاتيح بتنسيق JKS، وأُدخلت النسخة في الخطة.</translation>
     </message>
     <message>
         <source>The plan already has a keystore, which is not changed. To renew its certificate, use --renew.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Renewed the certificate. The key is the same, so Secure Vault and WSO2&apos;s publishers keep working.</source>
-        <translation type="unfinished"></translation>
+        <translation>في الخطة مخزن مفاتيح بالفعل، ولن يتغير. لتجديد شهادته، استخدم --renew.</translation>
     </message>
     <message>
         <source>Keystore: %1</source>
-        <translation type="unfinished"></translation>
+        <translation>مخزن المفاتيح: %1</translation>
     </message>
     <message>
         <source>Certificate: %1</source>
-        <translation type="unfinished"></translation>
+        <translation>الشهادة: %1</translation>
     </message>
     <message>
         <source>Names: %1</source>
-        <translation type="unfinished"></translation>
+        <translation>الأسماء: %1</translation>
     </message>
     <message>
         <source>Valid until: %1</source>
-        <translation type="unfinished"></translation>
+        <translation>صالحة حتى: %1</translation>
     </message>
     <message>
         <source>Copy the certificate to each publisher, and import it there:</source>
-        <translation type="unfinished"></translation>
+        <translation>انسخ الشهادة إلى كل ناشر، واستوردها هناك:</translation>
     </message>
     <message>
         <source>The certificate cannot contain %1, because a name in it may only have letters, digits, hyphens and dots.</source>
-        <translation type="unfinished"></translation>
+        <translation>لا يمكن أن تحتوي الشهادة على %1، لأن الأسماء فيها تقتصر على الأحرف والأرقام والواصلات والنقاط.</translation>
     </message>
     <message>
         <source>Creates the cluster&apos;s key pair, or renews its certificate</source>
-        <translation type="unfinished"></translation>
+        <translation>ينشئ زوج مفاتيح العنقود، أو يجدد شهادته</translation>
     </message>
     <message>
         <source>Creates a keystore and its certificate file beside the plan, and enters the keystore in the plan. Without a password for it, one is generated. If the plan has a keystore, its key is never replaced, but a PKCS12 file is copied into the JKS format. This command needs Java&apos;s keytool.</source>
-        <translation type="unfinished"></translation>
+        <translation>ينشئ مخزن مفاتيح وملف شهادته بجوار الخطة، ويُدخل مخزن المفاتيح في الخطة. إن لم تكن له كلمة مرور، تُولَّد واحدة. إذا كان في الخطة مخزن مفاتيح، فلا يُستبدل مفتاحه أبدًا، لكن ملف PKCS12 يُنسخ بتنسيق JKS. يحتاج هذا الأمر إلى أداة keytool من Java.</translation>
     </message>
     <message>
         <source>Creates a new certificate for the same key, with the names of all nodes</source>
-        <translation type="unfinished"></translation>
+        <translation>ينشئ شهادة جديدة للمفتاح نفسه، بأسماء كل العقد</translation>
     </message>
     <message>
         <source>The node has returned from %1 to %2. Enter that folder in the plan</source>
-        <translation type="unfinished"></translation>
+        <translation>عادت العقدة من %1 إلى %2. أدخل ذلك المجلد في الخطة</translation>
     </message>
     <message>
         <source>The nodes have started, and listen on all network interfaces. Sign in as admin, with admin.password from the file above.</source>
-        <translation type="unfinished"></translation>
+        <translation>بدأ تشغيل العقد، وهي تستمع على كل واجهات الشبكة. سجّل الدخول باسم admin، بقيمة admin.password من الملف أعلاه.</translation>
     </message>
     <message>
         <source>%1 was generated and saved in %2. Keep this file private, and back it up</source>
-        <translation type="unfinished"></translation>
+        <translation>وُلّدت %1 وحُفظت في %2. حافظ على سرية هذا الملف، وانسخه احتياطيًا</translation>
     </message>
     <message>
         <source>%1 is missing, and the cluster has one already. Restore %2, or use --secrets FILE or %3</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 مفقودة، وللعنقود واحدة بالفعل. استعد %2، أو استخدم --secrets FILE أو %3</translation>
     </message>
     <message>
         <source>%1 must have 5 to 30 characters and no spaces; the server refuses to sign in with any other password</source>
-        <translation type="unfinished"></translation>
+        <translation>يجب أن تتكون %1 من 5 إلى 30 حرفًا دون مسافات؛ يرفض الخادم تسجيل الدخول بأي كلمة مرور أخرى</translation>
     </message>
     <message>
         <source>After the cluster&apos;s first start, the administrator&apos;s password in user-mgt.xml has no effect. Change it in the management console too, under Configure, Users and Roles, Change My Password</source>
-        <translation type="unfinished"></translation>
+        <translation>بعد أول تشغيل للعنقود، لا أثر لكلمة مرور المسؤول في user-mgt.xml. غيّرها في وحدة تحكم الإدارة أيضًا، من Configure ثم Users and Roles ثم Change My Password</translation>
     </message>
     <message>
         <source>The truststore %1 is not changed, because it has its own password, format or folder; import the cluster&apos;s certificate there with keytool -importcert</source>
-        <translation type="unfinished"></translation>
+        <translation>لن يتغير مخزن الثقة %1، لأن له كلمة مرور أو تنسيقًا أو مجلدًا خاصًا به؛ استورد شهادة العنقود إليه باستخدام keytool -importcert</translation>
     </message>
     <message>
         <source>Trusts the cluster&apos;s certificate instead of WSO2&apos;s default one</source>
-        <translation type="unfinished"></translation>
+        <translation>يثق بشهادة العنقود بدلًا من شهادة WSO2 الافتراضية</translation>
     </message>
     <message>
         <source>Secure Vault has encrypted these passwords with the node&apos;s current key, and a different key cannot decrypt them. Enter them here as plain text in square brackets, with the new keystore password. Then deploy, and encrypt them again</source>
-        <translation type="unfinished"></translation>
+        <translation>شفّر Secure Vault كلمات المرور هذه بمفتاح العقدة الحالي، ولا يمكن لمفتاح آخر فك تشفيرها. أدخلها هنا نصًا عاديًا بين قوسين مربعين، مع كلمة مرور مخزن المفاتيح الجديدة. ثم انشر، وشفّرها من جديد</translation>
     </message>
     <message>
         <source>A keystore in the PKCS12 format cannot be read without its password; convert it with `das-setup keys`</source>
-        <translation type="unfinished"></translation>
+        <translation>لا يمكن قراءة مخزن مفاتيح بتنسيق PKCS12 دون كلمة مروره؛ حوّله باستخدام `das-setup keys`</translation>
     </message>
     <message>
         <source>The keystore password is in Secure Vault, and is not changed; make sure that it is the new keystore&apos;s</source>
-        <translation type="unfinished"></translation>
+        <translation>كلمة مرور مخزن المفاتيح في Secure Vault ولن تتغير؛ تأكد من أنها كلمة مرور مخزن المفاتيح الجديد</translation>
     </message>
     <message>
         <source>The cluster&apos;s key pair</source>
-        <translation type="unfinished"></translation>
+        <translation>زوج مفاتيح العنقود</translation>
     </message>
     <message>
         <source>The cluster&apos;s key pair is not created yet</source>
-        <translation type="unfinished"></translation>
+        <translation>لم يُنشأ زوج مفاتيح العنقود بعد</translation>
     </message>
     <message>
         <source>proxyPort in catalina-server.xml and the host in the portal&apos;s designer.json are not changed; reset them if the node is no longer behind a load balancer</source>
-        <translation type="unfinished"></translation>
+        <translation>لن يتغير proxyPort في catalina-server.xml ولا المضيف في ملف designer.json للبوابة؛ أعد ضبطهما إن لم تعد العقدة خلف موازن أحمال</translation>
     </message>
     <message>
         <source>analytics-config.xml has its own list of tables to purge, which is not changed</source>
-        <translation type="unfinished"></translation>
+        <translation>في analytics-config.xml قائمة خاصة بالجداول المراد تطهيرها، ولن تتغير</translation>
     </message>
     <message>
         <source>Purging stays on and deletes old events; to stop it, set purging-enable to false in analytics-config.xml of all nodes</source>
-        <translation type="unfinished"></translation>
+        <translation>يبقى التطهير مفعّلًا ويحذف الأحداث القديمة؛ لإيقافه، اضبط purging-enable على false في analytics-config.xml على كل العقد</translation>
     </message>
     <message>
         <source>The applications in %1 are not copied, because the snapshot of %2 does not list them; create it again</source>
-        <translation type="unfinished"></translation>
+        <translation>لن تُنسخ التطبيقات في %1، لأن لقطة %2 لا تسردها؛ أنشئ اللقطة من جديد</translation>
     </message>
     <message>
         <source>The web application %1 is not copied; copy it from %2</source>
-        <translation type="unfinished"></translation>
+        <translation>لن يُنسخ تطبيق الويب %1؛ انسخه من %2</translation>
     </message>
     <message>
         <source>The node is in %1, but the plan has %2</source>
-        <translation type="unfinished"></translation>
+        <translation>العقدة في %1، لكن الخطة تذكر %2</translation>
     </message>
     <message>
         <source>Deploy the plan to move the node, or enter its current installation folder in the plan</source>
-        <translation type="unfinished"></translation>
+        <translation>انشر الخطة لنقل العقدة، أو أدخل مجلد تثبيتها الحالي في الخطة</translation>
     </message>
     <message>
         <source>Check the administrator&apos;s password (%1), and that this user has the permission to publish events. After the cluster&apos;s first start, only the management console can change the password</source>
-        <translation type="unfinished"></translation>
+        <translation>تحقق من كلمة مرور المسؤول (%1)، ومن أن لهذا المستخدم إذن نشر الأحداث. بعد أول تشغيل للعنقود، لا يمكن تغيير كلمة المرور إلا من وحدة تحكم الإدارة</translation>
     </message>
     <message>
         <source>The program ansible-playbook is not installed on this computer. Install the package ansible-core, or run `pipx install ansible-core`</source>
-        <translation type="unfinished"></translation>
+        <translation>البرنامج ansible-playbook غير مثبت على هذا الحاسوب. ثبّت الحزمة ansible-core، أو شغّل `pipx install ansible-core`</translation>
     </message>
     <message>
         <source>A temporary firewall rule keeps Thrift and binary clients away from each restarting receiver. Events can still be lost if a client&apos;s queue fills up, or if they arrive in another way.</source>
-        <translation type="unfinished"></translation>
+        <translation>تحجب قاعدة جدار حماية مؤقتة عملاء Thrift والبروتوكول الثنائي عن كل مستقبِل أثناء إعادة تشغيله. ومع ذلك قد تُفقد أحداث إذا امتلأ طابور أحد العملاء، أو إذا وصلت بطريقة أخرى.</translation>
     </message>
     <message>
         <source>While a receiver restarts, the events of up to a minute can be lost without an error. Closing the event ports prevents most of that.</source>
-        <translation type="unfinished"></translation>
+        <translation>أثناء إعادة تشغيل مستقبِل، قد تُفقد أحداث مدة تصل إلى دقيقة دون ظهور خطأ. إغلاق منافذ الأحداث يمنع معظم ذلك.</translation>
     </message>
     <message>
         <source>Events can be lost until the receivers run again. Stop the clients first if every event counts.</source>
-        <translation type="unfinished"></translation>
+        <translation>قد تُفقد أحداث إلى أن تعود المستقبِلات إلى العمل. أوقف العملاء أولًا إن كان كل حدث مهمًا.</translation>
     </message>
     <message>
         <source>Searches can miss events for a while, and a running Spark script can fail.</source>
-        <translation type="unfinished"></translation>
+        <translation>قد تُغفل عمليات البحث بعض الأحداث لفترة، وقد يفشل برنامج Spark نصي قيد التشغيل.</translation>
     </message>
     <message>
         <source>Inspecting the nodes</source>
-        <translation type="unfinished"></translation>
+        <translation>معاينة العقد</translation>
     </message>
     <message>
         <source>Comparing the files</source>
-        <translation type="unfinished"></translation>
+        <translation>مقارنة الملفات</translation>
     </message>
     <message>
         <source>Checking the hosts</source>
-        <translation type="unfinished"></translation>
+        <translation>فحص المضيفات</translation>
     </message>
     <message>
         <source>Reviewing the changes</source>
-        <translation type="unfinished"></translation>
+        <translation>مراجعة التغييرات</translation>
     </message>
     <message>
         <source>Checking the running servers</source>
-        <translation type="unfinished"></translation>
+        <translation>فحص الخوادم العاملة</translation>
     </message>
     <message>
         <source>Preparing the databases</source>
-        <translation type="unfinished"></translation>
+        <translation>تحضير قواعد البيانات</translation>
     </message>
     <message>
         <source>Configuring the nodes</source>
-        <translation type="unfinished">يجري إعداد العقد</translation>
+        <translation>تكوين العقد</translation>
     </message>
     <message>
         <source>Checking the cluster</source>
-        <translation type="unfinished"></translation>
+        <translation>فحص العنقود</translation>
     </message>
     <message>
         <source>Recording the deployment</source>
-        <translation type="unfinished"></translation>
+        <translation>تسجيل عملية النشر</translation>
     </message>
     <message>
         <source>Updating the snapshots</source>
-        <translation type="unfinished"></translation>
+        <translation>تحديث اللقطات</translation>
     </message>
     <message>
         <source>%1 cannot return with its old index node ID, which %2 uses now. Move its installation folder away, then deploy again</source>
-        <translation type="unfinished"></translation>
+        <translation>لا يمكن أن تعود %1 بمعرّف عقدة الفهرس القديم، إذ تستخدمه %2 الآن. انقل مجلد تثبيتها إلى مكان آخر، ثم انشر مرة أخرى</translation>
     </message>
     <message>
         <source>%1: unpack the product pack there, or choose its zip</source>
-        <translation type="unfinished"></translation>
+        <translation>%1: فك ضغط حزمة المنتج هناك، أو اختر ملف zip الخاص بها</translation>
     </message>
     <message>
         <source>stop the server of %1 first: it runs in %2, and moves to %3</source>
-        <translation type="unfinished"></translation>
+        <translation>أوقف خادم %1 أولًا: فهو يعمل في %2، وسينتقل إلى %3</translation>
     </message>
     <message>
         <source>cannot be given to the owner of %1; deploy as that user</source>
-        <translation type="unfinished"></translation>
+        <translation>يتعذر نقل ملكيته إلى مالك %1؛ انشر بصفة ذلك المستخدم</translation>
     </message>
     <message>
         <source>the node has moved here from %1; undo that over SSH, or run &quot;sh das-setup/node.sh undo&quot; in this folder</source>
-        <translation type="unfinished"></translation>
+        <translation>انتقلت العقدة إلى هنا من %1؛ تراجع عن ذلك عبر SSH، أو شغّل &quot;sh das-setup/node.sh undo&quot; في هذا المجلد</translation>
     </message>
     <message>
         <source>the node has moved to %1; use that folder instead</source>
-        <translation type="unfinished"></translation>
+        <translation>انتقلت العقدة إلى %1؛ استخدم ذلك المجلد بدلًا من هذا</translation>
     </message>
     <message>
         <source>%1: it hands its index shards to the other indexers and stops, and its original files are restored</source>
-        <translation type="unfinished"></translation>
+        <translation>%1: تسلّم أجزاء فهرسها إلى المفهرسات الأخرى وتتوقف، وتُستعاد ملفاتها الأصلية</translation>
     </message>
     <message>
         <source>%1; these files also change: %2</source>
-        <translation type="unfinished"></translation>
+        <translation>%1؛ تتغير هذه الملفات أيضًا: %2</translation>
     </message>
     <message>
         <source>starts, and rebuilds the index shards of its predecessor</source>
-        <translation type="unfinished"></translation>
+        <translation>تُشغَّل، وتعيد بناء أجزاء فهرس سابقتها</translation>
     </message>
     <message>
         <source>%1 cannot move to %2 while the database password changes. Deploy the new password first, with the previous installation folders</source>
-        <translation type="unfinished"></translation>
+        <translation>لا يمكن نقل %1 إلى %2 مع تغيير كلمة مرور قاعدة البيانات. انشر كلمة المرور الجديدة أولًا، بمجلدات التثبيت السابقة</translation>
     </message>
     <message>
         <source>returns to %1 with its previous settings and its current index and applications; enter that folder in the plan afterwards</source>
-        <translation type="unfinished"></translation>
+        <translation>تعود إلى %1 بإعداداتها السابقة وفهرسها وتطبيقاتها الحالية؛ أدخل ذلك المجلد في الخطة بعد ذلك</translation>
     </message>
     <message>
         <source>its server did not start to hand its index shards back: the next indexer that you add takes them over</source>
-        <translation type="unfinished"></translation>
+        <translation>لم يبدأ خادمها لتسليم أجزاء فهرسه: سيتسلّمها المفهرس التالي الذي تضيفه</translation>
     </message>
     <message>
         <source>a JSON file supports only setting a value</source>
-        <translation type="unfinished"></translation>
+        <translation>لا يدعم ملف JSON إلا تعيين قيمة</translation>
     </message>
     <message>
         <source>Trust the cluster&apos;s certificate</source>
-        <translation type="unfinished"></translation>
+        <translation>الوثوق بشهادة العنقود</translation>
     </message>
     <message>
         <source>Publishers sign in over TLS, so they send no events until they trust this certificate. Copy %1 to each publisher, run this command in the folder of its truststore, and restart it. In WSO2&apos;s products, the folder is repository/resources/security, and the password is originally wso2carbon.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>This publishes the dashboards, but not the management console. The dashboard nodes also connect to %1, so they must resolve that name to the load balancer and trust its certificate. Their consoles redirect to port 443, so allow the addresses of your administrators where the comment says so.</source>
-        <translation type="unfinished"></translation>
+        <translation>يسجّل الناشرون الدخول عبر TLS، لذا لا يرسلون أحداثًا حتى يثقوا بهذه الشهادة. انسخ %1 إلى كل ناشر، وشغّل هذا الأمر في مجلد مخزن الثقة الخاص به، ثم أعد تشغيله. في منتجات WSO2، المجلد هو repository/resources/security، وكلمة المرور الأصلية هي wso2carbon.</translation>
     </message>
     <message>
         <source>The certificate file must also contain the private key.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Install the bundles with the cluster&apos;s key pair first. The command asks for the keystore password.</source>
-        <translation type="unfinished"></translation>
+        <translation>يجب أن يحتوي ملف الشهادة على المفتاح الخاص أيضًا.</translation>
     </message>
     <message>
         <source>moves from %1 to %2 with its settings, node ID, index and applications; the old folder remains for undo</source>
-        <translation type="unfinished"></translation>
+        <translation>تنتقل من %1 إلى %2 مع إعداداتها ومعرّف العقدة والفهرس والتطبيقات؛ يبقى المجلد القديم للتراجع</translation>
     </message>
     <message>
         <source>Some files differ between the node and the new pack. Read %1</source>
-        <translation type="unfinished"></translation>
+        <translation>تختلف بعض الملفات بين العقدة والحزمة الجديدة. اقرأ %1</translation>
     </message>
     <message>
         <source>No synchronizer copies applications between these nodes. A receiver drops the events of a stream that it lacks.</source>
-        <translation type="unfinished"></translation>
+        <translation>لا يوجد مُزامِن ينسخ التطبيقات بين هذه العقد. يُسقط المستقبِل أحداث أي دفق غير موجود لديه.</translation>
     </message>
     <message>
         <source>%1 lacks applications that %2 has: %3</source>
-        <translation type="unfinished"></translation>
+        <translation>تنقص %1 تطبيقات موجودة في %2: %3</translation>
     </message>
     <message>
         <source>Copy them from %1, unless the difference is intended</source>
-        <translation type="unfinished"></translation>
+        <translation>انسخها من %1، ما لم يكن الاختلاف مقصودًا</translation>
     </message>
     <message>
         <source>%1 and %2 have different versions of applications: %3</source>
-        <translation type="unfinished"></translation>
+        <translation>في %1 و%2 إصدارات مختلفة من التطبيقات: %3</translation>
     </message>
     <message>
         <source>Compare them with those of %1, and keep the right version on both</source>
-        <translation type="unfinished"></translation>
+        <translation>قارنها بتطبيقات %1، وأبقِ الإصدار الصحيح على كلتيهما</translation>
     </message>
     <message>
         <source>The links of %1 do not use port 443 of the load balancer</source>
-        <translation type="unfinished"></translation>
+        <translation>لا تستخدم روابط %1 المنفذ 443 لموازن الأحمال</translation>
     </message>
     <message>
         <source>DAS Setup keeps this setting, but its links and examples use port 443.</source>
-        <translation type="unfinished"></translation>
+        <translation>يُبقي DAS Setup على هذا الإعداد، لكن روابطه وأمثلته تستخدم المنفذ 443.</translation>
     </message>
     <message>
         <source>If the load balancer listens on port 443, set proxyPort=&quot;443&quot; there, and enter its name in the portal&apos;s designer.json</source>
-        <translation type="unfinished"></translation>
+        <translation>إذا كان موازن الأحمال يستمع على المنفذ 443، فعيّن proxyPort=&quot;443&quot; هناك، وأدخل اسمه في ملف designer.json للبوابة</translation>
     </message>
     <message>
         <source>The portal of %1 fetches its gadgets from %2, port %3</source>
-        <translation type="unfinished"></translation>
+        <translation>تجلب بوابة %1 أدواتها المصغرة من %2، المنفذ %3</translation>
     </message>
     <message>
         <source>Unless the load balancer runs on that host, dashboards stay empty.</source>
-        <translation type="unfinished"></translation>
+        <translation>تبقى لوحات المعلومات فارغة ما لم يكن موازن الأحمال يعمل على ذلك المضيف.</translation>
     </message>
     <message>
         <source>Enter the name of the load balancer there</source>
-        <translation type="unfinished"></translation>
+        <translation>أدخل اسم موازن الأحمال هناك</translation>
     </message>
     <message>
         <source>the public name</source>
-        <translation type="unfinished"></translation>
+        <translation>الاسم العام</translation>
     </message>
     <message>
         <source>the port of the load balancer</source>
-        <translation type="unfinished">منفذ موازن الحمل</translation>
+        <translation>منفذ موازن الأحمال</translation>
     </message>
     <message>
         <source>the host name of the portal</source>
-        <translation type="unfinished"></translation>
+        <translation>اسم مضيف البوابة</translation>
     </message>
     <message>
         <source>Enter %1 there. The datasource %2 is defined but not used. Users who exist only in the node&apos;s own database must be created again</source>
-        <translation type="unfinished"></translation>
+        <translation>أدخل %1 هناك. مصدر البيانات %2 معرَّف لكنه غير مستخدم. يجب إعادة إنشاء المستخدمين الموجودين في قاعدة بيانات العقدة وحدها</translation>
     </message>
     <message>
         <source>Purging is on at %1, but names no table</source>
-        <translation type="unfinished"></translation>
+        <translation>التطهير مفعّل في %1، لكنه لا يحدد أي جدول</translation>
     </message>
     <message>
         <source>The server reads only the tables in purge-include-tables, so it deletes nothing.</source>
-        <translation type="unfinished"></translation>
+        <translation>لا يقرأ الخادم إلا الجداول المذكورة في purge-include-tables، لذا لا يحذف شيئًا.</translation>
     </message>
     <message>
         <source>List the tables in purge-include-tables, or set eventStore.keepDays in the plan</source>
-        <translation type="unfinished"></translation>
+        <translation>أدرج الجداول في purge-include-tables، أو عيّن eventStore.keepDays في الخطة</translation>
     </message>
     <message>
         <source>%1 purges all tables, including the summaries</source>
-        <translation type="unfinished"></translation>
+        <translation>تطهّر %1 كل الجداول، بما فيها الملخصات</translation>
     </message>
     <message>
         <source>The dashboards lose their history together with the raw events.</source>
-        <translation type="unfinished"></translation>
+        <translation>تفقد لوحات المعلومات بياناتها التاريخية مع الأحداث الخام.</translation>
     </message>
     <message>
         <source>Set eventStore.keepDays in the plan, which purges only the tables of raw events</source>
-        <translation type="unfinished"></translation>
+        <translation>عيّن eventStore.keepDays في الخطة، فذلك يطهّر جداول الأحداث الخام فقط</translation>
     </message>
     <message>
         <source>the use of purging</source>
-        <translation type="unfinished"></translation>
+        <translation>استخدام التطهير</translation>
     </message>
     <message>
         <source>the number of days to keep events</source>
-        <translation type="unfinished"></translation>
+        <translation>عدد أيام الاحتفاظ بالأحداث</translation>
     </message>
     <message>
         <source>%1: more settings differ from those of %2</source>
-        <translation type="unfinished"></translation>
+        <translation>%1: تختلف إعدادات أخرى عن إعدادات %2</translation>
     </message>
     <message>
         <source>Compare the file with %1</source>
-        <translation type="unfinished"></translation>
+        <translation>قارن الملف بنظيره في %1</translation>
     </message>
     <message>
         <source>Nodes with the same role usually need the same settings.</source>
-        <translation type="unfinished"></translation>
+        <translation>تحتاج العقد ذات الدور نفسه عادةً إلى الإعدادات نفسها.</translation>
     </message>
     <message>
         <source>Unless this is intended, make it the same as in %1</source>
-        <translation type="unfinished"></translation>
+        <translation>ما لم يكن هذا مقصودًا، اجعله مطابقًا لما في %1</translation>
     </message>
     <message>
         <source>%1: a setting differs from that of %2</source>
-        <translation type="unfinished"></translation>
+        <translation>%1: يختلف إعداد عن نظيره في %2</translation>
     </message>
     <message>
         <source>%1: %2 is missing, but %3 has it</source>
-        <translation type="unfinished"></translation>
+        <translation>%1: %2 مفقود، لكنه موجود في %3</translation>
     </message>
     <message>
         <source>%1: %2 is set, but is missing on %3</source>
-        <translation type="unfinished"></translation>
+        <translation>%1: %2 معيَّن، لكنه مفقود في %3</translation>
     </message>
     <message>
         <source>%1: %2 is &quot;%3&quot;, but &quot;%4&quot; on %5</source>
-        <translation type="unfinished"></translation>
+        <translation>%1: قيمة %2 هي &quot;%3&quot;، لكنها &quot;%4&quot; على %5</translation>
     </message>
     <message>
         <source>%1: %2 has another value than on %3</source>
-        <translation type="unfinished"></translation>
+        <translation>%1: تختلف قيمة %2 عن قيمته على %3</translation>
     </message>
     <message>
         <source>Copy it from %1, or remove it there</source>
-        <translation type="unfinished"></translation>
+        <translation>انسخه من %1، أو أزله من هناك</translation>
     </message>
     <message>
         <source>%1: a deployment would change %2</source>
-        <translation type="unfinished"></translation>
+        <translation>%1: ستغيّر عملية النشر %2</translation>
     </message>
     <message>
         <source>Review the change with `das-setup diff`</source>
-        <translation type="unfinished"></translation>
+        <translation>راجع التغيير باستخدام `das-setup diff`</translation>
     </message>
     <message>
         <source>The program mvn (Maven) is not installed on this computer</source>
-        <translation type="unfinished"></translation>
+        <translation>البرنامج mvn (Maven) غير مثبت على هذا الحاسوب</translation>
     </message>
     <message>
         <source>The file is damaged, or its format is neither JKS nor PKCS12</source>
-        <translation type="unfinished"></translation>
+        <translation>الملف تالف، أو تنسيقه ليس JKS ولا PKCS12</translation>
     </message>
     <message>
         <source>The certificate of the key %1 is damaged</source>
-        <translation type="unfinished"></translation>
+        <translation>شهادة المفتاح %1 تالفة</translation>
     </message>
     <message>
         <source>The keystore cannot be read: %1</source>
-        <translation type="unfinished"></translation>
+        <translation>تتعذر قراءة مخزن المفاتيح: %1</translation>
     </message>
     <message>
         <source>A server does not start without its keystore.</source>
-        <translation type="unfinished"></translation>
+        <translation>لا يبدأ الخادم دون مخزن مفاتيحه.</translation>
     </message>
     <message>
         <source>Check the file and the keystore password</source>
-        <translation type="unfinished"></translation>
+        <translation>تحقق من الملف ومن كلمة مرور مخزن المفاتيح</translation>
     </message>
     <message>
         <source>The keystore contains no private key</source>
-        <translation type="unfinished"></translation>
+        <translation>لا يحتوي مخزن المفاتيح على مفتاح خاص</translation>
     </message>
     <message>
         <source>A server needs the private key of its certificate.</source>
-        <translation type="unfinished"></translation>
+        <translation>يحتاج الخادم إلى المفتاح الخاص لشهادته.</translation>
     </message>
     <message>
         <source>Use the keystore with which the certificate was requested</source>
-        <translation type="unfinished"></translation>
+        <translation>استخدم مخزن المفاتيح الذي طُلبت به الشهادة</translation>
     </message>
     <message>
         <source>The keystore has no key with the alias %1</source>
-        <translation type="unfinished"></translation>
+        <translation>ليس في مخزن المفاتيح مفتاح بالاسم المستعار %1</translation>
     </message>
     <message>
         <source>Spark and other parts of the server fail to start.</source>
-        <translation type="unfinished"></translation>
+        <translation>يفشل تشغيل Spark وأجزاء أخرى من الخادم.</translation>
     </message>
     <message>
         <source>Set KeyAlias in carbon.xml to one of these: %1</source>
-        <translation type="unfinished"></translation>
+        <translation>اضبط KeyAlias في carbon.xml على إحدى هذه القيم: %1</translation>
     </message>
     <message>
         <source>The keystore contains several private keys: %1</source>
-        <translation type="unfinished"></translation>
+        <translation>يحتوي مخزن المفاتيح على عدة مفاتيح خاصة: %1</translation>
     </message>
     <message>
         <source>The receivers ignore the alias, and may present any of the certificates.</source>
-        <translation type="unfinished"></translation>
+        <translation>تتجاهل المستقبِلات الاسم المستعار، وقد تقدّم أيًا من الشهادات.</translation>
     </message>
     <message>
         <source>Remove all keys but one with keytool -delete</source>
-        <translation type="unfinished"></translation>
+        <translation>أزل كل المفاتيح عدا واحد باستخدام keytool -delete</translation>
     </message>
     <message>
         <source>The key password differs from the keystore password</source>
-        <translation type="unfinished"></translation>
+        <translation>تختلف كلمة مرور المفتاح عن كلمة مرور مخزن المفاتيح</translation>
     </message>
     <message>
         <source>The Thrift receiver has one setting for both, and fails to start with &quot;Cannot recover key&quot;.</source>
-        <translation type="unfinished"></translation>
+        <translation>لمستقبِل Thrift إعداد واحد لكلتيهما، فيفشل تشغيله بالرسالة &quot;Cannot recover key&quot;.</translation>
     </message>
     <message>
         <source>Give the key the password of the keystore with keytool -keypasswd</source>
-        <translation type="unfinished"></translation>
+        <translation>عيّن للمفتاح كلمة مرور مخزن المفاتيح باستخدام keytool -keypasswd</translation>
     </message>
     <message>
         <source>Secure Vault needs an RSA key, and the keystore has none</source>
-        <translation type="unfinished"></translation>
+        <translation>يحتاج Secure Vault إلى مفتاح RSA، ولا يوجد واحد في مخزن المفاتيح</translation>
     </message>
     <message>
         <source>EC and DSA keys cannot encrypt, so ciphertool.sh fails.</source>
-        <translation type="unfinished"></translation>
+        <translation>لا تصلح مفاتيح EC وDSA للتشفير، لذا يفشل ciphertool.sh.</translation>
     </message>
     <message>
         <source>Use a keystore with an RSA key, or turn Secure Vault off</source>
-        <translation type="unfinished"></translation>
+        <translation>استخدم مخزن مفاتيح فيه مفتاح RSA، أو عطّل Secure Vault</translation>
     </message>
     <message>
         <source>The key usage of the certificate does not let Secure Vault encrypt</source>
-        <translation type="unfinished"></translation>
+        <translation>استخدام المفتاح المحدد في الشهادة لا يسمح لـ Secure Vault بالتشفير</translation>
     </message>
     <message>
         <source>ciphertool.sh fails with &quot;Wrong key usage&quot;.</source>
-        <translation type="unfinished"></translation>
+        <translation>يفشل ciphertool.sh بالرسالة &quot;Wrong key usage&quot;.</translation>
     </message>
     <message>
         <source>Request a certificate whose key usage includes dataEncipherment. Otherwise turn Secure Vault off, or set it up by hand with a separate key</source>
-        <translation type="unfinished"></translation>
+        <translation>اطلب شهادة يشمل استخدام المفتاح فيها dataEncipherment. وإلا فعطّل Secure Vault، أو أعدّه يدويًا بمفتاح منفصل</translation>
     </message>
     <message>
         <source>Cannot create a temporary folder for keytool: %1</source>
-        <translation type="unfinished"></translation>
+        <translation>يتعذر إنشاء مجلد مؤقت لـ keytool: %1</translation>
     </message>
     <message>
         <source>%1 did not finish: %2</source>
-        <translation type="unfinished"></translation>
+        <translation>لم يكتمل %1: %2</translation>
     </message>
     <message>
         <source>keytool has failed: %1</source>
-        <translation type="unfinished"></translation>
+        <translation>فشل keytool: %1</translation>
     </message>
     <message>
         <source>Java&apos;s keytool is missing on this computer. Install Java, for example the package default-jre-headless</source>
-        <translation type="unfinished"></translation>
+        <translation>أداة keytool من Java غير موجودة على هذا الحاسوب. ثبّت Java، مثل الحزمة default-jre-headless</translation>
     </message>
     <message>
         <source>The password is wrong, or the file is damaged</source>
-        <translation type="unfinished"></translation>
+        <translation>كلمة المرور خاطئة، أو الملف تالف</translation>
     </message>
     <message>
         <source>is not a regular file, so %1 cannot be saved beside it</source>
-        <translation type="unfinished"></translation>
+        <translation>ليس ملفًا عاديًا، لذا يتعذر حفظ %1 بجواره</translation>
     </message>
     <message>
         <source>Days to &amp;keep events</source>
-        <translation type="unfinished"></translation>
+        <translation>أيام الاحتفاظ بالأحداث(&amp;K)</translation>
     </message>
     <message>
         <source>Turns on purging in analytics-config.xml, which deletes older events every night. If it is not set, the nodes keep the purging settings that they have.</source>
-        <translation type="unfinished"></translation>
+        <translation>يفعّل التطهير في analytics-config.xml، فتُحذف الأحداث الأقدم كل ليلة. إن لم يُعيَّن، تحتفظ العقد بإعدادات التطهير الحالية.</translation>
     </message>
     <message>
         <source>&amp;Use InnoDB instead of MyISAM</source>
-        <translation type="unfinished"></translation>
+        <translation>استخدام InnoDB بدلًا من MyISAM(&amp;U)</translation>
     </message>
     <message>
         <source>Sets the category of the stores in analytics-config.xml. Group replication and many managed MySQL services refuse MyISAM. Existing tables stay unchanged.</source>
-        <translation type="unfinished"></translation>
+        <translation>يعيّن فئة المخازن في analytics-config.xml. يرفض النسخ المتماثل الجماعي وكثير من خدمات MySQL المُدارة محرك MyISAM. لا تتغير الجداول الموجودة.</translation>
     </message>
     <message>
         <source>&amp;Failover time</source>
-        <translation type="unfinished"></translation>
+        <translation>مهلة تجاوز الفشل(&amp;F)</translation>
     </message>
     <message>
         <source>Sets the heartbeat timeout in hazelcast.properties, in seconds. Choose more than the longest pause of Java. With 0, DAS Setup sets no time.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Pu&amp;blic name</source>
-        <translation type="unfinished"></translation>
+        <translation>يعيّن مهلة نبضات الاتصال في hazelcast.properties، بالثواني. اختر قيمة أكبر من أطول توقف مؤقت لـ Java. عند القيمة 0 لا يعيّن DAS Setup أي مهلة.</translation>
     </message>
     <message>
         <source>The host name of a load balancer in front of the dashboards. Leave it empty if dashboard users connect to the nodes directly.</source>
-        <translation type="unfinished"></translation>
+        <translation>اسم مضيف موازن الأحمال الذي أمام لوحات المعلومات. اتركه فارغًا إذا كان مستخدمو لوحات المعلومات يتصلون بالعقد مباشرة.</translation>
     </message>
     <message>
         <source>Set the administrator&apos;s pass&amp;word</source>
-        <translation type="unfinished"></translation>
+        <translation>تعيين كلمة مرور المسؤول(&amp;W)</translation>
     </message>
     <message>
         <source>Otherwise new nodes have the password of the product pack, which is admin.</source>
-        <translation type="unfinished"></translation>
+        <translation>وإلا أخذت العقد الجديدة كلمة مرور حزمة المنتج، وهي admin.</translation>
     </message>
     <message>
         <source>&amp;Keystore</source>
-        <translation type="unfinished"></translation>
+        <translation>مخزن المفاتيح(&amp;K)</translation>
     </message>
     <message>
         <source>The file with the cluster&apos;s private key. It replaces wso2carbon.jks on all nodes.</source>
-        <translation type="unfinished"></translation>
+        <translation>الملف الذي يحتوي على المفتاح الخاص للعنقود. يحل محل wso2carbon.jks على كل العقد.</translation>
     </message>
     <message>
         <source>Both databases of the plan exist</source>
-        <translation type="unfinished"></translation>
+        <translation>قاعدتا بيانات الخطة موجودتان</translation>
     </message>
     <message numerus="yes">
         <source>All %n databases of the plan exist</source>
-        <translation type="unfinished">
-            <numerusform></numerusform>
-            <numerusform></numerusform>
-            <numerusform></numerusform>
-            <numerusform></numerusform>
-            <numerusform></numerusform>
-            <numerusform></numerusform>
+        <translation>
+            <numerusform>لا قواعد بيانات في الخطة</numerusform>
+            <numerusform>قاعدة بيانات الخطة موجودة</numerusform>
+            <numerusform>قاعدتا بيانات الخطة موجودتان</numerusform>
+            <numerusform>كل قواعد بيانات الخطة (%n) موجودة</numerusform>
+            <numerusform>كل قواعد بيانات الخطة (%n) موجودة</numerusform>
+            <numerusform>كل قواعد بيانات الخطة (%n) موجودة</numerusform>
         </translation>
     </message>
     <message>
         <source>The cluster needs up to %3 connections; %1 is limited to %2</source>
-        <translation type="unfinished"></translation>
+        <translation>يحتاج العنقود إلى ما يصل إلى %3 من الاتصالات؛ وحدّ %1 هو %2</translation>
     </message>
     <message>
         <source>Use InnoDB</source>
-        <translation type="unfinished"></translation>
+        <translation>استخدام InnoDB</translation>
     </message>
     <message>
         <source>Add prepareThreshold=0</source>
-        <translation type="unfinished"></translation>
+        <translation>إضافة prepareThreshold=0</translation>
     </message>
     <message>
         <source>Enter their IP addresses under Host names (plan key &quot;hosts&quot;)</source>
-        <translation type="unfinished"></translation>
+        <translation>أدخل عناوين IP الخاصة بها ضمن أسماء المضيفات (مفتاح الخطة &quot;hosts&quot;)</translation>
     </message>
     <message>
         <source>Correct the address under Host names, or in /etc/hosts on this computer</source>
-        <translation type="unfinished"></translation>
+        <translation>صحّح العنوان ضمن أسماء المضيفات، أو في /etc/hosts على هذا الحاسوب</translation>
     </message>
     <message>
         <source>Add ignore_startup_parameters = extra_float_digits to pgbouncer.ini</source>
-        <translation type="unfinished"></translation>
+        <translation>أضف ignore_startup_parameters = extra_float_digits إلى pgbouncer.ini</translation>
     </message>
     <message>
         <source>The server settings are correct, and a test write succeeded</source>
-        <translation type="unfinished"></translation>
+        <translation>إعدادات الخادم صحيحة، ونجح اختبار الكتابة</translation>
     </message>
     <message>
         <source>The server settings are correct, but no write was tested</source>
-        <translation type="unfinished"></translation>
+        <translation>إعدادات الخادم صحيحة، لكن لم تُختبر الكتابة</translation>
     </message>
     <message>
         <source>Set the user&apos;s method to mysql_native_password or caching_sha2_password. The latter requires the plugins of MariaDB Connector/C on this computer (on Debian: libmariadb3)</source>
-        <translation type="unfinished"></translation>
+        <translation>اضبط طريقة المستخدم على mysql_native_password أو caching_sha2_password. تتطلب الأخيرة ملحقات MariaDB Connector/C على هذا الحاسوب (في Debian: libmariadb3)</translation>
     </message>
     <message>
         <source>The sign-in was not tested, because a plugin is missing on this computer</source>
-        <translation type="unfinished"></translation>
+        <translation>لم يُختبر تسجيل الدخول، لأن أحد الملحقات مفقود على هذا الحاسوب</translation>
     </message>
     <message>
         <source>Reinstall MariaDB Connector/C, or the portable download of DAS Setup. Details: %1</source>
-        <translation type="unfinished"></translation>
+        <translation>أعد تثبيت MariaDB Connector/C، أو النسخة المحمولة من DAS Setup. التفاصيل: %1</translation>
     </message>
     <message>
         <source>Let the stores use InnoDB: set eventStore/innoDb to true in the plan</source>
-        <translation type="unfinished"></translation>
+        <translation>اجعل المخازن تستخدم InnoDB: اضبط eventStore/innoDb على true في الخطة</translation>
     </message>
     <message>
         <source>Group replication refuses writes to the MyISAM tables of the stores</source>
-        <translation type="unfinished"></translation>
+        <translation>يرفض النسخ المتماثل الجماعي الكتابة في جداول MyISAM الخاصة بالمخازن</translation>
     </message>
     <message>
         <source>Galera does not replicate the MyISAM tables of the stores</source>
-        <translation type="unfinished"></translation>
+        <translation>لا ينسخ Galera جداول MyISAM الخاصة بالمخازن</translation>
     </message>
     <message>
         <source>Group replication refuses writes to these MyISAM tables: %1</source>
-        <translation type="unfinished"></translation>
+        <translation>يرفض النسخ المتماثل الجماعي الكتابة في جداول MyISAM هذه: %1</translation>
     </message>
     <message>
         <source>Run this for each of these tables: %1</source>
-        <translation type="unfinished"></translation>
+        <translation>نفّذ هذا لكل من هذه الجداول: %1</translation>
     </message>
     <message>
         <source>Group replication refuses writes to these tables without a primary key: %1</source>
-        <translation type="unfinished"></translation>
+        <translation>يرفض النسخ المتماثل الجماعي الكتابة في هذه الجداول التي بلا مفتاح أساسي: %1</translation>
     </message>
     <message>
         <source>Use a server that accepts such tables, or MySQL 8.0.23 or newer</source>
-        <translation type="unfinished"></translation>
+        <translation>استخدم خادمًا يقبل مثل هذه الجداول، أو MySQL 8.0.23 أو أحدث</translation>
     </message>
     <message>
         <source>Group replication refuses writes to tables without a primary key, which the product&apos;s script would create in %1</source>
-        <translation type="unfinished"></translation>
+        <translation>يرفض النسخ المتماثل الجماعي الكتابة في الجداول التي بلا مفتاح أساسي، والتي سينشئها البرنامج النصي للمنتج في %1</translation>
     </message>
     <message>
         <source>The server refuses tables without a primary key, which the product&apos;s script would create in %1</source>
-        <translation type="unfinished"></translation>
+        <translation>يرفض الخادم الجداول التي بلا مفتاح أساسي، والتي سينشئها البرنامج النصي للمنتج في %1</translation>
     </message>
     <message>
         <source>Let DAS Setup create the tables with invisible keys: das-setup databases PLAN --create --tables</source>
-        <translation type="unfinished"></translation>
+        <translation>دع DAS Setup ينشئ الجداول بمفاتيح غير مرئية: das-setup databases PLAN --create --tables</translation>
     </message>
     <message>
         <source>binlog_format is STATEMENT, so the server refuses writes at the isolation level READ COMMITTED, and the nodes cannot start</source>
-        <translation type="unfinished"></translation>
+        <translation>قيمة binlog_format هي STATEMENT، لذا يرفض الخادم الكتابة عند مستوى العزل READ COMMITTED، ويتعذر تشغيل العقد</translation>
     </message>
     <message>
         <source>Set binlog_format to ROW or MIXED in my.cnf, and restart the server</source>
-        <translation type="unfinished"></translation>
+        <translation>اضبط binlog_format على ROW أو MIXED في my.cnf، وأعد تشغيل الخادم</translation>
     </message>
     <message>
         <source>A test write failed: %1</source>
-        <translation type="unfinished"></translation>
+        <translation>فشل اختبار الكتابة: %1</translation>
     </message>
     <message>
         <source>The server belongs to a Galera cluster, but some tables have no primary key</source>
-        <translation type="unfinished"></translation>
+        <translation>ينتمي الخادم إلى عنقود Galera، لكن بعض الجداول بلا مفتاح أساسي</translation>
     </message>
     <message>
         <source>Install the Qt SQL driver QPSQL (on Debian: libqt6sql6-psql), and try again</source>
-        <translation type="unfinished"></translation>
+        <translation>ثبّت برنامج تشغيل Qt SQL المسمى QPSQL (في Debian: libqt6sql6-psql)، وحاول مرة أخرى</translation>
     </message>
     <message>
         <source>PostgreSQL %1 is supported, and a test write succeeded</source>
-        <translation type="unfinished"></translation>
+        <translation>PostgreSQL %1 مدعوم، ونجح اختبار الكتابة</translation>
     </message>
     <message>
         <source>PostgreSQL %1 is supported, but no write was tested</source>
-        <translation type="unfinished"></translation>
+        <translation>PostgreSQL %1 مدعوم، لكن لم تُختبر الكتابة</translation>
     </message>
     <message>
         <source>If the database has a publication, create the tables first. Then run ALTER TABLE ... REPLICA IDENTITY FULL for each table without a primary key</source>
-        <translation type="unfinished"></translation>
+        <translation>إذا كان لقاعدة البيانات منشور (publication)، فأنشئ الجداول أولًا. ثم نفّذ ALTER TABLE ... REPLICA IDENTITY FULL لكل جدول بلا مفتاح أساسي</translation>
     </message>
     <message>
         <source>The pooler %2 has no entry for the database: %3</source>
-        <translation type="unfinished"></translation>
+        <translation>ليس في مجمّع الاتصالات %2 إدخال لقاعدة البيانات: %3</translation>
     </message>
     <message>
         <source>Add the databases of the plan to pgbouncer.ini</source>
-        <translation type="unfinished"></translation>
+        <translation>أضف قواعد بيانات الخطة إلى pgbouncer.ini</translation>
     </message>
     <message>
         <source>A pooler such as PgBouncer shares each server connection and its prepared statements among clients, so the nodes would lose events</source>
-        <translation type="unfinished"></translation>
+        <translation>يشارك مجمّع اتصالات مثل PgBouncer كل اتصال بالخادم وعباراته المحضَّرة بين العملاء، لذا ستفقد العقد أحداثًا</translation>
     </message>
     <message>
         <source>Add prepareThreshold=0 to the URL parameters, or set pool_mode to session</source>
-        <translation type="unfinished"></translation>
+        <translation>أضف prepareThreshold=0 إلى معاملات URL، أو اضبط pool_mode على session</translation>
     </message>
     <message>
         <source>The test transactions did not finish in time</source>
-        <translation type="unfinished"></translation>
+        <translation>لم تنتهِ معاملات الاختبار (transactions) في الوقت المحدد</translation>
     </message>
     <message>
         <source>A test transaction in %1 failed: %2</source>
-        <translation type="unfinished"></translation>
+        <translation>فشلت معاملة اختبار في %1: %2</translation>
     </message>
     <message>
         <source>The pooler refuses connections whose JDBC URL contains currentSchema</source>
-        <translation type="unfinished"></translation>
+        <translation>يرفض مجمّع الاتصالات أي اتصال يحتوي عنوان JDBC URL الخاص به على currentSchema</translation>
     </message>
     <message>
         <source>Remove the schema from the plan, and make it the default instead: ALTER ROLE ... IN DATABASE ... SET search_path = ...</source>
-        <translation type="unfinished"></translation>
+        <translation>أزل المخطط من الخطة، واجعله الافتراضي بدلًا من ذلك: ALTER ROLE ... IN DATABASE ... SET search_path = ...</translation>
     </message>
     <message>
         <source>The pooler refuses the parameter extra_float_digits, which drivers before 42.7.5 send when they connect</source>
-        <translation type="unfinished"></translation>
+        <translation>يرفض مجمّع الاتصالات المعامل extra_float_digits، الذي ترسله برامج التشغيل الأقدم من 42.7.5 عند الاتصال</translation>
     </message>
     <message>
         <source>Check the spelling, or enter its IP address under Host names (plan key &quot;hosts&quot;)</source>
-        <translation type="unfinished"></translation>
+        <translation>تحقق من الإملاء، أو أدخل عنوان IP الخاص به ضمن أسماء المضيفات (مفتاح الخطة &quot;hosts&quot;)</translation>
     </message>
     <message>
         <source>Install FreeTDS and the Qt SQL driver QODBC (on Debian: tdsodbc and libqt6sql6-odbc). The portable download cannot use them, and signs in only with Java and the JDBC driver of the plan</source>
-        <translation type="unfinished"></translation>
+        <translation>ثبّت FreeTDS وبرنامج تشغيل Qt SQL المسمى QODBC (في Debian: tdsodbc وlibqt6sql6-odbc). لا تستطيع النسخة المحمولة استخدامهما، ولا تسجّل الدخول إلا باستخدام Java وبرنامج تشغيل JDBC الموجود في الخطة</translation>
     </message>
     <message>
         <source>Load balancer</source>
-        <translation type="unfinished"></translation>
+        <translation>موازن الأحمال</translation>
     </message>
     <message>
         <source>Fewer than two nodes with the role %1 are well-known members</source>
-        <translation type="unfinished"></translation>
+        <translation>أقل من عقدتين بالدور %1 ضمن الأعضاء المعروفين (well-known)</translation>
     </message>
     <message>
         <source>No node has the role %1</source>
-        <translation type="unfinished"></translation>
+        <translation>لا توجد عقدة بالدور %1</translation>
     </message>
     <message>
         <source>Enter the host name of the load balancer</source>
-        <translation type="unfinished"></translation>
+        <translation>أدخل اسم مضيف موازن الأحمال</translation>
     </message>
     <message>
         <source>&quot;%1&quot; is not a valid public name</source>
-        <translation type="unfinished"></translation>
+        <translation>&quot;%1&quot; ليس اسمًا عامًا صالحًا</translation>
     </message>
     <message>
         <source>It is the name that dashboard users enter, without https:// and without a port. The load balancer must listen on port 443.</source>
-        <translation type="unfinished"></translation>
+        <translation>هو الاسم الذي يُدخله مستخدمو لوحات المعلومات، دون https:// ودون منفذ. يجب أن يستمع موازن الأحمال على المنفذ 443.</translation>
     </message>
     <message>
         <source>The public name %1 leads to the node %2</source>
-        <translation type="unfinished"></translation>
+        <translation>يؤدي الاسم العام %1 إلى العقدة %2</translation>
     </message>
     <message>
         <source>This works only if the load balancer runs on the host of that node.</source>
-        <translation type="unfinished"></translation>
+        <translation>لا ينجح هذا إلا إذا كان موازن الأحمال يعمل على مضيف تلك العقدة.</translation>
     </message>
     <message>
         <source>Use the name and address of the load balancer</source>
-        <translation type="unfinished"></translation>
+        <translation>استخدم اسم موازن الأحمال وعنوانه</translation>
     </message>
     <message>
         <source>Fail over after %1 seconds</source>
-        <translation type="unfinished"></translation>
+        <translation>اجعل مهلة تجاوز الفشل %1 ث</translation>
     </message>
     <message>
         <source>The failover time is not a number of seconds</source>
-        <translation type="unfinished"></translation>
+        <translation>مهلة تجاوز الفشل ليست عددًا من الثواني</translation>
     </message>
     <message>
         <source>No failover time is set, and the default is ten minutes</source>
-        <translation type="unfinished"></translation>
+        <translation>لم تُعيَّن مهلة تجاوز الفشل، والافتراضية عشر دقائق</translation>
     </message>
     <message>
         <source>A failover takes ten minutes or more</source>
-        <translation type="unfinished"></translation>
+        <translation>يستغرق تجاوز الفشل عشر دقائق أو أكثر</translation>
     </message>
     <message>
         <source>If the host of the active receiver fails, no events are stored for that long.</source>
-        <translation type="unfinished"></translation>
+        <translation>إذا تعطل مضيف المستقبِل النشط، فلن تُخزَّن أحداث طوال تلك المدة.</translation>
     </message>
     <message>
         <source>The failover time is very short</source>
-        <translation type="unfinished"></translation>
+        <translation>مهلة تجاوز الفشل قصيرة جدًا</translation>
     </message>
     <message>
         <source>A pause of Java that is longer than this time splits the cluster.</source>
-        <translation type="unfinished"></translation>
+        <translation>أي توقف مؤقت لـ Java أطول من هذه المهلة يقسم العنقود.</translation>
     </message>
     <message>
         <source>%1. Then run `das-setup keys`</source>
-        <translation type="unfinished"></translation>
+        <translation>%1. ثم شغّل `das-setup keys`</translation>
     </message>
     <message>
         <source>Run `das-setup keys` to create a key pair for this cluster</source>
-        <translation type="unfinished"></translation>
+        <translation>شغّل `das-setup keys` لإنشاء زوج مفاتيح لهذا العنقود</translation>
     </message>
     <message>
         <source>Anyone with a product pack could decrypt the traffic or impersonate a server.</source>
-        <translation type="unfinished"></translation>
+        <translation>يستطيع أي شخص لديه حزمة منتج فك تشفير حركة البيانات أو انتحال هوية خادم.</translation>
     </message>
     <message>
         <source>The keystore is in the PKCS12 format, which older versions of Java reject</source>
-        <translation type="unfinished"></translation>
+        <translation>مخزن المفاتيح بتنسيق PKCS12، الذي ترفضه إصدارات Java الأقدم</translation>
     </message>
     <message>
         <source>Java 8u192 reports &quot;Invalid keystore format&quot; for the files of current tools. DAS Setup also cannot read the certificate of a running node.</source>
-        <translation type="unfinished"></translation>
+        <translation>تعرض Java 8u192 الرسالة &quot;Invalid keystore format&quot; مع ملفات الأدوات الحديثة. كما لا يستطيع DAS Setup قراءة شهادة عقدة قيد التشغيل.</translation>
     </message>
     <message>
         <source>With this keystore in the plan, run `das-setup keys` to convert it to JKS</source>
-        <translation type="unfinished"></translation>
+        <translation>مع وجود مخزن المفاتيح هذا في الخطة، شغّل `das-setup keys` لتحويله إلى JKS</translation>
     </message>
     <message>
         <source>The certificate has expired on %1</source>
-        <translation type="unfinished"></translation>
+        <translation>انتهت صلاحية الشهادة في %1</translation>
     </message>
     <message>
         <source>The certificate expires on %1</source>
-        <translation type="unfinished"></translation>
+        <translation>تنتهي صلاحية الشهادة في %1</translation>
     </message>
     <message>
         <source>Browsers warn about an expired certificate, and clients that trust only its issuer cannot send events.</source>
-        <translation type="unfinished"></translation>
+        <translation>تحذّر المتصفحات من الشهادة المنتهية، ولا يستطيع العملاء الذين يثقون بجهة إصدارها فقط إرسال الأحداث.</translation>
     </message>
     <message>
         <source>The certificate lacks these names: %1</source>
-        <translation type="unfinished"></translation>
+        <translation>تنقص الشهادة هذه الأسماء: %1</translation>
     </message>
     <message>
         <source>HTTPS clients refuse a server whose certificate lacks its name. Dashboards stay empty without the name by which the server calls itself.</source>
-        <translation type="unfinished"></translation>
+        <translation>يرفض عملاء HTTPS الخادم الذي لا تتضمن شهادته اسمه. وتبقى لوحات المعلومات فارغة من دون الاسم الذي يستدعي به الخادم نفسه.</translation>
     </message>
     <message>
         <source>The password of the key is not tested</source>
-        <translation type="unfinished"></translation>
+        <translation>لم تُختبر كلمة مرور المفتاح</translation>
     </message>
     <message>
         <source>The contents of the keystore are not checked</source>
-        <translation type="unfinished"></translation>
+        <translation>لم تُفحص محتويات مخزن المفاتيح</translation>
     </message>
     <message>
         <source>This needs the keystore password and Java&apos;s keytool.</source>
-        <translation type="unfinished"></translation>
+        <translation>يتطلب ذلك كلمة مرور مخزن المفاتيح وأداة keytool من Java.</translation>
     </message>
     <message>
         <source>Enter the keystore password, which is called %1 in a secrets file</source>
-        <translation type="unfinished"></translation>
+        <translation>أدخل كلمة مرور مخزن المفاتيح، واسمها %1 في ملف الأسرار</translation>
     </message>
     <message>
         <source>%1 (on %2)</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 (على %2)</translation>
     </message>
     <message>
         <source>Its password is in Secure Vault, or has stayed on the node.</source>
-        <translation type="unfinished"></translation>
+        <translation>كلمة مروره في Secure Vault، أو بقيت على العقدة.</translation>
     </message>
     <message>
         <source>Read its expiry date on the node with keytool -list -v</source>
-        <translation type="unfinished"></translation>
+        <translation>اقرأ تاريخ انتهاء الصلاحية على العقدة باستخدام keytool -list -v</translation>
     </message>
     <message>
         <source>These files name another keystore than carbon.xml: %1</source>
-        <translation type="unfinished"></translation>
+        <translation>تذكر هذه الملفات مخزن مفاتيح غير المذكور في carbon.xml: %1</translation>
     </message>
     <message>
         <source>HTTPS or the receivers present the certificate of that keystore, which may be WSO2&apos;s default one.</source>
-        <translation type="unfinished"></translation>
+        <translation>يقدّم HTTPS أو المستقبِلات شهادة مخزن المفاتيح ذاك، وقد تكون شهادة WSO2 الافتراضية.</translation>
     </message>
     <message>
         <source>Enter your keystore in the plan, so that all files name it</source>
-        <translation type="unfinished"></translation>
+        <translation>أدخل مخزن مفاتيحك في الخطة، كي تذكره كل الملفات</translation>
     </message>
     <message>
         <source>The truststore lacks the server&apos;s own certificate</source>
-        <translation type="unfinished"></translation>
+        <translation>لا يحتوي مخزن الثقة على شهادة الخادم نفسه</translation>
     </message>
     <message>
         <source>The server refuses TLS connections to itself and to the other nodes.</source>
-        <translation type="unfinished"></translation>
+        <translation>يرفض الخادم اتصالات TLS بنفسه وبالعقد الأخرى.</translation>
     </message>
     <message>
         <source>Enter your keystore in the plan, or import its certificate with keytool -importcert</source>
-        <translation type="unfinished"></translation>
+        <translation>أدخل مخزن مفاتيحك في الخطة، أو استورد شهادته باستخدام keytool -importcert</translation>
     </message>
     <message>
         <source>The nodes will have WSO2&apos;s default private key</source>
-        <translation type="unfinished"></translation>
+        <translation>ستستخدم العقد مفتاح WSO2 الخاص الافتراضي</translation>
     </message>
     <message>
         <source>Remove this keystore from the plan, and create a key pair</source>
-        <translation type="unfinished"></translation>
+        <translation>أزل مخزن المفاتيح هذا من الخطة، وأنشئ زوج مفاتيح</translation>
     </message>
     <message>
         <source>The server still has WSO2&apos;s default private key</source>
-        <translation type="unfinished"></translation>
+        <translation>لا يزال الخادم يستخدم مفتاح WSO2 الخاص الافتراضي</translation>
     </message>
     <message>
         <source>The keystore still has the default password, wso2carbon</source>
-        <translation type="unfinished"></translation>
+        <translation>لا يزال مخزن المفاتيح يستخدم كلمة المرور الافتراضية، wso2carbon</translation>
     </message>
     <message>
         <source>Use %1 as the public name of a load balancer</source>
-        <translation type="unfinished"></translation>
+        <translation>استخدم %1 اسمًا عامًا لموازن أحمال</translation>
     </message>
     <message>
         <source>DAS Setup leaves this name out of the hosts files.</source>
-        <translation type="unfinished"></translation>
+        <translation>يستبعد DAS Setup هذا الاسم من ملفات hosts.</translation>
     </message>
     <message>
         <source>Keep it if it is the name of a load balancer. Otherwise enter the node&apos;s own name</source>
-        <translation type="unfinished"></translation>
+        <translation>أبقِه إن كان اسم موازن أحمال. وإلا فأدخل اسم العقدة نفسها</translation>
     </message>
     <message>
         <source>Purging is off, so the event store grows without limit</source>
-        <translation type="unfinished"></translation>
+        <translation>التطهير معطّل، لذا ينمو مخزن الأحداث بلا حدود</translation>
     </message>
     <message>
         <source>Turn it on early, because purging a very large table can hang.</source>
-        <translation type="unfinished"></translation>
+        <translation>فعّله مبكرًا، لأن تطهير جدول ضخم قد يعلق.</translation>
     </message>
     <message>
         <source>Enter the number of days to keep events</source>
-        <translation type="unfinished"></translation>
+        <translation>أدخل عدد أيام الاحتفاظ بالأحداث</translation>
     </message>
     <message>
         <source>Without them, nothing is synchronized. These files are missing: %1.</source>
-        <translation type="unfinished"></translation>
+        <translation>من دونها لا تتم مزامنة أي شيء. هذه الملفات مفقودة: %1.</translation>
     </message>
     <message numerus="yes">
         <source>%1 and %2 both open %3 and %n more ports</source>
-        <translation type="unfinished">
-            <numerusform></numerusform>
-            <numerusform></numerusform>
-            <numerusform></numerusform>
-            <numerusform></numerusform>
-            <numerusform></numerusform>
-            <numerusform></numerusform>
+        <translation>
+            <numerusform>تفتح كل من %1 و%2 المنفذ %3</numerusform>
+            <numerusform>تفتح كل من %1 و%2 المنفذ %3 ومنفذًا آخر</numerusform>
+            <numerusform>تفتح كل من %1 و%2 المنفذ %3 ومنفذين آخرين</numerusform>
+            <numerusform>تفتح كل من %1 و%2 المنفذ %3 و%n منافذ أخرى</numerusform>
+            <numerusform>تفتح كل من %1 و%2 المنفذ %3 و%n منفذًا آخر</numerusform>
+            <numerusform>تفتح كل من %1 و%2 المنفذ %3 و%n منفذ آخر</numerusform>
         </translation>
     </message>
     <message>
         <source>Set security/ownAdminLogin, so that a password is generated</source>
-        <translation type="unfinished"></translation>
+        <translation>عيّن security/ownAdminLogin، كي تُولَّد كلمة مرور</translation>
     </message>
     <message>
         <source>The plan keeps the default administrator password, admin</source>
-        <translation type="unfinished"></translation>
+        <translation>تُبقي الخطة على كلمة مرور المسؤول الافتراضية، admin</translation>
     </message>
     <message>
         <source>Anyone can sign in to the management console, unless you supply admin.password with every deployment.</source>
-        <translation type="unfinished"></translation>
+        <translation>يستطيع أي شخص تسجيل الدخول إلى وحدة تحكم الإدارة، ما لم تقدّم admin.password مع كل عملية نشر.</translation>
     </message>
     <message>
         <source>user-mgt.xml contains the default administrator password, admin, on %1</source>
-        <translation type="unfinished"></translation>
+        <translation>يحتوي user-mgt.xml على كلمة مرور المسؤول الافتراضية، admin، على %1</translation>
     </message>
     <message>
         <source>Anyone can sign in with it, unless it was changed after the first start.</source>
-        <translation type="unfinished"></translation>
+        <translation>يستطيع أي شخص تسجيل الدخول بها، ما لم تكن قد غُيّرت بعد أول تشغيل.</translation>
     </message>
     <message>
         <source>Change it in the management console, under Configure, Users and Roles, Change My Password</source>
-        <translation type="unfinished"></translation>
+        <translation>غيّرها في وحدة تحكم الإدارة، من Configure ثم Users and Roles ثم Change My Password</translation>
     </message>
     <message>
         <source>Add it under Host names. For an HA nameservice, enter the active NameNode as hdfs://host:port</source>
-        <translation type="unfinished"></translation>
+        <translation>أضفه ضمن أسماء المضيفات. في حالة خدمة أسماء HA، أدخل NameNode النشط بالصيغة hdfs://host:port</translation>
     </message>
     <message>
         <source>A line under Host names has no name</source>
-        <translation type="unfinished"></translation>
+        <translation>أحد الأسطر ضمن أسماء المضيفات بلا اسم</translation>
     </message>
     <message>
         <source>%1 is listed twice under Host names</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 مدرج مرتين ضمن أسماء المضيفات</translation>
     </message>
     <message>
         <source>%1 is not a valid number of days</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 ليس عدد أيام صالحًا</translation>
     </message>
     <message>
         <source>The servers would delete all events.</source>
-        <translation type="unfinished"></translation>
+        <translation>ستحذف الخوادم كل الأحداث.</translation>
     </message>
     <message>
         <source>Events may be deleted before they are summarized</source>
-        <translation type="unfinished"></translation>
+        <translation>قد تُحذف الأحداث قبل تلخيصها</translation>
     </message>
     <message>
         <source>With one day, the purge at midnight deletes all events of the day that has just ended.</source>
-        <translation type="unfinished"></translation>
+        <translation>مع يوم واحد، يحذف التطهير عند منتصف الليل كل أحداث اليوم الذي انتهى للتو.</translation>
     </message>
     <message>
         <source>Keep events for two days</source>
-        <translation type="unfinished"></translation>
+        <translation>احتفظ بالأحداث يومين</translation>
     </message>
     <message>
         <source>Purging also deletes the old results of your Spark scripts</source>
-        <translation type="unfinished"></translation>
+        <translation>يحذف التطهير أيضًا النتائج القديمة لبرامج Spark النصية لديك</translation>
     </message>
     <message>
         <source>It applies to all tables, unless analytics-config.xml lists others.</source>
-        <translation type="unfinished"></translation>
+        <translation>يسري على كل الجداول، ما لم يسرد analytics-config.xml غير ذلك.</translation>
     </message>
     <message>
         <source>To keep the results, list only the tables of events under purge-include-tables in analytics-config.xml</source>
-        <translation type="unfinished"></translation>
+        <translation>للاحتفاظ بالنتائج، أدرج جداول الأحداث فقط ضمن purge-include-tables في analytics-config.xml</translation>
     </message>
     <message>
         <source>The committing node needs a user with write access.</source>
-        <translation type="unfinished"></translation>
+        <translation>تحتاج عقدة الإيداع إلى مستخدم له حق الكتابة.</translation>
     </message>
     <message>
         <source>Choose the committing node</source>
-        <translation type="unfinished"></translation>
+        <translation>اختر عقدة الإيداع</translation>
     </message>
     <message>
         <source>Make %1 the committing node</source>
-        <translation type="unfinished"></translation>
+        <translation>اجعل %1 عقدة الإيداع</translation>
     </message>
     <message>
         <source>This receiver no longer passes its events to %1. While it is the standby, those events are lost</source>
-        <translation type="unfinished"></translation>
+        <translation>لم يعد هذا المستقبِل يمرر أحداثه إلى %1. وما دام هو الاحتياطي، تُفقد تلك الأحداث</translation>
     </message>
     <message>
         <source>Start or restart any node. The receivers connect again when a node joins the cluster</source>
-        <translation type="unfinished"></translation>
+        <translation>شغّل أي عقدة أو أعد تشغيلها. تعاود المستقبِلات الاتصال عندما تنضم عقدة إلى العنقود</translation>
     </message>
     <message>
         <source>%1 would lack the user stores of %2 (%3). Choose the node whose settings it takes (&quot;like&quot;)</source>
-        <translation type="unfinished"></translation>
+        <translation>ستنقص %1 مخازن مستخدمي %2 (%3). اختر العقدة التي تأخذ إعداداتها (&quot;like&quot;)</translation>
     </message>
     <message>
         <source>An authority has issued this certificate. Request a new one for the same key with keytool -certreq, and import it with keytool -importcert</source>
-        <translation type="unfinished"></translation>
+        <translation>أصدر هذه الشهادة مرجع مصدق. اطلب شهادة جديدة للمفتاح نفسه باستخدام keytool -certreq، واستوردها باستخدام keytool -importcert</translation>
     </message>
     <message>
         <source>Renew it with the same key: with the keystore in the plan, run `das-setup keys --renew` and deploy</source>
-        <translation type="unfinished"></translation>
+        <translation>جدّدها بالمفتاح نفسه: مع وجود مخزن المفاتيح في الخطة، شغّل `das-setup keys --renew` ثم انشر</translation>
     </message>
     <message>
         <source>Request a new certificate with the same key, using keytool -certreq</source>
-        <translation type="unfinished"></translation>
+        <translation>اطلب شهادة جديدة بالمفتاح نفسه، باستخدام keytool -certreq</translation>
     </message>
     <message>
         <source>Create tables...</source>
-        <translation type="unfinished"></translation>
+        <translation>إنشاء الجداول...</translation>
     </message>
     <message>
         <source>administrator</source>
-        <translation type="unfinished"></translation>
+        <translation>المسؤول</translation>
     </message>
     <message numerus="yes">
         <source>%n nodes will move to new folders</source>
-        <translation type="unfinished">
-            <numerusform></numerusform>
-            <numerusform></numerusform>
-            <numerusform></numerusform>
-            <numerusform></numerusform>
-            <numerusform></numerusform>
-            <numerusform></numerusform>
+        <translation>
+            <numerusform>لن تنتقل أي عقدة إلى مجلد جديد</numerusform>
+            <numerusform>ستنتقل عقدة واحدة إلى مجلد جديد</numerusform>
+            <numerusform>ستنتقل عقدتان إلى مجلدين جديدين</numerusform>
+            <numerusform>ستنتقل %n عقد إلى مجلدات جديدة</numerusform>
+            <numerusform>ستنتقل %n عقدة إلى مجلدات جديدة</numerusform>
+            <numerusform>ستنتقل %n عقدة إلى مجلدات جديدة</numerusform>
         </translation>
     </message>
     <message>
         <source>The server of a node stops while it moves, one node at a time.</source>
-        <translation type="unfinished"></translation>
+        <translation>يتوقف خادم العقدة أثناء نقلها، وتُنقل العقد واحدة تلو الأخرى.</translation>
     </message>
     <message>
         <source>A pooler such as PgBouncer shares prepared statements among clients, so events are lost</source>
-        <translation type="unfinished"></translation>
+        <translation>يشارك مجمّع اتصالات مثل PgBouncer العبارات المحضَّرة بين العملاء، لذا تُفقد أحداث</translation>
     </message>
     <message>
         <source>Add the URL parameter prepareThreshold=0, then deploy</source>
-        <translation type="unfinished"></translation>
+        <translation>أضف معامل URL التالي: prepareThreshold=0، ثم انشر</translation>
     </message>
     <message>
         <source>Drop the database, then run das-setup databases --create --tables, which adds the keys</source>
-        <translation type="unfinished"></translation>
+        <translation>احذف قاعدة البيانات، ثم شغّل das-setup databases --create --tables، فهو يضيف المفاتيح</translation>
     </message>
     <message>
         <source>MySQL refuses the server&apos;s writes, because its binlog_format is STATEMENT</source>
-        <translation type="unfinished"></translation>
+        <translation>يرفض MySQL عمليات الكتابة من الخادم، لأن قيمة binlog_format فيه هي STATEMENT</translation>
     </message>
     <message>
         <source>MySQL&apos;s group replication refuses writes to MyISAM tables and to tables without a primary key</source>
-        <translation type="unfinished"></translation>
+        <translation>يرفض النسخ المتماثل الجماعي في MySQL الكتابة في جداول MyISAM وفي الجداول التي بلا مفتاح أساسي</translation>
     </message>
     <message>
         <source>PgBouncer refuses a parameter that the JDBC driver sends when it connects</source>
-        <translation type="unfinished"></translation>
+        <translation>يرفض PgBouncer معاملًا يرسله برنامج تشغيل JDBC عند الاتصال</translation>
     </message>
     <message>
         <source>Run das-setup test, which names the setting that is needed</source>
-        <translation type="unfinished"></translation>
+        <translation>شغّل das-setup test، فهو يحدد الإعداد المطلوب</translation>
     </message>
     <message>
         <source>Run das-setup test, which names the tables and the statement that corrects them</source>
-        <translation type="unfinished"></translation>
+        <translation>شغّل das-setup test، فهو يحدد الجداول والعبارة التي تصححها</translation>
     </message>
     <message>
         <source>Set binlog_format to ROW or MIXED in my.cnf. Restart MySQL, then the server</source>
-        <translation type="unfinished"></translation>
+        <translation>اضبط binlog_format على ROW أو MIXED في my.cnf. أعد تشغيل MySQL، ثم الخادم</translation>
     </message>
     <message>
         <source>Set eventStore/innoDb to true in the plan, then deploy</source>
-        <translation type="unfinished"></translation>
+        <translation>اضبط eventStore/innoDb على true في الخطة، ثم انشر</translation>
     </message>
     <message>
         <source>The database server refuses tables without a primary key</source>
-        <translation type="unfinished"></translation>
+        <translation>يرفض خادم قاعدة البيانات الجداول التي بلا مفتاح أساسي</translation>
     </message>
     <message>
         <source>The database server refuses the MyISAM tables of a record store</source>
-        <translation type="unfinished"></translation>
+        <translation>يرفض خادم قاعدة البيانات جداول MyISAM لأحد مخازن سجلات البيانات</translation>
+    </message>
+    <message>
+        <source>deploys over SSH and starts the nodes</source>
+        <translation>ينشر عبر SSH ويشغّل العقد</translation>
+    </message>
+    <message>
+        <source>shows whether the cluster works</source>
+        <translation>يعرض ما إذا كان العنقود يعمل</translation>
+    </message>
+    <message>
+        <source>Renewed the certificate. The key is the same, so Secure Vault keeps working.</source>
+        <translation>جُدّدت الشهادة. لم يتغير المفتاح، لذا يواصل Secure Vault عمله.</translation>
+    </message>
+    <message>
+        <source>WSO2&apos;s publishers that trust the previous certificate also accept this one.</source>
+        <translation>ناشرو WSO2 الذين يثقون بالشهادة السابقة يقبلون هذه الشهادة أيضًا.</translation>
+    </message>
+    <message>
+        <source>Publishers must import the new certificate before you deploy it.</source>
+        <translation>يجب أن يستورد الناشرون الشهادة الجديدة قبل أن تنشرها.</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n targets</source>
+        <translation>
+            <numerusform>لا أهداف</numerusform>
+            <numerusform>هدف واحد</numerusform>
+            <numerusform>هدفان</numerusform>
+            <numerusform>%n أهداف</numerusform>
+            <numerusform>%n هدفًا</numerusform>
+            <numerusform>%n هدف</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>%1 is in Secure Vault as %2. Turn Secure Vault on, run `das-setup undo --force`, or remove svns:secretAlias</source>
+        <translation>%1 في Secure Vault باسم %2. فعّل Secure Vault، أو شغّل `das-setup undo --force`، أو أزل svns:secretAlias</translation>
+    </message>
+    <message>
+        <source>Enter one of these URLs as the receiver URL in your event publisher. Also enter the name and password of a user who exists on the nodes.</source>
+        <translation>أدخل أحد عناوين URL هذه بوصفه عنوان المستقبِل في ناشر الأحداث لديك. وأدخل أيضًا اسم مستخدم موجود على العقد وكلمة مروره.</translation>
+    </message>
+    <message>
+        <source>On every ESB node, replace this property in MessageFlowConfigurationPublisher.xml and MessageFlowStatisticsPublisher.xml. Both are in repository/deployment/server/eventpublishers. In both files, also enter a user who exists on the analytics nodes.</source>
+        <translation>على كل عقدة ESB، استبدل هذه الخاصية في MessageFlowConfigurationPublisher.xml وMessageFlowStatisticsPublisher.xml. كلاهما في repository/deployment/server/eventpublishers. وأدخل في الملفين أيضًا مستخدمًا موجودًا على عقد التحليلات.</translation>
+    </message>
+    <message>
+        <source>On every Identity Server node, replace this property in IsAnalytics-Publisher-wso2event-AuthenticationData.xml and IsAnalytics-Publisher-wso2event-SessionData.xml. Both are in repository/deployment/server/eventpublishers. In both files, also enter a user who exists on the analytics nodes.</source>
+        <translation>على كل عقدة Identity Server، استبدل هذه الخاصية في IsAnalytics-Publisher-wso2event-AuthenticationData.xml وIsAnalytics-Publisher-wso2event-SessionData.xml. كلاهما في repository/deployment/server/eventpublishers. وأدخل في الملفين أيضًا مستخدمًا موجودًا على عقد التحليلات.</translation>
+    </message>
+    <message>
+        <source>Keep all addresses in one pair of braces, because with two pairs every event is counted twice. Send events only to receivers. Other nodes acknowledge events too, but then discard them.</source>
+        <translation>أبقِ كل العناوين داخل زوج واحد من الأقواس المعقوفة، فمع زوجين يُحتسب كل حدث مرتين. أرسل الأحداث إلى المستقبِلات فقط. تقرّ العقد الأخرى باستلام الأحداث أيضًا، لكنها تهملها بعد ذلك.</translation>
+    </message>
+    <message>
+        <source>This publishes the dashboards, but not the management console. The dashboard nodes also connect to %1, so they must resolve that name to the load balancer and trust its certificate. Their management consoles redirect to port 443, so allow the IP addresses of your administrators where the comment in the configuration shows it.</source>
+        <translation>يتيح هذا الوصول إلى لوحات المعلومات، دون وحدة تحكم الإدارة. تتصل عقد لوحات المعلومات أيضًا بـ %1، لذا يجب أن تحلّ هذا الاسم إلى عنوان موازن الأحمال وأن تثق بشهادته. تعيد وحدات تحكم الإدارة فيها التوجيه إلى المنفذ 443، فاسمح بعناوين IP الخاصة بالمسؤولين لديك في الموضع الذي يبيّنه التعليق في التكوين.</translation>
+    </message>
+    <message>
+        <source>Alternative: load balance the dashboards with HAProxy</source>
+        <translation>بديل: موازنة أحمال لوحات المعلومات باستخدام HAProxy</translation>
+    </message>
+    <message>
+        <source>%1 or %2</source>
+        <extracomment>%1 is one or more allowed values, and %2 is the last one.</extracomment>
+        <translation>%1 أو %2</translation>
+    </message>
+    <message>
+        <source>P&amp;ublic name</source>
+        <translation>الاسم العام(&amp;U)</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n region servers are running</source>
+        <translation>
+            <numerusform>لا يعمل أي خادم مناطق</numerusform>
+            <numerusform>يعمل خادم مناطق واحد</numerusform>
+            <numerusform>يعمل خادما مناطق</numerusform>
+            <numerusform>تعمل %n خوادم مناطق</numerusform>
+            <numerusform>يعمل %n خادم مناطق</numerusform>
+            <numerusform>يعمل %n خادم مناطق</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Not tested: the URL is missing or invalid</source>
+        <translation>لم يُختبر: عنوان URL مفقود أو غير صالح</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n hints</source>
+        <translation>
+            <numerusform>لا تلميحات</numerusform>
+            <numerusform>تلميح واحد</numerusform>
+            <numerusform>تلميحان</numerusform>
+            <numerusform>%n تلميحات</numerusform>
+            <numerusform>%n تلميحًا</numerusform>
+            <numerusform>%n تلميح</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n databases</source>
+        <translation>
+            <numerusform>لا قواعد بيانات</numerusform>
+            <numerusform>قاعدة بيانات واحدة</numerusform>
+            <numerusform>قاعدتا بيانات</numerusform>
+            <numerusform>%n قواعد بيانات</numerusform>
+            <numerusform>%n قاعدة بيانات</numerusform>
+            <numerusform>%n قاعدة بيانات</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>An earlier deployment was interrupted. Restore it first: choose &quot;Into DAS_HOME folders&quot; on the other tab</source>
+        <translation>انقطعت عملية نشر سابقة. استعدها أولًا: اختر &quot;في مجلدات DAS_HOME&quot; في علامة التبويب الأخرى</translation>
     </message>
 </context>
 <context>
@@ -9911,7 +9768,7 @@
     </message>
     <message>
         <source>Files to restore</source>
-        <translation>ملفات للاستعادة</translation>
+        <translation>الملفات المراد استعادتها</translation>
     </message>
     <message>
         <source>Files</source>
@@ -9919,11 +9776,11 @@
     </message>
     <message>
         <source>No</source>
-        <translation type="unfinished"></translation>
+        <translation>لا</translation>
     </message>
     <message>
         <source>Modified since</source>
-        <translation type="unfinished"></translation>
+        <translation>عُدّلت لاحقًا</translation>
     </message>
 </context>
 <context>
@@ -9934,15 +9791,15 @@
     </message>
     <message>
         <source>Nodes to restore</source>
-        <translation>عقد للاستعادة</translation>
+        <translation>العقد المراد استعادتها</translation>
     </message>
     <message>
         <source>Show &amp;changes</source>
-        <translation>عر&amp;ض التغييرات</translation>
+        <translation>عرض التغييرات(&amp;C)</translation>
     </message>
     <message>
         <source>Reading the backups</source>
-        <translation>قراءة النسخ الاحتياطية</translation>
+        <translation>جارٍ قراءة النسخ الاحتياطية</translation>
     </message>
     <message>
         <source>Cannot read the backups</source>
@@ -9954,7 +9811,7 @@
     </message>
     <message>
         <source>Re&amp;fresh</source>
-        <translation>تح&amp;ديث</translation>
+        <translation>تحديث(&amp;F)</translation>
     </message>
     <message>
         <source>DAS Setup creates a backup before each deployment.</source>
@@ -9962,23 +9819,23 @@
     </message>
     <message>
         <source>Over SSH, the servers are stopped first. To undo this, deploy again.</source>
-        <translation>عبر SSH تُوقَف الخوادم أولًا. للتراجع انشر من جديد.</translation>
+        <translation>عبر SSH، تُوقف الخوادم أولًا. للتراجع عن هذا، انشر مرة أخرى.</translation>
     </message>
     <message>
         <source>%1 has edited files: %2. They are restored too; the edited versions are kept in das-setup-backup.</source>
-        <translation>في %1 ملفات معدّلة: %2. ستُستعاد هي أيضًا، وتُحفظ النسخ المعدّلة في das-setup-backup.</translation>
+        <translation>في %1 ملفات معدَّلة: %2. ستُستعاد هي أيضًا؛ وتُحفظ النسخ المعدَّلة في das-setup-backup.</translation>
     </message>
     <message>
         <source>&amp;Skip %1</source>
-        <translation>&amp;تخطي %1</translation>
+        <translation>تخطي %1(&amp;S)</translation>
     </message>
     <message>
         <source>&amp;Skip edited nodes</source>
-        <translation>&amp;تخطي العقد المعدّلة</translation>
+        <translation>تخطي العقد المعدَّلة(&amp;S)</translation>
     </message>
     <message>
         <source>Files to restore: %1</source>
-        <translation>ملفات للاستعادة: %1</translation>
+        <translation>الملفات المراد استعادتها: %1</translation>
     </message>
     <message numerus="yes">
         <source>%n nodes restored to the files before %1</source>
@@ -9997,54 +9854,54 @@
     </message>
     <message>
         <source>Last deployment: %1</source>
-        <translation type="unfinished"></translation>
+        <translation>آخر عملية نشر: %1</translation>
     </message>
     <message>
         <source>No deployment to undo</source>
-        <translation type="unfinished"></translation>
+        <translation>لا عملية نشر للتراجع عنها</translation>
     </message>
     <message>
         <source>Undo the last deployment</source>
-        <translation type="unfinished"></translation>
+        <translation>التراجع عن آخر عملية نشر</translation>
     </message>
     <message>
         <source>The selected nodes get their previous files. Repeat this to undo earlier deployments.</source>
-        <translation type="unfinished"></translation>
+        <translation>تستعيد العقد المحددة ملفاتها السابقة. كرر ذلك للتراجع عن عمليات نشر أقدم.</translation>
     </message>
     <message>
         <source>&amp;Restore nodes...</source>
-        <translation type="unfinished"></translation>
+        <translation>استعادة العقد(&amp;R)...</translation>
     </message>
     <message numerus="yes">
         <source>&amp;Restore %n nodes...</source>
-        <translation type="unfinished">
-            <numerusform></numerusform>
-            <numerusform></numerusform>
-            <numerusform></numerusform>
-            <numerusform></numerusform>
-            <numerusform></numerusform>
-            <numerusform></numerusform>
+        <translation>
+            <numerusform>استعادة العقد(&amp;R)...</numerusform>
+            <numerusform>استعادة عقدة واحدة(&amp;R)...</numerusform>
+            <numerusform>استعادة عقدتين(&amp;R)...</numerusform>
+            <numerusform>استعادة %n عقد(&amp;R)...</numerusform>
+            <numerusform>استعادة %n عقدة(&amp;R)...</numerusform>
+            <numerusform>استعادة %n عقدة(&amp;R)...</numerusform>
         </translation>
     </message>
     <message numerus="yes">
         <source>Restoring %n nodes</source>
-        <translation type="unfinished">
-            <numerusform></numerusform>
-            <numerusform></numerusform>
-            <numerusform></numerusform>
-            <numerusform></numerusform>
-            <numerusform></numerusform>
-            <numerusform></numerusform>
+        <translation>
+            <numerusform>جارٍ استعادة العقد</numerusform>
+            <numerusform>جارٍ استعادة عقدة واحدة</numerusform>
+            <numerusform>جارٍ استعادة عقدتين</numerusform>
+            <numerusform>جارٍ استعادة %n عقد</numerusform>
+            <numerusform>جارٍ استعادة %n عقدة</numerusform>
+            <numerusform>جارٍ استعادة %n عقدة</numerusform>
         </translation>
     </message>
     <message>
         <source>The nodes are restored in one step, which cannot be stopped.</source>
-        <translation type="unfinished"></translation>
+        <translation>تُستعاد العقد في خطوة واحدة لا يمكن إيقافها.</translation>
     </message>
     <message numerus="yes">
         <source>Restore %n nodes?</source>
-        <translation type="unfinished">
-            <numerusform>لا عقد لاستعادتها.</numerusform>
+        <translation>
+            <numerusform>هل تريد استعادة العقد؟</numerusform>
             <numerusform>هل تريد استعادة عقدة واحدة؟</numerusform>
             <numerusform>هل تريد استعادة عقدتين؟</numerusform>
             <numerusform>هل تريد استعادة %n عقد؟</numerusform>
@@ -10054,19 +9911,19 @@
     </message>
     <message>
         <source>The nodes get the files that they had before the last deployment (%1).</source>
-        <translation type="unfinished"></translation>
+        <translation>تستعيد العقد الملفات التي كانت لديها قبل آخر عملية نشر (%1).</translation>
     </message>
     <message>
         <source>&amp;Restore</source>
-        <translation type="unfinished"></translation>
+        <translation>استعادة(&amp;R)</translation>
     </message>
     <message>
         <source>Cancel</source>
-        <translation type="unfinished">إلغاء</translation>
+        <translation>إلغاء</translation>
     </message>
     <message>
         <source>To apply the plan again, use the Deploy tab.</source>
-        <translation type="unfinished"></translation>
+        <translation>لتطبيق الخطة من جديد، استخدم علامة التبويب &quot;النشر&quot;.</translation>
     </message>
 </context>
 <context>
@@ -10085,11 +9942,11 @@
     </message>
     <message>
         <source>Node bund&amp;les</source>
-        <translation>&amp;رزم العقد</translation>
+        <translation>رزم العقد(&amp;L)</translation>
     </message>
     <message>
         <source>Bundles contain passwords. Share them only over a secure channel.</source>
-        <translation>تحتوي الرزم على كلمات مرور. شاركها عبر قناة آمنة فقط.</translation>
+        <translation>تحتوي الرزم على كلمات مرور. لا تشاركها إلا عبر قناة آمنة.</translation>
     </message>
     <message>
         <source>The bundles were not created</source>
@@ -10097,21 +9954,21 @@
     </message>
     <message>
         <source>Creating bundle %1 of %2: %3</source>
-        <translation>يجري إنشاء الرزمة %1 من %2: %3</translation>
+        <translation>جارٍ إنشاء الرزمة %1 من %2: %3</translation>
     </message>
     <message>
         <source>Each bundle contains the complete server, for hosts without a product pack.</source>
-        <translation>تحتوي كل رزمة عندئذٍ على الخادم كاملًا، جاهزًا لفك ضغطه على جهاز فارغ.</translation>
+        <translation>تحتوي كل رزمة على الخادم كاملًا، للمضيفات التي ليس عليها حزمة منتج.</translation>
     </message>
     <message numerus="yes">
         <source>&amp;Create %n bundles</source>
         <translation>
-            <numerusform>إ&amp;نشاء الرزم</numerusform>
-            <numerusform>إ&amp;نشاء رزمة واحدة</numerusform>
-            <numerusform>إ&amp;نشاء رزمتين</numerusform>
-            <numerusform>إ&amp;نشاء %n رزم</numerusform>
-            <numerusform>إ&amp;نشاء %n رزمة</numerusform>
-            <numerusform>إ&amp;نشاء %n رزمة</numerusform>
+            <numerusform>إنشاء الرزم(&amp;C)</numerusform>
+            <numerusform>إنشاء رزمة واحدة(&amp;C)</numerusform>
+            <numerusform>إنشاء رزمتين(&amp;C)</numerusform>
+            <numerusform>إنشاء %n رزم(&amp;C)</numerusform>
+            <numerusform>إنشاء %n رزمة(&amp;C)</numerusform>
+            <numerusform>إنشاء %n رزمة(&amp;C)</numerusform>
         </translation>
     </message>
     <message numerus="yes">
@@ -10128,12 +9985,12 @@
     <message numerus="yes">
         <source>%n bundles and the cluster folder will be created</source>
         <translation>
-            <numerusform>سيُنشأ مجلد cluster بلا رزم</numerusform>
-            <numerusform>ستُنشأ رزمة واحدة ومجلد cluster</numerusform>
-            <numerusform>ستُنشأ رزمتان ومجلد cluster</numerusform>
-            <numerusform>ستُنشأ %n رزم ومجلد cluster</numerusform>
-            <numerusform>ستُنشأ %n رزمة ومجلد cluster</numerusform>
-            <numerusform>ستُنشأ %n رزمة ومجلد cluster</numerusform>
+            <numerusform>سيُنشأ مجلد العنقود دون رزم</numerusform>
+            <numerusform>ستُنشأ رزمة واحدة ومجلد العنقود</numerusform>
+            <numerusform>ستُنشأ رزمتان ومجلد العنقود</numerusform>
+            <numerusform>ستُنشأ %n رزم ومجلد العنقود</numerusform>
+            <numerusform>ستُنشأ %n رزمة ومجلد العنقود</numerusform>
+            <numerusform>ستُنشأ %n رزمة ومجلد العنقود</numerusform>
         </translation>
     </message>
     <message numerus="yes">
@@ -10149,117 +10006,117 @@
     </message>
     <message>
         <source>Include the whole product (%1 each)</source>
-        <translation>حزم كاملة (%1 لكل منها)</translation>
+        <translation>تضمين المنتج كاملًا (%1 لكل رزمة)</translation>
     </message>
     <message>
         <source>Include the whole product (requires the pack&apos;s zip)</source>
-        <translation>حزم كاملة: يلزم ملف zip للحزمة</translation>
+        <translation>تضمين المنتج كاملًا (يتطلب ملف zip للحزمة)</translation>
     </message>
     <message>
         <source>new</source>
-        <translation type="unfinished">جديد</translation>
+        <translation>جديدة</translation>
     </message>
     <message>
         <source>replaces the one from %1</source>
-        <translation type="unfinished">يحل محل ملف %1</translation>
+        <translation>تحل محل رزمة %1</translation>
     </message>
     <message>
         <source>Creates one zip per node, for someone else to install.</source>
-        <translation type="unfinished"></translation>
+        <translation>ينشئ ملف zip لكل عقدة، ليثبّته شخص آخر.</translation>
     </message>
     <message>
         <source>Size</source>
-        <translation type="unfinished">الحجم</translation>
+        <translation>الحجم</translation>
     </message>
     <message>
         <source>Choose a product pack</source>
-        <translation type="unfinished">اختر حزمة المنتج</translation>
+        <translation>اختر حزمة منتج</translation>
     </message>
     <message>
         <source>The bundles cannot be created yet</source>
-        <translation type="unfinished"></translation>
+        <translation>لا يمكن إنشاء الرزم بعد</translation>
     </message>
     <message>
         <source>Choose a folder</source>
-        <translation type="unfinished">اختر مجلدًا</translation>
+        <translation>اختر مجلدًا</translation>
     </message>
     <message>
         <source>Enter the full path of the folder</source>
-        <translation type="unfinished">أدخل المسار الكامل للمجلد</translation>
+        <translation>أدخل المسار الكامل للمجلد</translation>
     </message>
     <message>
         <source>Bundles are created from the original files.</source>
-        <translation type="unfinished"></translation>
+        <translation>تُنشأ الرزم من الملفات الأصلية.</translation>
     </message>
     <message>
         <source>&amp;Show</source>
-        <translation type="unfinished">إ&amp;ظهار</translation>
+        <translation>عرض(&amp;S)</translation>
     </message>
     <message>
         <source>Cannot open the runbook</source>
-        <translation type="unfinished"></translation>
+        <translation>يتعذر فتح دليل التشغيل</translation>
     </message>
     <message>
         <source>Runbook</source>
-        <translation type="unfinished">دليل التشغيل</translation>
+        <translation>دليل التشغيل</translation>
     </message>
     <message>
         <source>Replace files that this plan did not create?</source>
-        <translation type="unfinished"></translation>
+        <translation>هل تريد استبدال ملفات لم تنشئها هذه الخطة؟</translation>
     </message>
     <message>
         <source>%1 already contains such files. To keep them in place, choose another folder.</source>
-        <translation type="unfinished"></translation>
+        <translation>يحتوي %1 على ملفات كهذه بالفعل. لإبقائها في مكانها، اختر مجلدًا آخر.</translation>
     </message>
     <message>
         <source>Replaced files are kept, with ~ at the end of their names.</source>
-        <translation type="unfinished">حُفظ ما أُفسح به المكان، مع ~ في نهاية اسمه.</translation>
+        <translation>يُحتفظ بالملفات المستبدلة، مع إضافة ~ إلى نهاية أسمائها.</translation>
     </message>
     <message>
         <source>&amp;Replace files</source>
-        <translation type="unfinished"></translation>
+        <translation>استبدال الملفات(&amp;R)</translation>
     </message>
     <message>
         <source>Cancel</source>
-        <translation type="unfinished">إلغاء</translation>
+        <translation>إلغاء</translation>
     </message>
     <message>
         <source>The files are created here, on this computer. They are not copied to the nodes.</source>
-        <translation type="unfinished">موضع إنشاء الملفات على هذا الجهاز. لا يصل شيء إلى العقد من تلقاء نفسه.</translation>
+        <translation>تُنشأ الملفات هنا، على هذا الحاسوب، ولا تُنسخ إلى العقد.</translation>
     </message>
     <message>
         <source>Choos&amp;e...</source>
-        <translation type="unfinished">اختي&amp;ار...</translation>
+        <translation>اختيار(&amp;E)...</translation>
     </message>
     <message>
         <source>&amp;Folder</source>
-        <translation type="unfinished">الم&amp;جلد</translation>
+        <translation>المجلد(&amp;F)</translation>
     </message>
     <message>
         <source>Stopped. Nothing was created</source>
-        <translation type="unfinished">أُوقف. لم يُنشأ شيء</translation>
+        <translation>تم الإيقاف. لم يُنشأ شيء</translation>
     </message>
     <message>
         <source>The folder has not changed.</source>
-        <translation type="unfinished">المجلد كما كان من قبل.</translation>
+        <translation>لم يتغير المجلد.</translation>
     </message>
     <message>
         <source>The bundles (%1) contain passwords. Share them only over a secure channel.</source>
-        <translation type="unfinished"></translation>
+        <translation>تحتوي الرزم (%1) على كلمات مرور. لا تشاركها إلا عبر قناة آمنة.</translation>
     </message>
     <message>
         <source>Open &amp;runbook</source>
-        <translation type="unfinished"></translation>
+        <translation>فتح دليل التشغيل(&amp;R)</translation>
     </message>
     <message numerus="yes">
         <source>The nodes also need %n jars that the bundles lack.</source>
-        <translation type="unfinished">
-            <numerusform></numerusform>
-            <numerusform></numerusform>
-            <numerusform></numerusform>
-            <numerusform></numerusform>
-            <numerusform></numerusform>
-            <numerusform></numerusform>
+        <translation>
+            <numerusform>لا تحتاج العقد إلى ملفات jar من خارج الرزم.</numerusform>
+            <numerusform>تحتاج العقد أيضًا إلى ملف jar واحد ليس في الرزم.</numerusform>
+            <numerusform>تحتاج العقد أيضًا إلى ملفي jar ليسا في الرزم.</numerusform>
+            <numerusform>تحتاج العقد أيضًا إلى %n ملفات jar ليست في الرزم.</numerusform>
+            <numerusform>تحتاج العقد أيضًا إلى %n ملف jar ليست في الرزم.</numerusform>
+            <numerusform>تحتاج العقد أيضًا إلى %n ملف jar ليست في الرزم.</numerusform>
         </translation>
     </message>
 </context>
@@ -10267,56 +10124,56 @@
     <name>das::ChangeSummary</name>
     <message>
         <source>Go to %1</source>
-        <translation type="unfinished">انتقال إلى %1</translation>
+        <translation>انتقال إلى %1</translation>
     </message>
     <message>
         <source>The changes cannot be computed yet</source>
-        <translation type="unfinished"></translation>
+        <translation>لا يمكن حساب التغييرات بعد</translation>
     </message>
     <message>
         <source>Comparing the files...</source>
-        <translation type="unfinished"></translation>
+        <translation>جارٍ مقارنة الملفات...</translation>
     </message>
     <message>
         <source>Keep old &amp;password</source>
-        <translation type="unfinished"></translation>
+        <translation>إبقاء كلمة المرور القديمة(&amp;P)</translation>
     </message>
     <message>
         <source>Change &amp;password...</source>
-        <translation type="unfinished"></translation>
+        <translation>تغيير كلمة المرور(&amp;P)...</translation>
     </message>
     <message numerus="yes">
         <source>%n nodes were not compared, because the product pack is missing.</source>
-        <translation type="unfinished">
-            <numerusform></numerusform>
-            <numerusform></numerusform>
-            <numerusform></numerusform>
-            <numerusform></numerusform>
-            <numerusform></numerusform>
-            <numerusform></numerusform>
+        <translation>
+            <numerusform>لا توجد عقد تعذرت مقارنتها بسبب فقدان حزمة المنتج.</numerusform>
+            <numerusform>لم تُقارن عقدة واحدة، لأن حزمة المنتج مفقودة.</numerusform>
+            <numerusform>لم تُقارن عقدتان، لأن حزمة المنتج مفقودة.</numerusform>
+            <numerusform>لم تُقارن %n عقد، لأن حزمة المنتج مفقودة.</numerusform>
+            <numerusform>لم تُقارن %n عقدة، لأن حزمة المنتج مفقودة.</numerusform>
+            <numerusform>لم تُقارن %n عقدة، لأن حزمة المنتج مفقودة.</numerusform>
         </translation>
     </message>
     <message>
         <source>The nodes get the new %1 password.</source>
-        <translation type="unfinished"></translation>
+        <translation>تحصل العقد على كلمة مرور %1 الجديدة.</translation>
     </message>
     <message>
         <source>The nodes have another %1 password than you entered.</source>
-        <translation type="unfinished"></translation>
+        <translation>كلمة مرور %1 على العقد تختلف عن التي أدخلتها.</translation>
     </message>
     <message>
         <source>The nodes keep their passwords.</source>
-        <translation type="unfinished"></translation>
+        <translation>تحتفظ العقد بكلمات مرورها.</translation>
     </message>
     <message numerus="yes">
         <source>Deploy asks for %n passwords.</source>
-        <translation type="unfinished">
-            <numerusform></numerusform>
-            <numerusform></numerusform>
-            <numerusform></numerusform>
-            <numerusform></numerusform>
-            <numerusform></numerusform>
-            <numerusform></numerusform>
+        <translation>
+            <numerusform>لا يطلب النشر أي كلمة مرور.</numerusform>
+            <numerusform>يطلب النشر كلمة مرور واحدة.</numerusform>
+            <numerusform>يطلب النشر كلمتي مرور.</numerusform>
+            <numerusform>يطلب النشر %n كلمات مرور.</numerusform>
+            <numerusform>يطلب النشر %n كلمة مرور.</numerusform>
+            <numerusform>يطلب النشر %n كلمة مرور.</numerusform>
         </translation>
     </message>
 </context>
@@ -10363,327 +10220,327 @@
         <source>%1
 before: %2</source>
         <translation>%1
-قبل: %2</translation>
+سابقًا: %2</translation>
     </message>
 </context>
 <context>
     <name>das::ChangesView</name>
     <message>
         <source>Changes</source>
-        <translation type="unfinished">التغييرات</translation>
+        <translation>التغييرات</translation>
     </message>
     <message>
         <source>Find node, file, or value</source>
-        <translation type="unfinished">بحث عن عقدة أو ملف أو قيمة</translation>
+        <translation>ابحث عن عقدة أو ملف أو قيمة</translation>
     </message>
     <message>
         <source>Filters the tree. Press Enter to go to the tree, or Escape to clear the filter.</source>
-        <translation type="unfinished">لا يُبقي في الشجرة إلا ما يحتوي على هذا النص. ينقلك Enter إلى الشجرة، ويعيد Escape إظهار كل شيء.</translation>
+        <translation>يصفّي الشجرة. اضغط Enter للانتقال إلى الشجرة، أو Escape لمسح التصفية.</translation>
     </message>
     <message>
         <source>Group by</source>
-        <translation type="unfinished">ترتيب الشجرة</translation>
+        <translation>تجميع حسب</translation>
     </message>
     <message>
         <source>Groups the changes by node or by file.</source>
-        <translation type="unfinished">يجمّع التغييرات حسب العقدة أو حسب الملف.</translation>
+        <translation>يجمّع التغييرات حسب العقدة أو حسب الملف.</translation>
     </message>
     <message>
         <source>Group by node</source>
-        <translation type="unfinished">حسب العقدة</translation>
+        <translation>تجميع حسب العقدة</translation>
     </message>
     <message>
         <source>Group by file</source>
-        <translation type="unfinished">حسب الملف</translation>
+        <translation>تجميع حسب الملف</translation>
     </message>
     <message>
         <source>Show pass&amp;words</source>
-        <translation type="unfinished">إظهار &amp;كلمات المرور</translation>
+        <translation>إظهار كلمات المرور(&amp;W)</translation>
     </message>
     <message>
         <source>Passwords are hidden again when you leave the page.</source>
-        <translation type="unfinished">مغادرة الصفحة تخفيها من جديد.</translation>
+        <translation>تُخفى كلمات المرور من جديد عند مغادرة الصفحة.</translation>
     </message>
     <message>
         <source>Previous change (Shift+F8)</source>
-        <translation type="unfinished">التغيير السابق (Shift+F8)</translation>
+        <translation>التغيير السابق (Shift+F8)</translation>
     </message>
     <message>
         <source>Next change (F8)</source>
-        <translation type="unfinished">التغيير التالي (F8)</translation>
+        <translation>التغيير التالي (F8)</translation>
     </message>
     <message>
         <source>Copy the changes in this file</source>
-        <translation type="unfinished">نسخ فرق هذا الملف</translation>
+        <translation>نسخ التغييرات في هذا الملف</translation>
     </message>
     <message>
         <source>Changes in the file</source>
-        <translation type="unfinished">فرق الملف</translation>
+        <translation>التغييرات في الملف</translation>
     </message>
     <message numerus="yes">
         <source>%n lines</source>
-        <translation type="unfinished">
-            <numerusform></numerusform>
-            <numerusform></numerusform>
-            <numerusform></numerusform>
-            <numerusform></numerusform>
-            <numerusform></numerusform>
-            <numerusform></numerusform>
+        <translation>
+            <numerusform>لا أسطر</numerusform>
+            <numerusform>سطر واحد</numerusform>
+            <numerusform>سطران</numerusform>
+            <numerusform>%n أسطر</numerusform>
+            <numerusform>%n سطرًا</numerusform>
+            <numerusform>%n سطر</numerusform>
         </translation>
     </message>
     <message>
         <source>on %1</source>
-        <translation type="unfinished">على %1</translation>
+        <translation>على %1</translation>
     </message>
     <message>
         <source>This file is added. It is not text: %1.</source>
-        <translation type="unfinished">يُضاف هذا الملف. ليس نصًا: %1.</translation>
+        <translation>يضاف هذا الملف. وهو ليس نصيًا: %1.</translation>
     </message>
     <message>
         <source>This file is replaced. It is not text.</source>
-        <translation type="unfinished">يُستبدل هذا الملف. ليس نصًا.</translation>
+        <translation>يُستبدل هذا الملف. وهو ليس نصيًا.</translation>
     </message>
     <message>
         <source>Change %1 of %2</source>
-        <translation type="unfinished">التغيير %1 من %2</translation>
+        <translation>التغيير %1 من %2</translation>
     </message>
 </context>
 <context>
     <name>das::ClusterKeys</name>
     <message>
         <source>Preparing the key pair...</source>
-        <translation type="unfinished"></translation>
+        <translation>جارٍ تحضير زوج المفاتيح...</translation>
     </message>
     <message>
         <source>The key pair is not created: %1</source>
-        <translation type="unfinished"></translation>
+        <translation>لم يُنشأ زوج المفاتيح: %1</translation>
     </message>
     <message>
         <source>Save the plan, so that its key pair can be created beside it</source>
-        <translation type="unfinished"></translation>
+        <translation>احفظ الخطة، كي يمكن إنشاء زوج مفاتيحها بجوارها</translation>
     </message>
     <message>
         <source>Complete the nodes, so that the key pair can be created</source>
-        <translation type="unfinished"></translation>
+        <translation>أكمل بيانات العقد، كي يمكن إنشاء زوج المفاتيح</translation>
     </message>
     <message>
         <source>change of the keystore</source>
-        <translation type="unfinished"></translation>
+        <translation>تغيير مخزن المفاتيح</translation>
     </message>
 </context>
 <context>
     <name>das::ClusterPage</name>
     <message>
         <source>The live state of the nodes.</source>
-        <translation type="unfinished"></translation>
+        <translation>الحالة المباشرة للعقد.</translation>
     </message>
     <message>
         <source>Not checked</source>
-        <translation type="unfinished"></translation>
+        <translation>لم يُفحص</translation>
     </message>
     <message>
         <source>%1 of %2 running</source>
-        <translation type="unfinished"></translation>
+        <translation>تعمل %1 من %2</translation>
     </message>
     <message>
         <source>%1 at %2</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 عند %2</translation>
     </message>
     <message>
         <source>While this page is open, DAS Setup asks each node for its state every few seconds. It uses the SSH settings of the Deploy page, and changes nothing. Select a node with the mouse or the arrow keys to see its issues, to read its log, or to start it. F8 selects the next node with an issue.</source>
-        <translation type="unfinished"></translation>
+        <translation>ما دامت هذه الصفحة مفتوحة، يستعلم DAS Setup عن حالة كل عقدة كل بضع ثوانٍ. يستخدم إعدادات SSH من صفحة النشر، ولا يغيّر شيئًا. حدد عقدة بالفأرة أو بمفاتيح الأسهم لرؤية مشكلاتها أو قراءة سجلها أو تشغيلها. يحدد F8 العقدة التالية التي فيها مشكلة.</translation>
     </message>
     <message>
         <source>Send test event sends one event to each receiver, and reads it back from the event store and the index. The arrows show how far it has come.</source>
-        <translation type="unfinished"></translation>
+        <translation>يرسل الزر &quot;إرسال حدث اختبار&quot; حدثًا واحدًا إلى كل مستقبِل، ثم يعيد قراءته من مخزن الأحداث ومن الفهرس. تبيّن الأسهم إلى أين وصل.</translation>
     </message>
     <message>
         <source>Send &amp;test event</source>
-        <translation type="unfinished"></translation>
+        <translation>إرسال حدث اختبار(&amp;T)</translation>
     </message>
     <message>
         <source>Open &amp;dashboard</source>
-        <translation type="unfinished"></translation>
+        <translation>فتح لوحة المعلومات(&amp;D)</translation>
     </message>
     <message>
         <source>&amp;Open console</source>
-        <translation type="unfinished"></translation>
+        <translation>فتح وحدة التحكم(&amp;O)</translation>
     </message>
     <message>
         <source>Checking connects over SSH and changes nothing.</source>
-        <translation type="unfinished"></translation>
+        <translation>يتصل الفحص عبر SSH ولا يغيّر شيئًا.</translation>
     </message>
     <message>
         <source>Enter the address and folder of each node first.</source>
-        <translation type="unfinished"></translation>
+        <translation>أدخل أولًا عنوان كل عقدة ومجلدها.</translation>
     </message>
     <message>
         <source>Observed at %1</source>
-        <translation type="unfinished"></translation>
+        <translation>رُصدت عند %1</translation>
     </message>
     <message>
         <source>Checking the nodes...</source>
-        <translation type="unfinished"></translation>
+        <translation>جارٍ فحص العقد...</translation>
     </message>
     <message>
         <source>Chec&amp;k again</source>
-        <translation type="unfinished">إ&amp;عادة الفحص</translation>
+        <translation>إعادة الفحص(&amp;K)</translation>
     </message>
     <message>
         <source>Chec&amp;k nodes</source>
-        <translation type="unfinished">ف&amp;حص العقد</translation>
+        <translation>فحص العقد(&amp;K)</translation>
     </message>
     <message>
         <source>Starting</source>
-        <translation type="unfinished"></translation>
+        <translation>قيد البدء</translation>
     </message>
     <message>
         <source>Restarting</source>
-        <translation type="unfinished"></translation>
+        <translation>قيد إعادة التشغيل</translation>
     </message>
     <message>
         <source>Restart %1?</source>
-        <translation type="unfinished"></translation>
+        <translation>هل تريد إعادة تشغيل %1؟</translation>
     </message>
     <message>
         <source>The server stops, and does no work until it has started again. This can take several minutes.</source>
-        <translation type="unfinished"></translation>
+        <translation>يتوقف الخادم، ولا يؤدي أي عمل حتى يبدأ من جديد. قد يستغرق ذلك عدة دقائق.</translation>
     </message>
     <message>
         <source>&amp;Restart</source>
-        <translation type="unfinished"></translation>
+        <translation>إعادة التشغيل(&amp;R)</translation>
     </message>
     <message>
         <source>Cancel</source>
-        <translation type="unfinished">إلغاء</translation>
+        <translation>إلغاء</translation>
     </message>
     <message>
         <source>End of the log of %1</source>
-        <translation type="unfinished"></translation>
+        <translation>نهاية سجل %1</translation>
     </message>
     <message>
         <source>The server has not written a log.</source>
-        <translation type="unfinished"></translation>
+        <translation>لم يكتب الخادم أي سجل.</translation>
     </message>
     <message>
         <source>Nodes not checked yet</source>
-        <translation type="unfinished"></translation>
+        <translation>لم تُفحص العقد بعد</translation>
     </message>
 </context>
 <context>
     <name>das::ClusterPanel</name>
     <message>
         <source>The state is not known</source>
-        <translation type="unfinished"></translation>
+        <translation>الحالة غير معروفة</translation>
     </message>
     <message>
         <source>No issues were found</source>
-        <translation type="unfinished"></translation>
+        <translation>لم يُعثر على مشكلات</translation>
     </message>
     <message>
         <source>Details</source>
-        <translation type="unfinished"></translation>
+        <translation>التفاصيل</translation>
     </message>
     <message>
         <source>Dashboard: %1</source>
-        <translation type="unfinished"></translation>
+        <translation>لوحة المعلومات: %1</translation>
     </message>
     <message>
         <source>Management console: %1</source>
-        <translation type="unfinished"></translation>
+        <translation>وحدة تحكم الإدارة: %1</translation>
     </message>
     <message>
         <source>The default user is admin, with the password admin.</source>
-        <translation type="unfinished"></translation>
+        <translation>المستخدم الافتراضي هو admin، وكلمة مروره admin.</translation>
     </message>
     <message>
         <source>Copy settings for &amp;publishers</source>
-        <translation type="unfinished"></translation>
+        <translation>نسخ إعدادات الناشرين(&amp;P)</translation>
     </message>
     <message>
         <source>%1 (%2): %3</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 (%2): %3</translation>
     </message>
     <message>
         <source>&amp;Start</source>
-        <translation type="unfinished"></translation>
+        <translation>تشغيل(&amp;S)</translation>
     </message>
     <message>
         <source>Re&amp;start...</source>
-        <translation type="unfinished"></translation>
+        <translation>إعادة التشغيل(&amp;S)...</translation>
     </message>
     <message>
         <source>Reading log...</source>
-        <translation type="unfinished"></translation>
+        <translation>جارٍ قراءة السجل...</translation>
     </message>
     <message>
         <source>Show &amp;log</source>
-        <translation type="unfinished"></translation>
+        <translation>عرض السجل(&amp;L)</translation>
     </message>
     <message>
         <source>Addresses</source>
-        <translation type="unfinished"></translation>
+        <translation>العناوين</translation>
     </message>
     <message>
         <source>Sending a test event...</source>
-        <translation type="unfinished"></translation>
+        <translation>جارٍ إرسال حدث اختبار...</translation>
     </message>
     <message>
         <source>Test event at %1: %2</source>
-        <translation type="unfinished"></translation>
+        <translation>حدث الاختبار عند %1: %2</translation>
     </message>
     <message>
         <source>Sign in as the administrator, usually admin. The password is under Nodes, Security.</source>
-        <translation type="unfinished"></translation>
+        <translation>سجّل الدخول بصفة المسؤول، وهو عادةً admin. تجد كلمة المرور في صفحة العقد، ضمن الأمان.</translation>
     </message>
     <message>
         <source>Copy password</source>
-        <translation type="unfinished"></translation>
+        <translation>نسخ كلمة المرور</translation>
     </message>
     <message>
         <source>Copies the administrator&apos;s password to the clipboard.</source>
-        <translation type="unfinished"></translation>
+        <translation>ينسخ كلمة مرور المسؤول إلى الحافظة.</translation>
     </message>
 </context>
 <context>
     <name>das::ClusterTasks</name>
     <message>
         <source>Compare the fingerprints with those of the hosts.</source>
-        <translation type="unfinished"></translation>
+        <translation>قارن البصمات ببصمات المضيفات.</translation>
     </message>
     <message numerus="yes">
         <source>Trust %n unknown host keys?</source>
-        <translation type="unfinished">
-            <numerusform></numerusform>
-            <numerusform></numerusform>
-            <numerusform></numerusform>
-            <numerusform></numerusform>
-            <numerusform></numerusform>
-            <numerusform></numerusform>
+        <translation>
+            <numerusform>هل تثق بـ %n مفتاح مضيف غير معروف؟</numerusform>
+            <numerusform>هل تثق بمفتاح مضيف غير معروف؟</numerusform>
+            <numerusform>هل تثق بمفتاحي مضيف غير معروفين؟</numerusform>
+            <numerusform>هل تثق بـ %n مفاتيح مضيفات غير معروفة؟</numerusform>
+            <numerusform>هل تثق بـ %n مفتاح مضيف غير معروف؟</numerusform>
+            <numerusform>هل تثق بـ %n مفتاح مضيف غير معروف؟</numerusform>
         </translation>
     </message>
     <message>
         <source>&amp;Trust</source>
-        <translation type="unfinished"></translation>
+        <translation>وثوق(&amp;T)</translation>
     </message>
     <message>
         <source>Cancel</source>
-        <translation type="unfinished">إلغاء</translation>
+        <translation>إلغاء</translation>
     </message>
     <message>
         <source>Password for SSH on %1</source>
-        <translation type="unfinished"></translation>
+        <translation>كلمة مرور SSH على %1</translation>
     </message>
     <message>
         <source>Password for sudo on %1</source>
-        <translation type="unfinished">كلمة مرور sudo على %1</translation>
+        <translation>كلمة مرور sudo على %1</translation>
     </message>
 </context>
 <context>
     <name>das::ConnectionPanel</name>
     <message>
         <source>Test connect&amp;ion</source>
-        <translation>اختبا&amp;ر الاتصال</translation>
+        <translation>اختبار الاتصال(&amp;I)</translation>
     </message>
     <message>
         <source>Ctrl+T</source>
@@ -10691,15 +10548,15 @@ before: %2</source>
     </message>
     <message>
         <source>Sto&amp;p test</source>
-        <translation>إي&amp;قاف الاختبار</translation>
+        <translation>إيقاف الاختبار(&amp;P)</translation>
     </message>
     <message>
         <source>Test aga&amp;in</source>
-        <translation>إ&amp;عادة الاختبار</translation>
+        <translation>إعادة الاختبار(&amp;I)</translation>
     </message>
     <message>
         <source>Nothing to test</source>
-        <translation>لا شيء لاختباره بعد</translation>
+        <translation>لا شيء لاختباره</translation>
     </message>
     <message>
         <source>Enter the password to test the connection.</source>
@@ -10707,7 +10564,7 @@ before: %2</source>
     </message>
     <message>
         <source>Not tested</source>
-        <translation>لم يُختبر بعد</translation>
+        <translation>لم يُختبر</translation>
     </message>
     <message>
         <source>Passed with warnings.</source>
@@ -10715,7 +10572,7 @@ before: %2</source>
     </message>
     <message>
         <source>Some tests were skipped.</source>
-        <translation>جرى تخطي بعض الاختبارات.</translation>
+        <translation>تم تخطي بعض الاختبارات.</translation>
     </message>
     <message>
         <source>All tests passed.</source>
@@ -10723,11 +10580,11 @@ before: %2</source>
     </message>
     <message>
         <source>Copied: %1</source>
-        <translation>نُسخ: %1</translation>
+        <translation>تم النسخ: %1</translation>
     </message>
     <message>
         <source>The test failed.</source>
-        <translation type="unfinished"></translation>
+        <translation>فشل الاختبار.</translation>
     </message>
 </context>
 <context>
@@ -10750,7 +10607,7 @@ before: %2</source>
     </message>
     <message>
         <source>The name of the database in the JDBC URL. Use a separate database for each purpose.</source>
-        <translation>اسم قاعدة البيانات في عنوان JDBC. استخدم قاعدة بيانات منفصلة لكل غرض.</translation>
+        <translation>اسم قاعدة البيانات في عنوان JDBC URL. استخدم قاعدة بيانات منفصلة لكل غرض.</translation>
     </message>
     <message>
         <source>H2 file on each node</source>
@@ -10758,7 +10615,7 @@ before: %2</source>
     </message>
     <message>
         <source>no setup needed</source>
-        <translation>لا شيء مطلوب</translation>
+        <translation>لا يلزم إعداد</translation>
     </message>
     <message>
         <source>Purpose</source>
@@ -10770,7 +10627,7 @@ before: %2</source>
     </message>
     <message>
         <source>The server that hosts the database. Press Alt+Down to choose.</source>
-        <translation>الخادم الذي توجد عليه قاعدة البيانات. اختر من القائمة: Alt+Down.</translation>
+        <translation>الخادم الذي يستضيف قاعدة البيانات. اضغط Alt+Down للاختيار.</translation>
     </message>
     <message>
         <source>User</source>
@@ -10778,7 +10635,7 @@ before: %2</source>
     </message>
     <message>
         <source>The database user. In Oracle, this is the schema that contains the tables.</source>
-        <translation>مستخدم قاعدة البيانات. في Oracle هو المخطط الذي يحتوي على الجداول.</translation>
+        <translation>مستخدم قاعدة البيانات. في Oracle، هو المخطط الذي يحتوي على الجداول.</translation>
     </message>
     <message>
         <source>Password</source>
@@ -10786,7 +10643,7 @@ before: %2</source>
     </message>
     <message>
         <source>The password of this user. Leave it empty to use the one above. It is not saved in the plan.</source>
-        <translation>كلمة مرور ذلك الحساب. اتركها فارغة إن كانت هي المذكورة أعلاه. تُحفظ في الذاكرة، ولا توضع في الخطة أبدًا.</translation>
+        <translation>كلمة مرور هذا المستخدم. اتركها فارغة لاستخدام كلمة المرور أعلاه. لا تُحفظ في الخطة.</translation>
     </message>
     <message>
         <source>State</source>
@@ -10802,7 +10659,7 @@ before: %2</source>
     </message>
     <message>
         <source>Local registry (one per node)</source>
-        <translation>سجل Registry المحلي (واحد لكل عقدة)</translation>
+        <translation>سجل الموارد المحلي (لكل عقدة)</translation>
     </message>
     <message>
         <source>one per node</source>
@@ -10821,12 +10678,12 @@ before: %2</source>
     </message>
     <message>
         <source>Pass&amp;word</source>
-        <translation>&amp;كلمة المرور</translation>
+        <translation>كلمة المرور(&amp;W)</translation>
     </message>
     <message numerus="yes">
         <source>Create %n databases on %1?</source>
         <translation>
-            <numerusform>لا قواعد بيانات لإنشائها على %1.</numerusform>
+            <numerusform>هل تريد إنشاء قواعد البيانات على %1؟</numerusform>
             <numerusform>هل تريد إنشاء قاعدة بيانات واحدة على %1؟</numerusform>
             <numerusform>هل تريد إنشاء قاعدتي بيانات على %1؟</numerusform>
             <numerusform>هل تريد إنشاء %n قواعد بيانات على %1؟</numerusform>
@@ -10836,7 +10693,7 @@ before: %2</source>
     </message>
     <message>
         <source>&amp;Create</source>
-        <translation>إ&amp;نشاء</translation>
+        <translation>إنشاء(&amp;C)</translation>
     </message>
     <message>
         <source>Cancel</source>
@@ -10844,11 +10701,11 @@ before: %2</source>
     </message>
     <message>
         <source>Creating the databases. You can keep working.</source>
-        <translation>يجري إنشاء قواعد البيانات. يمكنك متابعة العمل.</translation>
+        <translation>جارٍ إنشاء قواعد البيانات. يمكنك متابعة العمل.</translation>
     </message>
     <message>
         <source>Database servers and databases of the cluster.</source>
-        <translation>خوادم العنقود وقواعد بياناته.</translation>
+        <translation>خوادم قواعد البيانات وقواعد بيانات العنقود.</translation>
     </message>
     <message>
         <source>Connections</source>
@@ -10871,31 +10728,31 @@ before: %2</source>
     </message>
     <message>
         <source>Re&amp;move connection</source>
-        <translation>إ&amp;زالة هذا الاتصال</translation>
+        <translation>إزالة الاتصال(&amp;M)</translation>
     </message>
     <message>
         <source>Its databases move to the first connection</source>
-        <translation>ينتقل ما عليه إلى أول الاتصالات الأخرى</translation>
+        <translation>تنتقل قواعد بياناته إلى الاتصال الأول</translation>
     </message>
     <message>
         <source>&amp;Add connection</source>
-        <translation>إ&amp;ضافة اتصال</translation>
+        <translation>إضافة اتصال(&amp;A)</translation>
     </message>
     <message>
         <source>For databases on another server</source>
-        <translation>إلى خادم آخر، لبعض قواعد البيانات</translation>
+        <translation>لقواعد البيانات الموجودة على خادم آخر</translation>
     </message>
     <message>
         <source>Separate user &amp;for each database</source>
-        <translation>مستخدم منفص&amp;ل لكل قاعدة بيانات</translation>
+        <translation>مستخدم منفصل لكل قاعدة بيانات(&amp;F)</translation>
     </message>
     <message>
         <source>Each database gets its own user. Rows without a password use the one above.</source>
-        <translation>لكل قاعدة بيانات مستخدمها. الصفوف التي بلا كلمة مرور تستخدم الكلمة أعلاه.</translation>
+        <translation>يكون لكل قاعدة بيانات مستخدم خاص بها. الصفوف التي بلا كلمة مرور تستخدم كلمة المرور أعلاه.</translation>
     </message>
     <message>
         <source>separate database users</source>
-        <translation>مستخدمو قواعد بيانات منفصلون</translation>
+        <translation>مستخدمون منفصلون لقواعد البيانات</translation>
     </message>
     <message>
         <source>one user for all databases</source>
@@ -10903,23 +10760,23 @@ before: %2</source>
     </message>
     <message>
         <source>Show S&amp;QL</source>
-        <translation>إ&amp;ظهار SQL</translation>
+        <translation>عرض SQL(&amp;Q)</translation>
     </message>
     <message>
         <source>SQL that creates the databases</source>
-        <translation>أوامر SQL التي تنشئ قواعد البيانات</translation>
+        <translation>عبارات SQL التي تنشئ قواعد البيانات</translation>
     </message>
     <message>
         <source>Choose a connection for each database</source>
-        <translation>كل منها على الاتصال الذي تختاره</translation>
+        <translation>اختر اتصالًا لكل قاعدة بيانات</translation>
     </message>
     <message>
         <source>In Oracle, each database is a user (schema)</source>
-        <translation>في Oracle كل قاعدة بيانات مستخدم (مخطط)</translation>
+        <translation>في Oracle، كل قاعدة بيانات هي مستخدم (مخطط)</translation>
     </message>
     <message>
         <source>new connection</source>
-        <translation>اتصال آخر</translation>
+        <translation>اتصال جديد</translation>
     </message>
     <message>
         <source>removal of a connection</source>
@@ -10928,7 +10785,7 @@ before: %2</source>
     <message numerus="yes">
         <source>Create %n databases?</source>
         <translation>
-            <numerusform>لا قواعد بيانات لإنشائها.</numerusform>
+            <numerusform>هل تريد إنشاء قواعد البيانات؟</numerusform>
             <numerusform>هل تريد إنشاء قاعدة بيانات واحدة؟</numerusform>
             <numerusform>هل تريد إنشاء قاعدتي بيانات؟</numerusform>
             <numerusform>هل تريد إنشاء %n قواعد بيانات؟</numerusform>
@@ -10939,17 +10796,17 @@ before: %2</source>
     <message numerus="yes">
         <source>&amp;Create %n databases...</source>
         <translation>
-            <numerusform>&amp;إنشاء قواعد البيانات...</numerusform>
-            <numerusform>&amp;إنشاء قاعدة بيانات واحدة...</numerusform>
-            <numerusform>&amp;إنشاء قاعدتي بيانات...</numerusform>
-            <numerusform>&amp;إنشاء %n قواعد بيانات...</numerusform>
-            <numerusform>&amp;إنشاء %n قاعدة بيانات...</numerusform>
-            <numerusform>&amp;إنشاء %n قاعدة بيانات...</numerusform>
+            <numerusform>إنشاء قواعد البيانات(&amp;C)...</numerusform>
+            <numerusform>إنشاء قاعدة بيانات(&amp;C)...</numerusform>
+            <numerusform>إنشاء قاعدتي بيانات(&amp;C)...</numerusform>
+            <numerusform>إنشاء %n قواعد بيانات(&amp;C)...</numerusform>
+            <numerusform>إنشاء %n قاعدة بيانات(&amp;C)...</numerusform>
+            <numerusform>إنشاء %n قاعدة بيانات(&amp;C)...</numerusform>
         </translation>
     </message>
     <message>
         <source>The test changes nothing.</source>
-        <translation>لا يغيّر الاختبار شيئًا.</translation>
+        <translation>الاختبار لا يغيّر شيئًا.</translation>
     </message>
     <message numerus="yes">
         <source>%n databases created.</source>
@@ -10964,27 +10821,27 @@ before: %2</source>
     </message>
     <message>
         <source>Most clusters need only one database server. Enter its host, user and password, then test the connection. The table lists the databases. &quot;Create&quot; adds the missing databases and their tables. If the databases are on several servers, add connections. Passwords are not saved in the plan, but you can save them in the keyring. Tests change nothing.</source>
-        <translation type="unfinished"></translation>
+        <translation>تكتفي معظم العناقيد بخادم قاعدة بيانات واحد. أدخل مضيفه ومستخدمه وكلمة مروره، ثم اختبر الاتصال. يسرد الجدول قواعد البيانات. يضيف الزر &quot;إنشاء&quot; قواعد البيانات المفقودة وجداولها. إذا كانت قواعد البيانات على عدة خوادم، فأضف اتصالات. لا تُحفظ كلمات المرور في الخطة، لكن يمكنك حفظها في حلقة المفاتيح. الاختبارات لا تغيّر شيئًا.</translation>
     </message>
     <message>
         <source>Each node has its own registry database, such as %1. Change the names on the Nodes page.</source>
-        <translation type="unfinished"></translation>
+        <translation>لكل عقدة قاعدة بيانات خاصة لسجل مواردها، مثل %1. غيّر الأسماء في صفحة العقد.</translation>
     </message>
     <message>
         <source>%1. Empty databases get the tables from the product pack, if it has them. Nothing else changes on the server.</source>
-        <translation type="unfinished"></translation>
+        <translation>%1. تأخذ قواعد البيانات الفارغة الجداول من حزمة المنتج، إن وُجدت فيها. لا يتغير أي شيء آخر على الخادم.</translation>
     </message>
     <message>
         <source>Choose the product pack first. It contains the scripts that create the tables.</source>
-        <translation type="unfinished"></translation>
+        <translation>اختر حزمة المنتج أولًا. فهي تحتوي على البرامج النصية التي تنشئ الجداول.</translation>
     </message>
     <message>
         <source>Create the tables?</source>
-        <translation type="unfinished"></translation>
+        <translation>هل تريد إنشاء الجداول؟</translation>
     </message>
     <message>
         <source>Missing databases are created, and empty databases get the tables from the product pack. Tables without a primary key get an invisible one. Nothing else changes on the server.</source>
-        <translation type="unfinished"></translation>
+        <translation>تُنشأ قواعد البيانات المفقودة، وتأخذ قواعد البيانات الفارغة الجداول من حزمة المنتج. يضاف مفتاح أساسي غير مرئي إلى الجداول التي بلا مفتاح أساسي. لا يتغير أي شيء آخر على الخادم.</translation>
     </message>
 </context>
 <context>
@@ -10995,7 +10852,7 @@ before: %2</source>
     </message>
     <message>
         <source>in progress</source>
-        <translation>جارٍ</translation>
+        <translation>قيد التنفيذ</translation>
     </message>
     <message>
         <source>done</source>
@@ -11003,7 +10860,7 @@ before: %2</source>
     </message>
     <message>
         <source>skipped</source>
-        <translation>جرى تخطيه</translation>
+        <translation>تم التخطي</translation>
     </message>
     <message>
         <source>State</source>
@@ -11014,7 +10871,7 @@ before: %2</source>
     <name>das::DeployPage</name>
     <message>
         <source>Deploy</source>
-        <translation>نشر</translation>
+        <translation>النشر</translation>
     </message>
     <message>
         <source>Deploy to the nodes, or create files for someone else to deploy.</source>
@@ -11022,7 +10879,7 @@ before: %2</source>
     </message>
     <message>
         <source>%1 of %2</source>
-        <translation>%1 من %2</translation>
+        <translation>%1 / %2</translation>
     </message>
     <message>
         <source>%1, today %2</source>
@@ -11034,7 +10891,7 @@ before: %2</source>
     </message>
     <message>
         <source>Deployment in progress</source>
-        <translation>النشر جارٍ</translation>
+        <translation>النشر قيد التنفيذ</translation>
     </message>
     <message>
         <source>Enter the %1 password</source>
@@ -11042,29 +10899,29 @@ before: %2</source>
     </message>
     <message>
         <source>S&amp;ubversion password</source>
-        <translation>كلمة مرور S&amp;ubversion</translation>
+        <translation>كلمة مرور Subversion(&amp;U)</translation>
     </message>
     <message>
         <source>&amp;Show</source>
-        <translation>إ&amp;ظهار</translation>
+        <translation>عرض(&amp;S)</translation>
     </message>
     <message>
         <source>&amp;Next</source>
-        <translation>ال&amp;تالي</translation>
+        <translation>التالي(&amp;N)</translation>
     </message>
     <message>
         <source>&amp;Close</source>
-        <translation>إ&amp;غلاق</translation>
+        <translation>إغلاق(&amp;C)</translation>
     </message>
     <message numerus="yes">
         <source>Fix %n errors in the plan</source>
         <translation>
             <numerusform>لا أخطاء في الخطة</numerusform>
-            <numerusform>صحّح خطأ واحدًا في الخطة</numerusform>
-            <numerusform>صحّح خطأين في الخطة</numerusform>
-            <numerusform>صحّح %n أخطاء في الخطة</numerusform>
-            <numerusform>صحّح %n خطأ في الخطة</numerusform>
-            <numerusform>صحّح %n خطأ في الخطة</numerusform>
+            <numerusform>أصلح خطأً واحدًا في الخطة</numerusform>
+            <numerusform>أصلح خطأين في الخطة</numerusform>
+            <numerusform>أصلح %n أخطاء في الخطة</numerusform>
+            <numerusform>أصلح %n خطأً في الخطة</numerusform>
+            <numerusform>أصلح %n خطأ في الخطة</numerusform>
         </translation>
     </message>
     <message>
@@ -11074,17 +10931,17 @@ before: %2</source>
     <message numerus="yes">
         <source>Fix %n errors in the plan to deploy it</source>
         <translation>
-            <numerusform>لا أخطاء في الخطة</numerusform>
-            <numerusform>صحّح خطأ واحدًا في الخطة لنشرها</numerusform>
-            <numerusform>صحّح خطأين في الخطة لنشرها</numerusform>
-            <numerusform>صحّح %n أخطاء في الخطة لنشرها</numerusform>
-            <numerusform>صحّح %n خطأ في الخطة لنشرها</numerusform>
-            <numerusform>صحّح %n خطأ في الخطة لنشرها</numerusform>
+            <numerusform>لا أخطاء تمنع نشر الخطة</numerusform>
+            <numerusform>أصلح خطأً واحدًا في الخطة لنشرها</numerusform>
+            <numerusform>أصلح خطأين في الخطة لنشرها</numerusform>
+            <numerusform>أصلح %n أخطاء في الخطة لنشرها</numerusform>
+            <numerusform>أصلح %n خطأً في الخطة لنشرها</numerusform>
+            <numerusform>أصلح %n خطأ في الخطة لنشرها</numerusform>
         </translation>
     </message>
     <message>
         <source>View</source>
-        <translation>ما تعرضه الصفحة</translation>
+        <translation>طريقة العرض</translation>
     </message>
     <message>
         <source>Backups</source>
@@ -11092,54 +10949,54 @@ before: %2</source>
     </message>
     <message>
         <source>Up to date</source>
-        <translation>محدّثة</translation>
+        <translation>محدَّث</translation>
     </message>
     <message>
         <source>Over SSH, Ansible on this computer configures all nodes or none, then starts them in order. It signs in with your SSH key or password. You can stop and resume at any time.</source>
-        <translation type="unfinished"></translation>
+        <translation>مع الخيار &quot;عبر SSH&quot;، يكوّن Ansible من هذا الحاسوب كل العقد أو لا يكوّن أيًا منها، ثم يشغّلها بالترتيب. يسجّل الدخول بمفتاح SSH الخاص بك أو بكلمة مرورك. يمكنك الإيقاف والاستئناف في أي وقت.</translation>
     </message>
     <message>
         <source>No pending changes</source>
-        <translation type="unfinished"></translation>
+        <translation>لا تغييرات معلّقة</translation>
     </message>
     <message>
         <source>Comparing the files...</source>
-        <translation type="unfinished"></translation>
+        <translation>جارٍ مقارنة الملفات...</translation>
     </message>
     <message>
         <source>Into DAS_HOME folders, DAS Setup writes directly on this computer. Press Enter in a row to choose its folder. DAS Setup keeps a backup. Either all nodes change or none. A node bundle is a zip with the changed files, a script that deploys them, and one that restores the previous files. The cluster folder contains the runbook and the SQL. Bundles contain passwords, so only you can read them.</source>
-        <translation type="unfinished"></translation>
+        <translation>مع الخيار &quot;في مجلدات DAS_HOME&quot;، يكتب DAS Setup مباشرة على هذا الحاسوب. اضغط Enter في أحد الصفوف لاختيار مجلده. يحتفظ DAS Setup بنسخة احتياطية. إما أن تتغير كل العقد أو لا يتغير أي منها. رزمة العقدة ملف zip فيه الملفات المتغيرة، وبرنامج نصي ينشرها، وآخر يستعيد الملفات السابقة. يحتوي مجلد العنقود على دليل التشغيل وعبارات SQL. تحتوي الرزم على كلمات مرور، لذا لا يستطيع غيرك قراءتها.</translation>
     </message>
     <message>
         <source>Enter or generate the administrator password</source>
-        <translation type="unfinished"></translation>
+        <translation>أدخل كلمة مرور المسؤول أو ولّدها</translation>
     </message>
     <message>
         <source>Enter the keystore password</source>
-        <translation type="unfinished"></translation>
+        <translation>أدخل كلمة مرور مخزن المفاتيح</translation>
     </message>
     <message>
         <source>The generated passwords are not saved, so nothing was deployed</source>
-        <translation type="unfinished"></translation>
+        <translation>لم تُحفظ كلمات المرور المولَّدة، لذا لم يُنشر شيء</translation>
     </message>
     <message>
         <source>Administrator password</source>
-        <translation type="unfinished"></translation>
+        <translation>كلمة مرور المسؤول</translation>
     </message>
     <message>
         <source>Keystore password</source>
-        <translation type="unfinished"></translation>
+        <translation>كلمة مرور مخزن المفاتيح</translation>
     </message>
 </context>
 <context>
     <name>das::DeployPanel</name>
     <message>
         <source>&amp;Open folder</source>
-        <translation>&amp;فتح المجلد</translation>
+        <translation>فتح المجلد(&amp;O)</translation>
     </message>
     <message>
         <source>&amp;Stop</source>
-        <translation>إي&amp;قاف</translation>
+        <translation>إيقاف(&amp;S)</translation>
     </message>
     <message>
         <source>Progress</source>
@@ -11150,7 +11007,7 @@ before: %2</source>
     <name>das::DeployTarget</name>
     <message>
         <source>If you stop, no incomplete files remain.</source>
-        <translation>إذا أوقفت العملية فلن يبقى شيء مما بُدئ.</translation>
+        <translation>إذا أوقفت العملية، فلن تبقى ملفات غير مكتملة.</translation>
     </message>
     <message>
         <source>Cancel</source>
@@ -11176,22 +11033,22 @@ before: %2</source>
     </message>
     <message>
         <source>The current step finishes by itself, which can take some minutes. Then deploy again to resume.</source>
-        <translation>تنتهي الخطوة الحالية وحدها، وقد يستغرق ذلك بضع دقائق. ثم انشر من جديد للاستئناف.</translation>
+        <translation>تكتمل الخطوة الحالية تلقائيًا، وقد يستغرق ذلك بضع دقائق. بعدها انشر مرة أخرى للاستئناف.</translation>
     </message>
     <message>
         <source>&amp;Open %1</source>
-        <translation>&amp;فتح %1</translation>
+        <translation>فتح %1(&amp;O)</translation>
     </message>
     <message>
         <source>&amp;Later</source>
-        <translation>&amp;لاحقًا</translation>
+        <translation>لاحقًا(&amp;L)</translation>
     </message>
 </context>
 <context>
     <name>das::DeploymentSyncPage</name>
     <message>
         <source>Keeps deployed artifacts in sync on all nodes, through a Subversion (SVN) repository.</source>
-        <translation>ما يُنشر على عقدة يصل إلى العقد الأخرى عبر مستودع Subversion.</translation>
+        <translation>يُبقي العناصر البرمجية المنشورة متزامنة على كل العقد، عبر مستودع Subversion (SVN).</translation>
     </message>
     <message>
         <source>None</source>
@@ -11203,43 +11060,43 @@ before: %2</source>
     </message>
     <message>
         <source>SVN, %1 commits</source>
-        <translation>SVN، تودع %1</translation>
+        <translation>SVN، الإيداع من %1</translation>
     </message>
     <message>
         <source>Deploy your artifacts on one node. It commits them to Subversion, and the others check them out every minute. The password is not saved in the plan, but you can save it in the keyring.</source>
-        <translation>تودع عقدة واحدة ما تنشره عليها، وتسحبه كل العقد الأخرى كل دقيقة. عقدتان مودِعتان تعرقل إحداهما الأخرى. تُحفظ كلمة المرور في الذاكرة، وفي حلقة مفاتيح سطح المكتب إذا طلبت ذلك.</translation>
+        <translation>انشر عناصرك البرمجية على عقدة واحدة. تودعها تلك العقدة في Subversion، وتسحبها العقد الأخرى كل دقيقة. لا تُحفظ كلمة المرور في الخطة، لكن يمكنك حفظها في حلقة المفاتيح.</translation>
     </message>
     <message>
         <source>&amp;Subversion</source>
-        <translation>&amp;Subversion</translation>
+        <translation>Subversion(&amp;S)</translation>
     </message>
     <message>
         <source>One node commits, all others update every minute.</source>
-        <translation>تودع عقدة واحدة، وتسحب كل العقد الأخرى كل دقيقة.</translation>
+        <translation>تودع عقدة واحدة، وتسحب البقية التحديثات كل دقيقة.</translation>
     </message>
     <message>
         <source>N&amp;one</source>
-        <translation>&amp;بلا</translation>
+        <translation>بلا(&amp;O)</translation>
     </message>
     <message>
         <source>Pass&amp;word</source>
-        <translation>&amp;كلمة المرور</translation>
+        <translation>كلمة المرور(&amp;W)</translation>
     </message>
     <message>
         <source>SVN client &amp;libraries</source>
-        <translation>&amp;مكتبات عميل SVN</translation>
+        <translation>مكتبات عميل SVN(&amp;L)</translation>
     </message>
     <message>
         <source>Deploy artifacts on this node. It is usually a receiver.</source>
-        <translation>انشر المكوّنات على هذه العقدة. وهي عادةً مستقبِل.</translation>
+        <translation>انشر العناصر البرمجية على هذه العقدة. وتكون عادةً مستقبِلًا.</translation>
     </message>
     <message>
         <source>Nothing was committed.</source>
-        <translation>لم يُودَع شيء.</translation>
+        <translation>لم يودَع شيء.</translation>
     </message>
     <message>
         <source>change of the deployment synchronizer</source>
-        <translation>تغيير مزامن النشر</translation>
+        <translation>تغيير مُزامِن النشر</translation>
     </message>
     <message>
         <source>Choose an SVN client library</source>
@@ -11259,15 +11116,15 @@ before: %2</source>
     </message>
     <message>
         <source>&amp;Choose...</source>
-        <translation>اختي&amp;ار...</translation>
+        <translation>اختيار(&amp;C)...</translation>
     </message>
     <message>
         <source>Choose an SVN client library to add</source>
-        <translation>اختيار مكتبة عميل SVN لإضافتها</translation>
+        <translation>اختر مكتبة عميل SVN لإضافتها</translation>
     </message>
     <message>
         <source>SVNKit and Trilead (jar files). Product packs do not include them.</source>
-        <translation>SVNKit وTrilead (ملفات jar). لا تتضمنها حزم المنتج.</translation>
+        <translation>SVNKit وTrilead (ملفات jar). لا تتضمنهما حزم المنتج.</translation>
     </message>
     <message>
         <source>removal of an SVN client library</source>
@@ -11275,22 +11132,22 @@ before: %2</source>
     </message>
     <message>
         <source>Simplest option. You deploy each artifact on every node.</source>
-        <translation type="unfinished"></translation>
+        <translation>أبسط خيار. تنشر بنفسك كل عنصر برمجي على كل عقدة.</translation>
     </message>
     <message>
         <source>The Review page downloads them. Without a network, choose them here.</source>
-        <translation type="unfinished"></translation>
+        <translation>تنزّلها صفحة المراجعة. إن لم تتوفر شبكة، فاخترها هنا.</translation>
     </message>
 </context>
 <context>
     <name>das::DiagramToolBar</name>
     <message>
         <source>S&amp;top test</source>
-        <translation>إي&amp;قاف الاختبار</translation>
+        <translation>إيقاف الاختبار(&amp;T)</translation>
     </message>
     <message>
         <source>&amp;Test all</source>
-        <translation>ا&amp;ختبار الكل</translation>
+        <translation>اختبار الكل(&amp;T)</translation>
     </message>
     <message>
         <source>Test the connections of the whole plan (Ctrl+T)</source>
@@ -11298,23 +11155,23 @@ before: %2</source>
     </message>
     <message>
         <source>&amp;Export...</source>
-        <translation>ت&amp;صدير...</translation>
+        <translation>تصدير(&amp;E)...</translation>
     </message>
     <message>
         <source>&amp;SVG, for web pages and editors...</source>
-        <translation>&amp;SVG، لصفحات الويب والمحررات...</translation>
+        <translation>SVG، لصفحات الويب والمحررات(&amp;S)...</translation>
     </message>
     <message>
         <source>&amp;PNG, for documents and mail...</source>
-        <translation>&amp;PNG، للمستندات والبريد...</translation>
+        <translation>PNG، للمستندات والبريد(&amp;P)...</translation>
     </message>
     <message>
         <source>Includes all nodes and databases</source>
-        <translation>مع العقد وقواعد البيانات، للتسليم</translation>
+        <translation>يشمل كل العقد وقواعد البيانات</translation>
     </message>
     <message>
         <source>&amp;Report as HTML...</source>
-        <translation>تقرير بصيغة &amp;HTML...</translation>
+        <translation>تقرير بتنسيق HTML(&amp;R)...</translation>
     </message>
 </context>
 <context>
@@ -11325,7 +11182,7 @@ before: %2</source>
     </message>
     <message>
         <source>Use the arrow keys to select a node or a service.</source>
-        <translation type="unfinished"></translation>
+        <translation>استخدم مفاتيح الأسهم لتحديد عقدة أو خدمة.</translation>
     </message>
 </context>
 <context>
@@ -11336,15 +11193,15 @@ before: %2</source>
     </message>
     <message>
         <source>&amp;Save</source>
-        <translation>&amp;حفظ</translation>
+        <translation>حفظ(&amp;S)</translation>
     </message>
     <message>
         <source>&amp;Close without saving</source>
-        <translation>إ&amp;غلاق بلا حفظ</translation>
+        <translation>إغلاق دون حفظ(&amp;C)</translation>
     </message>
     <message>
         <source>&amp;Keep editing</source>
-        <translation>&amp;متابعة التحرير</translation>
+        <translation>متابعة التحرير(&amp;K)</translation>
     </message>
     <message>
         <source>User&apos;s guide</source>
@@ -11352,7 +11209,7 @@ before: %2</source>
     </message>
     <message>
         <source>&amp;Sign in</source>
-        <translation type="unfinished"></translation>
+        <translation>تسجيل الدخول(&amp;S)</translation>
     </message>
 </context>
 <context>
@@ -11366,7 +11223,7 @@ before: %2</source>
     <name>das::EventStorePage</name>
     <message>
         <source>Where the cluster stores events.</source>
-        <translation>حيث تضع المستقبِلات الأحداث التي تقرؤها المحلِّلات والمفهرِسات.</translation>
+        <translation>المكان الذي يخزّن فيه العنقود الأحداث.</translation>
     </message>
     <message numerus="yes">
         <source>HBase, %n ZooKeepers</source>
@@ -11381,23 +11238,23 @@ before: %2</source>
     </message>
     <message>
         <source>&amp;HBase, with index files in HDFS</source>
-        <translation>&amp;HBase، مع ملفات الفهرس في HDFS</translation>
+        <translation>HBase، مع ملفات الفهرس في HDFS(&amp;H)</translation>
     </message>
     <message>
         <source>&amp;HBase</source>
-        <translation>&amp;HBase</translation>
+        <translation>HBase(&amp;H)</translation>
     </message>
     <message>
         <source>For large event volumes. Needs a running Hadoop cluster.</source>
-        <translation>لأحجام الأحداث الكبيرة. يحتاج إلى عنقود Hadoop عامل.</translation>
+        <translation>للكميات الكبيرة من الأحداث. يحتاج إلى عنقود Hadoop عامل.</translation>
     </message>
     <message>
         <source>Uses the server from the Databases page.</source>
-        <translation>قاعدة بيانات إضافية على خادم الصفحة السابقة.</translation>
+        <translation>يستخدم الخادم المحدد في صفحة قواعد البيانات.</translation>
     </message>
     <message>
         <source>&amp;ZooKeeper quorum</source>
-        <translation>نصاب &amp;ZooKeeper</translation>
+        <translation>نصاب ZooKeeper(&amp;Z)</translation>
     </message>
     <message>
         <source>change of the ZooKeeper quorum</source>
@@ -11405,7 +11262,7 @@ before: %2</source>
     </message>
     <message>
         <source>Nothing was changed.</source>
-        <translation>لم يُكتب شيء.</translation>
+        <translation>لم يتغير شيء.</translation>
     </message>
     <message>
         <source>change of the event store</source>
@@ -11413,37 +11270,41 @@ before: %2</source>
     </message>
     <message>
         <source>Sets hbase.zookeeper.quorum in analytics-datasources.xml. Separate the hosts with commas.</source>
-        <translation>يضبط hbase.zookeeper.quorum في analytics-datasources.xml. افصل المضيفين بفواصل.</translation>
+        <translation>يعيّن hbase.zookeeper.quorum في analytics-datasources.xml. افصل بين المضيفات بفواصل.</translation>
     </message>
     <message>
         <source>Use HBase for large event volumes. It needs a running Hadoop cluster whose host names every node can resolve. %1 is sufficient for tests and few events.</source>
-        <translation>HBase لأحجام الأحداث الكبيرة ويحتاج إلى عنقود Hadoop عامل؛ يجيب مضيفوه بأسماء يجب أن تحوّلها كل عقدة إلى عناوين. يكفي %1 لاختبار أو لأحداث قليلة.</translation>
+        <translation>استخدم HBase للكميات الكبيرة من الأحداث. يحتاج إلى عنقود Hadoop عامل تستطيع كل عقدة حل أسماء مضيفاته. يكفي %1 للاختبارات وللأحداث القليلة.</translation>
     </message>
     <message>
         <source>All nodes share it. The servers create its tables at the first start.</source>
-        <translation>تشترك فيها كل العقد. تنشئ الخوادم جداولها عند التشغيل الأول.</translation>
+        <translation>تتشاركها كل العقد. تنشئ الخوادم جداولها عند أول تشغيل.</translation>
     </message>
     <message>
         <source>The folder where the Hadoop hosts keep HDFS data.</source>
-        <translation>المجلد الذي يحفظ فيه مضيفو Hadoop بيانات HDFS.</translation>
+        <translation>المجلد الذي تحفظ فيه مضيفات Hadoop بيانات HDFS.</translation>
     </message>
     <message>
         <source>Not set</source>
-        <translation type="unfinished"></translation>
+        <translation>غير معيَّن</translation>
+    </message>
+    <message>
+        <source>The servers permanently delete older events every night.</source>
+        <translation>تحذف الخوادم الأحداث الأقدم نهائيًا كل ليلة.</translation>
     </message>
 </context>
 <context>
     <name>das::FieldIssue</name>
     <message>
         <source>Solved: %1</source>
-        <translation>حُلّ: %1</translation>
+        <translation>تم الحل: %1</translation>
     </message>
 </context>
 <context>
     <name>das::Form</name>
     <message>
         <source>Advanced</source>
-        <translation type="unfinished">متقدم</translation>
+        <translation>متقدم</translation>
     </message>
 </context>
 <context>
@@ -11457,27 +11318,27 @@ before: %2</source>
     <name>das::GeneratedPasswords</name>
     <message>
         <source>Save the plan first. Its passwords are saved when the plan is.</source>
-        <translation type="unfinished"></translation>
+        <translation>احفظ الخطة أولًا. تُحفظ كلمات مرورها عند حفظها.</translation>
     </message>
     <message>
         <source>This password does not open the keystore, so it is not saved.</source>
-        <translation type="unfinished"></translation>
+        <translation>لا تفتح كلمة المرور هذه مخزن المفاتيح، لذا لم تُحفظ.</translation>
     </message>
     <message>
         <source>The password is saved in the keyring, not in the plan.</source>
-        <translation type="unfinished">تُحفظ كلمة المرور في حلقة المفاتيح لا في الخطة.</translation>
+        <translation>كلمة المرور محفوظة في حلقة المفاتيح، لا في الخطة.</translation>
     </message>
     <message>
         <source>The password is saved in %1, which only you can read.</source>
-        <translation type="unfinished"></translation>
+        <translation>كلمة المرور محفوظة في %1، ولا يستطيع غيرك قراءته.</translation>
     </message>
     <message>
         <source>The password will be saved in the keyring, or else in a private file beside the plan.</source>
-        <translation type="unfinished"></translation>
+        <translation>ستُحفظ كلمة المرور في حلقة المفاتيح، وإلا ففي ملف خاص بجوار الخطة.</translation>
     </message>
     <message>
         <source>No password is saved for this plan. Enter the one that the cluster has, or generate one for a new cluster.</source>
-        <translation type="unfinished"></translation>
+        <translation>لا توجد كلمة مرور محفوظة لهذه الخطة. أدخل كلمة مرور العنقود الحالية، أو ولّد واحدة لعنقود جديد.</translation>
     </message>
 </context>
 <context>
@@ -11488,15 +11349,15 @@ before: %2</source>
     </message>
     <message>
         <source>They may have both old and new files. Restore the previous files.</source>
-        <translation>قد تكون فيها ملفات قديمة وجديدة معًا. استعد الملفات السابقة.</translation>
+        <translation>قد يكون فيها ملفات قديمة وجديدة معًا. استعد الملفات السابقة.</translation>
     </message>
     <message>
         <source>&amp;Restore</source>
-        <translation>ا&amp;ستعادة</translation>
+        <translation>استعادة(&amp;R)</translation>
     </message>
     <message>
         <source>&amp;Later</source>
-        <translation>&amp;لاحقًا</translation>
+        <translation>لاحقًا(&amp;L)</translation>
     </message>
     <message>
         <source>The files were not restored</source>
@@ -11504,11 +11365,11 @@ before: %2</source>
     </message>
     <message>
         <source>If you restore the previous files, the edited ones are kept in the backup.</source>
-        <translation>إذا استعدت الملفات السابقة، تُحفظ المعدّلة في النسخة الاحتياطية.</translation>
+        <translation>إذا استعدت الملفات السابقة، تُحفظ الملفات المعدَّلة في النسخة الاحتياطية.</translation>
     </message>
     <message>
         <source>&amp;Restore anyway</source>
-        <translation>الا&amp;ستعادة رغم ذلك</translation>
+        <translation>استعادة على أي حال(&amp;R)</translation>
     </message>
     <message>
         <source>Cancel</source>
@@ -11517,7 +11378,7 @@ before: %2</source>
     <message numerus="yes">
         <source>The deployment to %n nodes was interrupted</source>
         <translation>
-            <numerusform>لم تنقطع أي عملية نشر</numerusform>
+            <numerusform>انقطع النشر</numerusform>
             <numerusform>انقطع النشر على عقدة واحدة</numerusform>
             <numerusform>انقطع النشر على عقدتين</numerusform>
             <numerusform>انقطع النشر على %n عقد</numerusform>
@@ -11528,12 +11389,12 @@ before: %2</source>
     <message numerus="yes">
         <source>%n files were edited after the deployment</source>
         <translation>
-            <numerusform>لم يُعدّل أي ملف بعد كتابته</numerusform>
-            <numerusform>عُدّل ملف واحد بعد كتابته</numerusform>
-            <numerusform>عُدّل ملفان بعد كتابتهما</numerusform>
-            <numerusform>عُدّلت %n ملفات بعد كتابتها</numerusform>
-            <numerusform>عُدّل %n ملفًا بعد كتابتها</numerusform>
-            <numerusform>عُدّل %n ملف بعد كتابتها</numerusform>
+            <numerusform>لم يُعدَّل أي ملف بعد النشر</numerusform>
+            <numerusform>عُدّل ملف واحد بعد النشر</numerusform>
+            <numerusform>عُدّل ملفان بعد النشر</numerusform>
+            <numerusform>عُدّلت %n ملفات بعد النشر</numerusform>
+            <numerusform>عُدّل %n ملفًا بعد النشر</numerusform>
+            <numerusform>عُدّل %n ملف بعد النشر</numerusform>
         </translation>
     </message>
 </context>
@@ -11541,15 +11402,15 @@ before: %2</source>
     <name>das::HomesTarget</name>
     <message>
         <source>earlier deployment interrupted</source>
-        <translation>عملية نشر سابقة مقطوعة</translation>
+        <translation>انقطع نشر سابق</translation>
     </message>
     <message>
         <source>up to date</source>
-        <translation>محدّثة</translation>
+        <translation>محدَّثة</translation>
     </message>
     <message>
         <source>server is running (process %1)</source>
-        <translation>يعمل خادم هناك: العملية %1</translation>
+        <translation>الخادم يعمل (العملية %1)</translation>
     </message>
     <message>
         <source>will be changed</source>
@@ -11565,15 +11426,15 @@ before: %2</source>
     </message>
     <message>
         <source>Reading the installation folders</source>
-        <translation>قراءة مجلدات التثبيت</translation>
+        <translation>جارٍ قراءة مجلدات التثبيت</translation>
     </message>
     <message>
         <source>Restoring the files</source>
-        <translation>استعادة الملفات</translation>
+        <translation>جارٍ استعادة الملفات</translation>
     </message>
     <message>
         <source>Restore the interrupted deployment first</source>
-        <translation>استعد عملية النشر المقطوعة أولًا</translation>
+        <translation>استعد عملية النشر المنقطعة أولًا</translation>
     </message>
     <message>
         <source>An earlier deployment was interrupted</source>
@@ -11581,15 +11442,15 @@ before: %2</source>
     </message>
     <message>
         <source>&amp;Restore</source>
-        <translation>ا&amp;ستعادة</translation>
+        <translation>استعادة(&amp;R)</translation>
     </message>
     <message>
         <source>%1 cannot be changed</source>
-        <translation>لا يمكن تغيير %1</translation>
+        <translation>يتعذر تغيير %1</translation>
     </message>
     <message>
         <source>Chec&amp;k again</source>
-        <translation>إ&amp;عادة الفحص</translation>
+        <translation>إعادة الفحص(&amp;K)</translation>
     </message>
     <message>
         <source>A backup is kept in das-setup-backup of each installation folder.</source>
@@ -11597,7 +11458,7 @@ before: %2</source>
     </message>
     <message>
         <source>&amp;Deploy</source>
-        <translation>&amp;نشر</translation>
+        <translation>نشر(&amp;D)</translation>
     </message>
     <message>
         <source>%1, process %2</source>
@@ -11605,29 +11466,29 @@ before: %2</source>
     </message>
     <message>
         <source>%1. Stop them first: a running server would use old and new values at once.</source>
-        <translation>%1. أوقفها أولًا: الخادم العامل سيستخدم القيم القديمة والجديدة معًا.</translation>
+        <translation>%1. أوقف الخوادم أولًا: فالخادم العامل سيستخدم القيم القديمة والجديدة في آن واحد.</translation>
     </message>
     <message>
         <source>&amp;Continue anyway</source>
-        <translation>المتابعة رغم ذل&amp;ك</translation>
+        <translation>متابعة على أي حال(&amp;C)</translation>
     </message>
     <message>
         <source>Preparing node %1 of %2: %3</source>
-        <translation>تجهيز العقدة %1 من %2: %3</translation>
+        <translation>جارٍ تحضير العقدة %1 من %2: %3</translation>
     </message>
     <message>
         <source>The deployment failed</source>
-        <translation>فشلت عملية النشر</translation>
+        <translation>فشل النشر</translation>
     </message>
     <message>
         <source>&amp;Restore...</source>
-        <translation>ا&amp;ستعادة...</translation>
+        <translation>استعادة(&amp;R)...</translation>
     </message>
     <message numerus="yes">
         <source>%n nodes cannot be changed</source>
         <translation>
             <numerusform>لا عقد يتعذر تغييرها</numerusform>
-            <numerusform>تتعذر تغيير عقدة واحدة</numerusform>
+            <numerusform>يتعذر تغيير عقدة واحدة</numerusform>
             <numerusform>يتعذر تغيير عقدتين</numerusform>
             <numerusform>يتعذر تغيير %n عقد</numerusform>
             <numerusform>يتعذر تغيير %n عقدة</numerusform>
@@ -11637,12 +11498,12 @@ before: %2</source>
     <message numerus="yes">
         <source>%n nodes may have both old and new files. Restore the previous files first.</source>
         <translation>
-            <numerusform>لا عقد فيها ملفات مختلطة. استعد الملفات السابقة أولًا.</numerusform>
-            <numerusform>قد تكون في عقدة واحدة ملفات قديمة وجديدة معًا. استعد الملفات السابقة أولًا.</numerusform>
-            <numerusform>قد تكون في عقدتين ملفات قديمة وجديدة معًا. استعد الملفات السابقة أولًا.</numerusform>
-            <numerusform>قد تكون في %n عقد ملفات قديمة وجديدة معًا. استعد الملفات السابقة أولًا.</numerusform>
-            <numerusform>قد تكون في %n عقدة ملفات قديمة وجديدة معًا. استعد الملفات السابقة أولًا.</numerusform>
-            <numerusform>قد تكون في %n عقدة ملفات قديمة وجديدة معًا. استعد الملفات السابقة أولًا.</numerusform>
+            <numerusform>لا عقد فيها ملفات قديمة وجديدة معًا. استعد الملفات السابقة أولًا.</numerusform>
+            <numerusform>قد يكون في عقدة واحدة ملفات قديمة وجديدة معًا. استعد الملفات السابقة أولًا.</numerusform>
+            <numerusform>قد يكون في عقدتين ملفات قديمة وجديدة معًا. استعد الملفات السابقة أولًا.</numerusform>
+            <numerusform>قد يكون في %n عقد ملفات قديمة وجديدة معًا. استعد الملفات السابقة أولًا.</numerusform>
+            <numerusform>قد يكون في %n عقدة ملفات قديمة وجديدة معًا. استعد الملفات السابقة أولًا.</numerusform>
+            <numerusform>قد يكون في %n عقدة ملفات قديمة وجديدة معًا. استعد الملفات السابقة أولًا.</numerusform>
         </translation>
     </message>
     <message numerus="yes">
@@ -11659,40 +11520,40 @@ before: %2</source>
     <message numerus="yes">
         <source>&amp;Deploy to %n nodes</source>
         <translation>
-            <numerusform>لا عقد لل&amp;نشر</numerusform>
-            <numerusform>&amp;نشر على عقدة واحدة</numerusform>
-            <numerusform>&amp;نشر على عقدتين</numerusform>
-            <numerusform>&amp;نشر على %n عقد</numerusform>
-            <numerusform>&amp;نشر على %n عقدة</numerusform>
-            <numerusform>&amp;نشر على %n عقدة</numerusform>
+            <numerusform>نشر(&amp;D)</numerusform>
+            <numerusform>نشر على عقدة واحدة(&amp;D)</numerusform>
+            <numerusform>نشر على عقدتين(&amp;D)</numerusform>
+            <numerusform>نشر على %n عقد(&amp;D)</numerusform>
+            <numerusform>نشر على %n عقدة(&amp;D)</numerusform>
+            <numerusform>نشر على %n عقدة(&amp;D)</numerusform>
         </translation>
     </message>
     <message numerus="yes">
         <source>%n servers are running</source>
         <translation>
-            <numerusform>لا خوادم عاملة</numerusform>
-            <numerusform>خادم واحد يعمل</numerusform>
-            <numerusform>خادمان يعملان</numerusform>
-            <numerusform>%n خوادم تعمل</numerusform>
-            <numerusform>%n خادمًا يعمل</numerusform>
-            <numerusform>%n خادم يعمل</numerusform>
+            <numerusform>لا يعمل أي خادم</numerusform>
+            <numerusform>خادم واحد قيد التشغيل</numerusform>
+            <numerusform>خادمان قيد التشغيل</numerusform>
+            <numerusform>%n خوادم قيد التشغيل</numerusform>
+            <numerusform>%n خادمًا قيد التشغيل</numerusform>
+            <numerusform>%n خادم قيد التشغيل</numerusform>
         </translation>
     </message>
     <message numerus="yes">
         <source>Deployed to %n nodes</source>
         <translation>
-            <numerusform>لم يُنشر على أي عقدة</numerusform>
-            <numerusform>نُشر على عقدة واحدة</numerusform>
-            <numerusform>نُشر على عقدتين</numerusform>
-            <numerusform>نُشر على %n عقد</numerusform>
-            <numerusform>نُشر على %n عقدة</numerusform>
-            <numerusform>نُشر على %n عقدة</numerusform>
+            <numerusform>لم يتم النشر على أي عقدة</numerusform>
+            <numerusform>تم النشر على عقدة واحدة</numerusform>
+            <numerusform>تم النشر على عقدتين</numerusform>
+            <numerusform>تم النشر على %n عقد</numerusform>
+            <numerusform>تم النشر على %n عقدة</numerusform>
+            <numerusform>تم النشر على %n عقدة</numerusform>
         </translation>
     </message>
     <message numerus="yes">
         <source>Restore %n nodes?</source>
-        <translation type="unfinished">
-            <numerusform>لا عقد لاستعادتها.</numerusform>
+        <translation>
+            <numerusform>هل تريد استعادة العقد؟</numerusform>
             <numerusform>هل تريد استعادة عقدة واحدة؟</numerusform>
             <numerusform>هل تريد استعادة عقدتين؟</numerusform>
             <numerusform>هل تريد استعادة %n عقد؟</numerusform>
@@ -11702,152 +11563,152 @@ before: %2</source>
     </message>
     <message>
         <source>The nodes get the files that they had before the interrupted deployment.</source>
-        <translation type="unfinished"></translation>
+        <translation>تستعيد العقد الملفات التي كانت لديها قبل عملية النشر المنقطعة.</translation>
     </message>
     <message>
         <source>Cancel</source>
-        <translation type="unfinished">إلغاء</translation>
+        <translation>إلغاء</translation>
     </message>
     <message>
         <source>Choose a folder that contains the configuration of this node</source>
-        <translation type="unfinished"></translation>
+        <translation>اختر مجلدًا يحتوي على تكوين هذه العقدة</translation>
     </message>
     <message>
         <source>Choose the zip of the product pack, which is unpacked into this folder</source>
-        <translation type="unfinished"></translation>
+        <translation>اختر ملف zip لحزمة المنتج، ليُفك ضغطه في هذا المجلد</translation>
     </message>
     <message>
         <source>The folder has changed since the review</source>
-        <translation type="unfinished"></translation>
+        <translation>تغيّر المجلد منذ المراجعة</translation>
     </message>
     <message>
         <source>no folder chosen</source>
-        <translation type="unfinished"></translation>
+        <translation>لم يُختر مجلد</translation>
     </message>
     <message>
         <source>will be unpacked</source>
-        <translation type="unfinished"></translation>
+        <translation>سيُفك الضغط</translation>
     </message>
     <message>
         <source>Files</source>
-        <translation type="unfinished">الملفات</translation>
+        <translation>الملفات</translation>
     </message>
     <message>
         <source>Folder on this computer</source>
-        <translation type="unfinished"></translation>
+        <translation>المجلد على هذا الحاسوب</translation>
     </message>
     <message>
         <source>In&amp;to DAS_HOME folders</source>
-        <translation type="unfinished"></translation>
+        <translation>في مجلدات DAS_HOME(&amp;T)</translation>
     </message>
     <message>
         <source>Check the folders again</source>
-        <translation type="unfinished"></translation>
+        <translation>أعد فحص المجلدات</translation>
     </message>
     <message>
         <source>Choose the folders</source>
-        <translation type="unfinished"></translation>
+        <translation>اختر المجلدات</translation>
     </message>
     <message>
         <source>Choose a parent folder for all nodes, or a folder in each row. The paths on the hosts stay as they are in the plan.</source>
-        <translation type="unfinished"></translation>
+        <translation>اختر مجلدًا أبًا لكل العقد، أو مجلدًا في كل صف. تبقى المسارات على المضيفات كما هي في الخطة.</translation>
     </message>
     <message numerus="yes">
         <source>The product pack is unpacked into %n folders first.</source>
-        <translation type="unfinished">
-            <numerusform></numerusform>
-            <numerusform></numerusform>
-            <numerusform></numerusform>
-            <numerusform></numerusform>
-            <numerusform></numerusform>
-            <numerusform></numerusform>
+        <translation>
+            <numerusform>لن يُفك ضغط حزمة المنتج في أي مجلد.</numerusform>
+            <numerusform>يُفك ضغط حزمة المنتج أولًا في مجلد واحد.</numerusform>
+            <numerusform>يُفك ضغط حزمة المنتج أولًا في مجلدين.</numerusform>
+            <numerusform>يُفك ضغط حزمة المنتج أولًا في %n مجلدات.</numerusform>
+            <numerusform>يُفك ضغط حزمة المنتج أولًا في %n مجلدًا.</numerusform>
+            <numerusform>يُفك ضغط حزمة المنتج أولًا في %n مجلد.</numerusform>
         </translation>
     </message>
     <message>
         <source>The chosen folders match the plan.</source>
-        <translation type="unfinished"></translation>
+        <translation>المجلدات المختارة مطابقة للخطة.</translation>
     </message>
     <message numerus="yes">
         <source>%n nodes have no folder and are skipped.</source>
-        <translation type="unfinished">
-            <numerusform></numerusform>
-            <numerusform></numerusform>
-            <numerusform></numerusform>
-            <numerusform></numerusform>
-            <numerusform></numerusform>
-            <numerusform></numerusform>
+        <translation>
+            <numerusform>لا توجد عقد بلا مجلد.</numerusform>
+            <numerusform>عقدة واحدة بلا مجلد وسيتم تخطيها.</numerusform>
+            <numerusform>عقدتان بلا مجلد وسيتم تخطيهما.</numerusform>
+            <numerusform>%n عقد بلا مجلد وسيتم تخطيها.</numerusform>
+            <numerusform>%n عقدة بلا مجلد وسيتم تخطيها.</numerusform>
+            <numerusform>%n عقدة بلا مجلد وسيتم تخطيها.</numerusform>
         </translation>
     </message>
     <message>
         <source>No pending changes</source>
-        <translation type="unfinished"></translation>
+        <translation>لا تغييرات معلّقة</translation>
     </message>
     <message>
         <source>&amp;Review changes</source>
-        <translation type="unfinished"></translation>
+        <translation>مراجعة التغييرات(&amp;R)</translation>
     </message>
     <message>
         <source>Choose &amp;parent folder...</source>
-        <translation type="unfinished"></translation>
+        <translation>اختيار المجلد الأب(&amp;P)...</translation>
     </message>
     <message>
         <source>Each node uses the folder with its name in it. Missing folders are unpacked from the product pack.</source>
-        <translation type="unfinished"></translation>
+        <translation>تستخدم كل عقدة المجلد الذي يحمل اسمها داخله. تُنشأ المجلدات المفقودة بفك ضغط حزمة المنتج.</translation>
     </message>
     <message>
         <source>Choose...</source>
-        <translation type="unfinished"></translation>
+        <translation>اختيار...</translation>
     </message>
     <message>
         <source>Installation folder (DAS_HOME) of %1</source>
-        <translation type="unfinished"></translation>
+        <translation>مجلد تثبيت %1 (DAS_HOME)</translation>
     </message>
     <message>
         <source>change of %1</source>
-        <translation type="unfinished">تغيير %1</translation>
+        <translation>تغيير %1</translation>
     </message>
     <message>
         <source>Parent folder of the installation folders</source>
-        <translation type="unfinished"></translation>
+        <translation>المجلد الأب لمجلدات التثبيت</translation>
     </message>
     <message>
         <source>change of the folders</source>
-        <translation type="unfinished"></translation>
+        <translation>تغيير المجلدات</translation>
     </message>
     <message numerus="yes">
         <source>%n files changed. You can undo this deployment on the Backups tab.</source>
-        <translation type="unfinished">
-            <numerusform></numerusform>
-            <numerusform></numerusform>
-            <numerusform></numerusform>
-            <numerusform></numerusform>
-            <numerusform></numerusform>
-            <numerusform></numerusform>
+        <translation>
+            <numerusform>لم يتغير أي ملف. يمكنك التراجع عن هذا النشر من علامة التبويب &quot;النسخ الاحتياطية&quot;.</numerusform>
+            <numerusform>تغيّر ملف واحد. يمكنك التراجع عن هذا النشر من علامة التبويب &quot;النسخ الاحتياطية&quot;.</numerusform>
+            <numerusform>تغيّر ملفان. يمكنك التراجع عن هذا النشر من علامة التبويب &quot;النسخ الاحتياطية&quot;.</numerusform>
+            <numerusform>تغيّرت %n ملفات. يمكنك التراجع عن هذا النشر من علامة التبويب &quot;النسخ الاحتياطية&quot;.</numerusform>
+            <numerusform>تغيّر %n ملفًا. يمكنك التراجع عن هذا النشر من علامة التبويب &quot;النسخ الاحتياطية&quot;.</numerusform>
+            <numerusform>تغيّر %n ملف. يمكنك التراجع عن هذا النشر من علامة التبويب &quot;النسخ الاحتياطية&quot;.</numerusform>
         </translation>
     </message>
     <message>
         <source>Stopped. No node was configured</source>
-        <translation type="unfinished"></translation>
+        <translation>تم الإيقاف. لم تُكوَّن أي عقدة</translation>
     </message>
     <message>
         <source>All nodes still have their previous files. Folders that were already unpacked remain.</source>
-        <translation type="unfinished"></translation>
+        <translation>لا تزال كل العقد بملفاتها السابقة. تبقى المجلدات التي سبق فك ضغطها.</translation>
     </message>
     <message>
         <source>Stop the server in %1 before the node moves</source>
-        <translation type="unfinished"></translation>
+        <translation>أوقف الخادم في %1 قبل نقل العقدة</translation>
     </message>
     <message>
         <source>moves from %1</source>
-        <translation type="unfinished"></translation>
+        <translation>تنتقل من %1</translation>
     </message>
     <message>
         <source>Changes installation folders on this computer.</source>
-        <translation type="unfinished"></translation>
+        <translation>يغيّر مجلدات التثبيت على هذا الحاسوب.</translation>
     </message>
     <message>
         <source>A node that moves takes its settings, node ID, index and applications along. Its old folder remains for undo.</source>
-        <translation type="unfinished"></translation>
+        <translation>تأخذ العقدة المنقولة معها إعداداتها ومعرّف العقدة والفهرس والتطبيقات. يبقى مجلدها القديم للتراجع.</translation>
     </message>
 </context>
 <context>
@@ -11859,17 +11720,17 @@ before: %2</source>
     <message numerus="yes">
         <source>%n new hosts</source>
         <translation>
-            <numerusform>لا مضيفين جدد</numerusform>
-            <numerusform>مضيف جديد واحد</numerusform>
+            <numerusform>لا مضيفات جديدة</numerusform>
+            <numerusform>مضيف جديد</numerusform>
             <numerusform>مضيفان جديدان</numerusform>
-            <numerusform>%n مضيفين جدد</numerusform>
+            <numerusform>%n مضيفات جديدة</numerusform>
             <numerusform>%n مضيفًا جديدًا</numerusform>
             <numerusform>%n مضيف جديد</numerusform>
         </translation>
     </message>
     <message>
         <source>pasted hosts</source>
-        <translation>مضيفون ملصقون</translation>
+        <translation>لصق مضيفات</translation>
     </message>
     <message>
         <source>removal of a host</source>
@@ -11877,7 +11738,7 @@ before: %2</source>
     </message>
     <message>
         <source>removal of hosts</source>
-        <translation>إزالة مضيفين</translation>
+        <translation>إزالة مضيفات</translation>
     </message>
     <message>
         <source>Name</source>
@@ -11893,56 +11754,56 @@ before: %2</source>
     </message>
     <message>
         <source>The host name that Hadoop uses. Every node gets it in its hosts file.</source>
-        <translation>الاسم الذي يعطيه Hadoop للمضيف. يوضع في ملف hosts في كل رزمة؛ والعقدة التي لا تستطيع تحويله إلى عنوان لا تصل إلى مخزن الأحداث.</translation>
+        <translation>اسم المضيف الذي يستخدمه Hadoop. يضاف إلى ملف hosts على كل عقدة.</translation>
     </message>
     <message>
         <source>The host&apos;s IP address, as seen from the nodes.</source>
-        <translation>عنوان ذلك المضيف كما تصل إليه العقد.</translation>
+        <translation>عنوان IP للمضيف، كما تراه العقد.</translation>
     </message>
 </context>
 <context>
     <name>das::HostsPanel</name>
     <message>
         <source>Host names</source>
-        <translation>أسماء المضيفين</translation>
+        <translation>أسماء المضيفات</translation>
     </message>
     <message>
         <source>No host names</source>
-        <translation>لا أسماء مضيفين بعد</translation>
+        <translation>لا أسماء مضيفات</translation>
     </message>
     <message>
         <source>Every node must resolve every Hadoop host, through DNS or its hosts file.</source>
-        <translation>يجب أن تحوّل كل عقدة اسم كل مضيف من مضيفي Hadoop إلى عنوان، عبر DNS أو ملف hosts لديها.</translation>
+        <translation>يجب أن تحلّ كل عقدة اسم كل مضيف Hadoop، عبر DNS أو ملف hosts الخاص بها.</translation>
     </message>
     <message>
         <source>Every node must resolve these names. The runbook lists them for its hosts file.</source>
-        <translation>يجب أن تحلّ كل عقدة هذه الأسماء. يوردها دليل التشغيل لملف hosts.</translation>
+        <translation>يجب أن تحلّ كل عقدة هذه الأسماء. يسردها دليل التشغيل لإضافتها إلى ملف hosts عليها.</translation>
     </message>
     <message>
         <source>&amp;Add host</source>
-        <translation>إ&amp;ضافة مضيف</translation>
+        <translation>إضافة مضيف(&amp;A)</translation>
     </message>
     <message>
         <source>Pas&amp;te</source>
-        <translation>&amp;لصق</translation>
+        <translation>لصق(&amp;T)</translation>
     </message>
     <message>
         <source>Paste lines of a hosts file, or names and addresses from a spreadsheet</source>
-        <translation>أسطر ملف hosts، أو أسماء وعناوين من جدول بيانات</translation>
+        <translation>الصق أسطرًا من ملف hosts، أو أسماء وعناوين من جدول بيانات</translation>
     </message>
     <message>
         <source>&amp;Remove</source>
-        <translation>إ&amp;زالة</translation>
+        <translation>إزالة(&amp;R)</translation>
     </message>
     <message numerus="yes">
         <source>Add %n &amp;missing names</source>
         <translation>
-            <numerusform>لا أسماء &amp;ناقصة لإضافتها</numerusform>
-            <numerusform>إضافة الاسم ال&amp;ناقص</numerusform>
-            <numerusform>إضافة الاسمين ال&amp;ناقصين</numerusform>
-            <numerusform>إضافة %n أسماء &amp;ناقصة</numerusform>
-            <numerusform>إضافة %n اسمًا &amp;ناقصًا</numerusform>
-            <numerusform>إضافة %n اسم &amp;ناقص</numerusform>
+            <numerusform>إضافة الأسماء الناقصة(&amp;M)</numerusform>
+            <numerusform>إضافة اسم ناقص(&amp;M)</numerusform>
+            <numerusform>إضافة اسمين ناقصين(&amp;M)</numerusform>
+            <numerusform>إضافة %n أسماء ناقصة(&amp;M)</numerusform>
+            <numerusform>إضافة %n اسمًا ناقصًا(&amp;M)</numerusform>
+            <numerusform>إضافة %n اسم ناقص(&amp;M)</numerusform>
         </translation>
     </message>
 </context>
@@ -11969,7 +11830,7 @@ before: %2</source>
     </message>
     <message>
         <source>C&amp;opy all</source>
-        <translation>نسخ ال&amp;كل</translation>
+        <translation>نسخ الكل(&amp;O)</translation>
     </message>
     <message>
         <source>Close</source>
@@ -11979,16 +11840,16 @@ before: %2</source>
         <source>%n nodes imported</source>
         <translation>
             <numerusform>لم تُستورد أي عقدة</numerusform>
-            <numerusform>استوردت عقدة واحدة</numerusform>
-            <numerusform>استوردت عقدتان</numerusform>
-            <numerusform>استوردت %n عقد</numerusform>
-            <numerusform>استوردت %n عقدة</numerusform>
-            <numerusform>استوردت %n عقدة</numerusform>
+            <numerusform>استُوردت عقدة واحدة</numerusform>
+            <numerusform>استُوردت عقدتان</numerusform>
+            <numerusform>استُوردت %n عقد</numerusform>
+            <numerusform>استُوردت %n عقدة</numerusform>
+            <numerusform>استُوردت %n عقدة</numerusform>
         </translation>
     </message>
     <message>
         <source>%1. Check the plan, then save it.</source>
-        <translation>%1. راجع الخطة ثم احفظها.</translation>
+        <translation>%1. راجع الخطة، ثم احفظها.</translation>
     </message>
     <message>
         <source>DAS Setup does not manage these settings and never changes them.</source>
@@ -12012,11 +11873,11 @@ before: %2</source>
     </message>
     <message>
         <source>Settings that are not managed</source>
-        <translation type="unfinished"></translation>
+        <translation>إعدادات غير مُدارة</translation>
     </message>
     <message>
         <source>&amp;Review</source>
-        <translation type="unfinished"></translation>
+        <translation>مراجعة(&amp;R)</translation>
     </message>
 </context>
 <context>
@@ -12024,9 +11885,9 @@ before: %2</source>
     <message numerus="yes">
         <source>%n more</source>
         <translation>
-            <numerusform>لا أخرى</numerusform>
-            <numerusform>واحدة أخرى</numerusform>
-            <numerusform>اثنتان أخريان</numerusform>
+            <numerusform>لا مزيد</numerusform>
+            <numerusform>مشكلة أخرى</numerusform>
+            <numerusform>مشكلتان أخريان</numerusform>
             <numerusform>%n أخرى</numerusform>
             <numerusform>%n أخرى</numerusform>
             <numerusform>%n أخرى</numerusform>
@@ -12045,7 +11906,7 @@ before: %2</source>
     </message>
     <message>
         <source>Issues on this page</source>
-        <translation>مشكلات هذه الصفحة</translation>
+        <translation>المشكلات في هذه الصفحة</translation>
     </message>
 </context>
 <context>
@@ -12053,7 +11914,7 @@ before: %2</source>
     <message>
         <source>%1, the first of %2</source>
         <comment>file and line, number of times</comment>
-        <translation>%1، الأول من %2</translation>
+        <translation>%1، المرة الأولى من %2</translation>
     </message>
     <message>
         <source>Issues</source>
@@ -12064,11 +11925,11 @@ before: %2</source>
     <name>das::JarButton</name>
     <message>
         <source>Save these jars in your Downloads folder</source>
-        <translation>احفظ ملفات jar هذه في مجلد التنزيلات</translation>
+        <translation>احفظ ملفات jar هذه في مجلد التنزيلات لديك</translation>
     </message>
     <message>
         <source>&amp;Open in browser</source>
-        <translation>&amp;فتح في المتصفح</translation>
+        <translation>فتح في المتصفح(&amp;O)</translation>
     </message>
     <message>
         <source>Cancel</source>
@@ -12084,124 +11945,124 @@ before: %2</source>
     </message>
     <message>
         <source>Downloads the missing JDBC drivers and SVN client libraries.</source>
-        <translation type="unfinished"></translation>
+        <translation>ينزّل برامج تشغيل JDBC ومكتبات عميل SVN المفقودة.</translation>
     </message>
     <message>
         <source>Download</source>
-        <translation type="unfinished"></translation>
+        <translation>تنزيل</translation>
     </message>
 </context>
 <context>
     <name>das::KeyPairRows</name>
     <message>
         <source>Give the cluster its own ke&amp;y pair</source>
-        <translation type="unfinished"></translation>
+        <translation>منح العنقود زوج مفاتيح خاصًا به(&amp;Y)</translation>
     </message>
     <message>
         <source>Otherwise each node keeps the key that it has. Every product pack contains the same one.</source>
-        <translation type="unfinished"></translation>
+        <translation>وإلا احتفظت كل عقدة بمفتاحها الحالي. تحتوي كل حزم المنتج على المفتاح نفسه.</translation>
     </message>
     <message>
         <source>Optional: your own JKS or PKCS12 file</source>
-        <translation type="unfinished"></translation>
+        <translation>اختياري: ملف JKS أو PKCS12 خاص بك</translation>
     </message>
     <message>
         <source>Choose...</source>
-        <translation type="unfinished"></translation>
+        <translation>اختيار...</translation>
     </message>
     <message>
         <source>Uses a keystore that you already have.</source>
-        <translation type="unfinished"></translation>
+        <translation>يستخدم مخزن مفاتيح موجودًا لديك.</translation>
     </message>
     <message>
         <source>Choose a keystore</source>
-        <translation type="unfinished"></translation>
+        <translation>اختيار مخزن مفاتيح</translation>
     </message>
     <message>
         <source>Keystores (*.jks *.p12 *.pfx *.keystore);;All files (*)</source>
-        <translation type="unfinished"></translation>
+        <translation>مخازن المفاتيح (*.jks *.p12 *.pfx *.keystore);;كل الملفات (*)</translation>
     </message>
     <message>
         <source>Renew certificate</source>
-        <translation type="unfinished"></translation>
+        <translation>تجديد الشهادة</translation>
     </message>
     <message>
         <source>Creates a new certificate for the same key, with the names of all nodes. The next deployment installs it.</source>
-        <translation type="unfinished"></translation>
+        <translation>ينشئ شهادة جديدة للمفتاح نفسه، بأسماء كل العقد. تثبّتها عملية النشر التالية.</translation>
     </message>
     <message>
         <source>Certificate</source>
-        <translation type="unfinished">الشهادة</translation>
+        <translation>الشهادة</translation>
     </message>
     <message>
         <source>Writes the certificate file for publishers beside the keystore. A PKCS12 keystore is first copied into the JKS format.</source>
-        <translation type="unfinished"></translation>
+        <translation>يكتب ملف الشهادة للناشرين بجوار مخزن المفاتيح. يُنسخ مخزن مفاتيح PKCS12 أولًا بتنسيق JKS.</translation>
     </message>
     <message>
         <source>change of the keystore</source>
-        <translation type="unfinished"></translation>
+        <translation>تغيير مخزن المفاتيح</translation>
     </message>
     <message>
         <source>Convert to JKS</source>
-        <translation type="unfinished"></translation>
+        <translation>تحويل إلى JKS</translation>
     </message>
     <message>
         <source>Export certificate</source>
-        <translation type="unfinished"></translation>
+        <translation>تصدير الشهادة</translation>
     </message>
     <message>
         <source>All nodes get this keystore. Keep it private, and back it up.</source>
-        <translation type="unfinished"></translation>
+        <translation>تحصل كل العقد على مخزن المفاتيح هذا. حافظ على سريته، وانسخه احتياطيًا.</translation>
     </message>
     <message>
         <source>Each node keeps the key that it has.</source>
-        <translation type="unfinished"></translation>
+        <translation>تحتفظ كل عقدة بمفتاحها الحالي.</translation>
     </message>
     <message>
         <source>The key pair is created beside the plan when you reach the Review page.</source>
-        <translation type="unfinished"></translation>
+        <translation>يُنشأ زوج المفاتيح بجوار الخطة عند وصولك إلى صفحة المراجعة.</translation>
     </message>
     <message>
         <source>It is valid until %1.</source>
-        <translation type="unfinished"></translation>
+        <translation>الشهادة صالحة حتى %1.</translation>
     </message>
     <message>
         <source>Copy %1 to each publisher, and import it there:</source>
-        <translation type="unfinished"></translation>
+        <translation>انسخ %1 إلى كل ناشر، واستورده هناك:</translation>
     </message>
 </context>
 <context>
     <name>das::LiveCluster</name>
     <message>
         <source>%1 was not started</source>
-        <translation type="unfinished"></translation>
+        <translation>لم تُشغَّل %1</translation>
     </message>
     <message>
         <source>The log of %1 cannot be read</source>
-        <translation type="unfinished"></translation>
+        <translation>تتعذر قراءة سجل %1</translation>
     </message>
     <message>
         <source>Password of the DAS user %1</source>
-        <translation type="unfinished"></translation>
+        <translation>كلمة مرور مستخدم DAS المسمى %1</translation>
     </message>
     <message>
         <source>Send a test event?</source>
-        <translation type="unfinished"></translation>
+        <translation>هل تريد إرسال حدث اختبار؟</translation>
     </message>
     <message>
         <source>&amp;Send test event</source>
-        <translation type="unfinished"></translation>
+        <translation>إرسال حدث اختبار(&amp;S)</translation>
     </message>
     <message>
         <source>Cancel</source>
-        <translation type="unfinished">إلغاء</translation>
+        <translation>إلغاء</translation>
     </message>
 </context>
 <context>
     <name>das::NodeActions</name>
     <message>
         <source>&amp;Add node</source>
-        <translation>إ&amp;ضافة عقدة</translation>
+        <translation>إضافة عقدة(&amp;A)</translation>
     </message>
     <message>
         <source>Duplicate the selected nodes</source>
@@ -12221,7 +12082,7 @@ before: %2</source>
     </message>
     <message>
         <source>Fill series</source>
-        <translation>تعبئة لأسفل مع العدّ</translation>
+        <translation>تعبئة سلسلة</translation>
     </message>
     <message>
         <source>Paste rows</source>
@@ -12238,8 +12099,8 @@ before: %2</source>
     <message numerus="yes">
         <source>duplicate %n nodes</source>
         <translation>
-            <numerusform>تكرار عقد</numerusform>
-            <numerusform>تكرار عقدة واحدة</numerusform>
+            <numerusform>تكرار العقد</numerusform>
+            <numerusform>تكرار عقدة</numerusform>
             <numerusform>تكرار عقدتين</numerusform>
             <numerusform>تكرار %n عقد</numerusform>
             <numerusform>تكرار %n عقدة</numerusform>
@@ -12253,8 +12114,8 @@ before: %2</source>
     <message numerus="yes">
         <source>remove %n nodes</source>
         <translation>
-            <numerusform>إزالة عقد</numerusform>
-            <numerusform>إزالة عقدة واحدة</numerusform>
+            <numerusform>إزالة العقد</numerusform>
+            <numerusform>إزالة عقدة</numerusform>
             <numerusform>إزالة عقدتين</numerusform>
             <numerusform>إزالة %n عقد</numerusform>
             <numerusform>إزالة %n عقدة</numerusform>
@@ -12268,8 +12129,8 @@ before: %2</source>
     <message numerus="yes">
         <source>move %n nodes</source>
         <translation>
-            <numerusform>نقل عقد</numerusform>
-            <numerusform>نقل عقدة واحدة</numerusform>
+            <numerusform>نقل العقد</numerusform>
+            <numerusform>نقل عقدة</numerusform>
             <numerusform>نقل عقدتين</numerusform>
             <numerusform>نقل %n عقد</numerusform>
             <numerusform>نقل %n عقدة</numerusform>
@@ -12278,13 +12139,13 @@ before: %2</source>
     </message>
     <message>
         <source>fill series</source>
-        <translation>تعبئة لأسفل</translation>
+        <translation>تعبئة سلسلة</translation>
     </message>
     <message numerus="yes">
         <source>paste %n rows</source>
         <translation>
-            <numerusform>لصق صفوف</numerusform>
-            <numerusform>لصق صف واحد</numerusform>
+            <numerusform>لصق الصفوف</numerusform>
+            <numerusform>لصق صف</numerusform>
             <numerusform>لصق صفين</numerusform>
             <numerusform>لصق %n صفوف</numerusform>
             <numerusform>لصق %n صفًا</numerusform>
@@ -12298,8 +12159,8 @@ before: %2</source>
     <message numerus="yes">
         <source>change of %n nodes</source>
         <translation>
-            <numerusform>تغيير عقد</numerusform>
-            <numerusform>تغيير عقدة واحدة</numerusform>
+            <numerusform>تغيير العقد</numerusform>
+            <numerusform>تغيير عقدة</numerusform>
             <numerusform>تغيير عقدتين</numerusform>
             <numerusform>تغيير %n عقد</numerusform>
             <numerusform>تغيير %n عقدة</numerusform>
@@ -12308,14 +12169,14 @@ before: %2</source>
     </message>
     <message>
         <source>Clear the selected cells</source>
-        <translation type="unfinished"></translation>
+        <translation>مسح الخلايا المحددة</translation>
     </message>
 </context>
 <context>
     <name>das::NodeCheckRun</name>
     <message>
         <source>Checking the nodes</source>
-        <translation>فحص العقد</translation>
+        <translation>جارٍ فحص العقد</translation>
     </message>
     <message>
         <source>The nodes could not be checked</source>
@@ -12323,28 +12184,28 @@ before: %2</source>
     </message>
     <message>
         <source>Compare and trust the host keys</source>
-        <translation>قارن مفاتيح المضيفين وثق بها</translation>
+        <translation>قارن مفاتيح المضيفات وثق بها</translation>
     </message>
     <message numerus="yes">
         <source>%n nodes cannot be reached</source>
         <translation>
-            <numerusform>لا توجد عقد يتعذر الوصول إليها</numerusform>
-            <numerusform>لا يمكن الوصول إلى عقدة واحدة</numerusform>
-            <numerusform>لا يمكن الوصول إلى عقدتين</numerusform>
-            <numerusform>لا يمكن الوصول إلى %n عقد</numerusform>
-            <numerusform>لا يمكن الوصول إلى %n عقدة</numerusform>
-            <numerusform>لا يمكن الوصول إلى %n عقدة</numerusform>
+            <numerusform>لا عقد يتعذر الوصول إليها</numerusform>
+            <numerusform>يتعذر الوصول إلى عقدة واحدة</numerusform>
+            <numerusform>يتعذر الوصول إلى عقدتين</numerusform>
+            <numerusform>يتعذر الوصول إلى %n عقد</numerusform>
+            <numerusform>يتعذر الوصول إلى %n عقدة</numerusform>
+            <numerusform>يتعذر الوصول إلى %n عقدة</numerusform>
         </translation>
     </message>
     <message numerus="yes">
         <source>Checking %n nodes</source>
         <translation>
-            <numerusform>لا عقد لفحصها</numerusform>
-            <numerusform>فحص عقدة واحدة</numerusform>
-            <numerusform>فحص عقدتين</numerusform>
-            <numerusform>فحص %n عقد</numerusform>
-            <numerusform>فحص %n عقدة</numerusform>
-            <numerusform>فحص %n عقدة</numerusform>
+            <numerusform>جارٍ فحص العقد</numerusform>
+            <numerusform>جارٍ فحص عقدة واحدة</numerusform>
+            <numerusform>جارٍ فحص عقدتين</numerusform>
+            <numerusform>جارٍ فحص %n عقد</numerusform>
+            <numerusform>جارٍ فحص %n عقدة</numerusform>
+            <numerusform>جارٍ فحص %n عقدة</numerusform>
         </translation>
     </message>
     <message>
@@ -12353,45 +12214,45 @@ before: %2</source>
     </message>
     <message>
         <source>Chec&amp;k again</source>
-        <translation>إ&amp;عادة الفحص</translation>
+        <translation>إعادة الفحص(&amp;K)</translation>
     </message>
     <message numerus="yes">
         <source>%n unknown host keys</source>
         <translation>
-            <numerusform>لا مفاتيح مضيف مجهولة</numerusform>
-            <numerusform>مفتاح مضيف مجهول واحد</numerusform>
-            <numerusform>مفتاحا مضيف مجهولان</numerusform>
-            <numerusform>%n مفاتيح مضيف مجهولة</numerusform>
-            <numerusform>%n مفتاح مضيف مجهولًا</numerusform>
-            <numerusform>%n مفتاح مضيف مجهول</numerusform>
+            <numerusform>لا مفاتيح مضيفات غير معروفة</numerusform>
+            <numerusform>مفتاح مضيف واحد غير معروف</numerusform>
+            <numerusform>مفتاحا مضيف غير معروفين</numerusform>
+            <numerusform>%n مفاتيح مضيفات غير معروفة</numerusform>
+            <numerusform>%n مفتاح مضيف غير معروف</numerusform>
+            <numerusform>%n مفتاح مضيف غير معروف</numerusform>
         </translation>
     </message>
     <message>
         <source>Compare the fingerprints in the table with those of the hosts.</source>
-        <translation>قارن البصمات في الجدول ببصمات المضيفين.</translation>
+        <translation>قارن البصمات في الجدول ببصمات المضيفات.</translation>
     </message>
     <message>
         <source>Tr&amp;ust</source>
-        <translation>الو&amp;ثوق بهم</translation>
+        <translation>وثوق(&amp;U)</translation>
     </message>
     <message>
         <source>Skip th&amp;ose nodes</source>
-        <translation>&amp;تخطي هذه العقد</translation>
+        <translation>تخطي تلك العقد(&amp;O)</translation>
     </message>
     <message numerus="yes">
         <source>%n nodes have issues</source>
         <translation>
             <numerusform>لا مشكلات في العقد</numerusform>
-            <numerusform>في عقدة واحدة مشكلات</numerusform>
-            <numerusform>في عقدتين مشكلات</numerusform>
-            <numerusform>في %n عقد مشكلات</numerusform>
-            <numerusform>في %n عقدة مشكلات</numerusform>
-            <numerusform>في %n عقدة مشكلات</numerusform>
+            <numerusform>توجد مشكلات في عقدة واحدة</numerusform>
+            <numerusform>توجد مشكلات في عقدتين</numerusform>
+            <numerusform>توجد مشكلات في %n عقد</numerusform>
+            <numerusform>توجد مشكلات في %n عقدة</numerusform>
+            <numerusform>توجد مشكلات في %n عقدة</numerusform>
         </translation>
     </message>
     <message>
         <source>Select a node and press Enter for details.</source>
-        <translation>حدد عقدة واضغط Enter للتفاصيل.</translation>
+        <translation>حدد عقدة واضغط Enter لعرض التفاصيل.</translation>
     </message>
     <message numerus="yes">
         <source>%n nodes are ready</source>
@@ -12406,13 +12267,13 @@ before: %2</source>
     </message>
     <message>
         <source>Servers start in groups. Each group starts when the one before has joined.</source>
-        <translation>تبدأ الخوادم مجموعة بعد مجموعة، كل منها بعد انضمام ما قبلها.</translation>
+        <translation>تبدأ الخوادم في مجموعات. تبدأ كل مجموعة بعد انضمام التي قبلها.</translation>
     </message>
     <message numerus="yes">
         <source>This takes about %n minutes.</source>
         <translation>
             <numerusform>يستغرق ذلك أقل من دقيقة.</numerusform>
-            <numerusform>يستغرق ذلك نحو دقيقة واحدة.</numerusform>
+            <numerusform>يستغرق ذلك نحو دقيقة.</numerusform>
             <numerusform>يستغرق ذلك نحو دقيقتين.</numerusform>
             <numerusform>يستغرق ذلك نحو %n دقائق.</numerusform>
             <numerusform>يستغرق ذلك نحو %n دقيقة.</numerusform>
@@ -12425,32 +12286,32 @@ before: %2</source>
     </message>
     <message>
         <source>Chec&amp;k nodes</source>
-        <translation>ف&amp;حص العقد</translation>
+        <translation>فحص العقد(&amp;K)</translation>
     </message>
     <message>
         <source>Nodes not checked yet</source>
-        <translation type="unfinished"></translation>
+        <translation>لم تُفحص العقد بعد</translation>
     </message>
     <message numerus="yes">
         <source>This affects %n nodes.</source>
-        <translation type="unfinished">
-            <numerusform></numerusform>
-            <numerusform></numerusform>
-            <numerusform></numerusform>
-            <numerusform></numerusform>
-            <numerusform></numerusform>
-            <numerusform></numerusform>
+        <translation>
+            <numerusform>لا يؤثر هذا في أي عقدة.</numerusform>
+            <numerusform>يؤثر هذا في عقدة واحدة.</numerusform>
+            <numerusform>يؤثر هذا في عقدتين.</numerusform>
+            <numerusform>يؤثر هذا في %n عقد.</numerusform>
+            <numerusform>يؤثر هذا في %n عقدة.</numerusform>
+            <numerusform>يؤثر هذا في %n عقدة.</numerusform>
         </translation>
     </message>
     <message numerus="yes">
         <source>Cannot sign in to %n nodes</source>
-        <translation type="unfinished">
-            <numerusform></numerusform>
-            <numerusform></numerusform>
-            <numerusform></numerusform>
-            <numerusform></numerusform>
-            <numerusform></numerusform>
-            <numerusform></numerusform>
+        <translation>
+            <numerusform>لا عقد يتعذر تسجيل الدخول إليها</numerusform>
+            <numerusform>يتعذر تسجيل الدخول إلى عقدة واحدة</numerusform>
+            <numerusform>يتعذر تسجيل الدخول إلى عقدتين</numerusform>
+            <numerusform>يتعذر تسجيل الدخول إلى %n عقد</numerusform>
+            <numerusform>يتعذر تسجيل الدخول إلى %n عقدة</numerusform>
+            <numerusform>يتعذر تسجيل الدخول إلى %n عقدة</numerusform>
         </translation>
     </message>
 </context>
@@ -12480,7 +12341,7 @@ before: %2</source>
     <name>das::NodesPage</name>
     <message>
         <source>No nodes</source>
-        <translation>لا عقد بعد</translation>
+        <translation>لا عقد</translation>
     </message>
     <message numerus="yes">
         <source>%n nodes</source>
@@ -12495,7 +12356,7 @@ before: %2</source>
     </message>
     <message>
         <source>The table has one row per server. Enter addresses that all nodes can reach, not localhost. The cluster port is Hazelcast&apos;s; nodes on one host need different ones. The port offset is added to the server&apos;s ports, such as HTTPS 9443. The installation folder (DAS_HOME) contains the unpacked product pack. To change several nodes at once, select their rows and type. You can also paste rows from a spreadsheet.</source>
-        <translation>صف لكل خادم. يوضع العنوان في قائمة أعضاء كل عقدة أخرى، لذا استخدم عنوانًا تصل إليه كلها، لا localhost. منفذ العنقود هو منفذ Hazelcast؛ وتحتاج عقدتان على عنوان واحد إلى منفذين مختلفين. تُضاف الإزاحة إلى منافذ الخادم، مثل HTTPS 9443. مجلد التثبيت هو المجلد الذي يُفك فيه ضغط المنتج على تلك العقدة. اكتب في عدة صفوف محددة معًا، أو الصق من جدول بيانات.</translation>
+        <translation>في الجدول صف لكل خادم. أدخل عناوين تستطيع كل العقد الوصول إليها، لا localhost. منفذ العنقود هو منفذ Hazelcast؛ وتحتاج العقد التي على مضيف واحد إلى منافذ مختلفة. تضاف إزاحة المنافذ إلى منافذ الخادم، مثل HTTPS 9443. يحتوي مجلد التثبيت (DAS_HOME) على حزمة المنتج بعد فك ضغطها. لتغيير عدة عقد دفعة واحدة، حدد صفوفها واكتب. يمكنك أيضًا لصق صفوف من جدول بيانات.</translation>
     </message>
     <message>
         <source>Roles and ports</source>
@@ -12503,11 +12364,11 @@ before: %2</source>
     </message>
     <message>
         <source>Names and paths</source>
-        <translation>الأسماء والمجلدات</translation>
+        <translation>الأسماء والمسارات</translation>
     </message>
     <message>
         <source>View</source>
-        <translation>ما تعرضه الصفحة</translation>
+        <translation>طريقة العرض</translation>
     </message>
     <message>
         <source>Advanced</source>
@@ -12516,80 +12377,80 @@ before: %2</source>
     <message numerus="yes">
         <source>of %n analyzers</source>
         <translation>
-            <numerusform>من صفر محلِّلات</numerusform>
-            <numerusform>من محلِّل واحد</numerusform>
-            <numerusform>من محلِّلين</numerusform>
-            <numerusform>من %n محلِّلات</numerusform>
-            <numerusform>من %n محلِّلًا</numerusform>
-            <numerusform>من %n محلِّل</numerusform>
+            <numerusform>من %n محلل</numerusform>
+            <numerusform>من محلل واحد</numerusform>
+            <numerusform>من محللين</numerusform>
+            <numerusform>من %n محللات</numerusform>
+            <numerusform>من %n محللًا</numerusform>
+            <numerusform>من %n محلل</numerusform>
         </translation>
     </message>
     <message>
         <source>Nodes with the same domain form one cluster.</source>
-        <translation>لا تنضم العقد إلا إلى أعضاء من النطاق نفسه.</translation>
+        <translation>تشكّل العقد ذات النطاق نفسه عنقودًا واحدًا.</translation>
     </message>
     <message>
         <source>One master is active, the others are on standby. Use at most one per analyzer.</source>
-        <translation>يعمل واحد، ويتولى الآخر عنه. إذا زاد عدد الرؤساء على المحلِّلات لم يبدأ Spark.</translation>
+        <translation>خادم رئيسي واحد نشط، والبقية احتياطية. استخدم واحدًا على الأكثر لكل محلل.</translation>
     </message>
     <message>
         <source>On every node, this link leads to the installation folder.</source>
-        <translation>المسار نفسه على كل عقدة، ويشير كل منها إلى مجلد تثبيتها.</translation>
+        <translation>على كل عقدة، يؤدي هذا الرابط إلى مجلد التثبيت.</translation>
     </message>
     <message>
         <source>Receivers in HA mode resume their queries after a restart.</source>
-        <translation>في وضع HA تستأنف المستقبِلات استعلاماتها بعد إعادة التشغيل.</translation>
+        <translation>تستأنف المستقبِلات في وضع HA استعلاماتها بعد إعادة التشغيل.</translation>
     </message>
     <message>
         <source>Encrypts the passwords in configuration files. Each start requires the keystore password.</source>
-        <translation>يشفّر كلمات المرور في ملفات الإعداد. يتطلب كل تشغيل كلمة مرور مخزن المفاتيح.</translation>
+        <translation>يشفّر كلمات المرور في ملفات التكوين. يتطلب كل تشغيل كلمة مرور مخزن المفاتيح.</translation>
     </message>
     <message>
         <source>One row per node. A range such as 192.0.2.[21-27] in a cell fills the rows below it.</source>
-        <translation type="unfinished"></translation>
+        <translation>صف لكل عقدة. إدخال مدى مثل 192.0.2.[21-27] في خلية يملأ الصفوف التي تحتها.</translation>
     </message>
     <message>
         <source>Add a node, or paste rows from a spreadsheet.</source>
-        <translation type="unfinished"></translation>
+        <translation>أضف عقدة، أو الصق صفوفًا من جدول بيانات.</translation>
     </message>
     <message>
         <source>Security</source>
-        <translation type="unfinished"></translation>
+        <translation>الأمان</translation>
     </message>
     <message>
         <source>No load balancer</source>
-        <translation type="unfinished"></translation>
+        <translation>بلا موازن أحمال</translation>
     </message>
     <message>
         <source>The host name of a load balancer in front of the dashboards.</source>
-        <translation type="unfinished"></translation>
+        <translation>اسم مضيف موازن الأحمال الذي أمام لوحات المعلومات.</translation>
     </message>
     <message>
         <source>seconds</source>
-        <translation type="unfinished"></translation>
+        <translation>ثانية</translation>
     </message>
     <message>
         <source>If a host stops responding, the other nodes take over after this time.</source>
-        <translation type="unfinished"></translation>
+        <translation>إذا توقف مضيف عن الاستجابة، تتولى العقد الأخرى عمله بعد هذه المهلة.</translation>
     </message>
 </context>
 <context>
     <name>das::PackChoice</name>
     <message>
         <source>Choose a product pack</source>
-        <translation>اختر حزمة المنتج</translation>
+        <translation>اختر حزمة منتج</translation>
     </message>
     <message>
         <source>Wrong pack version</source>
-        <translation>حزمة من إصدار آخر</translation>
+        <translation>إصدار الحزمة خاطئ</translation>
     </message>
     <message>
         <source>Reading the product pack</source>
-        <translation>قراءة حزمة المنتج</translation>
+        <translation>جارٍ قراءة حزمة المنتج</translation>
     </message>
     <message>
         <source>Choose a pack of the planned version</source>
-        <translation>اختر حزمة بالإصدار المخطَّط</translation>
+        <translation>اختر حزمة بالإصدار المحدد في الخطة</translation>
     </message>
     <message>
         <source>The product pack as downloaded, in the version that runs on the nodes.</source>
@@ -12601,11 +12462,11 @@ before: %2</source>
     </message>
     <message>
         <source>Product &amp;pack</source>
-        <translation>ح&amp;زمة المنتج</translation>
+        <translation>حزمة المنتج(&amp;P)</translation>
     </message>
     <message>
         <source>Choose &amp;zip...</source>
-        <translation>اختيار &amp;zip...</translation>
+        <translation>اختيار ملف zip(&amp;Z)...</translation>
     </message>
     <message>
         <source>Choose folder...</source>
@@ -12617,7 +12478,7 @@ before: %2</source>
     </message>
     <message>
         <source>Zip files (*.zip);;All files (*)</source>
-        <translation>ملفات zip (*.zip);;كل الملفات (*)</translation>
+        <translation>ملفات Zip (*.zip);;كل الملفات (*)</translation>
     </message>
     <message>
         <source>Choose the folder of the product pack</source>
@@ -12629,77 +12490,77 @@ before: %2</source>
     </message>
     <message>
         <source>Detected pack</source>
-        <translation>تم التعرّف عليها</translation>
+        <translation>الحزمة المكتشفة</translation>
     </message>
 </context>
 <context>
     <name>das::PackView</name>
     <message>
         <source>Reading %1</source>
-        <translation>تجري قراءة %1</translation>
+        <translation>جارٍ قراءة %1</translation>
     </message>
     <message>
         <source>%1 detected</source>
-        <translation>تم التعرّف على %1</translation>
+        <translation>اكتُشف %1</translation>
     </message>
     <message>
         <source>The plan is for %1, but the pack is %2</source>
-        <translation>الخطة مخصصة لـ %1، لكن الحزمة هي %2</translation>
+        <translation>الخطة لـ %1، لكن الحزمة هي %2</translation>
     </message>
     <message>
         <source>Choose another pack, or change the version in the plan.</source>
-        <translation>اختر حزمة أخرى أو غيّر الإصدار في الخطة.</translation>
+        <translation>اختر حزمة أخرى، أو غيّر الإصدار في الخطة.</translation>
     </message>
     <message>
         <source>&amp;Use %1</source>
-        <translation>ا&amp;ستخدام %1</translation>
+        <translation>استخدام %1(&amp;U)</translation>
     </message>
 </context>
 <context>
     <name>das::PasswordChange</name>
     <message>
         <source>Test and use</source>
-        <translation type="unfinished"></translation>
+        <translation>اختبار واستخدام</translation>
     </message>
     <message>
         <source>The service whose password has changed.</source>
-        <translation type="unfinished"></translation>
+        <translation>الخدمة التي تغيرت كلمة مرورها.</translation>
     </message>
     <message>
         <source>Service</source>
-        <translation type="unfinished"></translation>
+        <translation>الخدمة</translation>
     </message>
     <message>
         <source>New password</source>
-        <translation type="unfinished"></translation>
+        <translation>كلمة المرور الجديدة</translation>
     </message>
     <message>
         <source>Cancel</source>
-        <translation type="unfinished">إلغاء</translation>
+        <translation>إلغاء</translation>
     </message>
     <message>
         <source>Change password</source>
-        <translation type="unfinished"></translation>
+        <translation>تغيير كلمة المرور</translation>
     </message>
     <message>
         <source>Enter the %1 password too. The test needs it.</source>
-        <translation type="unfinished"></translation>
+        <translation>أدخل كلمة مرور %1 أيضًا. يحتاج إليها الاختبار.</translation>
     </message>
     <message>
         <source>Testing the password...</source>
-        <translation type="unfinished"></translation>
+        <translation>جارٍ اختبار كلمة المرور...</translation>
     </message>
     <message>
         <source>Change the password on its server first. DAS Setup signs in with it, and the next deployment writes it to the nodes.</source>
-        <translation type="unfinished"></translation>
+        <translation>غيّر كلمة المرور على خادمها أولًا. يسجّل DAS Setup الدخول بها، وتكتبها عملية النشر التالية على العقد.</translation>
     </message>
     <message>
         <source>The test failed, so the nodes keep their password. %1</source>
-        <translation type="unfinished"></translation>
+        <translation>فشل الاختبار، لذا تحتفظ العقد بكلمة مرورها. %1</translation>
     </message>
     <message>
         <source>This computer could not sign in, so the nodes keep their password.</source>
-        <translation type="unfinished"></translation>
+        <translation>تعذر على هذا الحاسوب تسجيل الدخول، لذا تحتفظ العقد بكلمة مرورها.</translation>
     </message>
 </context>
 <context>
@@ -12714,27 +12575,27 @@ before: %2</source>
     </message>
     <message>
         <source>The password in every datasource, or in Secure Vault. It is not saved in the plan. Press Ctrl+E to show it.</source>
-        <translation>كلمة المرور في كل مصدر بيانات أو في Secure Vault. لا تُحفظ في الخطة. اضغط Ctrl+E لإظهارها.</translation>
+        <translation>كلمة المرور في كل مصدر بيانات، أو في Secure Vault. لا تُحفظ في الخطة. اضغط Ctrl+E لإظهارها.</translation>
     </message>
     <message>
         <source>Sets SvnPassword in carbon.xml or in Secure Vault. It is not saved in the plan. Press Ctrl+E to show it.</source>
-        <translation>يضبط SvnPassword في carbon.xml أو في Secure Vault. لا تُحفظ في الخطة. اضغط Ctrl+E لإظهارها.</translation>
+        <translation>يعيّن SvnPassword في carbon.xml أو في Secure Vault. لا تُحفظ كلمة المرور في الخطة. اضغط Ctrl+E لإظهارها.</translation>
     </message>
     <message>
         <source>Sets the password of AdminUser in user-mgt.xml. Press Ctrl+E to show it, or Ctrl+G in the empty field to generate one.</source>
-        <translation type="unfinished"></translation>
+        <translation>يعيّن كلمة مرور AdminUser في user-mgt.xml. اضغط Ctrl+E لإظهارها، أو Ctrl+G في الحقل الفارغ لتوليد واحدة.</translation>
     </message>
     <message>
         <source>The password of the keystore and of its key. It is not saved in the plan. Press Ctrl+E to show it.</source>
-        <translation type="unfinished"></translation>
+        <translation>كلمة مرور مخزن المفاتيح ومفتاحه. لا تُحفظ في الخطة. اضغط Ctrl+E لإظهارها.</translation>
     </message>
     <message>
         <source>Generate a password</source>
-        <translation type="unfinished"></translation>
+        <translation>توليد كلمة مرور</translation>
     </message>
     <message>
         <source>Enter it, or click + to generate one</source>
-        <translation type="unfinished"></translation>
+        <translation>أدخلها، أو انقر على + لتوليدها</translation>
     </message>
 </context>
 <context>
@@ -12750,7 +12611,7 @@ before: %2</source>
     <message numerus="yes">
         <source>Paste %n rows</source>
         <translation>
-            <numerusform>لا صفوف للصقها</numerusform>
+            <numerusform>لصق الصفوف</numerusform>
             <numerusform>لصق صف واحد</numerusform>
             <numerusform>لصق صفين</numerusform>
             <numerusform>لصق %n صفوف</numerusform>
@@ -12760,23 +12621,23 @@ before: %2</source>
     </message>
     <message>
         <source>The first row you copied names the columns. Nothing changes until you paste.</source>
-        <translation>يسمّي السطر الأول مما نسخته الأعمدة. لا يتغير شيء قبل موافقتك.</translation>
+        <translation>أول صف نسخته يحدد أسماء الأعمدة. لا يتغير شيء حتى تلصق.</translation>
     </message>
     <message>
         <source>In the first row, choose what each column contains. Nothing changes until you paste.</source>
-        <translation>يبيّن الصف الأول إلى أين يذهب كل عمود. لا يتغير شيء قبل موافقتك.</translation>
+        <translation>اختر في الصف الأول محتوى كل عمود. لا يتغير شيء حتى تلصق.</translation>
     </message>
     <message>
         <source>Chan&amp;ge the node</source>
-        <translation>تغيير تلك الع&amp;قدة</translation>
+        <translation>تغيير العقدة(&amp;G)</translation>
     </message>
     <message>
         <source>Add it under a new na&amp;me</source>
-        <translation>إضافتها باسم &amp;جديد</translation>
+        <translation>إضافتها باسم جديد(&amp;M)</translation>
     </message>
     <message>
         <source>Values in italics were generated from the name and the other nodes.</source>
-        <translation>القيم المائلة أُنشئت من الاسم ومن العقد الأخرى.</translation>
+        <translation>القيم المائلة مولَّدة من الاسم ومن العقد الأخرى.</translation>
     </message>
     <message>
         <source>Cancel</source>
@@ -12792,11 +12653,11 @@ before: %2</source>
     </message>
     <message>
         <source>Generated</source>
-        <translation>مشتق</translation>
+        <translation>مولَّدة</translation>
     </message>
     <message>
         <source>Unchanged</source>
-        <translation>كما هو</translation>
+        <translation>دون تغيير</translation>
     </message>
     <message>
         <source>Skip</source>
@@ -12804,67 +12665,67 @@ before: %2</source>
     </message>
     <message>
         <source>New</source>
-        <translation>جديد</translation>
+        <translation>جديدة</translation>
     </message>
     <message>
         <source>Changed</source>
-        <translation>متغيّر</translation>
+        <translation>متغيرة</translation>
     </message>
     <message>
         <source>A&amp;dd %1, change %2</source>
-        <translation>إ&amp;ضافة %1 وتغيير %2</translation>
+        <translation>إضافة %1، تغيير %2(&amp;D)</translation>
     </message>
     <message numerus="yes">
         <source>&amp;Change %n nodes</source>
         <translation>
-            <numerusform>تغ&amp;يير العقد</numerusform>
-            <numerusform>تغ&amp;يير عقدة واحدة</numerusform>
-            <numerusform>تغ&amp;يير عقدتين</numerusform>
-            <numerusform>تغ&amp;يير %n عقد</numerusform>
-            <numerusform>تغ&amp;يير %n عقدة</numerusform>
-            <numerusform>تغ&amp;يير %n عقدة</numerusform>
+            <numerusform>تغيير العقد(&amp;C)</numerusform>
+            <numerusform>تغيير عقدة واحدة(&amp;C)</numerusform>
+            <numerusform>تغيير عقدتين(&amp;C)</numerusform>
+            <numerusform>تغيير %n عقد(&amp;C)</numerusform>
+            <numerusform>تغيير %n عقدة(&amp;C)</numerusform>
+            <numerusform>تغيير %n عقدة(&amp;C)</numerusform>
         </translation>
     </message>
     <message numerus="yes">
         <source>A&amp;dd %n nodes</source>
         <translation>
-            <numerusform>إ&amp;ضافة عقد</numerusform>
-            <numerusform>إ&amp;ضافة عقدة واحدة</numerusform>
-            <numerusform>إ&amp;ضافة عقدتين</numerusform>
-            <numerusform>إ&amp;ضافة %n عقد</numerusform>
-            <numerusform>إ&amp;ضافة %n عقدة</numerusform>
-            <numerusform>إ&amp;ضافة %n عقدة</numerusform>
+            <numerusform>إضافة العقد(&amp;D)</numerusform>
+            <numerusform>إضافة عقدة واحدة(&amp;D)</numerusform>
+            <numerusform>إضافة عقدتين(&amp;D)</numerusform>
+            <numerusform>إضافة %n عقد(&amp;D)</numerusform>
+            <numerusform>إضافة %n عقدة(&amp;D)</numerusform>
+            <numerusform>إضافة %n عقدة(&amp;D)</numerusform>
         </translation>
     </message>
     <message>
         <source>If a name exists:</source>
-        <translation>إذا كان الاسم موجودًا من قبل:</translation>
+        <translation>إذا كان الاسم موجودًا:</translation>
     </message>
     <message>
         <source>If a node exists:</source>
-        <translation>إذا كانت العقدة موجودة من قبل:</translation>
+        <translation>إذا كانت العقدة موجودة:</translation>
     </message>
 </context>
 <context>
     <name>das::PathList</name>
     <message>
         <source>Re&amp;move</source>
-        <translation>إ&amp;زالة</translation>
+        <translation>إزالة(&amp;M)</translation>
     </message>
 </context>
 <context>
     <name>das::PlanDrawing</name>
     <message>
         <source>Nothing was changed.</source>
-        <translation type="unfinished">لم يُكتب شيء.</translation>
+        <translation>لم يتغير شيء.</translation>
     </message>
     <message>
         <source>%1 to %2</source>
-        <translation type="unfinished">%1 إلى %2</translation>
+        <translation>%1 إلى %2</translation>
     </message>
     <message numerus="yes">
         <source>%n connections</source>
-        <translation type="unfinished">
+        <translation>
             <numerusform>لا اتصالات</numerusform>
             <numerusform>اتصال واحد</numerusform>
             <numerusform>اتصالان</numerusform>
@@ -12875,10 +12736,10 @@ before: %2</source>
     </message>
     <message numerus="yes">
         <source>%n services</source>
-        <translation type="unfinished">
-            <numerusform>لا خدمات</numerusform>
+        <translation>
+            <numerusform>%n خدمة</numerusform>
             <numerusform>خدمة واحدة</numerusform>
-            <numerusform>خدمتان</numerusform>
+            <numerusform>خدمتين</numerusform>
             <numerusform>%n خدمات</numerusform>
             <numerusform>%n خدمة</numerusform>
             <numerusform>%n خدمة</numerusform>
@@ -12886,62 +12747,62 @@ before: %2</source>
     </message>
     <message>
         <source>%1 Password missing: %2.</source>
-        <translation type="unfinished">%1 لم يُختبر لغياب كلمة المرور: %2.</translation>
+        <translation>%1 كلمة المرور مفقودة: %2.</translation>
     </message>
     <message>
         <source>&amp;Go to node</source>
-        <translation type="unfinished">ان&amp;تقال إلى العقدة</translation>
+        <translation>انتقال إلى العقدة(&amp;G)</translation>
     </message>
     <message>
         <source>%1, used by all nodes.</source>
-        <translation type="unfinished"></translation>
+        <translation>%1، تستخدمه كل العقد.</translation>
     </message>
     <message>
         <source>&amp;Go to service</source>
-        <translation type="unfinished">ان&amp;تقال إلى الخدمة</translation>
+        <translation>انتقال إلى الخدمة(&amp;G)</translation>
     </message>
     <message>
         <source>Made by %1 %2, %3</source>
-        <translation type="unfinished">أنشأه %1 %2، %3</translation>
+        <translation>أُنشئ باستخدام %1 %2، %3</translation>
     </message>
     <message>
         <source>Export report</source>
-        <translation type="unfinished">تصدير التقرير</translation>
+        <translation>تصدير التقرير</translation>
     </message>
     <message>
         <source>Export drawing</source>
-        <translation type="unfinished">تصدير الرسم</translation>
+        <translation>تصدير الرسم</translation>
     </message>
     <message>
         <source>%1 file (*.%2)</source>
-        <translation type="unfinished">ملف %1 (*.%2)</translation>
+        <translation>ملف %1 (*.%2)</translation>
     </message>
     <message>
         <source>Exporting</source>
-        <translation type="unfinished">يجري التصدير</translation>
+        <translation>جارٍ التصدير</translation>
     </message>
     <message>
         <source>Exported as %1</source>
-        <translation type="unfinished">صُدّر باسم %1</translation>
+        <translation>تم التصدير باسم %1</translation>
     </message>
     <message>
         <source>%1 cannot be written</source>
-        <translation type="unfinished">تتعذر الكتابة في %1</translation>
+        <translation>تتعذر كتابة %1</translation>
     </message>
     <message>
         <source>Load balancer</source>
-        <translation type="unfinished"></translation>
+        <translation>موازن الأحمال</translation>
     </message>
     <message>
         <source>Publishes the dashboards on port 443. DAS Setup does not test it.</source>
-        <translation type="unfinished"></translation>
+        <translation>يتيح لوحات المعلومات على المنفذ 443. لا يختبره DAS Setup.</translation>
     </message>
 </context>
 <context>
     <name>das::PlanFiles</name>
     <message>
         <source>Plans (*.dasplan)</source>
-        <translation>خطط (*.dasplan)</translation>
+        <translation>الخطط (*.dasplan)</translation>
     </message>
     <message>
         <source>Cannot open the plan</source>
@@ -12965,31 +12826,27 @@ before: %2</source>
     </message>
     <message>
         <source>%1 has unsaved changes</source>
-        <translation>في %1 تغييرات لم تُحفظ</translation>
+        <translation>في %1 تغييرات غير محفوظة</translation>
     </message>
     <message>
         <source>DAS Setup closed before you saved them.</source>
-        <translation>انتهى البرنامج قبل كتابتها في ملف.</translation>
+        <translation>أُغلق DAS Setup قبل أن تحفظها.</translation>
     </message>
     <message>
         <source>&amp;Recover</source>
-        <translation>اس&amp;ترداد</translation>
+        <translation>استرداد(&amp;R)</translation>
     </message>
     <message>
         <source>&amp;Discard</source>
-        <translation>ت&amp;جاهل</translation>
+        <translation>تجاهل(&amp;D)</translation>
     </message>
     <message>
         <source>%1 has changed on disk</source>
-        <translation>تغيّر %1 على القرص بعد فتحه</translation>
-    </message>
-    <message>
-        <source>Saving overwrites these changes. To keep both versions, use &quot;Save as&quot;.</source>
-        <translation>الحفظ يستبدل هذه التغييرات. للاحتفاظ بالنسختين استخدم «حفظ باسم».</translation>
+        <translation>تغيّر %1 على القرص</translation>
     </message>
     <message>
         <source>&amp;Overwrite</source>
-        <translation>است&amp;بداله</translation>
+        <translation>استبدال(&amp;O)</translation>
     </message>
     <message>
         <source>Cancel</source>
@@ -12997,7 +12854,11 @@ before: %2</source>
     </message>
     <message>
         <source>full path of the product pack</source>
-        <translation type="unfinished"></translation>
+        <translation>المسار الكامل لحزمة المنتج</translation>
+    </message>
+    <message>
+        <source>Saving overwrites these changes. To keep both versions, use &quot;Save plan as&quot;.</source>
+        <translation>سيكتب الحفظ فوق هذه التغييرات. للاحتفاظ بالنسختين، استخدم &quot;حفظ الخطة باسم&quot;.</translation>
     </message>
 </context>
 <context>
@@ -13008,15 +12869,15 @@ before: %2</source>
     </message>
     <message>
         <source>Unsaved changes</source>
-        <translation>معدّلة، غير محفوظة</translation>
+        <translation>تغييرات غير محفوظة</translation>
     </message>
     <message>
         <source>Saved %1</source>
-        <translation>حُفظت في %1</translation>
+        <translation>حُفظت عند %1</translation>
     </message>
     <message>
         <source>Not saved</source>
-        <translation>لم تُحفظ بعد</translation>
+        <translation>غير محفوظة</translation>
     </message>
     <message>
         <source>Saved</source>
@@ -13028,23 +12889,23 @@ before: %2</source>
     </message>
     <message>
         <source>Click Download on the Review page</source>
-        <translation type="unfinished"></translation>
+        <translation>انقر على &quot;تنزيل&quot; في صفحة المراجعة</translation>
     </message>
     <message>
         <source>change of the cluster name</source>
-        <translation type="unfinished"></translation>
+        <translation>تغيير اسم العنقود</translation>
     </message>
     <message>
         <source>With the keystore in the plan, click Renew certificate on the Security tab of the Nodes page</source>
-        <translation type="unfinished"></translation>
+        <translation>مع وجود مخزن المفاتيح في الخطة، انقر على &quot;تجديد الشهادة&quot; في علامة التبويب &quot;الأمان&quot; بصفحة العقد</translation>
     </message>
     <message>
         <source>With the keystore in the plan, click Convert to JKS on the Security tab of the Nodes page</source>
-        <translation type="unfinished"></translation>
+        <translation>مع وجود مخزن المفاتيح في الخطة، انقر على &quot;تحويل إلى JKS&quot; في علامة التبويب &quot;الأمان&quot; بصفحة العقد</translation>
     </message>
     <message>
         <source>Give the cluster its own key pair</source>
-        <translation type="unfinished"></translation>
+        <translation>امنح العنقود زوج مفاتيح خاصًا به</translation>
     </message>
 </context>
 <context>
@@ -13055,7 +12916,7 @@ before: %2</source>
     </message>
     <message>
         <source>Choose a product pack</source>
-        <translation>اختر حزمة المنتج</translation>
+        <translation>اختر حزمة منتج</translation>
     </message>
     <message>
         <source>Add nodes to the plan</source>
@@ -13098,19 +12959,19 @@ before: %2</source>
     </message>
     <message>
         <source>Pro&amp;duct</source>
-        <translation>ال&amp;منتج</translation>
+        <translation>المنتج(&amp;D)</translation>
     </message>
     <message>
         <source>&amp;Version</source>
-        <translation>الإ&amp;صدار</translation>
+        <translation>الإصدار(&amp;V)</translation>
     </message>
     <message>
         <source>The product on the nodes. It determines which files change and which deployment patterns are available.</source>
-        <translation>ما يعمل على العقد. يحدد الملفات التي تُغيَّر، وكيف يمكن للعقد أن تتقاسم العمل.</translation>
+        <translation>المنتج الموجود على العقد. يحدد الملفات التي تتغير وأنماط النشر المتاحة.</translation>
     </message>
     <message>
         <source>The version that is installed on the nodes.</source>
-        <translation>الإصدار الموجود على العقد.</translation>
+        <translation>الإصدار المثبت على العقد.</translation>
     </message>
     <message>
         <source>choice of the product</source>
@@ -13129,11 +12990,11 @@ before: %2</source>
     </message>
     <message>
         <source>Importing. You can keep working.</source>
-        <translation>تجري القراءة. يمكنك متابعة العمل.</translation>
+        <translation>جارٍ الاستيراد. يمكنك متابعة العمل.</translation>
     </message>
     <message>
         <source>The plan takes the value that most nodes have. Differences are listed for review.</source>
-        <translation>تأخذ الخطة القيمة الموجودة في معظم العقد. تُعرض الاختلافات للمراجعة.</translation>
+        <translation>تأخذ الخطة القيمة الموجودة في معظم العقد. تُسرد الفروق لمراجعتها.</translation>
     </message>
     <message>
         <source>Import</source>
@@ -13142,7 +13003,7 @@ before: %2</source>
     <message numerus="yes">
         <source>Import %n nodes</source>
         <translation>
-            <numerusform>لا عقد للاستيراد</numerusform>
+            <numerusform>استيراد العقد</numerusform>
             <numerusform>استيراد عقدة واحدة</numerusform>
             <numerusform>استيراد عقدتين</numerusform>
             <numerusform>استيراد %n عقد</numerusform>
@@ -13156,7 +13017,7 @@ before: %2</source>
     </message>
     <message>
         <source>&amp;Add folder...</source>
-        <translation>إ&amp;ضافة مجلد...</translation>
+        <translation>إضافة مجلد(&amp;A)...</translation>
     </message>
     <message>
         <source>DAS Setup changes nothing on the nodes and does not import passwords.</source>
@@ -13164,7 +13025,7 @@ before: %2</source>
     </message>
     <message>
         <source>Or add the installation folder of each node. You can also drop folders or snapshots here.</source>
-        <translation>أو أضف مجلد التثبيت لكل عقدة. يمكنك أيضًا إفلات المجلدات أو اللقطات هنا.</translation>
+        <translation>أو أضف مجلد تثبيت كل عقدة. يمكنك أيضًا إفلات مجلدات أو لقطات هنا.</translation>
     </message>
     <message>
         <source>The SSH user and the address of one node. DAS Setup finds the others. If its server is stopped, add the folder: admin@192.0.2.11:/opt/das</source>
@@ -13180,11 +13041,11 @@ before: %2</source>
     </message>
     <message>
         <source>One &amp;node, over SSH</source>
-        <translation>&amp;عقدة واحدة، عبر SSH</translation>
+        <translation>عقدة واحدة، عبر SSH(&amp;N)</translation>
     </message>
     <message>
         <source>&amp;Skip</source>
-        <translation>&amp;تخطي</translation>
+        <translation>تخطي(&amp;S)</translation>
     </message>
     <message>
         <source>Enter the password for sudo on %1.</source>
@@ -13193,28 +13054,28 @@ before: %2</source>
     <message numerus="yes">
         <source>%n unknown host keys. Trust them?</source>
         <translation>
-            <numerusform>لا مفاتيح مضيف مجهولة.</numerusform>
-            <numerusform>مفتاح مضيف مجهول واحد. هل تثق به؟</numerusform>
-            <numerusform>مفتاحا مضيف مجهولان. هل تثق بهما؟</numerusform>
-            <numerusform>%n مفاتيح مضيف مجهولة. هل تثق بها؟</numerusform>
-            <numerusform>%n مفتاح مضيف مجهولًا. هل تثق بها؟</numerusform>
-            <numerusform>%n مفتاح مضيف مجهول. هل تثق بها؟</numerusform>
+            <numerusform>لا توجد مفاتيح مضيفات غير معروفة. هل تريد الوثوق؟</numerusform>
+            <numerusform>مفتاح مضيف واحد غير معروف. هل تثق به؟</numerusform>
+            <numerusform>مفتاحا مضيف غير معروفين. هل تثق بهما؟</numerusform>
+            <numerusform>%n مفاتيح مضيفات غير معروفة. هل تثق بها؟</numerusform>
+            <numerusform>%n مفتاح مضيف غير معروف. هل تثق بها؟</numerusform>
+            <numerusform>%n مفتاح مضيف غير معروف. هل تثق بها؟</numerusform>
         </translation>
     </message>
     <message numerus="yes">
         <source>Sign in to %n more hosts of the cluster?</source>
         <translation>
-            <numerusform>لا مضيفين آخرين في العنقود لتسجيل الدخول إليهم.</numerusform>
+            <numerusform>هل تريد تسجيل الدخول إلى %n مضيف آخر في العنقود؟</numerusform>
             <numerusform>هل تريد تسجيل الدخول إلى مضيف آخر في العنقود؟</numerusform>
-            <numerusform>هل تريد تسجيل الدخول إلى مضيفين اثنين آخرين في العنقود؟</numerusform>
-            <numerusform>هل تريد تسجيل الدخول إلى %n مضيفين آخرين في العنقود؟</numerusform>
+            <numerusform>هل تريد تسجيل الدخول إلى مضيفين آخرين في العنقود؟</numerusform>
+            <numerusform>هل تريد تسجيل الدخول إلى %n مضيفات أخرى في العنقود؟</numerusform>
             <numerusform>هل تريد تسجيل الدخول إلى %n مضيفًا آخر في العنقود؟</numerusform>
             <numerusform>هل تريد تسجيل الدخول إلى %n مضيف آخر في العنقود؟</numerusform>
         </translation>
     </message>
     <message>
         <source>Enter USER@HOST, or add one installation folder per node.</source>
-        <translation>أدخل USER@HOST أو أضف مجلد تثبيت واحدًا لكل عقدة.</translation>
+        <translation>أدخل USER@HOST، أو أضف مجلد تثبيت لكل عقدة.</translation>
     </message>
     <message>
         <source>Trust</source>
@@ -13226,26 +13087,26 @@ before: %2</source>
     </message>
     <message>
         <source>SSH password</source>
-        <translation type="unfinished"></translation>
+        <translation>كلمة مرور SSH</translation>
     </message>
     <message>
         <source>The password of the SSH user. It is not saved.</source>
-        <translation type="unfinished"></translation>
+        <translation>كلمة مرور مستخدم SSH. لا تُحفظ.</translation>
     </message>
     <message>
         <source>Enter the SSH password for %1.</source>
-        <translation type="unfinished"></translation>
+        <translation>أدخل كلمة مرور SSH لـ %1.</translation>
     </message>
 </context>
 <context>
     <name>das::RememberCheck</name>
     <message>
         <source>Save in &amp;keyring</source>
-        <translation>&amp;حفظ في حلقة المفاتيح</translation>
+        <translation>حفظ في حلقة المفاتيح(&amp;K)</translation>
     </message>
     <message>
         <source>Saved for this user and server.</source>
-        <translation>تُحفظ لهذا المستخدم والخادم.</translation>
+        <translation>محفوظة لهذا المستخدم وهذا الخادم.</translation>
     </message>
     <message>
         <source>The keyring is locked or unavailable. The password was not saved.</source>
@@ -13253,60 +13114,60 @@ before: %2</source>
     </message>
     <message>
         <source>The password is saved in the keyring, not in the plan.</source>
-        <translation>تُحفظ كلمة المرور في حلقة المفاتيح لا في الخطة.</translation>
+        <translation>كلمة المرور محفوظة في حلقة المفاتيح، لا في الخطة.</translation>
     </message>
     <message>
         <source>Passwords are not stored in the plan.</source>
-        <translation type="unfinished"></translation>
+        <translation>لا تُخزَّن كلمات المرور في الخطة.</translation>
     </message>
 </context>
 <context>
     <name>das::ReviewPage</name>
     <message>
         <source>Check what the next deployment will change.</source>
-        <translation type="unfinished"></translation>
+        <translation>راجع ما ستغيّره عملية النشر التالية.</translation>
     </message>
     <message>
         <source>Comparing</source>
-        <translation type="unfinished">تجري المقارنة</translation>
+        <translation>جارٍ المقارنة</translation>
     </message>
     <message numerus="yes">
         <source>%n files will change</source>
-        <translation type="unfinished">
-            <numerusform></numerusform>
-            <numerusform></numerusform>
-            <numerusform></numerusform>
-            <numerusform></numerusform>
-            <numerusform></numerusform>
-            <numerusform></numerusform>
+        <translation>
+            <numerusform>لن يتغير أي ملف</numerusform>
+            <numerusform>سيتغير ملف واحد</numerusform>
+            <numerusform>سيتغير ملفان</numerusform>
+            <numerusform>ستتغير %n ملفات</numerusform>
+            <numerusform>سيتغير %n ملفًا</numerusform>
+            <numerusform>سيتغير %n ملف</numerusform>
         </translation>
     </message>
     <message>
         <source>The drawing shows the plan, and its arrows show the flow of events. Select a card with the mouse or the arrow keys to see its issues. To change its values, press Enter or double-click. Test all tests the connections to all services and changes nothing. Export creates an SVG or PNG picture, or an HTML report.</source>
-        <translation type="unfinished"></translation>
+        <translation>يعرض الرسم الخطة، وتبيّن أسهمه مسار الأحداث. حدد بطاقة بالفأرة أو بمفاتيح الأسهم لرؤية مشكلاتها. لتغيير قيمها، اضغط Enter أو انقر نقرًا مزدوجًا. يختبر الزر &quot;اختبار الكل&quot; الاتصالات بكل الخدمات ولا يغيّر شيئًا. وينشئ الزر &quot;تصدير&quot; صورة SVG أو PNG، أو تقرير HTML.</translation>
     </message>
     <message>
         <source>Show changes lists every line that will change, with the reason. Press F8 for the next change, Shift+F8 for the previous one, and Ctrl+F to search. Nodes keep their passwords unless you choose Change password.</source>
-        <translation type="unfinished"></translation>
+        <translation>يسرد الزر &quot;عرض التغييرات&quot; كل سطر سيتغير، مع السبب. اضغط F8 للتغيير التالي، وShift+F8 للسابق، وCtrl+F للبحث. تحتفظ العقد بكلمات مرورها ما لم تختر &quot;تغيير كلمة المرور&quot;.</translation>
     </message>
     <message numerus="yes">
         <source>Drivers: %n files are missing.</source>
-        <translation type="unfinished">
-            <numerusform></numerusform>
-            <numerusform></numerusform>
-            <numerusform></numerusform>
-            <numerusform></numerusform>
-            <numerusform></numerusform>
-            <numerusform></numerusform>
+        <translation>
+            <numerusform>برامج التشغيل: لا ملفات مفقودة.</numerusform>
+            <numerusform>برامج التشغيل: ملف واحد مفقود.</numerusform>
+            <numerusform>برامج التشغيل: ملفان مفقودان.</numerusform>
+            <numerusform>برامج التشغيل: %n ملفات مفقودة.</numerusform>
+            <numerusform>برامج التشغيل: %n ملفًا مفقودًا.</numerusform>
+            <numerusform>برامج التشغيل: %n ملف مفقود.</numerusform>
         </translation>
     </message>
     <message>
         <source>&amp;Show drawing</source>
-        <translation type="unfinished"></translation>
+        <translation>عرض الرسم(&amp;S)</translation>
     </message>
     <message>
         <source>&amp;Show changes</source>
-        <translation type="unfinished"></translation>
+        <translation>عرض التغييرات(&amp;S)</translation>
     </message>
 </context>
 <context>
@@ -13321,7 +13182,7 @@ before: %2</source>
     </message>
     <message>
         <source>in progress</source>
-        <translation>جارٍ</translation>
+        <translation>قيد التنفيذ</translation>
     </message>
     <message>
         <source>no</source>
@@ -13337,23 +13198,23 @@ before: %2</source>
     </message>
     <message>
         <source>Reached</source>
-        <translation>تم الوصول</translation>
+        <translation>الوصول</translation>
     </message>
     <message>
         <source>Configured</source>
-        <translation>أُعدّت</translation>
+        <translation>التكوين</translation>
     </message>
     <message>
         <source>Started</source>
-        <translation>بدأت</translation>
+        <translation>التشغيل</translation>
     </message>
     <message>
         <source>Joined</source>
-        <translation>انضمت</translation>
+        <translation>الانضمام</translation>
     </message>
     <message>
         <source>Latest message</source>
-        <translation>آخر رسالة</translation>
+        <translation>أحدث رسالة</translation>
     </message>
     <message>
         <source>new key: %1</source>
@@ -13361,11 +13222,11 @@ before: %2</source>
     </message>
     <message>
         <source>removed from the cluster</source>
-        <translation>لم تعد جزءًا من العنقود</translation>
+        <translation>أُزيلت من العنقود</translation>
     </message>
     <message>
         <source>waits for other nodes</source>
-        <translation type="unfinished"></translation>
+        <translation>تنتظر عقدًا أخرى</translation>
     </message>
 </context>
 <context>
@@ -13384,7 +13245,7 @@ before: %2</source>
     </message>
     <message>
         <source>Choose a product pack</source>
-        <translation>اختر حزمة المنتج</translation>
+        <translation>اختر حزمة منتج</translation>
     </message>
     <message>
         <source>Not available with Secure Vault</source>
@@ -13400,27 +13261,27 @@ before: %2</source>
     </message>
     <message>
         <source>Ansible is not installed on this computer</source>
-        <translation>Ansible غير مثبّت على هذا الحاسوب</translation>
+        <translation>Ansible غير مثبت على هذا الحاسوب</translation>
     </message>
     <message>
         <source>Chec&amp;k again</source>
-        <translation>إ&amp;عادة الفحص</translation>
+        <translation>إعادة الفحص(&amp;K)</translation>
     </message>
     <message numerus="yes">
         <source>%n nodes will be configured and started</source>
         <translation>
-            <numerusform>لن تُعَدّ أي عقدة</numerusform>
-            <numerusform>ستُعَدّ عقدة واحدة وتُشغَّل</numerusform>
-            <numerusform>ستُعَدّ عقدتان وتُشغَّلان</numerusform>
-            <numerusform>ستُعَدّ %n عقد وتُشغَّل</numerusform>
-            <numerusform>ستُعَدّ %n عقدة وتُشغَّل</numerusform>
-            <numerusform>ستُعَدّ %n عقدة وتُشغَّل</numerusform>
+            <numerusform>لن تُكوَّن أو تُشغَّل أي عقدة</numerusform>
+            <numerusform>سيتم تكوين عقدة واحدة وتشغيلها</numerusform>
+            <numerusform>سيتم تكوين عقدتين وتشغيلهما</numerusform>
+            <numerusform>سيتم تكوين %n عقد وتشغيلها</numerusform>
+            <numerusform>سيتم تكوين %n عقدة وتشغيلها</numerusform>
+            <numerusform>سيتم تكوين %n عقدة وتشغيلها</numerusform>
         </translation>
     </message>
     <message numerus="yes">
         <source>Restore %n nodes?</source>
         <translation>
-            <numerusform>لا عقد لاستعادتها.</numerusform>
+            <numerusform>هل تريد استعادة العقد؟</numerusform>
             <numerusform>هل تريد استعادة عقدة واحدة؟</numerusform>
             <numerusform>هل تريد استعادة عقدتين؟</numerusform>
             <numerusform>هل تريد استعادة %n عقد؟</numerusform>
@@ -13430,7 +13291,7 @@ before: %2</source>
     </message>
     <message>
         <source>&amp;Restore</source>
-        <translation>استعاد&amp;ة</translation>
+        <translation>استعادة(&amp;R)</translation>
     </message>
     <message>
         <source>Cancel</source>
@@ -13439,59 +13300,59 @@ before: %2</source>
     <message numerus="yes">
         <source>&amp;Deploy to %n nodes</source>
         <translation>
-            <numerusform>لا عقد لل&amp;نشر</numerusform>
-            <numerusform>&amp;نشر على عقدة واحدة</numerusform>
-            <numerusform>&amp;نشر على عقدتين</numerusform>
-            <numerusform>&amp;نشر على %n عقد</numerusform>
-            <numerusform>&amp;نشر على %n عقدة</numerusform>
-            <numerusform>&amp;نشر على %n عقدة</numerusform>
+            <numerusform>نشر(&amp;D)</numerusform>
+            <numerusform>نشر على عقدة واحدة(&amp;D)</numerusform>
+            <numerusform>نشر على عقدتين(&amp;D)</numerusform>
+            <numerusform>نشر على %n عقد(&amp;D)</numerusform>
+            <numerusform>نشر على %n عقدة(&amp;D)</numerusform>
+            <numerusform>نشر على %n عقدة(&amp;D)</numerusform>
         </translation>
     </message>
     <message>
         <source>&amp;Resume from %1</source>
-        <translation>&amp;متابعة من %1</translation>
+        <translation>استئناف من %1(&amp;R)</translation>
     </message>
     <message>
         <source>Stopping after the current step</source>
-        <translation>يجري الإيقاف بعد الخطوة الجارية</translation>
+        <translation>سيتم التوقف بعد الخطوة الحالية</translation>
     </message>
     <message>
         <source>Stopping the servers and restoring the files</source>
-        <translation>يجري إيقاف الخوادم واستعادة الملفات</translation>
+        <translation>جارٍ إيقاف الخوادم واستعادة الملفات</translation>
     </message>
     <message>
         <source>Starting group %1 of %2</source>
-        <translation>يجري تشغيل المجموعة %1 من %2</translation>
+        <translation>جارٍ تشغيل المجموعة %1 من %2</translation>
     </message>
     <message>
         <source>Stops after the current step. Running servers keep running.</source>
-        <translation>يتوقف بعد الخطوة الحالية. تواصل الخوادم العاملة عملها.</translation>
+        <translation>يتوقف بعد الخطوة الحالية. تبقى الخوادم العاملة قيد التشغيل.</translation>
     </message>
     <message>
         <source>SSH us&amp;er</source>
-        <translation>مستخ&amp;دم SSH</translation>
+        <translation>مستخدم SSH(&amp;E)</translation>
     </message>
     <message>
         <source>from your SSH configuration</source>
-        <translation>كما في إعداد SSH هنا</translation>
+        <translation>من تكوين SSH لديك</translation>
     </message>
     <message>
         <source>Run ser&amp;vers as</source>
-        <translation>تشغيل ال&amp;خوادم باسم</translation>
+        <translation>تشغيل الخوادم بصفة(&amp;V)</translation>
     </message>
     <message>
         <source>Deployment not started</source>
-        <translation>لم يبدأ شيء</translation>
+        <translation>لم يبدأ النشر</translation>
     </message>
     <message numerus="yes">
         <source>%n nodes have joined the cluster</source>
         <translation>
-            <numerusform>لا تعمل أي عقدة في العنقود</numerusform>
-            <numerusform>تعمل عقدة واحدة كعنقود واحد</numerusform>
-            <numerusform>تعمل عقدتان كعنقود واحد</numerusform>
-            <numerusform>تعمل %n عقد كعنقود واحد</numerusform>
-            <numerusform>تعمل %n عقدة كعنقود واحد</numerusform>
-            <numerusform>تعمل %n عقدة كعنقود واحد</numerusform>
+            <numerusform>لم تنضم أي عقدة إلى العنقود</numerusform>
+            <numerusform>انضمت عقدة واحدة إلى العنقود</numerusform>
+            <numerusform>انضمت عقدتان إلى العنقود</numerusform>
+            <numerusform>انضمت %n عقد إلى العنقود</numerusform>
+            <numerusform>انضمت %n عقدة إلى العنقود</numerusform>
+            <numerusform>انضمت %n عقدة إلى العنقود</numerusform>
         </translation>
     </message>
     <message>
@@ -13500,7 +13361,7 @@ before: %2</source>
     </message>
     <message>
         <source>Restore all no&amp;des...</source>
-        <translation>استعادة كل &amp;شيء...</translation>
+        <translation>استعادة كل العقد(&amp;D)...</translation>
     </message>
     <message numerus="yes">
         <source>%n nodes restored</source>
@@ -13520,27 +13381,27 @@ before: %2</source>
     <message numerus="yes">
         <source>Stopped: %n nodes are running</source>
         <translation>
-            <numerusform>أُوقفت العملية؛ لا تعمل أي عقدة</numerusform>
-            <numerusform>أُوقفت العملية؛ تعمل عقدة واحدة</numerusform>
-            <numerusform>أُوقفت العملية؛ تعمل عقدتان</numerusform>
-            <numerusform>أُوقفت العملية؛ تعمل %n عقد</numerusform>
-            <numerusform>أُوقفت العملية؛ تعمل %n عقدة</numerusform>
-            <numerusform>أُوقفت العملية؛ تعمل %n عقدة</numerusform>
+            <numerusform>تم الإيقاف: لا تعمل أي عقدة</numerusform>
+            <numerusform>تم الإيقاف: تعمل عقدة واحدة</numerusform>
+            <numerusform>تم الإيقاف: تعمل عقدتان</numerusform>
+            <numerusform>تم الإيقاف: تعمل %n عقد</numerusform>
+            <numerusform>تم الإيقاف: تعمل %n عقدة</numerusform>
+            <numerusform>تم الإيقاف: تعمل %n عقدة</numerusform>
         </translation>
     </message>
     <message>
         <source>They keep running. You can resume the deployment at any time.</source>
-        <translation>تواصل عملها. يمكنك استئناف النشر في أي وقت.</translation>
+        <translation>ستبقى قيد التشغيل. يمكنك استئناف النشر في أي وقت.</translation>
     </message>
     <message numerus="yes">
         <source>%n nodes keep running.</source>
         <translation>
-            <numerusform>لا تعمل أي عقدة.</numerusform>
-            <numerusform>تعمل عقدة واحدة وتبقى كما هي.</numerusform>
-            <numerusform>تعمل عقدتان وتبقيان كما هما.</numerusform>
-            <numerusform>تعمل %n عقد وتبقى كما هي.</numerusform>
-            <numerusform>تعمل %n عقدة وتبقى كما هي.</numerusform>
-            <numerusform>تعمل %n عقدة وتبقى كما هي.</numerusform>
+            <numerusform>لا تبقى أي عقدة قيد التشغيل.</numerusform>
+            <numerusform>تبقى عقدة واحدة قيد التشغيل.</numerusform>
+            <numerusform>تبقى عقدتان قيد التشغيل.</numerusform>
+            <numerusform>تبقى %n عقد قيد التشغيل.</numerusform>
+            <numerusform>تبقى %n عقدة قيد التشغيل.</numerusform>
+            <numerusform>تبقى %n عقدة قيد التشغيل.</numerusform>
         </translation>
     </message>
     <message>
@@ -13551,43 +13412,43 @@ before: %2</source>
         <source>%n nodes have issues. Deploy anyway?</source>
         <translation>
             <numerusform>لا مشكلات في العقد. هل تريد النشر؟</numerusform>
-            <numerusform>في عقدة واحدة مشكلات. هل تريد النشر رغم ذلك؟</numerusform>
-            <numerusform>في عقدتين مشكلات. هل تريد النشر رغم ذلك؟</numerusform>
-            <numerusform>في %n عقد مشكلات. هل تريد النشر رغم ذلك؟</numerusform>
-            <numerusform>في %n عقدة مشكلات. هل تريد النشر رغم ذلك؟</numerusform>
-            <numerusform>في %n عقدة مشكلات. هل تريد النشر رغم ذلك؟</numerusform>
+            <numerusform>توجد مشكلات في عقدة واحدة. هل تريد النشر على أي حال؟</numerusform>
+            <numerusform>توجد مشكلات في عقدتين. هل تريد النشر على أي حال؟</numerusform>
+            <numerusform>توجد مشكلات في %n عقد. هل تريد النشر على أي حال؟</numerusform>
+            <numerusform>توجد مشكلات في %n عقدة. هل تريد النشر على أي حال؟</numerusform>
+            <numerusform>توجد مشكلات في %n عقدة. هل تريد النشر على أي حال؟</numerusform>
         </translation>
     </message>
     <message>
         <source>Servers may fail to start or to join.</source>
-        <translation>قد لا تبدأ خوادمها، أو قد لا يجد بعضها بعضًا.</translation>
+        <translation>قد يفشل تشغيل الخوادم أو انضمامها.</translation>
     </message>
     <message>
         <source>&amp;Deploy</source>
-        <translation>&amp;نشر</translation>
+        <translation>نشر(&amp;D)</translation>
     </message>
     <message>
         <source>Restores the previous files. Servers that ran before are restarted, the others are stopped. If a file was edited later, nothing changes.</source>
-        <translation>يعود كل ملف استُبدل إلى ما كان عليه. تتوقف الخوادم التي شُغّلت، ويُعاد تشغيل التي كانت تعمل من قبل. إذا عدّل أحد ملفًا بعد ذلك فلن يتغير شيء.</translation>
+        <translation>يستعيد الملفات السابقة. يعاد تشغيل الخوادم التي كانت تعمل من قبل، وتُوقف البقية. إذا عُدّل ملف لاحقًا، فلن يتغير شيء.</translation>
     </message>
     <message numerus="yes">
         <source>&amp;Change %n nodes</source>
         <translation>
-            <numerusform>تغ&amp;يير العقد</numerusform>
-            <numerusform>تغ&amp;يير عقدة واحدة</numerusform>
-            <numerusform>تغ&amp;يير عقدتين</numerusform>
-            <numerusform>تغ&amp;يير %n عقد</numerusform>
-            <numerusform>تغ&amp;يير %n عقدة</numerusform>
-            <numerusform>تغ&amp;يير %n عقدة</numerusform>
+            <numerusform>تغيير العقد(&amp;C)</numerusform>
+            <numerusform>تغيير عقدة واحدة(&amp;C)</numerusform>
+            <numerusform>تغيير عقدتين(&amp;C)</numerusform>
+            <numerusform>تغيير %n عقد(&amp;C)</numerusform>
+            <numerusform>تغيير %n عقدة(&amp;C)</numerusform>
+            <numerusform>تغيير %n عقدة(&amp;C)</numerusform>
         </translation>
     </message>
     <message>
         <source>Changing %1: %2 of %3</source>
-        <translation>يجري تغيير %1: %2 من %3</translation>
+        <translation>جارٍ تغيير %1: %2 من %3</translation>
     </message>
     <message>
         <source>Creates missing databases and tables before the first start. This computer must reach the database server.</source>
-        <translation>يُنشئ قواعد البيانات والجداول الناقصة قبل التشغيل الأول. يجب أن يصل هذا الحاسوب إلى خادم قواعد البيانات.</translation>
+        <translation>ينشئ قواعد البيانات والجداول المفقودة قبل أول تشغيل. يجب أن يصل هذا الحاسوب إلى خادم قاعدة البيانات.</translation>
     </message>
     <message numerus="yes">
         <source>%n nodes will change, one after another</source>
@@ -13602,29 +13463,29 @@ before: %2</source>
     </message>
     <message>
         <source>The table shows the order. Each node joins before the next one stops.</source>
-        <translation>يعرض الجدول الترتيب. تنضم كل عقدة قبل أن تتوقف التالية.</translation>
+        <translation>يبيّن الجدول الترتيب. تنضم كل عقدة قبل أن تتوقف التالية.</translation>
     </message>
     <message>
         <source>Servers that ran before are running again.</source>
-        <translation>العقد التي كانت تعمل من قبل تعمل بملفاتها القديمة.</translation>
+        <translation>عادت الخوادم التي كانت تعمل من قبل إلى العمل.</translation>
     </message>
     <message>
         <source>The other nodes keep running.</source>
-        <translation>تعمل العقد الأخرى وتبقى كما هي.</translation>
+        <translation>تبقى العقد الأخرى قيد التشغيل.</translation>
     </message>
     <message>
         <source>Another deployment has not finished: %1</source>
-        <translation>لم تنتهِ عملية نشر أخرى: %1</translation>
+        <translation>هناك عملية نشر أخرى لم تنتهِ: %1</translation>
     </message>
     <message>
         <source>Nothing was changed. If someone is deploying now, wait. Otherwise, this deployment can replace it.</source>
-        <translation>لم يتغير شيء. إذا كان شخص ينشر الآن فانتظر. وإلا يمكن لهذا النشر أن يحل محله.</translation>
+        <translation>لم يتغير شيء. إذا كان أحد ينشر الآن، فانتظر. وإلا فيمكن أن تحل عملية النشر هذه محلها.</translation>
     </message>
     <message numerus="yes">
         <source>About %n minutes left.</source>
         <translation>
             <numerusform>بقي أقل من دقيقة.</numerusform>
-            <numerusform>بقي نحو دقيقة واحدة.</numerusform>
+            <numerusform>بقي نحو دقيقة.</numerusform>
             <numerusform>بقي نحو دقيقتين.</numerusform>
             <numerusform>بقي نحو %n دقائق.</numerusform>
             <numerusform>بقي نحو %n دقيقة.</numerusform>
@@ -13633,214 +13494,214 @@ before: %2</source>
     </message>
     <message>
         <source>owner of the folder</source>
-        <translation type="unfinished"></translation>
+        <translation>مالك المجلد</translation>
     </message>
     <message>
         <source>The user who owns the installation folders and runs the servers. DAS Setup changes to this user with sudo. Leave it empty if the SSH user owns the folders or is root: each server then runs as the owner of its folder.</source>
-        <translation type="unfinished"></translation>
+        <translation>المستخدم الذي يملك مجلدات التثبيت ويشغّل الخوادم. يبدّل DAS Setup إلى هذا المستخدم باستخدام sudo. اتركه فارغًا إذا كان مستخدم SSH يملك المجلدات أو كان root: عندئذ يعمل كل خادم بصفة مالك مجلده.</translation>
     </message>
     <message>
         <source>Replace the unfinished deployment?</source>
-        <translation type="unfinished"></translation>
+        <translation>هل تريد استبدال عملية النشر غير المنتهية؟</translation>
     </message>
     <message>
         <source>Continue only if nobody else is deploying to these nodes now.</source>
-        <translation type="unfinished"></translation>
+        <translation>لا تتابع إلا إذا لم يكن أحد غيرك ينشر على هذه العقد الآن.</translation>
     </message>
     <message>
         <source>&amp;Replace deployment</source>
-        <translation type="unfinished"></translation>
+        <translation>استبدال عملية النشر(&amp;R)</translation>
     </message>
     <message numerus="yes">
         <source>Remove %n nodes from the cluster?</source>
-        <translation type="unfinished">
-            <numerusform></numerusform>
-            <numerusform></numerusform>
-            <numerusform></numerusform>
-            <numerusform></numerusform>
-            <numerusform></numerusform>
-            <numerusform></numerusform>
+        <translation>
+            <numerusform>هل تريد إزالة العقد من العنقود؟</numerusform>
+            <numerusform>هل تريد إزالة عقدة واحدة من العنقود؟</numerusform>
+            <numerusform>هل تريد إزالة عقدتين من العنقود؟</numerusform>
+            <numerusform>هل تريد إزالة %n عقد من العنقود؟</numerusform>
+            <numerusform>هل تريد إزالة %n عقدة من العنقود؟</numerusform>
+            <numerusform>هل تريد إزالة %n عقدة من العنقود؟</numerusform>
         </translation>
     </message>
     <message>
         <source>The servers of nodes that are not in the plan are stopped, and their original files are restored.</source>
-        <translation type="unfinished"></translation>
+        <translation>تُوقف خوادم العقد التي ليست في الخطة، وتُستعاد ملفاتها الأصلية.</translation>
     </message>
     <message>
         <source>&amp;Remove nodes</source>
-        <translation type="unfinished"></translation>
+        <translation>إزالة العقد(&amp;R)</translation>
     </message>
     <message>
         <source>The user who signs in to the hosts. Leave it empty to use your SSH configuration.</source>
-        <translation type="unfinished"></translation>
+        <translation>المستخدم الذي يسجّل الدخول إلى المضيفات. اتركه فارغًا لاستخدام تكوين SSH لديك.</translation>
     </message>
     <message>
         <source>Key &amp;file</source>
-        <translation type="unfinished"></translation>
+        <translation>ملف المفتاح(&amp;F)</translation>
     </message>
     <message>
         <source>The path of your private SSH key. It may be relative to the plan file. Leave it empty to use your SSH agent and configuration.</source>
-        <translation type="unfinished"></translation>
+        <translation>مسار مفتاح SSH الخاص لديك. يمكن أن يكون نسبيًا إلى ملف الخطة. اتركه فارغًا لاستخدام وكيل SSH وتكوين SSH لديك.</translation>
     </message>
     <message>
         <source>SSH pass&amp;word</source>
-        <translation type="unfinished"></translation>
+        <translation>كلمة مرور SSH(&amp;W)</translation>
     </message>
     <message>
         <source>if SSH or sudo needs one</source>
-        <translation type="unfinished"></translation>
+        <translation>إذا احتاج إليها SSH أو sudo</translation>
     </message>
     <message>
         <source>The password of the SSH user, for signing in and for sudo. It is not saved.</source>
-        <translation type="unfinished"></translation>
+        <translation>كلمة مرور مستخدم SSH، لتسجيل الدخول ولـ sudo. لا تُحفظ.</translation>
     </message>
     <message>
         <source>&amp;Jump host</source>
-        <translation type="unfinished"></translation>
+        <translation>المضيف الوسيط(&amp;J)</translation>
     </message>
     <message>
         <source>optional</source>
-        <translation type="unfinished"></translation>
+        <translation>اختياري</translation>
     </message>
     <message>
         <source>The host through which this computer reaches the nodes, such as admin@gateway:2222. Leave it empty to use your SSH configuration.</source>
-        <translation type="unfinished"></translation>
+        <translation>المضيف الذي يصل هذا الحاسوب عبره إلى العقد، مثل admin@gateway:2222. اتركه فارغًا لاستخدام تكوين SSH لديك.</translation>
     </message>
     <message>
         <source>SS&amp;H port</source>
-        <translation type="unfinished"></translation>
+        <translation>منفذ SSH(&amp;H)</translation>
     </message>
     <message>
         <source>The SSH port of the nodes&apos; hosts. Leave it empty to use your SSH configuration.</source>
-        <translation type="unfinished"></translation>
+        <translation>منفذ SSH لمضيفات العقد. اتركه فارغًا لاستخدام تكوين SSH لديك.</translation>
     </message>
     <message>
         <source>Create d&amp;atabases and tables</source>
-        <translation type="unfinished"></translation>
+        <translation>إنشاء قواعد البيانات والجداول(&amp;A)</translation>
     </message>
     <message>
         <source>change of the SSH settings</source>
-        <translation type="unfinished"></translation>
+        <translation>تغيير إعدادات SSH</translation>
     </message>
     <message>
         <source>Some host keys are unknown</source>
-        <translation type="unfinished"></translation>
+        <translation>بعض مفاتيح المضيفات غير معروفة</translation>
     </message>
     <message>
         <source>Nothing was changed. Check the nodes to trust their keys.</source>
-        <translation type="unfinished"></translation>
+        <translation>لم يتغير شيء. افحص العقد للوثوق بمفاتيحها.</translation>
     </message>
     <message>
         <source>Show lo&amp;g</source>
-        <translation type="unfinished"></translation>
+        <translation>عرض السجل(&amp;G)</translation>
     </message>
     <message>
         <source>Files that were not in the review</source>
-        <translation type="unfinished"></translation>
+        <translation>ملفات لم تشملها المراجعة</translation>
     </message>
     <message numerus="yes">
         <source>%n files that you have not reviewed would change</source>
-        <translation type="unfinished">
-            <numerusform></numerusform>
-            <numerusform></numerusform>
-            <numerusform></numerusform>
-            <numerusform></numerusform>
-            <numerusform></numerusform>
-            <numerusform></numerusform>
+        <translation>
+            <numerusform>لن تتغير ملفات لم تراجعها</numerusform>
+            <numerusform>سيتغير ملف واحد لم تراجعه</numerusform>
+            <numerusform>سيتغير ملفان لم تراجعهما</numerusform>
+            <numerusform>ستتغير %n ملفات لم تراجعها</numerusform>
+            <numerusform>سيتغير %n ملفًا لم تراجعها</numerusform>
+            <numerusform>سيتغير %n ملف لم تراجعها</numerusform>
         </translation>
     </message>
     <message>
         <source>Nothing was changed. The nodes have other files or passwords than this computer expected. If you continue, running servers restart as the table shows.</source>
-        <translation type="unfinished"></translation>
+        <translation>لم يتغير شيء. على العقد ملفات أو كلمات مرور غير التي توقعها هذا الحاسوب. إذا تابعت، فسيعاد تشغيل الخوادم العاملة كما يبيّن الجدول.</translation>
     </message>
     <message>
         <source>Show f&amp;iles</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>C&amp;lose the event ports with a firewall rule while a receiver restarts</source>
-        <translation type="unfinished"></translation>
+        <translation>عرض الملفات(&amp;I)</translation>
     </message>
     <message>
         <source>A restarting receiver accepts events and loses them. This temporary rule keeps clients away until it stores events again. It needs root, and nft or iptables on the host.</source>
-        <translation type="unfinished"></translation>
+        <translation>يقبل المستقبِل الأحداث أثناء إعادة تشغيله ثم يفقدها. تحجب هذه القاعدة المؤقتة العملاء إلى أن يعود إلى تخزين الأحداث. تتطلب امتيازات root، وnft أو iptables على المضيف.</translation>
     </message>
     <message>
         <source>Configures the nodes and starts their servers.</source>
-        <translation type="unfinished"></translation>
+        <translation>يكوّن العقد ويشغّل خوادمها.</translation>
     </message>
     <message>
         <source>Events can be lost while a receiver restarts.</source>
-        <translation type="unfinished"></translation>
+        <translation>قد تُفقد أحداث أثناء إعادة تشغيل مستقبِل.</translation>
     </message>
     <message>
         <source>Starting the deployment</source>
-        <translation type="unfinished"></translation>
+        <translation>جارٍ بدء النشر</translation>
     </message>
     <message>
         <source>Starting the servers</source>
-        <translation type="unfinished"></translation>
+        <translation>جارٍ تشغيل الخوادم</translation>
+    </message>
+    <message>
+        <source>Close the event &amp;ports with a firewall rule while a receiver restarts</source>
+        <translation>إغلاق منافذ الأحداث بقاعدة جدار حماية أثناء إعادة تشغيل المستقبِل(&amp;P)</translation>
     </message>
 </context>
 <context>
     <name>das::SandboxBanner</name>
     <message>
         <source>Cancel</source>
-        <translation type="unfinished">إلغاء</translation>
+        <translation>إلغاء</translation>
     </message>
     <message>
         <source>Close</source>
-        <translation type="unfinished">إغلاق</translation>
+        <translation>إغلاق</translation>
     </message>
     <message>
         <source>The sandbox is ready.</source>
-        <translation type="unfinished"></translation>
+        <translation>البيئة التجريبية جاهزة.</translation>
     </message>
     <message>
         <source>Open the sandbox</source>
-        <translation type="unfinished"></translation>
+        <translation>فتح البيئة التجريبية</translation>
     </message>
     <message>
         <source>This sandbox runs on this computer. Deploy the plan, then start the nodes on the last page.</source>
-        <translation type="unfinished"></translation>
+        <translation>تعمل هذه البيئة التجريبية على هذا الحاسوب. انشر الخطة، ثم شغّل العقد من الصفحة الأخيرة.</translation>
     </message>
     <message>
         <source>This sandbox runs MariaDB and Subversion on this computer. Its sample pack contains no server, so the nodes need no jars and cannot start.</source>
-        <translation type="unfinished"></translation>
+        <translation>تشغّل هذه البيئة التجريبية MariaDB وSubversion على هذا الحاسوب. لا تحتوي حزمتها النموذجية على خادم، لذا لا تحتاج العقد إلى ملفات jar ولا يمكن تشغيلها.</translation>
     </message>
     <message>
         <source>Set up my own cluster</source>
-        <translation type="unfinished"></translation>
+        <translation>إعداد عنقودي الخاص</translation>
     </message>
 </context>
 <context>
     <name>das::SandboxRun</name>
     <message>
         <source>Starting the sandbox...</source>
-        <translation type="unfinished"></translation>
+        <translation>جارٍ تشغيل البيئة التجريبية...</translation>
     </message>
 </context>
 <context>
     <name>das::SecurityForm</name>
     <message>
         <source>The servers take the password at the cluster&apos;s first start. After that, change it in the management console first, and then here.</source>
-        <translation type="unfinished"></translation>
+        <translation>تأخذ الخوادم كلمة المرور عند أول تشغيل للعنقود. بعد ذلك، غيّرها في وحدة تحكم الإدارة أولًا، ثم هنا.</translation>
     </message>
     <message>
         <source>&amp;Password</source>
-        <translation type="unfinished"></translation>
+        <translation>كلمة المرور(&amp;P)</translation>
     </message>
     <message>
         <source>Keystore password</source>
-        <translation type="unfinished"></translation>
+        <translation>كلمة مرور مخزن المفاتيح</translation>
     </message>
     <message>
         <source>Copy</source>
-        <translation type="unfinished"></translation>
+        <translation>نسخ</translation>
     </message>
     <message>
         <source>Copies the password to the clipboard.</source>
-        <translation type="unfinished"></translation>
+        <translation>ينسخ كلمة المرور إلى الحافظة.</translation>
     </message>
 </context>
 <context>
@@ -13851,31 +13712,31 @@ before: %2</source>
     </message>
     <message>
         <source>{database} is replaced by each name in the table below.</source>
-        <translation>يحل الاسم الوارد في الجدول أدناه محل {database}.</translation>
+        <translation>يحل كل اسم في الجدول أدناه محل {database}.</translation>
     </message>
     <message>
         <source>&lt;host&gt;</source>
-        <translation>&lt;host&gt;</translation>
+        <translation>&lt;المضيف&gt;</translation>
     </message>
     <message>
         <source>&lt;service&gt;</source>
-        <translation>&lt;service&gt;</translation>
+        <translation>&lt;الخدمة&gt;</translation>
     </message>
     <message>
         <source>&lt;database&gt;</source>
-        <translation>&lt;database&gt;</translation>
+        <translation>&lt;قاعدة البيانات&gt;</translation>
     </message>
     <message>
         <source>Choose &amp;driver...</source>
-        <translation>اختيار &amp;برنامج التشغيل...</translation>
+        <translation>اختيار برنامج التشغيل(&amp;D)...</translation>
     </message>
     <message>
         <source>The JDBC driver (a jar file). Product packs do not include it.</source>
-        <translation>ملف jar لبرنامج تشغيل JDBC، ولا تحتوي عليه أي حزمة. يوضع في كل مجلد تثبيت.</translation>
+        <translation>برنامج تشغيل JDBC (ملف jar). لا تتضمنه حزم المنتج.</translation>
     </message>
     <message>
         <source>Use host and po&amp;rt</source>
-        <translation>استخدام المضيف والمنف&amp;ذ</translation>
+        <translation>استخدام المضيف والمنفذ(&amp;R)</translation>
     </message>
     <message>
         <source>for all users</source>
@@ -13883,27 +13744,27 @@ before: %2</source>
     </message>
     <message>
         <source>URL</source>
-        <translation>عنوان URL</translation>
+        <translation>URL</translation>
     </message>
     <message>
         <source>Edit UR&amp;L</source>
-        <translation>تحرير عن&amp;وان URL</translation>
+        <translation>تحرير URL(&amp;L)</translation>
     </message>
     <message>
         <source>Add URL parameters, or paste a JDBC URL</source>
-        <translation>لخيارات برنامج التشغيل، أو للصق عنوان URL</translation>
+        <translation>أضف معاملات URL، أو الصق عنوان JDBC URL</translation>
     </message>
     <message>
         <source>change to host and port</source>
-        <translation>التغيير إلى المضيف والمنفذ</translation>
+        <translation>التبديل إلى المضيف والمنفذ</translation>
     </message>
     <message>
         <source>JDBC driver included in the pack</source>
-        <translation>برنامج التشغيل موجود في الحزمة</translation>
+        <translation>برنامج تشغيل JDBC مضمَّن في الحزمة</translation>
     </message>
     <message>
         <source>Choose the JDBC driver</source>
-        <translation>اختيار ملف jar لبرنامج التشغيل</translation>
+        <translation>اختيار برنامج تشغيل JDBC</translation>
     </message>
     <message>
         <source>Java archives (*.jar)</source>
@@ -13911,15 +13772,15 @@ before: %2</source>
     </message>
     <message>
         <source>change of the JDBC driver</source>
-        <translation>تغيير ملف jar لبرنامج التشغيل</translation>
+        <translation>تغيير برنامج تشغيل JDBC</translation>
     </message>
     <message>
         <source>Driver: %1</source>
-        <translation type="unfinished"></translation>
+        <translation>برنامج التشغيل: %1</translation>
     </message>
     <message>
         <source>No JDBC driver yet</source>
-        <translation type="unfinished"></translation>
+        <translation>لا برنامج تشغيل JDBC بعد</translation>
     </message>
 </context>
 <context>
@@ -13934,59 +13795,59 @@ before: %2</source>
     </message>
     <message>
         <source>Sets up clusters of WSO2 DAS and EI Analytics.</source>
-        <translation>يُعِدّ عناقيد WSO2 DAS وEI Analytics.</translation>
+        <translation>يُعدّ عناقيد WSO2 DAS وEI Analytics.</translation>
     </message>
     <message>
         <source>&amp;New plan</source>
-        <translation>خطة &amp;جديدة</translation>
+        <translation>خطة جديدة(&amp;N)</translation>
     </message>
     <message>
         <source>&amp;Open plan...</source>
-        <translation>&amp;فتح خطة...</translation>
+        <translation>فتح خطة(&amp;O)...</translation>
     </message>
     <message>
         <source>Open &amp;recent plan</source>
-        <translation>فتح خطة أ&amp;خيرة</translation>
+        <translation>فتح خطة حديثة(&amp;R)</translation>
     </message>
     <message>
         <source>&amp;Save plan</source>
-        <translation>&amp;حفظ الخطة</translation>
+        <translation>حفظ الخطة(&amp;S)</translation>
     </message>
     <message>
         <source>Save plan &amp;as...</source>
-        <translation>حفظ الخطة &amp;باسم...</translation>
+        <translation>حفظ الخطة باسم(&amp;A)...</translation>
     </message>
     <message>
         <source>&amp;Help</source>
-        <translation>&amp;مساعدة</translation>
+        <translation>مساعدة(&amp;H)</translation>
     </message>
     <message>
         <source>A&amp;bout DAS Setup</source>
-        <translation>&amp;عن DAS Setup</translation>
+        <translation>حول DAS Setup(&amp;B)</translation>
     </message>
     <message>
         <source>&amp;Close</source>
-        <translation>إ&amp;غلاق</translation>
+        <translation>إغلاق(&amp;C)</translation>
     </message>
     <message>
         <source>Same as &amp;system</source>
-        <translation>مث&amp;ل النظام</translation>
+        <translation>حسب النظام(&amp;S)</translation>
     </message>
     <message>
         <source>&amp;Language</source>
-        <translation>ال&amp;لغة</translation>
+        <translation>اللغة(&amp;L)</translation>
     </message>
     <message>
         <source>&amp;Light</source>
-        <translation>&amp;فاتحة</translation>
+        <translation>فاتح(&amp;L)</translation>
     </message>
     <message>
         <source>Da&amp;rk</source>
-        <translation>&amp;داكنة</translation>
+        <translation>داكن(&amp;R)</translation>
     </message>
     <message>
         <source>A&amp;ppearance</source>
-        <translation>&amp;المظهر</translation>
+        <translation>المظهر(&amp;P)</translation>
     </message>
 </context>
 <context>
@@ -14004,82 +13865,82 @@ before: %2</source>
         <translation>الخطة %1</translation>
     </message>
     <message>
-        <source>%1 errors, %2 warnings, %3 hints</source>
-        <translation>الأخطاء: %1، التحذيرات: %2، التلميحات: %3</translation>
-    </message>
-    <message>
         <source>All issues</source>
         <translation>كل المشكلات</translation>
     </message>
     <message>
         <source>Deployment synchronizer</source>
-        <translation>مزامن النشر</translation>
+        <translation>مُزامِن النشر</translation>
+    </message>
+    <message>
+        <source>errors: %1, warnings: %2, hints: %3</source>
+        <translation>الأخطاء: %1، التحذيرات: %2، التلميحات: %3</translation>
     </message>
 </context>
 <context>
     <name>das::SqlView</name>
     <message>
         <source>Cop&amp;y</source>
-        <translation>&amp;نسخ</translation>
+        <translation>نسخ(&amp;Y)</translation>
     </message>
     <message>
         <source>SQL that creates the databases</source>
-        <translation>التعليمات التي تنشئ قواعد البيانات</translation>
+        <translation>عبارات SQL التي تنشئ قواعد البيانات</translation>
     </message>
     <message>
         <source>Choose a product to see the SQL.</source>
-        <translation>اختر منتجًا لرؤية SQL.</translation>
+        <translation>اختر منتجًا لرؤية عبارات SQL.</translation>
     </message>
     <message>
         <source>Run it once, as a user who can create databases. It contains no password.</source>
-        <translation>نفّذها مرة واحدة بمستخدم يحق له إنشاء قواعد البيانات. لا تحتوي على كلمة مرور.</translation>
+        <translation>نفّذها مرة واحدة، بصفة مستخدم يستطيع إنشاء قواعد البيانات. لا تحتوي على أي كلمة مرور.</translation>
     </message>
     <message>
         <source>Copied to the clipboard.</source>
-        <translation>التعليمات في الحافظة.</translation>
+        <translation>تم النسخ إلى الحافظة.</translation>
     </message>
 </context>
 <context>
     <name>das::StartPage</name>
     <message>
         <source>&amp;Fully distributed</source>
-        <translation>م&amp;وزّع بالكامل</translation>
+        <translation>موزَّع بالكامل(&amp;F)</translation>
     </message>
     <message>
         <source>Separate nodes for receiving, analysis, indexing and dashboards.</source>
-        <translation>مستقبِلات ومحلِّلات ومفهرِسات ولوحة معلومات، كل منها على عقدة مستقلة.</translation>
+        <translation>عقد منفصلة للاستقبال والتحليل والفهرسة ولوحات المعلومات.</translation>
     </message>
     <message>
         <source>&amp;Minimum high availability</source>
-        <translation>ال&amp;حد الأدنى من التوافر العالي</translation>
+        <translation>الحد الأدنى من التوافر العالي(&amp;M)</translation>
     </message>
     <message>
         <source>Two identical nodes. If one fails, the other takes over.</source>
-        <translation>عقدتان متطابقتان. إذا تعطلت إحداهما تولت الأخرى.</translation>
+        <translation>عقدتان متطابقتان. إذا تعطلت إحداهما، حلّت الأخرى محلها.</translation>
     </message>
     <message>
         <source>&amp;Custom</source>
-        <translation>م&amp;خصّص</translation>
+        <translation>مخصص(&amp;C)</translation>
     </message>
     <message>
         <source>Any number of nodes with any mix of roles.</source>
-        <translation>أي عدد من العقد وأي مزيج من الأدوار.</translation>
+        <translation>أي عدد من العقد بأي مزيج من الأدوار.</translation>
     </message>
     <message>
         <source>S&amp;how issues</source>
-        <translation>إ&amp;ظهار المشكلات</translation>
+        <translation>عرض المشكلات(&amp;H)</translation>
     </message>
     <message>
         <source>Recent plans</source>
-        <translation>الخطط الأخيرة</translation>
+        <translation>الخطط الحديثة</translation>
     </message>
     <message>
         <source>&amp;Open plan...</source>
-        <translation>&amp;فتح خطة...</translation>
+        <translation>فتح خطة(&amp;O)...</translation>
     </message>
     <message>
         <source>&amp;Import existing cluster...</source>
-        <translation>استي&amp;راد عنقود موجود...</translation>
+        <translation>استيراد عنقود موجود(&amp;I)...</translation>
     </message>
     <message>
         <source>choice of the pattern</source>
@@ -14092,7 +13953,7 @@ before: %2</source>
     <message numerus="yes">
         <source>This plan was imported from %n installation folders: %1.</source>
         <translation>
-            <numerusform>لم تُستورد هذه الخطة من أي مجلد: %1.</numerusform>
+            <numerusform>استُوردت هذه الخطة من %n مجلد تثبيت: %1.</numerusform>
             <numerusform>استُوردت هذه الخطة من مجلد تثبيت واحد: %1.</numerusform>
             <numerusform>استُوردت هذه الخطة من مجلدي تثبيت: %1.</numerusform>
             <numerusform>استُوردت هذه الخطة من %n مجلدات تثبيت: %1.</numerusform>
@@ -14102,7 +13963,7 @@ before: %2</source>
     </message>
     <message>
         <source>Existing plan or cluster</source>
-        <translation>أو ابدأ من خطة أو عنقود موجود</translation>
+        <translation>خطة موجودة أو عنقود موجود</translation>
     </message>
     <message>
         <source>%1 does not support this deployment pattern.</source>
@@ -14110,11 +13971,11 @@ before: %2</source>
     </message>
     <message>
         <source>Choose the product pack: the zip that you downloaded from WSO2, or the folder it was unpacked to. DAS Setup only reads it. The version in bin/version.txt determines which files change. Do not use a pack that has been started: all nodes would share its node ID. You can plan without a pack, but not create bundles.</source>
-        <translation>أدخل ملف zip الخاص بالحزمة كما نُزّل، أو المجلد الذي فُك ضغطها فيه. تُقرأ فقط ولا تُغيَّر أبدًا. يبيّن bin/version.txt المنتج، وعلى أساسه تُحدَّد الملفات التي تغيّرها الرزم. الحزمة التي سبق تشغيلها تحتوي على بيانات ذلك التشغيل، مثل معرّف عقدة ستشترك فيه كل العقد. يمكنك التخطيط لإصدار بلا حزمة؛ أما الرزم فتحتاج إلى الحزمة.</translation>
+        <translation>اختر حزمة المنتج: ملف zip الذي نزّلته من WSO2، أو المجلد الذي فُك ضغطه فيه. يكتفي DAS Setup بقراءتها. يحدد الإصدار في bin/version.txt الملفات التي تتغير. لا تستخدم حزمة سبق تشغيلها: فستتشارك كل العقد معرّف العقدة الخاص بها. يمكنك التخطيط دون حزمة، لكن لا يمكنك إنشاء الرزم.</translation>
     </message>
     <message>
         <source>Recent plan</source>
-        <translation>خطة أخيرة</translation>
+        <translation>خطة حديثة</translation>
     </message>
     <message>
         <source>Product</source>
@@ -14126,55 +13987,55 @@ before: %2</source>
     </message>
     <message>
         <source>Saved</source>
-        <translation>محفوظة</translation>
+        <translation>آخر حفظ</translation>
     </message>
     <message>
         <source>Name the cluster and choose its product, or open an existing plan.</source>
-        <translation type="unfinished"></translation>
+        <translation>سمِّ العنقود واختر منتجه، أو افتح خطة موجودة.</translation>
     </message>
     <message>
         <source>Enter a name for the cluster</source>
-        <translation type="unfinished"></translation>
+        <translation>أدخل اسمًا للعنقود</translation>
     </message>
     <message>
         <source>Choose the product on the nodes and how the roles are spread over them. You can change everything later. A plan is one file without passwords. Open plan opens a saved plan. Import existing cluster creates a plan from installation folders that were configured by hand, and lists their differences. Another pattern does not overwrite the values that you have entered.</source>
-        <translation type="unfinished"></translation>
+        <translation>اختر المنتج الموجود على العقد وكيفية توزيع الأدوار عليها. يمكنك تغيير كل شيء لاحقًا. الخطة ملف واحد بلا كلمات مرور. يفتح الزر &quot;فتح خطة&quot; خطة محفوظة. وينشئ الزر &quot;استيراد عنقود موجود&quot; خطة من مجلدات تثبيت كُوّنت يدويًا، ويسرد الفروق بينها. اختيار نمط آخر لا يستبدل القيم التي أدخلتها.</translation>
     </message>
     <message>
         <source>such as Orders</source>
-        <translation type="unfinished"></translation>
+        <translation>مثل Orders</translation>
     </message>
     <message>
         <source>&amp;Try it on this computer</source>
-        <translation type="unfinished"></translation>
+        <translation>تجربة على هذا الحاسوب(&amp;T)</translation>
     </message>
     <message>
         <source>Starts MariaDB and Subversion on this computer, and opens a plan with two nodes in ~/das-setup. If you have chosen the zip from WSO2, the nodes can start too.</source>
-        <translation type="unfinished"></translation>
+        <translation>يشغّل MariaDB وSubversion على هذا الحاسوب، ويفتح خطة بعقدتين في ~/das-setup. إذا كنت قد اخترت ملف zip من WSO2، فيمكن تشغيل العقد أيضًا.</translation>
     </message>
     <message>
         <source>Open e&amp;xample</source>
-        <translation type="unfinished"></translation>
+        <translation>فتح مثال(&amp;X)</translation>
     </message>
     <message>
         <source>Opens the plan of WSO2&apos;s guide, with seven nodes and HBase. Its hosts do not exist.</source>
-        <translation type="unfinished"></translation>
+        <translation>يفتح خطة دليل WSO2، وفيها سبع عقد وHBase. مضيفاتها غير موجودة فعليًا.</translation>
     </message>
     <message>
         <source>New to DAS Setup?</source>
-        <translation type="unfinished"></translation>
+        <translation>أول مرة مع DAS Setup؟</translation>
     </message>
     <message>
         <source>Cannot create the sample pack</source>
-        <translation type="unfinished">لم تُكتب الحزمة التجريبية</translation>
+        <translation>يتعذر إنشاء الحزمة النموذجية</translation>
     </message>
     <message>
         <source>Example</source>
-        <translation type="unfinished"></translation>
+        <translation>مثال</translation>
     </message>
     <message>
         <source>Enter a name for the cluster. The plan then saves itself in the folder ~/das-setup.</source>
-        <translation type="unfinished"></translation>
+        <translation>أدخل اسمًا للعنقود. عندئذ تُحفظ الخطة تلقائيًا في المجلد ~/das-setup.</translation>
     </message>
 </context>
 <context>
@@ -14203,7 +14064,7 @@ before: %2</source>
     </message>
     <message>
         <source>Deploy</source>
-        <translation>نشر</translation>
+        <translation>النشر</translation>
     </message>
     <message>
         <source>the %1 page</source>
@@ -14215,19 +14076,19 @@ before: %2</source>
     </message>
     <message>
         <source>Product</source>
-        <translation type="unfinished">المنتج</translation>
+        <translation>المنتج</translation>
     </message>
     <message>
         <source>Nodes</source>
-        <translation type="unfinished">العقد</translation>
+        <translation>العقد</translation>
     </message>
     <message>
         <source>Synchronizer</source>
-        <translation type="unfinished"></translation>
+        <translation>المُزامِن</translation>
     </message>
     <message>
         <source>Cluster</source>
-        <translation type="unfinished">العنقود</translation>
+        <translation>العنقود</translation>
     </message>
 </context>
 <context>
@@ -14241,84 +14102,84 @@ before: %2</source>
     <name>das::WizardFooter</name>
     <message>
         <source>%1 (you can continue)</source>
-        <translation>%1؛ يمكنك المتابعة</translation>
+        <translation>%1 (يمكنك المتابعة)</translation>
     </message>
     <message>
         <source>&amp;Back</source>
-        <translation>ال&amp;سابق</translation>
+        <translation>رجوع(&amp;B)</translation>
     </message>
     <message>
         <source>&amp;Next</source>
-        <translation>ال&amp;تالي</translation>
+        <translation>التالي(&amp;N)</translation>
     </message>
     <message>
         <source>&amp;Close</source>
-        <translation>إ&amp;غلاق</translation>
+        <translation>إغلاق(&amp;C)</translation>
     </message>
     <message numerus="yes">
         <source>Fix %n errors to continue</source>
         <translation>
-            <numerusform>لا أخطاء</numerusform>
-            <numerusform>صحّح خطأ واحدًا للمتابعة</numerusform>
-            <numerusform>صحّح خطأين للمتابعة</numerusform>
-            <numerusform>صحّح %n أخطاء للمتابعة</numerusform>
-            <numerusform>صحّح %n خطأ للمتابعة</numerusform>
-            <numerusform>صحّح %n خطأ للمتابعة</numerusform>
+            <numerusform>لا أخطاء تمنع المتابعة</numerusform>
+            <numerusform>أصلح خطأً واحدًا للمتابعة</numerusform>
+            <numerusform>أصلح خطأين للمتابعة</numerusform>
+            <numerusform>أصلح %n أخطاء للمتابعة</numerusform>
+            <numerusform>أصلح %n خطأً للمتابعة</numerusform>
+            <numerusform>أصلح %n خطأ للمتابعة</numerusform>
         </translation>
     </message>
     <message>
         <source>Review pla&amp;n</source>
-        <translation>اس&amp;تعراض الخطة</translation>
+        <translation>مراجعة الخطة(&amp;N)</translation>
     </message>
 </context>
 <context>
     <name>das::WizardPages</name>
     <message>
         <source>Incomplete</source>
-        <translation type="unfinished"></translation>
+        <translation>غير مكتملة</translation>
     </message>
 </context>
 <context>
     <name>profile</name>
     <message>
         <source>0.0.0.0 would be announced to the other nodes</source>
-        <translation>ستُعطى القيمة 0.0.0.0 للعقد الأخرى كما هي</translation>
+        <translation>وإلا أُعلن العنوان 0.0.0.0 للعقد الأخرى</translation>
     </message>
     <message>
         <source>A dashboard node runs no receivers, analyzers or indexers</source>
-        <translation>عقدة لوحة المعلومات لا تشغّل مستقبِلات ولا محلِّلات ولا مفهرِسات</translation>
+        <translation>لا تشغّل عقدة لوحة المعلومات أي مستقبِلات أو محللات أو مفهرسات</translation>
     </message>
     <message>
         <source>SVN client library</source>
-        <translation>مكتبة لعميل Subversion</translation>
+        <translation>مكتبة عميل SVN</translation>
     </message>
     <message>
         <source>All nodes share one config registry</source>
-        <translation>ترى كل العقد سجل Registry واحدًا للإعداد (config)</translation>
+        <translation>تتشارك كل العقد سجل موارد تكوين واحدًا</translation>
     </message>
     <message>
         <source>All nodes share one governance registry</source>
-        <translation>ترى كل العقد سجل Registry واحدًا للحوكمة (governance)</translation>
+        <translation>تتشارك كل العقد سجل موارد حوكمة واحدًا</translation>
     </message>
     <message>
         <source>Binary events (TLS)</source>
-        <translation>أحداث ثنائية (TLS)</translation>
+        <translation>الأحداث الثنائية (TLS)</translation>
     </message>
     <message>
         <source>Binary events (TLS), unused here</source>
-        <translation>أحداث ثنائية (TLS)، غير مستخدمة هنا</translation>
+        <translation>الأحداث الثنائية (TLS)، غير مستخدمة هنا</translation>
     </message>
     <message>
         <source>Binary events</source>
-        <translation>أحداث ثنائية</translation>
+        <translation>الأحداث الثنائية</translation>
     </message>
     <message>
         <source>Binary events, unused here</source>
-        <translation>أحداث ثنائية، غير مستخدمة هنا</translation>
+        <translation>الأحداث الثنائية، غير مستخدمة هنا</translation>
     </message>
     <message>
         <source>Both nodes, as in WSO2&apos;s guide</source>
-        <translation>العقدتان كلتاهما، فالقائمة واحدة على كل منهما، كما في الدليل</translation>
+        <translation>كلتا العقدتين، كما في دليل WSO2</translation>
     </message>
     <message>
         <source>Declares the prefix of the aliases</source>
@@ -14326,63 +14187,63 @@ before: %2</source>
     </message>
     <message>
         <source>EVENT_STORE is in HBase</source>
-        <translation>يكتب EVENT_STORE في HBase</translation>
+        <translation>يوجد EVENT_STORE في HBase</translation>
     </message>
     <message>
         <source>EVENT_STORE_WO is in HBase</source>
-        <translation>يكتب EVENT_STORE_WO في HBase</translation>
+        <translation>يوجد EVENT_STORE_WO في HBase</translation>
     </message>
     <message>
         <source>Separate folder for each tenant</source>
-        <translation>لكل مستأجر مجلد خاص به في المستودع</translation>
+        <translation>مجلد منفصل لكل مستأجر</translation>
     </message>
     <message>
         <source>Embedded Kerberos, if enabled</source>
-        <translation>Kerberos المضمّن، حيث يكون مفعّلًا</translation>
+        <translation>Kerberos المضمَّن، إن كان مفعّلًا</translation>
     </message>
     <message>
         <source>Embedded LDAP, if enabled</source>
-        <translation>LDAP المضمّن، حيث يكون مفعّلًا</translation>
+        <translation>LDAP المضمَّن، إن كان مفعّلًا</translation>
     </message>
     <message>
         <source>Every node checks out the artifacts</source>
-        <translation>تأخذ كل عقدة ما أُودع</translation>
+        <translation>تسحب كل عقدة العناصر البرمجية</translation>
     </message>
     <message>
         <source>Every other node of the cluster</source>
-        <translation>كل عقدة أخرى في العنقود</translation>
+        <translation>كل عقد العنقود الأخرى</translation>
     </message>
     <message>
         <source>Only one node commits</source>
-        <translation>تودع عقدة واحدة بالضبط</translation>
+        <translation>تتولى الإيداع عقدة واحدة فقط</translation>
     </message>
     <message>
         <source>HA event synchronisation</source>
-        <translation>مزامنة الأحداث في وضع HA</translation>
+        <translation>مزامنة أحداث HA</translation>
     </message>
     <message>
         <source>HA management</source>
-        <translation>إدارة وضع HA</translation>
+        <translation>إدارة HA</translation>
     </message>
     <message>
         <source>HBase, through its ZooKeeper quorum</source>
-        <translation>HBase، ويُعثر عليه عبر نصاب ZooKeeper</translation>
+        <translation>HBase، عبر نصاب ZooKeeper الخاص به</translation>
     </message>
     <message>
         <source>INDEX_STAGING_STORE is in HBase</source>
-        <translation>يكتب INDEX_STAGING_STORE في HBase</translation>
+        <translation>يوجد INDEX_STAGING_STORE في HBase</translation>
     </message>
     <message>
         <source>Requires a Storm cluster</source>
-        <translation>يحتاج إلى عنقود Storm، وهذا ليس كذلك</translation>
+        <translation>يتطلب عنقود Storm</translation>
     </message>
     <message>
         <source>The first enabled mode wins, and HA comes later</source>
-        <translation>يقع قبل HA، ويُعتد بأول وضع مفعّل</translation>
+        <translation>يُعتمد أول وضع مفعَّل، ووضع HA يأتي لاحقًا</translation>
     </message>
     <message>
         <source>JMX registry</source>
-        <translation>سجل JMX (registry)</translation>
+        <translation>سجل خدمات JMX</translation>
     </message>
     <message>
         <source>JMX server</source>
@@ -14390,11 +14251,11 @@ before: %2</source>
     </message>
     <message>
         <source>Port offset, for several nodes on one host</source>
-        <translation>تنقل منافذ هذه العقدة، ليتسع جهاز واحد لعدة عقد</translation>
+        <translation>إزاحة المنافذ، لعدة عقد على مضيف واحد</translation>
     </message>
     <message>
         <source>One receiver is active, the other is on standby</source>
-        <translation>أحد المستقبِلين نشط، والآخر يتولى عنه</translation>
+        <translation>أحد المستقبِلين نشط، والآخر احتياطي</translation>
     </message>
     <message>
         <source>One mode must be enabled</source>
@@ -14402,19 +14263,19 @@ before: %2</source>
     </message>
     <message>
         <source>Same path to the installation folder on every node</source>
-        <translation>مسار واحد إلى مجلد التثبيت على كل عقدة</translation>
+        <translation>المسار نفسه إلى مجلد التثبيت على كل عقدة</translation>
     </message>
     <message>
         <source>HA mode supports two receivers</source>
-        <translation>لا يعمل في وضع HA إلا مستقبِلان</translation>
+        <translation>يدعم وضع HA مستقبِلين اثنين</translation>
     </message>
     <message>
         <source>Loads the HBase datasource</source>
-        <translation>يقرأ مصدر بيانات HBase</translation>
+        <translation>يحمّل مصدر بيانات HBase</translation>
     </message>
     <message>
         <source>Loads the HDFS datasource</source>
-        <translation>يقرأ مصدر بيانات HDFS</translation>
+        <translation>يحمّل مصدر بيانات HDFS</translation>
     </message>
     <message>
         <source>Spark application page</source>
@@ -14426,19 +14287,19 @@ before: %2</source>
     </message>
     <message>
         <source>Spark broadcast</source>
-        <translation>بث Spark (broadcast)</translation>
+        <translation>بث Spark</translation>
     </message>
     <message>
         <source>Spark classes</source>
-        <translation>أصناف Spark</translation>
+        <translation>فئات Spark</translation>
     </message>
     <message>
         <source>Spark driver</source>
-        <translation>Spark driver</translation>
+        <translation>مشغّل Spark (driver)</translation>
     </message>
     <message>
         <source>Spark executor</source>
-        <translation>منفّذ Spark (executor)</translation>
+        <translation>منفِّذ Spark</translation>
     </message>
     <message>
         <source>Spark files</source>
@@ -14446,51 +14307,51 @@ before: %2</source>
     </message>
     <message>
         <source>JDBC driver, through the symbolic link</source>
-        <translation>يجد Spark برنامج تشغيل JDBC تحت الرابط</translation>
+        <translation>برنامج تشغيل JDBC، عبر الرابط الرمزي</translation>
     </message>
     <message>
         <source>Added OSGi bundles, through the symbolic link</source>
-        <translation>يجد Spark حزم OSGi المضافة تحت الرابط</translation>
+        <translation>وحدات OSGi المضافة، عبر الرابط الرمزي</translation>
     </message>
     <message>
         <source>Data folder, through the symbolic link</source>
-        <translation>يجد Spark مجلد البيانات تحت الرابط</translation>
+        <translation>مجلد البيانات، عبر الرابط الرمزي</translation>
     </message>
     <message>
         <source>The server&apos;s OSGi bundles, through the symbolic link</source>
-        <translation>يجد Spark حزم OSGi للخادم تحت الرابط</translation>
+        <translation>وحدات OSGi للخادم، عبر الرابط الرمزي</translation>
     </message>
     <message>
         <source>The server&apos;s libraries, through the symbolic link</source>
-        <translation>يجد Spark مكتبات الخادم تحت الرابط</translation>
+        <translation>مكتبات الخادم، عبر الرابط الرمزي</translation>
     </message>
     <message>
         <source>Spark history page</source>
-        <translation>صفحة تاريخ Spark</translation>
+        <translation>صفحة محفوظات Spark</translation>
     </message>
     <message>
         <source>Spark master (REST)</source>
-        <translation>رئيس Spark (REST)</translation>
+        <translation>خادم Spark الرئيسي (REST)</translation>
     </message>
     <message>
         <source>Spark master page</source>
-        <translation>صفحة رئيس Spark</translation>
+        <translation>صفحة خادم Spark الرئيسي</translation>
     </message>
     <message>
         <source>Spark master</source>
-        <translation>رئيس Spark</translation>
+        <translation>خادم Spark الرئيسي</translation>
     </message>
     <message>
         <source>Configuration, through the symbolic link</source>
-        <translation>يقرأ Spark الإعداد تحت الرابط</translation>
+        <translation>التكوين، عبر الرابط الرمزي</translation>
     </message>
     <message>
         <source>Configuration, through the symbolic link. The launcher overrides load-spark-env-vars.sh</source>
-        <translation>يقرأ Spark الإعداد تحت الرابط؛ ويُضبط هنا لأن المشغّل يضبطه من جديد بعد load-spark-env-vars.sh</translation>
+        <translation>التكوين، عبر الرابط الرمزي. يتجاوز المشغّل load-spark-env-vars.sh</translation>
     </message>
     <message>
         <source>Spark starts when this many masters are running</source>
-        <translation>يبدأ Spark عند وجود هذا العدد من الرؤساء</translation>
+        <translation>يبدأ Spark عندما يعمل هذا العدد من الخوادم الرئيسية</translation>
     </message>
     <message>
         <source>Spark worker page</source>
@@ -14510,7 +14371,7 @@ before: %2</source>
     </message>
     <message>
         <source>SVN client library (SVNKit)</source>
-        <translation>عميل Subversion</translation>
+        <translation>مكتبة عميل SVN (SVNKit)</translation>
     </message>
     <message>
         <source>The Subversion password</source>
@@ -14518,23 +14379,23 @@ before: %2</source>
     </message>
     <message>
         <source>The Subversion password, before ciphertool.sh encrypts it</source>
-        <translation>كلمة مرور Subversion، إلى أن يشفّرها ciphertool.sh</translation>
+        <translation>كلمة مرور Subversion، قبل أن يشفّرها ciphertool.sh</translation>
     </message>
     <message>
         <source>The address that this node announces to the others</source>
-        <translation>العنوان الذي تعطيه هذه العقدة للعقد الأخرى لتصل إليها</translation>
+        <translation>العنوان الذي تعلنه هذه العقدة للعقد الأخرى</translation>
     </message>
     <message>
         <source>The password&apos;s alias in Secure Vault</source>
-        <translation>الاسم المستعار الذي يحفظ Secure Vault كلمة المرور به</translation>
+        <translation>الاسم المستعار لكلمة المرور في Secure Vault</translation>
     </message>
     <message>
         <source>The analyzers create their own Spark cluster</source>
-        <translation>تشكّل المحلِّلات عنقود Spark الخاص بها عبر Hazelcast</translation>
+        <translation>تنشئ المحللات عنقود Spark خاصًا بها</translation>
     </message>
     <message>
         <source>Artifacts are in Subversion</source>
-        <translation>عناصر النشر في Subversion</translation>
+        <translation>العناصر البرمجية في Subversion</translation>
     </message>
     <message>
         <source>The event store&apos;s datasource</source>
@@ -14546,51 +14407,51 @@ before: %2</source>
     </message>
     <message>
         <source>The index data&apos;s datasource</source>
-        <translation>مصدر بيانات الفهرس</translation>
+        <translation>مصدر البيانات الخاص ببيانات الفهرس</translation>
     </message>
     <message>
         <source>The member list requires wka</source>
-        <translation>لا يُعتد بقائمة الأعضاء أدناه إلا مع wka</translation>
+        <translation>تتطلب قائمة الأعضاء wka</translation>
     </message>
     <message>
         <source>Host name of the management console</source>
-        <translation>اسم وحدة تحكم الإدارة لهذه العقدة</translation>
+        <translation>اسم مضيف وحدة تحكم الإدارة</translation>
     </message>
     <message>
         <source>Host name for users and clients</source>
-        <translation>الاسم الذي يصل به المستخدمون والعملاء إلى هذه العقدة</translation>
+        <translation>اسم المضيف للمستخدمين والعملاء</translation>
     </message>
     <message>
         <source>The alias that the server expects</source>
-        <translation>الاسم المستعار الوحيد الذي يبحث الخادم به عنها</translation>
+        <translation>الاسم المستعار الذي يتوقعه الخادم</translation>
     </message>
     <message>
         <source>Port for cluster members, without port offset</source>
-        <translation>منفذ هذه العقدة في العنقود؛ لا تنقله أي إزاحة</translation>
+        <translation>منفذ أعضاء العنقود، دون إزاحة المنافذ</translation>
     </message>
     <message>
         <source>The shared registry</source>
-        <translation>سجل Registry الموصول على كل العقد</translation>
+        <translation>سجل الموارد المشترك</translation>
     </message>
     <message>
         <source>The shared registry. Its cacheId is user@URL of the database</source>
-        <translation>سجل Registry الذي تشير إليه نقاط الوصل؛ وقيمة cacheId هي user@URL لقاعدة البيانات</translation>
+        <translation>سجل الموارد المشترك. قيمة cacheId له هي user@URL لقاعدة البيانات</translation>
     </message>
     <message>
         <source>The original 11000 is also the port of the Spark worker</source>
-        <translation>المنفذ الأصلي 11000 هو منفذ عامل Spark أيضًا</translation>
+        <translation>المنفذ الأصلي 11000 هو أيضًا منفذ عامل Spark</translation>
     </message>
     <message>
         <source>The original path does not exist</source>
-        <translation>في السطر الأصلي مسار لا يؤدي إلى شيء</translation>
+        <translation>المسار الأصلي غير موجود</translation>
     </message>
     <message>
         <source>Shared users and roles</source>
-        <translation>المستخدمون والأدوار المشتركة بين كل العقد</translation>
+        <translation>المستخدمون والأدوار المشتركة</translation>
     </message>
     <message>
         <source>Thrift authentication, if enabled</source>
-        <translation>مصادقة Thrift، حيث تكون مفعّلة</translation>
+        <translation>مصادقة Thrift، إن كانت مفعّلة</translation>
     </message>
     <message>
         <source>Thrift events (TLS)</source>
@@ -14610,11 +14471,11 @@ before: %2</source>
     </message>
     <message>
         <source>Turns clustering on</source>
-        <translation>يشغّل التجميع العنقودي</translation>
+        <translation>يفعّل وضع العنقود</translation>
     </message>
     <message>
         <source>Users and roles are in the shared database</source>
-        <translation>يأتي المستخدمون والأدوار من قاعدة البيانات المشتركة</translation>
+        <translation>المستخدمون والأدوار في قاعدة البيانات المشتركة</translation>
     </message>
     <message>
         <source>Web console and services (HTTP)</source>
@@ -14626,71 +14487,71 @@ before: %2</source>
     </message>
     <message>
         <source>The location of the password, for ciphertool.sh</source>
-        <translation>حيث يجد ciphertool.sh الاسم المستعار</translation>
+        <translation>موضع كلمة المرور، من أجل ciphertool.sh</translation>
     </message>
     <message>
         <source>Address for state requests of the other receiver</source>
-        <translation>حيث يطلب المستقبِل الآخر الحالة</translation>
+        <translation>عنوان طلبات الحالة من المستقبِل الآخر</translation>
     </message>
     <message>
         <source>Address for event sync with the other receiver</source>
-        <translation>حيث يرسل المستقبِل الآخر الأحداث للمزامنة</translation>
+        <translation>عنوان مزامنة الأحداث مع المستقبِل الآخر</translation>
     </message>
     <message>
         <source>Turns the deployment synchronizer on or off</source>
-        <translation>هل تتشارك العقد عناصر النشر عبر Subversion</translation>
+        <translation>يفعّل مُزامِن النشر أو يعطّله</translation>
     </message>
     <message>
         <source>Persists event-processing state</source>
-        <translation>هل تُحفظ حالة الاستعلامات الجارية على القرص</translation>
+        <translation>يحفظ حالة معالجة الأحداث</translation>
     </message>
     <message>
         <source>The server waits for this many nodes</source>
-        <translation>إذا زاد على عدد هذه العقد فلن ينتهي بدء التشغيل أبدًا</translation>
+        <translation>ينتظر الخادم هذا العدد من العقد</translation>
     </message>
     <message>
         <source>EVENT_STORE is in a database</source>
-        <translation>يكتب EVENT_STORE في قاعدة بيانات</translation>
+        <translation>يوجد EVENT_STORE في قاعدة بيانات</translation>
     </message>
     <message>
         <source>EVENT_STORE_WO is in a database</source>
-        <translation>يكتب EVENT_STORE_WO في قاعدة بيانات</translation>
+        <translation>يوجد EVENT_STORE_WO في قاعدة بيانات</translation>
     </message>
     <message>
         <source>The ZooKeeper quorum of HBase</source>
-        <translation>يُعثر على HBase عبر نصاب ZooKeeper الخاص به</translation>
+        <translation>نصاب ZooKeeper الخاص بـ HBase</translation>
     </message>
     <message>
         <source>INDEX_STAGING_STORE is in a database</source>
-        <translation>يكتب INDEX_STAGING_STORE في قاعدة بيانات</translation>
+        <translation>يوجد INDEX_STAGING_STORE في قاعدة بيانات</translation>
     </message>
     <message>
         <source>Consists of the database&apos;s user and URL</source>
-        <translation>تتبع مستخدم قاعدة البيانات وعنوان URL الخاص بها</translation>
+        <translation>يتكون من مستخدم قاعدة البيانات وعنوان URL الخاص بها</translation>
     </message>
     <message>
         <source>The HBase master</source>
-        <translation>HBase master</translation>
+        <translation>خادم HBase الرئيسي</translation>
     </message>
     <message>
         <source>The NameNode of HDFS</source>
-        <translation>NameNode الخاص بـ HDFS</translation>
+        <translation>خادم NameNode في HDFS</translation>
     </message>
     <message>
         <source>The shared config registry</source>
-        <translation>سجل Registry للإعداد (config) الموصول على كل العقد</translation>
+        <translation>سجل موارد التكوين المشترك</translation>
     </message>
     <message>
         <source>The database of the config registry</source>
-        <translation>قاعدة البيانات التي يقع فيها سجل Registry للإعداد (config)</translation>
+        <translation>قاعدة بيانات سجل موارد التكوين</translation>
     </message>
     <message>
         <source>The class of the JDBC driver</source>
-        <translation>صنف برنامج التشغيل الملائم لملف jar الخاص به</translation>
+        <translation>فئة برنامج تشغيل JDBC</translation>
     </message>
     <message>
         <source>The JDBC driver</source>
-        <translation>برنامج تشغيل قاعدة البيانات</translation>
+        <translation>برنامج تشغيل JDBC</translation>
     </message>
     <message>
         <source>The data folder</source>
@@ -14698,7 +14559,7 @@ before: %2</source>
     </message>
     <message>
         <source>The index data is in a database</source>
-        <translation>بيانات الفهرس في قاعدة بيانات</translation>
+        <translation>توجد بيانات الفهرس في قاعدة بيانات</translation>
     </message>
     <message>
         <source>The password of the database</source>
@@ -14706,11 +14567,11 @@ before: %2</source>
     </message>
     <message>
         <source>The password, before ciphertool.sh encrypts it</source>
-        <translation>كلمة المرور، إلى أن يشفّرها ciphertool.sh</translation>
+        <translation>كلمة المرور، قبل أن يشفّرها ciphertool.sh</translation>
     </message>
     <message>
         <source>The port of the ZooKeeper quorum</source>
-        <translation>منفذ النصاب</translation>
+        <translation>منفذ نصاب ZooKeeper</translation>
     </message>
     <message>
         <source>The user of the database</source>
@@ -14718,51 +14579,51 @@ before: %2</source>
     </message>
     <message>
         <source>How the local config registry is replaced</source>
-        <translation>مصير سجل Registry للإعداد (config) الخاص بالعقدة</translation>
+        <translation>كيفية استبدال سجل موارد التكوين المحلي</translation>
     </message>
     <message>
         <source>How the local governance registry is replaced</source>
-        <translation>مصير سجل Registry للحوكمة (governance) الخاص بالعقدة</translation>
+        <translation>كيفية استبدال سجل موارد الحوكمة المحلي</translation>
     </message>
     <message>
         <source>Test query for this type of database</source>
-        <translation>ما يجيب عنه هذا النوع من الخوادم، ولا يترك شيئًا مفتوحًا</translation>
+        <translation>استعلام الاختبار لهذا النوع من قواعد البيانات</translation>
     </message>
     <message>
         <source>HBase&apos;s znode in ZooKeeper</source>
-        <translation>حيث يحفظ HBase حالته في ZooKeeper</translation>
+        <translation>عقدة znode لـ HBase في ZooKeeper</translation>
     </message>
     <message>
         <source>The path of the config registry</source>
-        <translation>موضع سجل Registry للإعداد (config) فيها</translation>
+        <translation>مسار سجل موارد التكوين</translation>
     </message>
     <message>
         <source>The JDBC URL</source>
-        <translation>موضع قاعدة البيانات</translation>
+        <translation>عنوان JDBC URL</translation>
     </message>
     <message>
         <source>SQL Server supports only one clustered index for each table</source>
-        <translation>يرفض SQL Server فهرسًا مجمّعًا (clustered) ثانيًا</translation>
+        <translation>لا يدعم SQL Server إلا فهرسًا مجمَّعًا واحدًا لكل جدول</translation>
     </message>
     <message>
         <source>SQL Server supports only one clustered index for each table, also for Spark&apos;s tables</source>
-        <translation>يرفض SQL Server فهرسًا مجمّعًا (clustered) ثانيًا: لن تستطيع سكربتات Spark إنشاء جداولها</translation>
+        <translation>لا يدعم SQL Server إلا فهرسًا مجمَّعًا واحدًا لكل جدول، بما في ذلك جداول Spark</translation>
     </message>
     <message>
         <source>SQL Server supports only one clustered index for each table. Events need it for their time</source>
-        <translation>يرفض SQL Server فهرسًا مجمّعًا (clustered) ثانيًا: لن يكون للأحداث فهرس على الوقت</translation>
+        <translation>لا يدعم SQL Server إلا فهرسًا مجمَّعًا واحدًا لكل جدول. تحتاج إليه الأحداث لوقتها</translation>
     </message>
     <message>
         <source>Faster updates from PostgreSQL 9.5 on</source>
-        <translation>يكتب السجلات الموجودة من قبل دفعة واحدة، بدءًا من PostgreSQL 9.5</translation>
+        <translation>تحديثات أسرع بدءًا من PostgreSQL 9.5</translation>
     </message>
     <message>
         <source>The most memory that the server may use</source>
-        <translation>أقصى ذاكرة يمكن أن يستخدمها الخادم</translation>
+        <translation>أقصى ذاكرة يجوز للخادم استخدامها</translation>
     </message>
     <message>
         <source>the HBase master</source>
-        <translation>HBase master</translation>
+        <translation>خادم HBase الرئيسي</translation>
     </message>
     <message>
         <source>the HDFS address</source>
@@ -14814,7 +14675,7 @@ before: %2</source>
     </message>
     <message>
         <source>the number of Spark masters</source>
-        <translation>عدد رؤساء Spark</translation>
+        <translation>عدد خوادم Spark الرئيسية</translation>
     </message>
     <message>
         <source>the persistence of HA mode</source>
@@ -14850,7 +14711,7 @@ before: %2</source>
     </message>
     <message>
         <source>the number of shards</source>
-        <translation>عدد الأجزاء</translation>
+        <translation>عدد أجزاء الفهرس</translation>
     </message>
     <message>
         <source>the target of the mount</source>
@@ -14858,67 +14719,67 @@ before: %2</source>
     </message>
     <message>
         <source>the use of the deployment synchronizer</source>
-        <translation>استخدام مزامن النشر</translation>
+        <translation>استخدام مُزامِن النشر</translation>
     </message>
     <message>
         <source>Clients stay with the other receiver while this one starts</source>
-        <translation type="unfinished"></translation>
+        <translation>يبقى العملاء مع المستقبِل الآخر أثناء بدء هذا المستقبِل</translation>
     </message>
     <message>
         <source>Deletes old events at midnight</source>
-        <translation type="unfinished"></translation>
+        <translation>يحذف الأحداث القديمة عند منتصف الليل</translation>
     </message>
     <message>
         <source>Deletes old events</source>
-        <translation type="unfinished"></translation>
+        <translation>يحذف الأحداث القديمة</translation>
     </message>
     <message>
         <source>In the mode REMOTE, the data API signs in as the administrator</source>
-        <translation type="unfinished"></translation>
+        <translation>في الوضع REMOTE، تسجّل واجهة API للبيانات الدخول بصفة المسؤول</translation>
     </message>
     <message>
         <source>Links use the port of the load balancer</source>
-        <translation type="unfinished"></translation>
+        <translation>تستخدم الروابط منفذ موازن الأحمال</translation>
     </message>
     <message>
         <source>Purges all tables</source>
-        <translation type="unfinished"></translation>
+        <translation>يطهّر كل الجداول</translation>
     </message>
     <message>
         <source>Purges only raw events, and keeps the summaries</source>
-        <translation type="unfinished"></translation>
+        <translation>يطهّر الأحداث الخام فقط، ويُبقي الملخصات</translation>
     </message>
     <message>
         <source>The administrator&apos;s password for the first start. After that, only the management console can change it</source>
-        <translation type="unfinished"></translation>
+        <translation>كلمة مرور المسؤول لأول تشغيل. بعد ذلك لا يمكن تغييرها إلا من وحدة تحكم الإدارة</translation>
     </message>
     <message>
         <source>The alias of the cluster&apos;s key</source>
-        <translation type="unfinished"></translation>
+        <translation>الاسم المستعار لمفتاح العنقود</translation>
     </message>
     <message>
         <source>The cluster&apos;s keystore</source>
-        <translation type="unfinished"></translation>
+        <translation>مخزن مفاتيح العنقود</translation>
     </message>
     <message>
         <source>The number of days for which events are kept</source>
-        <translation type="unfinished"></translation>
+        <translation>عدد أيام الاحتفاظ بالأحداث</translation>
     </message>
     <message>
         <source>The password of the cluster&apos;s keystore</source>
-        <translation type="unfinished"></translation>
+        <translation>كلمة مرور مخزن مفاتيح العنقود</translation>
     </message>
     <message>
         <source>The portal calls itself through the load balancer</source>
-        <translation type="unfinished"></translation>
+        <translation>تستدعي البوابة نفسها عبر موازن الأحمال</translation>
     </message>
     <message>
         <source>The store creates InnoDB tables</source>
-        <translation type="unfinished"></translation>
+        <translation>ينشئ المخزن جداول InnoDB</translation>
     </message>
     <message>
         <source>the failover time</source>
-        <translation type="unfinished"></translation>
+        <translation>مهلة تجاوز الفشل</translation>
     </message>
 </context>
 </TS>

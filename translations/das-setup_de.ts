@@ -5,23 +5,23 @@
     <name>das</name>
     <message>
         <source>the installation folder of %1 is missing; add its &quot;home&quot; to the plan, or create bundles</source>
-        <translation>%1 hat kein „home“, in das geschrieben werden kann; tragen Sie eines ein oder erstellen Sie Bundles</translation>
+        <translation>der Installationsordner von %1 fehlt; tragen Sie &quot;home&quot; für diesen Knoten in den Plan ein oder erstellen Sie Bundles</translation>
     </message>
     <message>
         <source>the plan has no nodes</source>
-        <translation>der Plan hat keine Knoten</translation>
+        <translation>der Plan enthält keine Knoten</translation>
     </message>
     <message>
         <source>node &quot;%1&quot; is not in the plan</source>
-        <translation>im Plan gibt es keinen Knoten „%1“</translation>
+        <translation>der Knoten „%1“ ist nicht im Plan enthalten</translation>
     </message>
     <message>
         <source>%1: restored after an interrupted deployment</source>
-        <translation>%1: Ein unterbrochener Schreibvorgang wurde rückgängig gemacht</translation>
+        <translation>%1: nach einer unterbrochenen Bereitstellung wiederhergestellt</translation>
     </message>
     <message>
         <source>nothing was changed; stop the server, or use --yes</source>
-        <translation>es wurde nichts geschrieben; stoppen Sie den Server oder geben Sie --yes an</translation>
+        <translation>es wurde nichts geändert; stoppen Sie den Server oder verwenden Sie --yes</translation>
     </message>
     <message>
         <source>backup: %1</source>
@@ -29,7 +29,7 @@
     </message>
     <message>
         <source>All nodes on this computer are up to date</source>
-        <translation>Alle Knoten auf diesem Rechner sind aktuell</translation>
+        <translation>Alle Knoten auf diesem Computer sind aktuell</translation>
     </message>
     <message>
         <source>errors: %1, warnings: %2, hints: %3</source>
@@ -37,19 +37,19 @@
     </message>
     <message>
         <source>product: &quot;%1&quot; is not supported; see `das-setup products`</source>
-        <translation>product: „%1“ wird nicht unterstützt; `das-setup products` listet die unterstützten Produkte auf</translation>
+        <translation>product: „%1“ wird nicht unterstützt; siehe `das-setup products`</translation>
     </message>
     <message>
         <source>source: enter the product pack: the zip from WSO2, or its unpacked folder</source>
-        <translation>source: Es ist kein Produkt-Pack angegeben; geben Sie dessen ZIP-Datei oder entpackten Ordner an</translation>
+        <translation>source: Geben Sie das Produktpaket an: die ZIP-Datei von WSO2 oder deren entpackten Ordner</translation>
     </message>
     <message>
         <source>%1: not deployed to %2</source>
-        <translation>%1: Es wurde nichts in %2 geschrieben</translation>
+        <translation>%1: nicht in %2 bereitgestellt</translation>
     </message>
     <message>
         <source>--only: unknown test %1; use %2</source>
-        <translation>--only: Es gibt keinen Test %1; verwenden Sie %2</translation>
+        <translation>--only: unbekannter Test %1; verwenden Sie %2</translation>
     </message>
     <message numerus="yes">
         <source>%1  %2  %n files</source>
@@ -60,11 +60,11 @@
     </message>
     <message>
         <source>was edited after the last deployment</source>
-        <translation>wurde seit dem Schreiben bearbeitet</translation>
+        <translation>wurde nach der letzten Bereitstellung bearbeitet</translation>
     </message>
     <message>
         <source>nothing was changed; --force restores the files and keeps a backup of the edited ones</source>
-        <translation>es wurde nichts geändert; --force stellt die älteren Dateien wieder her und behält die bearbeiteten in der Sicherung</translation>
+        <translation>es wurde nichts geändert; --force stellt die Dateien wieder her und sichert die bearbeiteten</translation>
     </message>
     <message>
         <source>Nothing to restore</source>
@@ -72,51 +72,51 @@
     </message>
     <message>
         <source>--product: &quot;%1&quot; is not supported; see `das-setup products`</source>
-        <translation>--product: „%1“ wird nicht unterstützt; `das-setup products` listet die unterstützten Produkte auf</translation>
+        <translation>--product: „%1“ wird nicht unterstützt; siehe `das-setup products`</translation>
     </message>
     <message>
         <source>--pattern: unknown pattern &quot;%1&quot;; use fully-distributed, minimum-ha or custom</source>
-        <translation>--pattern: „%1“ ist nicht bekannt; verwenden Sie fully-distributed, minimum-ha oder custom</translation>
+        <translation>--pattern: unbekanntes Muster „%1“; verwenden Sie fully-distributed, minimum-ha oder custom</translation>
     </message>
     <message>
         <source>--pattern: %1 does not support %2; use %3</source>
-        <translation>--pattern: %1 gibt es nicht als %2; verwenden Sie %3</translation>
+        <translation>--pattern: %1 unterstützt %2 nicht; verwenden Sie %3</translation>
     </message>
     <message>
         <source>--out: the sample pack is always %1; remove --product</source>
-        <translation>--out: Das Beispiel-Pack ist %1; lassen Sie --product weg</translation>
+        <translation>--out: Das Beispielpaket ist immer %1; entfernen Sie --product</translation>
     </message>
     <message>
         <source>other users can access this file; run chmod 600 on it</source>
-        <translation>andere Benutzer können diese Datei lesen oder ändern; führen Sie chmod 600 dafür aus</translation>
+        <translation>andere Benutzer können auf diese Datei zugreifen; führen Sie chmod 600 dafür aus</translation>
     </message>
     <message>
         <source>must be a JSON object: {...}</source>
-        <translation>muss ein Objekt {...} sein</translation>
+        <translation>muss ein JSON-Objekt sein: {...}</translation>
     </message>
     <message>
         <source>%1: must be text in quotes</source>
-        <translation>%1: muss ein Text in Anführungszeichen sein</translation>
+        <translation>%1: muss Text in Anführungszeichen sein</translation>
     </message>
     <message>
         <source>%1: duplicate key</source>
-        <translation>%1: kommt doppelt vor</translation>
+        <translation>%1: doppelter Schlüssel</translation>
     </message>
     <message>
         <source>Waiting for the keyring. You may have to unlock it.</source>
-        <translation>Es wird auf den Schlüsselbund des Desktops gewartet; möglicherweise muss er entsperrt werden.</translation>
+        <translation>Es wird auf den Schlüsselbund gewartet. Möglicherweise müssen Sie ihn entsperren.</translation>
     </message>
     <message>
         <source>%1 is missing. Enter it when prompted, or use --secrets FILE or %2</source>
-        <translation>%1 wird benötigt: Geben Sie es mit --secrets FILE, in %2 oder auf Nachfrage im Terminal an</translation>
+        <translation>%1 fehlt. Geben Sie es bei der Abfrage ein oder verwenden Sie --secrets FILE oder %2</translation>
     </message>
     <message>
         <source>--logs: &quot;%1&quot; is not valid; use NODE=FILE with a node of the plan</source>
-        <translation>--logs: „%1“ hat nicht die Form NODE=FILE mit einem Knoten des Plans</translation>
+        <translation>--logs: „%1“ ist ungültig; verwenden Sie NODE=FILE mit einem Knoten des Plans</translation>
     </message>
     <message>
         <source>--logs: the file is missing in &quot;%1&quot;</source>
-        <translation>--logs: „%1“ nennt keine Datei</translation>
+        <translation>--logs: In „%1“ fehlt die Datei</translation>
     </message>
     <message>
         <source>Sets up a cluster of WSO2 DAS or EI Analytics.</source>
@@ -128,31 +128,31 @@
     </message>
     <message>
         <source>Saves a picture of every page and exits.</source>
-        <translation>Ein Bild jeder Seite speichern und beenden.</translation>
+        <translation>Speichert ein Bild jeder Seite und beendet sich.</translation>
     </message>
     <message>
         <source>%1: the installation folder is missing; unpack the product pack there</source>
-        <translation>%1: Diesen Ordner gibt es nicht; entpacken Sie zuerst das Pack dorthin</translation>
+        <translation>%1: der Installationsordner fehlt; entpacken Sie das Produktpaket dort</translation>
     </message>
     <message>
         <source>was edited after the changes were computed; review them again</source>
-        <translation>wurde geändert, nachdem die Änderungen berechnet wurden; sehen Sie sie noch einmal durch</translation>
+        <translation>wurde bearbeitet, nachdem die Änderungen berechnet wurden; überprüfen Sie diese erneut</translation>
     </message>
     <message>
         <source>%1 and %2 have the same installation folder; choose another one</source>
-        <translation>%1 und %2 würden beide hierher schreiben; geben Sie jedem ein eigenes Installationsverzeichnis</translation>
+        <translation>%1 und %2 haben denselben Installationsordner; wählen Sie einen anderen</translation>
     </message>
     <message>
         <source>stopped; nothing was changed</source>
-        <translation>abgebrochen; es wurde nichts geschrieben</translation>
+        <translation>angehalten; es wurde nichts geändert</translation>
     </message>
     <message>
         <source>is not a file list of a das-setup backup</source>
-        <translation>ist keine Liste von das-setup</translation>
+        <translation>ist keine Dateiliste einer Sicherung von das-setup</translation>
     </message>
     <message>
         <source>the file name contains a line break; rename it</source>
-        <translation>ein Dateiname mit Zeilenumbruch kann nicht geschrieben werden; benennen Sie die Datei um</translation>
+        <translation>der Dateiname enthält einen Zeilenumbruch; benennen Sie die Datei um</translation>
     </message>
     <message>
         <source>cannot be removed</source>
@@ -160,63 +160,63 @@
     </message>
     <message>
         <source>%1 must have the form FILE//XPATH,false; correct or remove the line</source>
-        <translation>%1 hat nicht die Form FILE//XPATH,false; korrigieren oder entfernen Sie die Zeile</translation>
+        <translation>%1 muss die Form FILE//XPATH,false haben; korrigieren oder entfernen Sie die Zeile</translation>
     </message>
     <message>
         <source>%1 refers to %2, which is missing from the product pack; correct or remove the line. Otherwise ciphertool.sh fails</source>
-        <translation>%1 verweist auf %2, das im Pack fehlt; ciphertool.sh würde mittendrin abbrechen. Korrigieren oder entfernen Sie die Zeile</translation>
+        <translation>%1 verweist auf die Datei %2, die im Produktpaket fehlt; korrigieren oder entfernen Sie die Zeile. Andernfalls schlägt ciphertool.sh fehl</translation>
     </message>
     <message>
         <source>the XPath of %1 is not supported; use a plain path to the element</source>
-        <translation>der Pfad von %1 lässt sich nicht prüfen; schreiben Sie einen, der Schritt für Schritt zum Element führt</translation>
+        <translation>der XPath von %1 wird nicht unterstützt; verwenden Sie einen einfachen Pfad zum Element</translation>
     </message>
     <message>
         <source>the XPath of %1 matches nothing in %2; correct or remove the line. Otherwise ciphertool.sh fails</source>
-        <translation>der Pfad von %1 findet nichts in %2; ciphertool.sh würde mittendrin abbrechen. Korrigieren oder entfernen Sie die Zeile</translation>
+        <translation>der XPath von %1 hat in %2 keinen Treffer; korrigieren oder entfernen Sie die Zeile. Andernfalls schlägt ciphertool.sh fehl</translation>
     </message>
     <message>
         <source>%1 is missing from cipher-text.properties; add it, or remove the alias. Otherwise the alias becomes the password</source>
-        <translation>%1 hat keine Zeile in cipher-text.properties: Der Alias selbst würde zum Passwort. Fügen Sie eine hinzu oder entfernen Sie den Alias</translation>
+        <translation>%1 fehlt in cipher-text.properties; ergänzen Sie den Eintrag oder entfernen Sie den Alias. Andernfalls wird der Alias zum Passwort</translation>
     </message>
     <message>
         <source>%1 is missing from cipher-tool.properties; add it, or remove the password. Otherwise ciphertool.sh fails</source>
-        <translation>%1 hat keine Zeile in cipher-tool.properties; ciphertool.sh würde dort abbrechen. Fügen Sie eine hinzu oder entfernen Sie das Passwort</translation>
+        <translation>%1 fehlt in cipher-tool.properties; ergänzen Sie den Eintrag oder entfernen Sie das Passwort. Andernfalls schlägt ciphertool.sh fehl</translation>
     </message>
     <message>
         <source>contains more than %1 aliases, which is not supported</source>
-        <translation>enthält mehr als %1 Aliasse, die sich nicht prüfen lassen</translation>
+        <translation>enthält mehr als %1 Aliasse, was nicht unterstützt wird</translation>
     </message>
     <message>
         <source>%1 is missing from the product pack; the start command replaces it</source>
-        <translation>%1 ist nicht im Pack enthalten; der Startbefehl übernimmt dessen Aufgabe</translation>
+        <translation>%1 fehlt im Produktpaket; der Startbefehl dient als Ersatz</translation>
     </message>
     <message>
         <source>%1 is missing from the product pack; set on the node: %2</source>
-        <translation>%1 ist nicht im Pack enthalten; setzen Sie darin auf dem Knoten: %2</translation>
+        <translation>%1 fehlt im Produktpaket; setzen Sie auf dem Knoten: %2</translation>
     </message>
     <message>
         <source>%1 contains %2 encrypted passwords, which are not changed. To change one, run ciphertool.sh -Dchange</source>
-        <translation>%1 enthält %2 bereits verschlüsselte Passwörter; sie wurden unverändert gelassen. Ein geändertes Passwort übergeben Sie mit ciphertool.sh -Dchange</translation>
+        <translation>%1 enthält %2 verschlüsselte Passwörter, die nicht geändert werden. Um eines zu ändern, führen Sie ciphertool.sh -Dchange aus</translation>
     </message>
     <message>
         <source>%1 contains ${, which the product replaces; choose another password</source>
-        <translation>%1 enthält ${, was das Produkt ersetzen würde; wählen Sie ein Passwort ohne diese Zeichen</translation>
+        <translation>%1 enthält ${, was das Produkt ersetzt; wählen Sie ein anderes Passwort</translation>
     </message>
     <message>
         <source>%1 contains a line break or another unsupported character; choose another password</source>
-        <translation>%1 enthält einen Zeilenumbruch oder ein anderes Zeichen, das die Dateien nicht aufnehmen können; wählen Sie einen Wert ohne dieses Zeichen</translation>
+        <translation>%1 enthält einen Zeilenumbruch oder ein anderes nicht unterstütztes Zeichen; wählen Sie ein anderes Passwort</translation>
     </message>
     <message>
         <source>enter a password for %1: Secure Vault does not support empty ones</source>
-        <translation>das Passwort für %1 ist leer, was Secure Vault nicht speichern kann; wählen Sie eines oder verzichten Sie auf Secure Vault</translation>
+        <translation>geben Sie ein Passwort für %1 ein: Secure Vault unterstützt keine leeren Passwörter</translation>
     </message>
     <message>
         <source>choose a password without ] for %1: Secure Vault does not support it</source>
-        <translation>das Passwort für %1 enthält ], wo ciphertool.sh es abschneiden würde; wählen Sie eines ohne dieses Zeichen oder verzichten Sie auf Secure Vault</translation>
+        <translation>wählen Sie für %1 ein Passwort ohne ]: Secure Vault unterstützt dieses Zeichen nicht</translation>
     </message>
     <message>
         <source>is too long; the limit is %1 MB</source>
-        <translation>ist länger als %1 MB; so lang ist keine Konfigurationsdatei</translation>
+        <translation>ist zu groß; die Obergrenze beträgt %1 MB</translation>
     </message>
     <message>
         <source>contains a NUL byte; it is not a text file</source>
@@ -224,15 +224,15 @@
     </message>
     <message>
         <source>duplicate key %1 on lines %2; keep one of them</source>
-        <translation>der Schlüssel %1 kommt mehrfach vor, in den Zeilen %2; lassen Sie nur einen davon stehen</translation>
+        <translation>doppelter Schlüssel %1 in den Zeilen %2; behalten Sie nur einen</translation>
     </message>
     <message>
         <source>a properties file supports only keys and values</source>
-        <translation>eine Properties-Datei hat nur Schlüssel und Werte</translation>
+        <translation>eine Properties-Datei unterstützt nur Schlüssel und Werte</translation>
     </message>
     <message>
         <source>the key is missing</source>
-        <translation>es ist kein Schlüssel angegeben</translation>
+        <translation>der Schlüssel fehlt</translation>
     </message>
     <message>
         <source>the key %1 is missing</source>
@@ -240,35 +240,35 @@
     </message>
     <message>
         <source>duplicate %1 on lines %2; keep one of them</source>
-        <translation>%1 kommt mehrfach vor, in den Zeilen %2; lassen Sie nur eine davon stehen</translation>
+        <translation>%1 ist in den Zeilen %2 mehrfach vorhanden; behalten Sie nur eine davon</translation>
     </message>
     <message>
         <source>%1 is not a valid variable name</source>
-        <translation>%1 ist kein Variablenname</translation>
+        <translation>%1 ist kein gültiger Variablenname</translation>
     </message>
     <message>
         <source>the java command that starts %1 is missing</source>
-        <translation>enthält keinen java-Befehl, der %1 startet</translation>
+        <translation>der java-Befehl, der %1 startet, fehlt</translation>
     </message>
     <message>
         <source>%1 is not a valid Java option; use the form -Dname</source>
-        <translation>%1 ist keine Java-Option wie -Dname</translation>
+        <translation>%1 ist keine gültige Java-Option; verwenden Sie die Form -Dname</translation>
     </message>
     <message>
         <source>the line %1= is missing</source>
-        <translation>enthält keine Zeile, die mit %1= beginnt</translation>
+        <translation>die Zeile %1= fehlt</translation>
     </message>
     <message>
         <source>a shell script supports only variables and Java options</source>
-        <translation>ein Shell-Skript hat nur Variablen und Java-Optionen</translation>
+        <translation>ein Shell-Skript unterstützt nur Variablen und Java-Optionen</translation>
     </message>
     <message>
         <source>the quotes around %1 do not match</source>
-        <translation>wegen der Anführungszeichen um %1 ist unklar, was zum Wert gehört</translation>
+        <translation>die Anführungszeichen um %1 passen nicht zusammen</translation>
     </message>
     <message>
         <source>the new value of %1 contains a line break</source>
-        <translation>der neue Wert von %1 enthält ein Zeilenende</translation>
+        <translation>der neue Wert von %1 enthält einen Zeilenumbruch</translation>
     </message>
     <message>
         <source>the encoding %1 is not supported; save the file as UTF-8</source>
@@ -276,7 +276,7 @@
     </message>
     <message>
         <source>is not valid %1; correct the file or its declared encoding</source>
-        <translation>die Bytes sind nicht in %1 kodiert; korrigieren Sie die Datei oder die darin angegebene Kodierung</translation>
+        <translation>ist kein gültiges %1; korrigieren Sie die Datei oder ihre deklarierte Kodierung</translation>
     </message>
     <message>
         <source>two edits overlap, or one is outside the text</source>
@@ -284,63 +284,63 @@
     </message>
     <message>
         <source>the encoding %1 does not support a character of the new text</source>
-        <translation>der Kodierung %1 fehlt ein Zeichen, das geschrieben werden soll</translation>
+        <translation>die Kodierung %1 unterstützt ein Zeichen des neuen Textes nicht</translation>
     </message>
     <message>
         <source>contains an internal DTD subset, which is not supported; remove it</source>
-        <translation>enthält einen Dokumenttyp mit interner Teilmenge, die sich nicht sicher bearbeiten lässt; entfernen Sie sie</translation>
+        <translation>enthält eine interne DTD-Teilmenge, die nicht unterstützt wird; entfernen Sie sie</translation>
     </message>
     <message>
         <source>contains a tag with more than %1 attributes, which is not supported</source>
-        <translation>enthält ein Tag mit mehr als %1 Attributen</translation>
+        <translation>enthält ein Tag mit mehr als %1 Attributen, was nicht unterstützt wird</translation>
     </message>
     <message>
         <source>%1 matches %2 elements, on lines %3; keep one of them</source>
-        <translation>%1 passt auf %2 Stellen, in den Zeilen %3; fassen Sie sie zu einer zusammen</translation>
+        <translation>%1 trifft auf %2 Elemente in den Zeilen %3 zu; behalten Sie nur eines</translation>
     </message>
     <message>
         <source>%1 is missing; %2 exists</source>
-        <translation>nichts passt auf %1; vorhanden ist %2</translation>
+        <translation>%1 fehlt; %2 ist vorhanden</translation>
     </message>
     <message>
         <source>%1 is missing</source>
-        <translation>nichts passt auf %1</translation>
+        <translation>%1 fehlt</translation>
     </message>
     <message>
         <source>%1 is not a sibling of %2</source>
-        <translation>%1 liegt nicht auf derselben Ebene wie %2</translation>
+        <translation>%1 ist kein Geschwisterelement von %2</translation>
     </message>
     <message>
         <source>the new element does not match %1</source>
-        <translation>was geschrieben werden soll, passt nicht zu %1</translation>
+        <translation>das neue Element passt nicht zu %1</translation>
     </message>
     <message>
         <source>the path %1 must end with an element</source>
-        <translation>der Pfad %1 muss auf ein Element verweisen</translation>
+        <translation>der Pfad %1 muss mit einem Element enden</translation>
     </message>
     <message>
         <source>an XML file does not support Java options</source>
-        <translation>eine XML-Datei hat keine Java-Optionen</translation>
+        <translation>eine XML-Datei unterstützt keine Java-Optionen</translation>
     </message>
     <message>
         <source>the new value contains a character that XML does not support</source>
-        <translation>der neue Wert enthält ein Zeichen, das in XML nicht erlaubt ist</translation>
+        <translation>der neue Wert enthält ein Zeichen, das XML nicht unterstützt</translation>
     </message>
     <message>
         <source>the new XML contains characters that the file&apos;s encoding does not support</source>
-        <translation>das einzufügende XML enthält in einem Namen, einem Kommentar oder einem CDATA-Abschnitt Zeichen, die in der Kodierung der Datei fehlen</translation>
+        <translation>das neue XML enthält Zeichen, die die Kodierung der Datei nicht unterstützt</translation>
     </message>
     <message>
         <source>the element %1 contains text; elements cannot be added</source>
-        <translation>das Element %1 enthält Text, daher kann kein Element eingefügt werden</translation>
+        <translation>das Element %1 enthält Text; es können keine Elemente hinzugefügt werden</translation>
     </message>
     <message>
         <source>the new XML contains a NUL byte</source>
-        <translation>das einzufügende XML enthält ein NUL-Byte</translation>
+        <translation>das neue XML enthält ein NUL-Byte</translation>
     </message>
     <message>
         <source>the new XML %1</source>
-        <translation>das einzufügende XML %1</translation>
+        <translation>das neue XML %1</translation>
     </message>
     <message>
         <source>is not well-formed XML: %1</source>
@@ -348,15 +348,15 @@
     </message>
     <message>
         <source>is not well-formed XML: unknown entity. Write &amp; as &amp;amp;</source>
-        <translation>ist kein wohlgeformtes XML: &amp; leitet keine bekannte Entity ein; im Text schreibt man &amp;amp;</translation>
+        <translation>ist kein wohlgeformtes XML: unbekannte Entität. Schreiben Sie &amp; als &amp;amp;</translation>
     </message>
     <message>
         <source>contains more than %1 levels of elements, which is not supported</source>
-        <translation>enthält mehr als %1 Elementebenen</translation>
+        <translation>enthält mehr als %1 Elementebenen, was nicht unterstützt wird</translation>
     </message>
     <message>
         <source>contains default attributes, which are not supported</source>
-        <translation>enthält Attribute, die nicht im Tag stehen</translation>
+        <translation>enthält Standardattribute, die nicht unterstützt werden</translation>
     </message>
     <message>
         <source>the end of the path</source>
@@ -380,27 +380,27 @@
     </message>
     <message>
         <source>the path %1 is not valid: expected %2 at column %3</source>
-        <translation>der Pfad %1 ist falsch: In Spalte %3 wird erwartet: %2</translation>
+        <translation>der Pfad %1 ist ungültig: In Spalte %3 wird %2 erwartet</translation>
     </message>
     <message>
         <source>the element %1 contains elements; its text cannot be set</source>
-        <translation>das Element %1 enthält Elemente, daher kann kein Text gesetzt werden</translation>
+        <translation>das Element %1 enthält Elemente; sein Text kann nicht gesetzt werden</translation>
     </message>
     <message>
         <source>cluster/secureVault: playbooks do not support Secure Vault, which asks for the keystore password on each host; create bundles and follow the runbook, or turn Secure Vault off</source>
-        <translation>cluster/secureVault: Mit Secure Vault fragt ciphertool.sh auf jedem Host nach dem Passwort des Keystores, ebenso jeder Start; die Playbooks können darauf nicht antworten. Exportieren Sie die Bundles und folgen Sie dem Runbook, oder schalten Sie Secure Vault aus</translation>
+        <translation>cluster/secureVault: Playbooks unterstützen Secure Vault nicht, da es auf jedem Host das Keystore-Passwort abfragt; erstellen Sie Bundles und folgen Sie dem Runbook oder deaktivieren Sie Secure Vault</translation>
     </message>
     <message>
         <source>&quot;%1&quot; is not a valid node name; use letters, digits and -</source>
-        <translation>die Knoten-ID „%1“ eignet sich nicht als Dateiname; verwenden Sie Buchstaben, Ziffern und -</translation>
+        <translation>„%1“ ist kein gültiger Knotenname; verwenden Sie Buchstaben, Ziffern und -</translation>
     </message>
     <message>
         <source>duplicate node name &quot;%1&quot;; rename one</source>
-        <translation>zwei Knoten heißen „%1“; geben Sie jedem eine eigene ID</translation>
+        <translation>doppelter Knotenname „%1“; benennen Sie einen Knoten um</translation>
     </message>
     <message>
         <source>not enough disk space: %1 free, %3 needed for %2 whole packs; free some, or choose another folder</source>
-        <translation>hier sind %1 frei, ganze Packs für alle Knoten (%2) benötigen aber %3; schaffen Sie Platz oder wählen Sie einen anderen Ordner</translation>
+        <translation>nicht genügend Speicherplatz: %1 frei, %3 für %2 vollständige Pakete benötigt; geben Sie Platz frei oder wählen Sie einen anderen Ordner</translation>
     </message>
     <message>
         <source>cannot be created</source>
@@ -408,19 +408,19 @@
     </message>
     <message>
         <source>cannot be written to: %1; choose another folder</source>
-        <translation>kann nicht beschrieben werden: %1; wählen Sie einen anderen Ordner</translation>
+        <translation>ist nicht beschreibbar: %1; wählen Sie einen anderen Ordner</translation>
     </message>
     <message>
         <source>it cannot be created</source>
-        <translation>er kann nicht angelegt werden</translation>
+        <translation>er kann nicht erstellt werden</translation>
     </message>
     <message>
         <source>is not a folder; remove it, or choose another folder</source>
-        <translation>ist im Weg und kein Ordner; entfernen Sie das Hindernis oder wählen Sie einen anderen Ordner</translation>
+        <translation>ist kein Ordner; entfernen Sie den Eintrag oder wählen Sie einen anderen Ordner</translation>
     </message>
     <message>
         <source>is not a file; remove it, or choose another folder</source>
-        <translation>ist im Weg und keine Datei; entfernen Sie das Hindernis oder wählen Sie einen anderen Ordner</translation>
+        <translation>ist keine Datei; entfernen Sie den Eintrag oder wählen Sie einen anderen Ordner</translation>
     </message>
     <message>
         <source>cannot be written: %1</source>
@@ -428,15 +428,15 @@
     </message>
     <message>
         <source>was changed while it was read; try again</source>
-        <translation>wurde seit dem Lesen geändert; beginnen Sie von vorn</translation>
+        <translation>wurde während des Lesens geändert; versuchen Sie es erneut</translation>
     </message>
     <message>
         <source>is a folder, but whole packs need a zip; set &quot;source&quot; to the zip from WSO2, or create bundles of the changed files</source>
-        <translation>ist ein Ordner; ganze Packs werden aus einer ZIP-Datei erstellt: Geben Sie als „source“ die heruntergeladene ZIP-Datei des Packs an, oder schreiben Sie Bundles mit den geänderten Dateien</translation>
+        <translation>ist ein Ordner, vollständige Pakete erfordern aber eine ZIP-Datei; setzen Sie &quot;source&quot; auf die ZIP-Datei von WSO2 oder erstellen Sie Bundles aus den geänderten Dateien</translation>
     </message>
     <message>
         <source>cannot be added to the zip: %1</source>
-        <translation>kann nicht in eine ZIP-Datei aufgenommen werden: %1</translation>
+        <translation>kann nicht zur ZIP-Datei hinzugefügt werden: %1</translation>
     </message>
     <message>
         <source>cannot be read</source>
@@ -448,7 +448,7 @@
     </message>
     <message>
         <source>the URL parameters</source>
-        <translation>der Wert der URL-Optionen</translation>
+        <translation>die Liste der URL-Parameter</translation>
     </message>
     <message>
         <source>the driver class</source>
@@ -472,59 +472,59 @@
     </message>
     <message>
         <source>%1: %2 is &quot;%3&quot;, but &quot;%4&quot; %5</source>
-        <translation>%1: %2 ist „%3“, aber „%4“ %5</translation>
+        <translation>%1: %2 ist „%3“, %5 aber „%4“</translation>
     </message>
     <message>
         <source>Set &quot;%1&quot; there, or this value on all others</source>
-        <translation>Schreiben Sie dort „%1“, oder auf allen anderen den Wert, der hier steht</translation>
+        <translation>Tragen Sie dort „%1“ ein oder diesen Wert auf allen anderen</translation>
     </message>
     <message>
         <source>A plan cannot contain the value &quot;%1&quot;</source>
-        <translation>„%1“ ist kein Wert, den ein Plan aufnehmen kann</translation>
+        <translation>Ein Plan kann den Wert „%1“ nicht enthalten</translation>
     </message>
     <message>
         <source>The product does not accept it either, or replaces it at the start.</source>
-        <translation>Das Produkt würde ihn auch nicht annehmen oder füllt ihn beim Start aus.</translation>
+        <translation>Auch das Produkt akzeptiert ihn nicht oder ersetzt ihn beim Start.</translation>
     </message>
     <message>
         <source>Correct it there, or enter it in the plan</source>
-        <translation>Korrigieren Sie ihn dort oder tragen Sie ihn im Plan ein</translation>
+        <translation>Korrigieren Sie ihn dort oder tragen Sie ihn in den Plan ein</translation>
     </message>
     <message>
         <source>%1 does not list %2 (%3) as a member</source>
-        <translation>%1 führt %2 (%3) nicht als Member auf</translation>
+        <translation>%1 führt %2 (%3) nicht als Mitglied auf</translation>
     </message>
     <message>
         <source>It finds that node only through others.</source>
-        <translation>Der Knoten findet diesen anderen nur auf Umwegen.</translation>
+        <translation>Er findet diesen Knoten nur über andere.</translation>
     </message>
     <message>
         <source>It lists no other node at all.</source>
-        <translation>Der Knoten führt keinen anderen Knoten auf.</translation>
+        <translation>Er führt überhaupt keinen anderen Knoten auf.</translation>
     </message>
     <message>
         <source>Add the member</source>
-        <translation>Fügen Sie das Member hinzu</translation>
+        <translation>Fügen Sie das Mitglied hinzu</translation>
     </message>
     <message>
         <source>%1 has the member %2, which was not imported</source>
-        <translation>%1 führt das Member %2 auf, das zu keinem der Installationsverzeichnisse gehört</translation>
+        <translation>%1 hat das Mitglied %2, das nicht importiert wurde</translation>
     </message>
     <message>
         <source>Its installation folder is missing here, or the address is wrong.</source>
-        <translation>Sein Installationsverzeichnis wurde nicht angegeben, oder die Adresse ist falsch.</translation>
+        <translation>Dessen Installationsordner fehlt hier, oder die Adresse ist falsch.</translation>
     </message>
     <message>
         <source>Import its installation folder too, or remove the member</source>
-        <translation>Importieren Sie auch dessen Installationsverzeichnis oder entfernen Sie das Member</translation>
+        <translation>Importieren Sie auch dessen Installationsordner oder entfernen Sie das Mitglied</translation>
     </message>
     <message>
         <source>%1 lists itself, %2, as a member</source>
-        <translation>%1 führt sich selbst, %2, als Member auf</translation>
+        <translation>%1 führt sich selbst (%2) als Mitglied auf</translation>
     </message>
     <message>
         <source>It cannot find other nodes there.</source>
-        <translation>Unter dieser Adresse wird kein anderer Knoten gefunden.</translation>
+        <translation>Dort kann er keine anderen Knoten finden.</translation>
     </message>
     <message>
         <source>List the other nodes instead</source>
@@ -532,91 +532,91 @@
     </message>
     <message>
         <source>%1 and %2 both commit</source>
-        <translation>%1 committet, %2 ebenfalls</translation>
+        <translation>Sowohl %1 als auch %2 committen</translation>
     </message>
     <message>
         <source>Two nodes that commit overwrite each other&apos;s artifacts.</source>
-        <translation>Wenn zwei Knoten committen, überschreiben sie einander.</translation>
+        <translation>Zwei Knoten, die committen, überschreiben gegenseitig ihre Artefakte.</translation>
     </message>
     <message>
         <source>Set AutoCommit to false on all but one</source>
-        <translation>Setzen Sie AutoCommit bei allen außer einem auf false</translation>
+        <translation>Setzen Sie AutoCommit auf allen Knoten bis auf einen auf false</translation>
     </message>
     <message>
         <source>%1: %2 is an H2 file on that node only</source>
-        <translation>%1: H2 für %2, also eine Datei nur dieses Knotens</translation>
+        <translation>%1: %2 ist eine H2-Datei nur auf diesem Knoten</translation>
     </message>
     <message>
         <source>Other nodes cannot read it.</source>
-        <translation>Kein anderer Knoten sieht ihren Inhalt.</translation>
+        <translation>Andere Knoten können sie nicht lesen.</translation>
     </message>
     <message>
         <source>%1: the URL of %2 still contains a placeholder from the guide</source>
-        <translation>%1: Die URL für %2 enthält noch einen Platzhalter aus der Anleitung</translation>
+        <translation>%1: Die URL von %2 enthält noch einen Platzhalter aus der Anleitung</translation>
     </message>
     <message>
         <source>%1: the URL of %2 does not have the form jdbc:mysql://HOST:PORT/DATABASE</source>
-        <translation>%1: Die URL für %2 hat nicht die Form jdbc:mysql://HOST:PORT/DATABASE</translation>
+        <translation>%1: Die URL von %2 hat nicht die Form jdbc:mysql://HOST:PORT/DATABASE</translation>
     </message>
     <message>
         <source>A plan needs this form.</source>
-        <translation>Ein Plan kennt nur einen MySQL-Server.</translation>
+        <translation>Ein Plan benötigt diese Form.</translation>
     </message>
     <message>
         <source>Replace the placeholder</source>
-        <translation>Ersetzen Sie ihn durch den richtigen Wert</translation>
+        <translation>Ersetzen Sie den Platzhalter</translation>
     </message>
     <message>
         <source>Correct it, or enter the database in the plan</source>
-        <translation>Korrigieren Sie sie oder tragen Sie die Datenbank im Plan ein</translation>
+        <translation>Korrigieren Sie sie oder tragen Sie die Datenbank in den Plan ein</translation>
     </message>
     <message>
         <source>%1: a URL or user of %2 is in Secure Vault</source>
-        <translation>%1: Eine URL oder ein Benutzer für %2 liegt im Vault</translation>
+        <translation>%1: Eine URL oder ein Benutzer von %2 liegt in Secure Vault</translation>
     </message>
     <message>
         <source>The file contains only its alias.</source>
-        <translation>In der Datei steht nur der Alias.</translation>
+        <translation>Die Datei enthält nur den Alias.</translation>
     </message>
     <message>
         <source>Enter it in the plan</source>
-        <translation>Tragen Sie den Wert im Plan ein</translation>
+        <translation>Tragen Sie den Wert in den Plan ein</translation>
     </message>
     <message>
         <source>%1: the URL of %2 contains a password</source>
-        <translation>%1: Die URL für %2 enthält ein Passwort</translation>
+        <translation>%1: Die URL von %2 enthält ein Passwort</translation>
     </message>
     <message>
         <source>The plan does not contain it.</source>
-        <translation>Der Plan lässt es weg.</translation>
+        <translation>Der Plan enthält es nicht.</translation>
     </message>
     <message>
         <source>Remove it from the URL. It has its own element</source>
-        <translation>Nehmen Sie es aus der URL; dafür gibt es ein eigenes Feld</translation>
+        <translation>Entfernen Sie es aus der URL. Es hat ein eigenes Element</translation>
     </message>
     <message>
         <source>%1: %2 uses the datasource &quot;%3&quot;, which is missing</source>
-        <translation>%1: %2 verwendet die Datenquelle „%3“, die es nicht gibt</translation>
+        <translation>%1: %2 verwendet die Datenquelle „%3“, die fehlt</translation>
     </message>
     <message>
         <source>It may be in a comment, or have another name.</source>
-        <translation>Sie steht vielleicht in einem Kommentar oder heißt anders.</translation>
+        <translation>Möglicherweise ist sie auskommentiert oder hat einen anderen Namen.</translation>
     </message>
     <message>
         <source>Enter an existing datasource</source>
-        <translation>Geben Sie eine vorhandene Datenquelle an</translation>
+        <translation>Tragen Sie eine vorhandene Datenquelle ein</translation>
     </message>
     <message>
         <source>%1: %2 has no datasource</source>
-        <translation>%1: %2 nennt keine Datenquelle</translation>
+        <translation>%1: %2 hat keine Datenquelle</translation>
     </message>
     <message>
         <source>The element is missing or misspelled.</source>
-        <translation>Das Element fehlt oder ist anders geschrieben.</translation>
+        <translation>Das Element fehlt oder ist falsch geschrieben.</translation>
     </message>
     <message>
         <source>Enter a datasource; `das-setup diff` shows where</source>
-        <translation>Geben Sie eine Datenquelle an; `das-setup diff` zeigt die Stelle</translation>
+        <translation>Tragen Sie eine Datenquelle ein; `das-setup diff` zeigt, wo</translation>
     </message>
     <message>
         <source>%1 keeps %2 in its own database</source>
@@ -624,23 +624,23 @@
     </message>
     <message>
         <source>&quot;%1&quot; is what this node&apos;s registry uses.</source>
-        <translation>„%1“ ist die Datenquelle der Registry dieses Knotens.</translation>
+        <translation>„%1“ wird von der Registry dieses Knotens verwendet.</translation>
     </message>
     <message>
         <source>Enter the datasource that all nodes share</source>
-        <translation>Geben Sie die Datenquelle an, die alle Knoten gemeinsam nutzen</translation>
+        <translation>Tragen Sie die gemeinsame Datenquelle aller Knoten ein</translation>
     </message>
     <message>
         <source>%1: no store uses the datasource %2</source>
-        <translation>%1: Kein Store verwendet die Datenquelle %2</translation>
+        <translation>%1: Kein Speicher verwendet die Datenquelle %2</translation>
     </message>
     <message>
         <source>The events do not go to HBase.</source>
-        <translation>Die Events gehen nicht nach HBase.</translation>
+        <translation>Die Ereignisse gelangen nicht in HBase.</translation>
     </message>
     <message>
         <source>Enter it in analytics-config.xml, or remove it</source>
-        <translation>Geben Sie sie in analytics-config.xml an oder entfernen Sie sie</translation>
+        <translation>Tragen Sie sie in analytics-config.xml ein oder entfernen Sie sie</translation>
     </message>
     <message>
         <source>%1 runs in HA mode, but is not a receiver</source>
@@ -648,19 +648,19 @@
     </message>
     <message>
         <source>It may become active instead of a receiver.</source>
-        <translation>Der Knoten kann einem Receiver die aktive Rolle wegnehmen.</translation>
+        <translation>Er kann anstelle eines Receivers aktiv werden.</translation>
     </message>
     <message>
         <source>Turn off HA mode there</source>
-        <translation>Schalten Sie den HA-Modus dort aus</translation>
+        <translation>Deaktivieren Sie dort den HA-Modus</translation>
     </message>
     <message>
         <source>%1 runs in HA mode, like two other receivers</source>
-        <translation>%1 läuft im HA-Modus, wie schon zwei andere Receiver</translation>
+        <translation>%1 läuft im HA-Modus, wie zwei weitere Receiver</translation>
     </message>
     <message>
         <source>It publishes each event again.</source>
-        <translation>Der Knoten veröffentlicht jedes Event ein weiteres Mal.</translation>
+        <translation>Er veröffentlicht jedes Ereignis ein weiteres Mal.</translation>
     </message>
     <message>
         <source>%1 is a receiver without HA mode</source>
@@ -668,39 +668,39 @@
     </message>
     <message>
         <source>No mode is enabled, so each receiver publishes every event.</source>
-        <translation>Kein Modus ist eingeschaltet. Dann veröffentlicht jeder Receiver jedes Event.</translation>
+        <translation>Kein Modus ist aktiviert, daher veröffentlicht jeder Receiver jedes Ereignis.</translation>
     </message>
     <message>
         <source>The mode &quot;%1&quot; is enabled first, so each receiver publishes every event.</source>
-        <translation>Der Modus „%1“ ist der erste eingeschaltete, und nur der erste zählt. Dann veröffentlicht jeder Receiver jedes Event.</translation>
+        <translation>Der Modus „%1“ ist als erster aktiviert, daher veröffentlicht jeder Receiver jedes Ereignis.</translation>
     </message>
     <message>
         <source>Enable the mode HA, and disable the modes before it</source>
-        <translation>Schalten Sie den Modus HA ein und keinen Modus davor</translation>
+        <translation>Aktivieren Sie den Modus HA und deaktivieren Sie die Modi davor</translation>
     </message>
     <message>
         <source>%1 has no %2</source>
-        <translation>%1 hat kein %2</translation>
+        <translation>Auf %1 fehlt %2</translation>
     </message>
     <message>
         <source>Every pack of %1 contains it.</source>
-        <translation>Jedes Pack von %1 enthält es.</translation>
+        <translation>Jedes Paket von %1 enthält diese Datei.</translation>
     </message>
     <message>
         <source>Copy it from the pack</source>
-        <translation>Nehmen Sie es aus dem Pack</translation>
+        <translation>Kopieren Sie sie aus dem Paket</translation>
     </message>
     <message>
         <source>%1: %2 exists twice</source>
-        <translation>%1: %2 kommt dort doppelt vor</translation>
+        <translation>%1: %2 ist doppelt vorhanden</translation>
     </message>
     <message>
         <source>The product uses line %1.</source>
-        <translation>Das Produkt liest den Eintrag in Zeile %1.</translation>
+        <translation>Das Produkt verwendet Zeile %1.</translation>
     </message>
     <message>
         <source>Remove the other one</source>
-        <translation>Entfernen Sie den anderen</translation>
+        <translation>Entfernen Sie die andere</translation>
     </message>
     <message>
         <source>%1 defines the datasource %2 twice</source>
@@ -716,23 +716,23 @@
     </message>
     <message>
         <source>%1: %2 is not separated from its value</source>
-        <translation>%1: %2 ist nicht von seinem Wert getrennt</translation>
+        <translation>%1: %2 ist nicht vom Wert getrennt</translation>
     </message>
     <message>
         <source>The server ignores the line.</source>
-        <translation>Die ganze Zeile gilt als Name, nach dem nichts fragt.</translation>
+        <translation>Der Server ignoriert die Zeile.</translation>
     </message>
     <message>
         <source>Add a space after %1</source>
-        <translation>Setzen Sie ein Leerzeichen hinter %1</translation>
+        <translation>Fügen Sie nach %1 ein Leerzeichen ein</translation>
     </message>
     <message>
         <source>The roles of %1 are only in its start command. DAS Setup assumes %2</source>
-        <translation>Was %1 tut, steht im Startbefehl, der nicht im Installationsverzeichnis liegt; angenommen wird %2</translation>
+        <translation>Die Rollen von %1 stehen nur in seinem Startbefehl. DAS Setup nimmt %2 an</translation>
     </message>
     <message>
         <source>A node that starts without options has all roles.</source>
-        <translation>Ein Knoten, der ohne Option gestartet wird, übernimmt alles.</translation>
+        <translation>Ein Knoten, der ohne Optionen startet, hat alle Rollen.</translation>
     </message>
     <message>
         <source>Correct the roles in the plan</source>
@@ -740,23 +740,23 @@
     </message>
     <message>
         <source>%1 is an original %2</source>
-        <translation>%1 ist ein frisch entpacktes %2</translation>
+        <translation>%1 ist ein unverändertes %2</translation>
     </message>
     <message>
         <source>It is not configured for a cluster.</source>
-        <translation>Darin ist noch nichts für einen Cluster konfiguriert.</translation>
+        <translation>Es ist nicht für einen Cluster konfiguriert.</translation>
     </message>
     <message>
         <source>Configure it, or do not import it</source>
-        <translation>Konfigurieren Sie es oder lassen Sie es weg</translation>
+        <translation>Konfigurieren Sie es oder importieren Sie es nicht</translation>
     </message>
     <message>
         <source>its own registry</source>
-        <translation>die eigene Registry</translation>
+        <translation>die lokale Registry</translation>
     </message>
     <message>
         <source>the user store</source>
-        <translation>die Benutzerverwaltung</translation>
+        <translation>der Benutzerspeicher</translation>
     </message>
     <message>
         <source>the mounted registry</source>
@@ -764,23 +764,23 @@
     </message>
     <message>
         <source>the metrics</source>
-        <translation>die Metrikerfassung</translation>
+        <translation>der Metrikspeicher</translation>
     </message>
     <message>
         <source>the processed data</source>
-        <translation>die Ablage verarbeiteter Daten</translation>
+        <translation>der Speicher für verarbeitete Daten</translation>
     </message>
     <message>
         <source>is not a folder; choose the installation folder of a node</source>
-        <translation>ist kein Ordner; geben Sie das Installationsverzeichnis eines Knotens an</translation>
+        <translation>ist kein Ordner; wählen Sie den Installationsordner eines Knotens</translation>
     </message>
     <message>
         <source>is %1, but the folders before it are %2. A cluster has one product</source>
-        <translation>ist %1, die Installationsverzeichnisse davor sind aber %2; ein Cluster hat nur ein Produkt</translation>
+        <translation>ist %1, die Ordner davor sind aber %2. Ein Cluster hat nur ein Produkt</translation>
     </message>
     <message>
         <source>is a duplicate</source>
-        <translation>ist doppelt angegeben</translation>
+        <translation>ist ein Duplikat</translation>
     </message>
     <message>
         <source>%1 does not mount %2</source>
@@ -788,47 +788,47 @@
     </message>
     <message>
         <source>It does not share that part of the registry.</source>
-        <translation>Der Knoten behält diesen Teil der Registry für sich.</translation>
+        <translation>Der Knoten nutzt diesen Teil der Registry nicht gemeinsam mit den anderen.</translation>
     </message>
     <message>
         <source>Add the mount; `das-setup diff` shows it</source>
-        <translation>Fügen Sie die Einbindung (mount) hinzu; `das-setup diff` zeigt sie</translation>
+        <translation>Fügen Sie den Mount hinzu; `das-setup diff` zeigt ihn</translation>
     </message>
     <message>
         <source>%1: the mount of %2 has no database</source>
-        <translation>%1: Die Einbindung von %2 führt zu keiner Datenbank</translation>
+        <translation>%1: Der Mount von %2 hat keine Datenbank</translation>
     </message>
     <message>
         <source>Use the same name for both. Data in the local registry stays there</source>
-        <translation>Geben Sie beiden denselben Namen. Was der Knoten bis dahin in seine eigene Registry geschrieben hat, bleibt dort</translation>
+        <translation>Verwenden Sie für beide denselben Namen. Daten in der lokalen Registry bleiben dort</translation>
     </message>
     <message>
         <source>The remoteInstance &quot;%1&quot; with a dbConfig is missing.</source>
-        <translation>Keine remoteInstance mit dbConfig hat die ID „%1“.</translation>
+        <translation>Die remoteInstance „%1“ mit einer dbConfig fehlt.</translation>
     </message>
     <message>
         <source>The dbConfig &quot;%1&quot; with a dataSource is missing.</source>
-        <translation>Keine dbConfig mit dataSource hat den Namen „%1“.</translation>
+        <translation>Die dbConfig „%1“ mit einer dataSource fehlt.</translation>
     </message>
     <message>
         <source>%1: the cacheId is not the user and URL of %2</source>
-        <translation>%1: Die cacheId ist nicht Benutzer und URL von %2</translation>
+        <translation>%1: Die cacheId entspricht nicht Benutzer und URL von %2</translation>
     </message>
     <message>
         <source>It has no effect together with a dbConfig.</source>
-        <translation>Neben einer dbConfig hat sie keine Wirkung.</translation>
+        <translation>Zusammen mit einer dbConfig hat sie keine Wirkung.</translation>
     </message>
     <message>
         <source>bin/version.txt is missing: choose the zip from WSO2, or the folder that contains bin</source>
-        <translation>darin fehlt bin/version.txt: Wählen Sie die ZIP-Datei des Packs oder den Ordner, in dem bin liegt</translation>
+        <translation>bin/version.txt fehlt: Wählen Sie die ZIP-Datei von WSO2 oder den Ordner, der bin enthält</translation>
     </message>
     <message>
         <source>%1, the successor of Data Analytics Server, is not supported</source>
-        <translation>%1 ist der Nachfolger von Data Analytics Server und wird über andere Dateien konfiguriert</translation>
+        <translation>%1, der Nachfolger von Data Analytics Server, wird nicht unterstützt</translation>
     </message>
     <message>
         <source>this version of %1 is not supported</source>
-        <translation>die Version von %1 ist nicht bekannt</translation>
+        <translation>diese Version von %1 wird nicht unterstützt</translation>
     </message>
     <message>
         <source>%1 is not supported</source>
@@ -836,19 +836,19 @@
     </message>
     <message>
         <source>this pack of %1 does not contain the analytics server: %2 is missing</source>
-        <translation>%1 ohne %2: Dieses Pack enthält den Analytics-Server nicht</translation>
+        <translation>dieses Paket von %1 enthält den Analytics-Server nicht: %2 fehlt</translation>
     </message>
     <message>
         <source>choose the top folder of the pack: this is only %2 of %1</source>
-        <translation>dies ist der Analytics-Ordner von %1: Wählen Sie den Ordner des Packs selbst, in dem er als %2 liegt</translation>
+        <translation>wählen Sie den obersten Ordner des Pakets: Dies ist nur %2 von %1</translation>
     </message>
     <message>
         <source>this pack of %1 contains only the integrator: %2 is missing</source>
-        <translation>%1 ohne %2: Dieses Pack enthält den Integrator, aber nicht den Analytics-Server</translation>
+        <translation>dieses Paket von %1 enthält nur den Integrator: %2 fehlt</translation>
     </message>
     <message>
         <source>is missing: choose the folder that contains bin</source>
-        <translation>fehlt: Wählen Sie den Ordner, in dem bin liegt</translation>
+        <translation>fehlt: Wählen Sie den Ordner, der bin enthält</translation>
     </message>
     <message>
         <source>%1. Supported are: %2.</source>
@@ -856,35 +856,35 @@
     </message>
     <message>
         <source>is outside the product pack</source>
-        <translation>ist kein Pfad innerhalb des Packs</translation>
+        <translation>liegt außerhalb des Produktpakets</translation>
     </message>
     <message>
         <source>is a symbolic link to outside the product pack; replace it with the file</source>
-        <translation>wird über einen symbolischen Link erreicht, der aus dem Pack hinausführt; legen Sie die Datei selbst dort ab</translation>
+        <translation>ist ein symbolischer Link auf ein Ziel außerhalb des Produktpakets; ersetzen Sie ihn durch die Datei</translation>
     </message>
     <message>
         <source>is not a regular file; download the product pack again</source>
-        <translation>ist keine Datei; ein Produkt-Pack hat hier eine</translation>
+        <translation>ist keine reguläre Datei; laden Sie das Produktpaket erneut herunter</translation>
     </message>
     <message>
         <source>is too long (%1 bytes); the limit is %2</source>
-        <translation>hat %1 Bytes; keine Konfigurationsdatei ist länger als %2</translation>
+        <translation>ist zu groß (%1 Bytes); die Obergrenze beträgt %2</translation>
     </message>
     <message>
         <source>sample pack</source>
-        <translation>Beispiel-Pack</translation>
+        <translation>Beispielpaket</translation>
     </message>
     <message>
         <source>choose a product pack: the zip from WSO2, or its unpacked folder</source>
-        <translation>es ist kein Produkt-Pack angegeben: Wählen Sie dessen ZIP-Datei oder entpackten Ordner</translation>
+        <translation>wählen Sie ein Produktpaket: die ZIP-Datei von WSO2 oder deren entpackten Ordner</translation>
     </message>
     <message>
         <source>does not exist: choose the zip from WSO2, or its unpacked folder</source>
-        <translation>existiert nicht: Wählen Sie die ZIP-Datei oder den entpackten Ordner des Produkt-Packs</translation>
+        <translation>existiert nicht: Wählen Sie die ZIP-Datei von WSO2 oder deren entpackten Ordner</translation>
     </message>
     <message>
         <source>is a pipe or a device: choose the zip from WSO2, or its unpacked folder</source>
-        <translation>ist eine Pipe oder ein Gerät: Wählen Sie die ZIP-Datei oder den entpackten Ordner des Produkt-Packs</translation>
+        <translation>ist eine Pipe oder ein Gerät: Wählen Sie die ZIP-Datei von WSO2 oder deren entpackten Ordner</translation>
     </message>
     <message>
         <source>cannot be read: %1</source>
@@ -892,31 +892,31 @@
     </message>
     <message>
         <source>is damaged; download the pack again</source>
-        <translation>ist beschädigt; laden Sie das Pack erneut herunter</translation>
+        <translation>ist beschädigt; laden Sie das Paket erneut herunter</translation>
     </message>
     <message>
         <source>&quot;%1&quot; is both a file and a folder; download the pack again</source>
-        <translation>der Eintrag „%1“ ist zugleich Datei und Ordner; laden Sie das Pack erneut herunter</translation>
+        <translation>„%1“ ist zugleich Datei und Ordner; laden Sie das Paket erneut herunter</translation>
     </message>
     <message>
         <source>&quot;%1&quot; is outside the zip&apos;s folder; download the pack again</source>
-        <translation>der Eintrag „%1“ bleibt nicht innerhalb des Ordners der ZIP-Datei; laden Sie das Pack erneut herunter</translation>
+        <translation>„%1“ liegt außerhalb des Ordners der ZIP-Datei; laden Sie das Paket erneut herunter</translation>
     </message>
     <message>
         <source>duplicate entry &quot;%1&quot;; download the pack again</source>
-        <translation>der Eintrag „%1“ kommt doppelt vor; laden Sie das Pack erneut herunter</translation>
+        <translation>doppelter Eintrag „%1“; laden Sie das Paket erneut herunter</translation>
     </message>
     <message>
         <source>cannot be opened as a zip: %1; choose the zip from WSO2, or its unpacked folder</source>
-        <translation>kann nicht als ZIP-Datei geöffnet werden: %1; wählen Sie die ZIP-Datei des Packs oder seinen entpackten Ordner</translation>
+        <translation>kann nicht als ZIP-Datei geöffnet werden: %1; wählen Sie die ZIP-Datei von WSO2 oder deren entpackten Ordner</translation>
     </message>
     <message>
         <source>is encrypted; download the pack again</source>
-        <translation>ist verschlüsselt; verwenden Sie das Pack so, wie es heruntergeladen wurde</translation>
+        <translation>ist verschlüsselt; laden Sie das Paket erneut herunter</translation>
     </message>
     <message>
         <source>cannot be read: %1; download the pack again</source>
-        <translation>kann nicht gelesen werden: %1; laden Sie das Pack erneut herunter</translation>
+        <translation>kann nicht gelesen werden: %1; laden Sie das Paket erneut herunter</translation>
     </message>
     <message>
         <source>Number too big</source>
@@ -928,7 +928,7 @@
     </message>
     <message>
         <source>is longer than %1 MB, the maximum for a plan</source>
-        <translation>ist länger als %1 MB; so lang ist kein Plan</translation>
+        <translation>ist größer als %1 MB, das Maximum für einen Plan</translation>
     </message>
     <message>
         <source>not valid JSON: %1</source>
@@ -936,11 +936,11 @@
     </message>
     <message>
         <source>it contains a NUL byte</source>
-        <translation>enthält ein NUL-Byte</translation>
+        <translation>die Datei enthält ein NUL-Byte</translation>
     </message>
     <message>
         <source>must be text in quotes</source>
-        <translation>muss ein Text in Anführungszeichen sein</translation>
+        <translation>muss Text in Anführungszeichen sein</translation>
     </message>
     <message>
         <source>must be a whole number</source>
@@ -948,7 +948,7 @@
     </message>
     <message>
         <source>is out of range</source>
-        <translation>liegt außerhalb des zulässigen Bereichs</translation>
+        <translation>liegt außerhalb des gültigen Bereichs</translation>
     </message>
     <message>
         <source>must be true or false</source>
@@ -956,7 +956,7 @@
     </message>
     <message>
         <source>&quot;%1&quot; is not valid; use %2</source>
-        <translation>„%1“ ist nicht bekannt; verwenden Sie %2</translation>
+        <translation>„%1“ ist ungültig; verwenden Sie %2</translation>
     </message>
     <message>
         <source>must be a list [...]</source>
@@ -968,47 +968,47 @@
     </message>
     <message>
         <source>duplicate key</source>
-        <translation>kommt doppelt vor</translation>
+        <translation>doppelter Schlüssel</translation>
     </message>
     <message>
         <source>a plan cannot contain a password; use --secrets FILE or the environment</source>
-        <translation>ein Plan enthält nie ein Passwort; verwenden Sie --secrets FILE oder die Umgebung</translation>
+        <translation>ein Plan darf kein Passwort enthalten; verwenden Sie --secrets FILE oder die Umgebung</translation>
     </message>
     <message>
         <source>a cluster can have at most %1 nodes</source>
-        <translation>Cluster mit mehr als %1 Knoten werden nicht unterstützt</translation>
+        <translation>ein Cluster kann höchstens %1 Knoten haben</translation>
     </message>
     <message>
         <source>The clocks of %1 and this computer agree</source>
-        <translation>Die Uhren von %1 und diesem Rechner stimmen überein</translation>
+        <translation>Die Uhren von %1 und diesem Computer stimmen überein</translation>
     </message>
     <message>
         <source>The clock of %1 is %2 ahead of this computer&apos;s</source>
-        <translation>Die Uhr von %1 geht gegenüber diesem Rechner %2 vor</translation>
+        <translation>Die Uhr von %1 geht gegenüber diesem Computer %2 vor</translation>
     </message>
     <message>
         <source>The clock of %1 is %2 behind this computer&apos;s</source>
-        <translation>Die Uhr von %1 geht gegenüber diesem Rechner %2 nach</translation>
+        <translation>Die Uhr von %1 geht gegenüber diesem Computer %2 nach</translation>
     </message>
     <message>
         <source>Synchronize the clocks of all hosts (NTP)</source>
-        <translation>Lassen Sie die Uhren aller Rechner von einem Zeitserver stellen</translation>
+        <translation>Synchronisieren Sie die Uhren aller Hosts (NTP)</translation>
     </message>
     <message>
         <source>Synchronize the clocks of all hosts (NTP) before the first start. Otherwise HBase rejects region servers, and events get wrong times</source>
-        <translation>Stellen Sie die Uhren vor dem ersten Start: HBase weist sonst Region-Server ab, und Events fallen in die falsche Zeit. Lassen Sie die Uhren aller Rechner von einem Zeitserver stellen</translation>
+        <translation>Synchronisieren Sie vor dem ersten Start die Uhren aller Hosts (NTP). Andernfalls lehnt HBase RegionServer ab, und Ereignisse erhalten falsche Zeiten</translation>
     </message>
     <message>
         <source>not a frame of Hadoop&apos;s RPC</source>
-        <translation>kein Frame des Hadoop-RPC</translation>
+        <translation>kein Frame von Hadoop-RPC</translation>
     </message>
     <message>
         <source>not a response of Hadoop&apos;s RPC</source>
-        <translation>keine Antwort des Hadoop-RPC</translation>
+        <translation>keine Antwort im Hadoop-RPC-Protokoll</translation>
     </message>
     <message>
         <source>an incomplete response of Hadoop&apos;s RPC</source>
-        <translation>eine abgeschnittene Antwort des Hadoop-RPC</translation>
+        <translation>eine unvollständige Antwort von Hadoop-RPC</translation>
     </message>
     <message>
         <source>%1 and %2 more</source>
@@ -1016,7 +1016,7 @@
     </message>
     <message>
         <source>HBase is older than 0.96, which DAS does not support</source>
-        <translation>HBase ist älter als 0.96: Seine Znodes kann DAS nicht lesen</translation>
+        <translation>HBase ist älter als 0.96, was DAS nicht unterstützt</translation>
     </message>
     <message>
         <source>DAS needs HBase 1.1.2 or later</source>
@@ -1032,7 +1032,7 @@
     </message>
     <message>
         <source>The HBase version is unknown</source>
-        <translation>HBase nennt seine Version nicht</translation>
+        <translation>Die HBase-Version ist unbekannt</translation>
     </message>
     <message>
         <source>HBase %1</source>
@@ -1040,11 +1040,11 @@
     </message>
     <message>
         <source>%1 is %2 on this computer, but %3 in the plan</source>
-        <translation>%1 ist hier %2, im Plan %3</translation>
+        <translation>%1 ist auf diesem Computer %2, im Plan aber %3</translation>
     </message>
     <message>
         <source>HBase uses host names that this computer cannot resolve: %1</source>
-        <translation>HBase verweist seine Clients auf Namen, die sich hier nicht auflösen lassen: %1</translation>
+        <translation>HBase verwendet Hostnamen, die dieser Computer nicht auflösen kann: %1</translation>
     </message>
     <message>
         <source>The names do not resolve</source>
@@ -1056,7 +1056,7 @@
     </message>
     <message>
         <source>Use %1</source>
-        <translation>Verwenden Sie %1</translation>
+        <translation>%1 verwenden</translation>
     </message>
     <message>
         <source>The active master is %1</source>
@@ -1064,15 +1064,15 @@
     </message>
     <message>
         <source>HBase has no region server</source>
-        <translation>HBase hat keinen Region-Server</translation>
+        <translation>HBase hat keinen RegionServer</translation>
     </message>
     <message>
         <source>The time was up</source>
-        <translation>Die Zeit reichte nicht</translation>
+        <translation>Die Zeit war abgelaufen</translation>
     </message>
     <message>
         <source>ZooKeeper does not know the HBase servers</source>
-        <translation>ZooKeeper verrät nicht, wo HBase läuft</translation>
+        <translation>ZooKeeper kennt die HBase-Server nicht</translation>
     </message>
     <message>
         <source>Znodes</source>
@@ -1092,7 +1092,7 @@
     </message>
     <message>
         <source>Region servers</source>
-        <translation>Region-Server</translation>
+        <translation>RegionServer</translation>
     </message>
     <message>
         <source>HBase</source>
@@ -1100,19 +1100,19 @@
     </message>
     <message>
         <source>Check the ZooKeeper logs</source>
-        <translation>Sehen Sie in die Logs von ZooKeeper</translation>
+        <translation>Prüfen Sie die ZooKeeper-Logs</translation>
     </message>
     <message>
         <source>%1 is missing in ZooKeeper: HBase has never started with it</source>
-        <translation>ZooKeeper enthält kein %1: HBase ist noch nie damit gestartet</translation>
+        <translation>%1 fehlt in ZooKeeper: HBase wurde nie damit gestartet</translation>
     </message>
     <message>
         <source>Start HBase with this quorum, or enter the quorum that it uses</source>
-        <translation>Starten Sie HBase mit diesem Quorum oder geben Sie das Quorum an, das es verwendet</translation>
+        <translation>Starten Sie HBase mit diesem Quorum oder geben Sie das Quorum ein, das es verwendet</translation>
     </message>
     <message>
         <source>HBase uses %1 in ZooKeeper, but DAS expects %2</source>
-        <translation>ZooKeeper enthält %1, nicht %2, wo DAS nach HBase sucht</translation>
+        <translation>HBase verwendet %1 in ZooKeeper, DAS erwartet aber %2</translation>
     </message>
     <message>
         <source>%1 in ZooKeeper cannot be read: %2</source>
@@ -1120,7 +1120,7 @@
     </message>
     <message>
         <source>No ZooKeeper server of the quorum opens a session: %1</source>
-        <translation>Kein Mitglied des Quorums öffnet eine Sitzung: %1</translation>
+        <translation>Kein ZooKeeper-Server des Quorums öffnet eine Sitzung: %1</translation>
     </message>
     <message>
         <source>The NameNode does not respond</source>
@@ -1128,19 +1128,19 @@
     </message>
     <message>
         <source>%1 is not a NameNode, but a web server</source>
-        <translation>%1 ist kein NameNode: Der Dienst spricht HTTP</translation>
+        <translation>%1 ist kein NameNode, sondern ein Webserver</translation>
     </message>
     <message>
         <source>Enter the port of fs.defaultFS, usually 8020 or 9000, not the web port</source>
-        <translation>Geben Sie den Port von fs.defaultFS an, meist 8020 oder 9000, nicht den der Weboberfläche</translation>
+        <translation>Geben Sie den Port aus fs.defaultFS ein, meist 8020 oder 9000, nicht den Web-Port</translation>
     </message>
     <message>
         <source>%1 requires Kerberos</source>
-        <translation>%1 verlangt Kerberos</translation>
+        <translation>%1 erfordert Kerberos</translation>
     </message>
     <message>
         <source>DAS does not support it. Use a cluster whose hadoop.security.authentication is simple</source>
-        <translation>DAS meldet sich ohne Kerberos bei HDFS an: Verwenden Sie einen Cluster, dessen hadoop.security.authentication simple ist</translation>
+        <translation>DAS unterstützt dies nicht. Verwenden Sie einen Cluster, bei dem hadoop.security.authentication auf simple steht</translation>
     </message>
     <message>
         <source>%1 is a Hadoop server, but not a NameNode</source>
@@ -1148,7 +1148,7 @@
     </message>
     <message>
         <source>Enter the host and port of fs.defaultFS in core-site.xml</source>
-        <translation>Geben Sie Host und Port von fs.defaultFS aus core-site.xml an</translation>
+        <translation>Geben Sie Host und Port aus fs.defaultFS in core-site.xml ein</translation>
     </message>
     <message>
         <source>%1 is still starting</source>
@@ -1164,11 +1164,11 @@
     </message>
     <message>
         <source>Check the NameNode&apos;s log</source>
-        <translation>Sehen Sie in das Log des NameNode</translation>
+        <translation>Prüfen Sie das Log des NameNode</translation>
     </message>
     <message>
         <source>A NameNode. Only its superuser can see the version</source>
-        <translation>Ein NameNode; seine Version nennt er nur seinem Superuser</translation>
+        <translation>Ein NameNode. Nur sein Superuser kann die Version sehen</translation>
     </message>
     <message>
         <source>A NameNode of Hadoop %1</source>
@@ -1184,23 +1184,23 @@
     </message>
     <message>
         <source>The NameNode is in state %1 and does not serve files</source>
-        <translation>Es ist ein NameNode im Zustand %1: Er liefert keine Dateien aus</translation>
+        <translation>Der NameNode ist im Zustand %1 und liefert keine Dateien aus</translation>
     </message>
     <message>
         <source>Enter the active NameNode in the plan</source>
-        <translation>Geben Sie im Plan den aktiven NameNode an</translation>
+        <translation>Tragen Sie den aktiven NameNode in den Plan ein</translation>
     </message>
     <message>
         <source>Only the active NameNode provides this</source>
-        <translation>Das weiß nur der aktive NameNode</translation>
+        <translation>Nur der aktive NameNode liefert diese Angabe</translation>
     </message>
     <message>
         <source>The NameNode does not provide this: %1</source>
-        <translation>Der NameNode gibt keine Auskunft: %1</translation>
+        <translation>Der NameNode liefert diese Angabe nicht: %1</translation>
     </message>
     <message>
         <source>The NameNode is in safe mode, which is read-only</source>
-        <translation>Der NameNode ist im Safe Mode: Derzeit kann niemand schreiben</translation>
+        <translation>Der NameNode ist im Safe Mode und damit schreibgeschützt</translation>
     </message>
     <message>
         <source>Safe mode is off</source>
@@ -1208,7 +1208,7 @@
     </message>
     <message>
         <source>Start the nodes after it has left safe mode: hdfs dfsadmin -safemode wait</source>
-        <translation>Starten Sie keinen Knoten, bevor er den Safe Mode verlassen hat: hdfs dfsadmin -safemode wait</translation>
+        <translation>Starten Sie die Knoten, nachdem er den Safe Mode verlassen hat: hdfs dfsadmin -safemode wait</translation>
     </message>
     <message>
         <source>%1 blocks are missing, %2 are corrupt</source>
@@ -1216,7 +1216,7 @@
     </message>
     <message>
         <source>Start the missing DataNodes, then run hdfs fsck /</source>
-        <translation>Starten Sie die ausgefallenen DataNodes und führen Sie dann hdfs fsck / aus</translation>
+        <translation>Starten Sie die fehlenden DataNodes und führen Sie dann hdfs fsck / aus</translation>
     </message>
     <message>
         <source>Only %1 of %2 are free</source>
@@ -1224,15 +1224,15 @@
     </message>
     <message>
         <source>Add space to the DataNodes</source>
-        <translation>Erweitern Sie den Speicher der DataNodes</translation>
+        <translation>Erweitern Sie den Speicherplatz der DataNodes</translation>
     </message>
     <message>
         <source>No DataNode has joined, so HDFS has no space</source>
-        <translation>Kein DataNode ist beigetreten: Es gibt keinen Speicherplatz</translation>
+        <translation>Kein DataNode ist beigetreten, daher hat HDFS keinen Speicherplatz</translation>
     </message>
     <message>
         <source>Start the DataNodes, and check their logs</source>
-        <translation>Starten Sie die DataNodes und sehen Sie in ihre Logs</translation>
+        <translation>Starten Sie die DataNodes und prüfen Sie deren Logs</translation>
     </message>
     <message>
         <source>%1 of %2 are free</source>
@@ -1264,7 +1264,7 @@
     </message>
     <message>
         <source>Check the port. It is in fs.defaultFS of the NameNode&apos;s core-site.xml, usually 8020 or 9000, not the web port</source>
-        <translation>Prüfen Sie den Port: Es ist der von fs.defaultFS in der core-site.xml des NameNode, meist 8020 oder 9000, nicht der seiner Weboberfläche</translation>
+        <translation>Prüfen Sie den Port. Er steht unter fs.defaultFS in der core-site.xml des NameNode und ist meist 8020 oder 9000, nicht der Web-Port</translation>
     </message>
     <message>
         <source>%1 is not a NameNode: %2</source>
@@ -1272,43 +1272,43 @@
     </message>
     <message>
         <source>it is an HBase server</source>
-        <translation>der Dienst spricht HBase</translation>
+        <translation>es ist ein HBase-Server</translation>
     </message>
     <message>
         <source>%1 uses version %2 of Hadoop&apos;s IPC, so it is older than Hadoop 2.1</source>
-        <translation>%1 spricht Version %2 des Hadoop-IPC: Der Dienst ist älter als Hadoop 2.1</translation>
+        <translation>%1 verwendet Version %2 von Hadoop-IPC und ist somit älter als Hadoop 2.1</translation>
     </message>
     <message>
         <source>Check the port. ZooKeeper&apos;s clientPort is usually 2181</source>
-        <translation>Prüfen Sie den Port: ZooKeeper-Clients verbinden sich mit dem clientPort, meist 2181</translation>
+        <translation>Prüfen Sie den Port. Der clientPort von ZooKeeper ist meist 2181</translation>
     </message>
     <message>
         <source>The ZooKeeper server %1 has no quorum, or is still starting</source>
-        <translation>%1 ist ein ZooKeeper-Server, der niemanden bedient: Er hat kein Quorum oder startet noch</translation>
+        <translation>Der ZooKeeper-Server %1 hat kein Quorum oder startet noch</translation>
     </message>
     <message>
         <source>Start the other ZooKeeper servers, and check the server lines in zoo.cfg</source>
-        <translation>Starten Sie die übrigen Mitglieder und prüfen Sie die server-Zeilen in seiner zoo.cfg</translation>
+        <translation>Starten Sie die anderen ZooKeeper-Server und prüfen Sie die server-Zeilen in zoo.cfg</translation>
     </message>
     <message>
         <source>not a response of ZooKeeper</source>
-        <translation>keine ZooKeeper-Antwort</translation>
+        <translation>keine Antwort im ZooKeeper-Protokoll</translation>
     </message>
     <message>
         <source>it does not respond to srvr</source>
-        <translation>der Dienst beantwortet srvr nicht</translation>
+        <translation>er antwortet nicht auf srvr</translation>
     </message>
     <message>
         <source>%1 is not a ZooKeeper server: %2</source>
-        <translation>%1 spricht nicht ZooKeeper: %2</translation>
+        <translation>%1 ist kein ZooKeeper-Server: %2</translation>
     </message>
     <message>
         <source>It is the only server of the quorum</source>
-        <translation>Es ist das einzige Mitglied des Quorums</translation>
+        <translation>Er ist der einzige Server des Quorums</translation>
     </message>
     <message>
         <source>The quorum needs %1 of its %2 servers</source>
-        <translation>Das Quorum besteht, solange %1 seiner %2 Mitglieder laufen</translation>
+        <translation>Das Quorum benötigt %1 seiner %2 Server</translation>
     </message>
     <message>
         <source>A ZooKeeper server</source>
@@ -1320,7 +1320,7 @@
     </message>
     <message>
         <source>Check the log of that server</source>
-        <translation>Sehen Sie in das Log dieses Mitglieds</translation>
+        <translation>Prüfen Sie das Log dieses Servers</translation>
     </message>
     <message>
         <source>No session</source>
@@ -1328,7 +1328,7 @@
     </message>
     <message>
         <source>Opens a session: the quorum is complete</source>
-        <translation>Öffnet eine Sitzung: Das Quorum besteht</translation>
+        <translation>Öffnet eine Sitzung: Das Quorum ist vollständig</translation>
     </message>
     <message>
         <source>Opens a session</source>
@@ -1336,15 +1336,15 @@
     </message>
     <message>
         <source>It does not respond to the command srvr</source>
-        <translation>Der Befehl srvr wird nicht beantwortet</translation>
+        <translation>Er antwortet nicht auf den Befehl srvr</translation>
     </message>
     <message>
         <source>It runs standalone, without the %1 other servers</source>
-        <translation>Der Server läuft allein und weiß nichts von den %1 anderen Mitgliedern</translation>
+        <translation>Er läuft eigenständig, ohne die %1 anderen Server</translation>
     </message>
     <message>
         <source>Add a server line for every server to each zoo.cfg, or enter only this server in the plan</source>
-        <translation>Tragen Sie in die zoo.cfg jedes Mitglieds eine server-Zeile für jedes Mitglied ein, oder geben Sie im Plan nur dieses an</translation>
+        <translation>Fügen Sie jeder zoo.cfg eine server-Zeile für jeden Server hinzu oder tragen Sie nur diesen Server in den Plan ein</translation>
     </message>
     <message>
         <source>ZooKeeper %1, %2</source>
@@ -1368,15 +1368,15 @@
     </message>
     <message>
         <source>ZooKeeper denies access to %1</source>
-        <translation>ZooKeeper erlaubt nicht, %1 zu lesen</translation>
+        <translation>ZooKeeper verweigert den Zugriff auf %1</translation>
     </message>
     <message>
         <source>ZooKeeper cannot read %1: %2</source>
-        <translation>ZooKeeper kann %1 nicht liefern: %2</translation>
+        <translation>ZooKeeper kann %1 nicht lesen: %2</translation>
     </message>
     <message>
         <source>%1 is not a valid ZooKeeper address</source>
-        <translation>%1 ist keine Adresse für ZooKeeper</translation>
+        <translation>%1 ist keine gültige ZooKeeper-Adresse</translation>
     </message>
     <message>
         <source>%1 does not open a session within %2</source>
@@ -1384,15 +1384,15 @@
     </message>
     <message>
         <source>the name server did not respond for %1 within %2</source>
-        <translation>der Resolver hat für %1 nicht innerhalb von %2 geantwortet</translation>
+        <translation>der Nameserver hat für %1 nicht innerhalb von %2 geantwortet</translation>
     </message>
     <message>
         <source>this computer cannot resolve %1</source>
-        <translation>%1 lässt sich auf diesem Rechner nicht auflösen</translation>
+        <translation>dieser Computer kann %1 nicht auflösen</translation>
     </message>
     <message>
         <source>Stopped</source>
-        <translation>Abgebrochen</translation>
+        <translation>Gestoppt</translation>
     </message>
     <message>
         <source>All %1 ports of %2 are free</source>
@@ -1400,7 +1400,7 @@
     </message>
     <message>
         <source>%1 is already running (process %2) and uses %3</source>
-        <translation>%1 läuft bereits (Prozess %2): Belegt sind %3</translation>
+        <translation>%1 läuft bereits (Prozess %2) und belegt %3</translation>
     </message>
     <message>
         <source>Stop it before its files are replaced</source>
@@ -1408,11 +1408,11 @@
     </message>
     <message>
         <source>Another program on this computer uses ports of %1: %2</source>
-        <translation>Etwas auf diesem Rechner belegt Ports von %1: %2</translation>
+        <translation>Ein anderes Programm auf diesem Computer belegt Ports von %1: %2</translation>
     </message>
     <message>
         <source>Find it with “ss -ltnp” and stop it, or use another port or port offset for %1</source>
-        <translation>Ermitteln Sie das Programm mit „ss -ltnp“; stoppen Sie es oder geben Sie %1 einen anderen Port oder Port-Offset</translation>
+        <translation>Ermitteln Sie es mit „ss -ltnp“ und beenden Sie es, oder verwenden Sie für %1 einen anderen Port oder Port-Offset</translation>
     </message>
     <message>
         <source>Free ports</source>
@@ -1424,23 +1424,23 @@
     </message>
     <message>
         <source>Created before that: %1</source>
-        <translation>Davor angelegt: %1</translation>
+        <translation>Zuvor erstellt: %1</translation>
     </message>
     <message>
         <source>The URL parameters require encryption, which the server does not support</source>
-        <translation>Die URL-Optionen verlangen eine Verschlüsselung, die der Server nicht anbietet</translation>
+        <translation>Die URL-Parameter verlangen Verschlüsselung, die der Server nicht unterstützt</translation>
     </message>
     <message>
         <source>The plan has no driver class</source>
-        <translation>Der Plan nennt keine Treiberklasse</translation>
+        <translation>Der Plan enthält keine Treiberklasse</translation>
     </message>
     <message>
         <source>Use com.mysql.jdbc.Driver, or %1 from Connector/J 8 on</source>
-        <translation>Verwenden Sie com.mysql.jdbc.Driver, ab Connector/J 8 %1</translation>
+        <translation>Verwenden Sie com.mysql.jdbc.Driver oder (ab Connector/J 8) %1</translation>
     </message>
     <message>
         <source>%1 does not contain the class %2</source>
-        <translation>%1 hat keine Klasse %2</translation>
+        <translation>%1 enthält die Klasse %2 nicht</translation>
     </message>
     <message>
         <source>%1 is too old for %2</source>
@@ -1452,59 +1452,59 @@
     </message>
     <message>
         <source>Access denied for %1 on %2: wrong user or password</source>
-        <translation>%2 lässt %1 nicht zu: Benutzer oder Passwort falsch</translation>
+        <translation>Zugriff für %1 auf %2 verweigert: Benutzer oder Passwort falsch</translation>
     </message>
     <message>
         <source>Check both, and whether this user can connect from this computer. Response: %3</source>
-        <translation>Prüfen Sie beides und ob sich dieses Konto von diesem Rechner aus anmelden darf. Der Server meldet: %3</translation>
+        <translation>Prüfen Sie beides und ob sich dieser Benutzer von diesem Computer aus verbinden darf. Antwort: %3</translation>
     </message>
     <message>
         <source>%1 cannot sign in to %2 with a password</source>
-        <translation>%1 meldet sich bei %2 nicht mit einem Passwort an</translation>
+        <translation>%1 kann sich bei %2 nicht mit einem Passwort anmelden</translation>
     </message>
     <message>
         <source>This user exists only for local sign-in. Create a user with a password for the cluster</source>
-        <translation>Das Konto verwendet die Anmeldung seines eigenen Rechners. Legen Sie für den Cluster einen Benutzer mit Passwort an</translation>
+        <translation>Dieser Benutzer existiert nur für die lokale Anmeldung. Erstellen Sie für den Cluster einen Benutzer mit Passwort</translation>
     </message>
     <message>
         <source>%2 does not allow connections from this computer</source>
-        <translation>%2 lässt von diesem Rechner aus niemanden zu</translation>
+        <translation>%2 erlaubt keine Verbindungen von diesem Computer</translation>
     </message>
     <message>
         <source>Create the user for the addresses of all nodes and of this computer: CREATE USER &apos;name&apos;@&apos;address&apos;. Response: %3</source>
-        <translation>Legen Sie das Konto für die Adressen aller Knoten an, zum Testen auch für diesen Rechner: CREATE USER &apos;name&apos;@&apos;address&apos;. Der Server meldet: %3</translation>
+        <translation>Erstellen Sie den Benutzer für die Adressen aller Knoten und dieses Computers: CREATE USER &apos;name&apos;@&apos;address&apos;. Antwort: %3</translation>
     </message>
     <message>
         <source>%2 blocks this computer after too many connection errors</source>
-        <translation>%2 sperrt diesen Rechner nach zu vielen abgebrochenen Verbindungen</translation>
+        <translation>%2 sperrt diesen Computer nach zu vielen Verbindungsfehlern</translation>
     </message>
     <message>
         <source>Run FLUSH HOSTS on the server, and increase max_connect_errors</source>
-        <translation>Führen Sie auf dem Server FLUSH HOSTS aus und erhöhen Sie max_connect_errors</translation>
+        <translation>Führen Sie FLUSH HOSTS auf dem Server aus und erhöhen Sie max_connect_errors</translation>
     </message>
     <message>
         <source>%2 has too many connections</source>
-        <translation>%2 nimmt keine weiteren Verbindungen an</translation>
+        <translation>%2 hat zu viele Verbindungen</translation>
     </message>
     <message>
         <source>Increase max_connections, or the limit of the user. Response: %3</source>
-        <translation>Erhöhen Sie max_connections oder das Limit des Benutzers. Der Server meldet: %3</translation>
+        <translation>Erhöhen Sie max_connections oder das Limit des Benutzers. Antwort: %3</translation>
     </message>
     <message>
         <source>%1 does not have the privileges on %2: %3</source>
-        <translation>%1 darf das auf %2 nicht: %3</translation>
+        <translation>%1 hat auf %2 nicht die nötigen Rechte: %3</translation>
     </message>
     <message>
         <source>Ask an administrator to run GRANT ALL PRIVILEGES ON database.* TO the user</source>
-        <translation>Lassen Sie einen Administrator das Recht erteilen: GRANT ALL PRIVILEGES ON database.* TO user</translation>
+        <translation>Bitten Sie einen Administrator, GRANT ALL PRIVILEGES ON database.* TO für den Benutzer auszuführen</translation>
     </message>
     <message>
         <source>The password of %1 has an old format that is no longer supported</source>
-        <translation>%1 hat ein Passwort im alten Format, das nicht mehr akzeptiert wird</translation>
+        <translation>Das Passwort von %1 hat ein altes Format, das nicht mehr unterstützt wird</translation>
     </message>
     <message>
         <source>Set the password again with old_passwords=0</source>
-        <translation>Setzen Sie das Passwort mit old_passwords=0 neu</translation>
+        <translation>Legen Sie das Passwort mit old_passwords=0 neu fest</translation>
     </message>
     <message>
         <source>The password of %1 has expired</source>
@@ -1512,15 +1512,15 @@
     </message>
     <message>
         <source>Set a new password with ALTER USER, without expiry</source>
-        <translation>Setzen Sie mit ALTER USER ein neues, das nicht abläuft</translation>
+        <translation>Legen Sie mit ALTER USER ein neues Passwort ohne Ablaufdatum fest</translation>
     </message>
     <message>
         <source>The user %1 is locked</source>
-        <translation>Das Konto %1 ist gesperrt</translation>
+        <translation>Der Benutzer %1 ist gesperrt</translation>
     </message>
     <message>
         <source>Unlock it with ALTER USER ... ACCOUNT UNLOCK. Response: %3</source>
-        <translation>Entsperren Sie es mit ALTER USER ... ACCOUNT UNLOCK. Der Server meldet: %3</translation>
+        <translation>Entsperren Sie ihn mit ALTER USER ... ACCOUNT UNLOCK. Antwort: %3</translation>
     </message>
     <message>
         <source>%2 accepts only encrypted connections</source>
@@ -1528,47 +1528,47 @@
     </message>
     <message>
         <source>Remove useSSL=false from the JDBC URL</source>
-        <translation>Entfernen Sie useSSL=false aus den URL-Optionen</translation>
+        <translation>Entfernen Sie useSSL=false aus der JDBC-URL</translation>
     </message>
     <message>
         <source>%1 uses a sign-in method that is not available here: %3</source>
-        <translation>%1 meldet sich mit einem Verfahren an, das hier nicht verfügbar ist: %3</translation>
+        <translation>%1 verwendet eine Anmeldemethode, die hier nicht verfügbar ist: %3</translation>
     </message>
     <message>
         <source>%2 requires a sign-in method for %1 that is not secure, or not supported here</source>
-        <translation>%2 verlangt von %1 ein Anmeldeverfahren, das das Passwort offenlegen könnte oder hier nicht bekannt ist</translation>
+        <translation>%2 verlangt für %1 eine Anmeldemethode, die unsicher ist oder hier nicht unterstützt wird</translation>
     </message>
     <message>
         <source>Set the user&apos;s method to mysql_native_password or caching_sha2_password</source>
-        <translation>Stellen Sie das Konto auf mysql_native_password oder caching_sha2_password um</translation>
+        <translation>Setzen Sie die Methode des Benutzers auf mysql_native_password oder caching_sha2_password</translation>
     </message>
     <message>
         <source>The sign-in of %1 was interrupted: %3</source>
-        <translation>Die Anmeldung von %1 wurde abgebrochen: %3</translation>
+        <translation>Die Anmeldung von %1 wurde unterbrochen: %3</translation>
     </message>
     <message>
         <source>caching_sha2_password requires TLS, or an RSA key on the server and allowPublicKeyRetrieval=true in the JDBC URL. Or use mysql_native_password for this user</source>
-        <translation>Mit caching_sha2_password benötigt der Server TLS oder seinen RSA-Schlüssel; Connector/J benötigt dann allowPublicKeyRetrieval=true in den URL-Optionen. Oder stellen Sie das Konto auf mysql_native_password um</translation>
+        <translation>caching_sha2_password erfordert TLS oder einen RSA-Schlüssel auf dem Server und allowPublicKeyRetrieval=true in der JDBC-URL. Oder verwenden Sie mysql_native_password für diesen Benutzer</translation>
     </message>
     <message>
         <source>Cannot establish an encrypted connection to %2: %3</source>
-        <translation>Es kam keine verschlüsselte Verbindung zu %2 zustande: %3</translation>
+        <translation>Es kann keine verschlüsselte Verbindung zu %2 hergestellt werden: %3</translation>
     </message>
     <message>
         <source>Check the server&apos;s certificate and tls_version, or add useSSL=false to the JDBC URL</source>
-        <translation>Prüfen Sie Zertifikat und tls_version des Servers, oder setzen Sie useSSL=false in den URL-Optionen</translation>
+        <translation>Prüfen Sie Zertifikat und tls_version des Servers oder fügen Sie der JDBC-URL useSSL=false hinzu</translation>
     </message>
     <message>
         <source>%2 is currently not connected to its Galera cluster: %3</source>
-        <translation>%2 gehört derzeit nicht zu seinem Galera-Cluster: %3</translation>
+        <translation>%2 ist derzeit nicht mit seinem Galera-Cluster verbunden: %3</translation>
     </message>
     <message>
         <source>Reconnect it, or enter another server of that cluster</source>
-        <translation>Lassen Sie ihn wieder beitreten oder geben Sie einen anderen Knoten dieses Clusters an</translation>
+        <translation>Verbinden Sie ihn wieder oder geben Sie einen anderen Server dieses Clusters ein</translation>
     </message>
     <message>
         <source>%2 is shutting down</source>
-        <translation>%2 wird gerade heruntergefahren</translation>
+        <translation>%2 wird heruntergefahren</translation>
     </message>
     <message>
         <source>Start it, then test again</source>
@@ -1576,11 +1576,11 @@
     </message>
     <message>
         <source>%2 is read-only: %3</source>
-        <translation>%2 nimmt keine Änderungen an: %3</translation>
+        <translation>%2 ist schreibgeschützt: %3</translation>
     </message>
     <message>
         <source>Enter the primary server, not a replica, or turn off read_only</source>
-        <translation>Geben Sie den Primärserver statt einer Replik an, oder schalten Sie read_only aus</translation>
+        <translation>Geben Sie den primären Server ein, kein Replikat, oder deaktivieren Sie read_only</translation>
     </message>
     <message>
         <source>%2 does not accept the name: %3</source>
@@ -1588,15 +1588,15 @@
     </message>
     <message>
         <source>Use at most 64 letters, digits and underscores</source>
-        <translation>Verwenden Sie Buchstaben, Ziffern und Unterstriche, höchstens 64 Zeichen</translation>
+        <translation>Verwenden Sie höchstens 64 Buchstaben, Ziffern und Unterstriche</translation>
     </message>
     <message>
         <source>%2 sends an invalid MySQL response: %3</source>
-        <translation>%2 verletzt das MySQL-Protokoll: %3</translation>
+        <translation>%2 sendet eine ungültige MySQL-Antwort: %3</translation>
     </message>
     <message>
         <source>Check the port, and proxies or firewalls on the way</source>
-        <translation>Prüfen Sie den Port und was zwischen hier und dem Server liegt</translation>
+        <translation>Prüfen Sie den Port sowie Proxys oder Firewalls auf dem Weg</translation>
     </message>
     <message>
         <source>%2 closed the connection</source>
@@ -1604,11 +1604,11 @@
     </message>
     <message>
         <source>Check the error log of the server. Response: %3</source>
-        <translation>Sehen Sie in das Fehlerlog des Servers. Hier meldet er: %3</translation>
+        <translation>Prüfen Sie das Fehlerlog des Servers. Antwort: %3</translation>
     </message>
     <message>
         <source>%1 needs a password on %2</source>
-        <translation>%2 lässt %1 nicht ohne Passwort zu</translation>
+        <translation>%1 benötigt auf %2 ein Passwort</translation>
     </message>
     <message>
         <source>Enter the password</source>
@@ -1616,7 +1616,7 @@
     </message>
     <message>
         <source>Response of %2: %3</source>
-        <translation>%2 meldet: %3</translation>
+        <translation>Antwort von %2: %3</translation>
     </message>
     <message>
         <source>Look up error %1 in the server&apos;s manual</source>
@@ -1660,31 +1660,31 @@
     </message>
     <message>
         <source>Turn on TLS on the server, or add useSSL=false to the JDBC URL</source>
-        <translation>Schalten Sie TLS auf dem Server ein oder setzen Sie useSSL=false in den URL-Optionen</translation>
+        <translation>Aktivieren Sie TLS auf dem Server oder fügen Sie der JDBC-URL useSSL=false hinzu</translation>
     </message>
     <message>
         <source>The connection is not encrypted: the server does not support it</source>
-        <translation>Die URL-Optionen verlangen eine Verschlüsselung, die der Server nicht anbietet: Die Daten werden im Klartext übertragen</translation>
+        <translation>Die Verbindung ist nicht verschlüsselt: Der Server unterstützt dies nicht</translation>
     </message>
     <message>
         <source>The connection is not encrypted</source>
-        <translation>Der Server bietet keine Verschlüsselung an, und es wird keine verlangt</translation>
+        <translation>Die Verbindung ist nicht verschlüsselt</translation>
     </message>
     <message>
         <source>The connection ended before this check</source>
-        <translation>So weit kam die Verbindung nicht</translation>
+        <translation>Die Verbindung wurde vor dieser Prüfung beendet</translation>
     </message>
     <message>
         <source>The URL parameters turn off encryption, which the server supports</source>
-        <translation>Der Server bietet Verschlüsselung an; die URL-Optionen schalten sie aus</translation>
+        <translation>Die URL-Parameter deaktivieren die Verschlüsselung, die der Server unterstützt</translation>
     </message>
     <message>
         <source>Encrypted with %1; the driver also checks the certificate, which this test does not</source>
-        <translation>Mit %1 verschlüsselt; der Treiber prüft auch das Zertifikat, dieser Test nicht</translation>
+        <translation>Mit %1 verschlüsselt; anders als dieser Test prüft der Treiber auch das Zertifikat</translation>
     </message>
     <message>
         <source>Import it into Java&apos;s truststore on each node, or add verifyServerCertificate=false to the JDBC URL</source>
-        <translation>Importieren Sie es auf jedem Knoten in den Truststore von Java, oder fügen Sie den URL-Optionen verifyServerCertificate=false hinzu</translation>
+        <translation>Importieren Sie es auf jedem Knoten in den Truststore von Java oder fügen Sie der JDBC-URL verifyServerCertificate=false hinzu</translation>
     </message>
     <message>
         <source>Encrypted with %1; the certificate is not checked</source>
@@ -1692,23 +1692,23 @@
     </message>
     <message>
         <source>%1 can sign in only over an encrypted connection</source>
-        <translation>%1 darf sich nur über eine verschlüsselte Verbindung anmelden</translation>
+        <translation>%1 kann sich nur über eine verschlüsselte Verbindung anmelden</translation>
     </message>
     <message>
         <source>Requires the sign-in</source>
-        <translation>Benötigt die Anmeldung</translation>
+        <translation>Setzt die Anmeldung voraus</translation>
     </message>
     <message>
         <source>Requires the encryption</source>
-        <translation>Benötigt die Verschlüsselung</translation>
+        <translation>Setzt die Verschlüsselung voraus</translation>
     </message>
     <message>
         <source>Requires the databases</source>
-        <translation>Benötigt die Datenbanken</translation>
+        <translation>Setzt die Datenbanken voraus</translation>
     </message>
     <message>
         <source>Requires the server</source>
-        <translation>Benötigt den Server</translation>
+        <translation>Setzt den Server voraus</translation>
     </message>
     <message>
         <source>%1 and %2</source>
@@ -1716,23 +1716,23 @@
     </message>
     <message>
         <source>The server has %1. Names are case-sensitive. </source>
-        <translation>Der Server hat %1 und unterscheidet Groß- und Kleinschreibung. </translation>
+        <translation>Auf dem Server gibt es %1. Bei Namen wird Groß- und Kleinschreibung unterschieden. </translation>
     </message>
     <message>
         <source>%1 are the same database on this server</source>
-        <translation>%1 sind auf diesem Server ein und dieselbe Datenbank</translation>
+        <translation>%1 sind auf diesem Server dieselbe Datenbank</translation>
     </message>
     <message>
         <source>Names are not case-sensitive there (lower_case_table_names is %1). Use different names</source>
-        <translation>Er unterscheidet Groß- und Kleinschreibung nicht (lower_case_table_names ist %1). Geben Sie ihnen Namen, die sich anders unterscheiden</translation>
+        <translation>Bei Namen wird dort nicht zwischen Groß- und Kleinschreibung unterschieden (lower_case_table_names ist %1). Verwenden Sie unterschiedliche Namen</translation>
     </message>
     <message>
         <source>%1 of %2 databases are missing, or not visible to %3, who cannot create them: %4</source>
-        <translation>%1 von %2 Datenbanken fehlen oder sind für %3 nicht sichtbar, und dieses Konto darf sie nicht anlegen: %4</translation>
+        <translation>%1 von %2 Datenbanken fehlen oder sind für %3 nicht sichtbar, und dieser Benutzer kann sie nicht erstellen: %4</translation>
     </message>
     <message>
         <source>Ask an administrator to run the SQL of das-setup databases, and then: GRANT ALL PRIVILEGES ON %1 TO %2</source>
-        <translation>Lassen Sie einen Administrator das SQL von das-setup databases ausführen und danach: GRANT ALL PRIVILEGES ON %1 TO %2</translation>
+        <translation>Bitten Sie einen Administrator, das SQL (siehe das-setup databases) auszuführen und danach: GRANT ALL PRIVILEGES ON %1 TO %2</translation>
     </message>
     <message>
         <source>%1 of %2 databases are missing: %3</source>
@@ -1740,15 +1740,15 @@
     </message>
     <message>
         <source>%1 can create them: das-setup databases PLAN --create</source>
-        <translation>%1 darf sie anlegen: das-setup databases PLAN --create</translation>
+        <translation>%1 kann sie erstellen: das-setup databases PLAN --create</translation>
     </message>
     <message>
         <source>%1 has all privileges on every database</source>
-        <translation>%1 darf in jeder Datenbank Tabellen anlegen und verwenden</translation>
+        <translation>%1 hat alle Rechte für jede Datenbank</translation>
     </message>
     <message>
         <source>%1 needs the privileges %2 on %3</source>
-        <translation>%1 fehlt %2 für %3</translation>
+        <translation>%1 benötigt die Rechte %2 für %3</translation>
     </message>
     <message>
         <source>For each of them: GRANT ALL PRIVILEGES ON %1 TO %2</source>
@@ -1764,23 +1764,23 @@
     </message>
     <message>
         <source>Increase MAX_USER_CONNECTIONS of the user to %1</source>
-        <translation>Erhöhen Sie MAX_USER_CONNECTIONS des Kontos auf %1</translation>
+        <translation>Erhöhen Sie MAX_USER_CONNECTIONS des Benutzers auf %1</translation>
     </message>
     <message>
         <source>Before it has tables: ALTER DATABASE %1 CHARACTER SET latin1</source>
-        <translation>Bevor sie Tabellen hat: ALTER DATABASE %1 CHARACTER SET latin1</translation>
+        <translation>Bevor sie Tabellen enthält: ALTER DATABASE %1 CHARACTER SET latin1</translation>
     </message>
     <message>
         <source>%1 is %2, but the script of this version expects latin1</source>
-        <translation>%1 ist %2; das Skript dieser Version ist für latin1 gemacht</translation>
+        <translation>%1 verwendet %2, das Skript dieser Version erwartet aber latin1</translation>
     </message>
     <message>
         <source>Use a server with a simple replica, or the same cluster member for all nodes</source>
-        <translation>Verwenden Sie einen Server mit einfacher Replik, oder lassen Sie alle Knoten dasselbe Mitglied verwenden</translation>
+        <translation>Verwenden Sie einen Server mit einem einfachen Replikat oder für alle Knoten dasselbe Clustermitglied</translation>
     </message>
     <message>
         <source>MyISAM is disabled on the server, but the stores use it</source>
-        <translation>Der Server hat MyISAM abgeschaltet, das die Stores verwenden</translation>
+        <translation>MyISAM ist auf dem Server deaktiviert, wird aber von den Speichern verwendet</translation>
     </message>
     <message>
         <source>The server is read-only</source>
@@ -1788,31 +1788,31 @@
     </message>
     <message>
         <source>The server&apos;s clock is %1 ahead of this computer&apos;s</source>
-        <translation>Die Uhr des Servers geht gegenüber diesem Rechner %1 vor</translation>
+        <translation>Die Uhr des Servers geht gegenüber diesem Computer %1 vor</translation>
     </message>
     <message>
         <source>The server&apos;s clock is %1 behind this computer&apos;s</source>
-        <translation>Die Uhr des Servers geht gegenüber diesem Rechner %1 nach</translation>
+        <translation>Die Uhr des Servers geht gegenüber diesem Computer %1 nach</translation>
     </message>
     <message>
         <source>sql_mode contains NO_ZERO_DATE, so dbscripts/mysql.sql and -Dsetup fail with error 1067</source>
-        <translation>sql_mode enthält NO_ZERO_DATE: dbscripts/mysql.sql und damit -Dsetup scheitern mit Fehler 1067</translation>
+        <translation>sql_mode enthält NO_ZERO_DATE, daher schlagen dbscripts/mysql.sql und -Dsetup mit Fehler 1067 fehl</translation>
     </message>
     <message>
         <source>Run %1 yourself before the first start, and do not use -Dsetup</source>
-        <translation>Führen Sie %1 vor dem ersten Start von Hand aus und starten Sie ohne -Dsetup</translation>
+        <translation>Führen Sie %1 vor dem ersten Start selbst aus und verwenden Sie -Dsetup nicht</translation>
     </message>
     <message>
         <source>Run %1 yourself before the first start, after SET SESSION sql_mode=&apos;&apos;. Or remove NO_ZERO_DATE from the server&apos;s sql_mode</source>
-        <translation>Führen Sie %1 vor dem ersten Start von Hand in einer Sitzung mit SET SESSION sql_mode=&apos;&apos; aus, oder entfernen Sie NO_ZERO_DATE aus dem sql_mode des Servers</translation>
+        <translation>Führen Sie %1 vor dem ersten Start selbst aus, nach SET SESSION sql_mode=&apos;&apos;. Oder entfernen Sie NO_ZERO_DATE aus dem sql_mode des Servers</translation>
     </message>
     <message>
         <source>The character sets are correct</source>
-        <translation>Die Zeichensätze passen zu Skripten und Indizes</translation>
+        <translation>Die Zeichensätze sind korrekt</translation>
     </message>
     <message>
         <source>%1 or -Dsetup creates the tables</source>
-        <translation>Die Tabellen stammen aus %1 oder von -Dsetup</translation>
+        <translation>%1 oder -Dsetup erstellt die Tabellen</translation>
     </message>
     <message>
         <source>%1 is not a MySQL server: %2</source>
@@ -1820,15 +1820,15 @@
     </message>
     <message>
         <source>Check the port; MySQL&apos;s is 3306 by default</source>
-        <translation>Prüfen Sie den Port; der Standard für MySQL ist 3306</translation>
+        <translation>Prüfen Sie den Port; der von MySQL ist standardmäßig 3306</translation>
     </message>
     <message>
         <source>%1 is too slow: not finished within %2</source>
-        <translation>%1 antwortet zu langsam: nicht fertig innerhalb von %2</translation>
+        <translation>%1 ist zu langsam: nicht innerhalb von %2 fertig</translation>
     </message>
     <message>
         <source>Check the load of the server, or allow more time for the test</source>
-        <translation>Prüfen Sie die Last des Servers oder geben Sie dem Test mehr Zeit</translation>
+        <translation>Prüfen Sie die Auslastung des Servers oder geben Sie dem Test mehr Zeit</translation>
     </message>
     <message>
         <source>%1 s</source>
@@ -1836,7 +1836,7 @@
     </message>
     <message>
         <source>Not tested</source>
-        <translation>Nicht geprüft</translation>
+        <translation>Nicht getestet</translation>
     </message>
     <message>
         <source>%1 refuses the connection</source>
@@ -1852,11 +1852,11 @@
     </message>
     <message>
         <source>%1 accepts the connection, but does not respond within %2</source>
-        <translation>%1 nimmt die Verbindung an und schweigt dann %2 lang</translation>
+        <translation>%1 nimmt die Verbindung an, antwortet aber nicht innerhalb von %2</translation>
     </message>
     <message>
         <source>%1 closes the connection before the %2 handshake</source>
-        <translation>%1 schließt die Verbindung, bevor der Dienst %2 spricht</translation>
+        <translation>%1 schließt die Verbindung vor dem %2-Handshake</translation>
     </message>
     <message>
         <source>%1: %2</source>
@@ -1864,19 +1864,19 @@
     </message>
     <message>
         <source>Check the port, and whether the server is running and listens on that address</source>
-        <translation>Prüfen Sie den Port und ob der Server läuft und an dieser Adresse lauscht</translation>
+        <translation>Prüfen Sie den Port und ob der Server läuft und auf dieser Adresse lauscht</translation>
     </message>
     <message>
         <source>Check the address %1, the firewall, and whether the host is running</source>
-        <translation>Prüfen Sie die Firewall, ob der Rechner läuft, und die Adresse %1</translation>
+        <translation>Prüfen Sie die Adresse %1, die Firewall und ob der Host läuft</translation>
     </message>
     <message>
         <source>Check the port and the load of the server, or allow more time for the test</source>
-        <translation>Prüfen Sie den Port und die Last des Servers, oder geben Sie dem Test mehr Zeit</translation>
+        <translation>Prüfen Sie den Port und die Auslastung des Servers oder geben Sie dem Test mehr Zeit</translation>
     </message>
     <message>
         <source>Check the port, and whether the server allows connections from this computer</source>
-        <translation>Prüfen Sie den Port und ob der Server diesen Rechner zulässt</translation>
+        <translation>Prüfen Sie den Port und ob der Server Verbindungen von diesem Computer erlaubt</translation>
     </message>
     <message>
         <source>Check host and port</source>
@@ -1884,19 +1884,19 @@
     </message>
     <message>
         <source>it responds with %1</source>
-        <translation>der Dienst spricht %1</translation>
+        <translation>er antwortet mit %1</translation>
     </message>
     <message>
         <source>response: “%1”</source>
-        <translation>die Antwort war „%1“</translation>
+        <translation>Antwort: „%1“</translation>
     </message>
     <message>
         <source>it uses another protocol</source>
-        <translation>es kamen Bytes eines anderen Protokolls</translation>
+        <translation>er verwendet ein anderes Protokoll</translation>
     </message>
     <message>
         <source>this computer does not trust its issuer</source>
-        <translation>es wurde von keiner Stelle ausgestellt, der dieser Rechner vertraut</translation>
+        <translation>dieser Computer vertraut dem Aussteller nicht</translation>
     </message>
     <message>
         <source>it was issued for another host name</source>
@@ -1912,15 +1912,15 @@
     </message>
     <message>
         <source>it cannot be verified</source>
-        <translation>es lässt sich nicht überprüfen</translation>
+        <translation>es kann nicht verifiziert werden</translation>
     </message>
     <message>
         <source>Use http:// for this port, or enter the https port</source>
-        <translation>Verwenden Sie http:// für diesen Port, oder den Port, der https spricht</translation>
+        <translation>Verwenden Sie http:// für diesen Port oder geben Sie den https-Port ein</translation>
     </message>
     <message>
         <source>Use http:// for this port, or enter the port of svnserve, usually 3690</source>
-        <translation>Verwenden Sie http:// für diesen Port, oder den Port von svnserve, in der Regel 3690</translation>
+        <translation>Verwenden Sie http:// für diesen Port oder geben Sie den Port von svnserve ein, meist 3690</translation>
     </message>
     <message>
         <source>Use svn:// for this port</source>
@@ -1928,11 +1928,11 @@
     </message>
     <message>
         <source>Check scheme and port. svnserve usually has port 3690, web servers 80 or 443</source>
-        <translation>Prüfen Sie Schema und Port: svnserve lauscht in der Regel auf 3690, Webserver auf 80 und 443</translation>
+        <translation>Prüfen Sie Schema und Port. svnserve hat meist Port 3690, Webserver 80 oder 443</translation>
     </message>
     <message>
         <source>%1 does not use %2: %3</source>
-        <translation>%1 spricht nicht %2: %3</translation>
+        <translation>%1 verwendet nicht %2: %3</translation>
     </message>
     <message>
         <source>Repository</source>
@@ -1944,7 +1944,7 @@
     </message>
     <message>
         <source>Committing</source>
-        <translation>Commit</translation>
+        <translation>Committen</translation>
     </message>
     <message>
         <source>Certificate</source>
@@ -1952,19 +1952,19 @@
     </message>
     <message>
         <source>Clock</source>
-        <translation>Uhr</translation>
+        <translation>Uhrzeit</translation>
     </message>
     <message>
         <source>The user can commit. The test committed nothing</source>
-        <translation>Der Benutzer darf committen; der Test hat nichts committet</translation>
+        <translation>Der Benutzer kann committen. Der Test hat nichts committet</translation>
     </message>
     <message>
         <source>Not tested: the time was up</source>
-        <translation>Nicht geprüft: keine Zeit mehr</translation>
+        <translation>Nicht getestet: Die Zeit war abgelaufen</translation>
     </message>
     <message>
         <source>Not tested: no Subversion server responded</source>
-        <translation>Nicht geprüft: Kein Subversion-Server hat geantwortet</translation>
+        <translation>Nicht getestet: Kein Subversion-Server hat geantwortet</translation>
     </message>
     <message>
         <source>%1 responds</source>
@@ -1972,31 +1972,31 @@
     </message>
     <message>
         <source>Not tested: the server is not trusted</source>
-        <translation>Nicht geprüft: Einem nicht vertrauenswürdigen Server wird nichts mitgeteilt</translation>
+        <translation>Nicht getestet: Der Server ist nicht vertrauenswürdig</translation>
     </message>
     <message>
         <source>Not tested: not signed in</source>
-        <translation>Nicht geprüft: nicht angemeldet</translation>
+        <translation>Nicht getestet: nicht angemeldet</translation>
     </message>
     <message>
         <source>Not visible</source>
-        <translation>Nicht feststellbar: Der Server zeigt keins</translation>
+        <translation>Nicht sichtbar</translation>
     </message>
     <message>
         <source>Not tested: cannot read</source>
-        <translation>Nicht geprüft: Lesen nicht möglich</translation>
+        <translation>Nicht getestet: Lesen nicht möglich</translation>
     </message>
     <message>
         <source>Not tested: the repository is missing</source>
-        <translation>Nicht geprüft: Es gibt kein Repository</translation>
+        <translation>Nicht getestet: Das Repository fehlt</translation>
     </message>
     <message>
         <source>Committing requires a user</source>
-        <translation>Ohne Anmeldung darf niemand committen</translation>
+        <translation>Das Committen erfordert einen Benutzer</translation>
     </message>
     <message>
         <source>Reading requires a user</source>
-        <translation>Ohne Anmeldung darf niemand lesen</translation>
+        <translation>Das Lesen erfordert einen Benutzer</translation>
     </message>
     <message>
         <source>Enter a user of the repository and the password</source>
@@ -2004,15 +2004,15 @@
     </message>
     <message>
         <source>%1 can sign in, but not commit</source>
-        <translation>%1 kann sich anmelden, darf aber nicht committen</translation>
+        <translation>%1 kann sich anmelden, aber nicht committen</translation>
     </message>
     <message>
         <source>%1 can sign in, but not read</source>
-        <translation>%1 kann sich anmelden, darf aber nicht lesen</translation>
+        <translation>%1 kann sich anmelden, aber nicht lesen</translation>
     </message>
     <message>
         <source>Grant %1 read and write access (rw) to the repository&apos;s folder</source>
-        <translation>Geben Sie %1 Lese- und Schreibzugriff (rw) auf den Ordner des Repositorys</translation>
+        <translation>Gewähren Sie %1 Lese- und Schreibzugriff (rw) auf den Ordner des Repositorys</translation>
     </message>
     <message>
         <source>No repository at %1</source>
@@ -2020,11 +2020,11 @@
     </message>
     <message>
         <source>Check the path of the URL. It starts with the name of the repository</source>
-        <translation>Prüfen Sie den Pfad der URL: Er beginnt mit dem Namen des Repositorys</translation>
+        <translation>Prüfen Sie den Pfad der URL. Er beginnt mit dem Namen des Repositorys</translation>
     </message>
     <message>
         <source>A web server, but without Subversion at this URL: %1</source>
-        <translation>Ein Webserver, aber kein Subversion unter dieser URL: %1</translation>
+        <translation>Ein Webserver, aber ohne Subversion unter dieser URL: %1</translation>
     </message>
     <message>
         <source>Check host, port and path</source>
@@ -2036,7 +2036,7 @@
     </message>
     <message>
         <source>Check the log of the Subversion server</source>
-        <translation>Sehen Sie in das Log des Subversion-Servers</translation>
+        <translation>Prüfen Sie das Log des Subversion-Servers</translation>
     </message>
     <message>
         <source>Access denied for %1: wrong user or password</source>
@@ -2044,11 +2044,11 @@
     </message>
     <message>
         <source>Check user and password. Both are case-sensitive</source>
-        <translation>Prüfen Sie Benutzer und Passwort; bei beiden zählt die Groß- und Kleinschreibung</translation>
+        <translation>Prüfen Sie Benutzer und Passwort. Bei beiden wird Groß- und Kleinschreibung unterschieden</translation>
     </message>
     <message>
         <source>The server redirects to %1</source>
-        <translation>Der Server leitet weiter zu %1</translation>
+        <translation>Der Server leitet auf %1 um</translation>
     </message>
     <message>
         <source>Enter that URL</source>
@@ -2064,11 +2064,11 @@
     </message>
     <message>
         <source>Signed in as %1</source>
-        <translation>Angemeldet als %1</translation>
+        <translation>Als %1 angemeldet</translation>
     </message>
     <message>
         <source>The server does not require a user so far</source>
-        <translation>Der Server fragt bisher nach keinem Benutzer</translation>
+        <translation>Der Server verlangt bisher keinen Benutzer</translation>
     </message>
     <message>
         <source>A repository at revision %1</source>
@@ -2076,7 +2076,7 @@
     </message>
     <message>
         <source>The version of the server is unknown</source>
-        <translation>Der Server nennt seine Version nicht</translation>
+        <translation>Die Version des Servers ist unbekannt</translation>
     </message>
     <message>
         <source>Subversion %1 or later</source>
@@ -2092,11 +2092,7 @@
     </message>
     <message>
         <source>The time of the server is unknown</source>
-        <translation>Der Server nennt seine Uhrzeit nicht</translation>
-    </message>
-    <message>
-        <source>Not tested: the URL is missing</source>
-        <translation>Nicht geprüft: Es gibt keine URL zum Testen</translation>
+        <translation>Die Uhrzeit des Servers ist unbekannt</translation>
     </message>
     <message>
         <source>Subversion</source>
@@ -2104,27 +2100,27 @@
     </message>
     <message>
         <source>svn+ssh is not supported. The servers support http, https and svn</source>
-        <translation>svn+ssh funktioniert nicht: Der Subversion-Client der Server spricht http, https und svn</translation>
+        <translation>svn+ssh wird nicht unterstützt. Die Server unterstützen http, https und svn</translation>
     </message>
     <message>
         <source>Enter an https URL of the repository</source>
-        <translation>Stellen Sie das Repository über https bereit und geben Sie diese URL ein</translation>
+        <translation>Geben Sie eine https-URL des Repositorys ein</translation>
     </message>
     <message>
         <source>file:// is a folder on one host. Each node would have its own</source>
-        <translation>file:// bezeichnet einen Ordner eines Rechners: Jeder Knoten hätte einen eigenen</translation>
+        <translation>file:// ist ein Ordner auf einem einzelnen Host. Jeder Knoten hätte seinen eigenen</translation>
     </message>
     <message>
         <source>Enter an https or svn URL of the repository</source>
-        <translation>Stellen Sie das Repository über https oder svn bereit und geben Sie diese URL ein</translation>
+        <translation>Geben Sie eine https- oder svn-URL des Repositorys ein</translation>
     </message>
     <message>
         <source>The repository URL has no scheme</source>
-        <translation>Die URL des Repositorys hat kein Schema</translation>
+        <translation>Die Repository-URL enthält kein Schema</translation>
     </message>
     <message>
         <source>Subversion does not support %1://</source>
-        <translation>Subversion kennt kein %1://</translation>
+        <translation>Subversion unterstützt %1:// nicht</translation>
     </message>
     <message>
         <source>Enter a URL that starts with http://, https:// or svn://</source>
@@ -2132,7 +2128,7 @@
     </message>
     <message>
         <source>The URL is not valid</source>
-        <translation>Das ist keine URL</translation>
+        <translation>Die URL ist ungültig</translation>
     </message>
     <message>
         <source>Enter the URL of your repository</source>
@@ -2140,23 +2136,23 @@
     </message>
     <message>
         <source>The repository URL has no host</source>
-        <translation>Die URL des Repositorys nennt keinen Host</translation>
+        <translation>Die Repository-URL enthält keinen Host</translation>
     </message>
     <message>
         <source>This is the example URL of the product pack</source>
-        <translation>Das ist die URL aus der carbon.xml des Produkt-Packs, die nirgendwohin führt</translation>
+        <translation>Dies ist die Beispiel-URL des Produktpakets</translation>
     </message>
     <message>
         <source>The repository URL has the port 0</source>
-        <translation>Die URL des Repositorys hat den Port 0</translation>
+        <translation>Die Repository-URL enthält den Port 0</translation>
     </message>
     <message>
         <source>The repository URL contains a user</source>
-        <translation>Die URL des Repositorys enthält einen Benutzer</translation>
+        <translation>Die Repository-URL enthält einen Benutzer</translation>
     </message>
     <message>
         <source>Remove it. User and password have their own fields</source>
-        <translation>Entfernen Sie ihn: Für Benutzer und Passwort gibt es eigene Felder</translation>
+        <translation>Entfernen Sie ihn. Für Benutzer und Passwort gibt es eigene Felder</translation>
     </message>
     <message>
         <source>Cluster membership (Hazelcast)</source>
@@ -2164,11 +2160,11 @@
     </message>
     <message>
         <source>is not a regular file</source>
-        <translation>ist keine Datei, sondern ein Ordner, eine Pipe oder ein Gerät</translation>
+        <translation>ist keine reguläre Datei</translation>
     </message>
     <message>
         <source>cannot be replaced</source>
-        <translation>kann nicht an ihren Platz gebracht werden</translation>
+        <translation>kann nicht ersetzt werden</translation>
     </message>
     <message>
         <source>fully distributed</source>
@@ -2181,38 +2177,6 @@
     <message>
         <source>custom</source>
         <translation>benutzerdefiniert</translation>
-    </message>
-    <message>
-        <source>1 node</source>
-        <translation>1 Knoten</translation>
-    </message>
-    <message>
-        <source>%1 nodes</source>
-        <translation>%1 Knoten</translation>
-    </message>
-    <message>
-        <source>1 error</source>
-        <translation>1 Fehler</translation>
-    </message>
-    <message>
-        <source>%1 errors</source>
-        <translation>%1 Fehler</translation>
-    </message>
-    <message>
-        <source>1 warning</source>
-        <translation>1 Warnung</translation>
-    </message>
-    <message>
-        <source>%1 warnings</source>
-        <translation>%1 Warnungen</translation>
-    </message>
-    <message>
-        <source>1 hint</source>
-        <translation>1 Hinweis</translation>
-    </message>
-    <message>
-        <source>%1 hints</source>
-        <translation>%1 Hinweise</translation>
     </message>
     <message>
         <source>Receiver</source>
@@ -2256,7 +2220,7 @@
     </message>
     <message>
         <source>Binary</source>
-        <translation>Binary</translation>
+        <translation>Binär</translation>
     </message>
     <message>
         <source>HA sync</source>
@@ -2264,19 +2228,11 @@
     </message>
     <message>
         <source>management</source>
-        <translation>Verwaltung</translation>
+        <translation>Management</translation>
     </message>
     <message>
         <source>Spark web UI</source>
         <translation>Spark-Web-UI</translation>
-    </message>
-    <message>
-        <source>1 database</source>
-        <translation>1 Datenbank</translation>
-    </message>
-    <message>
-        <source>%1 databases</source>
-        <translation>%1 Datenbanken</translation>
     </message>
     <message>
         <source>warning</source>
@@ -2292,7 +2248,7 @@
     </message>
     <message>
         <source>Switch to Custom</source>
-        <translation>Verwenden Sie das Muster custom</translation>
+        <translation>Zu „Benutzerdefiniert“ wechseln</translation>
     </message>
     <message>
         <source>&quot;%1&quot; is not supported</source>
@@ -2304,19 +2260,19 @@
     </message>
     <message>
         <source>%1 does not support the pattern %2</source>
-        <translation>%1 gibt es nicht als %2</translation>
+        <translation>%1 unterstützt das Muster „%2“ nicht</translation>
     </message>
     <message>
         <source>Its guides describe other patterns.</source>
-        <translation>Die Anleitungen dazu beschreiben andere Muster.</translation>
+        <translation>Seine Anleitungen beschreiben andere Muster.</translation>
     </message>
     <message>
         <source>Switch to %1</source>
-        <translation>Verwenden Sie das Muster %1</translation>
+        <translation>Zu „%1“ wechseln</translation>
     </message>
     <message>
         <source>The product pack is missing</source>
-        <translation>Das Produkt-Pack fehlt</translation>
+        <translation>Das Produktpaket fehlt</translation>
     </message>
     <message>
         <source>Bundles are created from it.</source>
@@ -2324,7 +2280,7 @@
     </message>
     <message>
         <source>Choose the zip or folder of the product pack</source>
-        <translation>Geben Sie den Ordner oder die ZIP-Datei des Packs an</translation>
+        <translation>Wählen Sie die ZIP-Datei oder den Ordner des Produktpakets</translation>
     </message>
     <message>
         <source>The cluster has no nodes</source>
@@ -2332,55 +2288,55 @@
     </message>
     <message>
         <source>Add the nodes of the cluster</source>
-        <translation>Fügen Sie seine Knoten hinzu</translation>
+        <translation>Fügen Sie die Knoten des Clusters hinzu</translation>
     </message>
     <message>
         <source>%1 is the only well-known member</source>
-        <translation>%1 ist das einzige Well-known-Member</translation>
+        <translation>%1 ist das einzige WKA-Mitglied</translation>
     </message>
     <message>
         <source>If it is down, no node can join.</source>
-        <translation>Solange es ausgefallen ist, kann kein Knoten beitreten.</translation>
+        <translation>Fällt es aus, kann kein Knoten beitreten.</translation>
     </message>
     <message>
         <source>Add a second node</source>
-        <translation>Fügen Sie einen zweiten Knoten hinzu</translation>
+        <translation>Zweiten Knoten hinzufügen</translation>
     </message>
     <message>
         <source>If all of them are down, no node can join.</source>
-        <translation>Solange keiner davon läuft, kann kein Knoten beitreten.</translation>
+        <translation>Fallen sie alle aus, kann kein Knoten beitreten.</translation>
     </message>
     <message>
         <source>Let each node list all others</source>
-        <translation>Lassen Sie jeden Knoten alle anderen aufführen</translation>
+        <translation>Auf jedem Knoten alle anderen aufführen</translation>
     </message>
     <message>
         <source>In %1, Spark cannot read encrypted passwords.</source>
-        <translation>Die Spark-Executors von %1 lesen diese Datei ohne Secure Vault.</translation>
+        <translation>In %1 kann Spark keine verschlüsselten Passwörter lesen.</translation>
     </message>
     <message>
         <source>Allow only the server&apos;s user to read that file</source>
-        <translation>Erlauben Sie nur dem Konto des Servers, diese Datei zu lesen</translation>
+        <translation>Erlauben Sie nur dem Benutzer des Servers, diese Datei zu lesen</translation>
     </message>
     <message>
         <source>Each of %1 nodes has all others as well-known members</source>
-        <translation>Jeder der %1 Knoten führt alle anderen auf</translation>
+        <translation>Jeder der %1 Knoten hat alle anderen als WKA-Mitglieder</translation>
     </message>
     <message>
         <source>Each new node changes a file on all others. Receivers start first, so they can be the only well-known members.</source>
-        <translation>Jeder neue Knoten ändert auf allen eine Datei. Die Receiver, die zuerst starten, können die einzigen Well-known-Member sein: Die anderen werden über sie bekannt, solange beim Start eines Knotens ein Receiver läuft.</translation>
+        <translation>Jeder neue Knoten ändert eine Datei auf allen anderen. Receiver starten zuerst und genügen daher als WKA-Mitglieder.</translation>
     </message>
     <message>
         <source>List only the receivers</source>
-        <translation>Führen Sie nur die Receiver auf</translation>
+        <translation>Nur die Receiver aufführen</translation>
     </message>
     <message>
         <source>The cluster needs every role at least once.</source>
-        <translation>Der Cluster braucht jede Rolle mindestens einmal.</translation>
+        <translation>Der Cluster benötigt jede Rolle mindestens einmal.</translation>
     </message>
     <message>
         <source>Give a node the role %1</source>
-        <translation>Geben Sie einem Knoten die Rolle %1</translation>
+        <translation>Weisen Sie einem Knoten die Rolle %1 zu</translation>
     </message>
     <message>
         <source>%1 has no role</source>
@@ -2388,11 +2344,11 @@
     </message>
     <message>
         <source>It would do nothing.</source>
-        <translation>Der Knoten würde starten und nichts tun.</translation>
+        <translation>Er würde nichts tun.</translation>
     </message>
     <message>
         <source>Choose a role</source>
-        <translation>Wählen Sie seine Aufgaben</translation>
+        <translation>Wählen Sie eine Rolle</translation>
     </message>
     <message>
         <source>%1 has several roles</source>
@@ -2400,11 +2356,11 @@
     </message>
     <message>
         <source>In a fully distributed cluster, each node has one role.</source>
-        <translation>Vollständig verteilt bedeutet eine Rolle je Knoten.</translation>
+        <translation>In einem vollständig verteilten Cluster hat jeder Knoten genau eine Rolle.</translation>
     </message>
     <message>
         <source>If it fails, no other node takes over.</source>
-        <translation>Solange er ausgefallen ist, übernimmt niemand seine Arbeit.</translation>
+        <translation>Fällt er aus, übernimmt kein anderer Knoten.</translation>
     </message>
     <message>
         <source>Only one receiver node</source>
@@ -2412,23 +2368,23 @@
     </message>
     <message>
         <source>If it fails, events are lost.</source>
-        <translation>Fällt er aus, gehen Events verloren.</translation>
+        <translation>Fällt er aus, gehen Ereignisse verloren.</translation>
     </message>
     <message>
         <source>Add a second receiver node</source>
-        <translation>Fügen Sie einen zweiten Receiver hinzu</translation>
+        <translation>Zweiten Receiver-Knoten hinzufügen</translation>
     </message>
     <message>
         <source>HA mode supports two receivers; this plan has %1</source>
-        <translation>%1 Receiver; der HA-Modus kennt zwei</translation>
+        <translation>Der HA-Modus unterstützt zwei Receiver; dieser Plan hat %1</translation>
     </message>
     <message>
         <source>%1 and %2 process events in HA mode. The other receivers publish each event again.</source>
-        <translation>%1 und %2 betreiben den Event Processor im HA-Modus. Auf den anderen bleibt er im Einzelmodus, sodass Echtzeitpläne dort jedes Event erneut veröffentlichen.</translation>
+        <translation>%1 und %2 verarbeiten Ereignisse im HA-Modus. Die anderen Receiver veröffentlichen jedes Ereignis ein weiteres Mal.</translation>
     </message>
     <message>
         <source>Use two receivers, or do not deploy real-time plans</source>
-        <translation>Behalten Sie zwei Receiver, oder stellen Sie keine Echtzeitpläne bereit</translation>
+        <translation>Verwenden Sie zwei Receiver oder stellen Sie keine Echtzeit-Ausführungspläne bereit</translation>
     </message>
     <message>
         <source>%1 indexers for %2 shards</source>
@@ -2436,15 +2392,15 @@
     </message>
     <message>
         <source>Indexers without a shard are idle. The number of shards cannot change after the first start.</source>
-        <translation>Ein Indexer ohne Shard hat nichts zu tun. Die Anzahl der Shards lässt sich nach dem ersten Start nicht mehr ändern.</translation>
+        <translation>Indexer ohne Shard bleiben untätig. Die Anzahl der Shards lässt sich nach dem ersten Start nicht mehr ändern.</translation>
     </message>
     <message>
         <source>Use %1 indexers, or increase shardCount in analytics-config.xml of the product pack</source>
-        <translation>Behalten Sie %1 Indexer, oder erhöhen Sie shardCount in analytics-config.xml des Produkt-Packs</translation>
+        <translation>Verwenden Sie %1 Indexer oder erhöhen Sie shardCount in analytics-config.xml des Produktpakets</translation>
     </message>
     <message>
         <source>Minimum high availability needs exactly two nodes; this plan has %1</source>
-        <translation>Minimale Hochverfügbarkeit hat zwei Knoten, dieser Plan %1</translation>
+        <translation>Minimale Hochverfügbarkeit erfordert genau zwei Knoten; dieser Plan hat %1</translation>
     </message>
     <message>
         <source>%1 does not have all four roles</source>
@@ -2452,91 +2408,91 @@
     </message>
     <message>
         <source>In minimum high availability, each node has all roles.</source>
-        <translation>Bei minimaler Hochverfügbarkeit übernimmt jeder Knoten alles.</translation>
+        <translation>Bei minimaler Hochverfügbarkeit hat jeder Knoten alle Rollen.</translation>
     </message>
     <message>
         <source>Give it all four roles</source>
-        <translation>Geben Sie dem Knoten alle vier Rollen</translation>
+        <translation>Alle vier Rollen zuweisen</translation>
     </message>
     <message>
         <source>Two nodes risk a split brain</source>
-        <translation>Bei zwei Knoten droht Split-Brain</translation>
+        <translation>Bei zwei Knoten droht ein Split-Brain</translation>
     </message>
     <message>
         <source>If the network between them fails, both become active and publish each event twice.</source>
-        <translation>Fällt das Netz zwischen ihnen aus, werden beide aktiv und veröffentlichen jedes Event doppelt.</translation>
+        <translation>Fällt das Netzwerk zwischen ihnen aus, werden beide aktiv und veröffentlichen jedes Ereignis doppelt.</translation>
     </message>
     <message>
         <source>Restart one of them after a network failure</source>
-        <translation>Starten Sie nach einem Netzausfall einen der beiden neu</translation>
+        <translation>Starten Sie nach einem Netzwerkausfall einen der beiden neu</translation>
     </message>
     <message>
         <source>%1 uses the ports of the integrator</source>
-        <translation>%1 hat die Ports des Integrators</translation>
+        <translation>%1 verwendet die Ports des Integrators</translation>
     </message>
     <message>
         <source>The product pack has port offset %1, so that both servers can run on one host.</source>
-        <translation>Das Pack hat den Offset %1, damit seine beiden Server auf einem Rechner laufen können.</translation>
+        <translation>Das Produktpaket hat den Port-Offset %1, damit beide Server auf einem Host laufen können.</translation>
     </message>
     <message>
         <source>Use port offset %1</source>
-        <translation>Verwenden Sie den Offset %1</translation>
+        <translation>Port-Offset %1 verwenden</translation>
     </message>
     <message>
         <source>The cluster domain is missing</source>
-        <translation>Der Cluster hat keine Domain</translation>
+        <translation>Die Cluster-Domäne fehlt</translation>
     </message>
     <message>
         <source>Nodes with the same domain form a cluster.</source>
-        <translation>Die Knoten finden einander über deren Namen.</translation>
+        <translation>Knoten mit derselben Domäne bilden einen Cluster.</translation>
     </message>
     <message>
         <source>Use wso2.das.domain</source>
-        <translation>Verwenden Sie wso2.das.domain</translation>
+        <translation>wso2.das.domain verwenden</translation>
     </message>
     <message>
         <source>The domain &quot;%1&quot; contains spaces</source>
-        <translation>Die Domain „%1“ enthält Leerzeichen</translation>
+        <translation>Die Domäne „%1“ enthält Leerzeichen</translation>
     </message>
     <message>
         <source>It must be identical on every node.</source>
-        <translation>Sie ist ein Gruppenname und muss auf jedem Knoten genau gleich sein, auch bei den Leerzeichen.</translation>
+        <translation>Sie muss auf jedem Knoten identisch sein.</translation>
     </message>
     <message>
         <source>Remove the spaces</source>
-        <translation>Entfernen Sie die Leerzeichen</translation>
+        <translation>Leerzeichen entfernen</translation>
     </message>
     <message>
         <source>The name of the database &quot;%1&quot; is missing</source>
-        <translation>Die Datenbank „%1“ hat keinen Namen</translation>
+        <translation>Der Name der Datenbank „%1“ fehlt</translation>
     </message>
     <message>
         <source>The database of the event store is missing</source>
-        <translation>Der Event Store hat keine Datenbank</translation>
+        <translation>Die Datenbank des Ereignisspeichers fehlt</translation>
     </message>
     <message>
         <source>By default, it is a file on each node that other nodes cannot read.</source>
-        <translation>Die des Produkt-Packs ist eine Datei auf jedem Knoten, die die anderen nicht sehen.</translation>
+        <translation>Standardmäßig ist sie eine Datei auf jedem Knoten, die andere Knoten nicht lesen können.</translation>
     </message>
     <message>
         <source>&quot;%1&quot; is not a valid database name</source>
-        <translation>„%1“ ist kein Datenbankname</translation>
+        <translation>„%1“ ist kein gültiger Datenbankname</translation>
     </message>
     <message>
         <source>Use at most 64 letters, digits, underscores, hyphens and $.</source>
-        <translation>Buchstaben, Ziffern, Unterstrich, Bindestrich und $, höchstens 64 Zeichen, brauchen keine Anführungszeichen.</translation>
+        <translation>Verwenden Sie höchstens 64 Buchstaben, Ziffern, Unterstriche, Bindestriche und $.</translation>
     </message>
     <message>
         <source>%1 and %2 use the same database, %3</source>
-        <translation>%1 und %2 sind dieselbe Datenbank, %3</translation>
+        <translation>%1 und %2 verwenden dieselbe Datenbank, %3</translation>
     </message>
     <message>
         <source>You cannot back up or move them separately.</source>
-        <translation>Das funktioniert, aber sie lassen sich nicht mehr einzeln sichern, verschieben oder leeren.</translation>
+        <translation>Sie können sie nicht getrennt sichern oder verschieben.</translation>
     </message>
     <message>
         <source>Enter the host name or address of the database server</source>
-        <translation>Geben Sie seine Adresse oder seinen Hostnamen ein</translation>
+        <translation>Geben Sie den Hostnamen oder die Adresse des Datenbankservers ein</translation>
     </message>
     <message>
         <source>Enter only the host</source>
@@ -2544,75 +2500,75 @@
     </message>
     <message>
         <source>&quot;%1&quot; is not a valid host</source>
-        <translation>„%1“ ist kein Host</translation>
+        <translation>„%1“ ist kein gültiger Host</translation>
     </message>
     <message>
         <source>Enter a host name or an IP address, without a port.</source>
-        <translation>Geben Sie einen Hostnamen oder eine IP-Adresse ein, ohne Port.</translation>
+        <translation>Geben Sie einen Hostnamen oder eine IP-Adresse ohne Port ein.</translation>
     </message>
     <message>
         <source>%1 is a different host on each node</source>
-        <translation>%1 ist auf jedem Knoten ein anderer Rechner</translation>
+        <translation>%1 ist auf jedem Knoten ein anderer Host</translation>
     </message>
     <message>
         <source>Enter the server&apos;s address, as seen from the nodes</source>
-        <translation>Geben Sie die Adresse des Servers ein, wie die Knoten sie sehen</translation>
+        <translation>Geben Sie die Adresse des Servers aus Sicht der Knoten ein</translation>
     </message>
     <message>
         <source>%1 is not a valid port</source>
-        <translation>%1 ist kein Port</translation>
+        <translation>%1 ist kein gültiger Port</translation>
     </message>
     <message>
         <source>Enter a port from 1 to 65535.</source>
-        <translation>Ports reichen von 1 bis 65535.</translation>
+        <translation>Geben Sie einen Port von 1 bis 65535 ein.</translation>
     </message>
     <message>
         <source>All datasources sign in as this user.</source>
-        <translation>Jede Datenquelle meldet sich damit an.</translation>
+        <translation>Alle Datenquellen melden sich als dieser Benutzer an.</translation>
     </message>
     <message>
         <source>The URL parameters contain a password</source>
-        <translation>Die URL-Optionen enthalten ein Passwort</translation>
+        <translation>Die URL-Parameter enthalten ein Passwort</translation>
     </message>
     <message>
         <source>It would be visible in the plan and in logs.</source>
-        <translation>Es stünde im Plan, in jedem Diff und in den Logs der Server.</translation>
+        <translation>Es wäre im Plan und in Logs sichtbar.</translation>
     </message>
     <message>
         <source>Remove it</source>
-        <translation>Entfernen Sie es</translation>
+        <translation>Entfernen</translation>
     </message>
     <message>
         <source>The URL parameters start with &quot;%1&quot;</source>
-        <translation>Die URL-Optionen beginnen mit „%1“</translation>
+        <translation>Die URL-Parameter beginnen mit „%1“</translation>
     </message>
     <message>
         <source>DAS Setup adds the &quot;?&quot; itself.</source>
-        <translation>Das „?“ der URL wird automatisch hinzugefügt.</translation>
+        <translation>DAS Setup fügt das „?“ selbst hinzu.</translation>
     </message>
     <message>
         <source>The URL parameters contain &quot;&amp;amp;&quot;</source>
-        <translation>Die URL-Optionen enthalten „&amp;amp;“</translation>
+        <translation>Die URL-Parameter enthalten „&amp;amp;“</translation>
     </message>
     <message>
         <source>DAS Setup escapes values itself.</source>
-        <translation>Werte werden beim Schreiben maskiert; dieser würde doppelt maskiert.</translation>
+        <translation>DAS Setup maskiert Werte selbst.</translation>
     </message>
     <message>
         <source>Use a plain &amp;</source>
-        <translation>Verwenden Sie ein einfaches &amp;</translation>
+        <translation>Einfaches &amp; verwenden</translation>
     </message>
     <message>
         <source>&quot;%1&quot; is not a URL parameter</source>
-        <translation>„%1“ ist keine URL-Option</translation>
+        <translation>„%1“ ist kein URL-Parameter</translation>
     </message>
     <message>
         <source>Write parameters as key=value, separated by &amp;.</source>
-        <translation>Optionen haben die Form key=value, verbunden durch &amp;.</translation>
+        <translation>Schreiben Sie Parameter als Schlüssel=Wert, getrennt durch &amp;.</translation>
     </message>
     <message>
         <source>Correct or remove it</source>
-        <translation>Korrigieren oder entfernen Sie sie</translation>
+        <translation>Korrigieren oder entfernen Sie den Eintrag</translation>
     </message>
     <message>
         <source>%1 is not a class of Connector/J</source>
@@ -2620,15 +2576,15 @@
     </message>
     <message>
         <source>Use %1, or %2 from Connector/J 8 on.</source>
-        <translation>Sie heißt %1, ab Connector/J 8 %2.</translation>
+        <translation>Verwenden Sie %1 oder (ab Connector/J 8) %2.</translation>
     </message>
     <message>
         <source>Use %1. The old name still works, but logs a warning.</source>
-        <translation>Sie heißt %1. Der alte Name funktioniert noch und schreibt eine Warnung ins Log.</translation>
+        <translation>Verwenden Sie %1. Der alte Name funktioniert noch, erzeugt aber eine Warnung im Log.</translation>
     </message>
     <message>
         <source>No datasource could connect.</source>
-        <translation>Keine Datenquelle ließe sich öffnen.</translation>
+        <translation>Keine Datenquelle könnte sich verbinden.</translation>
     </message>
     <message>
         <source>&quot;%1&quot; is not a jar file</source>
@@ -2640,15 +2596,15 @@
     </message>
     <message>
         <source>Choose the jar file itself</source>
-        <translation>Geben Sie die JAR-Datei selbst an</translation>
+        <translation>Wählen Sie die JAR-Datei selbst</translation>
     </message>
     <message>
         <source>The name of %1 is missing</source>
-        <translation>%1 hat keine ID</translation>
+        <translation>Der Name von %1 fehlt</translation>
     </message>
     <message>
         <source>&quot;%1&quot; is not a valid node name</source>
-        <translation>„%1“ eignet sich nicht als ID</translation>
+        <translation>„%1“ ist kein gültiger Knotenname</translation>
     </message>
     <message>
         <source>Use at most 64 letters, digits, dots, underscores and hyphens. Start with a letter or digit.</source>
@@ -2656,11 +2612,11 @@
     </message>
     <message>
         <source>Rename it to %1</source>
-        <translation>Nennen Sie ihn %1</translation>
+        <translation>In %1 umbenennen</translation>
     </message>
     <message>
         <source>Two nodes have the name %1</source>
-        <translation>Zwei Knoten heißen %1</translation>
+        <translation>Zwei Knoten haben den Namen %1</translation>
     </message>
     <message>
         <source>Their bundles would have the same name.</source>
@@ -2668,15 +2624,15 @@
     </message>
     <message>
         <source>Rename the second one to %1</source>
-        <translation>Nennen Sie den zweiten %1</translation>
+        <translation>Den zweiten in %1 umbenennen</translation>
     </message>
     <message>
         <source>The address of %1 is missing</source>
-        <translation>%1 hat keine Adresse</translation>
+        <translation>Die Adresse von %1 fehlt</translation>
     </message>
     <message>
         <source>The other nodes connect to this address.</source>
-        <translation>Hazelcast nennt sie den anderen Knoten als Weg zu diesem.</translation>
+        <translation>Die anderen Knoten verbinden sich mit dieser Adresse.</translation>
     </message>
     <message>
         <source>Enter the IPv4 address of the node</source>
@@ -2688,11 +2644,11 @@
     </message>
     <message>
         <source>Other nodes cannot reach it there.</source>
-        <translation>Jeder andere Knoten, der diese Adresse erhält, spricht sich selbst an.</translation>
+        <translation>Andere Knoten können ihn dort nicht erreichen.</translation>
     </message>
     <message>
         <source>Enter an address that the other nodes can reach</source>
-        <translation>Geben Sie die Adresse ein, unter der ihn die anderen Knoten erreichen</translation>
+        <translation>Geben Sie eine Adresse ein, die die anderen Knoten erreichen können</translation>
     </message>
     <message>
         <source>%1 is not the address of a single node</source>
@@ -2700,7 +2656,7 @@
     </message>
     <message>
         <source>Other nodes cannot connect to it.</source>
-        <translation>Sie wird den anderen Knoten so mitgeteilt und führt nirgendwohin.</translation>
+        <translation>Andere Knoten können sich nicht damit verbinden.</translation>
     </message>
     <message>
         <source>Enter the node&apos;s own address</source>
@@ -2712,35 +2668,35 @@
     </message>
     <message>
         <source>The host name of %1 is missing</source>
-        <translation>%1 hat keinen Hostnamen</translation>
+        <translation>Der Hostname von %1 fehlt</translation>
     </message>
     <message>
         <source>Users and clients reach the node by this name.</source>
-        <translation>carbon.xml verlangt den Namen, unter dem Benutzer und Clients den Knoten erreichen.</translation>
+        <translation>Benutzer und Clients erreichen den Knoten unter diesem Namen.</translation>
     </message>
     <message>
         <source>Use its address</source>
-        <translation>Verwenden Sie seine Adresse</translation>
+        <translation>Seine Adresse verwenden</translation>
     </message>
     <message>
         <source>The management host name of %1 is missing</source>
-        <translation>%1 hat keinen Management-Hostnamen</translation>
+        <translation>Der Management-Hostname von %1 fehlt</translation>
     </message>
     <message>
         <source>It is the host name of the management console.</source>
-        <translation>Es ist der Name seiner Management Console.</translation>
+        <translation>Es ist der Hostname der Managementkonsole.</translation>
     </message>
     <message>
         <source>Use its host name</source>
-        <translation>Verwenden Sie seinen Hostnamen</translation>
+        <translation>Seinen Hostnamen verwenden</translation>
     </message>
     <message>
         <source>&quot;%1&quot; is not a valid host name</source>
-        <translation>„%1“ ist kein Hostname</translation>
+        <translation>„%1“ ist kein gültiger Hostname</translation>
     </message>
     <message>
         <source>Use only letters, digits, hyphens and dots.</source>
-        <translation>Ein Hostname besteht aus Buchstaben, Ziffern, Bindestrichen und Punkten; ohne Schema, Port und Unterstrich.</translation>
+        <translation>Verwenden Sie nur Buchstaben, Ziffern, Bindestriche und Punkte.</translation>
     </message>
     <message>
         <source>Enter a host name</source>
@@ -2748,111 +2704,111 @@
     </message>
     <message>
         <source>%1 and %2 have the same host name, %3</source>
-        <translation>%1 und %2 haben den Hostnamen %3</translation>
+        <translation>%1 und %2 haben denselben Hostnamen, %3</translation>
     </message>
     <message>
         <source>The installation folder of %1 is missing</source>
-        <translation>%1 hat kein Installationsverzeichnis</translation>
+        <translation>Der Installationsordner von %1 fehlt</translation>
     </message>
     <message>
         <source>Enter the folder that contains its product pack</source>
-        <translation>Geben Sie den Ordner seines Packs ein</translation>
+        <translation>Geben Sie den Ordner ein, der sein Produktpaket enthält</translation>
     </message>
     <message>
         <source>The installation folder &quot;%1&quot; is not a full path</source>
-        <translation>Das Installationsverzeichnis „%1“ ist kein absoluter Pfad</translation>
+        <translation>Der Installationsordner „%1“ ist kein vollständiger Pfad</translation>
     </message>
     <message>
         <source>Scripts and the symbolic link need the full path.</source>
-        <translation>Skripte und der symbolische Link brauchen den ganzen Pfad.</translation>
+        <translation>Skripte und der symbolische Link benötigen den vollständigen Pfad.</translation>
     </message>
     <message>
         <source>%1 and %2 have the same installation folder on %3</source>
-        <translation>%1 und %2 haben auf %3 dasselbe Installationsverzeichnis</translation>
+        <translation>%1 und %2 haben auf %3 denselben Installationsordner</translation>
     </message>
     <message>
         <source>Each node needs its own installation folder.</source>
-        <translation>Jeder Knoten braucht ein eigenes Pack.</translation>
+        <translation>Jeder Knoten benötigt einen eigenen Installationsordner.</translation>
     </message>
     <message>
         <source>Enter a different folder for each node</source>
-        <translation>Geben Sie jedem Knoten einen eigenen Ordner</translation>
+        <translation>Geben Sie für jeden Knoten einen anderen Ordner ein</translation>
     </message>
     <message>
         <source>The database of %1 is missing</source>
-        <translation>%1 hat keine Datenbank</translation>
+        <translation>Die Datenbank von %1 fehlt</translation>
     </message>
     <message>
         <source>Each node needs its own database for the local registry.</source>
-        <translation>Seine lokale Registry, WSO2_CARBON_DB, braucht eine eigene.</translation>
+        <translation>Jeder Knoten benötigt eine eigene Datenbank für die lokale Registry.</translation>
     </message>
     <message>
         <source>%1 and %2 share the database %3</source>
-        <translation>%1 und %2 nutzen gemeinsam die Datenbank %3</translation>
+        <translation>%1 und %2 teilen sich die Datenbank %3</translation>
     </message>
     <message>
         <source>%1 uses the shared database %2 for its local registry</source>
-        <translation>%1 verwendet die gemeinsame Datenbank %2 als eigene</translation>
+        <translation>%1 verwendet die gemeinsame Datenbank %2 für seine lokale Registry</translation>
     </message>
     <message>
         <source>Its data would mix with the data that all nodes share.</source>
-        <translation>Seine lokale Registry würde sich mit den gemeinsamen Daten aller Knoten vermischen.</translation>
+        <translation>Seine Daten würden sich mit den gemeinsamen Daten aller Knoten vermischen.</translation>
     </message>
     <message>
         <source>The product pack</source>
-        <translation>Das Produkt-Pack</translation>
+        <translation>Das Produktpaket</translation>
     </message>
     <message>
         <source>The installation folder of %1</source>
-        <translation>Das Installationsverzeichnis von %1</translation>
+        <translation>Der Installationsordner von %1</translation>
     </message>
     <message>
         <source>The product pack cannot be used</source>
-        <translation>Das Produkt-Pack ist nicht verwendbar</translation>
+        <translation>Das Produktpaket kann nicht verwendet werden</translation>
     </message>
     <message>
         <source>The product pack is %1, but the plan is for %2</source>
-        <translation>Das Produkt-Pack ist %1, der Plan ist aber für %2</translation>
+        <translation>Das Produktpaket ist %1, der Plan gilt aber für %2</translation>
     </message>
     <message>
         <source>The files differ between versions.</source>
-        <translation>Die Dateien einer Version unterscheiden sich von denen der anderen.</translation>
+        <translation>Die Dateien unterscheiden sich je nach Version.</translation>
     </message>
     <message>
         <source>Change the plan to %1</source>
-        <translation>Planen Sie für %1</translation>
+        <translation>Plan auf %1 umstellen</translation>
     </message>
     <message>
         <source>%1 is missing in the product pack</source>
-        <translation>Im Produkt-Pack fehlt %1</translation>
+        <translation>%1 fehlt im Produktpaket</translation>
     </message>
     <message>
         <source>The nodes need this file.</source>
-        <translation>Auf den Knoten muss das geändert werden.</translation>
+        <translation>Die Knoten benötigen diese Datei.</translation>
     </message>
     <message>
         <source>Use the original pack, as downloaded</source>
-        <translation>Verwenden Sie das Pack so, wie es heruntergeladen wurde</translation>
+        <translation>Verwenden Sie das Originalpaket, wie es heruntergeladen wurde</translation>
     </message>
     <message>
         <source>It contains %1.</source>
-        <translation>Es enthält %1.</translation>
+        <translation>Er enthält %1.</translation>
     </message>
     <message>
         <source>%1 is missing.</source>
-        <translation>Darin fehlt %1.</translation>
+        <translation>%1 fehlt.</translation>
     </message>
     <message>
         <source>The installation folder of %1 does not contain %2</source>
-        <translation>Das Installationsverzeichnis von %1 ist kein Pack von %2</translation>
+        <translation>Der Installationsordner von %1 enthält %2 nicht</translation>
     </message>
     <message>
         <source>Unpack the product pack there</source>
-        <translation>Entpacken Sie das Produkt-Pack dorthin</translation>
+        <translation>Entpacken Sie das Produktpaket dort</translation>
     </message>
     <message>
         <source>Use a pack that was never started, or delete the file</source>
-        <translation>Verwenden Sie ein Pack, das nie lief, oder löschen Sie die Datei</translation>
+        <translation>Verwenden Sie ein nie gestartetes Paket oder löschen Sie die Datei</translation>
     </message>
     <message>
         <source>%1 and %2 have the same node ID</source>
@@ -2868,27 +2824,27 @@
     </message>
     <message>
         <source>Stop it before its files change</source>
-        <translation>Stoppen Sie ihn, bevor seine Dateien geändert werden</translation>
+        <translation>Stoppen Sie ihn, bevor sich seine Dateien ändern</translation>
     </message>
     <message>
         <source>%1 has been started: it contains a wso2carbon.pid</source>
-        <translation>%1 wurde schon gestartet: Es gibt eine wso2carbon.pid</translation>
+        <translation>%1 wurde bereits gestartet: Darin liegt eine wso2carbon.pid</translation>
     </message>
     <message>
         <source>It may contain data of that run.</source>
-        <translation>Daten dieses Laufs können noch darin liegen.</translation>
+        <translation>Möglicherweise sind Daten dieses Laufs enthalten.</translation>
     </message>
     <message>
         <source>Use a pack that was never started</source>
-        <translation>Verwenden Sie ein Pack, das nie lief</translation>
+        <translation>Verwenden Sie ein nie gestartetes Paket</translation>
     </message>
     <message>
         <source>%1 has a hazelcast.xml, which overrides the members of this plan</source>
-        <translation>%1 hat eine hazelcast.xml, die die Member dieses Plans übersteuert</translation>
+        <translation>%1 enthält eine hazelcast.xml, die Vorrang vor den Mitgliedern dieses Plans hat</translation>
     </message>
     <message>
         <source>The server then ignores the network settings in axis2.xml.</source>
-        <translation>Der Server liest sie statt der Netzwerkeinstellungen in axis2.xml.</translation>
+        <translation>Der Server ignoriert dann die Netzwerkeinstellungen in axis2.xml.</translation>
     </message>
     <message>
         <source>Remove %1</source>
@@ -2896,19 +2852,19 @@
     </message>
     <message>
         <source>%1: the server also loads %2, which is not valid XML</source>
-        <translation>%1: %2 wird auch geladen, ist aber kein XML</translation>
+        <translation>%1: Der Server lädt auch die Datei %2, die kein gültiges XML ist</translation>
     </message>
     <message>
         <source>%1: the server also loads %2, which defines %3 again</source>
-        <translation>%1: %2 wird auch geladen und definiert %3 noch einmal</translation>
+        <translation>%1: Der Server lädt auch die Datei %2, die %3 erneut definiert</translation>
     </message>
     <message>
         <source>The server loads every *-datasources.xml in that folder, and no further datasource after such an error.</source>
-        <translation>Der Server liest jede *-datasources.xml in diesem Ordner und nach einem solchen Fehler keine weitere Datenquelle.</translation>
+        <translation>Der Server lädt jede *-datasources.xml in diesem Ordner und nach einem solchen Fehler keine weitere Datenquelle.</translation>
     </message>
     <message>
         <source>Remove it, or rename it so that it does not end in -datasources.xml</source>
-        <translation>Entfernen Sie die Datei oder benennen Sie sie so um, dass sie nicht auf -datasources.xml endet</translation>
+        <translation>Entfernen Sie sie oder benennen Sie sie so um, dass sie nicht auf -datasources.xml endet</translation>
     </message>
     <message>
         <source>it contains a das-setup folder</source>
@@ -2916,7 +2872,7 @@
     </message>
     <message>
         <source>The product pack was configured before: %1</source>
-        <translation>Das Produkt-Pack wurde schon konfiguriert: %1</translation>
+        <translation>Das Produktpaket wurde bereits konfiguriert: %1</translation>
     </message>
     <message>
         <source>Every node would get these settings, unless the plan changes them.</source>
@@ -2924,7 +2880,7 @@
     </message>
     <message>
         <source>Without them, nothing is synchronized.</source>
-        <translation>Ohne ihn startet der Server, meldet einen Fehler im Log und synchronisiert nichts.</translation>
+        <translation>Ohne sie wird nichts synchronisiert.</translation>
     </message>
     <message>
         <source>Choose a free port</source>
@@ -2932,23 +2888,23 @@
     </message>
     <message>
         <source>Use port %1 for %2</source>
-        <translation>Verwenden Sie Port %1 für %2</translation>
+        <translation>Port %1 für %2 verwenden</translation>
     </message>
     <message>
         <source>Move the nodes to different hosts</source>
-        <translation>Verteilen Sie die Knoten auf verschiedene Rechner</translation>
+        <translation>Verteilen Sie die Knoten auf verschiedene Hosts</translation>
     </message>
     <message>
         <source>Use port offset %1 for %2</source>
-        <translation>Verwenden Sie Offset %1 für %2</translation>
+        <translation>Port-Offset %1 für %2 verwenden</translation>
     </message>
     <message>
         <source>%1 and %2 have the same address and port, %3:%4</source>
-        <translation>%1 und %2 haben beide %3:%4</translation>
+        <translation>%1 und %2 haben dieselbe Adresse und denselben Port, %3:%4</translation>
     </message>
     <message>
         <source>Hazelcast would move one of them to another port, where other nodes cannot find it.</source>
-        <translation>Hazelcast würde einen von ihnen auf den nächsten freien Port verschieben, wo ihn die anderen Knoten nicht suchen.</translation>
+        <translation>Hazelcast würde einen von ihnen auf einen anderen Port verlegen, wo andere Knoten ihn nicht finden.</translation>
     </message>
     <message>
         <source>Port offset %1 is not valid</source>
@@ -2956,11 +2912,11 @@
     </message>
     <message>
         <source>The port offset must be 0 or more.</source>
-        <translation>Ein Offset ist 0 oder größer.</translation>
+        <translation>Der Port-Offset muss mindestens 0 sein.</translation>
     </message>
     <message>
         <source>A port would become %1. The highest port is 65535.</source>
-        <translation>Er würde einen Port auf %1 verschieben; 65535 ist der letzte.</translation>
+        <translation>Es ergäbe sich der Port %1. Der höchste Port ist 65535.</translation>
     </message>
     <message>
         <source>%1 opens %2 twice</source>
@@ -2968,7 +2924,7 @@
     </message>
     <message>
         <source>Two of its services use this port.</source>
-        <translation>Zwei seiner Dienste wollen diesen Port.</translation>
+        <translation>Zwei seiner Dienste verwenden diesen Port.</translation>
     </message>
     <message>
         <source>%1 and %2 both open %3</source>
@@ -2976,11 +2932,11 @@
     </message>
     <message>
         <source>No other service on the host may use the cluster port. The port offset does not change it.</source>
-        <translation>Der Cluster-Port braucht eine Nummer, die kein anderer Dienst des Rechners hat; der Offset verschiebt ihn nicht.</translation>
+        <translation>Kein anderer Dienst auf dem Host darf den Cluster-Port verwenden. Der Port-Offset ändert ihn nicht.</translation>
     </message>
     <message>
         <source>Both run on %1. The second one would fail to start. Nodes on one host need different port offsets.</source>
-        <translation>Sie treffen sich auf %1. Der zweite Start scheitert. Knoten auf einem Rechner brauchen verschiedene Offsets.</translation>
+        <translation>Beide laufen auf %1. Der zweite würde nicht starten. Knoten auf demselben Host benötigen unterschiedliche Port-Offsets.</translation>
     </message>
     <message>
         <source>node %1</source>
@@ -2988,55 +2944,55 @@
     </message>
     <message>
         <source>Spark waits for all its masters, so it would never start.</source>
-        <translation>Spark wartet auf alle seine Master, würde also nie starten.</translation>
+        <translation>Spark wartet auf alle seine Master und würde daher nie starten.</translation>
     </message>
     <message>
         <source>Spark needs at least one master</source>
-        <translation>Spark braucht mindestens einen Master</translation>
+        <translation>Spark benötigt mindestens einen Master</translation>
     </message>
     <message>
         <source>No standby Spark master</source>
-        <translation>Kein Spark-Master in Reserve</translation>
+        <translation>Kein Standby-Spark-Master</translation>
     </message>
     <message>
         <source>There are enough analyzers for two masters.</source>
-        <translation>Die Analyzer reichen für zwei.</translation>
+        <translation>Es gibt genügend Analyzer für zwei Master.</translation>
     </message>
     <message>
         <source>&quot;%1&quot; is not a full path</source>
-        <translation>„%1“ ist kein absoluter Pfad</translation>
+        <translation>„%1“ ist kein vollständiger Pfad</translation>
     </message>
     <message>
         <source>The link must have the same path on every analyzer.</source>
-        <translation>Der Link muss auf jedem Analyzer an derselben Stelle liegen.</translation>
+        <translation>Der Link muss auf jedem Analyzer denselben Pfad haben.</translation>
     </message>
     <message>
         <source>The installation folders of the analyzers differ</source>
-        <translation>Die Installationsverzeichnisse der Analyzer sind verschieden</translation>
+        <translation>Die Installationsordner der Analyzer unterscheiden sich</translation>
     </message>
     <message>
         <source>Spark needs one path for all of them: a symbolic link.</source>
-        <translation>Spark arbeitet überall mit demselben Pfad: einem symbolischen Link auf das jeweilige Installationsverzeichnis.</translation>
+        <translation>Spark benötigt für alle denselben Pfad: einen symbolischen Link.</translation>
     </message>
     <message>
         <source>%1 is an installation folder</source>
-        <translation>%1 ist ein Installationsverzeichnis</translation>
+        <translation>%1 ist ein Installationsordner</translation>
     </message>
     <message>
         <source>The link cannot have the path of its target.</source>
-        <translation>Ein Link kann nicht dort liegen, wo sein Ziel ist.</translation>
+        <translation>Der Link kann nicht denselben Pfad wie sein Ziel haben.</translation>
     </message>
     <message>
         <source>%1 and %2 use the same link on %3</source>
-        <translation>%1 und %2 teilen sich einen Link auf %3</translation>
+        <translation>%1 und %2 verwenden auf %3 denselben Link</translation>
     </message>
     <message>
         <source>It can point to only one installation folder.</source>
-        <translation>Er zeigt nur auf ein Installationsverzeichnis; die Executors beider Knoten laufen von dort.</translation>
+        <translation>Er kann nur auf einen Installationsordner zeigen.</translation>
     </message>
     <message>
         <source>Move the analyzers to different hosts</source>
-        <translation>Verteilen Sie die Analyzer auf verschiedene Rechner</translation>
+        <translation>Verteilen Sie die Analyzer auf verschiedene Hosts</translation>
     </message>
     <message>
         <source>The ZooKeeper quorum is empty</source>
@@ -3044,35 +3000,35 @@
     </message>
     <message>
         <source>The nodes find HBase through ZooKeeper.</source>
-        <translation>Darüber wird HBase gefunden; ohne Quorum fragt jeder Knoten sich selbst.</translation>
+        <translation>Die Knoten finden HBase über ZooKeeper.</translation>
     </message>
     <message>
         <source>Enter the ZooKeeper hosts</source>
-        <translation>Geben Sie die ZooKeeper-Hosts an</translation>
+        <translation>Geben Sie die ZooKeeper-Hosts ein</translation>
     </message>
     <message>
         <source>Enter host names only</source>
-        <translation>Geben Sie nur Hostnamen an</translation>
+        <translation>Geben Sie nur Hostnamen ein</translation>
     </message>
     <message>
         <source>Enter only the hosts. The port has its own field.</source>
-        <translation>Das Quorum nennt Hosts; ihr Port ist ein eigener Wert.</translation>
+        <translation>Geben Sie nur die Hosts ein. Für den Port gibt es ein eigenes Feld.</translation>
     </message>
     <message>
         <source>The quorum contains a host twice</source>
-        <translation>Das Quorum nennt einen Host doppelt</translation>
+        <translation>Das Quorum enthält einen Host doppelt</translation>
     </message>
     <message>
         <source>Remove the duplicate</source>
-        <translation>Nennen Sie ihn nur einmal</translation>
+        <translation>Duplikat entfernen</translation>
     </message>
     <message>
         <source>The quorum has an even number of hosts: %1</source>
-        <translation>Ein Quorum aus %1 ist gerade</translation>
+        <translation>Das Quorum hat eine gerade Anzahl von Hosts: %1</translation>
     </message>
     <message>
         <source>It survives no more failures than a quorum of %1.</source>
-        <translation>Es verkraftet nicht mehr Ausfälle als eines aus %1.</translation>
+        <translation>Es verkraftet nicht mehr Ausfälle als ein Quorum von %1.</translation>
     </message>
     <message>
         <source>Check whether a host is missing</source>
@@ -3080,43 +3036,43 @@
     </message>
     <message>
         <source>Use 2181</source>
-        <translation>Verwenden Sie 2181</translation>
+        <translation>2181 verwenden</translation>
     </message>
     <message>
         <source>Enter host:port</source>
-        <translation>Geben Sie Host:Port an</translation>
+        <translation>Geben Sie host:port ein</translation>
     </message>
     <message>
         <source>Use %1:60000</source>
-        <translation>Verwenden Sie %1:60000</translation>
+        <translation>%1:60000 verwenden</translation>
     </message>
     <message>
         <source>&quot;%1&quot; does not have the form host:port</source>
-        <translation>„%1“ hat nicht die Form Host:Port</translation>
+        <translation>„%1“ hat nicht die Form host:port</translation>
     </message>
     <message>
         <source>Enter hdfs://host:port of the NameNode</source>
-        <translation>Geben Sie hdfs://Host:Port des NameNode an</translation>
+        <translation>Geben Sie hdfs://host:port des NameNode ein</translation>
     </message>
     <message>
         <source>The HDFS address is missing</source>
-        <translation>HDFS hat keine Adresse</translation>
+        <translation>Die HDFS-Adresse fehlt</translation>
     </message>
     <message>
         <source>%1 stores its index files there.</source>
-        <translation>%1 legt dort seine Indexdaten ab.</translation>
+        <translation>%1 speichert dort seine Indexdateien.</translation>
     </message>
     <message>
         <source>Enter hdfs://host:port</source>
-        <translation>Geben Sie hdfs://Host:Port an</translation>
+        <translation>Geben Sie hdfs://host:port ein</translation>
     </message>
     <message>
         <source>Use hdfs://%1</source>
-        <translation>Verwenden Sie hdfs://%1</translation>
+        <translation>hdfs://%1 verwenden</translation>
     </message>
     <message>
         <source>&quot;%1&quot; does not have the form hdfs://host:port</source>
-        <translation>„%1“ hat nicht die Form hdfs://Host:Port</translation>
+        <translation>„%1“ hat nicht die Form hdfs://host:port</translation>
     </message>
     <message>
         <source>HDFS is not used</source>
@@ -3124,51 +3080,51 @@
     </message>
     <message>
         <source>%1 stores its index files on the nodes.</source>
-        <translation>%1 legt seine Indexdaten auf den eigenen Festplatten ab.</translation>
+        <translation>%1 speichert seine Indexdateien auf den Knoten.</translation>
     </message>
     <message>
         <source>Remove the value</source>
-        <translation>Lassen Sie den Wert weg</translation>
+        <translation>Wert entfernen</translation>
     </message>
     <message>
         <source>Every node must resolve every Hadoop host, through DNS or its hosts file.</source>
-        <translation>Jeder Knoten muss jeden Hadoop-Host auflösen können, über DNS oder über seine hosts-Datei.</translation>
+        <translation>Jeder Knoten muss jeden Hadoop-Host über DNS oder seine hosts-Datei auflösen können.</translation>
     </message>
     <message>
         <source>It would make the hosts file invalid.</source>
-        <translation>Sie würde die hosts-Datei unbrauchbar machen.</translation>
+        <translation>Sie würde die hosts-Datei ungültig machen.</translation>
     </message>
     <message>
         <source>Remove the line</source>
-        <translation>Entfernen Sie die Zeile</translation>
+        <translation>Zeile entfernen</translation>
     </message>
     <message>
         <source>Only the first line would be used.</source>
-        <translation>Es würde die erste Zeile gelten.</translation>
+        <translation>Nur die erste Zeile würde verwendet.</translation>
     </message>
     <message>
         <source>Remove the second line</source>
-        <translation>Entfernen Sie die zweite Zeile</translation>
+        <translation>Zweite Zeile entfernen</translation>
     </message>
     <message>
         <source>&quot;%1&quot; is not a valid IPv4 address</source>
-        <translation>„%1“ ist keine IPv4-Adresse</translation>
+        <translation>„%1“ ist keine gültige IPv4-Adresse</translation>
     </message>
     <message>
         <source>It is the address of %1.</source>
-        <translation>Sie steht für %1.</translation>
+        <translation>Es ist die Adresse von %1.</translation>
     </message>
     <message>
         <source>Enter the host&apos;s address</source>
-        <translation>Geben Sie die Adresse des Hosts an</translation>
+        <translation>Geben Sie die Adresse des Hosts ein</translation>
     </message>
     <message>
         <source>On each node, this address is the node itself.</source>
-        <translation>Jeder Knoten, der den Namen auflöst, würde sich selbst fragen.</translation>
+        <translation>Auf jedem Knoten bezeichnet diese Adresse den Knoten selbst.</translation>
     </message>
     <message>
         <source>Enter the address, as seen from the nodes</source>
-        <translation>Geben Sie die Adresse an, unter der die Knoten den Host sehen</translation>
+        <translation>Geben Sie die Adresse aus Sicht der Knoten ein</translation>
     </message>
     <message>
         <source>The nodes are not synchronized</source>
@@ -3176,79 +3132,79 @@
     </message>
     <message>
         <source>Artifacts that you deploy on one node are missing on the others.</source>
-        <translation>Was Sie auf einem Knoten bereitstellen, erreicht die anderen nicht.</translation>
+        <translation>Artefakte, die Sie auf einem Knoten bereitstellen, fehlen auf den anderen.</translation>
     </message>
     <message>
         <source>Deploy every artifact on every node, or use Subversion</source>
-        <translation>Stellen Sie jede Anwendung auf jedem Knoten bereit, oder verwenden Sie Subversion</translation>
+        <translation>Stellen Sie jedes Artefakt auf jedem Knoten bereit oder verwenden Sie Subversion</translation>
     </message>
     <message>
         <source>The repository URL is missing</source>
-        <translation>Das Repository hat keine URL</translation>
+        <translation>Die Repository-URL fehlt</translation>
     </message>
     <message>
         <source>Enter the URL of a Subversion repository</source>
-        <translation>Geben Sie die URL eines Subversion-Repositorys an</translation>
+        <translation>Geben Sie die URL eines Subversion-Repositorys ein</translation>
     </message>
     <message>
         <source>It must start with http://, https:// or svn://.</source>
-        <translation>Sie beginnt mit http://, https:// oder svn://.</translation>
+        <translation>Sie muss mit http://, https:// oder svn:// beginnen.</translation>
     </message>
     <message>
         <source>Add http://</source>
-        <translation>Stellen Sie http:// voran</translation>
+        <translation>http:// hinzufügen</translation>
     </message>
     <message>
         <source>svn+ssh is not supported</source>
-        <translation>svn+ssh funktioniert hier nicht</translation>
+        <translation>svn+ssh wird nicht unterstützt</translation>
     </message>
     <message>
         <source>The servers support http, https and svn.</source>
-        <translation>Der Subversion-Client der Server beherrscht http, https und svn.</translation>
+        <translation>Die Server unterstützen http, https und svn.</translation>
     </message>
     <message>
         <source>The repository URL is a placeholder</source>
-        <translation>Die URL des Repositorys ist ein Platzhalter</translation>
+        <translation>Die Repository-URL ist ein Platzhalter</translation>
     </message>
     <message>
         <source>It is an example from a guide or from the product pack.</source>
-        <translation>Sie stammt aus einer Anleitung oder aus dem Produkt-Pack und führt nirgendwohin.</translation>
+        <translation>Sie ist ein Beispiel aus einer Anleitung oder aus dem Produktpaket.</translation>
     </message>
     <message>
         <source>It would be visible in logs. User and password have their own fields.</source>
-        <translation>Benutzer und Passwort haben eigene Felder; hier würden sie in Logs und Diffs erscheinen.</translation>
+        <translation>Die Angabe wäre in Logs sichtbar. Für Benutzer und Passwort gibt es eigene Felder.</translation>
     </message>
     <message>
         <source>The repository user is missing</source>
-        <translation>Das Repository hat keinen Benutzer</translation>
+        <translation>Der Repository-Benutzer fehlt</translation>
     </message>
     <message>
         <source>No node commits</source>
-        <translation>Kein Knoten führt Commits aus</translation>
+        <translation>Kein Knoten committet</translation>
     </message>
     <message>
         <source>Exactly one node must commit. It is usually a receiver.</source>
-        <translation>Genau ein Knoten führt Commits aus, üblicherweise ein Receiver.</translation>
+        <translation>Genau ein Knoten muss committen. In der Regel ist es ein Receiver.</translation>
     </message>
     <message>
         <source>The node %1 does not exist</source>
-        <translation>Kein Knoten heißt %1</translation>
+        <translation>Der Knoten %1 existiert nicht</translation>
     </message>
     <message>
         <source>No node would commit.</source>
-        <translation>Somit würde kein Knoten Commits ausführen.</translation>
+        <translation>Kein Knoten würde committen.</translation>
     </message>
     <message>
         <source>%1 commits and is not a receiver</source>
-        <translation>%1 führt Commits aus und ist kein Receiver</translation>
+        <translation>%1 committet und ist kein Receiver</translation>
     </message>
     <message>
         <source>Receivers start first, so use one of them.</source>
-        <translation>Receiver starten zuerst; deshalb ist der committende Knoten am besten einer von ihnen.</translation>
+        <translation>Receiver starten zuerst, verwenden Sie daher einen davon.</translation>
     </message>
     <message>
         <source>The SVN client libraries are missing</source>
-        <translation>Es ist kein Subversion-Client angegeben</translation>
+        <translation>Die SVN-Clientbibliotheken fehlen</translation>
     </message>
     <message>
         <source>&quot;%1&quot; contains ${</source>
@@ -3268,7 +3224,7 @@
     </message>
     <message>
         <source>Ansible replaces it with a password.</source>
-        <translation>Der Rollout mit Ansible setzt dort Passwörter ein.</translation>
+        <translation>Ansible ersetzt dies durch ein Passwort.</translation>
     </message>
     <message>
         <source>Enter another value</source>
@@ -3276,23 +3232,23 @@
     </message>
     <message>
         <source>A value contains a line break, control character or direction mark</source>
-        <translation>Ein Wert enthält einen Zeilenumbruch, ein Steuerzeichen oder ein Richtungszeichen</translation>
+        <translation>Ein Wert enthält einen Zeilenumbruch, ein Steuerzeichen oder eine Schreibrichtungsmarke</translation>
     </message>
     <message>
         <source>It could break a file, or change how the value is displayed.</source>
-        <translation>Er lässt sich nicht in eine Zeile einer Datei schreiben oder würde anders angezeigt, als er ist.</translation>
+        <translation>Dies könnte eine Datei beschädigen oder die Anzeige des Werts verändern.</translation>
     </message>
     <message>
         <source>&quot;%1&quot; starts or ends with a space</source>
-        <translation>„%1“ ist von Leerzeichen umgeben</translation>
+        <translation>„%1“ beginnt oder endet mit einem Leerzeichen</translation>
     </message>
     <message>
         <source>The servers treat spaces as part of the value.</source>
-        <translation>Für die Server gehören sie zum Wert.</translation>
+        <translation>Die Server behandeln Leerzeichen als Teil des Werts.</translation>
     </message>
     <message>
         <source>Remove them</source>
-        <translation>Entfernen Sie sie</translation>
+        <translation>Entfernen</translation>
     </message>
     <message>
         <source>Read the log from this line</source>
@@ -3312,35 +3268,35 @@
     </message>
     <message>
         <source>An index is too long for the database&apos;s character set</source>
-        <translation>Der Zeichensatz der Datenbank braucht mehr Bytes, als ein Index haben darf</translation>
+        <translation>Ein Index ist für den Zeichensatz der Datenbank zu lang</translation>
     </message>
     <message>
         <source>Drop the database, create it with CHARACTER SET latin1, and run the pack&apos;s script again</source>
-        <translation>Löschen Sie sie, legen Sie sie mit CHARACTER SET latin1 neu an, und führen Sie das Skript des Packs erneut aus</translation>
+        <translation>Löschen Sie die Datenbank, erstellen Sie sie mit CHARACTER SET latin1 und führen Sie das Skript des Pakets erneut aus</translation>
     </message>
     <message>
         <source>The script for MySQL 5.6 does not work on this server</source>
-        <translation>Das Skript für MySQL 5.6 lief auf einem neueren Server</translation>
+        <translation>Das Skript für MySQL 5.6 funktioniert auf diesem Server nicht</translation>
     </message>
     <message>
         <source>Drop the database and create it as described in the runbook, without -Dsetup</source>
-        <translation>Löschen Sie die Datenbank, legen Sie sie neu an, und führen Sie das Skript aus, wie im Runbook beschrieben, ohne -Dsetup</translation>
+        <translation>Löschen Sie die Datenbank und erstellen Sie sie wie im Runbook beschrieben, ohne -Dsetup</translation>
     </message>
     <message>
         <source>Increase max_connections. Each node uses about 50 for each database</source>
-        <translation>Erhöhen Sie max_connections: Jeder Knoten öffnet etwa 50 Verbindungen zu jeder Datenbank</translation>
+        <translation>Erhöhen Sie max_connections. Jeder Knoten belegt etwa 50 pro Datenbank</translation>
     </message>
     <message>
         <source>The JDBC URL is not valid: the &quot;?&quot; before the URL parameters is missing</source>
-        <translation>Eine Option der JDBC-URL wurde als Name der Datenbank gelesen: Das „?“ fehlt</translation>
+        <translation>Die JDBC-URL ist ungültig: Das „?“ vor den URL-Parametern fehlt</translation>
     </message>
     <message>
         <source>A database is missing</source>
-        <translation>Eine Datenbank existiert nicht</translation>
+        <translation>Eine Datenbank fehlt</translation>
     </message>
     <message>
         <source>Create it: das-setup databases</source>
-        <translation>Legen Sie sie an: das-setup databases gibt das SQL aus</translation>
+        <translation>Erstellen Sie sie: das-setup databases</translation>
     </message>
     <message>
         <source>A statement of a database script failed</source>
@@ -3348,39 +3304,39 @@
     </message>
     <message>
         <source>Read the cause below this line. Empty the database before you run the script again</source>
-        <translation>Lesen Sie die Ursache darunter; ein abgebrochenes Skript braucht eine leere Datenbank</translation>
+        <translation>Lesen Sie die Ursache unterhalb dieser Zeile. Leeren Sie die Datenbank, bevor Sie das Skript erneut ausführen</translation>
     </message>
     <message>
         <source>The tables of a database could not be created</source>
-        <translation>Die Tabellen einer Datenbank konnten nicht angelegt werden</translation>
+        <translation>Die Tabellen einer Datenbank konnten nicht erstellt werden</translation>
     </message>
     <message>
         <source>Run the pack&apos;s script on an empty database, as described in the runbook</source>
-        <translation>Führen Sie das Skript des Packs von Hand auf einer leeren Datenbank aus, wie im Runbook beschrieben</translation>
+        <translation>Führen Sie das Skript des Pakets auf einer leeren Datenbank aus, wie im Runbook beschrieben</translation>
     </message>
     <message>
         <source>The provider of a datasource is disabled</source>
-        <translation>Der Provider einer Datenquelle ist nicht aktiviert</translation>
+        <translation>Der Provider einer Datenquelle ist deaktiviert</translation>
     </message>
     <message>
         <source>Uncomment the provider in analytics-datasources.xml</source>
-        <translation>Nehmen Sie die Zeile des Providers in analytics-datasources.xml aus dem Kommentar</translation>
+        <translation>Entfernen Sie die Kommentarzeichen um den Provider in analytics-datasources.xml</translation>
     </message>
     <message>
         <source>A datasource file is not well-formed XML</source>
-        <translation>Eine Datenquellendatei ist nicht wohlgeformt, oft wegen eines einzelnen &amp; in einer URL; keine ihrer Datenquellen ist vorhanden</translation>
+        <translation>Eine Datenquellendatei ist kein wohlgeformtes XML</translation>
     </message>
     <message>
         <source>In the file named in this line, write &amp;amp; instead of &amp;</source>
-        <translation>Schreiben Sie &amp;amp; in der Datei, die die Zeile nennt</translation>
+        <translation>Schreiben Sie in der Datei, die diese Zeile nennt, &amp;amp; statt &amp;</translation>
     </message>
     <message>
         <source>Duplicate datasource name</source>
-        <translation>Zwei Datenquellen haben denselben Namen</translation>
+        <translation>Doppelter Datenquellenname</translation>
     </message>
     <message>
         <source>Remove the second datasource, or the copy of a *-datasources.xml</source>
-        <translation>Entfernen Sie die zweite; oft ist sie eine Kopie einer *-datasources.xml neben dem Original</translation>
+        <translation>Entfernen Sie die zweite Datenquelle oder die Kopie einer *-datasources.xml</translation>
     </message>
     <message>
         <source>The provider of a datasource could not be loaded</source>
@@ -3388,15 +3344,15 @@
     </message>
     <message>
         <source>Compare the provider&apos;s class with the original file</source>
-        <translation>Vergleichen Sie die Klasse des Providers in der Datei mit der Originaldatei</translation>
+        <translation>Vergleichen Sie die Klasse des Providers mit der Originaldatei</translation>
     </message>
     <message>
         <source>The datasources of a file could not be loaded</source>
-        <translation>Die Datenquellen einer Datei konnten nicht eingerichtet werden</translation>
+        <translation>Die Datenquellen einer Datei konnten nicht geladen werden</translation>
     </message>
     <message>
         <source>Read the reason at the end of this line</source>
-        <translation>Lesen Sie den Grund am Ende der Zeile</translation>
+        <translation>Lesen Sie den Grund am Ende dieser Zeile</translation>
     </message>
     <message>
         <source>HDFS was in safe mode when the node started</source>
@@ -3404,27 +3360,27 @@
     </message>
     <message>
         <source>Wait until the NameNode has left safe mode, then restart the node</source>
-        <translation>Warten Sie, bis der NameNode ihn verlassen hat, und starten Sie den Knoten dann neu</translation>
+        <translation>Warten Sie, bis der NameNode den Safe Mode verlassen hat, und starten Sie dann den Knoten neu</translation>
     </message>
     <message>
         <source>The event store does not support this JDBC driver</source>
-        <translation>Die Datenbank meldet sich mit einem Namen, den der Store nicht kennt</translation>
+        <translation>Der Ereignisspeicher unterstützt diesen JDBC-Treiber nicht</translation>
     </message>
     <message>
         <source>Use MySQL Connector/J instead of MariaDB Connector/J</source>
-        <translation>Verwenden Sie MySQL Connector/J: Der von MariaDB meldet einen anderen Produktnamen</translation>
+        <translation>Verwenden Sie MySQL Connector/J statt MariaDB Connector/J</translation>
     </message>
     <message>
         <source>The database of a store cannot be reached</source>
-        <translation>Zur Datenbank eines Stores kam keine Verbindung zustande</translation>
+        <translation>Die Datenbank eines Speichers ist nicht erreichbar</translation>
     </message>
     <message>
         <source>The HBase datasource is not valid</source>
-        <translation>Die HBase-Datenquelle ist nicht so definiert, wie der Store es erwartet</translation>
+        <translation>Die HBase-Datenquelle ist ungültig</translation>
     </message>
     <message>
         <source>Compare it with the plan: das-setup diff</source>
-        <translation>Vergleichen Sie sie mit dem Plan: das-setup diff</translation>
+        <translation>Vergleichen Sie dies mit dem Plan: das-setup diff</translation>
     </message>
     <message>
         <source>HBase cannot be reached</source>
@@ -3432,7 +3388,7 @@
     </message>
     <message>
         <source>The HDFS datasource is not valid</source>
-        <translation>Die HDFS-Datenquelle ist nicht so definiert, wie das Dateisystem es erwartet</translation>
+        <translation>Die HDFS-Datenquelle ist ungültig</translation>
     </message>
     <message>
         <source>HDFS cannot be reached</source>
@@ -3440,7 +3396,7 @@
     </message>
     <message>
         <source>A record store could not be created</source>
-        <translation>Ein Record Store konnte nicht angelegt werden</translation>
+        <translation>Ein Datensatzspeicher konnte nicht erstellt werden</translation>
     </message>
     <message>
         <source>Compare analytics-config.xml with the plan: das-setup diff</source>
@@ -3448,11 +3404,11 @@
     </message>
     <message>
         <source>The primary store in analytics-config.xml does not exist</source>
-        <translation>analytics-config.xml nennt einen primären Store, den es nicht gibt</translation>
+        <translation>Der primäre Speicher in analytics-config.xml existiert nicht</translation>
     </message>
     <message>
         <source>The datasource of a record store is missing</source>
-        <translation>Ein Record Store nennt eine Datenquelle, die nicht existiert</translation>
+        <translation>Die Datenquelle eines Datensatzspeichers fehlt</translation>
     </message>
     <message>
         <source>Compare the names in analytics-config.xml and analytics-datasources.xml</source>
@@ -3460,15 +3416,15 @@
     </message>
     <message>
         <source>The event stores failed to start</source>
-        <translation>Die Stores sind nicht bereit; der Server startet trotzdem, ohne sie</translation>
+        <translation>Die Ereignisspeicher konnten nicht gestartet werden</translation>
     </message>
     <message>
         <source>Read the reason at the end of this line, then restart the node</source>
-        <translation>Lesen Sie den Grund am Ende der Zeile, und starten Sie den Knoten dann neu</translation>
+        <translation>Lesen Sie den Grund am Ende dieser Zeile und starten Sie dann den Knoten neu</translation>
     </message>
     <message>
         <source>The datasource in registry.xml does not exist</source>
-        <translation>registry.xml nennt eine Datenquelle, die nicht existiert</translation>
+        <translation>Die Datenquelle in registry.xml existiert nicht</translation>
     </message>
     <message>
         <source>Compare registry.xml with master-datasources.xml</source>
@@ -3476,27 +3432,27 @@
     </message>
     <message>
         <source>The JNDI name in registry.xml does not belong to a datasource</source>
-        <translation>Keine Datenquelle hat den JNDI-Namen, den registry.xml verlangt</translation>
+        <translation>Der JNDI-Name in registry.xml gehört zu keiner Datenquelle</translation>
     </message>
     <message>
         <source>Duplicate mount in registry.xml</source>
-        <translation>registry.xml bindet eine Instanz doppelt ein</translation>
+        <translation>Doppelter Mount in registry.xml</translation>
     </message>
     <message>
         <source>Remove the second mount</source>
-        <translation>Entfernen Sie die zweite Einbindung</translation>
+        <translation>Entfernen Sie den zweiten Mount</translation>
     </message>
     <message>
         <source>The path of a mount already exists in the local registry</source>
-        <translation>Eine Einbindung eines früheren Starts oder eine Ressource ist in der eigenen Datenbank des Knotens im Weg</translation>
+        <translation>Der Pfad eines Mounts existiert bereits in der lokalen Registry</translation>
     </message>
     <message>
         <source>Delete that path from the local registry, or use an empty database</source>
-        <translation>Entfernen Sie, was in der eigenen Datenbank des Knotens unter diesem Pfad steht, oder beginnen Sie mit einer leeren</translation>
+        <translation>Löschen Sie diesen Pfad aus der lokalen Registry oder verwenden Sie eine leere Datenbank</translation>
     </message>
     <message>
         <source>A mount has no registry instance and is ignored</source>
-        <translation>Eine Einbindung (mount) nennt keine Instanz und wird ignoriert</translation>
+        <translation>Ein Mount hat keine Registry-Instanz und wird ignoriert</translation>
     </message>
     <message>
         <source>Compare registry.xml with the plan: das-setup diff</source>
@@ -3504,19 +3460,19 @@
     </message>
     <message>
         <source>The user store failed to start</source>
-        <translation>Der User Store ist nicht bereit; ohne ihn startet vieles nicht</translation>
+        <translation>Der Benutzerspeicher konnte nicht gestartet werden</translation>
     </message>
     <message>
         <source>Check the user database, its user, tables and driver</source>
-        <translation>Prüfen Sie die Benutzerdatenbank, ihr Konto, ihre Tabellen und den Treiber</translation>
+        <translation>Prüfen Sie die Benutzerdatenbank sowie deren Benutzer, Tabellen und Treiber</translation>
     </message>
     <message>
         <source>This node announces itself to the others as 127.0.0.1</source>
-        <translation>Den anderen Knoten wird dieser unter 127.0.0.1 genannt</translation>
+        <translation>Dieser Knoten gibt sich den anderen als 127.0.0.1 bekannt</translation>
     </message>
     <message>
         <source>The membership scheme in axis2.xml is not valid</source>
-        <translation>axis2.xml nennt ein Membership-Schema, das es nicht gibt</translation>
+        <translation>Das Mitgliedschaftsschema in axis2.xml ist ungültig</translation>
     </message>
     <message>
         <source>Set membershipScheme to wka</source>
@@ -3524,31 +3480,31 @@
     </message>
     <message>
         <source>Clustering failed to start</source>
-        <translation>Das Clustering konnte nicht eingerichtet werden</translation>
+        <translation>Das Clustering konnte nicht gestartet werden</translation>
     </message>
     <message>
         <source>Read the cause below this line</source>
-        <translation>Lesen Sie die Ursache darunter</translation>
+        <translation>Lesen Sie die Ursache unterhalb dieser Zeile</translation>
     </message>
     <message>
         <source>The node stopped, because too few nodes were running</source>
-        <translation>Es waren zu wenige Knoten übrig, deshalb hat sich der Knoten beendet</translation>
+        <translation>Der Knoten wurde gestoppt, da zu wenige Knoten liefen</translation>
     </message>
     <message>
         <source>Start the missing nodes, or reduce the static quorum</source>
-        <translation>Starten Sie die fehlenden Knoten, oder verringern Sie das statische Quorum</translation>
+        <translation>Starten Sie die fehlenden Knoten oder verringern Sie das statische Quorum</translation>
     </message>
     <message>
         <source>The server failed to start completely</source>
-        <translation>Der Start konnte nicht abgeschlossen werden</translation>
+        <translation>Der Server konnte nicht vollständig gestartet werden</translation>
     </message>
     <message>
         <source>The server failed to start</source>
-        <translation>Der Server ist nicht hochgefahren</translation>
+        <translation>Der Server konnte nicht gestartet werden</translation>
     </message>
     <message>
         <source>Harmless in DAS 3.0.1 at a start with -Dsetup</source>
-        <translation>DAS 3.0.1 protokolliert dies bei einem Start mit -Dsetup; es ist harmlos</translation>
+        <translation>Harmlos in DAS 3.0.1 bei einem Start mit -Dsetup</translation>
     </message>
     <message>
         <source>Nothing to do</source>
@@ -3556,7 +3512,7 @@
     </message>
     <message>
         <source>Stop the program that uses it, or choose another port offset</source>
-        <translation>Stoppen Sie das Programm, das ihn belegt, oder geben Sie dem Knoten einen anderen Port-Offset</translation>
+        <translation>Beenden Sie das Programm, das ihn belegt, oder wählen Sie einen anderen Port-Offset</translation>
     </message>
     <message>
         <source>The JMX port is in use</source>
@@ -3564,15 +3520,15 @@
     </message>
     <message>
         <source>The port for Thrift events is in use</source>
-        <translation>Der Port für Thrift-Events ist belegt</translation>
+        <translation>Der Port für Thrift-Ereignisse ist belegt</translation>
     </message>
     <message>
         <source>The port for binary events is in use</source>
-        <translation>Der Port für Binary-Events ist belegt</translation>
+        <translation>Der Port für Binärereignisse ist belegt</translation>
     </message>
     <message>
         <source>The event sync port is in use, or its address is wrong</source>
-        <translation>Der Port für den Event-Abgleich ist belegt, oder seine Adresse gehört nicht zu diesem Knoten</translation>
+        <translation>Der Port für die Ereignissynchronisierung ist belegt, oder seine Adresse ist falsch</translation>
     </message>
     <message>
         <source>Compare eventSync in event-processor.xml with the node&apos;s address</source>
@@ -3580,7 +3536,7 @@
     </message>
     <message>
         <source>The HA management port is in use, or its address is wrong</source>
-        <translation>Der HA-Verwaltungsport ist belegt, oder seine Adresse gehört nicht zu diesem Knoten</translation>
+        <translation>Der HA-Management-Port ist belegt, oder seine Adresse ist falsch</translation>
     </message>
     <message>
         <source>Compare management in event-processor.xml with the node&apos;s address</source>
@@ -3592,11 +3548,11 @@
     </message>
     <message>
         <source>All modes in event-processor.xml are disabled</source>
-        <translation>event-processor.xml schaltet keinen Modus ein</translation>
+        <translation>Alle Modi in event-processor.xml sind deaktiviert</translation>
     </message>
     <message>
         <source>An address in event-processor.xml is wrong</source>
-        <translation>event-processor.xml nennt dem anderen Knoten eine Adresse, die nirgendwohin führt</translation>
+        <translation>Eine Adresse in event-processor.xml ist falsch</translation>
     </message>
     <message>
         <source>Set the host names of eventSync, management and presentation to the node&apos;s address</source>
@@ -3604,23 +3560,23 @@
     </message>
     <message>
         <source>The passive node could not copy the state of the active one</source>
-        <translation>Der passive Knoten hat den Zustand des aktiven nicht erhalten</translation>
+        <translation>Der passive Knoten konnte den Zustand des aktiven nicht kopieren</translation>
     </message>
     <message>
         <source>Open the HA management port between them, then restart the passive node</source>
-        <translation>Öffnen Sie den HA-Verwaltungsport zwischen beiden, und starten Sie den passiven Knoten neu</translation>
+        <translation>Öffnen Sie den HA-Management-Port zwischen ihnen und starten Sie dann den passiven Knoten neu</translation>
     </message>
     <message>
         <source>The other node does not respond on its event sync port</source>
-        <translation>Der Port für den Event-Abgleich des anderen Knotens hat nicht geantwortet; das ist normal, solange dieser Knoten nicht läuft</translation>
+        <translation>Der andere Knoten antwortet nicht auf seinem Port für die Ereignissynchronisierung</translation>
     </message>
     <message>
         <source>Start that node, or open the port between them</source>
-        <translation>Läuft er, öffnen Sie den Port zwischen beiden</translation>
+        <translation>Starten Sie jenen Knoten oder öffnen Sie den Port zwischen beiden</translation>
     </message>
     <message>
         <source>The value of carbon.spark.master is not valid in this version</source>
-        <translation>Diese Version kennt den Wert von carbon.spark.master nicht</translation>
+        <translation>Der Wert von carbon.spark.master ist in dieser Version ungültig</translation>
     </message>
     <message>
         <source>Set it to local in DAS 3.0.x, to carbon in later versions</source>
@@ -3628,23 +3584,23 @@
     </message>
     <message>
         <source>Spark requires clustering, which is off</source>
-        <translation>Spark soll das Clustering verwenden, das ausgeschaltet ist</translation>
+        <translation>Spark erfordert Clustering, das deaktiviert ist</translation>
     </message>
     <message>
         <source>Turn clustering on in axis2.xml</source>
-        <translation>Schalten Sie das Clustering in axis2.xml ein</translation>
+        <translation>Aktivieren Sie das Clustering in axis2.xml</translation>
     </message>
     <message>
         <source>Spark&apos;s symbolic link is missing</source>
-        <translation>Der symbolische Link, der Spark genannt wird, existiert nicht</translation>
+        <translation>Der symbolische Link von Spark fehlt</translation>
     </message>
     <message>
         <source>Create the link to the installation folder, with the same path on every node</source>
-        <translation>Legen Sie den Link auf das Installationsverzeichnis auf jedem Knoten unter demselben Pfad an</translation>
+        <translation>Erstellen Sie den Link auf den Installationsordner, auf jedem Knoten mit demselben Pfad</translation>
     </message>
     <message>
         <source>No Spark master is running</source>
-        <translation>Auf keinem Analyzer läuft ein Spark-Master</translation>
+        <translation>Kein Spark-Master läuft</translation>
     </message>
     <message>
         <source>Restart the analyzers</source>
@@ -3652,19 +3608,19 @@
     </message>
     <message>
         <source>Spark failed to start</source>
-        <translation>Spark ist nicht gestartet</translation>
+        <translation>Spark konnte nicht gestartet werden</translation>
     </message>
     <message>
         <source>A script was started on a node that is not an analyzer</source>
-        <translation>Ein Skript sollte auf einem Knoten laufen, der kein Analyzer ist</translation>
+        <translation>Ein Skript wurde auf einem Knoten gestartet, der kein Analyzer ist</translation>
     </message>
     <message>
         <source>Run it on an analyzer. Compare this node&apos;s start command with the runbook</source>
-        <translation>Führen Sie es auf einem Analyzer aus; vergleichen Sie den Startbefehl dieses Knotens mit dem Runbook</translation>
+        <translation>Führen Sie es auf einem Analyzer aus. Vergleichen Sie den Startbefehl dieses Knotens mit dem Runbook</translation>
     </message>
     <message>
         <source>This version requires &quot;local&quot; to create a Spark cluster</source>
-        <translation>Diese Version bildet nur mit „local“ einen eigenen Spark-Cluster</translation>
+        <translation>Diese Version erfordert &quot;local&quot;, um einen Spark-Cluster zu bilden</translation>
     </message>
     <message>
         <source>Set carbon.spark.master to local</source>
@@ -3672,7 +3628,7 @@
     </message>
     <message>
         <source>&quot;local&quot; is deprecated; use &quot;carbon&quot;</source>
-        <translation>„local“ funktioniert in dieser Version noch, gemeint ist aber „carbon“</translation>
+        <translation>&quot;local&quot; ist veraltet; verwenden Sie &quot;carbon&quot;</translation>
     </message>
     <message>
         <source>Set carbon.spark.master to carbon</source>
@@ -3680,31 +3636,31 @@
     </message>
     <message>
         <source>A script was started before the Spark cluster was ready</source>
-        <translation>Ein Skript wollte laufen, bevor der Spark-Cluster bereit war</translation>
+        <translation>Ein Skript wurde gestartet, bevor der Spark-Cluster bereit war</translation>
     </message>
     <message>
         <source>If this continues, start at least as many analyzers as carbon.spark.master.count</source>
-        <translation>Falls es so bleibt: Starten Sie so viele Analyzer, wie carbon.spark.master.count angibt</translation>
+        <translation>Falls dies anhält, starten Sie mindestens so viele Analyzer, wie carbon.spark.master.count angibt</translation>
     </message>
     <message>
         <source>A Spark worker stopped responding</source>
-        <translation>Ein Spark-Worker ist ausgefallen</translation>
+        <translation>Ein Spark-Worker antwortet nicht mehr</translation>
     </message>
     <message>
         <source>Check that the analyzer runs and has enough memory</source>
-        <translation>Prüfen Sie, ob dieser Analyzer läuft, und seinen Arbeitsspeicher</translation>
+        <translation>Prüfen Sie, ob der Analyzer läuft und genügend Arbeitsspeicher hat</translation>
     </message>
     <message>
         <source>An indexer cannot be reached</source>
-        <translation>Ein Indexer war nicht erreichbar</translation>
+        <translation>Ein Indexer ist nicht erreichbar</translation>
     </message>
     <message>
         <source>Start all indexers, and check that they have joined the cluster</source>
-        <translation>Prüfen Sie, ob alle Indexer laufen und im Cluster sind</translation>
+        <translation>Starten Sie alle Indexer und prüfen Sie, ob sie dem Cluster beigetreten sind</translation>
     </message>
     <message>
         <source>More than one node commits</source>
-        <translation>Ein weiterer Knoten führt ebenfalls Commits aus</translation>
+        <translation>Mehr als ein Knoten committet</translation>
     </message>
     <message>
         <source>Set AutoCommit to true on one node only</source>
@@ -3712,11 +3668,11 @@
     </message>
     <message>
         <source>Add the SVNKit and Trilead jars, then restart the server</source>
-        <translation>Legen Sie die JAR-Dateien von SVNKit und Trilead an ihren Platz, und starten Sie neu</translation>
+        <translation>Fügen Sie die JAR-Dateien von SVNKit und Trilead hinzu und starten Sie dann den Server neu</translation>
     </message>
     <message>
         <source>The URL of the deployment synchronizer is not valid</source>
-        <translation>Der Deployment Synchronizer hat keine brauchbare URL</translation>
+        <translation>Die URL des Deployment Synchronizers ist ungültig</translation>
     </message>
     <message>
         <source>Compare DeploymentSynchronizer in carbon.xml with the plan: das-setup diff</source>
@@ -3724,11 +3680,11 @@
     </message>
     <message>
         <source>The folder in the Subversion repository could not be created</source>
-        <translation>Der Ordner konnte im Subversion-Repository nicht angelegt werden</translation>
+        <translation>Der Ordner im Subversion-Repository konnte nicht erstellt werden</translation>
     </message>
     <message>
         <source>Artifacts could not be checked out from Subversion</source>
-        <translation>Artefakte konnten nicht aus Subversion geholt werden</translation>
+        <translation>Artefakte konnten nicht aus Subversion ausgecheckt werden</translation>
     </message>
     <message>
         <source>Artifacts could not be committed to Subversion</source>
@@ -3736,7 +3692,7 @@
     </message>
     <message>
         <source>The deployment synchronizer failed to start</source>
-        <translation>Der Deployment Synchronizer ist nicht gestartet</translation>
+        <translation>Der Deployment Synchronizer konnte nicht gestartet werden</translation>
     </message>
     <message>
         <source>A run of the deployment synchronizer failed</source>
@@ -3744,43 +3700,43 @@
     </message>
     <message>
         <source>Unversioned files block the checkout from Subversion</source>
-        <translation>Dateien, die Subversion nicht kennt, sind im Weg</translation>
+        <translation>Nicht versionierte Dateien blockieren den Checkout aus Subversion</translation>
     </message>
     <message>
         <source>If this continues, move deployment/server away and restart the server</source>
-        <translation>Falls es anhält: Verschieben Sie deployment/server, und starten Sie neu</translation>
+        <translation>Falls dies anhält, verschieben Sie deployment/server an einen anderen Ort und starten Sie den Server neu</translation>
     </message>
     <message>
         <source>the log cannot be read: %1</source>
-        <translation>das Log lässt sich nicht lesen: %1</translation>
+        <translation>das Log kann nicht gelesen werden: %1</translation>
     </message>
     <message>
         <source>the log is a pipe or a device, not a file</source>
-        <translation>das Log ist keine Datei, sondern eine Pipe oder ein Gerät</translation>
+        <translation>das Log ist eine Pipe oder ein Gerät, keine Datei</translation>
     </message>
     <message>
         <source>Log missing: %1</source>
-        <translation>Kein Log: %1</translation>
+        <translation>Log fehlt: %1</translation>
     </message>
     <message>
         <source>The log contains no server messages</source>
-        <translation>Das Log enthält keine Zeile eines Servers</translation>
+        <translation>Das Log enthält keine Servermeldungen</translation>
     </message>
     <message>
         <source>Start the node, or choose its wso2carbon.log with --logs %1=FILE</source>
-        <translation>Starten Sie den Knoten, oder geben Sie seine wso2carbon.log mit --logs %1=FILE an</translation>
+        <translation>Starten Sie den Knoten oder wählen Sie seine wso2carbon.log mit --logs %1=FILE</translation>
     </message>
     <message>
         <source>Copy the older wso2carbon.log.YYYY-MM-DD to the same folder</source>
-        <translation>Lassen Sie die ältere wso2carbon.log.YYYY-MM-DD daneben liegen</translation>
+        <translation>Kopieren Sie die ältere wso2carbon.log.YYYY-MM-DD in denselben Ordner</translation>
     </message>
     <message>
         <source>The server waits for %1 servers of task type %2</source>
-        <translation>Der Start wartet auf %1 Server des Tasktyps %2</translation>
+        <translation>Der Server wartet auf %1 Server des Task-Typs %2</translation>
     </message>
     <message>
         <source>The server waits for %1</source>
-        <translation>Der Start wartet auf %1</translation>
+        <translation>Der Server wartet auf %1</translation>
     </message>
     <message>
         <source>Find the first error above this line</source>
@@ -3788,19 +3744,19 @@
     </message>
     <message>
         <source>The server is still starting</source>
-        <translation>Der Start ist nicht abgeschlossen</translation>
+        <translation>Der Server startet noch</translation>
     </message>
     <message>
         <source>The server is stopped</source>
-        <translation>Der Server wurde gestoppt</translation>
+        <translation>Der Server ist gestoppt</translation>
     </message>
     <message>
         <source>Clustering is off</source>
-        <translation>Das Clustering ist ausgeschaltet</translation>
+        <translation>Clustering ist deaktiviert</translation>
     </message>
     <message>
         <source>Hazelcast uses %1 instead of axis2.xml</source>
-        <translation>Hazelcast wird über %1 konfiguriert, deshalb ist axis2.xml nicht wirksam</translation>
+        <translation>Hazelcast verwendet %1 statt axis2.xml</translation>
     </message>
     <message>
         <source>Remove hazelcast.xml or -Dhazelcast.config</source>
@@ -3808,55 +3764,55 @@
     </message>
     <message>
         <source>The membership scheme is %1 instead of wka</source>
-        <translation>Das Membership-Schema ist %1, nicht wka: Die Memberliste wird nicht verwendet</translation>
+        <translation>Das Mitgliedschaftsschema ist %1 statt wka</translation>
     </message>
     <message>
         <source>The cluster domain is %1 instead of %2</source>
-        <translation>Die Cluster-Domain ist %1, nicht %2: ein eigener Cluster</translation>
+        <translation>Die Cluster-Domäne ist %1 statt %2</translation>
     </message>
     <message>
         <source>Hazelcast uses port %1 instead of %2</source>
-        <translation>Hazelcast lauscht auf Port %1, nicht auf %2, wo die anderen es suchen</translation>
+        <translation>Hazelcast verwendet Port %1 statt %2</translation>
     </message>
     <message>
         <source>Free port %1, compare axis2.xml with das-setup diff, then restart the node</source>
-        <translation>Port %1 war belegt, oder axis2.xml weicht ab: Geben Sie den Port frei, vergleichen Sie mit das-setup diff, und starten Sie neu</translation>
+        <translation>Geben Sie Port %1 frei, vergleichen Sie axis2.xml über das-setup diff und starten Sie dann den Knoten neu</translation>
     </message>
     <message>
         <source>Hazelcast announces this node at %1 instead of %2</source>
-        <translation>Hazelcast nennt den anderen diesen Knoten unter %1, nicht unter %2</translation>
+        <translation>Hazelcast gibt diesen Knoten unter %1 statt %2 bekannt</translation>
     </message>
     <message>
         <source>Open the cluster port in both directions, then restart one of them</source>
-        <translation>Falls beide laufen, war das Netz zwischen ihnen unterbrochen: Öffnen Sie den Cluster-Port in beide Richtungen, und starten Sie dann einen von beiden neu</translation>
+        <translation>Öffnen Sie den Cluster-Port in beide Richtungen und starten Sie dann einen der beiden neu</translation>
     </message>
     <message>
         <source>Not in one cluster with %1</source>
-        <translation>Kein Log zeigt ihn in einem Cluster mit %1</translation>
+        <translation>Nicht im selben Cluster wie %1</translation>
     </message>
     <message>
         <source>Compare domain, addresses and members (das-setup diff). Open the cluster port in both directions</source>
-        <translation>Vergleichen Sie Domain, Adressen und Member (das-setup diff), und öffnen Sie den Cluster-Port in beide Richtungen</translation>
+        <translation>Vergleichen Sie Domäne, Adressen und Mitglieder (das-setup diff). Öffnen Sie den Cluster-Port in beide Richtungen</translation>
     </message>
     <message>
         <source>%1 is in the cluster, but not in the plan</source>
-        <translation>%1 ist im Cluster, aber kein Knoten des Plans</translation>
+        <translation>%1 ist im Cluster, aber nicht im Plan</translation>
     </message>
     <message>
         <source>Add it to the plan, correct its address, or give it another domain</source>
-        <translation>Nehmen Sie ihn in den Plan auf, oder geben Sie ihm eine andere Domain; vielleicht hat ein Knoten des Plans eine andere Adresse als geplant</translation>
+        <translation>Fügen Sie ihn dem Plan hinzu, korrigieren Sie seine Adresse oder geben Sie ihm eine andere Domäne</translation>
     </message>
     <message>
         <source>Split brain: %1 is also coordinator</source>
-        <translation>Er ist Koordinator, %1 aber auch: mehr als ein Cluster</translation>
+        <translation>Split-Brain: %1 ist ebenfalls Koordinator</translation>
     </message>
     <message>
         <source>Compare domain and members, and open the cluster port in both directions. Then restart the smaller cluster</source>
-        <translation>Vergleichen Sie Domain und Member, öffnen Sie den Cluster-Port in beide Richtungen, und starten Sie dann den kleineren Cluster neu</translation>
+        <translation>Vergleichen Sie Domäne und Mitglieder und öffnen Sie den Cluster-Port in beide Richtungen. Starten Sie dann den kleineren Cluster neu</translation>
     </message>
     <message>
         <source>Split brain: its leader is %1, unlike that of %2</source>
-        <translation>Er nennt %1 als Leader der Data-Service-Gruppe, anders als %2: mehr als ein Cluster</translation>
+        <translation>Split-Brain: Sein Leader ist %1, anders als bei %2</translation>
     </message>
     <message>
         <source>Compare the node&apos;s files with the plan: das-setup diff</source>
@@ -3868,79 +3824,79 @@
     </message>
     <message>
         <source>Spark runs only on this node</source>
-        <translation>Spark läuft auf diesem Knoten für sich allein</translation>
+        <translation>Spark läuft nur auf diesem Knoten</translation>
     </message>
     <message>
         <source>Spark did not start</source>
-        <translation>Ein Analyzer, auf dem Spark nicht gestartet ist</translation>
+        <translation>Spark ist nicht gestartet</translation>
     </message>
     <message>
         <source>Compare its start command with the runbook, and find errors above this line</source>
-        <translation>Vergleichen Sie seinen Startbefehl mit dem Runbook, und suchen Sie weiter oben nach Fehlern</translation>
+        <translation>Vergleichen Sie seinen Startbefehl mit dem Runbook und suchen Sie oberhalb dieser Zeile nach Fehlern</translation>
     </message>
     <message>
         <source>Spark cannot run scripts; %1 of %2 masters are running</source>
-        <translation>Spark ist nicht nutzbar: Kein Analyzer hat einen Client gestartet; %1 von %2 Mastern sind bereit</translation>
+        <translation>Spark kann keine Skripte ausführen; %1 von %2 Mastern laufen</translation>
     </message>
     <message>
         <source>Start at least as many analyzers as carbon.spark.master.count</source>
-        <translation>Starten Sie so viele Analyzer, wie carbon.spark.master.count angibt, in einem Cluster</translation>
+        <translation>Starten Sie mindestens so viele Analyzer, wie carbon.spark.master.count angibt</translation>
     </message>
     <message>
         <source>A Spark master runs, but the node is not an analyzer</source>
-        <translation>Ein Spark-Master läuft auf einem Knoten, der kein Analyzer ist</translation>
+        <translation>Ein Spark-Master läuft, aber der Knoten ist kein Analyzer</translation>
     </message>
     <message>
         <source>Restart it with the start command from the runbook</source>
-        <translation>Starten Sie ihn mit dem Startbefehl des Runbooks</translation>
+        <translation>Starten Sie ihn mit dem Startbefehl aus dem Runbook neu</translation>
     </message>
     <message>
         <source>It indexes, but is not an indexer</source>
-        <translation>Er indexiert, ist aber kein Indexer</translation>
+        <translation>Er indiziert, ist aber kein Indexer</translation>
     </message>
     <message>
         <source>The indexer does not index</source>
-        <translation>Ein Indexer, der nicht indexiert</translation>
+        <translation>Der Indexer indiziert nicht</translation>
     </message>
     <message>
         <source>Event processing is not in HA mode: every result is published twice</source>
-        <translation>Events werden im Einzelmodus verarbeitet: Jeder Receiver veröffentlicht jedes Ergebnis</translation>
+        <translation>Die Ereignisverarbeitung läuft nicht im HA-Modus: Jedes Ergebnis wird doppelt veröffentlicht</translation>
     </message>
     <message>
         <source>Event processing did not start in HA mode</source>
-        <translation>Er wurde kein aktives oder passives Member der Event-Verarbeitung im HA-Modus</translation>
+        <translation>Die Ereignisverarbeitung ist nicht im HA-Modus gestartet</translation>
     </message>
     <message>
         <source>Compare event-processor.xml with the plan (das-setup diff), and find errors above this line</source>
-        <translation>Vergleichen Sie event-processor.xml mit dem Plan (das-setup diff), und suchen Sie weiter oben nach Fehlern</translation>
+        <translation>Vergleichen Sie event-processor.xml mit dem Plan (das-setup diff) und suchen Sie oberhalb dieser Zeile nach Fehlern</translation>
     </message>
     <message>
         <source>%1 is also active: every result is published twice</source>
-        <translation>Er ist das aktive Member, %1 aber auch: Ergebnisse werden doppelt veröffentlicht</translation>
+        <translation>%1 ist ebenfalls aktiv: Jedes Ergebnis wird doppelt veröffentlicht</translation>
     </message>
     <message>
         <source>Compare domain and members, then restart one of them</source>
-        <translation>Bringen Sie beide in einen Cluster, und starten Sie dann einen von beiden neu</translation>
+        <translation>Vergleichen Sie Domäne und Mitglieder und starten Sie dann einen der beiden neu</translation>
     </message>
     <message>
         <source>The stores may not be running</source>
-        <translation>Keine Zeile zeigt, dass die Stores bereit sind</translation>
+        <translation>Die Speicher laufen möglicherweise nicht</translation>
     </message>
     <message>
         <source>Find errors above this line</source>
-        <translation>Suchen Sie weiter oben nach Fehlern; ein ausgefallener Store hält den Start nicht auf</translation>
+        <translation>Suchen Sie oberhalb dieser Zeile nach Fehlern</translation>
     </message>
     <message>
         <source>The shared registry is not mounted</source>
-        <translation>Keine gemeinsame Registry ist eingebunden</translation>
+        <translation>Die gemeinsame Registry ist nicht eingebunden</translation>
     </message>
     <message>
         <source>It commits artifacts, but only %1 may</source>
-        <translation>Er committet Artefakte, was nur %1 tun soll</translation>
+        <translation>Er committet Artefakte, was aber nur %1 darf</translation>
     </message>
     <message>
         <source>the node that commits</source>
-        <translation>ein Knoten mit AutoCommit</translation>
+        <translation>der Commit-Knoten</translation>
     </message>
     <message numerus="yes">
         <source> (%n times)</source>
@@ -3963,23 +3919,23 @@
     </message>
     <message>
         <source>Creates Ansible playbooks that deploy the bundles</source>
-        <translation>Inventar, Variablen und Playbooks schreiben, die die Bundles verteilen; fragt nach keinem Passwort</translation>
+        <translation>Erstellt Ansible-Playbooks, die die Bundles bereitstellen</translation>
     </message>
     <message>
         <source>README.md in the folder lists what to enter and what to run. No password is needed.</source>
-        <translation>README.md im Ordner erklärt, was einzutragen und was auszuführen ist.</translation>
+        <translation>README.md im Ordner beschreibt, was einzutragen und was auszuführen ist. Ein Passwort ist nicht nötig.</translation>
     </message>
     <message>
         <source>The output folder. It is created if it is missing</source>
-        <translation>Der Ordner, in den geschrieben wird; er wird angelegt, wenn er fehlt</translation>
+        <translation>Der Ausgabeordner. Er wird erstellt, falls er fehlt</translation>
     </message>
     <message>
         <source>Deploys the plan to the installation folders on this computer</source>
-        <translation>In die Installationsverzeichnisse des Plans schreiben: in alle oder in keines</translation>
+        <translation>Stellt den Plan in den Installationsordnern auf diesem Computer bereit</translation>
     </message>
     <message>
         <source>It changes all of them or none, and keeps a backup. A plan with errors is rejected: see `das-setup check`.</source>
-        <translation>Was dort war, bleibt in das-setup-backup des jeweiligen Installationsverzeichnisse erhalten. Ein Plan, in dem `das-setup check` einen Fehler findet, wird abgelehnt.</translation>
+        <translation>Der Befehl ändert alle oder keinen und legt eine Sicherung an. Ein Plan mit Fehlern wird abgelehnt: siehe `das-setup check`.</translation>
     </message>
     <message>
         <source>Only this node</source>
@@ -3987,27 +3943,27 @@
     </message>
     <message>
         <source>Deploys even if a server is running</source>
-        <translation>Schreiben, obwohl in einem Installationsverzeichnis ein Server läuft</translation>
+        <translation>Stellt auch dann bereit, wenn ein Server läuft</translation>
     </message>
     <message>
         <source>Creates a zip for each node, and a folder for the whole cluster</source>
-        <translation>Ein ZIP für jeden Knoten schreiben und einen Ordner für den ganzen Cluster</translation>
+        <translation>Erstellt eine ZIP-Datei für jeden Knoten und einen Ordner für den gesamten Cluster</translation>
     </message>
     <message>
         <source>The zips contain passwords. Share them only over a secure channel. Continue with cluster/RUNBOOK.md.</source>
-        <translation>Die ZIPs enthalten Passwörter, deshalb können nur Sie sie lesen. das-setup/README.md in jedem ZIP erklärt dem Administrator des Knotens, was zu tun ist, und cluster/RUNBOOK.md, wie der Cluster gestartet wird.</translation>
+        <translation>Die ZIP-Dateien enthalten Passwörter. Geben Sie sie nur über einen sicheren Kanal weiter. Fahren Sie mit cluster/RUNBOOK.md fort.</translation>
     </message>
     <message>
         <source>Includes the whole product pack, which must be a zip</source>
-        <translation>Das vollständige Pack in jedes ZIP aufnehmen; „source“ im Plan muss dafür ein ZIP sein</translation>
+        <translation>Nimmt das gesamte Produktpaket auf, das als ZIP-Datei vorliegen muss</translation>
     </message>
     <message>
         <source>Prints one line for each issue: severity, rule, key, message, fix. Exit code 1: an error was found.</source>
-        <translation>Eine Zeile je Problem: Schweregrad, Regel, Stelle im Plan, was falsch ist, was zu tun ist. Exit-Code 1: Es gibt einen Fehler.</translation>
+        <translation>Gibt pro Problem eine Zeile aus: Schweregrad, Regel, Schlüssel, Meldung, Abhilfe. Exit-Code 1: Ein Fehler wurde gefunden.</translation>
     </message>
     <message>
         <source>unknown argument: %1</source>
-        <translation>hier nicht bekannt: %1</translation>
+        <translation>unbekanntes Argument: %1</translation>
     </message>
     <message>
         <source>%1 takes one value</source>
@@ -4023,27 +3979,27 @@
     </message>
     <message>
         <source>JSON file with the passwords, readable only by you</source>
-        <translation>JSON-Datei mit den Passwörtern; nur ihr Besitzer darf sie lesen können</translation>
+        <translation>JSON-Datei mit den Passwörtern, nur für Sie lesbar</translation>
     </message>
     <message>
         <source>Prints the SQL that creates the databases, or creates them</source>
-        <translation>Das SQL ausgeben, das die Datenbanken anlegt, oder die fehlenden anlegen</translation>
+        <translation>Gibt das SQL zum Erstellen der Datenbanken aus oder erstellt sie</translation>
     </message>
     <message>
         <source>Draws the cluster as an SVG file</source>
-        <translation>Den Cluster als SVG-Datei zeichnen</translation>
+        <translation>Zeichnet den Cluster als SVG-Datei</translation>
     </message>
     <message>
         <source>The SVG file to create</source>
-        <translation>Die SVG-Datei, die geschrieben wird</translation>
+        <translation>Die zu erstellende SVG-Datei</translation>
     </message>
     <message>
         <source>Shows every line that will change, as a unified diff</source>
-        <translation>Als Unified Diff zeigen, was sich ändern würde</translation>
+        <translation>Zeigt jede Zeile, die sich ändern wird, als Unified Diff</translation>
     </message>
     <message>
         <source>Shows what the last deployment changed, and what was edited since</source>
-        <translation>Für das, was apply geschrieben hat: Original gegen Geschriebenes und Geschriebenes gegen den jetzigen Stand; Exit-Code 1, wenn seither eine Datei bearbeitet wurde</translation>
+        <translation>Zeigt, was die letzte Bereitstellung geändert hat und was seitdem bearbeitet wurde</translation>
     </message>
     <message>
         <source>%1 (default: %2)</source>
@@ -4051,7 +4007,7 @@
     </message>
     <message>
         <source>Prints this help</source>
-        <translation>Diese Hilfe ausgeben</translation>
+        <translation>Gibt diese Hilfe aus</translation>
     </message>
     <message>
         <source>Usage: %1</source>
@@ -4063,35 +4019,27 @@
     </message>
     <message>
         <source>First steps:</source>
-        <translation>Die übliche Reihenfolge:</translation>
+        <translation>Erste Schritte:</translation>
     </message>
     <message>
         <source>creates a sample plan to edit</source>
-        <translation>ein Plan als Ausgangspunkt; bearbeiten Sie ihn</translation>
+        <translation>erstellt einen Beispielplan zum Bearbeiten</translation>
     </message>
     <message>
         <source>lists its issues</source>
-        <translation>was daran falsch ist</translation>
+        <translation>listet dessen Probleme auf</translation>
     </message>
     <message>
         <source>tests the connections</source>
-        <translation>ob die Dienste antworten</translation>
+        <translation>testet die Verbindungen</translation>
     </message>
     <message>
         <source>shows every line that will change</source>
-        <translation>jede Zeile, die sich ändern würde</translation>
-    </message>
-    <message>
-        <source>creates a zip for each node</source>
-        <translation>ein ZIP für jeden Knoten</translation>
-    </message>
-    <message>
-        <source>verifies the running cluster</source>
-        <translation>ob sie einen Cluster bilden</translation>
+        <translation>zeigt jede Zeile, die sich ändern wird</translation>
     </message>
     <message>
         <source>The password of the %1 user</source>
-        <translation>Das Passwort des Kontos für %1</translation>
+        <translation>Das Passwort des %1-Benutzers</translation>
     </message>
     <message>
         <source>Environment:</source>
@@ -4099,7 +4047,7 @@
     </message>
     <message>
         <source>Passwords are read from the --secrets file, the environment or the keyring. If one is missing, the terminal asks for it.</source>
-        <translation>Passwörter kommen aus der Datei von --secrets, aus der Umgebung oder aus dem Schlüsselbund des Desktops; im Terminal werden Sie danach gefragt.</translation>
+        <translation>Passwörter werden aus der mit --secrets angegebenen Datei, der Umgebung oder dem Schlüsselbund gelesen. Fehlt eines, wird es im Terminal abgefragt.</translation>
     </message>
     <message>
         <source>Exit codes:</source>
@@ -4107,23 +4055,23 @@
     </message>
     <message>
         <source>successful</source>
-        <translation>erledigt; nichts gefunden</translation>
+        <translation>erfolgreich</translation>
     </message>
     <message>
         <source>errors or differences were found, or a test failed</source>
-        <translation>die Antwort ist nein: ein Fehler gefunden, eine Prüfung fehlgeschlagen, ein Unterschied</translation>
+        <translation>Fehler oder Unterschiede wurden gefunden, oder ein Test ist fehlgeschlagen</translation>
     </message>
     <message>
         <source>the command or the plan is not valid; nothing was changed</source>
-        <translation>der Aufruf oder der Plan ist falsch; nichts wurde verändert</translation>
+        <translation>der Befehl oder der Plan ist ungültig; es wurde nichts geändert</translation>
     </message>
     <message>
         <source>reading or writing failed; existing files are unchanged</source>
-        <translation>Lesen oder Schreiben ist fehlgeschlagen; was dort war, ist noch da</translation>
+        <translation>Lesen oder Schreiben ist fehlgeschlagen; vorhandene Dateien sind unverändert</translation>
     </message>
     <message>
         <source>Sets up a cluster of WSO2 DAS or other WSO2 analytics from one plan file.</source>
-        <translation>Richtet aus einer einzigen Plandatei einen Cluster aus WSO2 DAS oder EI Analytics ein: prüft sie, zeigt jede Zeile, die sich ändert, und schreibt ein Bundle für jeden Knoten.</translation>
+        <translation>Richtet anhand einer Plandatei einen Cluster aus WSO2 DAS oder anderen Analytics-Produkten von WSO2 ein.</translation>
     </message>
     <message>
         <source>Options:</source>
@@ -4131,11 +4079,11 @@
     </message>
     <message>
         <source>Prints the version</source>
-        <translation>Die Version ausgeben</translation>
+        <translation>Gibt die Version aus</translation>
     </message>
     <message>
         <source>More: %1</source>
-        <translation>Mehr: %1</translation>
+        <translation>Mehr dazu: %1</translation>
     </message>
     <message>
         <source>Arguments:</source>
@@ -4143,79 +4091,79 @@
     </message>
     <message>
         <source>Imports an existing cluster into a plan, and lists its issues</source>
-        <translation>Konfigurierte Installationsverzeichnisse in einen Plan einlesen und melden, wo sie nicht übereinstimmen</translation>
+        <translation>Importiert einen vorhandenen Cluster in einen Plan und listet seine Probleme auf</translation>
     </message>
     <message>
         <source>The plan takes the value that most nodes have. Passwords are not imported. Exit code 1: an error was found.</source>
-        <translation>Was die meisten Installationsverzeichnisse sagen, kommt in den Plan. Es wird kein Passwort gelesen. Exit-Code 1: Es gibt einen Fehler.</translation>
+        <translation>Der Plan übernimmt den Wert, den die meisten Knoten haben. Passwörter werden nicht importiert. Exit-Code 1: Ein Fehler wurde gefunden.</translation>
     </message>
     <message>
         <source>The plan file to create</source>
-        <translation>Den Plan in diese Datei schreiben</translation>
+        <translation>Die zu erstellende Plandatei</translation>
     </message>
     <message>
         <source>Timeout for each target, in seconds</source>
-        <translation>Sekunden, die jedes Ziel brauchen darf</translation>
+        <translation>Zeitlimit pro Ziel in Sekunden</translation>
     </message>
     <message>
         <source>Lists the supported products</source>
-        <translation>Die unterstützten Produkte auflisten</translation>
+        <translation>Listet die unterstützten Produkte auf</translation>
     </message>
     <message>
         <source>Prints the id for the plan file, and the title.</source>
-        <translation>Je eine Zeile: die ID, die ein Plan als „product“ angibt, und der Titel.</translation>
+        <translation>Gibt die ID für die Plandatei und den Titel aus.</translation>
     </message>
     <message>
         <source>Checks the product profiles for mistakes</source>
-        <translation>Jedes Profil prüfen: Fakten bekannt, Pfade gültig, IDs eindeutig</translation>
+        <translation>Prüft die Produktprofile auf Fehler</translation>
     </message>
     <message>
         <source>Restores the files as they were before the last deployment</source>
-        <translation>Die Dateien auf den Stand vor der letzten Bereitstellung zurücksetzen</translation>
+        <translation>Stellt die Dateien auf dem Stand vor der letzten Bereitstellung wieder her</translation>
     </message>
     <message>
         <source>If files were edited since, it prints the differences and changes nothing. Exit code 1: files were edited.</source>
-        <translation>Exit-Code 1: Eine Datei wurde seither bearbeitet; der Unterschied wird ausgegeben, und nichts wurde geändert.</translation>
+        <translation>Wurden Dateien seitdem bearbeitet, gibt der Befehl die Unterschiede aus und ändert nichts. Exit-Code 1: Dateien wurden bearbeitet.</translation>
     </message>
     <message>
         <source>The installation folders</source>
-        <translation>Die Installationsverzeichnisse</translation>
+        <translation>Die Installationsordner</translation>
     </message>
     <message>
         <source>Lists the backups only</source>
-        <translation>Nur die Sicherungen der Installationsverzeichnisse auflisten</translation>
+        <translation>Listet nur die Sicherungen auf</translation>
     </message>
     <message>
         <source>Also replaces files that were edited since. A backup of them is kept</source>
-        <translation>Auch Dateien ersetzen, die seither bearbeitet wurden; sie bleiben in der Sicherung erhalten</translation>
+        <translation>Ersetzt auch Dateien, die seitdem bearbeitet wurden. Sie werden dabei gesichert</translation>
     </message>
     <message>
         <source>Prints a complete sample plan</source>
-        <translation>Einen vollständigen Plan als Ausgangspunkt ausgeben</translation>
+        <translation>Gibt einen vollständigen Beispielplan aus</translation>
     </message>
     <message>
         <source>Replace its hosts, addresses and names with your own.</source>
-        <translation>Tragen Sie dann Ihre eigenen Hosts, Adressen und Namen ein.</translation>
+        <translation>Ersetzen Sie die Hosts, Adressen und Namen darin durch Ihre eigenen.</translation>
     </message>
     <message>
         <source>fully-distributed, minimum-ha or custom. Default: depends on the product</source>
-        <translation>fully-distributed, minimum-ha oder custom; Standard ist das erste des Produkts</translation>
+        <translation>fully-distributed, minimum-ha oder custom. Standard: je nach Produkt</translation>
     </message>
     <message>
         <source>A product id. See `das-setup products`</source>
-        <translation>Eine ID, die `das-setup products` auflistet</translation>
+        <translation>Eine Produkt-ID. Siehe `das-setup products`</translation>
     </message>
     <message>
         <source>Creates the plan and a small sample pack in this folder</source>
-        <translation>Den Plan und ein kleines Beispiel-Pack dafür in diesen Ordner schreiben</translation>
+        <translation>Erstellt den Plan und ein kleines Beispielpaket in diesem Ordner</translation>
     </message>
     <message>
         <source>Cannot create the folder %1.</source>
-        <translation>Der Ordner %1 lässt sich nicht anlegen.</translation>
+        <translation>Der Ordner %1 kann nicht erstellt werden.</translation>
     </message>
     <message>
         <source>Cannot write %1.</source>
-        <translation>%1 lässt sich nicht schreiben.</translation>
+        <translation>%1 kann nicht geschrieben werden.</translation>
     </message>
     <message>
         <source>Page to open: %1.</source>
@@ -4223,43 +4171,43 @@
     </message>
     <message>
         <source>Unknown page %1. Pages: %2.</source>
-        <translation>Es gibt keine Seite %1. Seiten: %2.</translation>
+        <translation>Unbekannte Seite %1. Seiten: %2.</translation>
     </message>
     <message>
         <source>the output is incomplete: writing failed</source>
-        <translation>die Ausgabe konnte nicht vollständig geschrieben werden</translation>
+        <translation>die Ausgabe ist unvollständig: Das Schreiben ist fehlgeschlagen</translation>
     </message>
     <message>
         <source>%1: backup of the previous file</source>
-        <translation>%1: Was vorher dort war, ist hier aufbewahrt</translation>
+        <translation>%1: Sicherung der vorherigen Datei</translation>
     </message>
     <message>
         <source>Choose the product: --product %1</source>
-        <translation>Geben Sie an, welches es ist: --product %1</translation>
+        <translation>Wählen Sie das Produkt: --product %1</translation>
     </message>
     <message>
         <source>The product, if it is not detected. For ids, see `das-setup products`</source>
-        <translation>Das Produkt, falls es aus den Installationsverzeichnissen nicht hervorgeht; eine ID aus `das-setup products`</translation>
+        <translation>Das Produkt, falls es nicht erkannt wird. Die IDs zeigt `das-setup products`</translation>
     </message>
     <message>
         <source>unknown key; use %1 and %2</source>
-        <translation>ein Schlüssel ist nicht bekannt; verwenden Sie %1 und %2</translation>
+        <translation>unbekannter Schlüssel; verwenden Sie %1 und %2</translation>
     </message>
     <message>
         <source>is damaged: the list of saved files is empty</source>
-        <translation>ist beschädigt: Keine der gesicherten Dateien ist darin genannt</translation>
+        <translation>ist beschädigt: Die Liste der gesicherten Dateien ist leer</translation>
     </message>
     <message>
         <source>permission denied; run this as its owner or as root</source>
-        <translation>kann nicht gelesen werden; führen Sie dies als Besitzer oder als root aus</translation>
+        <translation>keine Berechtigung; führen Sie dies als Eigentümer oder als root aus</translation>
     </message>
     <message>
         <source>another das-setup is deploying here (process %1 on %2); try again later. If that process has ended, remove %3</source>
-        <translation>ein anderes das-setup, Prozess %1 auf %2, schreibt gerade in dieses Installationsverzeichnis; versuchen Sie es erneut, wenn es fertig ist. Falls es diesen Prozess nicht gibt, entfernen Sie %3</translation>
+        <translation>ein anderes das-setup stellt hier gerade bereit (Prozess %1 auf %2); versuchen Sie es später erneut. Falls dieser Prozess beendet ist, entfernen Sie %3</translation>
     </message>
     <message>
         <source>is damaged; nothing was changed</source>
-        <translation>ist beschädigt; nichts wurde an seinen Platz gebracht</translation>
+        <translation>ist beschädigt; es wurde nichts geändert</translation>
     </message>
     <message>
         <source>MySQL 5.7 or newer</source>
@@ -4270,72 +4218,8 @@
         <translation>MySQL 5.6</translation>
     </message>
     <message>
-        <source>Install the bundles</source>
-        <translation>Jedes Bundle auf seinen Knoten bringen</translation>
-    </message>
-    <message>
-        <source>Encrypt the passwords</source>
-        <translation>Passwörter verschlüsseln</translation>
-    </message>
-    <message>
-        <source>Start the receiver</source>
-        <translation>Receiver starten</translation>
-    </message>
-    <message>
-        <source>Start the receivers</source>
-        <translation>Alle Receiver starten</translation>
-    </message>
-    <message>
-        <source>Start the analyzer</source>
-        <translation>Analyzer starten</translation>
-    </message>
-    <message>
-        <source>Start the analyzers</source>
-        <translation>Alle Analyzer starten</translation>
-    </message>
-    <message>
-        <source>Start the indexer</source>
-        <translation>Indexer starten</translation>
-    </message>
-    <message>
         <source>Start the indexers</source>
-        <translation>Alle Indexer starten</translation>
-    </message>
-    <message>
-        <source>Start the dashboard</source>
-        <translation>Dashboard starten</translation>
-    </message>
-    <message>
-        <source>Start the dashboards</source>
-        <translation>Alle Dashboards starten</translation>
-    </message>
-    <message>
-        <source>Start %1</source>
-        <translation>%1 starten</translation>
-    </message>
-    <message>
-        <source>Start the nodes, %1 first</source>
-        <translation>%1 und gleichartige Knoten starten</translation>
-    </message>
-    <message>
-        <source>First wait until all earlier nodes log &quot;WSO2 Carbon started in&quot;.</source>
-        <translation>Sobald in den Logs aller vorherigen „WSO2 Carbon started in“ steht.</translation>
-    </message>
-    <message>
-        <source>Start %1 first: it creates the folder in Subversion.</source>
-        <translation>%1 zuerst: Dieser Knoten legt den Ordner in Subversion an.</translation>
-    </message>
-    <message>
-        <source>Start these nodes together.</source>
-        <translation>Warten Sie dazwischen nicht.</translation>
-    </message>
-    <message>
-        <source>Create the databases</source>
-        <translation>Datenbanken anlegen</translation>
-    </message>
-    <message>
-        <source>Add the host names</source>
-        <translation>Hostnamen eintragen</translation>
+        <translation>Die Indexer starten</translation>
     </message>
     <message>
         <source>is %1, not %2</source>
@@ -4343,19 +4227,19 @@
     </message>
     <message>
         <source>%1 is not supported: from version %2 on, it is based on Stream Processor</source>
-        <translation>%1 basiert auf Stream Processor: Ab Version %2 enthält sein Analytics-Teil keine der Dateien von Data Analytics Server</translation>
+        <translation>%1 wird nicht unterstützt: Ab Version %2 basiert es auf Stream Processor</translation>
     </message>
     <message>
         <source>&quot;%1&quot; does not contain Data Analytics Server</source>
-        <translation>„%1“ ist weder Data Analytics Server noch ein Produkt, das ihn enthält</translation>
+        <translation>„%1“ enthält Data Analytics Server nicht</translation>
     </message>
     <message>
         <source>the version of this pack is unknown; it may be %1</source>
-        <translation>dieses Pack nennt seine Version nicht; möglich sind: %1</translation>
+        <translation>die Version dieses Pakets ist unbekannt; möglicherweise ist es %1</translation>
     </message>
     <message>
         <source>Users and permissions</source>
-        <translation>Benutzer und Rechte</translation>
+        <translation>Benutzer und Berechtigungen</translation>
     </message>
     <message>
         <source>Shared registry</source>
@@ -4371,11 +4255,11 @@
     </message>
     <message>
         <source>Events</source>
-        <translation>Events</translation>
+        <translation>Ereignisse</translation>
     </message>
     <message>
         <source>the event store</source>
-        <translation>die Ablage der Events</translation>
+        <translation>der Ereignisspeicher</translation>
     </message>
     <message>
         <source>must be %1</source>
@@ -4383,19 +4267,19 @@
     </message>
     <message>
         <source>not a response of HBase</source>
-        <translation>keine HBase-Antwort</translation>
+        <translation>keine Antwort im HBase-Protokoll</translation>
     </message>
     <message>
         <source>%1 is not an HBase server: %2</source>
-        <translation>%1 spricht nicht HBase: %2</translation>
+        <translation>%1 ist kein HBase-Server: %2</translation>
     </message>
     <message>
         <source>Check the HBase logs</source>
-        <translation>Sehen Sie in die Logs von HBase</translation>
+        <translation>Prüfen Sie die HBase-Logs</translation>
     </message>
     <message>
         <source>DAS does not support Kerberos for HBase</source>
-        <translation>DAS meldet sich ohne Kerberos bei HBase an</translation>
+        <translation>DAS unterstützt Kerberos für HBase nicht</translation>
     </message>
     <message>
         <source>%1 is not ready yet: %2</source>
@@ -4403,11 +4287,11 @@
     </message>
     <message>
         <source>Check its log. HBase waits while HDFS is in safe mode</source>
-        <translation>Sehen Sie in sein Log: HBase wartet, solange HDFS im Safe Mode ist</translation>
+        <translation>Prüfen Sie sein Log. HBase wartet, solange HDFS im Safe Mode ist</translation>
     </message>
     <message>
         <source>The host names of the HBase servers resolve: %1</source>
-        <translation>Die Namen der HBase-Server sind bekannt: %1</translation>
+        <translation>Die Hostnamen der HBase-Server lassen sich auflösen: %1</translation>
     </message>
     <message>
         <source>Start it: bin/hbase-daemon.sh start master</source>
@@ -4415,39 +4299,31 @@
     </message>
     <message>
         <source>The plan has %1. DAS finds the master through ZooKeeper, so this is only a difference in the documents</source>
-        <translation>Im Plan steht %1. DAS findet den Master über ZooKeeper; nur ports.csv und die Datenquelle nennen den des Plans</translation>
+        <translation>Im Plan steht %1. DAS findet den Master über ZooKeeper, daher betrifft der Unterschied nur die Dokumente</translation>
     </message>
     <message>
         <source>Check the master&apos;s log. It waits while HDFS is in safe mode</source>
-        <translation>Sehen Sie in das Log des Masters: Er wartet, solange HDFS im Safe Mode ist</translation>
+        <translation>Prüfen Sie das Log des Masters. Er wartet, solange HDFS im Safe Mode ist</translation>
     </message>
     <message>
         <source>Start them. If they run: </source>
-        <translation>Starten Sie sie. Falls sie schon laufen: </translation>
+        <translation>Starten Sie sie. Falls sie laufen: </translation>
     </message>
     <message>
         <source>HBase is still starting: its catalog is not available yet</source>
-        <translation>HBase startet noch: Kein Server stellt den Katalog bereit</translation>
-    </message>
-    <message>
-        <source>1 region server is running</source>
-        <translation>1 Region-Server ist bereit</translation>
-    </message>
-    <message>
-        <source>%1 region servers are running</source>
-        <translation>%1 Region-Server sind bereit</translation>
+        <translation>HBase startet noch: Sein Katalog ist noch nicht verfügbar</translation>
     </message>
     <message>
         <source>HBase requires Kerberos</source>
-        <translation>HBase verlangt Kerberos</translation>
+        <translation>HBase erfordert Kerberos</translation>
     </message>
     <message>
         <source>DAS does not support it. Use an HBase whose hbase.security.authentication is simple</source>
-        <translation>DAS meldet sich ohne Kerberos bei HBase an: Verwenden Sie ein HBase, dessen hbase.security.authentication simple ist</translation>
+        <translation>DAS unterstützt dies nicht. Verwenden Sie ein HBase, bei dem hbase.security.authentication auf simple steht</translation>
     </message>
     <message>
         <source>Add the property zookeeper.znode.parent to the datasource WSO2_ANALYTICS_RS_DB_HBASE of the product pack</source>
-        <translation>Fügen Sie der Datenquelle WSO2_ANALYTICS_RS_DB_HBASE des Produkt-Packs die Eigenschaft zookeeper.znode.parent hinzu; HBase bleibt, wie es ist</translation>
+        <translation>Fügen Sie der Datenquelle WSO2_ANALYTICS_RS_DB_HBASE des Produktpakets die Eigenschaft zookeeper.znode.parent hinzu</translation>
     </message>
     <message>
         <source>not the address of a server of HBase</source>
@@ -4455,31 +4331,31 @@
     </message>
     <message>
         <source>For an HA nameservice, enter the active NameNode as host:port. DAS does not follow a failover</source>
-        <translation>Falls es ein HA-Nameservice ist, geben Sie den aktiven NameNode als Host:Port an; bei einem Failover bleibt DAS stehen</translation>
+        <translation>Geben Sie bei einem HA-Nameservice den aktiven NameNode als host:port ein. DAS folgt keinem Failover</translation>
     </message>
     <message>
         <source>The NameNode does not show the permissions</source>
-        <translation>Der NameNode verrät nicht, wer schreiben darf</translation>
+        <translation>Der NameNode zeigt die Berechtigungen nicht an</translation>
     </message>
     <message>
         <source>%1 can write to %2</source>
-        <translation>%1 darf in %2 schreiben</translation>
+        <translation>%1 kann in %2 schreiben</translation>
     </message>
     <message>
         <source>Only %1 can write to %2, where DAS stores its indexes</source>
-        <translation>Nur %1 darf in %2 schreiben, wo DAS seine Indizes ablegt</translation>
+        <translation>Nur %1 kann in %2 schreiben, wo DAS seine Indizes speichert</translation>
     </message>
     <message>
         <source>Run DAS as %1 on every node, or with HADOOP_USER_NAME=%1</source>
-        <translation>Führen Sie DAS auf jedem Knoten als %1 aus oder mit HADOOP_USER_NAME=%1</translation>
+        <translation>Führen Sie DAS auf jedem Knoten als %1 oder mit HADOOP_USER_NAME=%1 aus</translation>
     </message>
     <message>
         <source>As %1, with the user who runs DAS on every node: hdfs dfs -mkdir /_data; hdfs dfs -chown USER /_data</source>
-        <translation>Als %1, wobei ACCOUNT das Konto ist, unter dem DAS auf jedem Knoten läuft: hdfs dfs -mkdir /_data; hdfs dfs -chown ACCOUNT /_data</translation>
+        <translation>Als %1, mit dem Benutzer, der DAS auf jedem Knoten ausführt: hdfs dfs -mkdir /_data; hdfs dfs -chown USER /_data</translation>
     </message>
     <message>
         <source>Not tested: the NameNode&apos;s web pages do not list them</source>
-        <translation>Nicht geprüft: Die Weboberfläche des NameNode nennt sie nicht</translation>
+        <translation>Nicht getestet: Die Webseiten des NameNode führen sie nicht auf</translation>
     </message>
     <message>
         <source>Accept connections: %1</source>
@@ -4487,11 +4363,11 @@
     </message>
     <message>
         <source>Open the firewall. If a DataNode joined as 127.0.0.1, correct its hosts file and restart it</source>
-        <translation>Öffnen Sie die Firewall. Bei einem DataNode, der sich als 127.0.0.1 angemeldet hat, steht in der hosts-Datei der eigene Name neben dieser Adresse: Korrigieren Sie das und starten Sie ihn neu</translation>
+        <translation>Öffnen Sie die Firewall. Falls ein DataNode als 127.0.0.1 beigetreten ist, korrigieren Sie seine hosts-Datei und starten Sie ihn neu</translation>
     </message>
     <message>
         <source>Writing</source>
-        <translation>Schreibzugriff</translation>
+        <translation>Schreiben</translation>
     </message>
     <message>
         <source>DataNodes</source>
@@ -4499,15 +4375,15 @@
     </message>
     <message>
         <source>Use MySQL Connector/J 5.1.49, which also supports MariaDB</source>
-        <translation>Verwenden Sie MySQL Connector/J 5.1.49, der auch mit MariaDB funktioniert</translation>
+        <translation>Verwenden Sie MySQL Connector/J 5.1.49, der auch MariaDB unterstützt</translation>
     </message>
     <message>
         <source>MariaDB Connector/J requires URL parameters</source>
-        <translation>MariaDB Connector/J braucht URL-Parameter</translation>
+        <translation>MariaDB Connector/J erfordert URL-Parameter</translation>
     </message>
     <message>
         <source>Add %1 to the JDBC URL, or use MySQL Connector/J 5.1.49</source>
-        <translation>Fügen Sie den URL-Optionen %1 hinzu, oder verwenden Sie MySQL Connector/J 5.1.49</translation>
+        <translation>Fügen Sie der JDBC-URL %1 hinzu oder verwenden Sie MySQL Connector/J 5.1.49</translation>
     </message>
     <message>
         <source>MariaDB Connector/J works</source>
@@ -4519,59 +4395,59 @@
     </message>
     <message>
         <source>Add useSSL=false to the JDBC URL, or use Connector/J %1 or newer</source>
-        <translation>Fügen Sie den URL-Optionen useSSL=false hinzu, oder verwenden Sie Connector/J %1 oder neuer</translation>
+        <translation>Fügen Sie der JDBC-URL useSSL=false hinzu oder verwenden Sie Connector/J %1 oder neuer</translation>
     </message>
     <message>
         <source>Not every Connector/J can connect to %1</source>
-        <translation>%1 lässt sich nicht mit jedem Connector/J öffnen</translation>
+        <translation>Nicht jeder Connector/J kann sich mit %1 verbinden</translation>
     </message>
     <message>
         <source>%1 supports no TLS version that Java accepts since 8u291</source>
-        <translation>%1 bietet keine TLS-Version an, die Java seit 8u291 akzeptiert</translation>
+        <translation>%1 unterstützt keine TLS-Version, die Java seit 8u291 akzeptiert</translation>
     </message>
     <message>
         <source>The driver rejects %1 without encryption until another client has signed in</source>
-        <translation>Der Treiber lehnt %1 ohne Verschlüsselung ab, bis sich jemand angemeldet hat</translation>
+        <translation>Der Treiber lehnt %1 ohne Verschlüsselung ab, bis sich ein anderer Client angemeldet hat</translation>
     </message>
     <message>
         <source>Add allowPublicKeyRetrieval=true to the JDBC URL</source>
-        <translation>Fügen Sie den URL-Optionen allowPublicKeyRetrieval=true hinzu</translation>
+        <translation>Fügen Sie der JDBC-URL allowPublicKeyRetrieval=true hinzu</translation>
     </message>
     <message>
         <source>Connector/J 5.1 encrypts the connection only if the JDBC URL requires it</source>
-        <translation>Der Server bietet Verschlüsselung an; Connector/J 5.1 nutzt sie nur, wenn die URL-Optionen es verlangen</translation>
+        <translation>Connector/J 5.1 verschlüsselt die Verbindung nur, wenn die JDBC-URL es verlangt</translation>
     </message>
     <message>
         <source>Use Connector/J 5.1.49, and replace useSSL=false in the JDBC URL with useSSL=true&amp;verifyServerCertificate=false&amp;enabledTLSProtocols=TLSv1.2</source>
-        <translation>Verwenden Sie Connector/J 5.1.49 und in den URL-Optionen useSSL=true&amp;verifyServerCertificate=false&amp;enabledTLSProtocols=TLSv1.2 statt useSSL=false</translation>
+        <translation>Verwenden Sie Connector/J 5.1.49 und ersetzen Sie useSSL=false in der JDBC-URL durch useSSL=true&amp;verifyServerCertificate=false&amp;enabledTLSProtocols=TLSv1.2</translation>
     </message>
     <message>
         <source>%1 is %2: its tables would fail with error %3</source>
-        <translation>%1 ist %2, und das ist zu breit: Die Tabellen scheitern mit Fehler %3</translation>
+        <translation>%1 verwendet %2: Das Erstellen der Tabellen würde mit Fehler %3 fehlschlagen</translation>
     </message>
     <message>
         <source>%1 contains only some of its tables: a script or -Dsetup was interrupted</source>
-        <translation>%1 enthält nur einen Teil der Tabellen: Ein Skript oder -Dsetup wurde abgebrochen</translation>
+        <translation>%1 enthält nur einen Teil der Tabellen: Ein Skript oder -Dsetup wurde unterbrochen</translation>
     </message>
     <message>
         <source>Drop %1 and create it again before you run its script</source>
-        <translation>Löschen Sie %1, und legen Sie die Datenbank neu an, bevor ihr Skript läuft</translation>
+        <translation>Löschen Sie %1 und erstellen Sie die Datenbank neu, bevor Sie ihr Skript ausführen</translation>
     </message>
     <message>
         <source>User names can contain only Latin letters. To change this before it has tables: ALTER DATABASE %1 CHARACTER SET utf8</source>
-        <translation>In Benutzernamen bleiben nur lateinische Buchstaben erhalten. Für andere, bevor sie Tabellen hat: ALTER DATABASE %1 CHARACTER SET utf8</translation>
+        <translation>Benutzernamen können nur lateinische Buchstaben enthalten. So ändern Sie dies, bevor die Datenbank Tabellen enthält: ALTER DATABASE %1 CHARACTER SET utf8</translation>
     </message>
     <message>
         <source>User names can contain only Latin letters. To change this, add characterEncoding=UTF-8 to the JDBC URL</source>
-        <translation>In Benutzernamen bleiben nur lateinische Buchstaben erhalten: Fügen Sie den URL-Optionen characterEncoding=UTF-8 hinzu</translation>
+        <translation>Benutzernamen können nur lateinische Buchstaben enthalten. Um dies zu ändern, fügen Sie der JDBC-URL characterEncoding=UTF-8 hinzu</translation>
     </message>
     <message>
         <source>The databases are missing. das-setup creates them with the correct character set</source>
-        <translation>Noch ist keine Datenbank vorhanden; die von das-setup angelegten erhalten den passenden Zeichensatz</translation>
+        <translation>Die Datenbanken fehlen. das-setup erstellt sie mit dem richtigen Zeichensatz</translation>
     </message>
     <message>
         <source>The repository already contains files. They replace folders of the same names on a new node</source>
-        <translation>Das Repository enthält schon Dateien: Ein neuer Knoten verliert seine eigenen Ordner gleichen Namens</translation>
+        <translation>Das Repository enthält bereits Dateien. Sie ersetzen auf einem neuen Knoten gleichnamige Ordner</translation>
     </message>
     <message>
         <source>Use an empty folder for a new cluster</source>
@@ -4579,255 +4455,255 @@
     </message>
     <message>
         <source>, or create the missing folder: svn mkdir --parents %1</source>
-        <translation>, oder legen Sie den fehlenden Ordner selbst an: svn mkdir --parents %1</translation>
+        <translation>, oder erstellen Sie den fehlenden Ordner: svn mkdir --parents %1</translation>
     </message>
     <message>
         <source>The nodes accept it, but this test does not. Add its issuer to the trusted certificates of this computer to test the rest</source>
-        <translation>Die Knoten akzeptieren es trotzdem, dieser Test nicht. Lassen Sie diesen Rechner dem Aussteller vertrauen, um den Rest zu testen</translation>
+        <translation>Die Knoten akzeptieren es, dieser Test aber nicht. Fügen Sie den Aussteller den vertrauenswürdigen Zertifikaten dieses Computers hinzu, um den Rest zu testen</translation>
     </message>
     <message>
         <source>%1 is too old: 1.7 or newer is required</source>
-        <translation>%1: Der Client der Produkte verlangt 1.7 oder neuer</translation>
+        <translation>%1 ist zu alt: 1.7 oder neuer ist erforderlich</translation>
     </message>
     <message>
         <source>All nodes share it, so it must be on %1.</source>
-        <translation>Alle Knoten nutzen sie gemeinsam, deshalb muss sie auf %1 liegen.</translation>
+        <translation>Alle Knoten nutzen sie gemeinsam, daher muss sie auf %1 liegen.</translation>
     </message>
     <message>
         <source>%1 is not a MySQL driver</source>
-        <translation>%1 enthält keinen MySQL-Treiber</translation>
+        <translation>%1 ist kein MySQL-Treiber</translation>
     </message>
     <message>
         <source>It contains another library.</source>
-        <translation>Ihr Manifest nennt eine andere Bibliothek.</translation>
+        <translation>Die Datei enthält eine andere Bibliothek.</translation>
     </message>
     <message>
         <source>%1 is not an OSGi bundle, so the servers ignore it</source>
-        <translation>%1 ist kein OSGi-Bundle: Die Server lassen es weg</translation>
+        <translation>%1 ist kein OSGi-Bundle und wird daher von den Servern ignoriert</translation>
     </message>
     <message>
         <source>With %1 large events are lost</source>
-        <translation>Mit %1 gehen große Events verloren</translation>
+        <translation>Mit %1 gehen große Ereignisse verloren</translation>
     </message>
     <message>
         <source>With %1 no event can be stored</source>
-        <translation>Mit %1 lässt sich kein Event speichern</translation>
+        <translation>Mit %1 kann kein Ereignis gespeichert werden</translation>
     </message>
     <message>
         <source>Connector/J 5.1 then fails to store events.</source>
-        <translation>Connector/J 5.1 scheitert, wo Analytics seine Datensätze schreibt; 8 nicht.</translation>
+        <translation>Connector/J 5.1 scheitert dann beim Speichern von Ereignissen.</translation>
     </message>
     <message>
         <source>Remove the parameter</source>
-        <translation>Entfernen Sie die Option</translation>
+        <translation>Parameter entfernen</translation>
     </message>
     <message>
         <source>It requires Java 17. These servers run on Java 7 or 8.</source>
-        <translation>Er braucht Java 17, und diese Server laufen mit 7 oder 8.</translation>
+        <translation>Er erfordert Java 17. Diese Server laufen mit Java 7 oder 8.</translation>
     </message>
     <message>
         <source>Analytics does not recognize the database through this driver.</source>
-        <translation>Analytics findet keine Einstellungen für die Datenbank, die er meldet.</translation>
+        <translation>Über diesen Treiber erkennt Analytics die Datenbank nicht.</translation>
     </message>
     <message>
         <source>Use MySQL Connector/J, which also supports MariaDB</source>
-        <translation>Verwenden Sie MySQL Connector/J, der auch mit MariaDB funktioniert</translation>
+        <translation>Verwenden Sie MySQL Connector/J, der auch MariaDB unterstützt</translation>
     </message>
     <message>
         <source>Without them, analytics does not recognize the database. MySQL Connector/J also supports MariaDB.</source>
-        <translation>Analytics findet keine Einstellungen für die Datenbank, die er von sich aus meldet. MySQL Connector/J funktioniert auch mit MariaDB.</translation>
+        <translation>Ohne sie erkennt Analytics die Datenbank nicht. MySQL Connector/J unterstützt auch MariaDB.</translation>
     </message>
     <message>
         <source>Add %1</source>
-        <translation>Fügen Sie %1 hinzu</translation>
+        <translation>%1 hinzufügen</translation>
     </message>
     <message>
         <source>The driver class has another name from Connector/J 8 on</source>
-        <translation>In Connector/J 8 und neuer heißt die Treiberklasse anders</translation>
+        <translation>Die Treiberklasse hat ab Connector/J 8 einen anderen Namen</translation>
     </message>
     <message>
         <source>The installation folder of %1 has a space in its path</source>
-        <translation>Das Installationsverzeichnis von %1 hat ein Leerzeichen im Pfad</translation>
+        <translation>Der Pfad des Installationsordners von %1 enthält ein Leerzeichen</translation>
     </message>
     <message>
         <source>The server does not start from such a folder.</source>
-        <translation>Das Startskript des Servers startet dort nichts und meldet nichts.</translation>
+        <translation>Aus einem solchen Ordner startet der Server nicht.</translation>
     </message>
     <message>
         <source>Unpack the product pack in a folder without spaces</source>
-        <translation>Entpacken Sie das Pack in einen Ordner ohne Leerzeichen</translation>
+        <translation>Entpacken Sie das Produktpaket in einen Ordner ohne Leerzeichen</translation>
     </message>
     <message>
         <source>Indexers treat nodes with the same ID as one node.</source>
-        <translation>Indexer behandeln Knoten mit derselben ID als einen.</translation>
+        <translation>Indexer behandeln Knoten mit derselben ID als einen Knoten.</translation>
     </message>
     <message>
         <source>The product pack has been started: every node would get its node ID, %1</source>
-        <translation>Das Produkt-Pack wurde schon gestartet: Seine Knoten-ID, %1, wäre die jedes Knotens</translation>
+        <translation>Das Produktpaket wurde bereits gestartet: Jeder Knoten bekäme dessen Knoten-ID %1</translation>
     </message>
     <message>
         <source>Delete %1 in the installation folder of %2 before it starts</source>
-        <translation>Löschen Sie %1 im Installationsverzeichnis von %2, bevor der Knoten startet</translation>
+        <translation>Löschen Sie %1 im Installationsordner von %2, bevor der Knoten startet</translation>
     </message>
     <message>
         <source>%1 has no %2 driver</source>
-        <translation>%1 hat keinen %2-Treiber</translation>
+        <translation>%1 enthält keinen %2-Treiber</translation>
     </message>
     <message>
         <source>This version loads the %1 driver from %2. Without it, no datasource connects.</source>
-        <translation>In %2, wo diese Version sucht, liegt keine %1-JAR-Datei. Ohne sie lässt sich keine Datenquelle öffnen.</translation>
+        <translation>Diese Version lädt den %1-Treiber aus %2. Ohne ihn kann sich keine Datenquelle verbinden.</translation>
     </message>
     <message>
         <source>The events are stored in %1.</source>
-        <translation>Die Events liegen in %1.</translation>
+        <translation>Die Ereignisse werden in %1 gespeichert.</translation>
     </message>
     <message>
         <source>the log contains several containers, such as %1; save each in a separate file</source>
-        <translation>das Log stammt von mehreren Containern, darunter %1: Speichern Sie das Log jedes Containers einzeln</translation>
+        <translation>das Log enthält mehrere Container, etwa %1; speichern Sie jeden in einer eigenen Datei</translation>
     </message>
     <message>
         <source>Spark uses the address %1 instead of %2</source>
-        <translation>Spark lauscht auf %1, einer anderen Adresse des Rechners als %2</translation>
+        <translation>Spark verwendet die Adresse %1 statt %2</translation>
     </message>
     <message>
         <source>Restart the node with SPARK_LOCAL_IP=%1 before the start command</source>
-        <translation>Starten Sie den Knoten mit SPARK_LOCAL_IP=%1 vor dem Startbefehl</translation>
+        <translation>Starten Sie den Knoten mit SPARK_LOCAL_IP=%1 vor dem Startbefehl neu</translation>
     </message>
     <message>
         <source>Remove the network interface that was added last, such as docker0</source>
-        <translation>Diese Version nimmt die zuletzt angelegte Netzwerkschnittstelle, etwa docker0: Entfernen Sie sie</translation>
+        <translation>Entfernen Sie die zuletzt hinzugefügte Netzwerkschnittstelle, etwa docker0</translation>
     </message>
     <message>
         <source>the pack is %1, but the plan is for %2; choose another pack or product</source>
-        <translation>dieses Pack ist %1, der Plan ist aber für %2; wählen Sie das andere Pack oder das andere Produkt</translation>
+        <translation>das Paket ist %1, der Plan gilt aber für %2; wählen Sie ein anderes Paket oder Produkt</translation>
     </message>
     <message>
         <source>&quot;%1&quot; is damaged: %2; download the pack again</source>
-        <translation>der Eintrag „%1“ ist beschädigt: %2; laden Sie das Pack erneut herunter</translation>
+        <translation>„%1“ ist beschädigt: %2; laden Sie das Paket erneut herunter</translation>
     </message>
     <message>
         <source>A disk of the node is full</source>
-        <translation>Eine Festplatte des Knotens ist voll</translation>
+        <translation>Ein Datenträger des Knotens ist voll</translation>
     </message>
     <message>
         <source>An index is locked by a server that was killed</source>
-        <translation>Ein gewaltsam beendeter Server hat seine Sperre auf einem Index hinterlassen, der seither nicht geschrieben wird</translation>
+        <translation>Ein Index ist durch einen zwangsweise beendeten Server gesperrt</translation>
     </message>
     <message>
         <source>A table is missing</source>
-        <translation>Eine Tabelle existiert nicht: Das Skript der Datenbank wurde nicht ausgeführt</translation>
+        <translation>Eine Tabelle fehlt</translation>
     </message>
     <message>
         <source>Add the URL parameter allowPublicKeyRetrieval=true</source>
-        <translation>Fügen Sie den Optionen der JDBC-URL allowPublicKeyRetrieval=true hinzu</translation>
+        <translation>Fügen Sie den URL-Parameter allowPublicKeyRetrieval=true hinzu</translation>
     </message>
     <message>
         <source>All connections of a datasource are in use</source>
-        <translation>Alle Verbindungen im Pool einer Datenquelle sind belegt</translation>
+        <translation>Alle Verbindungen einer Datenquelle sind belegt</translation>
     </message>
     <message>
         <source>Harmless at a start with -Dsetup</source>
-        <translation>Bei einem Start mit -Dsetup steht dies im Log, bevor die Tabellen angelegt sind; es ist harmlos</translation>
+        <translation>Harmlos bei einem Start mit -Dsetup</translation>
     </message>
     <message>
         <source>Start the DataNodes, check their addresses, and open their port</source>
-        <translation>Prüfen Sie, ob die DataNodes laufen, ob sie sich mit Adressen angemeldet haben, die andere erreichen, und ob ihr Port offen ist</translation>
+        <translation>Starten Sie die DataNodes, prüfen Sie deren Adressen und öffnen Sie deren Port</translation>
     </message>
     <message>
         <source>Compare rdbms-config.xml with the original file. It may be from an older version</source>
-        <translation>Vergleichen Sie rdbms-config.xml mit der des Packs: Eine ältere Kopie kam in ein neueres Pack</translation>
+        <translation>Vergleichen Sie rdbms-config.xml mit der Originaldatei. Sie stammt möglicherweise aus einer älteren Version</translation>
     </message>
     <message>
         <source>Correct the name in the hosts file. From DAS 3.1.0 on, you can also put SPARK_LOCAL_IP=ADDRESS before the start command</source>
-        <translation>Korrigieren Sie diesen Namen in der hosts-Datei; DAS 3.1.0 und spätere Versionen akzeptieren auch SPARK_LOCAL_IP=ADDRESS vor dem Startbefehl</translation>
+        <translation>Korrigieren Sie den Namen in der hosts-Datei. Ab DAS 3.1.0 können Sie auch SPARK_LOCAL_IP=ADDRESS vor den Startbefehl setzen</translation>
     </message>
     <message>
         <source>Drop the database and create it with CHARACTER SET latin1</source>
-        <translation>Löschen Sie die Datenbank, und legen Sie sie mit CHARACTER SET latin1 neu an</translation>
+        <translation>Löschen Sie die Datenbank und erstellen Sie sie mit CHARACTER SET latin1</translation>
     </message>
     <message>
         <source>HBase was still starting</source>
-        <translation>HBase war noch beim Starten</translation>
+        <translation>HBase war noch nicht vollständig gestartet</translation>
     </message>
     <message>
         <source>Permission denied by HDFS for the server&apos;s user</source>
-        <translation>HDFS lässt das Konto dieses Servers nicht schreiben</translation>
+        <translation>HDFS verweigert dem Benutzer des Servers den Zugriff</translation>
     </message>
     <message>
         <source>Free disk space, then restart the server</source>
-        <translation>Schaffen Sie Platz, und starten Sie den Server neu</translation>
+        <translation>Geben Sie Speicherplatz frei und starten Sie dann den Server neu</translation>
     </message>
     <message>
         <source>Create the folder /_data with that user as owner. Use the same user on all nodes</source>
-        <translation>Legen Sie den Ordner /_data an, und übergeben Sie ihn diesem Konto; alle Knoten laufen unter einem Konto oder mit demselben HADOOP_USER_NAME</translation>
+        <translation>Erstellen Sie den Ordner /_data mit diesem Benutzer als Eigentümer. Verwenden Sie auf allen Knoten denselben Benutzer</translation>
     </message>
     <message>
         <source>The JDBC driver may not retrieve the server&apos;s public key</source>
-        <translation>MySQL 8 meldet ein Konto mit einem Schlüssel an, den der Treiber nicht anfordern darf</translation>
+        <translation>Der JDBC-Treiber darf den öffentlichen Schlüssel des Servers nicht abrufen</translation>
     </message>
     <message>
         <source>Enter the active NameNode in the plan, then deploy again</source>
-        <translation>Geben Sie im Plan den aktiven NameNode an, schreiben Sie die Dateien neu, und starten Sie den Knoten neu</translation>
+        <translation>Tragen Sie den aktiven NameNode in den Plan ein und stellen Sie dann erneut bereit</translation>
     </message>
     <message>
         <source>This node cannot reach any HDFS DataNode</source>
-        <translation>Von diesem Knoten aus ist kein DataNode von HDFS erreichbar</translation>
+        <translation>Dieser Knoten erreicht keinen HDFS-DataNode</translation>
     </message>
     <message>
         <source>Nothing to do, unless it is repeated</source>
-        <translation>Nichts zu tun, solange es nicht anhält</translation>
+        <translation>Nichts zu tun, sofern es sich nicht wiederholt</translation>
     </message>
     <message>
         <source>Increase maxActive of the datasource and max_connections of the database</source>
-        <translation>Erhöhen Sie maxActive der Datenquelle und damit auch max_connections der Datenbank</translation>
+        <translation>Erhöhen Sie maxActive der Datenquelle und max_connections der Datenbank</translation>
     </message>
     <message>
         <source>Increase the user&apos;s limit (nofile), then restart the server</source>
-        <translation>Erhöhen Sie das Limit (nofile) dieses Kontos, und starten Sie den Server neu</translation>
+        <translation>Erhöhen Sie das Limit des Benutzers (nofile) und starten Sie dann den Server neu</translation>
     </message>
     <message>
         <source>Run the pack&apos;s script on that database, as described in the runbook</source>
-        <translation>Führen Sie das Skript des Packs auf dieser Datenbank aus, wie im Runbook beschrieben</translation>
+        <translation>Führen Sie das Skript des Pakets auf dieser Datenbank aus, wie im Runbook beschrieben</translation>
     </message>
     <message>
         <source>recordMergeQuery and recordInsertQuery are missing in rdbms-config.xml</source>
-        <translation>Spark kann seine eigene Tabelle nicht schreiben: Im geltenden Abschnitt der rdbms-config.xml fehlen recordMergeQuery und recordInsertQuery</translation>
+        <translation>recordMergeQuery und recordInsertQuery fehlen in rdbms-config.xml</translation>
     </message>
     <message>
         <source>The host name leads to an address that this host does not have</source>
-        <translation>Spark nimmt die Adresse, zu der der Name des Rechners führt, und der Rechner hat sie nicht</translation>
+        <translation>Der Hostname führt zu einer Adresse, die dieser Host nicht hat</translation>
     </message>
     <message>
         <source>Stop the node, delete the write.lock named in this line, then start the node</source>
-        <translation>Stoppen Sie den Knoten, löschen Sie die write.lock, die die Zeile nennt, und starten Sie ihn neu</translation>
+        <translation>Stoppen Sie den Knoten, löschen Sie die in dieser Zeile genannte write.lock und starten Sie dann den Knoten</translation>
     </message>
     <message>
         <source>The NameNode in the plan is on standby</source>
-        <translation>Der NameNode des Plans ist nicht der aktive</translation>
+        <translation>Der NameNode im Plan ist im Standby</translation>
     </message>
     <message>
         <source>The server&apos;s user has reached the limit of open files</source>
-        <translation>Das Konto des Servers darf nicht so viele Dateien öffnen, wie er braucht</translation>
+        <translation>Der Benutzer des Servers hat das Limit geöffneter Dateien erreicht</translation>
     </message>
     <message>
         <source>The server ran out of memory</source>
-        <translation>Dem Server ging der Speicher aus, und ein Teil von ihm läuft vielleicht nicht mehr</translation>
+        <translation>Dem Server ist der Arbeitsspeicher ausgegangen</translation>
     </message>
     <message>
         <source>The event store does not support the character sets utf8 and utf8mb4</source>
-        <translation>Die Tabellen der Stores passen nicht in eine Datenbank mit utf8 oder utf8mb4</translation>
+        <translation>Der Ereignisspeicher unterstützt die Zeichensätze utf8 und utf8mb4 nicht</translation>
     </message>
     <message>
         <source>This node still uses a member that has left the cluster</source>
-        <translation>Dieser Knoten rechnet noch mit einem Member, das nicht mehr da ist; deshalb schlagen seine Skripte fehl</translation>
+        <translation>Dieser Knoten verwendet noch ein Mitglied, das den Cluster verlassen hat</translation>
     </message>
     <message>
         <source>Wait until HBase is ready and HDFS is out of safe mode, then restart the node</source>
-        <translation>Warten Sie, bis es Tabellen bereitstellt, was es nicht tut, solange HDFS im Safe Mode ist; starten Sie den Knoten dann neu</translation>
+        <translation>Warten Sie, bis HBase bereit ist und HDFS den Safe Mode verlassen hat, und starten Sie dann den Knoten neu</translation>
     </message>
     <message>
         <source>%1 is missing. Enter it when prompted, or use --secrets FILE</source>
-        <translation>%1 wird benötigt: Geben Sie es mit --secrets FILE oder auf Nachfrage im Terminal an</translation>
+        <translation>%1 fehlt. Geben Sie es bei der Abfrage ein oder verwenden Sie --secrets FILE</translation>
     </message>
     <message>
         <source>the external Spark master</source>
@@ -4835,11 +4711,11 @@
     </message>
     <message>
         <source>%1. Without this change, the node keeps working as now.</source>
-        <translation>%1. Bleibt das Installationsverzeichnis, wie es ist, läuft der Knoten weiter wie jetzt.</translation>
+        <translation>%1. Ohne diese Änderung arbeitet der Knoten weiter wie bisher.</translation>
     </message>
     <message>
         <source>Deploy the plan, or leave the node unchanged</source>
-        <translation>Wenden Sie den Plan an, oder lassen Sie das Installationsverzeichnis unverändert</translation>
+        <translation>Stellen Sie den Plan bereit oder lassen Sie den Knoten unverändert</translation>
     </message>
     <message>
         <source>all %1</source>
@@ -4847,7 +4723,7 @@
     </message>
     <message>
         <source>the kind of database server</source>
-        <translation>die Art des Datenbankservers</translation>
+        <translation>der Typ des Datenbankservers</translation>
     </message>
     <message>
         <source>the database</source>
@@ -4859,7 +4735,7 @@
     </message>
     <message>
         <source>The other nodes use a server. It works, but is lost with the node.</source>
-        <translation>Bei den anderen Knoten liegt diese Datenbank auf einem Server. Das hier funktioniert, geht aber mit dem Knoten verloren.</translation>
+        <translation>Die anderen Knoten verwenden einen Server. Die Datei funktioniert, geht aber mit dem Knoten verloren.</translation>
     </message>
     <message>
         <source>Use a database on the server</source>
@@ -4871,11 +4747,11 @@
     </message>
     <message>
         <source>The first is in line %1. The registry then does not start.</source>
-        <translation>Die erste Einbindung steht in Zeile %1. Die Registry startet dann nicht.</translation>
+        <translation>Der erste Mount steht in Zeile %1. Die Registry startet dann nicht.</translation>
     </message>
     <message>
         <source>Remove one of the two</source>
-        <translation>Entfernen Sie eine der beiden</translation>
+        <translation>Entfernen Sie einen der beiden</translation>
     </message>
     <message>
         <source>Shared configuration registry</source>
@@ -4891,11 +4767,11 @@
     </message>
     <message>
         <source>use only letters, digits, - and _, not &quot;%1&quot;</source>
-        <translation>„%1“ ist kein gültiger Name; verwenden Sie Buchstaben, Ziffern, - und _</translation>
+        <translation>verwenden Sie nur Buchstaben, Ziffern, - und _, nicht „%1“</translation>
     </message>
     <message>
         <source>%1 is not supported; this program supports versions up to %2</source>
-        <translation>%1 ist nicht bekannt; dieses Programm liest Versionen bis %2</translation>
+        <translation>%1 wird nicht unterstützt; dieses Programm unterstützt Versionen bis %2</translation>
     </message>
     <message>
         <source>The database &quot;%1&quot; is a separate file on each node</source>
@@ -4903,43 +4779,43 @@
     </message>
     <message>
         <source>Move it to the database server</source>
-        <translation>Legen Sie sie auf den Server</translation>
+        <translation>Auf den Datenbankserver verschieben</translation>
     </message>
     <message>
         <source>The %1 host is missing</source>
-        <translation>Der %1-Server hat keinen Host</translation>
+        <translation>Der %1-Host fehlt</translation>
     </message>
     <message>
         <source>The nodes run on several hosts and share one %1 server.</source>
-        <translation>Die Knoten stehen auf mehreren Rechnern und nutzen gemeinsam einen %1-Server.</translation>
+        <translation>Die Knoten laufen auf mehreren Hosts und nutzen gemeinsam einen %1-Server.</translation>
     </message>
     <message>
         <source>The %1 user is missing</source>
-        <translation>Der %1-Server hat keinen Benutzer</translation>
+        <translation>Der %1-Benutzer fehlt</translation>
     </message>
     <message>
         <source>The %1 driver is missing</source>
-        <translation>Keine %1-JAR-Datei angegeben</translation>
+        <translation>Der %1-Treiber fehlt</translation>
     </message>
     <message>
         <source>Product packs do not include the %1 driver. Without it, no datasource connects.</source>
-        <translation>Die Packs enthalten keinen %1-Treiber. Ohne ihn lässt sich keine Datenquelle öffnen.</translation>
+        <translation>Produktpakete enthalten den %1-Treiber nicht. Ohne ihn kann sich keine Datenquelle verbinden.</translation>
     </message>
     <message>
         <source>The %1 service name is missing</source>
-        <translation>Der %1-Server hat keinen Service</translation>
+        <translation>Der %1-Dienstname fehlt</translation>
     </message>
     <message>
         <source>The JDBC URL needs a service name or a SID.</source>
-        <translation>Eine URL nennt einen Service oder eine SID.</translation>
+        <translation>Die JDBC-URL benötigt einen Dienstnamen oder eine SID.</translation>
     </message>
     <message>
         <source>Enter the service name or SID</source>
-        <translation>Geben Sie den Service-Namen oder die SID ein</translation>
+        <translation>Geben Sie den Dienstnamen oder die SID ein</translation>
     </message>
     <message>
         <source>Use IP addresses for all nodes, or DNS names for all.</source>
-        <translation>Verwenden Sie für alle Knoten IP-Adressen oder für alle DNS-Namen.</translation>
+        <translation>Verwenden Sie entweder für alle Knoten IP-Adressen oder für alle DNS-Namen.</translation>
     </message>
     <message>
         <source>the service</source>
@@ -4947,79 +4823,63 @@
     </message>
     <message>
         <source>Deploy anyway?</source>
-        <translation>Trotzdem schreiben?</translation>
+        <translation>Trotzdem bereitstellen?</translation>
     </message>
     <message>
         <source>Tests the connections to databases, ZooKeeper, HBase, HDFS, Subversion and hosts</source>
-        <translation>Mit den Datenbanken, ZooKeeper/HBase, HDFS, SVN und den genannten Hosts verbinden; ändert nichts</translation>
+        <translation>Testet die Verbindungen zu Datenbanken, ZooKeeper, HBase, HDFS, Subversion und Hosts</translation>
     </message>
     <message>
         <source>Only these services: databases, zookeeper, hbase, hdfs, svn, hosts</source>
-        <translation>Nur diese, durch Kommas getrennt: databases, zookeeper, hbase, hdfs, svn, hosts</translation>
+        <translation>Nur diese Dienste: databases, zookeeper, hbase, hdfs, svn, hosts</translation>
     </message>
     <message>
         <source>nothing was changed; use --yes to confirm</source>
-        <translation>nichts wurde geändert; --yes beantwortet die Frage</translation>
+        <translation>es wurde nichts geändert; bestätigen Sie mit --yes</translation>
     </message>
     <message>
         <source>%1 (press Enter to keep the current one)</source>
-        <translation>%1 (Eingabetaste: wie dort vorhanden)</translation>
-    </message>
-    <message>
-        <source>Set the mail server for alerts</source>
-        <translation>Mailserver für die Alarme angeben</translation>
-    </message>
-    <message>
-        <source>To send alerts by e-mail, set the same values on every receiver, in %1.</source>
-        <translation>Auf jedem Receiver, in %1, wenn Alarme per E-Mail verschickt werden sollen: auf allen derselbe, da jeder zu dem werden kann, der sie sendet.</translation>
+        <translation>%1 (Eingabetaste behält das aktuelle bei)</translation>
     </message>
     <message>
         <source>Send events from API Manager</source>
-        <translation>API Manager seine Events senden lassen</translation>
+        <translation>Ereignisse von API Manager senden</translation>
     </message>
     <message>
         <source>On every API Manager node, replace these elements of &lt;Analytics&gt; in repository/conf/api-manager.xml. API Manager&apos;s administrator must exist on the analytics nodes, with the same password.</source>
-        <translation>Auf jedem Knoten von API Manager, in repository/conf/api-manager.xml: in &lt;Analytics&gt;, anstelle der Elemente mit diesen Namen. Das Konto ist der eigene Administrator von API Manager; die Analytics-Knoten müssen ihn mit demselben Passwort kennen.</translation>
+        <translation>Ersetzen Sie auf jedem Knoten von API Manager diese Elemente von &lt;Analytics&gt; in repository/conf/api-manager.xml. Der Administrator von API Manager muss mit demselben Passwort auf den Analytics-Knoten existieren.</translation>
     </message>
     <message>
         <source>Show statistics in API Manager</source>
-        <translation>API Manager die Statistiken lesen lassen</translation>
+        <translation>Statistiken in API Manager anzeigen</translation>
     </message>
     <message>
         <source>On every API Manager node, replace this datasource in repository/conf/datasources/master-datasources.xml. Enter the database password, then restart API Manager.</source>
-        <translation>Auf jedem Knoten von API Manager, in repository/conf/datasources/master-datasources.xml: anstelle der Datenquelle mit diesem Namen, mit dem Passwort der Datenbank. Starten Sie API Manager danach neu.</translation>
+        <translation>Ersetzen Sie auf jedem Knoten von API Manager diese Datenquelle in repository/conf/datasources/master-datasources.xml. Tragen Sie das Datenbankpasswort ein und starten Sie dann API Manager neu.</translation>
     </message>
     <message>
         <source>Send events from Identity Server</source>
-        <translation>Identity Server seine Events senden lassen</translation>
-    </message>
-    <message>
-        <source>On every Identity Server node, replace this property in IsAnalytics-Publisher-wso2event-AuthenticationData.xml and IsAnalytics-Publisher-wso2event-SessionData.xml. Both are in repository/deployment/server/eventpublishers. Enter a user of the analytics nodes there.</source>
-        <translation>Auf jedem Knoten von Identity Server, in repository/deployment/server/eventpublishers: in IsAnalytics-Publisher-wso2event-AuthenticationData.xml und IsAnalytics-Publisher-wso2event-SessionData.xml, anstelle der Property mit diesem Namen. Benutzername und Passwort darin sind die eines Kontos auf den Analytics-Knoten, bei Auslieferung admin.</translation>
+        <translation>Ereignisse von Identity Server senden</translation>
     </message>
     <message>
         <source>Publish sign-ins and sessions from Identity Server</source>
-        <translation>Identity Server Anmeldungen und Sitzungen melden lassen</translation>
+        <translation>Anmeldungen und Sitzungen von Identity Server veröffentlichen</translation>
     </message>
     <message>
         <source>On every Identity Server node, replace these listeners in repository/conf/identity/identity.xml. Then restart Identity Server.</source>
-        <translation>Auf jedem Knoten von Identity Server, in repository/conf/identity/identity.xml: anstelle der Listener mit diesen Namen. Starten Sie Identity Server danach neu.</translation>
+        <translation>Ersetzen Sie auf jedem Knoten von Identity Server diese Listener in repository/conf/identity/identity.xml. Starten Sie dann Identity Server neu.</translation>
     </message>
     <message>
         <source>Send events from the ESB</source>
-        <translation>Den ESB seine Events senden lassen</translation>
-    </message>
-    <message>
-        <source>On every ESB node, replace this property in MessageFlowConfigurationPublisher.xml and MessageFlowStatisticsPublisher.xml. Both are in repository/deployment/server/eventpublishers. Enter a user of the analytics nodes there.</source>
-        <translation>Auf jedem Knoten des ESB, in repository/deployment/server/eventpublishers: in MessageFlowConfigurationPublisher.xml und MessageFlowStatisticsPublisher.xml, anstelle der Property mit diesem Namen. Benutzername und Passwort darin sind die eines Kontos auf den Analytics-Knoten, bei Auslieferung admin.</translation>
+        <translation>Ereignisse vom ESB senden</translation>
     </message>
     <message>
         <source>Collect statistics in the ESB</source>
-        <translation>Den ESB Statistiken erfassen lassen</translation>
+        <translation>Statistiken im ESB erfassen</translation>
     </message>
     <message>
         <source>On every ESB node, replace this line in repository/conf/synapse.properties. Then restart the ESB.</source>
-        <translation>Auf jedem Knoten des ESB, in repository/conf/synapse.properties: anstelle der Zeile mit diesem Namen. Starten Sie den ESB danach neu.</translation>
+        <translation>Ersetzen Sie auf jedem ESB-Knoten diese Zeile in repository/conf/synapse.properties. Starten Sie dann den ESB neu.</translation>
     </message>
     <message>
         <source>Statistics of API Manager</source>
@@ -5027,23 +4887,23 @@
     </message>
     <message>
         <source>the statistics of API Manager</source>
-        <translation>die Statistiken von API Manager</translation>
+        <translation>die Statistik von API Manager</translation>
     </message>
     <message>
         <source>Locations of IP addresses</source>
-        <translation>Orte der IP-Adressen</translation>
+        <translation>Standorte von IP-Adressen</translation>
     </message>
     <message>
         <source>the locations of IP addresses</source>
-        <translation>die Orte der IP-Adressen</translation>
+        <translation>das Standortverzeichnis für IP-Adressen</translation>
     </message>
     <message>
         <source>%1 was interrupted: %2</source>
-        <translation>%1 wurde abgebrochen: %2</translation>
+        <translation>%1 wurde unterbrochen: %2</translation>
     </message>
     <message>
         <source>The plan has no %1 server</source>
-        <translation>Der Plan nennt keinen Server für %1</translation>
+        <translation>Der Plan enthält keinen %1-Server</translation>
     </message>
     <message>
         <source>tables: %1</source>
@@ -5051,19 +4911,19 @@
     </message>
     <message>
         <source>all empty</source>
-        <translation>sie sind leer</translation>
+        <translation>alle leer</translation>
     </message>
     <message>
         <source>%1 of %2 databases are missing, and %3 cannot create them: %4</source>
-        <translation>%1 von %2 Datenbanken fehlen, und %3 darf sie nicht anlegen: %4</translation>
+        <translation>%1 von %2 Datenbanken fehlen, und %3 kann sie nicht erstellen: %4</translation>
     </message>
     <message>
         <source>User and databases were not tested</source>
-        <translation>Konto und Datenbanken wurden nicht geprüft</translation>
+        <translation>Benutzer und Datenbanken wurden nicht getestet</translation>
     </message>
     <message>
         <source>Install Java on this computer, and choose the JDBC driver in the plan</source>
-        <translation>Installieren Sie hier Java, und wählen Sie im Plan die JAR-Datei des Treibers</translation>
+        <translation>Installieren Sie Java auf diesem Computer und wählen Sie im Plan den JDBC-Treiber</translation>
     </message>
     <message>
         <source>%1 accepts connections</source>
@@ -5071,55 +4931,55 @@
     </message>
     <message>
         <source>%1 needs a newer Java than this computer has</source>
-        <translation>%1 benötigt ein neueres Java als das dieses Rechners</translation>
+        <translation>%1 benötigt ein neueres Java als das auf diesem Computer</translation>
     </message>
     <message>
         <source>Choose a driver for the Java version of the nodes</source>
-        <translation>Wählen Sie einen Treiber, der zum Java der Knoten passt</translation>
+        <translation>Wählen Sie einen Treiber für die Java-Version der Knoten</translation>
     </message>
     <message>
         <source>%1 cannot connect to %2 as %3: %4</source>
-        <translation>%1 öffnet %2 nicht als %3: %4</translation>
+        <translation>%1 kann als %3 keine Verbindung zu %2 herstellen: %4</translation>
     </message>
     <message>
         <source>The servers will use the same driver, URL and user: %1</source>
-        <translation>Die Server werden denselben Treiber, dieselbe URL und dasselbe Konto verwenden: %1</translation>
+        <translation>Die Server werden denselben Treiber, dieselbe URL und denselben Benutzer verwenden: %1</translation>
     </message>
     <message>
         <source>%1 cannot connect to %2 within %3</source>
-        <translation>%1 öffnet %2 nicht innerhalb von %3</translation>
+        <translation>%1 kann innerhalb von %3 keine Verbindung zu %2 herstellen</translation>
     </message>
     <message>
         <source>%1 connects to every datasource: %2 %3</source>
-        <translation>%1 öffnet jede Datenquelle: %2 %3</translation>
+        <translation>%1 verbindet sich mit jeder Datenquelle: %2 %3</translation>
     </message>
     <message>
         <source>The URL parameters turn off encryption</source>
-        <translation>Die URL-Optionen schalten die Verschlüsselung aus</translation>
+        <translation>Die URL-Parameter deaktivieren die Verschlüsselung</translation>
     </message>
     <message>
         <source>Add sslrootcert with the CA certificate to the JDBC URL, or set sslmode=require</source>
-        <translation>Geben Sie in den URL-Optionen mit sslrootcert das Zertifikat der Zertifizierungsstelle an, oder setzen Sie sslmode=require</translation>
+        <translation>Fügen Sie der JDBC-URL sslrootcert mit dem CA-Zertifikat hinzu oder setzen Sie sslmode=require</translation>
     </message>
     <message>
         <source>%1 signed in</source>
-        <translation>%1 wird zugelassen</translation>
+        <translation>%1 hat sich angemeldet</translation>
     </message>
     <message>
         <source>%1 did not finish the sign-in of %2 within %3</source>
-        <translation>%1 hat die Anmeldung von %2 begonnen und dann nicht mehr geantwortet: nicht fertig innerhalb von %3</translation>
+        <translation>%1 hat die Anmeldung von %2 nicht innerhalb von %3 abgeschlossen</translation>
     </message>
     <message>
         <source>Check the load of the server, and proxies or firewalls on the way. Or allow more time for the test</source>
-        <translation>Prüfen Sie die Last des Servers und was zwischen diesem Rechner und dem Server liegt, oder geben Sie dem Test mehr Zeit</translation>
+        <translation>Prüfen Sie die Auslastung des Servers sowie Proxys oder Firewalls auf dem Weg. Oder geben Sie dem Test mehr Zeit</translation>
     </message>
     <message>
         <source>similar problems with %1</source>
-        <translation>dasselbe oder Schlimmeres bei %1</translation>
+        <translation>ähnliche Probleme mit %1</translation>
     </message>
     <message>
         <source>As the owner of the database %1: </source>
-        <translation>In der Datenbank %1, als ihr Besitzer: </translation>
+        <translation>Als Eigentümer der Datenbank %1: </translation>
     </message>
     <message>
         <source>%1 has no schema %2 for %3</source>
@@ -5127,35 +4987,35 @@
     </message>
     <message>
         <source>%1 cannot create tables in %2</source>
-        <translation>%1 darf in %2 keine Tabellen anlegen</translation>
+        <translation>%1 kann in %2 keine Tabellen erstellen</translation>
     </message>
     <message>
         <source>%1 cannot read and write %2 of the %3 tables in %4</source>
-        <translation>%1 darf %2 der %3 Tabellen in %4 nicht lesen und schreiben</translation>
+        <translation>%1 kann %2 der %3 Tabellen in %4 nicht lesen und schreiben</translation>
     </message>
     <message>
         <source>Ask an administrator to run the SQL of das-setup databases, or ALTER ROLE %1 CREATEDB</source>
-        <translation>Lassen Sie einen Administrator das SQL von das-setup databases ausführen oder ALTER ROLE %1 CREATEDB</translation>
+        <translation>Bitten Sie einen Administrator, das SQL (siehe das-setup databases) oder ALTER ROLE %1 CREATEDB auszuführen</translation>
     </message>
     <message>
         <source>%1 cannot store all letters of user names</source>
-        <translation>Benutzernamen verlieren in %1 Buchstaben</translation>
+        <translation>%1 kann nicht alle Buchstaben von Benutzernamen speichern</translation>
     </message>
     <message>
         <source>Create the databases again with ENCODING &apos;UTF8&apos; TEMPLATE template0</source>
-        <translation>Legen Sie sie mit ENCODING &apos;UTF8&apos; TEMPLATE template0 neu an, bevor sie Tabellen haben</translation>
+        <translation>Erstellen Sie die Datenbanken mit ENCODING &apos;UTF8&apos; TEMPLATE template0 neu</translation>
     </message>
     <message>
         <source>The databases are missing</source>
-        <translation>Noch ist keine Datenbank vorhanden</translation>
+        <translation>Die Datenbanken fehlen</translation>
     </message>
     <message>
         <source>Enter the primary server, not a standby. Or add targetServerType=primary to the JDBC URL</source>
-        <translation>Geben Sie den Primärserver an, keinen Standby-Server; oder fügen Sie den URL-Optionen targetServerType=primary hinzu, dann findet ihn der Treiber</translation>
+        <translation>Geben Sie den primären Server ein, keinen Standby-Server. Oder fügen Sie der JDBC-URL targetServerType=primary hinzu</translation>
     </message>
     <message>
         <source>PostgreSQL %1 does not support ON CONFLICT, which Spark and the event store use</source>
-        <translation>PostgreSQL %1 kennt ON CONFLICT nicht, womit Spark und der Event Store Tabellen aktualisieren</translation>
+        <translation>PostgreSQL %1 unterstützt ON CONFLICT nicht, das Spark und der Ereignisspeicher verwenden</translation>
     </message>
     <message>
         <source>Use PostgreSQL 9.5 or newer</source>
@@ -5163,59 +5023,59 @@
     </message>
     <message>
         <source>A standby, which the driver skips</source>
-        <translation>Ein Standby-Server, den der Treiber übergeht</translation>
+        <translation>Ein Standby-Server, den der Treiber überspringt</translation>
     </message>
     <message>
         <source>Set max_connections to %1 in postgresql.conf and restart the server</source>
-        <translation>Setzen Sie max_connections in postgresql.conf auf %1, und starten Sie den Server neu</translation>
+        <translation>Setzen Sie max_connections in postgresql.conf auf %1 und starten Sie den Server neu</translation>
     </message>
     <message>
         <source>Use PostgreSQL JDBC 42.2.29 with Java 8 on the nodes. For Java 7, SET password_encryption = &apos;md5&apos;, set the user&apos;s password again, and use md5 in pg_hba.conf</source>
-        <translation>Verwenden Sie PostgreSQL JDBC 42.2.29 mit Java 8 auf den Knoten. Für Java 7 gibt es keinen passenden Treiber: Führen Sie dort SET password_encryption = &apos;md5&apos; aus, geben Sie dem Konto sein Passwort erneut, und tragen Sie in pg_hba.conf md5 ein</translation>
+        <translation>Verwenden Sie PostgreSQL JDBC 42.2.29 mit Java 8 auf den Knoten. Für Java 7: Führen Sie SET password_encryption = &apos;md5&apos; aus, legen Sie das Passwort des Benutzers neu fest und verwenden Sie md5 in pg_hba.conf</translation>
     </message>
     <message>
         <source>All drivers can sign in</source>
-        <translation>Hier kann sich jeder Treiber anmelden</translation>
+        <translation>Alle Treiber können sich anmelden</translation>
     </message>
     <message>
         <source>The user has a SCRAM password, which not every driver supports</source>
-        <translation>Das Konto hat ein SCRAM-Passwort, das nicht jeder Treiber kennt</translation>
+        <translation>Der Benutzer hat ein SCRAM-Passwort, das nicht jeder Treiber unterstützt</translation>
     </message>
     <message>
         <source>%1 does not support SCRAM passwords, which the user has</source>
-        <translation>%1 kennt keine SCRAM-Passwörter, und das Konto hat eines</translation>
+        <translation>%1 unterstützt keine SCRAM-Passwörter, der Benutzer hat aber eines</translation>
     </message>
     <message>
         <source>%1 supports the user&apos;s SCRAM password</source>
-        <translation>%1 meldet sich mit dem SCRAM-Passwort des Kontos an</translation>
+        <translation>%1 unterstützt das SCRAM-Passwort des Benutzers</translation>
     </message>
     <message>
         <source>It requires Java 8 on the nodes</source>
-        <translation>Er benötigt Java 8 auf den Knoten</translation>
+        <translation>Er erfordert Java 8 auf den Knoten</translation>
     </message>
     <message>
         <source>The role %1 cannot sign in</source>
-        <translation>%1 ist eine Rolle, die sich nicht anmelden darf</translation>
+        <translation>Die Rolle %1 darf sich nicht anmelden</translation>
     </message>
     <message>
         <source>Ask an administrator to run ALTER ROLE ... LOGIN for it</source>
-        <translation>Lassen Sie einen Administrator ALTER ROLE ... LOGIN dafür ausführen</translation>
+        <translation>Bitten Sie einen Administrator, ALTER ROLE ... LOGIN dafür auszuführen</translation>
     </message>
     <message>
         <source>%2 does not allow %1 to connect from this computer</source>
-        <translation>%2 lässt %1 von diesem Rechner aus nicht zu</translation>
+        <translation>%2 erlaubt %1 keine Verbindung von diesem Computer</translation>
     </message>
     <message>
         <source>Add the addresses of all nodes and of this computer to pg_hba.conf, and reload the server. Response: %3</source>
-        <translation>Tragen Sie die Adressen aller Knoten in pg_hba.conf ein, zum Testen auch die dieses Rechners, und laden Sie die Konfiguration des Servers neu. Der Server meldet: %3</translation>
+        <translation>Fügen Sie die Adressen aller Knoten und dieses Computers zu pg_hba.conf hinzu und laden Sie die Serverkonfiguration neu. Antwort: %3</translation>
     </message>
     <message>
         <source>Increase max_connections, or the limit of the user or database. Response: %3</source>
-        <translation>Erhöhen Sie max_connections oder das Limit des Kontos oder der Datenbank. Der Server meldet: %3</translation>
+        <translation>Erhöhen Sie max_connections oder das Limit des Benutzers oder der Datenbank. Antwort: %3</translation>
     </message>
     <message>
         <source>%2 does not accept connections now: %3</source>
-        <translation>%2 lässt derzeit niemanden zu: %3</translation>
+        <translation>%2 nimmt derzeit keine Verbindungen an: %3</translation>
     </message>
     <message>
         <source>Wait until it has started, then test again</source>
@@ -5223,19 +5083,19 @@
     </message>
     <message>
         <source>Ask an administrator to do it, or to grant the privileges</source>
-        <translation>Lassen Sie es einen Administrator tun oder das Recht dazu erteilen</translation>
+        <translation>Bitten Sie einen Administrator, dies zu erledigen oder die Rechte zu erteilen</translation>
     </message>
     <message>
         <source>Enter the primary server, not a standby</source>
-        <translation>Geben Sie den Primärserver an, keinen Standby-Server</translation>
+        <translation>Geben Sie den primären Server ein, keinen Standby-Server</translation>
     </message>
     <message>
         <source>The user does not exist on %2: %3</source>
-        <translation>%2 kennt das Konto nicht: %3</translation>
+        <translation>Der Benutzer existiert auf %2 nicht: %3</translation>
     </message>
     <message>
         <source>Ask an administrator to create it first: CREATE ROLE ... LOGIN PASSWORD ...</source>
-        <translation>Lassen Sie es zuerst von einem Administrator anlegen: CREATE ROLE ... LOGIN PASSWORD ...</translation>
+        <translation>Bitten Sie einen Administrator, ihn zuerst zu erstellen: CREATE ROLE ... LOGIN PASSWORD ...</translation>
     </message>
     <message>
         <source>%1 is not a PostgreSQL server: %2</source>
@@ -5247,11 +5107,11 @@
     </message>
     <message>
         <source>Turn on ssl on the server, or set sslmode=prefer in the JDBC URL</source>
-        <translation>Schalten Sie ssl auf dem Server ein, oder setzen Sie sslmode=prefer in den URL-Optionen</translation>
+        <translation>Aktivieren Sie ssl auf dem Server oder setzen Sie sslmode=prefer in der JDBC-URL</translation>
     </message>
     <message>
         <source>Cannot establish an encrypted connection to %1: %2</source>
-        <translation>Es kam keine verschlüsselte Verbindung zu %1 zustande: %2</translation>
+        <translation>Es kann keine verschlüsselte Verbindung zu %1 hergestellt werden: %2</translation>
     </message>
     <message>
         <source>Check the server&apos;s certificate and ssl_min_protocol_version</source>
@@ -5259,201 +5119,177 @@
     </message>
     <message>
         <source>%1 requests the password of %2 unencrypted. It was not sent</source>
-        <translation>%1 verlangt das Passwort von %2 so, dass es unterwegs jeder lesen könnte; es wurde nicht gesendet</translation>
+        <translation>%1 fordert das Passwort von %2 unverschlüsselt an. Es wurde nicht gesendet</translation>
     </message>
     <message>
         <source>Use scram-sha-256 or md5 instead of password in pg_hba.conf, or turn on ssl on the server</source>
-        <translation>Tragen Sie in pg_hba.conf scram-sha-256 oder md5 statt password ein, oder schalten Sie ssl auf dem Server ein</translation>
+        <translation>Verwenden Sie in pg_hba.conf scram-sha-256 oder md5 statt password oder aktivieren Sie ssl auf dem Server</translation>
     </message>
     <message>
         <source>Check the error log of the server</source>
-        <translation>Sehen Sie im Fehlerprotokoll des Servers nach</translation>
+        <translation>Prüfen Sie das Fehlerlog des Servers</translation>
     </message>
     <message>
         <source>Check both, and whether the server allows SQL Server authentication</source>
-        <translation>Prüfen Sie beides und ob der Server neben Windows-Anmeldungen auch eigene zulässt</translation>
+        <translation>Prüfen Sie beides und ob der Server die SQL Server-Authentifizierung erlaubt</translation>
     </message>
     <message>
         <source>Add this user to db_owner there</source>
-        <translation>Machen Sie es dort zum Mitglied von db_owner</translation>
+        <translation>Fügen Sie diesen Benutzer dort zu db_owner hinzu</translation>
     </message>
     <message>
         <source>Ask an administrator to run the SQL of das-setup databases</source>
-        <translation>Lassen Sie einen Administrator das SQL von das-setup databases ausführen</translation>
+        <translation>Bitten Sie einen Administrator, das SQL auszuführen (siehe das-setup databases)</translation>
     </message>
     <message>
         <source>The users can create tables in every database</source>
-        <translation>Die Konten dürfen in jeder Datenbank Tabellen anlegen</translation>
+        <translation>Die Benutzer können in jeder Datenbank Tabellen erstellen</translation>
     </message>
     <message>
         <source>Requires Java, and the JDBC driver in the plan</source>
-        <translation>Benötigt Java und die JAR-Datei des Treibers im Plan</translation>
+        <translation>Erfordert Java und den JDBC-Treiber im Plan</translation>
     </message>
     <message>
         <source>Ansible ended without a message</source>
-        <translation>Ansible endete ohne eine Meldung</translation>
+        <translation>Ansible wurde ohne Meldung beendet</translation>
     </message>
     <message>
         <source>On %1, the passwords in %2 are not encrypted</source>
-        <translation>Auf %1 bleiben die Passwörter in %2 im Klartext</translation>
+        <translation>Auf %1 sind die Passwörter in %2 nicht verschlüsselt</translation>
     </message>
     <message>
         <source>API Manager and all nodes share it, so it must be on %1.</source>
-        <translation>API Manager und alle Knoten verwenden sie gemeinsam; sie muss also auf %1 liegen.</translation>
+        <translation>API Manager und alle Knoten nutzen sie gemeinsam, daher muss sie auf %1 liegen.</translation>
     </message>
     <message>
         <source>The config registry of the nodes is mounted at /_system/config</source>
-        <translation>Die Konfigurations-Registry der Knoten kommt nach /_system/config</translation>
+        <translation>Die Konfigurations-Registry der Knoten ist unter /_system/config eingebunden</translation>
     </message>
     <message>
         <source>The product that sends the events uses the same path. They would overwrite each other&apos;s data.</source>
-        <translation>Das Produkt, dessen Events hierher kommen, hat dort seine eigene: In einer gemeinsamen Datenbank würde jedes die des anderen ändern.</translation>
+        <translation>Das Produkt, das die Ereignisse sendet, verwendet denselben Pfad. Beide würden gegenseitig ihre Daten überschreiben.</translation>
     </message>
     <message>
         <source>%1 and %2 have different mail settings</source>
-        <translation>%1 und %2 würden E-Mails auf verschiedene Weise senden</translation>
+        <translation>%1 und %2 haben unterschiedliche E-Mail-Einstellungen</translation>
     </message>
     <message>
         <source>Either of them may send the alerts.</source>
-        <translation>Der aktive Receiver sendet die Alarme, und jeder kann dazu werden.</translation>
+        <translation>Jeder der beiden kann die Alarme senden.</translation>
     </message>
     <message>
         <source>Enter the same mail server in output-event-adapters.xml of both</source>
-        <translation>Tragen Sie in output-event-adapters.xml auf beiden denselben Mailserver ein</translation>
+        <translation>Tragen Sie bei beiden denselben Mailserver in output-event-adapters.xml ein</translation>
     </message>
     <message>
         <source>Drop the database and create it with CHARACTER SET latin1. Its tables appear after some minutes</source>
-        <translation>Löschen Sie sie, und legen Sie sie mit CHARACTER SET latin1 neu an: Ihre Tabellen erscheinen Minuten später</translation>
+        <translation>Löschen Sie die Datenbank und erstellen Sie sie mit CHARACTER SET latin1. Ihre Tabellen erscheinen nach einigen Minuten</translation>
     </message>
     <message>
         <source>Find datasource errors above this line. Compare stats-datasources.xml with the plan: das-setup diff</source>
-        <translation>Suchen Sie weiter oben nach einem Fehler der Datenquellen, und vergleichen Sie stats-datasources.xml mit dem Plan: das-setup diff</translation>
+        <translation>Suchen Sie oberhalb dieser Zeile nach Datenquellenfehlern. Vergleichen Sie stats-datasources.xml mit dem Plan: das-setup diff</translation>
     </message>
     <message>
         <source>The statistics database of API Manager must use the character set latin1</source>
-        <translation>Die Datenbank für die Statistiken von API Manager ist nicht in latin1, daher lassen sich ihre Tabellen nicht anlegen</translation>
+        <translation>Die Statistikdatenbank von API Manager muss den Zeichensatz latin1 verwenden</translation>
     </message>
     <message>
         <source>API Manager&apos;s statistics database is not available to Spark</source>
-        <translation>Die Spark-Skripte finden keine Datenbank für die Statistiken von API Manager</translation>
+        <translation>Die Statistikdatenbank von API Manager ist für Spark nicht verfügbar</translation>
     </message>
     <message>
         <source>%1 is missing (the password of %2). Enter it on the Databases page, or use --secrets FILE</source>
-        <translation>%1 wird benötigt, da sich %2 damit anmeldet: Geben Sie es auf der Seite „Datenbanken“ oder mit --secrets FILE an</translation>
+        <translation>%1 fehlt (das Passwort von %2). Geben Sie es auf der Seite „Datenbanken“ ein oder verwenden Sie --secrets FILE</translation>
     </message>
     <message>
         <source>With --create: also creates the tables</source>
-        <translation>Mit --create: auch die Skripte des Packs in Datenbanken ausführen, die keine Tabellen haben</translation>
+        <translation>Mit --create: erstellt auch die Tabellen</translation>
     </message>
     <message>
         <source>Creates a report about the cluster</source>
-        <translation>Eine Seite über den Cluster zum Weitergeben schreiben</translation>
+        <translation>Erstellt einen Bericht über den Cluster</translation>
     </message>
     <message>
         <source>It contains the topology, nodes, databases, services and past deployments, but no passwords.</source>
-        <translation>Sie enthält die Zeichnung, die Knoten mit Adressen und Ports, Datenbanken und Dienste und was wann in Installationsverzeichnisse auf diesem Rechner geschrieben wurde. Sie enthält kein Passwort.</translation>
+        <translation>Er enthält Topologie, Knoten, Datenbanken, Dienste und frühere Bereitstellungen, aber keine Passwörter.</translation>
     </message>
     <message>
         <source>The HTML file to create</source>
-        <translation>Die zu schreibende HTML-Datei</translation>
+        <translation>Die zu erstellende HTML-Datei</translation>
     </message>
     <message numerus="yes">
         <source>%n unknown host keys. Trust them?</source>
         <translation>
-            <numerusform>%n Host ist SSH noch nicht bekannt. Vertrauen Sie ihm?</numerusform>
-            <numerusform>%n Hosts sind SSH noch nicht bekannt. Vertrauen Sie ihnen?</numerusform>
+            <numerusform>%n unbekannter Hostschlüssel. Ihm vertrauen?</numerusform>
+            <numerusform>%n unbekannte Hostschlüssel. Diesen vertrauen?</numerusform>
         </translation>
     </message>
     <message>
         <source>Restore the files as they were before the last deployment? Servers that it started stop; all others restart.</source>
-        <translation>Wiederherstellen, was der letzte Rollout geändert hat? Server, die er gestartet hat, werden gestoppt; die, die vorher liefen, starten mit ihren alten Dateien neu.</translation>
+        <translation>Die Dateien auf dem Stand vor der letzten Bereitstellung wiederherstellen? Von ihr gestartete Server werden gestoppt, alle anderen neu gestartet.</translation>
     </message>
     <message>
         <source>nothing was changed; use --new-keys to trust unknown host keys</source>
-        <translation>es wurde nichts geändert; --new-keys vertraut neuen Hosts</translation>
+        <translation>es wurde nichts geändert; verwenden Sie --new-keys, um unbekannten Hostschlüsseln zu vertrauen</translation>
     </message>
     <message>
         <source>Shows what would be done on each node, and changes nothing</source>
-        <translation>Die Knoten nur prüfen und melden, was auf jedem getan würde, in dieser Reihenfolge</translation>
+        <translation>Zeigt, was auf jedem Knoten geschehen würde, und ändert nichts</translation>
     </message>
     <message>
         <source>Checks the nodes only: Java, disk space, clock, host names, ports, limits and connections</source>
-        <translation>Nur von jedem Knoten aus prüfen, ob er bereit ist: Java, Speicherplatz, Uhr, Namen, Ports, Limits und ob er die anderen und alle Dienste erreicht</translation>
+        <translation>Prüft nur die Knoten: Java, Speicherplatz, Uhrzeit, Hostnamen, Ports, Limits und Verbindungen</translation>
     </message>
     <message>
         <source>Does not create databases and tables</source>
-        <translation>Datenbanken und Tabellen sind vorhanden: sie nicht vor dem ersten Start anlegen</translation>
+        <translation>Erstellt keine Datenbanken und Tabellen</translation>
     </message>
     <message>
         <source>Trusts unknown host keys. A changed host key is always rejected</source>
-        <translation>Hosts, die SSH noch nicht kennt, ohne Rückfrage vertrauen; ein geänderter Schlüssel wird immer abgelehnt</translation>
-    </message>
-    <message>
-        <source>Run once, in the cluster folder. The host needs the %1 client and an installation folder.</source>
-        <translation>Einmal, im Ordner cluster, dort, wo der %1-Client und irgendein Installationsverzeichnis vorhanden sind. Das legt auch die Tabellen an und fragt einmal nach dem Passwort.</translation>
-    </message>
-    <message>
-        <source>Each server becomes a systemd service. Use systemctl to start and stop it.</source>
-        <translation>Das macht jeden Server zu einem Dienst von systemd. Ab seinem nächsten Start wird er mit systemctl gestartet und gestoppt.</translation>
-    </message>
-    <message>
-        <source>Save the keystore password in the file password-persist.</source>
-        <translation>Dann ist niemand da, der das Passwort des Keystores eingibt: Legen Sie es in einer Datei password-persist ab.</translation>
-    </message>
-    <message>
-        <source>Start the servers at boot</source>
-        <translation>Server nach einem Neustart des Rechners wieder starten lassen</translation>
+        <translation>Vertraut unbekannten Hostschlüsseln. Ein geänderter Hostschlüssel wird immer abgelehnt</translation>
     </message>
     <message>
         <source>Load balancing: to all receivers in turn</source>
-        <translation>An jeden Receiver reihum</translation>
+        <translation>Lastverteilung: abwechselnd an alle Receiver</translation>
     </message>
     <message>
         <source>Failover: to the first receiver that responds</source>
-        <translation>An den ersten, der antwortet</translation>
+        <translation>Failover: an den ersten Receiver, der antwortet</translation>
     </message>
     <message>
         <source>Send events</source>
-        <translation>Events senden</translation>
-    </message>
-    <message>
-        <source>Enter one of these URLs as the receiver URL in your event publisher. Add a user and password that exist on the nodes.</source>
-        <translation>Die Receiver-URL eines Event Publishers oder des DataPublisher in einem eigenen Programm, je nach Protokoll. Dazu gehört ein Konto der Knoten.</translation>
+        <translation>Ereignisse senden</translation>
     </message>
     <message>
         <source>Load balance the dashboards with nginx</source>
-        <translation>nginx vor die Dashboards schalten</translation>
-    </message>
-    <message>
-        <source>Or with HAProxy</source>
-        <translation>Oder HAProxy</translation>
+        <translation>Last der Dashboards mit nginx verteilen</translation>
     </message>
     <message>
         <source>Another program is creating its tables. Try again later</source>
-        <translation>Jemand anderes legt gerade ihre Tabellen an; versuchen Sie es erneut, wenn das erledigt ist</translation>
+        <translation>Ein anderes Programm erstellt gerade ihre Tabellen. Versuchen Sie es später erneut</translation>
     </message>
     <message>
         <source>It may contain only some of its tables. Drop it to create it again</source>
-        <translation>Sie enthält vielleicht nur einen Teil ihrer Tabellen: Löschen Sie sie, dann wird sie neu angelegt</translation>
+        <translation>Sie enthält möglicherweise nur einen Teil ihrer Tabellen. Löschen Sie sie, um sie neu zu erstellen</translation>
     </message>
     <message>
         <source>%1 has no schema there for the tables</source>
-        <translation>%1 hat dort kein Schema, in dem sich Tabellen anlegen lassen</translation>
+        <translation>%1 hat dort kein Schema für die Tabellen</translation>
     </message>
     <message numerus="yes">
         <source>created the tables of %n databases</source>
         <translation>
-            <numerusform>Tabellen von %n Datenbank angelegt</numerusform>
-            <numerusform>Tabellen von %n Datenbanken angelegt</numerusform>
+            <numerusform>Tabellen von %n Datenbank erstellt</numerusform>
+            <numerusform>Tabellen von %n Datenbanken erstellt</numerusform>
         </translation>
     </message>
     <message>
         <source>creating databases and tables</source>
-        <translation>Datenbanken und Tabellen werden angelegt</translation>
+        <translation>Datenbanken und Tabellen werden erstellt</translation>
     </message>
     <message>
         <source>%1 would leave the cluster, because its domain or membership settings change. Stop all servers, then deploy again</source>
-        <translation>%1 würde den Cluster verlassen: Dessen Name oder die Art, wie seine Member zusammenfinden, ändert sich, und Server des alten und des neuen finden nie zusammen. Stoppen Sie alle Server, und starten Sie den Rollout dann erneut</translation>
+        <translation>%1 würde den Cluster verlassen, da sich seine Domäne oder Mitgliedschaftseinstellungen ändern. Stoppen Sie alle Server und stellen Sie dann erneut bereit</translation>
     </message>
     <message>
         <source>starts</source>
@@ -5461,15 +5297,15 @@
     </message>
     <message>
         <source>%1: its server stops, and its original files are restored</source>
-        <translation>%1: Der Server wird gestoppt, und seine Dateien werden wieder die des Packs</translation>
+        <translation>%1: Sein Server wird gestoppt, und seine Originaldateien werden wiederhergestellt</translation>
     </message>
     <message>
         <source>restarts with its previous files</source>
-        <translation>startet mit den alten Dateien neu</translation>
+        <translation>startet mit seinen vorherigen Dateien neu</translation>
     </message>
     <message>
         <source>restarts, because its start command changes</source>
-        <translation>startet neu, da er anders gestartet wird</translation>
+        <translation>startet neu, da sich sein Startbefehl ändert</translation>
     </message>
     <message>
         <source>restarts: %1</source>
@@ -5477,7 +5313,7 @@
     </message>
     <message>
         <source>%1; no other node takes over meanwhile</source>
-        <translation>%1; solange übernimmt kein anderer Knoten seine Arbeit</translation>
+        <translation>%1; währenddessen übernimmt kein anderer Knoten</translation>
     </message>
     <message>
         <source>keeps running unchanged</source>
@@ -5493,19 +5329,19 @@
     </message>
     <message>
         <source>is no longer in the plan</source>
-        <translation>steht nicht mehr im Plan</translation>
+        <translation>ist nicht mehr im Plan enthalten</translation>
     </message>
     <message>
         <source>does not change</source>
-        <translation>bleibt, wie er ist</translation>
+        <translation>ändert sich nicht</translation>
     </message>
     <message>
         <source>It is running again with its previous files</source>
-        <translation>Er läuft wieder mit seinen alten Dateien</translation>
+        <translation>Er läuft wieder mit seinen vorherigen Dateien</translation>
     </message>
     <message>
         <source>%1 cannot be read</source>
-        <translation>%1 lässt sich nicht lesen</translation>
+        <translation>%1 kann nicht gelesen werden</translation>
     </message>
     <message>
         <source>The file is missing, or not a jar file.</source>
@@ -5513,23 +5349,23 @@
     </message>
     <message>
         <source>DAS Setup can create a bundle for it, but cannot deploy to it.</source>
-        <translation>Er kann ein Bundle bekommen, aber von hier aus lässt sich nichts auf ihn schreiben.</translation>
+        <translation>DAS Setup kann ein Bundle für den Knoten erstellen, aber nicht auf ihm bereitstellen.</translation>
     </message>
     <message>
         <source>The installation folders of %1</source>
-        <translation>Die Installationsverzeichnisse von %1</translation>
+        <translation>Die Installationsordner von %1</translation>
     </message>
     <message>
         <source>%1 have no %2 driver</source>
-        <translation>%1 haben keinen %2-Treiber</translation>
+        <translation>%1 enthalten keinen %2-Treiber</translation>
     </message>
     <message>
         <source>Enter the full path</source>
-        <translation>Geben Sie den ganzen Pfad ein</translation>
+        <translation>Geben Sie den vollständigen Pfad ein</translation>
     </message>
     <message>
         <source>Only the file permissions protect the key.</source>
-        <translation>Jeder kennt es: Nur die Rechte der Datei schützen den Schlüssel.</translation>
+        <translation>Nur die Dateiberechtigungen schützen den Schlüssel.</translation>
     </message>
     <message>
         <source>Choose a supported product</source>
@@ -5537,67 +5373,47 @@
     </message>
     <message>
         <source>Choose the pack of a supported product</source>
-        <translation>Wählen Sie das Pack eines unterstützten Produkts</translation>
-    </message>
-    <message>
-        <source>Create the index folder in HDFS</source>
-        <translation>Den Ordner der Indizes in HDFS anlegen</translation>
-    </message>
-    <message>
-        <source>Run once, as HDFS superuser. Replace ACCOUNT with the servers&apos; user, which must be the same on every node.</source>
-        <translation>Einmal, als Superuser von HDFS, für das Konto, unter dem die Server laufen. Es muss auf jedem Knoten dasselbe sein, oder HADOOP_USER_NAME ist für alle gesetzt.</translation>
+        <translation>Wählen Sie das Paket eines unterstützten Produkts</translation>
     </message>
     <message>
         <source>%1: renamed, because it is no longer in the plan</source>
-        <translation>%1: umbenannt, da der Plan nichts mehr mit diesem Namen hat</translation>
+        <translation>%1: umbenannt, da nicht mehr im Plan enthalten</translation>
     </message>
     <message>
         <source>%1 on %2: the administrator must save the SQL below as %3 and run: %4</source>
-        <translation>%1 auf %2 bleibt dem dortigen Administrator überlassen; er speichert das SQL unten als %3 und führt aus: %4</translation>
+        <translation>%1 auf %2: Der Administrator muss das folgende SQL als %3 speichern und dies ausführen: %4</translation>
     </message>
     <message>
         <source>To create the tables as well, run %1 of `das-setup bundle`</source>
-        <translation>%1 aus `das-setup bundle` macht auch das und legt die Tabellen an</translation>
+        <translation>Um auch die Tabellen zu erstellen, führen Sie %1 aus der Ausgabe von `das-setup bundle` aus</translation>
     </message>
     <message>
         <source>Creates what is missing on the server. For Oracle and SQL Server, it prints the SQL instead</source>
-        <translation>Anlegen, was auf dem Server fehlt; sonst wird dort nichts geändert. Für Oracle und SQL Server wird ausgegeben, was deren Administratoren ausführen</translation>
+        <translation>Erstellt, was auf dem Server fehlt. Für Oracle und SQL Server wird stattdessen das SQL ausgegeben</translation>
     </message>
     <message>
         <source>%1: only its symbolic link changed</source>
-        <translation>%1: nur der symbolische Link dorthin hat sich geändert</translation>
+        <translation>%1: nur der symbolische Link wurde geändert</translation>
     </message>
     <message>
         <source>cannot create a symbolic link to %1</source>
-        <translation>ein symbolischer Link auf %1 ist nicht möglich</translation>
-    </message>
-    <message>
-        <source>JDK 7 or 8, and JAVA_HOME for the server&apos;s user</source>
-        <translation>JDK 7 oder 8 und JAVA_HOME für das Konto, unter dem der Server läuft</translation>
-    </message>
-    <message>
-        <source>%1, unpacked and never started</source>
-        <translation>%1, entpackt und noch nie gestartet</translation>
+        <translation>ein symbolischer Link auf %1 kann nicht erstellt werden</translation>
     </message>
     <message>
         <source>%1 in %2</source>
         <translation>%1 in %2</translation>
     </message>
     <message>
-        <source>Prepare each node</source>
-        <translation>Jeden Knoten vorbereiten</translation>
-    </message>
-    <message>
         <source>If these are copies, enter the installation folders in the plan. Otherwise use a symbolic link</source>
-        <translation>Falls dies Kopien sind, tragen Sie im Plan ein, wo die Installationsverzeichnisse liegen; sonst verwenden Sie einen symbolischen Link</translation>
+        <translation>Falls dies Kopien sind, tragen Sie die Installationsordner in den Plan ein. Verwenden Sie andernfalls einen symbolischen Link</translation>
     </message>
     <message>
         <source>An administrator must create the databases of %1, with %2 from the bundles. Then deploy again without creating databases</source>
-        <translation>Die Datenbanken von %1 legt der dortige Administrator an, mit %2 aus den Bundles. Sobald sie da sind, rollen Sie erneut aus, ohne Datenbanken anzulegen</translation>
+        <translation>Ein Administrator muss die Datenbanken von %1 mit %2 aus den Bundles erstellen. Stellen Sie danach erneut bereit, ohne Datenbanken zu erstellen</translation>
     </message>
     <message>
         <source>was removed by the last deployment and stays stopped: deploy a plan that contains it to add it again</source>
-        <translation>wurde beim letzten Rollout herausgenommen und bleibt gestoppt: Rollen Sie einen Plan aus, der ihn enthält, um ihn zurückzubringen</translation>
+        <translation>wurde bei der letzten Bereitstellung entfernt und bleibt gestoppt: Stellen Sie einen Plan bereit, der ihn enthält, um ihn wieder hinzuzufügen</translation>
     </message>
     <message>
         <source>%1 cannot use Secure Vault</source>
@@ -5605,15 +5421,15 @@
     </message>
     <message>
         <source>Its ciphertool.sh requires %1, which is missing in wso2/analytics/conf.</source>
-        <translation>Ihr ciphertool.sh braucht %1, was in wso2/analytics/conf fehlt.</translation>
+        <translation>Sein ciphertool.sh benötigt die Datei %1, die in wso2/analytics/conf fehlt.</translation>
     </message>
     <message>
         <source>Turn off Secure Vault</source>
-        <translation>Auf Secure Vault verzichten</translation>
+        <translation>Secure Vault deaktivieren</translation>
     </message>
     <message>
         <source>More Spark masters than analyzers: %1 for %2</source>
-        <translation>Mehr Spark-Master als Analyzer: %1 für %2</translation>
+        <translation>Mehr Spark-Master als Analyzer: %1 gegenüber %2</translation>
     </message>
     <message>
         <source>%1 of %2 others</source>
@@ -5621,54 +5437,46 @@
     </message>
     <message>
         <source>Unknown rule %1. `das-setup explain` lists all rules.</source>
-        <translation>Es gibt keine Regel %1. `das-setup explain` listet alle Regeln auf.</translation>
+        <translation>Unbekannte Regel %1. `das-setup explain` listet alle Regeln auf.</translation>
     </message>
     <message>
         <source>Explains a rule, or lists all rules</source>
-        <translation>Eine Regel von check erklären oder alle Regeln auflisten</translation>
+        <translation>Erklärt eine Regel oder listet alle Regeln auf</translation>
     </message>
     <message>
         <source>Shows the fact behind the rule, and its source.</source>
-        <translation>Zeigt, wie sich das Produkt, die Datenbank oder der Client hinter der Regel verhält und woher das bekannt ist.</translation>
+        <translation>Zeigt den Sachverhalt hinter der Regel und seine Quelle.</translation>
     </message>
     <message>
         <source>The rule&apos;s id, from the output of check</source>
-        <translation>Die ID einer Regel, wie check sie ausgibt</translation>
+        <translation>Die ID der Regel aus der Ausgabe von check</translation>
     </message>
     <message numerus="yes">
         <source>%n nodes are not in the plan. Stop their servers and restore the original files?</source>
         <translation>
-            <numerusform>%n Knoten steht nicht im Plan. Seinen Server stoppen und seine ursprünglichen Dateien wiederherstellen?</numerusform>
-            <numerusform>%n Knoten stehen nicht im Plan. Ihre Server stoppen und ihre ursprünglichen Dateien wiederherstellen?</numerusform>
+            <numerusform>%n Knoten ist nicht im Plan enthalten. Seinen Server stoppen und die Originaldateien wiederherstellen?</numerusform>
+            <numerusform>%n Knoten sind nicht im Plan enthalten. Ihre Server stoppen und die Originaldateien wiederherstellen?</numerusform>
         </translation>
     </message>
     <message>
         <source>It checks all nodes first, and configures all of them or none. Missing databases and tables are created. Running servers restart one after another, and only if their files changed. Ctrl-C stops after the current step; the same command resumes from there. Exit code 1: a node failed.</source>
-        <translation>Alle Knoten werden geprüft, bevor einer geändert wird. Wo ein Installationsverzeichnis fehlt, wird das Pack entpackt. Es werden alle Knoten konfiguriert oder keiner; fehlende Datenbanken und Tabellen werden angelegt; dann starten die Knoten in ihrer Reihenfolge. Wo Server laufen, wird gemeldet, was sich auf welchem Knoten ändert, und die Server, bei denen es nötig ist, starten nacheinander neu; einer, der nicht beitritt, bekommt seine alten Dateien zurück. Knoten, die nicht mehr im Plan stehen, werden gestoppt, sobald Sie zustimmen. Strg+C bricht nach dem laufenden Schritt ab, und derselbe Aufruf macht dort weiter. Exit-Code 1: Ein Knoten kam nicht ans Ziel; seine Zeile sagt, warum.</translation>
+        <translation>Der Befehl prüft zuerst alle Knoten und konfiguriert alle oder keinen. Fehlende Datenbanken und Tabellen werden erstellt. Laufende Server werden nacheinander neu gestartet, und nur, wenn sich ihre Dateien geändert haben. Strg+C hält nach dem aktuellen Schritt an; derselbe Befehl setzt dort fort. Exit-Code 1: Auf einem Knoten ist ein Fehler aufgetreten.</translation>
     </message>
     <message>
         <source>must not be a symbolic link; remove it</source>
-        <translation>ist ein symbolischer Link, den das-setup dort nie anlegt; entfernen Sie ihn</translation>
+        <translation>darf kein symbolischer Link sein; entfernen Sie ihn</translation>
     </message>
     <message>
         <source>belongs to another user; deploy this node separately, as that user or as root</source>
-        <translation>gehört einem anderen Benutzer; schreiben Sie es für sich allein, als dieser Benutzer oder als root</translation>
+        <translation>gehört einem anderen Benutzer; stellen Sie diesen Knoten separat bereit, als dieser Benutzer oder als root</translation>
     </message>
     <message>
         <source>the XPath of %1 matches different passwords in %2; use a separate alias and path for each</source>
-        <translation>der Pfad von %1 findet verschiedene Passwörter in %2, und ciphertool.sh würde nur eines behalten. Schreiben Sie für jedes einen eigenen Pfad</translation>
+        <translation>der XPath von %1 trifft in %2 auf verschiedene Passwörter zu; verwenden Sie für jedes einen eigenen Alias und Pfad</translation>
     </message>
     <message>
         <source>These secrets are not in Secure Vault and stay plain text: %1</source>
-        <translation>Secure Vault enthält diese Geheimnisse nicht. Sie bleiben im Klartext: %1</translation>
-    </message>
-    <message>
-        <source>%1 is in Secure Vault as %2. Turn Secure Vault on, run `das-setup restore --force`, or remove svns:secretAlias</source>
-        <translation>%1 ist in Secure Vault als %2 abgelegt, und der Server würde weiterhin dort danach suchen. Schalten Sie Secure Vault ein, gehen Sie mit `das-setup restore --force` zurück oder entfernen Sie svns:secretAlias</translation>
-    </message>
-    <message>
-        <source>At the very first start, start %1 alone. Start the others when it logs &quot;Cluster initialization completed&quot;.</source>
-        <translation>Warten Sie vor dem allerersten Start der anderen, bis im Log von %1 „Cluster initialization completed“ steht.</translation>
+        <translation>Diese Geheimnisse liegen nicht in Secure Vault und bleiben im Klartext: %1</translation>
     </message>
     <message>
         <source>contains the files of another plan, %1; choose another folder</source>
@@ -5676,35 +5484,35 @@
     </message>
     <message>
         <source>%1 has only an IPv6 address, but the servers support only IPv4</source>
-        <translation>%1 hat nur eine IPv6-Adresse, und die Server laufen mit IPv4</translation>
+        <translation>%1 hat nur eine IPv6-Adresse, die Server unterstützen aber nur IPv4</translation>
     </message>
     <message>
         <source>the server no longer offers it</source>
-        <translation>Verschlüsselung wurde zuerst angeboten und jetzt nicht mehr</translation>
+        <translation>der Server bietet sie nicht mehr an</translation>
     </message>
     <message>
         <source>%2 now requests the password of %1 with a weaker method. It was not sent</source>
-        <translation>%2 verlangt das Passwort von %1 jetzt auf schwächere Weise als zuerst; es wurde nicht gesendet</translation>
+        <translation>%2 fordert das Passwort von %1 jetzt mit einer schwächeren Methode an. Es wurde nicht gesendet</translation>
     </message>
     <message>
         <source>Make sure that this is your server. Use one method for all databases in pg_hba.conf</source>
-        <translation>Vergewissern Sie sich, dass dies Ihr Server ist. Tragen Sie in pg_hba.conf für alle Datenbanken dieselbe Methode ein</translation>
+        <translation>Vergewissern Sie sich, dass dies Ihr Server ist. Verwenden Sie in pg_hba.conf dieselbe Methode für alle Datenbanken</translation>
     </message>
     <message>
         <source>%1 requests an unencrypted password. It was not sent</source>
-        <translation>%1 verlangt ein Passwort, das unterwegs jeder lesen könnte; es wurde nicht gesendet</translation>
+        <translation>%1 fordert ein unverschlüsseltes Passwort an. Es wurde nicht gesendet</translation>
     </message>
     <message>
         <source>Turn on CRAM-MD5 or DIGEST-MD5 in svnserve, or use https</source>
-        <translation>Lassen Sie svnserve CRAM-MD5 oder DIGEST-MD5 anbieten, oder verwenden Sie https</translation>
+        <translation>Aktivieren Sie CRAM-MD5 oder DIGEST-MD5 in svnserve oder verwenden Sie https</translation>
     </message>
     <message>
         <source>keeps running with its previous files</source>
-        <translation>läuft mit den alten Dateien weiter</translation>
+        <translation>läuft mit seinen vorherigen Dateien weiter</translation>
     </message>
     <message>
         <source>%1 is an IPv6 address, but the servers support only IPv4</source>
-        <translation>%1 ist eine IPv6-Adresse; die Server laufen nur mit IPv4</translation>
+        <translation>%1 ist eine IPv6-Adresse, die Server unterstützen aber nur IPv4</translation>
     </message>
     <message>
         <source>Their start script sets -Djava.net.preferIPv4Stack=true.</source>
@@ -5716,23 +5524,23 @@
     </message>
     <message>
         <source>Another server created the users at the same time</source>
-        <translation>Ein anderer Server hat die leere Benutzerdatenbank gleichzeitig gefüllt</translation>
+        <translation>Ein anderer Server hat die Benutzer gleichzeitig erstellt</translation>
     </message>
     <message>
         <source>Restart this server</source>
-        <translation>Starten Sie diesen Server noch einmal</translation>
+        <translation>Starten Sie diesen Server neu</translation>
     </message>
     <message>
         <source>Stop the program that uses it, or choose another port offset. Then restart the server</source>
-        <translation>Stoppen Sie das Programm, das ihn belegt, und starten Sie den Server neu; oder geben Sie dem Knoten einen anderen Port-Offset</translation>
+        <translation>Beenden Sie das Programm, das ihn belegt, oder wählen Sie einen anderen Port-Offset. Starten Sie dann den Server neu</translation>
     </message>
     <message>
         <source>The port of the web console is in use</source>
-        <translation>Der Web-Port ist belegt; deshalb erreicht niemand die Management Console dieses Servers</translation>
+        <translation>Der Port der Webkonsole ist belegt</translation>
     </message>
     <message>
         <source>Removes restored backups, which still contain passwords</source>
-        <translation>Entfernt die Sicherungen, die wiederhergestellt wurden; sie enthalten noch Passwörter</translation>
+        <translation>Entfernt wiederhergestellte Sicherungen, die noch Passwörter enthalten</translation>
     </message>
     <message>
         <source>the schema</source>
@@ -5752,7 +5560,7 @@
     </message>
     <message>
         <source>Another deployment has not finished (%1). Continue anyway?</source>
-        <translation>Eine andere Bereitstellung ist noch nicht fertig (%1). Trotzdem fortfahren?</translation>
+        <translation>Eine andere Bereitstellung ist nicht abgeschlossen (%1). Trotzdem fortfahren?</translation>
     </message>
     <message>
         <source>its files change</source>
@@ -5764,19 +5572,19 @@
     </message>
     <message>
         <source>its previous files are restored</source>
-        <translation>die vorherigen Dateien werden wiederhergestellt</translation>
+        <translation>seine vorherigen Dateien werden wiederhergestellt</translation>
     </message>
     <message>
         <source>stops, and its previous files are restored</source>
-        <translation>stoppt, und die vorherigen Dateien werden wiederhergestellt</translation>
+        <translation>wird gestoppt, und seine vorherigen Dateien werden wiederhergestellt</translation>
     </message>
     <message>
         <source>%1 has &quot;%2&quot;, but needs &quot;%3&quot;</source>
-        <translation>%1 hat „%2“, braucht aber „%3“</translation>
+        <translation>%1 hat „%2“, benötigt aber „%3“</translation>
     </message>
     <message>
         <source>Set &quot;%1&quot; there</source>
-        <translation>Setzen Sie dort „%1“</translation>
+        <translation>Tragen Sie dort „%1“ ein</translation>
     </message>
     <message>
         <source>%1. Download it from %2, and enter it in the plan</source>
@@ -5784,7 +5592,7 @@
     </message>
     <message>
         <source>Downloads missing jars with Maven and includes them</source>
-        <translation>Lädt fehlende JARs mit Maven herunter und fügt sie hinzu</translation>
+        <translation>Lädt fehlende JAR-Dateien mit Maven herunter und nimmt sie auf</translation>
     </message>
     <message>
         <source>On every ESB node, replace this line in conf/synapse.properties. Then restart the ESB.</source>
@@ -5792,11 +5600,11 @@
     </message>
     <message>
         <source>%1 is a standalone server</source>
-        <translation>%1 ist ein Einzelserver</translation>
+        <translation>%1 ist ein eigenständiger Server</translation>
     </message>
     <message>
         <source>To create a cluster, add a second node</source>
-        <translation>Fügen Sie für einen Cluster einen zweiten Knoten hinzu</translation>
+        <translation>Um einen Cluster zu erstellen, fügen Sie einen zweiten Knoten hinzu</translation>
     </message>
     <message>
         <source>%1 only counts for the quorum</source>
@@ -5808,11 +5616,11 @@
     </message>
     <message>
         <source>the database host</source>
-        <translation>der Datenbank-Host</translation>
+        <translation>der Datenbankhost</translation>
     </message>
     <message>
         <source>the database port</source>
-        <translation>der Datenbank-Port</translation>
+        <translation>der Datenbankport</translation>
     </message>
     <message>
         <source>the database user</source>
@@ -5824,7 +5632,7 @@
     </message>
     <message>
         <source>Maven failed. To see why, run: %1</source>
-        <translation>Maven ist fehlgeschlagen. Den Grund zeigt: %1</translation>
+        <translation>Maven ist fehlgeschlagen. Um die Ursache zu sehen, führen Sie dies aus: %1</translation>
     </message>
     <message>
         <source>Publishers</source>
@@ -5848,7 +5656,7 @@
     </message>
     <message>
         <source>Enter one host, or a JDBC URL with %1</source>
-        <translation>Geben Sie einen Host ein oder eine JDBC-URL mit %1</translation>
+        <translation>Geben Sie einen einzelnen Host oder eine JDBC-URL mit %1 ein</translation>
     </message>
     <message>
         <source>%1 rejects self-signed certificates</source>
@@ -5856,11 +5664,11 @@
     </message>
     <message>
         <source>Add encrypt=true or encrypt=false to the JDBC URL</source>
-        <translation>Ergänzen Sie die JDBC-URL um encrypt=true oder encrypt=false</translation>
+        <translation>Fügen Sie der JDBC-URL encrypt=true oder encrypt=false hinzu</translation>
     </message>
     <message>
         <source>The plan keeps those of each node. A new node would not join.</source>
-        <translation>Der Plan behält die jedes Knotens bei. Ein neuer Knoten würde nicht beitreten.</translation>
+        <translation>Der Plan behält die des jeweiligen Knotens bei. Ein neuer Knoten würde nicht beitreten.</translation>
     </message>
     <message>
         <source>A table name is too long for this version of Oracle</source>
@@ -5868,11 +5676,11 @@
     </message>
     <message>
         <source>Access denied by the database server: wrong user, password or host, or a missing Secure Vault entry</source>
-        <translation>Zugriff vom Datenbankserver verweigert: Benutzer, Passwort oder Host falsch, oder ein Secure-Vault-Eintrag fehlt</translation>
+        <translation>Zugriff vom Datenbankserver verweigert: Benutzer, Passwort oder Host ist falsch, oder ein Eintrag in Secure Vault fehlt</translation>
     </message>
     <message>
         <source>Add the driver&apos;s jar, as described in the bundle&apos;s README, then restart the server</source>
-        <translation>Fügen Sie das Treiber-JAR laut README des Bundles hinzu und starten Sie den Server neu</translation>
+        <translation>Fügen Sie die JAR-Datei des Treibers hinzu, wie in der README des Bundles beschrieben, und starten Sie dann den Server neu</translation>
     </message>
     <message>
         <source>Compare KeyAlias in carbon.xml with keytool -list</source>
@@ -5884,7 +5692,7 @@
     </message>
     <message>
         <source>Import the server&apos;s certificate into the client&apos;s client-truststore.jks</source>
-        <translation>Importieren Sie das Serverzertifikat in die client-truststore.jks des Clients</translation>
+        <translation>Importieren Sie das Zertifikat des Servers in die client-truststore.jks des Clients</translation>
     </message>
     <message>
         <source>Increase Oracle&apos;s parameter PROCESSES</source>
@@ -5896,7 +5704,7 @@
     </message>
     <message>
         <source>Spark has stopped, for example after a database outage</source>
-        <translation>Spark wurde beendet, etwa nach einem Datenbankausfall</translation>
+        <translation>Spark wurde beendet, zum Beispiel nach einem Datenbankausfall</translation>
     </message>
     <message>
         <source>The JDBC driver is missing</source>
@@ -5916,7 +5724,7 @@
     </message>
     <message>
         <source>The service name or SID does not exist on the Oracle server</source>
-        <translation>Servicename oder SID existiert auf dem Oracle-Server nicht</translation>
+        <translation>Der Dienstname oder die SID existiert auf dem Oracle-Server nicht</translation>
     </message>
     <message>
         <source>Use Oracle 12.2 or later</source>
@@ -5924,7 +5732,7 @@
     </message>
     <message>
         <source>This node waited for an indexer that had left</source>
-        <translation>Dieser Knoten hat auf einen ausgeschiedenen Indexer gewartet</translation>
+        <translation>Dieser Knoten hat auf einen Indexer gewartet, der den Cluster verlassen hatte</translation>
     </message>
     <message>
         <source>Skipped; %1 answers the question: %2</source>
@@ -5943,23 +5751,23 @@
     </message>
     <message>
         <source>Skipped: %1 needs a password for sudo, or another SSH user</source>
-        <translation>Übersprungen: %1 braucht ein Passwort für sudo oder einen anderen SSH-Benutzer</translation>
+        <translation>Übersprungen: %1 erfordert ein Passwort für sudo oder einen anderen SSH-Benutzer</translation>
     </message>
     <message>
         <source>Signs in to the other members without asking</source>
-        <translation>Meldet sich ohne Nachfrage bei den anderen Mitgliedern an</translation>
+        <translation>Meldet sich ohne Rückfrage bei den anderen Mitgliedern an</translation>
     </message>
     <message>
         <source>Prints a script that takes a snapshot on a node</source>
-        <translation>Ein Skript ausgeben, das auf einem Knoten einen Snapshot erstellt</translation>
+        <translation>Gibt ein Skript aus, das auf einem Knoten einen Snapshot erstellt</translation>
     </message>
     <message>
         <source>A snapshot contains the configuration without passwords. `das-setup import` reads it.</source>
-        <translation>Ein Snapshot enthält die Konfiguration ohne Passwörter. `das-setup import` liest ihn.</translation>
+        <translation>Ein Snapshot enthält die Konfiguration ohne Passwörter. `das-setup import` liest ihn ein.</translation>
     </message>
     <message>
         <source>%1 takes the settings of %2, whose files are not on this computer; deploy over SSH, or enter a snapshot of %2</source>
-        <translation>%1 übernimmt die Einstellungen von %2, dessen Dateien nicht auf diesem Rechner liegen; stellen Sie über SSH bereit, oder geben Sie einen Snapshot von %2 an</translation>
+        <translation>%1 übernimmt die Einstellungen von %2, dessen Dateien nicht auf diesem Computer liegen; stellen Sie über SSH bereit oder geben Sie einen Snapshot von %2 an</translation>
     </message>
     <message>
         <source>As on %1</source>
@@ -5967,11 +5775,11 @@
     </message>
     <message>
         <source>%1 is not copied, because %2 has other roles</source>
-        <translation>%1 wird nicht kopiert, weil %2 andere Rollen hat</translation>
+        <translation>%1 wird nicht kopiert, da %2 andere Rollen hat</translation>
     </message>
     <message>
         <source>%1 is installed already; create bundles without the whole product</source>
-        <translation>%1 ist bereits installiert; erstellen Sie Bundles ohne das vollständige Pack</translation>
+        <translation>%1 ist bereits installiert; erstellen Sie Bundles ohne das gesamte Produkt</translation>
     </message>
     <message>
         <source>%1 is not running</source>
@@ -5987,15 +5795,15 @@
     </message>
     <message>
         <source>contains several servers; give snapshot.sh the folder of one</source>
-        <translation>enthält mehrere Server; übergeben Sie snapshot.sh das Verzeichnis eines davon</translation>
+        <translation>enthält mehrere Server; übergeben Sie snapshot.sh den Ordner eines einzelnen Servers</translation>
     </message>
     <message>
         <source>%1 has lost its configuration; choose the node whose settings it takes (&quot;like&quot;)</source>
-        <translation>%1 hat seine Konfiguration verloren; wählen Sie den Knoten, dessen Einstellungen er übernimmt (&quot;like&quot;)</translation>
+        <translation>%1 hat seine Konfiguration verloren; wählen Sie den Knoten, dessen Einstellungen übernommen werden (&quot;like&quot;)</translation>
     </message>
     <message>
         <source>%1 is a new node; choose a product pack</source>
-        <translation>%1 ist ein neuer Knoten; wählen Sie ein Produkt-Pack</translation>
+        <translation>%1 ist ein neuer Knoten; wählen Sie ein Produktpaket</translation>
     </message>
     <message>
         <source>The member %1 was not imported</source>
@@ -6003,31 +5811,31 @@
     </message>
     <message>
         <source>Import again, and enter its address too</source>
-        <translation>Importieren Sie erneut, und geben Sie auch seine Adresse an</translation>
+        <translation>Importieren Sie erneut und geben Sie auch seine Adresse ein</translation>
     </message>
     <message>
         <source>no node was imported</source>
-        <translation>kein Knoten wurde importiert</translation>
+        <translation>es wurde kein Knoten importiert</translation>
     </message>
     <message>
         <source>runs servers of several clusters; enter one of them: %1</source>
-        <translation>betreibt Server mehrerer Cluster; geben Sie einen davon an: %1</translation>
+        <translation>führt Server mehrerer Cluster aus; geben Sie einen davon an: %1</translation>
     </message>
     <message>
         <source>no server of this cluster was found</source>
-        <translation>kein Server dieses Clusters wurde gefunden</translation>
+        <translation>es wurde kein Server dieses Clusters gefunden</translation>
     </message>
     <message>
         <source>%1 takes the settings of %2, which is not another node</source>
-        <translation>%1 übernimmt die Einstellungen von %2, aber das ist kein anderer Knoten</translation>
+        <translation>%1 übernimmt die Einstellungen von %2, doch das ist kein anderer Knoten</translation>
     </message>
     <message>
         <source>%1 would start from the original files</source>
-        <translation>%1 würde mit den ursprünglichen Dateien beginnen</translation>
+        <translation>%1 würde mit den Originaldateien beginnen</translation>
     </message>
     <message>
         <source>It would lack the keystores, user stores and jars of the others.</source>
-        <translation>Ihm würden die Keystores, User Stores und JARs der anderen fehlen.</translation>
+        <translation>Ihm würden die Keystores, Benutzerspeicher und JAR-Dateien der anderen fehlen.</translation>
     </message>
     <message>
         <source>Take the settings of %1</source>
@@ -6043,15 +5851,15 @@
     </message>
     <message>
         <source>stops</source>
-        <translation>stoppt</translation>
+        <translation>wird gestoppt</translation>
     </message>
     <message>
         <source>restarts together with all others, because the database password changes</source>
-        <translation>startet zusammen mit allen anderen neu, weil sich das Datenbankpasswort ändert</translation>
+        <translation>startet zusammen mit allen anderen neu, da sich das Datenbankpasswort ändert</translation>
     </message>
     <message>
         <source>%1 is on another host, %2; deploy over SSH, or create bundles</source>
-        <translation>%1 liegt auf einem anderen Host, %2; stellen Sie über SSH bereit, oder erstellen Sie Bundles</translation>
+        <translation>%1 liegt auf einem anderen Host, %2; stellen Sie über SSH bereit oder erstellen Sie Bundles</translation>
     </message>
     <message>
         <source>Enter a heap size such as 4g or 2048m</source>
@@ -6059,11 +5867,7 @@
     </message>
     <message>
         <source>Java does not start with less than %1; enter a larger heap size</source>
-        <translation>Java startet nicht mit weniger als %1; geben Sie eine größere Heap-Größe ein</translation>
-    </message>
-    <message>
-        <source>SVN client libraries, as README.md of each bundle describes</source>
-        <translation>SVN-Clientbibliotheken, wie in README.md jedes Bundles beschrieben</translation>
+        <translation>Java startet nicht mit weniger als %1; geben Sie eine höhere Heap-Größe ein</translation>
     </message>
     <message>
         <source>&amp;Server</source>
@@ -6071,7 +5875,7 @@
     </message>
     <message>
         <source>The type of database server. It determines the JDBC URL, the driver and the SQL.</source>
-        <translation>Worin die Datenbanken liegen. URL, Treiber, Namen und Anweisungen richten sich danach.</translation>
+        <translation>Der Typ des Datenbankservers. Er bestimmt die JDBC-URL, den Treiber und das SQL.</translation>
     </message>
     <message>
         <source>&amp;Host</source>
@@ -6079,7 +5883,7 @@
     </message>
     <message>
         <source>The host of the database server in every JDBC URL. All nodes must reach it, so do not enter localhost. Separate several fail-over hosts with commas.</source>
-        <translation>Der Rechner des Datenbankservers, in der URL jeder Datenquelle. Jeder Knoten muss ihn unter diesem Namen erreichen: Mit localhost würde jeder einen eigenen Server suchen. Mehrere für die Ausfallsicherung stehen hintereinander, durch Kommas getrennt.</translation>
+        <translation>Der Host des Datenbankservers in jeder JDBC-URL. Alle Knoten müssen ihn erreichen, geben Sie daher nicht localhost ein. Trennen Sie mehrere Failover-Hosts durch Kommas.</translation>
     </message>
     <message>
         <source>P&amp;ort</source>
@@ -6087,15 +5891,15 @@
     </message>
     <message>
         <source>The port of the database server in every JDBC URL.</source>
-        <translation>Der Port des Datenbankservers, in denselben URLs.</translation>
+        <translation>Der Port des Datenbankservers in jeder JDBC-URL.</translation>
     </message>
     <message>
         <source>&amp;User</source>
-        <translation>Ben&amp;utzer</translation>
+        <translation>&amp;Benutzer</translation>
     </message>
     <message>
         <source>Needs all privileges on these databases, from every node.</source>
-        <translation>Braucht alle Rechte an diesen Datenbanken, von jedem Knoten aus.</translation>
+        <translation>Benötigt von jedem Knoten aus alle Rechte für diese Datenbanken.</translation>
     </message>
     <message>
         <source>Ser&amp;vice</source>
@@ -6103,75 +5907,75 @@
     </message>
     <message>
         <source>The Oracle service name in every JDBC URL. Enter a SID as :SID.</source>
-        <translation>Der Dienst, den der Listener des Servers kennt, in jeder URL. Eine SID wird als :SID geschrieben.</translation>
+        <translation>Der Oracle-Dienstname in jeder JDBC-URL. Geben Sie eine SID als :SID ein.</translation>
     </message>
     <message>
         <source>Ins&amp;tance</source>
-        <translation>Insta&amp;nz</translation>
+        <translation>&amp;Instanz</translation>
     </message>
     <message>
         <source>A named instance of SQL Server. Leave it empty to connect to the port.</source>
-        <translation>Eine benannte Instanz von SQL Server, in jeder URL anstelle des Ports. Lassen Sie das Feld leer für die an diesem Port.</translation>
+        <translation>Eine benannte Instanz von SQL Server. Lassen Sie das Feld leer, um die Verbindung über den Port herzustellen.</translation>
     </message>
     <message>
         <source>UR&amp;L</source>
-        <translation>UR&amp;L</translation>
+        <translation>&amp;URL</translation>
     </message>
     <message>
         <source>The JDBC URL of every datasource, with its URL parameters. Do not enter a password in it.</source>
-        <translation>Die JDBC-URL jeder Datenquelle, mit den Optionen des Treibers. Ein Passwort gehört nicht hinein.</translation>
+        <translation>Die JDBC-URL jeder Datenquelle, mit ihren URL-Parametern. Geben Sie darin kein Passwort an.</translation>
     </message>
     <message>
         <source>Data&amp;base</source>
-        <translation>Datenban&amp;k</translation>
+        <translation>&amp;Datenbank</translation>
     </message>
     <message>
         <source>The database of the datasource WSO2_ANALYTICS_EVENT_STORE_DB in analytics-datasources.xml.</source>
-        <translation>Die Datenbank der Events, in der URL von WSO2_ANALYTICS_EVENT_STORE_DB in analytics-datasources.xml.</translation>
+        <translation>Die Datenbank der Datenquelle WSO2_ANALYTICS_EVENT_STORE_DB in analytics-datasources.xml.</translation>
     </message>
     <message>
         <source>HBase ma&amp;ster</source>
-        <translation>HBase-Ma&amp;ster</translation>
+        <translation>&amp;HBase-Master</translation>
     </message>
     <message>
         <source>Sets hbase.master in analytics-datasources.xml: host and port of the master.</source>
-        <translation>Name und Port des Masters: hbase.master in analytics-datasources.xml.</translation>
+        <translation>Setzt hbase.master in analytics-datasources.xml: Host und Port des Masters.</translation>
     </message>
     <message>
         <source>The port on all of these hosts, usually 2181. Sets hbase.zookeeper.property.clientPort in analytics-datasources.xml.</source>
-        <translation>Der Port auf all diesen Hosts, üblicherweise 2181. Setzt hbase.zookeeper.property.clientPort in analytics-datasources.xml.</translation>
+        <translation>Der Port auf all diesen Hosts, meist 2181. Setzt hbase.zookeeper.property.clientPort in analytics-datasources.xml.</translation>
     </message>
     <message>
         <source>HDFS NameNod&amp;e</source>
-        <translation>HDFS-&amp;NameNode</translation>
+        <translation>HDFS-Na&amp;meNode</translation>
     </message>
     <message>
         <source>Sets fs.default.name in analytics-datasources.xml: hdfs://, host and port of the NameNode.</source>
-        <translation>hdfs://, Name und Port des NameNode: fs.default.name in analytics-datasources.xml.</translation>
+        <translation>Setzt fs.default.name in analytics-datasources.xml: hdfs://, Host und Port des NameNode.</translation>
     </message>
     <message>
         <source>&amp;Data folder</source>
-        <translation>&amp;Datenordner</translation>
+        <translation>Dat&amp;enordner</translation>
     </message>
     <message>
         <source>Sets dfs.data.dir in analytics-datasources.xml. Use the value from Hadoop&apos;s own configuration.</source>
-        <translation>dfs.data.dir in analytics-datasources.xml: wo die Hadoop-Rechner ihren Teil von HDFS ablegen, wie es in deren eigener Konfiguration steht.</translation>
+        <translation>Setzt dfs.data.dir in analytics-datasources.xml. Verwenden Sie den Wert aus der Konfiguration von Hadoop.</translation>
     </message>
     <message>
         <source>Repository &amp;URL</source>
-        <translation>Repository-U&amp;RL</translation>
+        <translation>Repository-UR&amp;L</translation>
     </message>
     <message>
         <source>Sets SvnUrl in carbon.xml. All nodes must reach this URL.</source>
-        <translation>SvnUrl in der carbon.xml jedes Knotens. Ein Knoten, der sie nicht erreicht, erhält nichts von dem, was bereitgestellt wird.</translation>
+        <translation>Setzt SvnUrl in carbon.xml. Alle Knoten müssen diese URL erreichen.</translation>
     </message>
     <message>
         <source>Use&amp;r</source>
-        <translation>Ben&amp;utzer</translation>
+        <translation>&amp;Benutzer</translation>
     </message>
     <message>
         <source>Sets SvnUser in carbon.xml. This user needs write access to the repository.</source>
-        <translation>SvnUser in der carbon.xml jedes Knotens. Ohne Schreibrecht wird nichts committet.</translation>
+        <translation>Setzt SvnUser in carbon.xml. Dieser Benutzer benötigt Schreibzugriff auf das Repository.</translation>
     </message>
     <message>
         <source>Append the &amp;tenant ID to the URL</source>
@@ -6179,35 +5983,35 @@
     </message>
     <message>
         <source>Sets SvnUrlAppendTenantId in carbon.xml. Otherwise all tenants share one folder.</source>
-        <translation>SvnUrlAppendTenantId in der carbon.xml jedes Knotens. Sonst teilen sich alle Mandanten einen Ordner, und ihre Artefakte vermischen sich.</translation>
+        <translation>Setzt SvnUrlAppendTenantId in carbon.xml. Andernfalls teilen sich alle Mandanten einen Ordner.</translation>
     </message>
     <message>
         <source>Turns on AutoCommit in carbon.xml of this node only. Deploy artifacts here; other nodes do not commit them.</source>
-        <translation>AutoCommit in carbon.xml: für diesen Knoten ein, für alle anderen aus. Stellen Sie nur hier bereit; was auf einem anderen Knoten bereitgestellt wird, bleibt dort.</translation>
+        <translation>Aktiviert AutoCommit nur in carbon.xml dieses Knotens. Stellen Sie Artefakte hier bereit; andere Knoten committen sie nicht.</translation>
     </message>
     <message>
         <source>Cluster &amp;domain</source>
-        <translation>Cluster-&amp;Domain</translation>
+        <translation>Clus&amp;ter-Domäne</translation>
     </message>
     <message>
         <source>Sets the cluster domain in axis2.xml. Nodes with another domain do not join.</source>
-        <translation>Die Domain des Clusters in der axis2.xml jedes Knotens. Ein Knoten mit einer anderen startet, tritt aber nie bei.</translation>
+        <translation>Setzt die Cluster-Domäne in axis2.xml. Knoten mit einer anderen Domäne treten nicht bei.</translation>
     </message>
     <message>
         <source>Encrypt passwords (Secure &amp;Vault)</source>
-        <translation>Passwörter verschlüsseln (Secure &amp;Vault)</translation>
+        <translation>&amp;Passwörter verschlüsseln (Secure Vault)</translation>
     </message>
     <message>
         <source>Configuration files then contain aliases instead of passwords. Run ciphertool.sh on each node before its first start.</source>
-        <translation>In die Konfigurationsdateien kommen Aliasse statt der Passwörter. Führen Sie ciphertool.sh auf jedem Knoten vor dem ersten Start aus.</translation>
+        <translation>Konfigurationsdateien enthalten dann Aliasse statt Passwörter. Führen Sie auf jedem Knoten vor dem ersten Start ciphertool.sh aus.</translation>
     </message>
     <message>
         <source>Spark &amp;masters</source>
-        <translation>Spark-&amp;Master</translation>
+        <translation>&amp;Spark-Master</translation>
     </message>
     <message>
         <source>Sets carbon.spark.master.count in spark-defaults.conf. Spark starts only when that many analyzers run.</source>
-        <translation>carbon.spark.master.count in der spark-defaults.conf der Analyzer. Spark wartet, bis so viele Analyzer laufen: Mit einer zu hohen Zahl startet es nie.</translation>
+        <translation>Setzt carbon.spark.master.count in spark-defaults.conf. Spark startet erst, wenn so viele Analyzer laufen.</translation>
     </message>
     <message>
         <source>Symbolic &amp;link</source>
@@ -6215,15 +6019,15 @@
     </message>
     <message>
         <source>Sets carbon.das.symbolic.link in spark-defaults.conf. Spark finds the server&apos;s libraries through this link. Leave it empty if all installation folders have the same path.</source>
-        <translation>carbon.das.symbolic.link in der spark-defaults.conf der Analyzer. Wo der Link fehlt oder woandershin führt, findet Spark die Bibliotheken des Servers nicht. Lassen Sie das Feld leer, wenn alle Installationsverzeichnisse denselben Pfad haben.</translation>
+        <translation>Setzt carbon.das.symbolic.link in spark-defaults.conf. Über diesen Link findet Spark die Bibliotheken des Servers. Lassen Sie das Feld leer, wenn alle Installationsordner denselben Pfad haben.</translation>
     </message>
     <message>
         <source>Persist event-processing stat&amp;e</source>
-        <translation>&amp;Zustand der Event-Verarbeitung speichern</translation>
+        <translation>&amp;Zustand der Ereignisverarbeitung speichern</translation>
     </message>
     <message>
         <source>Sets persistence in event-processor.xml of the receivers. The server never deletes its files in cep_persistence.</source>
-        <translation>Setzt die Persistenz in event-processor.xml der Receiver. Ihre Dateien in cep_persistence löscht der Server nie.</translation>
+        <translation>Setzt persistence in event-processor.xml der Receiver. Der Server löscht seine Dateien in cep_persistence nie.</translation>
     </message>
     <message>
         <source>Node</source>
@@ -6231,7 +6035,7 @@
     </message>
     <message>
         <source>A short name, such as receiver1. Its bundle has the same name.</source>
-        <translation>Ein kurzer Name, etwa receiver1. Er benennt das Bundle und in jeder Liste den Knoten; in keiner Datei des Produkts steht er.</translation>
+        <translation>Ein kurzer Name, etwa receiver1. Das Bundle des Knotens heißt genauso.</translation>
     </message>
     <message>
         <source>Address</source>
@@ -6239,7 +6043,7 @@
     </message>
     <message>
         <source>Sets localMemberHost in axis2.xml. All other nodes must reach this address, so do not enter localhost.</source>
-        <translation>localMemberHost in axis2.xml und eine Zeile in der Memberliste aller anderen Knoten. Mit localhost oder einer Adresse, die die anderen nicht erreichen, bleibt der Knoten allein.</translation>
+        <translation>Setzt localMemberHost in axis2.xml. Alle anderen Knoten müssen diese Adresse erreichen, geben Sie daher nicht localhost ein.</translation>
     </message>
     <message>
         <source>Cluster port</source>
@@ -6247,7 +6051,7 @@
     </message>
     <message>
         <source>Sets localMemberPort in axis2.xml, without the port offset. Open this port between all nodes. Nodes on one host need different ports.</source>
-        <translation>localMemberPort in axis2.xml; der Offset verschiebt ihn nicht. Er muss zwischen allen Knoten offen sein, und zwei Knoten unter einer Adresse brauchen verschiedene.</translation>
+        <translation>Setzt localMemberPort in axis2.xml, ohne Port-Offset. Öffnen Sie diesen Port zwischen allen Knoten. Knoten auf demselben Host benötigen unterschiedliche Ports.</translation>
     </message>
     <message>
         <source>Port offset</source>
@@ -6255,7 +6059,7 @@
     </message>
     <message>
         <source>Sets Offset in carbon.xml, which is added to the server&apos;s ports. Nodes on one host need different offsets.</source>
-        <translation>Offset in carbon.xml, wird zu den Ports des Servers addiert. Knoten auf einem Rechner brauchen Offsets, bei denen keine zwei Ports zusammenfallen; sonst startet der zweite Knoten nicht.</translation>
+        <translation>Setzt Offset in carbon.xml; der Wert wird zu den Ports des Servers addiert. Knoten auf demselben Host benötigen unterschiedliche Offsets.</translation>
     </message>
     <message>
         <source>Heap size</source>
@@ -6263,7 +6067,7 @@
     </message>
     <message>
         <source>Sets -Xmx in wso2server.sh, such as 4g or 2048m. Leave it empty to keep the size that is there.</source>
-        <translation>Setzt -Xmx in wso2server.sh, etwa 4g oder 2048m. Leer bleibt die vorhandene Größe.</translation>
+        <translation>Setzt -Xmx in wso2server.sh, etwa 4g oder 2048m. Lassen Sie das Feld leer, um die dort angegebene Größe beizubehalten.</translation>
     </message>
     <message>
         <source>Host name</source>
@@ -6271,7 +6075,7 @@
     </message>
     <message>
         <source>Sets HostName in carbon.xml, which appears in links. Users and clients must resolve it.</source>
-        <translation>HostName in carbon.xml: der Name in den Links, die Benutzer und Clients erhalten. Wo er sich nicht auflösen lässt, führen sie ins Leere.</translation>
+        <translation>Setzt HostName in carbon.xml; der Name erscheint in Links. Benutzer und Clients müssen ihn auflösen können.</translation>
     </message>
     <message>
         <source>Management host name</source>
@@ -6279,7 +6083,7 @@
     </message>
     <message>
         <source>Sets MgtHostName in carbon.xml: the host name of the management console.</source>
-        <translation>MgtHostName in carbon.xml: der Name der Management Console.</translation>
+        <translation>Setzt MgtHostName in carbon.xml: den Hostnamen der Managementkonsole.</translation>
     </message>
     <message>
         <source>Database</source>
@@ -6287,15 +6091,15 @@
     </message>
     <message>
         <source>The local registry: WSO2_CARBON_DB in master-datasources.xml. Each node needs its own database. Not used if the Databases page keeps local registries in H2 files.</source>
-        <translation>Die eigene Registry des Knotens: WSO2_CARBON_DB in master-datasources.xml. Zwei Knoten mit derselben Datenbank verderben einander die Registry. Sie wird nicht verwendet, solange die Seite „Datenbanken“ jede Registry im Installationsverzeichnis lässt.</translation>
+        <translation>Die lokale Registry: WSO2_CARBON_DB in master-datasources.xml. Jeder Knoten benötigt eine eigene Datenbank. Wird nicht verwendet, wenn auf der Seite „Datenbanken“ H2-Dateien für die lokalen Registrys gewählt sind.</translation>
     </message>
     <message>
         <source>Installation folder</source>
-        <translation>Installationsverzeichnis</translation>
+        <translation>Installationsordner</translation>
     </message>
     <message>
         <source>The folder on the node that contains the unpacked product pack (DAS_HOME).</source>
-        <translation>Der Ordner auf dem Knoten mit dem entpackten Produkt-Pack (DAS_HOME).</translation>
+        <translation>Der Ordner auf dem Knoten, der das entpackte Produktpaket enthält (DAS_HOME).</translation>
     </message>
     <message>
         <source>Settings from</source>
@@ -6303,11 +6107,11 @@
     </message>
     <message>
         <source>For a new or lost node: the node whose configuration, keystores and jars it gets.</source>
-        <translation>Für einen neuen oder verlorenen Knoten: der Knoten, dessen Konfiguration, Keystores und JARs er erhält.</translation>
+        <translation>Für einen neuen oder verlorenen Knoten: der Knoten, dessen Konfiguration, Keystores und JAR-Dateien er erhält.</translation>
     </message>
     <message>
         <source>Use the SVN client libraries in %1</source>
-        <translation>Die SVN-Clientbibliotheken in %1 verwenden</translation>
+        <translation>SVN-Clientbibliotheken in %1 verwenden</translation>
     </message>
     <message>
         <source>The heap size of %1 is not valid: %2</source>
@@ -6315,31 +6119,31 @@
     </message>
     <message>
         <source>Java needs at least 256m to start the server.</source>
-        <translation>Java braucht mindestens 256m, um den Server zu starten.</translation>
+        <translation>Java benötigt mindestens 256m, um den Server zu starten.</translation>
     </message>
     <message>
         <source>%1 needs SVN client libraries</source>
-        <translation>%1 braucht SVN-Clientbibliotheken</translation>
+        <translation>%1 benötigt SVN-Clientbibliotheken</translation>
     </message>
     <message>
         <source>%1 need SVN client libraries</source>
-        <translation>%1 brauchen SVN-Clientbibliotheken</translation>
+        <translation>%1 benötigen SVN-Clientbibliotheken</translation>
     </message>
     <message>
         <source>Receives and stores events. Starts with -receiverNode.</source>
-        <translation>Nimmt Events entgegen und speichert sie; wird mit -receiverNode gestartet.</translation>
+        <translation>Empfängt und speichert Ereignisse. Startet mit -receiverNode.</translation>
     </message>
     <message>
         <source>Indexes stored events for search. Starts with -indexerNode.</source>
-        <translation>Macht gespeicherte Events durchsuchbar; wird mit -indexerNode gestartet.</translation>
+        <translation>Indiziert gespeicherte Ereignisse für die Suche. Startet mit -indexerNode.</translation>
     </message>
     <message>
         <source>Runs the Spark scripts. Starts with -analyzerNode.</source>
-        <translation>Führt die Spark-Skripte aus; wird mit -analyzerNode gestartet.</translation>
+        <translation>Führt die Spark-Skripte aus. Startet mit -analyzerNode.</translation>
     </message>
     <message>
         <source>Shows the results in dashboards.</source>
-        <translation>Zeigt den Benutzern die Ergebnisse.</translation>
+        <translation>Zeigt die Ergebnisse in Dashboards an.</translation>
     </message>
     <message>
         <source>HTTPS</source>
@@ -6347,7 +6151,7 @@
     </message>
     <message>
         <source>The port of the management console, computed from the port offset.</source>
-        <translation>Der Port der Management Console, aus dem Offset berechnet.</translation>
+        <translation>Der Port der Managementkonsole, aus dem Port-Offset berechnet.</translation>
     </message>
     <message>
         <source>&quot;%1&quot; is not a number</source>
@@ -6355,39 +6159,35 @@
     </message>
     <message>
         <source>%1 is computed and cannot be changed</source>
-        <translation>%1 wird berechnet</translation>
+        <translation>%1 wird berechnet und kann nicht geändert werden</translation>
     </message>
     <message>
         <source>Enter yes or no, not &quot;%1&quot;</source>
-        <translation>„%1“ ist weder ja noch nein</translation>
+        <translation>Geben Sie yes oder no ein, nicht „%1“</translation>
     </message>
     <message>
         <source>Create the folder .subversion there, and make this user its owner</source>
-        <translation>Legen Sie dort den Ordner .subversion an, und machen Sie diesen Benutzer zum Eigentümer</translation>
+        <translation>Erstellen Sie dort den Ordner .subversion und machen Sie diesen Benutzer zum Eigentümer</translation>
     </message>
     <message>
         <source>Increase the heap size of this node in the plan, then deploy</source>
-        <translation>Erhöhen Sie im Plan die Heap-Größe dieses Knotens, und stellen Sie dann bereit</translation>
+        <translation>Erhöhen Sie im Plan die Heap-Größe dieses Knotens und stellen Sie dann bereit</translation>
     </message>
     <message>
         <source>The SVN client cannot write to the home directory of the server&apos;s user</source>
-        <translation>Der SVN-Client kann nicht in den Home-Ordner des Server-Benutzers schreiben</translation>
+        <translation>Der SVN-Client kann nicht in das Home-Verzeichnis des Serverbenutzers schreiben</translation>
     </message>
     <message>
         <source>restarts together with all others; the database must accept the previous password</source>
-        <translation>startet zusammen mit allen anderen neu; die Datenbank muss das vorige Passwort annehmen</translation>
+        <translation>startet zusammen mit allen anderen neu; die Datenbank muss das vorherige Passwort akzeptieren</translation>
     </message>
     <message>
         <source>%1 would not join: the plan keeps the membership settings of axis2.xml, which the original file lacks. Choose the node whose settings it takes (&quot;like&quot;)</source>
-        <translation>%1 würde nicht beitreten: Der Plan behält die Mitgliedschaftseinstellungen von axis2.xml, die in der Originaldatei fehlen. Wählen Sie den Knoten, dessen Einstellungen er übernimmt (&quot;like&quot;)</translation>
+        <translation>%1 würde nicht beitreten: Der Plan behält die Mitgliedschaftseinstellungen von axis2.xml bei, die in der Originaldatei fehlen. Wählen Sie den Knoten, dessen Einstellungen übernommen werden (&quot;like&quot;)</translation>
     </message>
     <message>
         <source>The datasource %1 in %2 is not changed; enter a new address or password there too</source>
         <translation>Die Datenquelle %1 in %2 wird nicht geändert; tragen Sie eine neue Adresse oder ein neues Passwort auch dort ein</translation>
-    </message>
-    <message>
-        <source>JDK 8, and JAVA_HOME for the server&apos;s user</source>
-        <translation>JDK 8 und JAVA_HOME für das Konto, unter dem der Server läuft</translation>
     </message>
     <message>
         <source>Also in %1, line %2</source>
@@ -6395,7 +6195,7 @@
     </message>
     <message>
         <source>%1 announces %2, but is listed as %3</source>
-        <translation>%1 meldet sich als %2, steht aber als %3 in den Listen</translation>
+        <translation>%1 gibt %2 bekannt, ist aber als %3 aufgeführt</translation>
     </message>
     <message>
         <source>Correct this line, or the member lists</source>
@@ -6407,31 +6207,31 @@
     </message>
     <message>
         <source>For a new node, create its tables and add the driver by hand</source>
-        <translation>Legen Sie für einen neuen Knoten die Tabellen von Hand an und fügen Sie den Treiber hinzu</translation>
+        <translation>Erstellen Sie für einen neuen Knoten die Tabellen manuell und fügen Sie den Treiber selbst hinzu</translation>
     </message>
     <message>
         <source>%1 lacks the cluster&apos;s membership settings in axis2.xml</source>
-        <translation>%1: In axis2.xml fehlen die Mitgliedschaftseinstellungen des Clusters</translation>
+        <translation>%1 enthält in axis2.xml nicht die Mitgliedschaftseinstellungen des Clusters</translation>
     </message>
     <message>
         <source>The server that counts for the quorum is not in the plan</source>
-        <translation>Der Server, der für das Quorum zählt, steht nicht im Plan</translation>
+        <translation>Der Server, der für das Quorum zählt, ist nicht im Plan enthalten</translation>
     </message>
     <message>
         <source>If you change the domain or an address, change it there too</source>
-        <translation>Wenn Sie die Domain oder eine Adresse ändern, ändern Sie sie auch dort</translation>
+        <translation>Wenn Sie die Domäne oder eine Adresse ändern, ändern Sie sie auch dort</translation>
     </message>
     <message>
         <source>Nodes that have run keep their config registry in the old database</source>
-        <translation>Knoten, die schon liefen, behalten ihre Konfigurations-Registry in der alten Datenbank</translation>
+        <translation>Bereits gelaufene Knoten behalten ihre Konfigurations-Registry in der alten Datenbank</translation>
     </message>
     <message>
         <source>The local registry remembers the mount.</source>
-        <translation>Die lokale Registry merkt sich die Einbindung.</translation>
+        <translation>Die lokale Registry merkt sich den Mount.</translation>
     </message>
     <message>
         <source>Use the original pack. For installed nodes, import their snapshots</source>
-        <translation>Verwenden Sie das Original-Pack. Importieren Sie für installierte Knoten deren Snapshots</translation>
+        <translation>Verwenden Sie das Originalpaket. Importieren Sie für installierte Knoten deren Snapshots</translation>
     </message>
     <message>
         <source>A certificate has expired</source>
@@ -6443,19 +6243,19 @@
     </message>
     <message>
         <source>A script reads an event table that does not exist</source>
-        <translation>Ein Skript liest eine Ereignistabelle, die es nicht gibt</translation>
+        <translation>Ein Skript liest eine Ereignistabelle, die nicht existiert</translation>
     </message>
     <message>
         <source>An index is too long for the page size of DB2</source>
-        <translation>Ein Index ist zu lang für die Seitengröße von DB2</translation>
+        <translation>Ein Index ist für die Seitengröße von DB2 zu lang</translation>
     </message>
     <message>
         <source>Connect with the name in the certificate, or replace the certificate</source>
-        <translation>Verbinden Sie sich mit dem Namen im Zertifikat, oder ersetzen Sie das Zertifikat</translation>
+        <translation>Verbinden Sie sich über den Namen im Zertifikat oder ersetzen Sie das Zertifikat</translation>
     </message>
     <message>
         <source>Create the database with a page size of 32 K</source>
-        <translation>Legen Sie die Datenbank mit einer Seitengröße von 32 K an</translation>
+        <translation>Erstellen Sie die Datenbank mit einer Seitengröße von 32 K</translation>
     </message>
     <message>
         <source>Deploy the same execution plans on both receivers</source>
@@ -6463,11 +6263,11 @@
     </message>
     <message>
         <source>Deploy the stream of that table, or remove the script</source>
-        <translation>Stellen Sie den Stream dieser Tabelle bereit, oder entfernen Sie das Skript</translation>
+        <translation>Stellen Sie den Stream dieser Tabelle bereit oder entfernen Sie das Skript</translation>
     </message>
     <message>
         <source>Read the cause below this line, or turn off JDBC reporting in metrics.xml</source>
-        <translation>Lesen Sie die Ursache unter dieser Zeile, oder schalten Sie JDBC-Reporting in metrics.xml aus</translation>
+        <translation>Lesen Sie die Ursache unterhalb dieser Zeile oder deaktivieren Sie das JDBC-Reporting in metrics.xml</translation>
     </message>
     <message>
         <source>Replace it in the keystore and in the clients&apos; truststores</source>
@@ -6499,7 +6299,7 @@
     </message>
     <message>
         <source>Start the other nodes of this role. If they run, restart this one</source>
-        <translation>Starten Sie die anderen Knoten dieser Rolle. Wenn sie laufen, starten Sie diesen neu</translation>
+        <translation>Starten Sie die anderen Knoten dieser Rolle. Falls sie laufen, starten Sie diesen neu</translation>
     </message>
     <message>
         <source>today %1</source>
@@ -6520,25 +6320,25 @@
     <message numerus="yes">
         <source>%n tables</source>
         <translation>
-            <numerusform>hat %n Tabelle</numerusform>
-            <numerusform>hat %n Tabellen</numerusform>
+            <numerusform>%n Tabelle</numerusform>
+            <numerusform>%n Tabellen</numerusform>
         </translation>
     </message>
     <message>
         <source>test outdated</source>
-        <translation>seither geändert</translation>
+        <translation>Test veraltet</translation>
     </message>
     <message>
         <source>testing</source>
-        <translation>wird getestet</translation>
+        <translation>Test läuft</translation>
     </message>
     <message>
         <source>missing</source>
-        <translation>noch nicht vorhanden</translation>
+        <translation>fehlt</translation>
     </message>
     <message>
         <source>%1 of %2 missing</source>
-        <translation>%1 von %2 noch nicht vorhanden</translation>
+        <translation>%1 von %2 fehlen</translation>
     </message>
     <message>
         <source>all exist</source>
@@ -6587,12 +6387,8 @@
         <translation>gestern, %1</translation>
     </message>
     <message>
-        <source>An earlier deployment was interrupted. Restore it first: choose &quot;On this computer&quot; on the other tab</source>
-        <translation>Eine frühere Bereitstellung wurde unterbrochen. Stellen Sie sie zuerst wieder her: Wählen Sie auf der anderen Registerkarte „Auf diesem Rechner“</translation>
-    </message>
-    <message>
         <source>%1 (custom URL)</source>
-        <translation>%1 über URL</translation>
+        <translation>%1 (eigene URL)</translation>
     </message>
     <message>
         <source>%1 on %2</source>
@@ -6608,11 +6404,11 @@
     </message>
     <message>
         <source>Stopped at %1. %2</source>
-        <translation>Um %1 abgebrochen. %2</translation>
+        <translation>Um %1 gestoppt. %2</translation>
     </message>
     <message>
         <source>Duplicate name: %1</source>
-        <translation>%1 kommt doppelt vor</translation>
+        <translation>Doppelter Name: %1</translation>
     </message>
     <message>
         <source>&quot;%1&quot; is not a role</source>
@@ -6645,7 +6441,7 @@
     </message>
     <message>
         <source>not tested: stopped</source>
-        <translation>nicht getestet: abgebrochen</translation>
+        <translation>nicht getestet: gestoppt</translation>
     </message>
     <message>
         <source>waiting</source>
@@ -6668,23 +6464,23 @@
     </message>
     <message>
         <source>%1 similar</source>
-        <translation>%1 weitere dieser Art</translation>
+        <translation>%1 ähnliche</translation>
     </message>
     <message>
         <source>%1 is not a valid product pack</source>
-        <translation>%1 ist nicht als Produkt-Pack verwendbar</translation>
+        <translation>%1 ist kein gültiges Produktpaket</translation>
     </message>
     <message>
         <source>Choose the zip or folder of the product pack. You can continue without it.</source>
-        <translation>Wählen Sie ZIP-Datei oder Ordner des Produkt-Packs. Sie können auch ohne es fortfahren.</translation>
+        <translation>Wählen Sie die ZIP-Datei oder den Ordner des Produktpakets. Sie können auch ohne das Paket fortfahren.</translation>
     </message>
     <message>
         <source>Detected from bin/version.txt. %1.</source>
-        <translation>Erkannt an bin/version.txt. %1.</translation>
+        <translation>Anhand von bin/version.txt erkannt. %1.</translation>
     </message>
     <message>
         <source>Which version is this pack?</source>
-        <translation>Welche Version hat dieses Pack?</translation>
+        <translation>Welche Version hat dieses Paket?</translation>
     </message>
     <message>
         <source>Its files match several versions.</source>
@@ -6692,7 +6488,7 @@
     </message>
     <message>
         <source>The range has more than %1 nodes</source>
-        <translation>Das steht für mehr als %1 Knoten</translation>
+        <translation>Der Bereich umfasst mehr als %1 Knoten</translation>
     </message>
     <message>
         <source>A number is missing</source>
@@ -6700,7 +6496,7 @@
     </message>
     <message>
         <source>The end of the range is missing</source>
-        <translation>Der Bereich hat kein Ende</translation>
+        <translation>Das Ende des Bereichs fehlt</translation>
     </message>
     <message>
         <source>The range ends before it begins: %1 is less than %2</source>
@@ -6708,11 +6504,11 @@
     </message>
     <message>
         <source>The bracket &quot;[&quot; is missing</source>
-        <translation>Zur Klammer „]“ fehlt die öffnende</translation>
+        <translation>Die Klammer „[“ fehlt</translation>
     </message>
     <message>
         <source>The bracket &quot;]&quot; is missing</source>
-        <translation>Die Klammer „[“ ist nicht geschlossen</translation>
+        <translation>Die Klammer „]“ fehlt</translation>
     </message>
     <message>
         <source>Started</source>
@@ -6724,15 +6520,15 @@
     </message>
     <message>
         <source>The user store in %1 is not changed; enter a new address or password there too</source>
-        <translation>Die Benutzerverwaltung in %1 wird nicht geändert; tragen Sie eine neue Adresse oder ein neues Passwort auch dort ein</translation>
+        <translation>Der Benutzerspeicher in %1 wird nicht geändert; tragen Sie eine neue Adresse oder ein neues Passwort auch dort ein</translation>
     </message>
     <message>
         <source>The password of %1 stays in %2; set a new one there</source>
-        <translation>Das Passwort von %1 bleibt in %2; setzen Sie ein neues dort</translation>
+        <translation>Das Passwort von %1 bleibt in %2; legen Sie dort ein neues fest</translation>
     </message>
     <message>
         <source>%1 still contains the old address %2; change it there if it means this node</source>
-        <translation>%1 enthält noch die alte Adresse %2; ändern Sie sie dort, wenn sie diesen Knoten meint</translation>
+        <translation>%1 enthält noch die alte Adresse %2; ändern Sie sie dort, falls dieser Knoten gemeint ist</translation>
     </message>
     <message>
         <source>The keystore %1 is not copied; copy it from %2</source>
@@ -6756,11 +6552,11 @@
     </message>
     <message>
         <source>This is not a text file. It is replaced completely.</source>
-        <translation>Diese Datei ist kein Text: Sie wird als Ganzes ersetzt.</translation>
+        <translation>Dies ist keine Textdatei. Sie wird vollständig ersetzt.</translation>
     </message>
     <message>
         <source>Changes in the file</source>
-        <translation>Diff der Datei</translation>
+        <translation>Änderungen in der Datei</translation>
     </message>
     <message>
         <source>Files</source>
@@ -6768,35 +6564,35 @@
     </message>
     <message>
         <source>Cannot read the pack</source>
-        <translation>Pack nicht lesbar</translation>
+        <translation>Paket nicht lesbar</translation>
     </message>
     <message>
         <source>Choose another pack</source>
-        <translation>Wählen Sie ein anderes Pack</translation>
+        <translation>Wählen Sie ein anderes Paket</translation>
     </message>
     <message>
         <source>Pack not supported</source>
-        <translation>Pack nicht unterstützt</translation>
+        <translation>Paket nicht unterstützt</translation>
     </message>
     <message>
         <source>Choose a supported pack</source>
-        <translation>Wählen Sie ein unterstütztes Pack</translation>
+        <translation>Wählen Sie ein unterstütztes Paket</translation>
     </message>
     <message>
         <source>Unknown pack version</source>
-        <translation>Version des Packs nicht bekannt</translation>
+        <translation>Unbekannte Paketversion</translation>
     </message>
     <message>
         <source>Choose the version of the pack</source>
-        <translation>Wählen Sie die Version des Packs</translation>
+        <translation>Wählen Sie die Version des Pakets</translation>
     </message>
     <message>
         <source>Pack not found</source>
-        <translation>Pack nicht gefunden</translation>
+        <translation>Paket nicht gefunden</translation>
     </message>
     <message>
         <source>The product pack does not contain %1, which creates the tables. Choose the original pack, as downloaded</source>
-        <translation>Im Pack fehlt %1, das die Tabellen anlegt: Geben Sie als „source“ das ganze Pack an, wie es heruntergeladen wurde</translation>
+        <translation>Dem Produktpaket fehlt das Skript %1, das die Tabellen erstellt. Wählen Sie das Originalpaket, wie es heruntergeladen wurde</translation>
     </message>
     <message>
         <source>%1, at character %2</source>
@@ -6804,2996 +6600,3041 @@
     </message>
     <message>
         <source>is missing; copy it from the original product pack</source>
-        <translation>fehlt; kopieren Sie die Datei aus dem originalen Produkt-Pack</translation>
+        <translation>fehlt; kopieren Sie die Datei aus dem originalen Produktpaket</translation>
     </message>
     <message>
         <source>is not a regular file; replace it with the original file</source>
-        <translation>ist keine reguläre Datei; ersetzen Sie sie durch die Originaldatei</translation>
+        <translation>ist keine reguläre Datei; ersetzen Sie den Eintrag durch die Originaldatei</translation>
     </message>
     <message>
         <source>Prints a JSON array of objects with these keys: %1</source>
-        <translation type="unfinished"></translation>
+        <translation>Gibt ein JSON-Array von Objekten mit diesen Schlüsseln aus: %1</translation>
     </message>
     <message>
         <source>The password of the first database connection, whatever its type</source>
-        <translation type="unfinished"></translation>
+        <translation>Das Passwort der ersten Datenbankverbindung, unabhängig von ihrem Typ</translation>
     </message>
     <message>
         <source>Prints the issues instead of the plan, as a JSON array of objects with these keys: %1</source>
-        <translation type="unfinished"></translation>
+        <translation>Gibt statt des Plans die Probleme aus, als JSON-Array von Objekten mit diesen Schlüsseln: %1</translation>
     </message>
     <message>
         <source>With --list: prints a JSON array of objects with these keys: %1</source>
-        <translation type="unfinished"></translation>
+        <translation>Mit --list: gibt ein JSON-Array von Objekten mit diesen Schlüsseln aus: %1</translation>
     </message>
     <message>
         <source>The user that owns the installation folders and runs the servers. Requires sudo. Default: the owner of each folder, who must be the SSH user unless that is root</source>
-        <translation type="unfinished"></translation>
+        <translation>Der Benutzer, dem die Installationsordner gehören und der die Server ausführt. Erfordert sudo. Standard: der Eigentümer des jeweiligen Ordners; er muss der SSH-Benutzer sein, sofern dieser nicht root ist</translation>
     </message>
     <message>
         <source>root cannot switch to the owner of this folder; run das-setup as that user</source>
-        <translation type="unfinished"></translation>
+        <translation>root kann nicht zum Eigentümer dieses Ordners wechseln; führen Sie das-setup als dieser Benutzer aus</translation>
     </message>
     <message>
         <source>was deployed to or restored in the meantime; nothing was changed</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Create the symbolic links</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Each start needs the file password-tmp. See section 5 of the runbook.</source>
-        <translation type="unfinished">Jeder Start braucht eine Datei password-tmp: Abschnitt 4 des Runbooks. {5 ?}</translation>
+        <translation>wurde inzwischen bereitgestellt oder wiederhergestellt; es wurde nichts geändert</translation>
     </message>
     <message>
         <source>not all nodes returned a snapshot</source>
-        <translation type="unfinished"></translation>
+        <translation>nicht alle Knoten haben einen Snapshot geliefert</translation>
     </message>
     <message>
         <source>The snapshots of the plan were not updated (%1). Import the cluster again to update them.</source>
-        <translation type="unfinished"></translation>
+        <translation>Die Snapshots des Plans wurden nicht aktualisiert (%1). Importieren Sie den Cluster erneut, um sie zu aktualisieren.</translation>
     </message>
     <message>
         <source>%1 needs %2 as a link to its installation folder</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 benötigt %2 als Link auf seinen Installationsordner</translation>
     </message>
     <message>
         <source>To avoid them, give all analyzers the same installation folder</source>
-        <translation type="unfinished"></translation>
+        <translation>Um sie zu vermeiden, geben Sie allen Analyzern denselben Installationsordner</translation>
     </message>
     <message>
         <source>Using these downloaded jars from %1: %2</source>
-        <translation type="unfinished"></translation>
+        <translation>Diese heruntergeladenen JAR-Dateien aus %1 werden verwendet: %2</translation>
     </message>
     <message>
         <source>Stopping after the current step. Running servers keep running. Press Ctrl-C again to stop at once</source>
-        <translation type="unfinished"></translation>
+        <translation>Wird nach dem aktuellen Schritt angehalten. Laufende Server laufen weiter. Drücken Sie erneut Strg+C, um sofort anzuhalten</translation>
     </message>
     <message>
         <source>Password for SSH on %1</source>
-        <translation type="unfinished"></translation>
+        <translation>Passwort für SSH auf %1</translation>
     </message>
     <message>
         <source>nothing was changed, because another deployment has not finished (%1). If it is no longer running, use --take-over</source>
-        <translation type="unfinished"></translation>
+        <translation>es wurde nichts geändert, da eine andere Bereitstellung nicht abgeschlossen ist (%1). Falls sie nicht mehr läuft, verwenden Sie --take-over</translation>
     </message>
     <message>
         <source>%1 cannot be used with %2</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 kann nicht zusammen mit %2 verwendet werden</translation>
     </message>
     <message>
         <source>--node can only be used with --local</source>
-        <translation type="unfinished"></translation>
+        <translation>--node kann nur zusammen mit --local verwendet werden</translation>
     </message>
     <message>
         <source>Uses the installation folders on this computer instead of SSH</source>
-        <translation type="unfinished"></translation>
+        <translation>Verwendet die Installationsordner auf diesem Computer statt SSH</translation>
     </message>
     <message>
         <source>Takes over the nodes from another deployment that has not finished</source>
-        <translation type="unfinished"></translation>
+        <translation>Übernimmt die Knoten von einer anderen, nicht abgeschlossenen Bereitstellung</translation>
     </message>
     <message>
         <source>The SSH user. Default: from the plan, or from your SSH configuration</source>
-        <translation type="unfinished"></translation>
+        <translation>Der SSH-Benutzer. Standard: aus dem Plan oder aus Ihrer SSH-Konfiguration</translation>
     </message>
     <message>
         <source>Settings for the hosts, as in settings.yml of `das-setup ansible`</source>
-        <translation type="unfinished"></translation>
+        <translation>Einstellungen für die Hosts, wie in settings.yml von `das-setup ansible`</translation>
     </message>
     <message>
         <source>With --local: only this node</source>
-        <translation type="unfinished"></translation>
+        <translation>Mit --local: nur dieser Knoten</translation>
     </message>
     <message>
         <source>Removes nodes without asking. With --local: deploys even if a server runs</source>
-        <translation type="unfinished"></translation>
+        <translation>Entfernt Knoten ohne Rückfrage. Mit --local: stellt auch dann bereit, wenn ein Server läuft</translation>
     </message>
     <message>
         <source>Deploys the plan over SSH, or to folders on this computer</source>
-        <translation type="unfinished"></translation>
+        <translation>Stellt den Plan über SSH oder in Ordnern auf diesem Computer bereit</translation>
     </message>
     <message>
         <source>The plan file, or installation folders on this computer</source>
-        <translation type="unfinished"></translation>
+        <translation>Die Plandatei oder Installationsordner auf diesem Computer</translation>
     </message>
     <message>
         <source>Does not ask for confirmation</source>
-        <translation type="unfinished"></translation>
+        <translation>Fragt nicht nach einer Bestätigung</translation>
     </message>
     <message>
         <source>Undoes the last deployment</source>
-        <translation type="unfinished"></translation>
+        <translation>Macht die letzte Bereitstellung rückgängig</translation>
     </message>
     <message>
         <source>Run it again to undo the deployment before. If files were edited since, it changes nothing. The options --list, --force and --remove-restored are for folders on this computer. Exit code 1: a node failed, or files were edited.</source>
-        <translation type="unfinished"></translation>
+        <translation>Führen Sie den Befehl erneut aus, um die Bereitstellung davor rückgängig zu machen. Wurden Dateien seitdem bearbeitet, ändert er nichts. Die Optionen --list, --force und --remove-restored gelten für Ordner auf diesem Computer. Exit-Code 1: Auf einem Knoten ist ein Fehler aufgetreten, oder Dateien wurden bearbeitet.</translation>
     </message>
     <message>
         <source>Downloading the missing jars with Maven. This can take a few minutes.</source>
-        <translation type="unfinished"></translation>
+        <translation>Die fehlenden JAR-Dateien werden mit Maven heruntergeladen. Dies kann einige Minuten dauern.</translation>
     </message>
     <message>
         <source>Skipped: %1 needs an SSH password, or a key that you have copied to it with ssh-copy-id</source>
-        <translation type="unfinished"></translation>
+        <translation>Übersprungen: %1 erfordert ein SSH-Passwort oder einen Schlüssel, den Sie mit ssh-copy-id dorthin kopiert haben</translation>
     </message>
     <message>
         <source>--timeout: %1 is not valid; enter more than 0 and at most 3600 seconds</source>
-        <translation type="unfinished"></translation>
+        <translation>--timeout: %1 ist ungültig; geben Sie mehr als 0 und höchstens 3600 Sekunden an</translation>
     </message>
     <message>
         <source>is a symbolic link that leads out of the installation folder; replace it with its target</source>
-        <translation type="unfinished"></translation>
+        <translation>ist ein symbolischer Link, der aus dem Installationsordner herausführt; ersetzen Sie ihn durch sein Ziel</translation>
     </message>
     <message>
         <source>; fix the cause, then run das-setup undo again</source>
-        <translation type="unfinished"></translation>
+        <translation>; beheben Sie die Ursache und führen Sie dann das-setup undo erneut aus</translation>
     </message>
     <message>
         <source>was edited after an interrupted deployment; run das-setup undo here to see the differences</source>
-        <translation type="unfinished"></translation>
+        <translation>wurde nach einer unterbrochenen Bereitstellung bearbeitet; führen Sie hier das-setup undo aus, um die Unterschiede zu sehen</translation>
     </message>
     <message>
         <source>an earlier deployment was interrupted; run das-setup undo first</source>
-        <translation type="unfinished"></translation>
+        <translation>eine frühere Bereitstellung wurde unterbrochen; führen Sie zuerst das-setup undo aus</translation>
     </message>
     <message>
         <source>; not all files were restored (%1): fix the cause, then run das-setup undo</source>
-        <translation type="unfinished"></translation>
+        <translation>; nicht alle Dateien wurden wiederhergestellt (%1): Beheben Sie die Ursache und führen Sie dann das-setup undo aus</translation>
     </message>
     <message>
         <source>%1: %2 needs passwords that its snapshot lacks; run `das-setup deploy --local` on the node</source>
-        <translation type="unfinished"></translation>
+        <translation>%1: %2 benötigt Passwörter, die im Snapshot fehlen; führen Sie `das-setup deploy --local` auf dem Knoten aus</translation>
     </message>
     <message>
         <source>%1 needs the passwords and keystores of %2; deploy over SSH, or create its snapshot with the option --with-secrets</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 benötigt die Passwörter und Keystores von %2; stellen Sie über SSH bereit oder erstellen Sie dessen Snapshot mit der Option --with-secrets</translation>
     </message>
     <message>
         <source>%1 (and %2 more)</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 (und %2 weitere)</translation>
     </message>
     <message>
         <source>node.sh has ended unexpectedly, with exit code %1</source>
-        <translation type="unfinished"></translation>
+        <translation>node.sh wurde unerwartet mit Exit-Code %1 beendet</translation>
     </message>
     <message>
         <source>The status of the node is incomplete</source>
-        <translation type="unfinished"></translation>
+        <translation>Der Status des Knotens ist unvollständig</translation>
     </message>
     <message>
         <source>Try again</source>
-        <translation type="unfinished"></translation>
+        <translation>Versuchen Sie es erneut</translation>
     </message>
     <message>
         <source>correct this setting: %1</source>
-        <translation type="unfinished"></translation>
+        <translation>korrigieren Sie diese Einstellung: %1</translation>
     </message>
     <message>
         <source>Its step was not awaited, and may still be running</source>
-        <translation type="unfinished"></translation>
+        <translation>Sein Schritt wurde nicht abgewartet und läuft möglicherweise noch</translation>
     </message>
     <message>
         <source>Run the same command again to continue</source>
-        <translation type="unfinished"></translation>
+        <translation>Führen Sie denselben Befehl erneut aus, um fortzufahren</translation>
     </message>
     <message>
         <source>Its deployment history in das-setup-backup is damaged, so it is unknown what to undo</source>
-        <translation type="unfinished"></translation>
+        <translation>Sein Bereitstellungsverlauf in das-setup-backup ist beschädigt, daher ist unbekannt, was rückgängig zu machen ist</translation>
     </message>
     <message>
         <source>Run &quot;node.sh undo&quot; on each node, or deploy the previous plan</source>
-        <translation type="unfinished"></translation>
+        <translation>Führen Sie auf jedem Knoten &quot;node.sh undo&quot; aus oder stellen Sie den vorherigen Plan bereit</translation>
     </message>
     <message>
         <source>%1 does not contain the product</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 enthält das Produkt nicht</translation>
     </message>
     <message>
         <source>Unpack the product pack there, or choose its zip</source>
-        <translation type="unfinished"></translation>
+        <translation>Entpacken Sie das Produktpaket dort oder wählen Sie dessen ZIP-Datei</translation>
     </message>
     <message>
         <source>Its JDBC driver is missing: %1</source>
-        <translation type="unfinished"></translation>
+        <translation>Sein JDBC-Treiber fehlt: %1</translation>
     </message>
     <message>
         <source>Add the driver&apos;s jar to the plan, or download it with --fetch-jars</source>
-        <translation type="unfinished"></translation>
+        <translation>Fügen Sie dem Plan die JAR-Datei des Treibers hinzu oder laden Sie sie mit --fetch-jars herunter</translation>
     </message>
     <message>
         <source>%1 GB free</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 GB frei</translation>
     </message>
     <message>
         <source>Its server is not running</source>
-        <translation type="unfinished"></translation>
+        <translation>Sein Server läuft nicht</translation>
     </message>
     <message>
         <source>runs, but the logs do not show whether it has joined</source>
-        <translation type="unfinished"></translation>
+        <translation>läuft, aber die Logs zeigen nicht, ob er beigetreten ist</translation>
     </message>
     <message>
         <source>password (%1)</source>
-        <translation type="unfinished"></translation>
+        <translation>Passwort (%1)</translation>
     </message>
     <message>
         <source>restarts, because its files have changed since it started</source>
-        <translation type="unfinished"></translation>
+        <translation>startet neu, da sich seine Dateien seit dem Start geändert haben</translation>
     </message>
     <message>
         <source>is no longer in the plan, but cannot be reached. If its server still runs, stop it there</source>
-        <translation type="unfinished"></translation>
+        <translation>ist nicht mehr im Plan enthalten, aber nicht erreichbar. Falls sein Server noch läuft, stoppen Sie ihn dort</translation>
     </message>
     <message>
         <source>is not part of this cluster, and stays as it is</source>
-        <translation type="unfinished"></translation>
+        <translation>gehört nicht zu diesem Cluster und bleibt unverändert</translation>
     </message>
     <message>
         <source>The host finishes a step that it has begun. Run the same command again when it responds</source>
-        <translation type="unfinished"></translation>
+        <translation>Der Host führt einen begonnenen Schritt zu Ende. Führen Sie denselben Befehl erneut aus, sobald er antwortet</translation>
     </message>
     <message>
         <source>Its server is still running</source>
-        <translation type="unfinished"></translation>
+        <translation>Sein Server läuft noch</translation>
     </message>
     <message>
         <source>its folder is now %1: delete it once nobody needs it</source>
-        <translation type="unfinished"></translation>
+        <translation>sein Ordner heißt jetzt %1: Löschen Sie ihn, sobald er nicht mehr benötigt wird</translation>
     </message>
     <message>
         <source>It was not restarted, because %1 is not running and has to take over in the meantime</source>
-        <translation type="unfinished"></translation>
+        <translation>Er wurde nicht neu gestartet, da %1 nicht läuft, aber währenddessen übernehmen muss</translation>
     </message>
     <message>
         <source>Run the same command again to start that node first</source>
-        <translation type="unfinished"></translation>
+        <translation>Führen Sie denselben Befehl erneut aus, um zuerst jenen Knoten zu starten</translation>
     </message>
     <message>
         <source>joins the cluster</source>
-        <translation type="unfinished"></translation>
+        <translation>tritt dem Cluster bei</translation>
     </message>
     <message>
         <source>Its server has ended while other nodes were joining</source>
-        <translation type="unfinished"></translation>
+        <translation>Sein Server wurde beendet, während andere Knoten beitraten</translation>
     </message>
     <message>
         <source>It runs, but is not in one cluster with %1</source>
-        <translation type="unfinished"></translation>
+        <translation>Er läuft, ist aber nicht im selben Cluster wie %1</translation>
     </message>
     <message>
         <source>Let each node reach the other&apos;s cluster port, and stop servers that were started with older files</source>
-        <translation type="unfinished"></translation>
+        <translation>Sorgen Sie dafür, dass jeder Knoten den Cluster-Port des anderen erreicht, und stoppen Sie Server, die mit älteren Dateien gestartet wurden</translation>
     </message>
     <message>
         <source>%1 is a standalone server without an address; create a bundle, or run `das-setup deploy --local` on its host</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>To see what is missing, unzip the bundle on the node and run &quot;node.sh check&quot;.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Copy each zip to its node, then run this there. It keeps a backup.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Only needed if node.sh has no permission to create them. Run as root.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Add them to /etc/hosts on every node, or to DNS. If a host cannot resolve its own name, &quot;node.sh check&quot; prints one more line.</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 ist ein eigenständiger Server ohne Adresse; erstellen Sie ein Bundle oder führen Sie `das-setup deploy --local` auf seinem Host aus</translation>
     </message>
     <message>
         <source>%1: `das-setup deploy --local` would write &quot;%2&quot;</source>
-        <translation type="unfinished"></translation>
+        <translation>%1: `das-setup deploy --local` würde „%2“ schreiben</translation>
     </message>
     <message>
         <source>%1: `das-setup deploy --local` would change &quot;%2&quot; to &quot;%3&quot;</source>
-        <translation type="unfinished"></translation>
+        <translation>%1: `das-setup deploy --local` würde „%2“ in „%3“ ändern</translation>
     </message>
     <message>
         <source>An import signs in to at most %1 members</source>
-        <translation type="unfinished"></translation>
+        <translation>Ein Import meldet sich bei höchstens %1 Mitgliedern an</translation>
     </message>
     <message>
         <source>Write the settings as a YAML mapping of Ansible variables</source>
-        <translation type="unfinished"></translation>
+        <translation>Schreiben Sie die Einstellungen als YAML-Mapping von Ansible-Variablen</translation>
     </message>
     <message>
         <source>Give %1 a plain value. DAS Setup cannot evaluate templates or encrypted values in connection settings</source>
-        <translation type="unfinished"></translation>
+        <translation>Geben Sie %1 einen einfachen Wert. DAS Setup kann in Verbindungseinstellungen keine Templates oder verschlüsselten Werte auswerten</translation>
     </message>
     <message>
         <source>Set ansible_port to a number from 1 to 65535</source>
-        <translation type="unfinished"></translation>
+        <translation>Setzen Sie ansible_port auf eine Zahl von 1 bis 65535</translation>
     </message>
     <message>
         <source>The host allows sudo only in a terminal</source>
-        <translation type="unfinished"></translation>
+        <translation>Der Host erlaubt sudo nur in einem Terminal</translation>
     </message>
     <message>
         <source>Remove the option requiretty from the host&apos;s sudoers file</source>
-        <translation type="unfinished"></translation>
+        <translation>Entfernen Sie die Option requiretty aus der sudoers-Datei des Hosts</translation>
     </message>
     <message>
         <source>The host has no sudo</source>
-        <translation type="unfinished"></translation>
+        <translation>Auf dem Host fehlt sudo</translation>
     </message>
     <message>
         <source>Install sudo, or sign in as root or as the owner of the installation folder</source>
-        <translation type="unfinished"></translation>
+        <translation>Installieren Sie sudo oder melden Sie sich als root oder als Eigentümer des Installationsordners an</translation>
     </message>
     <message>
         <source>The host does not allow %1 to use sudo</source>
-        <translation type="unfinished"></translation>
+        <translation>Der Host lässt sudo für %1 nicht zu</translation>
     </message>
     <message>
         <source>Add the user to the sudoers file, or sign in as root or as the owner of the installation folder</source>
-        <translation type="unfinished"></translation>
+        <translation>Tragen Sie den Benutzer in die sudoers-Datei ein oder melden Sie sich als root oder als Eigentümer des Installationsordners an</translation>
     </message>
     <message>
         <source>The host&apos;s sudo does not allow %1 to become root</source>
-        <translation type="unfinished"></translation>
+        <translation>sudo auf dem Host lässt für %1 keinen Wechsel zu root zu</translation>
     </message>
     <message>
         <source>Allow the user to run commands as root, or sign in as the owner of the installation folder</source>
-        <translation type="unfinished"></translation>
+        <translation>Erlauben Sie dem Benutzer, Befehle als root auszuführen, oder melden Sie sich als Eigentümer des Installationsordners an</translation>
     </message>
     <message>
         <source>The password for sudo is wrong</source>
-        <translation type="unfinished"></translation>
+        <translation>Das Passwort für sudo ist falsch</translation>
     </message>
     <message>
         <source>Try again, and enter the password of %1</source>
-        <translation type="unfinished"></translation>
+        <translation>Versuchen Sie es erneut und geben Sie das Passwort für %1 ein</translation>
     </message>
     <message>
         <source>The host requires a password for sudo</source>
-        <translation type="unfinished"></translation>
+        <translation>Der Host verlangt ein Passwort für sudo</translation>
     </message>
     <message>
         <source>Enter the password, or set ansible_become_password in the settings file</source>
-        <translation type="unfinished"></translation>
+        <translation>Geben Sie das Passwort ein oder setzen Sie ansible_become_password in der Einstellungsdatei</translation>
     </message>
     <message>
         <source>Access denied for %1</source>
-        <translation type="unfinished"></translation>
+        <translation>Zugriff für %1 verweigert</translation>
     </message>
     <message>
         <source>The host key has changed</source>
-        <translation type="unfinished"></translation>
+        <translation>Der Hostschlüssel hat sich geändert</translation>
     </message>
     <message>
         <source>If the host was reinstalled, remove the old key with ssh-keygen -R. Otherwise, someone may be intercepting the connection</source>
-        <translation type="unfinished"></translation>
+        <translation>Falls der Host neu installiert wurde, entfernen Sie den alten Schlüssel mit ssh-keygen -R. Andernfalls fängt möglicherweise jemand die Verbindung ab</translation>
     </message>
     <message>
         <source>The temporary folder on this computer does not allow programs to run</source>
-        <translation type="unfinished"></translation>
+        <translation>Im temporären Ordner dieses Computers dürfen keine Programme ausgeführt werden</translation>
     </message>
     <message>
         <source>Set TMPDIR to a folder that is not mounted with noexec</source>
-        <translation type="unfinished"></translation>
+        <translation>Setzen Sie TMPDIR auf einen Ordner, der nicht mit noexec eingehängt ist</translation>
     </message>
     <message>
         <source>The host key is not trusted yet</source>
-        <translation type="unfinished"></translation>
+        <translation>Dem Hostschlüssel wird noch nicht vertraut</translation>
     </message>
     <message>
         <source>Trust the host key, or run ssh once to add it to the known hosts</source>
-        <translation type="unfinished"></translation>
+        <translation>Vertrauen Sie dem Hostschlüssel oder führen Sie einmal ssh aus, um ihn zu den bekannten Hosts hinzuzufügen</translation>
     </message>
     <message>
         <source>The host offers only old SSH algorithms</source>
-        <translation type="unfinished"></translation>
+        <translation>Der Host bietet nur alte SSH-Algorithmen an</translation>
     </message>
     <message>
         <source>Update its SSH server, or allow the algorithms in your SSH configuration, for example with &quot;HostKeyAlgorithms +ssh-rsa&quot; and &quot;PubkeyAcceptedAlgorithms +ssh-rsa&quot;</source>
-        <translation type="unfinished"></translation>
+        <translation>Aktualisieren Sie seinen SSH-Server oder erlauben Sie die Algorithmen in Ihrer SSH-Konfiguration, zum Beispiel mit &quot;HostKeyAlgorithms +ssh-rsa&quot; und &quot;PubkeyAcceptedAlgorithms +ssh-rsa&quot;</translation>
     </message>
     <message>
         <source>Enter the correct SSH password, choose a key file, load a key with ssh-add, or copy your key to the host with ssh-copy-id</source>
-        <translation type="unfinished"></translation>
+        <translation>Geben Sie das richtige SSH-Passwort ein, wählen Sie eine Schlüsseldatei, laden Sie einen Schlüssel mit ssh-add oder kopieren Sie Ihren Schlüssel mit ssh-copy-id auf den Host</translation>
     </message>
     <message>
         <source>Choose a key file, load a key with ssh-add, or copy your key to the host with ssh-copy-id</source>
-        <translation type="unfinished"></translation>
+        <translation>Wählen Sie eine Schlüsseldatei, laden Sie einen Schlüssel mit ssh-add oder kopieren Sie Ihren Schlüssel mit ssh-copy-id auf den Host</translation>
     </message>
     <message>
         <source>Check the address, and make sure that the host is running and that no firewall blocks SSH</source>
-        <translation type="unfinished"></translation>
+        <translation>Prüfen Sie die Adresse und stellen Sie sicher, dass der Host läuft und keine Firewall SSH blockiert</translation>
     </message>
     <message>
         <source>The host name is unknown</source>
-        <translation type="unfinished"></translation>
+        <translation>Der Hostname ist unbekannt</translation>
     </message>
     <message>
         <source>Correct the name, or use the IP address</source>
-        <translation type="unfinished"></translation>
+        <translation>Korrigieren Sie den Namen oder verwenden Sie die IP-Adresse</translation>
     </message>
     <message>
         <source>The host refused the connection to the SSH port</source>
-        <translation type="unfinished"></translation>
+        <translation>Der Host hat die Verbindung zum SSH-Port abgelehnt</translation>
     </message>
     <message>
         <source>Start its SSH server, or set the port as ssh.port in the plan or in your SSH configuration</source>
-        <translation type="unfinished"></translation>
+        <translation>Starten Sie seinen SSH-Server oder legen Sie den Port als ssh.port im Plan oder in Ihrer SSH-Konfiguration fest</translation>
     </message>
     <message>
         <source>The connection to the host timed out</source>
-        <translation type="unfinished"></translation>
+        <translation>Zeitüberschreitung bei der Verbindung zum Host</translation>
     </message>
     <message>
         <source>The network has no route to the host</source>
-        <translation type="unfinished"></translation>
+        <translation>Im Netzwerk gibt es keine Route zum Host</translation>
     </message>
     <message>
         <source>The host closed the connection before the sign-in</source>
-        <translation type="unfinished"></translation>
+        <translation>Der Host hat die Verbindung vor der Anmeldung geschlossen</translation>
     </message>
     <message>
         <source>The connection to the host was lost</source>
-        <translation type="unfinished"></translation>
+        <translation>Die Verbindung zum Host wurde unterbrochen</translation>
     </message>
     <message>
         <source>the SSH user</source>
-        <translation type="unfinished"></translation>
+        <translation>den SSH-Benutzer</translation>
     </message>
     <message>
         <source>The SSH connection failed without a message</source>
-        <translation type="unfinished"></translation>
+        <translation>Die SSH-Verbindung ist ohne Meldung fehlgeschlagen</translation>
     </message>
     <message>
         <source>The program ssh is not installed on this computer</source>
-        <translation type="unfinished"></translation>
+        <translation>Das Programm ssh ist auf diesem Computer nicht installiert</translation>
     </message>
     <message>
         <source>Install the OpenSSH client</source>
-        <translation type="unfinished"></translation>
+        <translation>Installieren Sie den OpenSSH-Client</translation>
     </message>
     <message>
         <source>The program ssh failed to start: %1</source>
-        <translation type="unfinished"></translation>
+        <translation>Das Programm ssh konnte nicht gestartet werden: %1</translation>
     </message>
     <message>
         <source>The host did not finish the command within %1 s</source>
-        <translation type="unfinished"></translation>
+        <translation>Der Host hat den Befehl nicht innerhalb von %1 s abgeschlossen</translation>
     </message>
     <message>
         <source>The host sent too much output</source>
-        <translation type="unfinished"></translation>
+        <translation>Der Host hat eine zu große Ausgabe gesendet</translation>
     </message>
     <message>
         <source>The command was cancelled</source>
-        <translation type="unfinished"></translation>
+        <translation>Der Befehl wurde abgebrochen</translation>
     </message>
     <message>
         <source>Spark uses the leading analyzer&apos;s folder on all analyzers. A deployment over SSH and the bundles create such links.</source>
-        <translation type="unfinished"></translation>
+        <translation>Spark verwendet auf allen Analyzern den Ordner des führenden Analyzers. Eine Bereitstellung über SSH und die Bundles erstellen solche Links.</translation>
     </message>
     <message>
         <source>%1 is not a valid SSH port</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 ist kein gültiger SSH-Port</translation>
     </message>
     <message>
         <source>A port is a number from 1 to 65535.</source>
-        <translation type="unfinished"></translation>
+        <translation>Ein Port ist eine Zahl von 1 bis 65535.</translation>
     </message>
     <message>
         <source>Use the port from your SSH configuration</source>
-        <translation type="unfinished"></translation>
+        <translation>Port aus Ihrer SSH-Konfiguration verwenden</translation>
     </message>
     <message>
         <source>&quot;%1&quot; is not a valid name for SSH</source>
-        <translation type="unfinished"></translation>
+        <translation>„%1“ ist kein gültiger Name für SSH</translation>
     </message>
     <message>
         <source>It could be mistaken for an option or an Ansible template.</source>
-        <translation type="unfinished"></translation>
+        <translation>Er könnte mit einer Option oder einem Ansible-Template verwechselt werden.</translation>
     </message>
     <message>
         <source>Enter a name without spaces, braces or a leading hyphen</source>
-        <translation type="unfinished"></translation>
+        <translation>Geben Sie einen Namen ohne Leerzeichen, geschweifte Klammern und führenden Bindestrich ein</translation>
     </message>
     <message>
         <source>&quot;%1&quot; contains a placeholder of a snapshot</source>
-        <translation type="unfinished"></translation>
+        <translation>„%1“ enthält einen Platzhalter aus einem Snapshot</translation>
     </message>
     <message>
         <source>This part stayed on the node, because it could be a secret.</source>
-        <translation type="unfinished"></translation>
+        <translation>Dieser Teil ist auf dem Knoten geblieben, da er geheim sein könnte.</translation>
     </message>
     <message>
         <source>Set AutoCommit to false on this node: das-setup deploy --local</source>
-        <translation type="unfinished"></translation>
+        <translation>Setzen Sie AutoCommit auf diesem Knoten auf false: das-setup deploy --local</translation>
     </message>
     <message>
         <source>Add the names of all HBase and ZooKeeper hosts to DNS or the hosts file. Run das-setup test on this node</source>
-        <translation type="unfinished"></translation>
+        <translation>Tragen Sie die Namen aller HBase- und ZooKeeper-Hosts im DNS oder in der hosts-Datei ein. Führen Sie das-setup test auf diesem Knoten aus</translation>
     </message>
     <message>
         <source>Check address, port and firewall. Run das-setup test on this node</source>
-        <translation type="unfinished"></translation>
+        <translation>Prüfen Sie Adresse, Port und Firewall. Führen Sie das-setup test auf diesem Knoten aus</translation>
     </message>
     <message>
         <source>Check the NameNode&apos;s name and port. Run das-setup test on this node</source>
-        <translation type="unfinished"></translation>
+        <translation>Prüfen Sie Namen und Port des NameNode. Führen Sie das-setup test auf diesem Knoten aus</translation>
     </message>
     <message>
         <source>Check the user&apos;s permission to commit with das-setup test</source>
-        <translation type="unfinished"></translation>
+        <translation>Prüfen Sie mit das-setup test, ob der Benutzer committen darf</translation>
     </message>
     <message>
         <source>Deploy the plan again: das-setup deploy --local</source>
-        <translation type="unfinished"></translation>
+        <translation>Stellen Sie den Plan erneut bereit: das-setup deploy --local</translation>
     </message>
     <message>
         <source>Read the SQL message in this line. Run das-setup test on this node</source>
-        <translation type="unfinished"></translation>
+        <translation>Lesen Sie die SQL-Meldung in dieser Zeile. Führen Sie das-setup test auf diesem Knoten aus</translation>
     </message>
     <message>
         <source>Set localMemberHost to the node&apos;s address: das-setup deploy --local</source>
-        <translation type="unfinished"></translation>
+        <translation>Setzen Sie localMemberHost auf die Adresse des Knotens: das-setup deploy --local</translation>
     </message>
     <message>
         <source>Test the connection with das-setup test. Compare the datasource with cipher-text.properties</source>
-        <translation type="unfinished"></translation>
+        <translation>Testen Sie die Verbindung mit das-setup test. Vergleichen Sie die Datenquelle mit cipher-text.properties</translation>
     </message>
     <message>
         <source>Test the user with das-setup test. After a conflict, empty deployment/server and restart the server</source>
-        <translation type="unfinished"></translation>
+        <translation>Testen Sie den Benutzer mit das-setup test. Leeren Sie nach einem Konflikt deployment/server und starten Sie den Server neu</translation>
     </message>
     <message>
         <source>The bundles are ready. Continue with %1</source>
-        <translation type="unfinished"></translation>
+        <translation>Die Bundles sind fertig. Fahren Sie mit %1 fort</translation>
     </message>
     <message>
         <source>The product pack %1 does not exist, so its files and jars are not checked</source>
-        <translation type="unfinished"></translation>
+        <translation>Das Produktpaket %1 existiert nicht, daher werden seine Dateien und JAR-Dateien nicht geprüft</translation>
     </message>
     <message>
         <source>Enter the path of the zip from WSO2</source>
-        <translation type="unfinished"></translation>
+        <translation>Geben Sie den Pfad der ZIP-Datei von WSO2 ein</translation>
     </message>
     <message>
         <source>Did you mean &quot;%1&quot;?</source>
-        <translation type="unfinished"></translation>
+        <translation>Meinten Sie „%1“?</translation>
     </message>
     <message>
         <source>unknown option: %1</source>
-        <translation type="unfinished"></translation>
+        <translation>unbekannte Option: %1</translation>
     </message>
     <message>
         <source>unknown command: %1</source>
-        <translation type="unfinished"></translation>
+        <translation>unbekannter Befehl: %1</translation>
     </message>
     <message>
         <source>Next: %1</source>
-        <translation type="unfinished"></translation>
+        <translation>Nächster Schritt: %1</translation>
     </message>
     <message>
         <source>Management console: %1</source>
-        <translation type="unfinished"></translation>
+        <translation>Managementkonsole: %1</translation>
     </message>
     <message>
         <source>Dashboards: %1</source>
-        <translation type="unfinished"></translation>
+        <translation>Dashboards: %1</translation>
     </message>
     <message>
         <source>To check that events arrive, run the command &quot;status&quot; with --event.</source>
-        <translation type="unfinished"></translation>
+        <translation>Um zu prüfen, ob Ereignisse ankommen, führen Sie den Befehl &quot;status&quot; mit --event aus.</translation>
     </message>
     <message>
         <source>files to change: %1</source>
-        <translation type="unfinished"></translation>
+        <translation>zu ändernde Dateien: %1</translation>
     </message>
     <message>
         <source>Compares the plan with the snapshots, the installation folders on this computer, the last deployment over SSH from this computer, or the original files. Exit code 1: there are differences.</source>
-        <translation type="unfinished"></translation>
+        <translation>Vergleicht den Plan mit den Snapshots, den Installationsordnern auf diesem Computer, der letzten SSH-Bereitstellung von diesem Computer oder den Originaldateien. Exit-Code 1: Es gibt Unterschiede.</translation>
     </message>
     <message>
         <source>Downloaded %1 of %2</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 von %2 heruntergeladen</translation>
     </message>
     <message>
         <source>tries it on this computer</source>
-        <translation type="unfinished"></translation>
+        <translation>probiert es auf diesem Computer aus</translation>
     </message>
     <message>
         <source>Commands:</source>
-        <translation type="unfinished"></translation>
+        <translation>Befehle:</translation>
     </message>
     <message>
         <source>imported nodes: %1, issues: %2</source>
-        <translation type="unfinished"></translation>
+        <translation>importierte Knoten: %1, Probleme: %2</translation>
     </message>
     <message>
         <source>USER@HOST of a node, the installation folders or snapshots of all nodes, or their parent folder</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>%1 targets</source>
-        <translation type="unfinished"></translation>
+        <translation>USER@HOST eines Knotens, die Installationsordner oder Snapshots aller Knoten oder deren übergeordneter Ordner</translation>
     </message>
     <message>
         <source>failed: %1, warnings: %2, skipped: %3, passed: %4</source>
-        <translation type="unfinished"></translation>
+        <translation>fehlgeschlagen: %1, Warnungen: %2, übersprungen: %3, bestanden: %4</translation>
     </message>
     <message>
         <source>Prints one line for the passed checks of each service, and one for each other check: status, service, target, result, fix. Exit code 1: a test failed.</source>
-        <translation type="unfinished"></translation>
+        <translation>Gibt pro Dienst eine Zeile für die bestandenen Prüfungen aus und je eine für jede andere Prüfung: Status, Dienst, Ziel, Ergebnis, Abhilfe. Exit-Code 1: Ein Test ist fehlgeschlagen.</translation>
     </message>
     <message>
         <source>%1 has failed</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 ist fehlgeschlagen</translation>
     </message>
     <message>
         <source>The connection tests have passed, and the plan is deployed.</source>
-        <translation type="unfinished"></translation>
+        <translation>Die Verbindungstests wurden bestanden, und der Plan ist bereitgestellt.</translation>
     </message>
     <message>
         <source>Plan</source>
-        <translation type="unfinished">Planen</translation>
+        <translation>Plan</translation>
     </message>
     <message>
         <source>Passwords</source>
-        <translation type="unfinished"></translation>
+        <translation>Passwörter</translation>
     </message>
     <message>
         <source>This pack contains no server, so no jars were downloaded and the nodes cannot start. To start them, use --pack with the zip from WSO2.</source>
-        <translation type="unfinished"></translation>
+        <translation>Dieses Paket enthält keinen Server, daher wurden keine JAR-Dateien heruntergeladen und die Knoten können nicht starten. Um sie zu starten, verwenden Sie --pack mit der ZIP-Datei von WSO2.</translation>
     </message>
     <message>
         <source>The sandbox runs until you press Ctrl-C. In another terminal, try:</source>
-        <translation type="unfinished"></translation>
+        <translation>Die Sandbox läuft, bis Sie Strg+C drücken. Probieren Sie in einem anderen Terminal:</translation>
     </message>
     <message>
         <source>Testing the connections...</source>
-        <translation type="unfinished"></translation>
+        <translation>Verbindungen werden getestet...</translation>
     </message>
     <message>
         <source>Stopping the sandbox...</source>
-        <translation type="unfinished"></translation>
+        <translation>Sandbox wird gestoppt...</translation>
     </message>
     <message>
         <source>Runs a small cluster on this computer, to try DAS Setup</source>
-        <translation type="unfinished"></translation>
+        <translation>Führt auf diesem Computer einen kleinen Cluster aus, um DAS Setup auszuprobieren</translation>
     </message>
     <message>
         <source>It starts MariaDB and Subversion on 127.0.0.1, writes DIR/sandbox.dasplan and DIR/secrets.json, creates the databases, and deploys two nodes into DIR. All servers stop with Ctrl-C. The same command starts them again.</source>
-        <translation type="unfinished"></translation>
+        <translation>Der Befehl startet MariaDB und Subversion auf 127.0.0.1, schreibt DIR/sandbox.dasplan und DIR/secrets.json, erstellt die Datenbanken und stellt zwei Knoten in DIR bereit. Strg+C stoppt alle Server. Derselbe Befehl startet sie erneut.</translation>
     </message>
     <message>
         <source>A new folder, or the folder of an earlier sandbox</source>
-        <translation type="unfinished"></translation>
+        <translation>Ein neuer Ordner oder der Ordner einer früheren Sandbox</translation>
     </message>
     <message>
         <source>The zip from WSO2. With it, the nodes start too, which needs Maven and Java 8. Default: a sample pack without a server</source>
-        <translation type="unfinished"></translation>
+        <translation>Die ZIP-Datei von WSO2. Damit starten auch die Knoten, was Maven und Java 8 erfordert. Standard: ein Beispielpaket ohne Server</translation>
     </message>
     <message>
         <source>Stops the servers as soon as the sandbox is complete</source>
-        <translation type="unfinished"></translation>
+        <translation>Stoppt die Server, sobald die Sandbox vollständig ist</translation>
     </message>
     <message>
         <source>Reads copied logs instead of asking the nodes</source>
-        <translation type="unfinished"></translation>
+        <translation>Liest kopierte Logs, statt die Knoten abzufragen</translation>
     </message>
     <message>
         <source>Keeps asking the nodes, and prints each change until you press Ctrl-C</source>
-        <translation type="unfinished"></translation>
+        <translation>Fragt die Knoten fortlaufend ab und gibt jede Änderung aus, bis Sie Strg+C drücken</translation>
     </message>
     <message>
         <source>Also sends a test event to each receiver, and reads it back</source>
-        <translation type="unfinished"></translation>
+        <translation>Sendet zusätzlich ein Testereignis an jeden Receiver und liest es zurück</translation>
     </message>
     <message>
         <source>With --event: deploys the test stream without asking</source>
-        <translation type="unfinished"></translation>
+        <translation>Mit --event: stellt den Teststream ohne Rückfrage bereit</translation>
     </message>
     <message>
         <source>Shows whether the cluster is working, and if not, why not</source>
-        <translation type="unfinished"></translation>
+        <translation>Zeigt, ob der Cluster funktioniert, und wenn nicht, warum</translation>
     </message>
     <message>
         <source>It asks each node over SSH, or directly if all installation folders are on this computer and no SSH user is given. Exit code 1: a node is not running, there is an error, or the test event has not passed. With --logs, only an error in the logs counts.</source>
-        <translation type="unfinished"></translation>
+        <translation>Der Befehl fragt jeden Knoten über SSH ab, oder direkt, wenn alle Installationsordner auf diesem Computer liegen und kein SSH-Benutzer angegeben ist. Exit-Code 1: Ein Knoten läuft nicht, es liegt ein Fehler vor, oder das Testereignis ist nicht durchgelaufen. Mit --logs zählt nur ein Fehler in den Logs.</translation>
     </message>
     <message>
         <source>No event was sent. Use --yes to deploy the test stream</source>
-        <translation type="unfinished"></translation>
+        <translation>Es wurde kein Ereignis gesendet. Verwenden Sie --yes, um den Teststream bereitzustellen</translation>
     </message>
     <message>
         <source>Waiting for the servers to deploy the test stream, and later to remove it. Each can take a minute</source>
-        <translation type="unfinished"></translation>
+        <translation>Es wird gewartet, bis die Server den Teststream bereitstellen und später wieder entfernen. Beides kann je eine Minute dauern</translation>
     </message>
     <message>
         <source>Password of the administrator %1</source>
-        <translation type="unfinished"></translation>
+        <translation>Passwort des Administrators %1</translation>
     </message>
     <message>
         <source>the log ends at %1</source>
-        <translation type="unfinished"></translation>
+        <translation>das Log endet um %1</translation>
     </message>
     <message>
         <source>sees %1 of %2 peers</source>
-        <translation type="unfinished"></translation>
+        <translation>sieht %1 von %2 anderen Knoten</translation>
     </message>
     <message>
         <source>, not seen: %1</source>
-        <translation type="unfinished"></translation>
+        <translation>, nicht gesehen: %1</translation>
     </message>
     <message>
         <source>Starts the sandbox in this folder, and opens its plan.</source>
-        <translation type="unfinished"></translation>
+        <translation>Startet die Sandbox in diesem Ordner und öffnet ihren Plan.</translation>
     </message>
     <message>
         <source>wso2carbon.log has no line of the running server</source>
-        <translation type="unfinished"></translation>
+        <translation>wso2carbon.log enthält keine Zeile des laufenden Servers</translation>
     </message>
     <message>
         <source>active receiver since %1</source>
-        <translation type="unfinished"></translation>
+        <translation>aktiver Receiver seit %1</translation>
     </message>
     <message>
         <source>standby receiver since %1</source>
-        <translation type="unfinished"></translation>
+        <translation>Standby-Receiver seit %1</translation>
     </message>
     <message>
         <source>Spark leader since %1</source>
-        <translation type="unfinished"></translation>
+        <translation>Spark-Leader seit %1</translation>
     </message>
     <message>
         <source>standby Spark master since %1</source>
-        <translation type="unfinished"></translation>
+        <translation>Standby-Spark-Master seit %1</translation>
     </message>
     <message>
         <source>%1 of %2 index shards as of %3</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 von %2 Index-Shards, Stand %3</translation>
     </message>
     <message>
         <source>Deploy the plan</source>
-        <translation type="unfinished"></translation>
+        <translation>Stellen Sie den Plan bereit</translation>
     </message>
     <message>
         <source>It is unknown whether the nodes are running.</source>
-        <translation type="unfinished"></translation>
+        <translation>Es ist unbekannt, ob die Knoten laufen.</translation>
     </message>
     <message>
         <source>Both nodes are running.</source>
-        <translation type="unfinished"></translation>
+        <translation>Beide Knoten laufen.</translation>
     </message>
     <message numerus="yes">
         <source>All %n nodes are running.</source>
-        <translation type="unfinished">
-            <numerusform></numerusform>
-            <numerusform></numerusform>
+        <translation>
+            <numerusform>%n Knoten läuft.</numerusform>
+            <numerusform>Alle %n Knoten laufen.</numerusform>
         </translation>
     </message>
     <message>
         <source>No node is running.</source>
-        <translation type="unfinished"></translation>
+        <translation>Kein Knoten läuft.</translation>
     </message>
     <message numerus="yes">
         <source>%n of %1 nodes are running.</source>
-        <translation type="unfinished">
-            <numerusform></numerusform>
-            <numerusform></numerusform>
+        <translation>
+            <numerusform>%n von %1 Knoten läuft.</numerusform>
+            <numerusform>%n von %1 Knoten laufen.</numerusform>
         </translation>
     </message>
     <message numerus="yes">
         <source>There are %n errors.</source>
-        <translation type="unfinished">
-            <numerusform></numerusform>
-            <numerusform></numerusform>
+        <translation>
+            <numerusform>Es gibt %n Fehler.</numerusform>
+            <numerusform>Es gibt %n Fehler.</numerusform>
         </translation>
     </message>
     <message numerus="yes">
         <source>There are %n warnings.</source>
-        <translation type="unfinished">
-            <numerusform></numerusform>
-            <numerusform></numerusform>
+        <translation>
+            <numerusform>Es gibt %n Warnung.</numerusform>
+            <numerusform>Es gibt %n Warnungen.</numerusform>
         </translation>
     </message>
     <message>
         <source>it was not read</source>
-        <translation type="unfinished"></translation>
+        <translation>es wurde nicht gelesen</translation>
     </message>
     <message>
         <source>Active</source>
-        <translation type="unfinished"></translation>
+        <translation>Aktiv</translation>
     </message>
     <message>
         <source>Standby</source>
-        <translation type="unfinished"></translation>
+        <translation>Standby</translation>
     </message>
     <message>
         <source>Spark standby</source>
-        <translation type="unfinished"></translation>
+        <translation>Spark-Standby</translation>
     </message>
     <message>
         <source>Running</source>
-        <translation type="unfinished"></translation>
+        <translation>Läuft</translation>
     </message>
     <message numerus="yes">
         <source>Running, %n errors</source>
-        <translation type="unfinished">
-            <numerusform></numerusform>
-            <numerusform></numerusform>
+        <translation>
+            <numerusform>Läuft, %n Fehler</numerusform>
+            <numerusform>Läuft, %n Fehler</numerusform>
         </translation>
     </message>
     <message numerus="yes">
         <source>Running, %n warnings</source>
-        <translation type="unfinished">
-            <numerusform></numerusform>
-            <numerusform></numerusform>
+        <translation>
+            <numerusform>Läuft, %n Warnung</numerusform>
+            <numerusform>Läuft, %n Warnungen</numerusform>
         </translation>
     </message>
     <message>
         <source>Unknown</source>
-        <translation type="unfinished"></translation>
+        <translation>Unbekannt</translation>
     </message>
     <message>
         <source>Unreachable</source>
-        <translation type="unfinished"></translation>
+        <translation>Unerreichbar</translation>
     </message>
     <message>
         <source>Starting</source>
-        <translation type="unfinished"></translation>
+        <translation>Startet</translation>
     </message>
     <message>
         <source>Test event stored</source>
-        <translation type="unfinished"></translation>
+        <translation>Testereignis gespeichert</translation>
     </message>
     <message>
         <source>The password is no longer accepted</source>
-        <translation type="unfinished"></translation>
+        <translation>Das Passwort wird nicht mehr akzeptiert</translation>
     </message>
     <message>
         <source>Send the test event again</source>
-        <translation type="unfinished"></translation>
+        <translation>Senden Sie das Testereignis erneut</translation>
     </message>
     <message>
         <source>%1 has refused the event: %2</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 hat das Ereignis abgelehnt: %2</translation>
     </message>
     <message>
         <source>Read the server&apos;s log</source>
-        <translation type="unfinished"></translation>
+        <translation>Lesen Sie das Log des Servers</translation>
     </message>
     <message>
         <source>%1 could not check the password: %2</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 konnte das Passwort nicht prüfen: %2</translation>
     </message>
     <message>
         <source>Read the server&apos;s log, and test its connection to the user store</source>
-        <translation type="unfinished"></translation>
+        <translation>Lesen Sie das Log des Servers und testen Sie seine Verbindung zum Benutzerspeicher</translation>
     </message>
     <message>
         <source>The REST API at %1 reports an error (HTTP status %2): %3</source>
-        <translation type="unfinished"></translation>
+        <translation>Die REST-API unter %1 meldet einen Fehler (HTTP-Status %2): %3</translation>
     </message>
     <message>
         <source>The REST API at %1 does not respond as expected (HTTP status %2)</source>
-        <translation type="unfinished"></translation>
+        <translation>Die REST-API unter %1 antwortet nicht wie erwartet (HTTP-Status %2)</translation>
     </message>
     <message>
         <source>Check that the server has deployed analytics.war and accepts the administrator&apos;s password, or open the table %1 in the console&apos;s Data Explorer</source>
-        <translation type="unfinished"></translation>
+        <translation>Prüfen Sie, ob der Server analytics.war bereitgestellt hat und das Administratorpasswort akzeptiert, oder öffnen Sie die Tabelle %1 im Data Explorer der Konsole</translation>
     </message>
     <message>
         <source>The test event could not be read back at the step &quot;%1&quot; on %2</source>
-        <translation type="unfinished"></translation>
+        <translation>Das Testereignis konnte im Schritt „%1“ auf %2 nicht zurückgelesen werden</translation>
     </message>
     <message>
         <source>The test is incomplete, because the step &quot;%1&quot; on %2 was skipped</source>
-        <translation type="unfinished"></translation>
+        <translation>Der Test ist unvollständig, da der Schritt „%1“ auf %2 übersprungen wurde</translation>
     </message>
     <message>
         <source>The test stream could not be removed from %1</source>
-        <translation type="unfinished"></translation>
+        <translation>Der Teststream konnte nicht von %1 entfernt werden</translation>
     </message>
     <message>
         <source>The test event stopped at the step &quot;%1&quot; on %2</source>
-        <translation type="unfinished"></translation>
+        <translation>Das Testereignis ist im Schritt „%1“ auf %2 stehen geblieben</translation>
     </message>
     <message>
         <source>Sign in</source>
-        <translation type="unfinished">Anmelden</translation>
+        <translation>Anmelden</translation>
     </message>
     <message>
         <source>Deploy stream</source>
-        <translation type="unfinished"></translation>
+        <translation>Stream bereitstellen</translation>
     </message>
     <message>
         <source>Send</source>
-        <translation type="unfinished"></translation>
+        <translation>Senden</translation>
     </message>
     <message>
         <source>Store</source>
-        <translation type="unfinished"></translation>
+        <translation>Speichern</translation>
     </message>
     <message>
         <source>Index</source>
-        <translation type="unfinished"></translation>
+        <translation>Indizieren</translation>
     </message>
     <message>
         <source>Clean up</source>
-        <translation type="unfinished"></translation>
+        <translation>Aufräumen</translation>
     </message>
     <message>
         <source>The test was cancelled</source>
-        <translation type="unfinished"></translation>
+        <translation>Der Test wurde abgebrochen</translation>
     </message>
     <message>
         <source>No test event was sent, because no node is a receiver</source>
-        <translation type="unfinished"></translation>
+        <translation>Es wurde kein Testereignis gesendet, da kein Knoten ein Receiver ist</translation>
     </message>
     <message>
         <source>The test event of each receiver was stored and indexed</source>
-        <translation type="unfinished"></translation>
+        <translation>Das Testereignis jedes Receivers wurde gespeichert und indiziert</translation>
     </message>
     <message>
         <source>The test event of each receiver was stored</source>
-        <translation type="unfinished"></translation>
+        <translation>Das Testereignis jedes Receivers wurde gespeichert</translation>
     </message>
     <message>
         <source>The server runs, but does not listen on these ports: %1</source>
-        <translation type="unfinished"></translation>
+        <translation>Der Server läuft, lauscht aber nicht auf diesen Ports: %1</translation>
     </message>
     <message>
         <source>Find errors in the log, then restart the server</source>
-        <translation type="unfinished"></translation>
+        <translation>Suchen Sie im Log nach Fehlern und starten Sie dann den Server neu</translation>
     </message>
     <message>
         <source>Spark&apos;s executors keep ending, so scripts fail or hang</source>
-        <translation type="unfinished"></translation>
+        <translation>Die Spark-Executors werden immer wieder beendet, daher schlagen Skripte fehl oder hängen</translation>
     </message>
     <message>
         <source>Deploy the plan again, which links the other analyzers&apos; installation folders to this one</source>
-        <translation type="unfinished"></translation>
+        <translation>Stellen Sie den Plan erneut bereit; dabei werden die Installationsordner der anderen Analyzer auf diesen verlinkt</translation>
     </message>
     <message>
         <source>Read the executor&apos;s log</source>
-        <translation type="unfinished"></translation>
+        <translation>Lesen Sie das Log des Executors</translation>
     </message>
     <message>
         <source>The disk has only %1 MB free</source>
-        <translation type="unfinished"></translation>
+        <translation>Auf dem Datenträger sind nur %1 MB frei</translation>
     </message>
     <message>
         <source>Free at least 2 GB for logs, indexes and Spark</source>
-        <translation type="unfinished"></translation>
+        <translation>Geben Sie mindestens 2 GB für Logs, Indizes und Spark frei</translation>
     </message>
     <message>
         <source>The server&apos;s certificate expired on %1</source>
-        <translation type="unfinished"></translation>
+        <translation>Das Zertifikat des Servers ist am %1 abgelaufen</translation>
     </message>
     <message>
         <source>The server&apos;s certificate expires on %1</source>
-        <translation type="unfinished"></translation>
+        <translation>Das Zertifikat des Servers läuft am %1 ab</translation>
     </message>
     <message>
         <source>These files have changed since the last deployment: %1</source>
-        <translation type="unfinished"></translation>
+        <translation>Diese Dateien wurden seit der letzten Bereitstellung geändert: %1</translation>
     </message>
     <message>
         <source>If the changes are intended, make sure that the plan agrees with them</source>
-        <translation type="unfinished"></translation>
+        <translation>Falls die Änderungen beabsichtigt sind, stellen Sie sicher, dass der Plan mit ihnen übereinstimmt</translation>
     </message>
     <message>
         <source>The server&apos;s process is suspended</source>
-        <translation type="unfinished"></translation>
+        <translation>Der Prozess des Servers ist angehalten</translation>
     </message>
     <message>
         <source>Resume it with kill -CONT, or restart the server</source>
-        <translation type="unfinished"></translation>
+        <translation>Setzen Sie ihn mit kill -CONT fort oder starten Sie den Server neu</translation>
     </message>
     <message>
         <source>A deployment to this node has not finished (%1). Wait until it ends, or deploy again</source>
-        <translation type="unfinished"></translation>
+        <translation>Eine Bereitstellung auf diesem Knoten ist nicht abgeschlossen (%1). Warten Sie, bis sie endet, oder stellen Sie erneut bereit</translation>
     </message>
     <message>
         <source>Check that the server has finished starting, that its port offset is the one in the plan, and that no firewall rejects the port</source>
-        <translation type="unfinished"></translation>
+        <translation>Prüfen Sie, ob der Server vollständig gestartet ist, sein Port-Offset dem Plan entspricht und keine Firewall den Port sperrt</translation>
     </message>
     <message>
         <source>This computer cannot connect to %1: %2</source>
-        <translation type="unfinished"></translation>
+        <translation>Dieser Computer kann keine Verbindung zu %1 herstellen: %2</translation>
     </message>
     <message>
         <source>no response</source>
-        <translation type="unfinished"></translation>
+        <translation>keine Antwort</translation>
     </message>
     <message>
         <source>Open port %1 for this computer in the firewall, or send the test event from a computer in the network of the nodes. The event does not use the SSH jump host</source>
-        <translation type="unfinished"></translation>
+        <translation>Öffnen Sie in der Firewall Port %1 für diesen Computer oder senden Sie das Testereignis von einem Computer im Netzwerk der Knoten. Das Ereignis läuft nicht über den SSH-Jump-Host</translation>
     </message>
     <message>
         <source>The TLS handshake with %1 has failed: %2</source>
-        <translation type="unfinished"></translation>
+        <translation>Der TLS-Handshake mit %1 ist fehlgeschlagen: %2</translation>
     </message>
     <message>
         <source>Check that the server listens on this port, and that it offers TLS 1.2</source>
-        <translation type="unfinished"></translation>
+        <translation>Prüfen Sie, ob der Server auf diesem Port lauscht und TLS 1.2 anbietet</translation>
     </message>
     <message>
         <source>The password was not sent to %1, because this computer does not trust its certificate (SHA-256 %2), and the node&apos;s keystore could not be read</source>
-        <translation type="unfinished"></translation>
+        <translation>Das Passwort wurde nicht an %1 gesendet, da dieser Computer dessen Zertifikat (SHA-256 %2) nicht vertraut und der Keystore des Knotens nicht gelesen werden konnte</translation>
     </message>
     <message>
         <source>Use a keystore in the JKS format, or a certificate that this computer trusts for the node&apos;s address or host name</source>
-        <translation type="unfinished"></translation>
+        <translation>Verwenden Sie einen Keystore im JKS-Format oder ein Zertifikat, dem dieser Computer für die Adresse oder den Hostnamen des Knotens vertraut</translation>
     </message>
     <message>
         <source>The password was not sent to %1, because its certificate (SHA-256 %2) is not the one in the node&apos;s keystore, and this computer does not trust it</source>
-        <translation type="unfinished"></translation>
+        <translation>Das Passwort wurde nicht an %1 gesendet, da dessen Zertifikat (SHA-256 %2) nicht das aus dem Keystore des Knotens ist und dieser Computer ihm nicht vertraut</translation>
     </message>
     <message>
         <source>If the keystore was replaced, restart the server. Otherwise check which program responds on this port</source>
-        <translation type="unfinished"></translation>
+        <translation>Falls der Keystore ersetzt wurde, starten Sie den Server neu. Prüfen Sie andernfalls, welches Programm auf diesem Port antwortet</translation>
     </message>
     <message>
         <source>%1 does not respond in the expected protocol</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 antwortet nicht im erwarteten Protokoll</translation>
     </message>
     <message>
         <source>Check the node&apos;s port offset, and which program listens on this port</source>
-        <translation type="unfinished"></translation>
+        <translation>Prüfen Sie den Port-Offset des Knotens und welches Programm auf diesem Port lauscht</translation>
     </message>
     <message>
         <source>%1 has closed the connection without a response</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 hat die Verbindung ohne Antwort geschlossen</translation>
     </message>
     <message>
         <source>%1 has not responded within %2 s</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 hat nicht innerhalb von %2 s geantwortet</translation>
     </message>
     <message>
         <source>Read the server&apos;s log, and check the load of its host</source>
-        <translation type="unfinished"></translation>
+        <translation>Lesen Sie das Log des Servers und prüfen Sie die Auslastung seines Hosts</translation>
     </message>
     <message>
         <source>The node could not be inspected, so its certificate is unknown</source>
-        <translation type="unfinished"></translation>
+        <translation>Der Knoten konnte nicht untersucht werden, daher ist sein Zertifikat unbekannt</translation>
     </message>
     <message>
         <source>Start it</source>
-        <translation type="unfinished"></translation>
+        <translation>Starten Sie ihn</translation>
     </message>
     <message>
         <source>Signing in as %1</source>
-        <translation type="unfinished"></translation>
+        <translation>Anmeldung als %1 läuft</translation>
     </message>
     <message>
         <source>Access denied for %1 with the default password</source>
-        <translation type="unfinished"></translation>
+        <translation>Zugriff für %1 mit dem Standardpasswort verweigert</translation>
     </message>
     <message>
         <source>Enter the administrator&apos;s password (%1)</source>
-        <translation type="unfinished"></translation>
+        <translation>Geben Sie das Administratorpasswort ein (%1)</translation>
     </message>
     <message>
         <source>Sending the event</source>
-        <translation type="unfinished"></translation>
+        <translation>Ereignis wird gesendet</translation>
     </message>
     <message>
         <source>The server has acknowledged the event</source>
-        <translation type="unfinished"></translation>
+        <translation>Der Server hat das Ereignis bestätigt</translation>
     </message>
     <message>
         <source>Reading the event of %1 from the event store</source>
-        <translation type="unfinished"></translation>
+        <translation>Ereignis von %1 wird aus dem Ereignisspeicher gelesen</translation>
     </message>
     <message>
         <source>The event store has the event of %1</source>
-        <translation type="unfinished"></translation>
+        <translation>Der Ereignisspeicher enthält das Ereignis von %1</translation>
     </message>
     <message>
         <source>%1 has acknowledged the event, but the event store does not have it after %2 s</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 hat das Ereignis bestätigt, aber nach %2 s ist es noch nicht im Ereignisspeicher</translation>
     </message>
     <message>
         <source>Read the logs of the receivers, test their connection to the event store, and check that %1 uses the same event store</source>
-        <translation type="unfinished"></translation>
+        <translation>Lesen Sie die Logs der Receiver, testen Sie deren Verbindung zum Ereignisspeicher und prüfen Sie, ob %1 denselben Ereignisspeicher verwendet</translation>
     </message>
     <message>
         <source>Searching for the event of %1</source>
-        <translation type="unfinished"></translation>
+        <translation>Ereignis von %1 wird gesucht</translation>
     </message>
     <message>
         <source>Start the indexers. All of them are stopped</source>
-        <translation type="unfinished"></translation>
+        <translation>Starten Sie die Indexer. Sie sind alle gestoppt</translation>
     </message>
     <message>
         <source>A search finds the event of %1</source>
-        <translation type="unfinished"></translation>
+        <translation>Eine Suche findet das Ereignis von %1</translation>
     </message>
     <message>
         <source>The event of %1 is stored, but a search does not find it</source>
-        <translation type="unfinished"></translation>
+        <translation>Das Ereignis von %1 ist gespeichert, aber eine Suche findet es nicht</translation>
     </message>
     <message>
         <source>Restart an indexer that has dropped out of its group. If the indexers have a backlog, test again later</source>
-        <translation type="unfinished"></translation>
+        <translation>Starten Sie einen Indexer neu, der aus seiner Gruppe herausgefallen ist. Falls die Indexer im Rückstand sind, testen Sie später erneut</translation>
     </message>
     <message>
         <source>No event is sent while the state of a receiver is unknown, because each running receiver needs the test stream</source>
-        <translation type="unfinished"></translation>
+        <translation>Solange der Zustand eines Receivers unbekannt ist, wird kein Ereignis gesendet, da jeder laufende Receiver den Teststream benötigt</translation>
     </message>
     <message>
         <source>This node commits the artifacts to Subversion, and was not seen running</source>
-        <translation type="unfinished"></translation>
+        <translation>Dieser Knoten committet die Artefakte nach Subversion und wurde nicht als laufend erkannt</translation>
     </message>
     <message>
         <source>Start it, because only this node can deploy the test stream</source>
-        <translation type="unfinished"></translation>
+        <translation>Starten Sie ihn, da nur dieser Knoten den Teststream bereitstellen kann</translation>
     </message>
     <message>
         <source>The test needs the stream %1. Its three files are written to %2 and removed afterwards. No server restarts. The table %1 stays in the event store, with one record for each receiver. Deploy the test stream?</source>
-        <translation type="unfinished"></translation>
+        <translation>Der Test benötigt den Stream %1. Dessen drei Dateien werden auf %2 geschrieben und danach entfernt. Kein Server wird neu gestartet. Die Tabelle %1 bleibt mit einem Datensatz pro Receiver im Ereignisspeicher. Teststream bereitstellen?</translation>
     </message>
     <message>
         <source>Deploying the test stream was not confirmed</source>
-        <translation type="unfinished"></translation>
+        <translation>Die Bereitstellung des Teststreams wurde nicht bestätigt</translation>
     </message>
     <message>
         <source>Waiting for the test stream</source>
-        <translation type="unfinished"></translation>
+        <translation>Warten auf den Teststream</translation>
     </message>
     <message>
         <source>The test stream could not be written to %1</source>
-        <translation type="unfinished"></translation>
+        <translation>Der Teststream konnte nicht auf %1 geschrieben werden</translation>
     </message>
     <message>
         <source>The server has deployed the stream %1</source>
-        <translation type="unfinished"></translation>
+        <translation>Der Server hat den Stream %1 bereitgestellt</translation>
     </message>
     <message>
         <source>The log does not show within %1 s that the test stream is deployed</source>
-        <translation type="unfinished"></translation>
+        <translation>Das Log zeigt nicht innerhalb von %1 s, dass der Teststream bereitgestellt ist</translation>
     </message>
     <message>
         <source>Read the log at this line: %1</source>
-        <translation type="unfinished"></translation>
+        <translation>Lesen Sie das Log an dieser Zeile: %1</translation>
     </message>
     <message>
         <source>Check that %1 commits to Subversion, and that %2 updates from it</source>
-        <translation type="unfinished"></translation>
+        <translation>Prüfen Sie, ob %1 nach Subversion committet und %2 sich von dort aktualisiert</translation>
     </message>
     <message>
         <source>Check that the server has finished starting, and that it logs messages of the level INFO</source>
-        <translation type="unfinished"></translation>
+        <translation>Prüfen Sie, ob der Server vollständig gestartet ist und Meldungen der Stufe INFO protokolliert</translation>
     </message>
     <message>
         <source>Removing the test stream</source>
-        <translation type="unfinished"></translation>
+        <translation>Teststream wird entfernt</translation>
     </message>
     <message>
         <source>Delete the three files named %1 below repository/deployment/server on this node</source>
-        <translation type="unfinished"></translation>
+        <translation>Löschen Sie auf diesem Knoten die drei Dateien namens %1 unterhalb von repository/deployment/server</translation>
     </message>
     <message>
         <source>The files of the test stream are removed</source>
-        <translation type="unfinished"></translation>
+        <translation>Die Dateien des Teststreams wurden entfernt</translation>
     </message>
     <message>
         <source>Checking...</source>
-        <translation type="unfinished"></translation>
+        <translation>Wird geprüft...</translation>
     </message>
     <message>
         <source>Reached</source>
-        <translation type="unfinished">Erreicht</translation>
+        <translation>Erreicht</translation>
     </message>
     <message>
         <source>Configured</source>
-        <translation type="unfinished">Konfiguriert</translation>
+        <translation>Konfiguriert</translation>
     </message>
     <message>
         <source>Joined</source>
-        <translation type="unfinished">Beigetreten</translation>
+        <translation>Beigetreten</translation>
     </message>
     <message>
         <source>Restored</source>
-        <translation type="unfinished"></translation>
+        <translation>Wiederhergestellt</translation>
     </message>
     <message>
         <source>Removed</source>
-        <translation type="unfinished"></translation>
+        <translation>Entfernt</translation>
     </message>
     <message>
         <source>Waiting</source>
-        <translation type="unfinished"></translation>
+        <translation>Wartet</translation>
     </message>
     <message>
         <source>Failed</source>
-        <translation type="unfinished">Fehlgeschlagen</translation>
+        <translation>Fehlgeschlagen</translation>
     </message>
     <message>
         <source>In progress</source>
-        <translation type="unfinished"></translation>
+        <translation>In Arbeit</translation>
     </message>
     <message>
         <source>restarts to join the other indexers</source>
-        <translation type="unfinished"></translation>
+        <translation>startet neu, um den anderen Indexern beizutreten</translation>
     </message>
     <message>
         <source>It is still not in the group of indexers after two restarts, so searches may miss events</source>
-        <translation type="unfinished"></translation>
+        <translation>Er ist auch nach zwei Neustarts nicht in der Gruppe der Indexer, daher können in Suchergebnissen Ereignisse fehlen</translation>
     </message>
     <message>
         <source>Stop all nodes, then run the same command again</source>
-        <translation type="unfinished"></translation>
+        <translation>Stoppen Sie alle Knoten und führen Sie dann denselben Befehl erneut aus</translation>
     </message>
     <message>
         <source>restarted, because it had dropped out of the group of indexers</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Keep all addresses in one pair of braces. With two pairs, every event counts twice. Send events only to receivers: other nodes acknowledge them too, but discard them.</source>
-        <translation type="unfinished"></translation>
+        <translation>neu gestartet, da er aus der Gruppe der Indexer herausgefallen war</translation>
     </message>
     <message>
         <source>All nodes must use the same value.</source>
-        <translation type="unfinished"></translation>
+        <translation>Alle Knoten müssen denselben Wert verwenden.</translation>
     </message>
     <message>
         <source>maxActive (%1)</source>
-        <translation type="unfinished"></translation>
+        <translation>maxActive (%1)</translation>
     </message>
     <message>
         <source>Maven cannot reach its repository; check the network</source>
-        <translation type="unfinished"></translation>
+        <translation>Maven erreicht sein Repository nicht; prüfen Sie das Netzwerk</translation>
     </message>
     <message>
         <source>Unpacking was cancelled</source>
-        <translation type="unfinished"></translation>
+        <translation>Das Entpacken wurde abgebrochen</translation>
     </message>
     <message>
         <source>unknown key. Did you mean &quot;%1&quot;?</source>
-        <translation type="unfinished"></translation>
+        <translation>unbekannter Schlüssel. Meinten Sie „%1“?</translation>
     </message>
     <message>
         <source>Cluster n&amp;ame</source>
-        <translation type="unfinished"></translation>
+        <translation>Cl&amp;ustername</translation>
     </message>
     <message>
         <source>Names the plan file, the folder of the bundles and the cluster domain.</source>
-        <translation type="unfinished"></translation>
+        <translation>Benennt die Plandatei, den Ordner der Bundles und die Cluster-Domäne.</translation>
     </message>
     <message>
         <source>Committing no&amp;de</source>
-        <translation type="unfinished"></translation>
+        <translation>Commi&amp;t-Knoten</translation>
     </message>
     <message>
         <source>The cluster needs up to %2 connections; the server allows %1, of which other clients use %3</source>
-        <translation type="unfinished"></translation>
+        <translation>Der Cluster benötigt bis zu %2 Verbindungen; der Server erlaubt %1, von denen andere Clients %3 belegen</translation>
     </message>
     <message>
         <source>The cluster needs up to %2 connections; the server allows %1</source>
-        <translation type="unfinished"></translation>
+        <translation>Der Cluster benötigt bis zu %2 Verbindungen; der Server erlaubt %1</translation>
     </message>
     <message>
         <source>Read access is OK</source>
-        <translation type="unfinished"></translation>
+        <translation>Der Lesezugriff funktioniert</translation>
     </message>
     <message>
         <source>Read access is OK. The committing node will create the folder %1</source>
-        <translation type="unfinished"></translation>
+        <translation>Der Lesezugriff funktioniert. Der Commit-Knoten wird den Ordner %1 erstellen</translation>
     </message>
     <message>
         <source>%1 has failed: %2</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 ist fehlgeschlagen: %2</translation>
     </message>
     <message>
         <source>%1 does not respond</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 antwortet nicht</translation>
     </message>
     <message>
         <source>%1 has ended: %2</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 wurde beendet: %2</translation>
     </message>
     <message>
         <source>is a folder; choose the zip from WSO2</source>
-        <translation type="unfinished"></translation>
+        <translation>ist ein Ordner; wählen Sie die ZIP-Datei von WSO2</translation>
     </message>
     <message>
         <source>Starting %1...</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 wird gestartet...</translation>
     </message>
     <message>
         <source>is not empty; choose a new folder for the sandbox</source>
-        <translation type="unfinished"></translation>
+        <translation>ist nicht leer; wählen Sie einen neuen Ordner für die Sandbox</translation>
     </message>
     <message>
         <source>this sandbox is already running; stop it, or choose another folder</source>
-        <translation type="unfinished"></translation>
+        <translation>diese Sandbox läuft bereits; stoppen Sie sie oder wählen Sie einen anderen Ordner</translation>
     </message>
     <message>
         <source>this sandbox was created for another pack; choose a new folder</source>
-        <translation type="unfinished"></translation>
+        <translation>diese Sandbox wurde für ein anderes Paket erstellt; wählen Sie einen neuen Ordner</translation>
     </message>
     <message>
         <source>this plan uses servers or folders outside the sandbox; move it to another folder</source>
-        <translation type="unfinished"></translation>
+        <translation>dieser Plan verwendet Server oder Ordner außerhalb der Sandbox; verschieben Sie ihn in einen anderen Ordner</translation>
     </message>
     <message>
         <source>Downloading the JDBC driver and the SVN client libraries...</source>
-        <translation type="unfinished"></translation>
+        <translation>JDBC-Treiber und SVN-Clientbibliotheken werden heruntergeladen...</translation>
     </message>
     <message>
         <source>Starting MariaDB and Subversion...</source>
-        <translation type="unfinished"></translation>
+        <translation>MariaDB und Subversion werden gestartet...</translation>
     </message>
     <message>
         <source>Creating the databases...</source>
-        <translation type="unfinished"></translation>
+        <translation>Datenbanken werden erstellt...</translation>
     </message>
     <message>
         <source>Unpacking the product pack for %1...</source>
-        <translation type="unfinished"></translation>
+        <translation>Produktpaket für %1 wird entpackt...</translation>
     </message>
     <message>
         <source>The sandbox needs these programs: %1. On Debian, install them with: %2</source>
-        <translation type="unfinished"></translation>
+        <translation>Die Sandbox benötigt diese Programme: %1. Unter Debian installieren Sie sie mit: %2</translation>
     </message>
     <message>
         <source>Test passed</source>
-        <translation type="unfinished"></translation>
+        <translation>Test bestanden</translation>
     </message>
     <message>
         <source>Warning</source>
-        <translation type="unfinished"></translation>
+        <translation>Warnung</translation>
     </message>
     <message>
         <source>Error</source>
-        <translation type="unfinished"></translation>
+        <translation>Fehler</translation>
     </message>
     <message>
         <source>No response</source>
-        <translation type="unfinished"></translation>
+        <translation>Keine Antwort</translation>
     </message>
     <message>
         <source>If the active node fails, the standby node takes over.</source>
-        <translation type="unfinished"></translation>
+        <translation>Fällt der aktive Knoten aus, übernimmt der Standby-Knoten.</translation>
     </message>
     <message>
         <source>No address</source>
-        <translation type="unfinished"></translation>
+        <translation>Keine Adresse</translation>
     </message>
     <message>
         <source>(no name)</source>
-        <translation type="unfinished"></translation>
+        <translation>(kein Name)</translation>
     </message>
     <message>
         <source>High-availability pair</source>
-        <translation type="unfinished"></translation>
+        <translation>Hochverfügbares Paar</translation>
     </message>
     <message>
         <source>Both nodes have all roles</source>
-        <translation type="unfinished"></translation>
+        <translation>Beide Knoten haben alle Rollen</translation>
     </message>
     <message>
         <source>ZooKeeper: %1 of %2 responded</source>
-        <translation type="unfinished"></translation>
+        <translation>ZooKeeper: %1 von %2 antworteten</translation>
     </message>
     <message>
         <source>Event store</source>
-        <translation type="unfinished">Event Store</translation>
+        <translation>Ereignisspeicher</translation>
     </message>
     <message>
         <source>Used by all nodes</source>
-        <translation type="unfinished"></translation>
+        <translation>Von allen Knoten genutzt</translation>
     </message>
     <message>
         <source>%1 commits</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 committet</translation>
     </message>
     <message>
         <source>Download %1 (%2) with --fetch-jars</source>
-        <translation type="unfinished"></translation>
+        <translation>Laden Sie %1 (%2) mit --fetch-jars herunter</translation>
     </message>
     <message>
         <source>Download them with --fetch-jars</source>
-        <translation type="unfinished"></translation>
+        <translation>Laden Sie sie mit --fetch-jars herunter</translation>
     </message>
     <message>
         <source>Enter the IP address of %1</source>
-        <translation type="unfinished"></translation>
+        <translation>Geben Sie die IP-Adresse von %1 ein</translation>
     </message>
     <message>
         <source>Add it under Host names, or to DNS</source>
-        <translation type="unfinished"></translation>
+        <translation>Tragen Sie ihn unter „Hostnamen“ oder im DNS ein</translation>
     </message>
     <message>
         <source>The unknown key &quot;%1&quot; is ignored</source>
-        <translation type="unfinished"></translation>
+        <translation>Der unbekannte Schlüssel „%1“ wird ignoriert</translation>
     </message>
     <message>
         <source>Correct it in the plan file.</source>
-        <translation type="unfinished"></translation>
+        <translation>Korrigieren Sie ihn in der Plandatei.</translation>
     </message>
     <message>
         <source>The indexer runs, but has dropped out of the group of indexers (as of %1)</source>
-        <translation type="unfinished"></translation>
+        <translation>Der Indexer läuft, ist aber aus der Gruppe der Indexer herausgefallen (Stand %1)</translation>
     </message>
     <message>
         <source>Restart this indexer</source>
-        <translation type="unfinished"></translation>
+        <translation>Starten Sie diesen Indexer neu</translation>
     </message>
     <message>
         <source>No indexer is running, so every search finds nothing</source>
-        <translation type="unfinished"></translation>
+        <translation>Kein Indexer läuft, daher bleibt jede Suche ohne Ergebnis</translation>
     </message>
     <message>
         <source>Searches miss events. Index shards without a running owner: %1 of %2 (as of %3)</source>
-        <translation type="unfinished"></translation>
+        <translation>In Suchergebnissen fehlen Ereignisse. Index-Shards ohne laufenden Eigentümer: %1 von %2 (Stand %3)</translation>
     </message>
     <message>
         <source>Start or restart the indexers, one after another</source>
-        <translation type="unfinished"></translation>
+        <translation>Starten Sie die Indexer nacheinander (neu)</translation>
     </message>
     <message>
         <source>Copies of the index belong to a node ID that no node has: %1</source>
-        <translation type="unfinished"></translation>
+        <translation>Kopien des Index gehören zu einer Knoten-ID, die kein Knoten hat: %1</translation>
     </message>
     <message>
         <source>Give this ID to the indexer that has replaced the former one</source>
-        <translation type="unfinished"></translation>
+        <translation>Geben Sie diese ID dem Indexer, der den früheren ersetzt hat</translation>
     </message>
     <message>
         <source>&quot;%1&quot;, logged at %2</source>
-        <translation type="unfinished"></translation>
+        <translation>„%1“, protokolliert um %2</translation>
     </message>
     <message>
         <source>&quot;%1&quot;, logged first at %2 and last at %3</source>
-        <translation type="unfinished"></translation>
+        <translation>„%1“, zuerst um %2 und zuletzt um %3 protokolliert</translation>
     </message>
     <message>
         <source>The log has an error that DAS Setup does not know</source>
-        <translation type="unfinished"></translation>
+        <translation>Das Log enthält einen Fehler, den DAS Setup nicht kennt</translation>
     </message>
     <message>
         <source>Earlier: %1</source>
-        <translation type="unfinished"></translation>
+        <translation>Früher: %1</translation>
     </message>
     <message>
         <source>The other nodes lost this server at %1, although it kept running</source>
-        <translation type="unfinished"></translation>
+        <translation>Die anderen Knoten haben diesen Server um %1 verloren, obwohl er weiterlief</translation>
     </message>
     <message>
         <source>Open the cluster port in both directions, then restart this node</source>
-        <translation type="unfinished"></translation>
+        <translation>Öffnen Sie den Cluster-Port in beide Richtungen und starten Sie dann diesen Knoten neu</translation>
     </message>
     <message>
         <source>The server is down: the other nodes lost it at %1</source>
-        <translation type="unfinished"></translation>
+        <translation>Der Server ist ausgefallen: Die anderen Knoten haben ihn um %1 verloren</translation>
     </message>
     <message>
         <source>Check its host, then start the server</source>
-        <translation type="unfinished"></translation>
+        <translation>Prüfen Sie seinen Host und starten Sie dann den Server</translation>
     </message>
     <message>
         <source>It lost the connection to %1 at %2</source>
-        <translation type="unfinished"></translation>
+        <translation>Er hat die Verbindung zu %1 um %2 verloren</translation>
     </message>
     <message>
         <source>Events are not stored, because no running receiver is the active one</source>
-        <translation type="unfinished"></translation>
+        <translation>Ereignisse werden nicht gespeichert, da kein laufender Receiver der aktive ist</translation>
     </message>
     <message>
         <source>Compare domain and members, then restart this receiver</source>
-        <translation type="unfinished"></translation>
+        <translation>Vergleichen Sie Domäne und Mitglieder und starten Sie dann diesen Receiver neu</translation>
     </message>
     <message>
         <source>Check where log4j.properties sends the log</source>
-        <translation type="unfinished"></translation>
+        <translation>Prüfen Sie, wohin log4j.properties das Log leitet</translation>
     </message>
     <message>
         <source>Choose its log with --logs %1=FILE</source>
-        <translation type="unfinished"></translation>
+        <translation>Wählen Sie sein Log mit --logs %1=FILE</translation>
     </message>
     <message>
         <source>Cluster members and roles are not verified, because the log does not reach back to the start of the server</source>
-        <translation type="unfinished"></translation>
+        <translation>Clustermitglieder und Rollen werden nicht geprüft, da das Log nicht bis zum Start des Servers zurückreicht</translation>
     </message>
     <message>
         <source>Send a test event to check that the cluster works</source>
-        <translation type="unfinished"></translation>
+        <translation>Senden Sie ein Testereignis, um zu prüfen, ob der Cluster funktioniert</translation>
     </message>
     <message>
         <source>The server is shutting down</source>
-        <translation type="unfinished"></translation>
+        <translation>Der Server wird heruntergefahren</translation>
     </message>
     <message>
         <source>Wait until it has stopped, then start it</source>
-        <translation type="unfinished"></translation>
+        <translation>Warten Sie, bis er gestoppt ist, und starten Sie ihn dann</translation>
     </message>
     <message>
         <source>The server has ended without shutting down. Its log ends at %1</source>
-        <translation type="unfinished"></translation>
+        <translation>Der Server wurde beendet, ohne herunterzufahren. Sein Log endet um %1</translation>
     </message>
     <message>
         <source>Check whether the host has restarted or run out of memory, then start the server</source>
-        <translation type="unfinished"></translation>
+        <translation>Prüfen Sie, ob der Host neu gestartet wurde oder ihm der Arbeitsspeicher ausgegangen ist, und starten Sie dann den Server</translation>
     </message>
     <message>
         <source>The start is stuck, because the cluster has lost the flag for which every starting node waits</source>
-        <translation type="unfinished"></translation>
+        <translation>Der Start hängt, da der Cluster das Flag verloren hat, auf das jeder startende Knoten wartet</translation>
     </message>
     <message>
         <source>Stop all nodes, then start them. Restarting only this node does not help</source>
-        <translation type="unfinished"></translation>
+        <translation>Stoppen Sie alle Knoten und starten Sie sie dann. Nur diesen Knoten neu zu starten, hilft nicht</translation>
     </message>
     <message>
         <source>The start that began at %1 is stuck</source>
-        <translation type="unfinished"></translation>
+        <translation>Der um %1 begonnene Start hängt</translation>
     </message>
     <message>
         <source>Read the end of the log, then restart the server</source>
-        <translation type="unfinished"></translation>
+        <translation>Lesen Sie das Ende des Logs und starten Sie dann den Server neu</translation>
     </message>
     <message>
         <source>Wait a few minutes, then check again</source>
-        <translation type="unfinished"></translation>
+        <translation>Warten Sie einige Minuten und prüfen Sie dann erneut</translation>
     </message>
     <message>
         <source>Testing</source>
-        <translation type="unfinished"></translation>
+        <translation>Test läuft</translation>
     </message>
     <message>
         <source>Test outdated</source>
-        <translation type="unfinished"></translation>
+        <translation>Test veraltet</translation>
     </message>
     <message>
         <source>Tested at %1. %2</source>
-        <translation type="unfinished"></translation>
+        <translation>Um %1 getestet. %2</translation>
     </message>
     <message>
         <source>%1 → %2</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 → %2</translation>
     </message>
     <message>
         <source>Compared with the installation folders on this computer.</source>
-        <translation type="unfinished"></translation>
+        <translation>Verglichen mit den Installationsordnern auf diesem Computer.</translation>
     </message>
     <message>
         <source>Compared with the files that were last read from the nodes.</source>
-        <translation type="unfinished"></translation>
+        <translation>Verglichen mit den zuletzt von den Knoten gelesenen Dateien.</translation>
     </message>
     <message>
         <source>Compared with the last deployment from this computer.</source>
-        <translation type="unfinished"></translation>
+        <translation>Verglichen mit der letzten Bereitstellung von diesem Computer.</translation>
     </message>
     <message>
         <source>Compared with the original files of the product pack.</source>
-        <translation type="unfinished"></translation>
+        <translation>Verglichen mit den Originaldateien des Produktpakets.</translation>
     </message>
     <message>
         <source>JDBC URL</source>
-        <translation type="unfinished"></translation>
+        <translation>JDBC-URL</translation>
     </message>
     <message>
         <source>No pending changes</source>
-        <translation type="unfinished"></translation>
+        <translation>Keine offenen Änderungen</translation>
     </message>
     <message>
         <source>%1 on %2 will change</source>
         <comment>28 files, 7 nodes</comment>
-        <translation type="unfinished"></translation>
+        <translation>Zu ändern: %1 auf %2</translation>
     </message>
     <message numerus="yes">
         <source>%n files</source>
-        <translation type="unfinished">
+        <translation>
             <numerusform>%n Datei</numerusform>
             <numerusform>%n Dateien</numerusform>
         </translation>
     </message>
     <message numerus="yes">
         <source>%n nodes</source>
-        <translation type="unfinished">
+        <translation>
             <numerusform>%n Knoten</numerusform>
             <numerusform>%n Knoten</numerusform>
         </translation>
     </message>
     <message>
         <source>Complete cluster configuration</source>
-        <translation type="unfinished"></translation>
+        <translation>Vollständige Clusterkonfiguration</translation>
     </message>
     <message>
         <source>%1 (%2)</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 (%2)</translation>
     </message>
     <message numerus="yes">
         <source>%n more changes</source>
-        <translation type="unfinished">
-            <numerusform></numerusform>
-            <numerusform></numerusform>
+        <translation>
+            <numerusform>%n weitere Änderung</numerusform>
+            <numerusform>%n weitere Änderungen</numerusform>
         </translation>
     </message>
     <message>
         <source>Running servers must restart, and servers with the old and the new values do not form one cluster.</source>
-        <translation type="unfinished"></translation>
+        <translation>Laufende Server müssen neu gestartet werden, und Server mit den alten und den neuen Werten bilden keinen gemeinsamen Cluster.</translation>
     </message>
     <message>
         <source>Running servers must restart to use the new values.</source>
-        <translation type="unfinished"></translation>
+        <translation>Laufende Server müssen neu gestartet werden, um die neuen Werte zu verwenden.</translation>
     </message>
     <message>
         <source>Running servers need no restart.</source>
-        <translation type="unfinished"></translation>
+        <translation>Laufende Server benötigen keinen Neustart.</translation>
     </message>
     <message>
         <source>Copied</source>
-        <translation type="unfinished">Kopiert</translation>
+        <translation>Kopiert</translation>
     </message>
     <message>
         <source>A Carbon application failed to deploy, and the server has removed its artifacts again</source>
-        <translation type="unfinished"></translation>
+        <translation>Eine Carbon-Anwendung konnte nicht bereitgestellt werden, und der Server hat ihre Artefakte wieder entfernt</translation>
     </message>
     <message>
         <source>A publisher is refused because of its password, so its events are lost</source>
-        <translation type="unfinished"></translation>
+        <translation>Ein Publisher wird wegen seines Passworts abgelehnt, daher gehen seine Ereignisse verloren</translation>
     </message>
     <message>
         <source>A stream was removed before its event receiver</source>
-        <translation type="unfinished"></translation>
+        <translation>Ein Stream wurde vor seinem Event Receiver entfernt</translation>
     </message>
     <message>
         <source>Accepted events were not stored, or not indexed</source>
-        <translation type="unfinished"></translation>
+        <translation>Angenommene Ereignisse wurden nicht gespeichert oder nicht indiziert</translation>
     </message>
     <message>
         <source>Add that name to the certificate, or set the hostname in portal/configs/designer.json to a name that it has</source>
-        <translation type="unfinished"></translation>
+        <translation>Fügen Sie diesen Namen dem Zertifikat hinzu oder setzen Sie hostname in portal/configs/designer.json auf einen Namen, den es enthält</translation>
     </message>
     <message>
         <source>Check that all indexers and the event store run, and read the cause below this line</source>
-        <translation type="unfinished"></translation>
+        <translation>Prüfen Sie, ob alle Indexer und der Ereignisspeicher laufen, und lesen Sie die Ursache unterhalb dieser Zeile</translation>
     </message>
     <message>
         <source>Check that receiver&apos;s address, certificate and password in the file in deployment/server/eventpublishers</source>
-        <translation type="unfinished"></translation>
+        <translation>Prüfen Sie Adresse, Zertifikat und Passwort dieses Receivers in der Datei in deployment/server/eventpublishers</translation>
     </message>
     <message>
         <source>Compare the stream&apos;s definition on this node with that of the publisher</source>
-        <translation type="unfinished"></translation>
+        <translation>Vergleichen Sie die Definition des Streams auf diesem Knoten mit der des Publishers</translation>
     </message>
     <message>
         <source>Correct the password where the publisher keeps it: in api-manager.xml, in its files in deployment/server/eventpublishers, or in its own settings</source>
-        <translation type="unfinished"></translation>
+        <translation>Korrigieren Sie das Passwort dort, wo der Publisher es speichert: in api-manager.xml, in seinen Dateien in deployment/server/eventpublishers oder in seinen eigenen Einstellungen</translation>
     </message>
     <message>
         <source>Dashboards stay empty, because the certificate lacks the host name that the portal uses</source>
-        <translation type="unfinished"></translation>
+        <translation>Die Dashboards bleiben leer, da im Zertifikat der Hostname fehlt, den das Portal verwendet</translation>
     </message>
     <message>
         <source>Deploy the stream on this node, in the version that the publisher sends</source>
-        <translation type="unfinished"></translation>
+        <translation>Stellen Sie den Stream auf diesem Knoten in der Version bereit, die der Publisher sendet</translation>
     </message>
     <message>
         <source>Events are dropped, because their stream is not deployed on this node</source>
-        <translation type="unfinished"></translation>
+        <translation>Ereignisse werden verworfen, da ihr Stream auf diesem Knoten nicht bereitgestellt ist</translation>
     </message>
     <message>
         <source>Events are dropped, because they do not match their stream</source>
-        <translation type="unfinished"></translation>
+        <translation>Ereignisse werden verworfen, da sie nicht zu ihrem Stream passen</translation>
     </message>
     <message>
         <source>Events are dropped, because this node cannot pass them on to the address in this line</source>
-        <translation type="unfinished"></translation>
+        <translation>Ereignisse werden verworfen, da dieser Knoten sie nicht an die Adresse in dieser Zeile weitergeben kann</translation>
     </message>
     <message>
         <source>If this continues although all nodes run, restart this node</source>
-        <translation type="unfinished"></translation>
+        <translation>Falls dies anhält, obwohl alle Knoten laufen, starten Sie diesen Knoten neu</translation>
     </message>
     <message>
         <source>If you have removed both, or have cancelled a test event, nothing needs to be done</source>
-        <translation type="unfinished"></translation>
+        <translation>Wenn Sie beide entfernt oder ein Testereignis abgebrochen haben, ist nichts zu tun</translation>
     </message>
     <message>
         <source>Install Java 8, set JAVA_HOME to it, and start the server again</source>
-        <translation type="unfinished"></translation>
+        <translation>Installieren Sie Java 8, setzen Sie JAVA_HOME darauf und starten Sie den Server erneut</translation>
     </message>
     <message>
         <source>Read the cause below this line, and deploy the file in deployment/server/eventsink again</source>
-        <translation type="unfinished"></translation>
+        <translation>Lesen Sie die Ursache unterhalb dieser Zeile und stellen Sie die Datei in deployment/server/eventsink erneut bereit</translation>
     </message>
     <message>
         <source>Read the error above this line, correct the application, and deploy it again</source>
-        <translation type="unfinished"></translation>
+        <translation>Lesen Sie den Fehler oberhalb dieser Zeile, korrigieren Sie die Anwendung und stellen Sie sie erneut bereit</translation>
     </message>
     <message>
         <source>Reduce the heap size of this node in the plan, or add memory</source>
-        <translation type="unfinished"></translation>
+        <translation>Verringern Sie im Plan die Heap-Größe dieses Knotens oder erweitern Sie den Arbeitsspeicher</translation>
     </message>
     <message>
         <source>Run das-setup test, which checks the privileges and the server&apos;s settings. If it passes, compare rdbms-config.xml with the original file</source>
-        <translation type="unfinished"></translation>
+        <translation>Führen Sie das-setup test aus, um die Rechte und die Servereinstellungen zu prüfen. Wird der Test bestanden, vergleichen Sie rdbms-config.xml mit der Originaldatei</translation>
     </message>
     <message>
         <source>Run the script again. If this repeats, let each Spark worker run only one executor</source>
-        <translation type="unfinished"></translation>
+        <translation>Führen Sie das Skript erneut aus. Falls sich dies wiederholt, lassen Sie jeden Spark-Worker nur einen Executor ausführen</translation>
     </message>
     <message>
         <source>Spark has lost the connection to another analyzer</source>
-        <translation type="unfinished"></translation>
+        <translation>Spark hat die Verbindung zu einem anderen Analyzer verloren</translation>
     </message>
     <message>
         <source>Start all indexers. While it waits, this node may log new members late: check the status again in two minutes</source>
-        <translation type="unfinished"></translation>
+        <translation>Starten Sie alle Indexer. Während dieser Knoten wartet, protokolliert er neue Mitglieder möglicherweise verspätet: Prüfen Sie den Status in zwei Minuten erneut</translation>
     </message>
     <message>
         <source>Start that analyzer, and open Spark&apos;s ports between the analyzers</source>
-        <translation type="unfinished"></translation>
+        <translation>Starten Sie diesen Analyzer und öffnen Sie die Spark-Ports zwischen den Analyzern</translation>
     </message>
     <message>
         <source>Start the receiver at that address, and let this node reach it</source>
-        <translation type="unfinished"></translation>
+        <translation>Starten Sie den Receiver unter dieser Adresse und sorgen Sie dafür, dass dieser Knoten ihn erreicht</translation>
     </message>
     <message>
         <source>Stop the server, delete repository/deployment/server/.svn, and start the server</source>
-        <translation type="unfinished"></translation>
+        <translation>Stoppen Sie den Server, löschen Sie repository/deployment/server/.svn und starten Sie den Server</translation>
     </message>
     <message>
         <source>The database has cancelled a write because of a deadlock, so a script has failed</source>
-        <translation type="unfinished"></translation>
+        <translation>Die Datenbank hat einen Schreibzugriff wegen eines Deadlocks abgebrochen, daher ist ein Skript fehlgeschlagen</translation>
     </message>
     <message>
         <source>The database refused a write, and the record store does not log the reason</source>
-        <translation type="unfinished"></translation>
+        <translation>Die Datenbank hat einen Schreibzugriff abgelehnt, und der Datensatzspeicher protokolliert den Grund nicht</translation>
     </message>
     <message>
         <source>The events of a stream are not stored, because its event store could not be deployed</source>
-        <translation type="unfinished"></translation>
+        <translation>Die Ereignisse eines Streams werden nicht gespeichert, da sein Ereignisspeicher nicht bereitgestellt werden konnte</translation>
     </message>
     <message>
         <source>The host has too little memory for the server&apos;s heap</source>
-        <translation type="unfinished"></translation>
+        <translation>Der Host hat zu wenig Arbeitsspeicher für den Heap des Servers</translation>
     </message>
     <message>
         <source>The synchronizer fails at every run, probably because its first checkout was interrupted</source>
-        <translation type="unfinished"></translation>
+        <translation>Der Synchronizer schlägt bei jedem Lauf fehl, vermutlich weil sein erster Checkout unterbrochen wurde</translation>
     </message>
     <message>
         <source>This Java is too new for the server</source>
-        <translation type="unfinished"></translation>
+        <translation>Dieses Java ist für den Server zu neu</translation>
     </message>
     <message>
         <source>This node cannot sign in at the receiver in this line, so its events do not arrive there</source>
-        <translation type="unfinished"></translation>
+        <translation>Dieser Knoten kann sich beim Receiver in dieser Zeile nicht anmelden, daher kommen seine Ereignisse dort nicht an</translation>
     </message>
     <message>
         <source>This is the former name of the command status. Exit code 1: a node has an error or no log. Exit code 3: a log cannot be read, or all logs are missing.</source>
-        <translation type="unfinished"></translation>
+        <translation>Dies ist der frühere Name des Befehls status. Exit-Code 1: Ein Knoten hat einen Fehler oder kein Log. Exit-Code 3: Ein Log kann nicht gelesen werden, oder alle Logs fehlen.</translation>
     </message>
     <message>
         <source>Only one indexer node</source>
-        <translation type="unfinished"></translation>
+        <translation>Nur ein Indexer-Knoten</translation>
     </message>
     <message>
         <source>Add a second indexer node</source>
-        <translation type="unfinished"></translation>
+        <translation>Zweiten Indexer-Knoten hinzufügen</translation>
     </message>
     <message>
         <source>Only one analyzer node</source>
-        <translation type="unfinished"></translation>
+        <translation>Nur ein Analyzer-Knoten</translation>
     </message>
     <message>
         <source>Add a second analyzer node</source>
-        <translation type="unfinished"></translation>
+        <translation>Zweiten Analyzer-Knoten hinzufügen</translation>
     </message>
     <message>
         <source>Only one dashboard node</source>
-        <translation type="unfinished"></translation>
+        <translation>Nur ein Dashboard-Knoten</translation>
     </message>
     <message>
         <source>Add a second dashboard node</source>
-        <translation type="unfinished"></translation>
+        <translation>Zweiten Dashboard-Knoten hinzufügen</translation>
     </message>
     <message>
         <source>%1: the product pack was unpacked in %2</source>
-        <translation type="unfinished"></translation>
+        <translation>%1: das Produktpaket wurde in %2 entpackt</translation>
     </message>
     <message>
         <source>%1: has moved to %2 with its settings, node ID, index and applications. %3 remains for undo; do not start its server</source>
-        <translation type="unfinished"></translation>
+        <translation>%1: wurde mit Einstellungen, Knoten-ID, Index und Anwendungen nach %2 verschoben. %3 bleibt zum Rückgängigmachen erhalten; starten Sie den Server dort nicht</translation>
     </message>
     <message>
         <source>Checks the plan, the product pack, the keystore and the installation folders</source>
-        <translation type="unfinished"></translation>
+        <translation>Prüft den Plan, das Produktpaket, den Keystore und die Installationsordner</translation>
     </message>
     <message>
         <source>A restarting receiver loses events. Close its event ports with a temporary firewall rule until it stores events again?</source>
-        <translation type="unfinished"></translation>
+        <translation>Ein Receiver verliert beim Neustart Ereignisse. Seine Ereignisports mit einer temporären Firewall-Regel schließen, bis er wieder Ereignisse speichert?</translation>
     </message>
     <message>
         <source>The event ports stay open during restarts. To close them, use --close-event-ports.</source>
-        <translation type="unfinished"></translation>
+        <translation>Die Ereignisports bleiben bei Neustarts geöffnet. Um sie zu schließen, verwenden Sie --close-event-ports.</translation>
     </message>
     <message>
         <source>Move these nodes to their new installation folders: %1?</source>
-        <translation type="unfinished"></translation>
+        <translation>Diese Knoten in ihre neuen Installationsordner verschieben: %1?</translation>
     </message>
     <message>
         <source>Keeps clients away from each restarting receiver with a temporary firewall rule. This needs root on the hosts</source>
-        <translation type="unfinished"></translation>
+        <translation>Hält Clients mit einer temporären Firewall-Regel von jedem neu startenden Receiver fern. Dies erfordert root-Rechte auf den Hosts</translation>
     </message>
     <message>
         <source>The password of the product&apos;s administrator</source>
-        <translation type="unfinished"></translation>
+        <translation>Das Passwort des Produktadministrators</translation>
     </message>
     <message>
         <source>The password of the cluster&apos;s keystore</source>
-        <translation type="unfinished"></translation>
+        <translation>Das Passwort des Cluster-Keystores</translation>
     </message>
     <message>
         <source>The plan has no keystore to renew. Run `das-setup keys` without --renew, or enter the nodes&apos; keystore as security/keystore</source>
-        <translation type="unfinished"></translation>
+        <translation>Der Plan enthält keinen Keystore, der erneuert werden könnte. Führen Sie `das-setup keys` ohne --renew aus oder tragen Sie den Keystore der Knoten als security/keystore ein</translation>
     </message>
     <message>
         <source>The plan&apos;s keystore does not exist. Restore it, or remove security/keystore from the plan to create a new key pair</source>
-        <translation type="unfinished"></translation>
+        <translation>Der Keystore des Plans existiert nicht. Stellen Sie ihn wieder her oder entfernen Sie security/keystore aus dem Plan, um ein neues Schlüsselpaar zu erstellen</translation>
     </message>
     <message>
         <source>Created a key pair, and entered its keystore in the plan. Keep the keystore private, and back it up.</source>
-        <translation type="unfinished"></translation>
+        <translation>Ein Schlüsselpaar wurde erstellt und sein Keystore in den Plan eingetragen. Halten Sie den Keystore geheim und sichern Sie ihn.</translation>
     </message>
     <message>
         <source>Copied the keystore into the JKS format, and entered the copy in the plan.</source>
-        <translation type="unfinished"></translation>
+        <translation>Der Keystore wurde ins JKS-Format kopiert und die Kopie in den Plan eingetragen.</translation>
     </message>
     <message>
         <source>The plan already has a keystore, which is not changed. To renew its certificate, use --renew.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Renewed the certificate. The key is the same, so Secure Vault and WSO2&apos;s publishers keep working.</source>
-        <translation type="unfinished"></translation>
+        <translation>Der Plan hat bereits einen Keystore; dieser wird nicht geändert. Um sein Zertifikat zu erneuern, verwenden Sie --renew.</translation>
     </message>
     <message>
         <source>Keystore: %1</source>
-        <translation type="unfinished"></translation>
+        <translation>Keystore: %1</translation>
     </message>
     <message>
         <source>Certificate: %1</source>
-        <translation type="unfinished"></translation>
+        <translation>Zertifikat: %1</translation>
     </message>
     <message>
         <source>Names: %1</source>
-        <translation type="unfinished"></translation>
+        <translation>Namen: %1</translation>
     </message>
     <message>
         <source>Valid until: %1</source>
-        <translation type="unfinished"></translation>
+        <translation>Gültig bis: %1</translation>
     </message>
     <message>
         <source>Copy the certificate to each publisher, and import it there:</source>
-        <translation type="unfinished"></translation>
+        <translation>Kopieren Sie das Zertifikat auf jeden Publisher und importieren Sie es dort:</translation>
     </message>
     <message>
         <source>The certificate cannot contain %1, because a name in it may only have letters, digits, hyphens and dots.</source>
-        <translation type="unfinished"></translation>
+        <translation>Das Zertifikat kann %1 nicht enthalten, da Namen darin nur aus Buchstaben, Ziffern, Bindestrichen und Punkten bestehen dürfen.</translation>
     </message>
     <message>
         <source>Creates the cluster&apos;s key pair, or renews its certificate</source>
-        <translation type="unfinished"></translation>
+        <translation>Erstellt das Schlüsselpaar des Clusters oder erneuert sein Zertifikat</translation>
     </message>
     <message>
         <source>Creates a keystore and its certificate file beside the plan, and enters the keystore in the plan. Without a password for it, one is generated. If the plan has a keystore, its key is never replaced, but a PKCS12 file is copied into the JKS format. This command needs Java&apos;s keytool.</source>
-        <translation type="unfinished"></translation>
+        <translation>Erstellt neben dem Plan einen Keystore samt Zertifikatsdatei und trägt den Keystore in den Plan ein. Ist kein Passwort dafür angegeben, wird eines generiert. Hat der Plan einen Keystore, wird dessen Schlüssel nie ersetzt; eine PKCS12-Datei wird jedoch ins JKS-Format kopiert. Dieser Befehl benötigt keytool von Java.</translation>
     </message>
     <message>
         <source>Creates a new certificate for the same key, with the names of all nodes</source>
-        <translation type="unfinished"></translation>
+        <translation>Erstellt ein neues Zertifikat für denselben Schlüssel, mit den Namen aller Knoten</translation>
     </message>
     <message>
         <source>The node has returned from %1 to %2. Enter that folder in the plan</source>
-        <translation type="unfinished"></translation>
+        <translation>Der Knoten ist von %1 nach %2 zurückgekehrt. Tragen Sie diesen Ordner in den Plan ein</translation>
     </message>
     <message>
         <source>The nodes have started, and listen on all network interfaces. Sign in as admin, with admin.password from the file above.</source>
-        <translation type="unfinished"></translation>
+        <translation>Die Knoten sind gestartet und lauschen auf allen Netzwerkschnittstellen. Melden Sie sich als admin an, mit admin.password aus der oben genannten Datei.</translation>
     </message>
     <message>
         <source>%1 was generated and saved in %2. Keep this file private, and back it up</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 wurde generiert und in %2 gespeichert. Halten Sie diese Datei geheim und sichern Sie sie</translation>
     </message>
     <message>
         <source>%1 is missing, and the cluster has one already. Restore %2, or use --secrets FILE or %3</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 fehlt, und der Cluster hat bereits eines. Stellen Sie %2 wieder her oder verwenden Sie --secrets FILE oder %3</translation>
     </message>
     <message>
         <source>%1 must have 5 to 30 characters and no spaces; the server refuses to sign in with any other password</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 muss 5 bis 30 Zeichen lang sein und darf keine Leerzeichen enthalten; mit anderen Passwörtern verweigert der Server die Anmeldung</translation>
     </message>
     <message>
         <source>After the cluster&apos;s first start, the administrator&apos;s password in user-mgt.xml has no effect. Change it in the management console too, under Configure, Users and Roles, Change My Password</source>
-        <translation type="unfinished"></translation>
+        <translation>Nach dem ersten Start des Clusters hat das Administratorpasswort in user-mgt.xml keine Wirkung mehr. Ändern Sie es auch in der Managementkonsole unter Configure, Users and Roles, Change My Password</translation>
     </message>
     <message>
         <source>The truststore %1 is not changed, because it has its own password, format or folder; import the cluster&apos;s certificate there with keytool -importcert</source>
-        <translation type="unfinished"></translation>
+        <translation>Der Truststore %1 wird nicht geändert, da er ein eigenes Passwort, Format oder einen eigenen Ordner hat; importieren Sie das Zertifikat des Clusters dort mit keytool -importcert</translation>
     </message>
     <message>
         <source>Trusts the cluster&apos;s certificate instead of WSO2&apos;s default one</source>
-        <translation type="unfinished"></translation>
+        <translation>Vertraut dem Zertifikat des Clusters statt dem Standardzertifikat von WSO2</translation>
     </message>
     <message>
         <source>Secure Vault has encrypted these passwords with the node&apos;s current key, and a different key cannot decrypt them. Enter them here as plain text in square brackets, with the new keystore password. Then deploy, and encrypt them again</source>
-        <translation type="unfinished"></translation>
+        <translation>Secure Vault hat diese Passwörter mit dem aktuellen Schlüssel des Knotens verschlüsselt, und ein anderer Schlüssel kann sie nicht entschlüsseln. Tragen Sie sie hier im Klartext in eckigen Klammern ein, mit dem neuen Keystore-Passwort. Stellen Sie dann bereit und verschlüsseln Sie sie erneut</translation>
     </message>
     <message>
         <source>A keystore in the PKCS12 format cannot be read without its password; convert it with `das-setup keys`</source>
-        <translation type="unfinished"></translation>
+        <translation>Ein Keystore im PKCS12-Format kann ohne sein Passwort nicht gelesen werden; konvertieren Sie ihn mit `das-setup keys`</translation>
     </message>
     <message>
         <source>The keystore password is in Secure Vault, and is not changed; make sure that it is the new keystore&apos;s</source>
-        <translation type="unfinished"></translation>
+        <translation>Das Keystore-Passwort liegt in Secure Vault und wird nicht geändert; stellen Sie sicher, dass es das des neuen Keystores ist</translation>
     </message>
     <message>
         <source>The cluster&apos;s key pair</source>
-        <translation type="unfinished"></translation>
+        <translation>Das Schlüsselpaar des Clusters</translation>
     </message>
     <message>
         <source>The cluster&apos;s key pair is not created yet</source>
-        <translation type="unfinished"></translation>
+        <translation>Das Schlüsselpaar des Clusters wurde noch nicht erstellt</translation>
     </message>
     <message>
         <source>proxyPort in catalina-server.xml and the host in the portal&apos;s designer.json are not changed; reset them if the node is no longer behind a load balancer</source>
-        <translation type="unfinished"></translation>
+        <translation>proxyPort in catalina-server.xml und der Host in der designer.json des Portals werden nicht geändert; setzen Sie sie zurück, wenn der Knoten nicht mehr hinter einem Load Balancer steht</translation>
     </message>
     <message>
         <source>analytics-config.xml has its own list of tables to purge, which is not changed</source>
-        <translation type="unfinished"></translation>
+        <translation>analytics-config.xml enthält eine eigene Liste zu bereinigender Tabellen, die nicht geändert wird</translation>
     </message>
     <message>
         <source>Purging stays on and deletes old events; to stop it, set purging-enable to false in analytics-config.xml of all nodes</source>
-        <translation type="unfinished"></translation>
+        <translation>Die Bereinigung bleibt aktiviert und löscht alte Ereignisse; um sie zu beenden, setzen Sie purging-enable in analytics-config.xml aller Knoten auf false</translation>
     </message>
     <message>
         <source>The applications in %1 are not copied, because the snapshot of %2 does not list them; create it again</source>
-        <translation type="unfinished"></translation>
+        <translation>Die Anwendungen in %1 werden nicht kopiert, da der Snapshot von %2 sie nicht aufführt; erstellen Sie ihn neu</translation>
     </message>
     <message>
         <source>The web application %1 is not copied; copy it from %2</source>
-        <translation type="unfinished"></translation>
+        <translation>Die Webanwendung %1 wird nicht kopiert; kopieren Sie sie von %2</translation>
     </message>
     <message>
         <source>The node is in %1, but the plan has %2</source>
-        <translation type="unfinished"></translation>
+        <translation>Der Knoten liegt in %1, im Plan steht aber %2</translation>
     </message>
     <message>
         <source>Deploy the plan to move the node, or enter its current installation folder in the plan</source>
-        <translation type="unfinished"></translation>
+        <translation>Stellen Sie den Plan bereit, um den Knoten zu verschieben, oder tragen Sie seinen aktuellen Installationsordner in den Plan ein</translation>
     </message>
     <message>
         <source>Check the administrator&apos;s password (%1), and that this user has the permission to publish events. After the cluster&apos;s first start, only the management console can change the password</source>
-        <translation type="unfinished"></translation>
+        <translation>Prüfen Sie das Administratorpasswort (%1) und ob dieser Benutzer Ereignisse veröffentlichen darf. Nach dem ersten Start des Clusters lässt sich das Passwort nur noch in der Managementkonsole ändern</translation>
     </message>
     <message>
         <source>The program ansible-playbook is not installed on this computer. Install the package ansible-core, or run `pipx install ansible-core`</source>
-        <translation type="unfinished"></translation>
+        <translation>Das Programm ansible-playbook ist auf diesem Computer nicht installiert. Installieren Sie das Paket ansible-core oder führen Sie `pipx install ansible-core` aus</translation>
     </message>
     <message>
         <source>A temporary firewall rule keeps Thrift and binary clients away from each restarting receiver. Events can still be lost if a client&apos;s queue fills up, or if they arrive in another way.</source>
-        <translation type="unfinished"></translation>
+        <translation>Eine temporäre Firewall-Regel hält Thrift- und Binär-Clients von jedem neu startenden Receiver fern. Ereignisse können dennoch verloren gehen, wenn die Warteschlange eines Clients vollläuft oder sie auf anderem Weg eintreffen.</translation>
     </message>
     <message>
         <source>While a receiver restarts, the events of up to a minute can be lost without an error. Closing the event ports prevents most of that.</source>
-        <translation type="unfinished"></translation>
+        <translation>Während ein Receiver neu startet, können die Ereignisse von bis zu einer Minute ohne Fehlermeldung verloren gehen. Das Schließen der Ereignisports verhindert dies weitgehend.</translation>
     </message>
     <message>
         <source>Events can be lost until the receivers run again. Stop the clients first if every event counts.</source>
-        <translation type="unfinished"></translation>
+        <translation>Bis die Receiver wieder laufen, können Ereignisse verloren gehen. Stoppen Sie zuerst die Clients, wenn es auf jedes Ereignis ankommt.</translation>
     </message>
     <message>
         <source>Searches can miss events for a while, and a running Spark script can fail.</source>
-        <translation type="unfinished"></translation>
+        <translation>In Suchergebnissen können eine Zeit lang Ereignisse fehlen, und ein laufendes Spark-Skript kann fehlschlagen.</translation>
     </message>
     <message>
         <source>Inspecting the nodes</source>
-        <translation type="unfinished"></translation>
+        <translation>Knoten werden untersucht</translation>
     </message>
     <message>
         <source>Comparing the files</source>
-        <translation type="unfinished"></translation>
+        <translation>Dateien werden verglichen</translation>
     </message>
     <message>
         <source>Checking the hosts</source>
-        <translation type="unfinished"></translation>
+        <translation>Hosts werden geprüft</translation>
     </message>
     <message>
         <source>Reviewing the changes</source>
-        <translation type="unfinished"></translation>
+        <translation>Änderungen werden überprüft</translation>
     </message>
     <message>
         <source>Checking the running servers</source>
-        <translation type="unfinished"></translation>
+        <translation>Laufende Server werden geprüft</translation>
     </message>
     <message>
         <source>Preparing the databases</source>
-        <translation type="unfinished"></translation>
+        <translation>Datenbanken werden vorbereitet</translation>
     </message>
     <message>
         <source>Configuring the nodes</source>
-        <translation type="unfinished">Die Knoten werden konfiguriert</translation>
+        <translation>Knoten werden konfiguriert</translation>
     </message>
     <message>
         <source>Checking the cluster</source>
-        <translation type="unfinished"></translation>
+        <translation>Cluster wird geprüft</translation>
     </message>
     <message>
         <source>Recording the deployment</source>
-        <translation type="unfinished"></translation>
+        <translation>Bereitstellung wird aufgezeichnet</translation>
     </message>
     <message>
         <source>Updating the snapshots</source>
-        <translation type="unfinished"></translation>
+        <translation>Snapshots werden aktualisiert</translation>
     </message>
     <message>
         <source>%1 cannot return with its old index node ID, which %2 uses now. Move its installation folder away, then deploy again</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 kann nicht mit seiner alten Indexknoten-ID zurückkehren, die jetzt %2 verwendet. Verschieben Sie seinen Installationsordner an einen anderen Ort und stellen Sie dann erneut bereit</translation>
     </message>
     <message>
         <source>%1: unpack the product pack there, or choose its zip</source>
-        <translation type="unfinished"></translation>
+        <translation>%1: entpacken Sie das Produktpaket dort oder wählen Sie dessen ZIP-Datei</translation>
     </message>
     <message>
         <source>stop the server of %1 first: it runs in %2, and moves to %3</source>
-        <translation type="unfinished"></translation>
+        <translation>stoppen Sie zuerst den Server von %1: Er läuft in %2 und wird nach %3 verschoben</translation>
     </message>
     <message>
         <source>cannot be given to the owner of %1; deploy as that user</source>
-        <translation type="unfinished"></translation>
+        <translation>kann dem Eigentümer von %1 nicht übertragen werden; stellen Sie als dieser Benutzer bereit</translation>
     </message>
     <message>
         <source>the node has moved here from %1; undo that over SSH, or run &quot;sh das-setup/node.sh undo&quot; in this folder</source>
-        <translation type="unfinished"></translation>
+        <translation>der Knoten wurde von %1 hierher verschoben; machen Sie das über SSH rückgängig oder führen Sie in diesem Ordner &quot;sh das-setup/node.sh undo&quot; aus</translation>
     </message>
     <message>
         <source>the node has moved to %1; use that folder instead</source>
-        <translation type="unfinished"></translation>
+        <translation>der Knoten wurde nach %1 verschoben; verwenden Sie stattdessen diesen Ordner</translation>
     </message>
     <message>
         <source>%1: it hands its index shards to the other indexers and stops, and its original files are restored</source>
-        <translation type="unfinished"></translation>
+        <translation>%1: Er übergibt seine Index-Shards an die anderen Indexer und wird gestoppt, und seine Originaldateien werden wiederhergestellt</translation>
     </message>
     <message>
         <source>%1; these files also change: %2</source>
-        <translation type="unfinished"></translation>
+        <translation>%1; diese Dateien ändern sich ebenfalls: %2</translation>
     </message>
     <message>
         <source>starts, and rebuilds the index shards of its predecessor</source>
-        <translation type="unfinished"></translation>
+        <translation>startet und baut die Index-Shards seines Vorgängers neu auf</translation>
     </message>
     <message>
         <source>%1 cannot move to %2 while the database password changes. Deploy the new password first, with the previous installation folders</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 kann nicht nach %2 verschoben werden, während sich das Datenbankpasswort ändert. Stellen Sie zuerst das neue Passwort mit den bisherigen Installationsordnern bereit</translation>
     </message>
     <message>
         <source>returns to %1 with its previous settings and its current index and applications; enter that folder in the plan afterwards</source>
-        <translation type="unfinished"></translation>
+        <translation>kehrt mit seinen vorherigen Einstellungen, seinem aktuellen Index und seinen aktuellen Anwendungen nach %1 zurück; tragen Sie diesen Ordner danach in den Plan ein</translation>
     </message>
     <message>
         <source>its server did not start to hand its index shards back: the next indexer that you add takes them over</source>
-        <translation type="unfinished"></translation>
+        <translation>sein Server ist zur Rückgabe seiner Index-Shards nicht gestartet: Der nächste Indexer, den Sie hinzufügen, übernimmt sie</translation>
     </message>
     <message>
         <source>a JSON file supports only setting a value</source>
-        <translation type="unfinished"></translation>
+        <translation>in einer JSON-Datei können nur Werte gesetzt werden</translation>
     </message>
     <message>
         <source>Trust the cluster&apos;s certificate</source>
-        <translation type="unfinished"></translation>
+        <translation>Dem Zertifikat des Clusters vertrauen</translation>
     </message>
     <message>
         <source>Publishers sign in over TLS, so they send no events until they trust this certificate. Copy %1 to each publisher, run this command in the folder of its truststore, and restart it. In WSO2&apos;s products, the folder is repository/resources/security, and the password is originally wso2carbon.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>This publishes the dashboards, but not the management console. The dashboard nodes also connect to %1, so they must resolve that name to the load balancer and trust its certificate. Their consoles redirect to port 443, so allow the addresses of your administrators where the comment says so.</source>
-        <translation type="unfinished"></translation>
+        <translation>Publisher melden sich über TLS an und senden daher erst Ereignisse, wenn sie diesem Zertifikat vertrauen. Kopieren Sie %1 auf jeden Publisher, führen Sie diesen Befehl im Ordner seines Truststores aus und starten Sie ihn neu. In WSO2-Produkten ist dies der Ordner repository/resources/security, und das Passwort lautet ursprünglich wso2carbon.</translation>
     </message>
     <message>
         <source>The certificate file must also contain the private key.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Install the bundles with the cluster&apos;s key pair first. The command asks for the keystore password.</source>
-        <translation type="unfinished"></translation>
+        <translation>Die Zertifikatsdatei muss auch den privaten Schlüssel enthalten.</translation>
     </message>
     <message>
         <source>moves from %1 to %2 with its settings, node ID, index and applications; the old folder remains for undo</source>
-        <translation type="unfinished"></translation>
+        <translation>wird mit Einstellungen, Knoten-ID, Index und Anwendungen von %1 nach %2 verschoben; der alte Ordner bleibt zum Rückgängigmachen erhalten</translation>
     </message>
     <message>
         <source>Some files differ between the node and the new pack. Read %1</source>
-        <translation type="unfinished"></translation>
+        <translation>Einige Dateien unterscheiden sich zwischen dem Knoten und dem neuen Paket. Lesen Sie %1</translation>
     </message>
     <message>
         <source>No synchronizer copies applications between these nodes. A receiver drops the events of a stream that it lacks.</source>
-        <translation type="unfinished"></translation>
+        <translation>Kein Synchronizer kopiert Anwendungen zwischen diesen Knoten. Ein Receiver verwirft die Ereignisse eines Streams, der ihm fehlt.</translation>
     </message>
     <message>
         <source>%1 lacks applications that %2 has: %3</source>
-        <translation type="unfinished"></translation>
+        <translation>Auf %1 fehlen Anwendungen, die %2 hat: %3</translation>
     </message>
     <message>
         <source>Copy them from %1, unless the difference is intended</source>
-        <translation type="unfinished"></translation>
+        <translation>Kopieren Sie sie von %1, sofern der Unterschied nicht beabsichtigt ist</translation>
     </message>
     <message>
         <source>%1 and %2 have different versions of applications: %3</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 und %2 haben unterschiedliche Versionen von Anwendungen: %3</translation>
     </message>
     <message>
         <source>Compare them with those of %1, and keep the right version on both</source>
-        <translation type="unfinished"></translation>
+        <translation>Vergleichen Sie sie mit denen von %1 und behalten Sie auf beiden die richtige Version</translation>
     </message>
     <message>
         <source>The links of %1 do not use port 443 of the load balancer</source>
-        <translation type="unfinished"></translation>
+        <translation>Die Links von %1 verwenden nicht Port 443 des Load Balancers</translation>
     </message>
     <message>
         <source>DAS Setup keeps this setting, but its links and examples use port 443.</source>
-        <translation type="unfinished"></translation>
+        <translation>DAS Setup behält diese Einstellung bei, verwendet in seinen Links und Beispielen aber Port 443.</translation>
     </message>
     <message>
         <source>If the load balancer listens on port 443, set proxyPort=&quot;443&quot; there, and enter its name in the portal&apos;s designer.json</source>
-        <translation type="unfinished"></translation>
+        <translation>Wenn der Load Balancer auf Port 443 lauscht, setzen Sie dort proxyPort=&quot;443&quot; und tragen Sie seinen Namen in die designer.json des Portals ein</translation>
     </message>
     <message>
         <source>The portal of %1 fetches its gadgets from %2, port %3</source>
-        <translation type="unfinished"></translation>
+        <translation>Das Portal von %1 lädt seine Gadgets von %2, Port %3</translation>
     </message>
     <message>
         <source>Unless the load balancer runs on that host, dashboards stay empty.</source>
-        <translation type="unfinished"></translation>
+        <translation>Sofern der Load Balancer nicht auf diesem Host läuft, bleiben die Dashboards leer.</translation>
     </message>
     <message>
         <source>Enter the name of the load balancer there</source>
-        <translation type="unfinished"></translation>
+        <translation>Tragen Sie dort den Namen des Load Balancers ein</translation>
     </message>
     <message>
         <source>the public name</source>
-        <translation type="unfinished"></translation>
+        <translation>der öffentliche Name</translation>
     </message>
     <message>
         <source>the port of the load balancer</source>
-        <translation type="unfinished">der Port des Load-Balancers</translation>
+        <translation>der Port des Load Balancers</translation>
     </message>
     <message>
         <source>the host name of the portal</source>
-        <translation type="unfinished"></translation>
+        <translation>der Hostname des Portals</translation>
     </message>
     <message>
         <source>Enter %1 there. The datasource %2 is defined but not used. Users who exist only in the node&apos;s own database must be created again</source>
-        <translation type="unfinished"></translation>
+        <translation>Tragen Sie dort %1 ein. Die Datenquelle %2 ist definiert, wird aber nicht verwendet. Benutzer, die nur in der eigenen Datenbank des Knotens existieren, müssen neu erstellt werden</translation>
     </message>
     <message>
         <source>Purging is on at %1, but names no table</source>
-        <translation type="unfinished"></translation>
+        <translation>Die Bereinigung ist auf %1 aktiviert, nennt aber keine Tabelle</translation>
     </message>
     <message>
         <source>The server reads only the tables in purge-include-tables, so it deletes nothing.</source>
-        <translation type="unfinished"></translation>
+        <translation>Der Server liest nur die Tabellen in purge-include-tables und löscht daher nichts.</translation>
     </message>
     <message>
         <source>List the tables in purge-include-tables, or set eventStore.keepDays in the plan</source>
-        <translation type="unfinished"></translation>
+        <translation>Führen Sie die Tabellen in purge-include-tables auf oder setzen Sie eventStore.keepDays im Plan</translation>
     </message>
     <message>
         <source>%1 purges all tables, including the summaries</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 bereinigt alle Tabellen, auch die Zusammenfassungen</translation>
     </message>
     <message>
         <source>The dashboards lose their history together with the raw events.</source>
-        <translation type="unfinished"></translation>
+        <translation>Die Dashboards verlieren mit den Rohereignissen auch ihren Verlauf.</translation>
     </message>
     <message>
         <source>Set eventStore.keepDays in the plan, which purges only the tables of raw events</source>
-        <translation type="unfinished"></translation>
+        <translation>Setzen Sie eventStore.keepDays im Plan; dann werden nur die Tabellen mit Rohereignissen bereinigt</translation>
     </message>
     <message>
         <source>the use of purging</source>
-        <translation type="unfinished"></translation>
+        <translation>die Verwendung der Bereinigung</translation>
     </message>
     <message>
         <source>the number of days to keep events</source>
-        <translation type="unfinished"></translation>
+        <translation>die Aufbewahrungsdauer der Ereignisse in Tagen</translation>
     </message>
     <message>
         <source>%1: more settings differ from those of %2</source>
-        <translation type="unfinished"></translation>
+        <translation>%1: Weitere Einstellungen weichen von denen von %2 ab</translation>
     </message>
     <message>
         <source>Compare the file with %1</source>
-        <translation type="unfinished"></translation>
+        <translation>Vergleichen Sie die Datei mit %1</translation>
     </message>
     <message>
         <source>Nodes with the same role usually need the same settings.</source>
-        <translation type="unfinished"></translation>
+        <translation>Knoten mit derselben Rolle benötigen in der Regel dieselben Einstellungen.</translation>
     </message>
     <message>
         <source>Unless this is intended, make it the same as in %1</source>
-        <translation type="unfinished"></translation>
+        <translation>Sofern dies nicht beabsichtigt ist, gleichen Sie die Einstellung an %1 an</translation>
     </message>
     <message>
         <source>%1: a setting differs from that of %2</source>
-        <translation type="unfinished"></translation>
+        <translation>%1: Eine Einstellung weicht von der von %2 ab</translation>
     </message>
     <message>
         <source>%1: %2 is missing, but %3 has it</source>
-        <translation type="unfinished"></translation>
+        <translation>%1: %2 fehlt, ist aber auf %3 vorhanden</translation>
     </message>
     <message>
         <source>%1: %2 is set, but is missing on %3</source>
-        <translation type="unfinished"></translation>
+        <translation>%1: %2 ist gesetzt, fehlt aber auf %3</translation>
     </message>
     <message>
         <source>%1: %2 is &quot;%3&quot;, but &quot;%4&quot; on %5</source>
-        <translation type="unfinished"></translation>
+        <translation>%1: %2 ist „%3“, auf %5 aber „%4“</translation>
     </message>
     <message>
         <source>%1: %2 has another value than on %3</source>
-        <translation type="unfinished"></translation>
+        <translation>%1: %2 hat einen anderen Wert als auf %3</translation>
     </message>
     <message>
         <source>Copy it from %1, or remove it there</source>
-        <translation type="unfinished"></translation>
+        <translation>Kopieren Sie den Eintrag von %1 oder entfernen Sie ihn dort</translation>
     </message>
     <message>
         <source>%1: a deployment would change %2</source>
-        <translation type="unfinished"></translation>
+        <translation>%1: Eine Bereitstellung würde %2 ändern</translation>
     </message>
     <message>
         <source>Review the change with `das-setup diff`</source>
-        <translation type="unfinished"></translation>
+        <translation>Sehen Sie sich die Änderung über `das-setup diff` an</translation>
     </message>
     <message>
         <source>The program mvn (Maven) is not installed on this computer</source>
-        <translation type="unfinished"></translation>
+        <translation>Das Programm mvn (Maven) ist auf diesem Computer nicht installiert</translation>
     </message>
     <message>
         <source>The file is damaged, or its format is neither JKS nor PKCS12</source>
-        <translation type="unfinished"></translation>
+        <translation>Die Datei ist beschädigt, oder ihr Format ist weder JKS noch PKCS12</translation>
     </message>
     <message>
         <source>The certificate of the key %1 is damaged</source>
-        <translation type="unfinished"></translation>
+        <translation>Das Zertifikat des Schlüssels %1 ist beschädigt</translation>
     </message>
     <message>
         <source>The keystore cannot be read: %1</source>
-        <translation type="unfinished"></translation>
+        <translation>Der Keystore kann nicht gelesen werden: %1</translation>
     </message>
     <message>
         <source>A server does not start without its keystore.</source>
-        <translation type="unfinished"></translation>
+        <translation>Ohne seinen Keystore startet ein Server nicht.</translation>
     </message>
     <message>
         <source>Check the file and the keystore password</source>
-        <translation type="unfinished"></translation>
+        <translation>Prüfen Sie die Datei und das Keystore-Passwort</translation>
     </message>
     <message>
         <source>The keystore contains no private key</source>
-        <translation type="unfinished"></translation>
+        <translation>Der Keystore enthält keinen privaten Schlüssel</translation>
     </message>
     <message>
         <source>A server needs the private key of its certificate.</source>
-        <translation type="unfinished"></translation>
+        <translation>Ein Server benötigt den privaten Schlüssel seines Zertifikats.</translation>
     </message>
     <message>
         <source>Use the keystore with which the certificate was requested</source>
-        <translation type="unfinished"></translation>
+        <translation>Verwenden Sie den Keystore, mit dem das Zertifikat beantragt wurde</translation>
     </message>
     <message>
         <source>The keystore has no key with the alias %1</source>
-        <translation type="unfinished"></translation>
+        <translation>Der Keystore enthält keinen Schlüssel mit dem Alias %1</translation>
     </message>
     <message>
         <source>Spark and other parts of the server fail to start.</source>
-        <translation type="unfinished"></translation>
+        <translation>Spark und andere Teile des Servers starten nicht.</translation>
     </message>
     <message>
         <source>Set KeyAlias in carbon.xml to one of these: %1</source>
-        <translation type="unfinished"></translation>
+        <translation>Setzen Sie KeyAlias in carbon.xml auf einen dieser Werte: %1</translation>
     </message>
     <message>
         <source>The keystore contains several private keys: %1</source>
-        <translation type="unfinished"></translation>
+        <translation>Der Keystore enthält mehrere private Schlüssel: %1</translation>
     </message>
     <message>
         <source>The receivers ignore the alias, and may present any of the certificates.</source>
-        <translation type="unfinished"></translation>
+        <translation>Die Receiver ignorieren den Alias und können ein beliebiges der Zertifikate vorweisen.</translation>
     </message>
     <message>
         <source>Remove all keys but one with keytool -delete</source>
-        <translation type="unfinished"></translation>
+        <translation>Entfernen Sie mit keytool -delete alle Schlüssel bis auf einen</translation>
     </message>
     <message>
         <source>The key password differs from the keystore password</source>
-        <translation type="unfinished"></translation>
+        <translation>Das Schlüsselpasswort weicht vom Keystore-Passwort ab</translation>
     </message>
     <message>
         <source>The Thrift receiver has one setting for both, and fails to start with &quot;Cannot recover key&quot;.</source>
-        <translation type="unfinished"></translation>
+        <translation>Der Thrift-Receiver hat für beide nur eine Einstellung, und sein Start scheitert mit „Cannot recover key“.</translation>
     </message>
     <message>
         <source>Give the key the password of the keystore with keytool -keypasswd</source>
-        <translation type="unfinished"></translation>
+        <translation>Geben Sie dem Schlüssel mit keytool -keypasswd das Passwort des Keystores</translation>
     </message>
     <message>
         <source>Secure Vault needs an RSA key, and the keystore has none</source>
-        <translation type="unfinished"></translation>
+        <translation>Secure Vault benötigt einen RSA-Schlüssel, der Keystore enthält aber keinen</translation>
     </message>
     <message>
         <source>EC and DSA keys cannot encrypt, so ciphertool.sh fails.</source>
-        <translation type="unfinished"></translation>
+        <translation>EC- und DSA-Schlüssel können nicht verschlüsseln, daher schlägt ciphertool.sh fehl.</translation>
     </message>
     <message>
         <source>Use a keystore with an RSA key, or turn Secure Vault off</source>
-        <translation type="unfinished"></translation>
+        <translation>Verwenden Sie einen Keystore mit einem RSA-Schlüssel oder deaktivieren Sie Secure Vault</translation>
     </message>
     <message>
         <source>The key usage of the certificate does not let Secure Vault encrypt</source>
-        <translation type="unfinished"></translation>
+        <translation>Die Schlüsselverwendung des Zertifikats erlaubt Secure Vault das Verschlüsseln nicht</translation>
     </message>
     <message>
         <source>ciphertool.sh fails with &quot;Wrong key usage&quot;.</source>
-        <translation type="unfinished"></translation>
+        <translation>ciphertool.sh schlägt mit „Wrong key usage“ fehl.</translation>
     </message>
     <message>
         <source>Request a certificate whose key usage includes dataEncipherment. Otherwise turn Secure Vault off, or set it up by hand with a separate key</source>
-        <translation type="unfinished"></translation>
+        <translation>Beantragen Sie ein Zertifikat, dessen Schlüsselverwendung dataEncipherment einschließt. Deaktivieren Sie andernfalls Secure Vault oder richten Sie es manuell mit einem separaten Schlüssel ein</translation>
     </message>
     <message>
         <source>Cannot create a temporary folder for keytool: %1</source>
-        <translation type="unfinished"></translation>
+        <translation>Für keytool kann kein temporärer Ordner erstellt werden: %1</translation>
     </message>
     <message>
         <source>%1 did not finish: %2</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 wurde nicht abgeschlossen: %2</translation>
     </message>
     <message>
         <source>keytool has failed: %1</source>
-        <translation type="unfinished"></translation>
+        <translation>keytool ist fehlgeschlagen: %1</translation>
     </message>
     <message>
         <source>Java&apos;s keytool is missing on this computer. Install Java, for example the package default-jre-headless</source>
-        <translation type="unfinished"></translation>
+        <translation>Auf diesem Computer fehlt keytool von Java. Installieren Sie Java, zum Beispiel das Paket default-jre-headless</translation>
     </message>
     <message>
         <source>The password is wrong, or the file is damaged</source>
-        <translation type="unfinished"></translation>
+        <translation>Das Passwort ist falsch, oder die Datei ist beschädigt</translation>
     </message>
     <message>
         <source>is not a regular file, so %1 cannot be saved beside it</source>
-        <translation type="unfinished"></translation>
+        <translation>ist keine reguläre Datei, daher kann %1 nicht daneben gespeichert werden</translation>
     </message>
     <message>
         <source>Days to &amp;keep events</source>
-        <translation type="unfinished"></translation>
+        <translation>&amp;Aufbewahrung in Tagen</translation>
     </message>
     <message>
         <source>Turns on purging in analytics-config.xml, which deletes older events every night. If it is not set, the nodes keep the purging settings that they have.</source>
-        <translation type="unfinished"></translation>
+        <translation>Aktiviert in analytics-config.xml die Bereinigung, die jede Nacht ältere Ereignisse löscht. Ohne Angabe behalten die Knoten ihre bisherigen Bereinigungseinstellungen.</translation>
     </message>
     <message>
         <source>&amp;Use InnoDB instead of MyISAM</source>
-        <translation type="unfinished"></translation>
+        <translation>InnoDB statt MyISAM &amp;verwenden</translation>
     </message>
     <message>
         <source>Sets the category of the stores in analytics-config.xml. Group replication and many managed MySQL services refuse MyISAM. Existing tables stay unchanged.</source>
-        <translation type="unfinished"></translation>
+        <translation>Setzt die Kategorie der Speicher in analytics-config.xml. Group Replication und viele verwaltete MySQL-Dienste lehnen MyISAM ab. Vorhandene Tabellen bleiben unverändert.</translation>
     </message>
     <message>
         <source>&amp;Failover time</source>
-        <translation type="unfinished"></translation>
+        <translation>&amp;Failover-Zeit</translation>
     </message>
     <message>
         <source>Sets the heartbeat timeout in hazelcast.properties, in seconds. Choose more than the longest pause of Java. With 0, DAS Setup sets no time.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Pu&amp;blic name</source>
-        <translation type="unfinished"></translation>
+        <translation>Setzt das Heartbeat-Zeitlimit in hazelcast.properties, in Sekunden. Wählen Sie einen Wert über der längsten Pause von Java. Bei 0 setzt DAS Setup keine Zeit.</translation>
     </message>
     <message>
         <source>The host name of a load balancer in front of the dashboards. Leave it empty if dashboard users connect to the nodes directly.</source>
-        <translation type="unfinished"></translation>
+        <translation>Der Hostname eines Load Balancers vor den Dashboards. Lassen Sie das Feld leer, wenn sich die Dashboard-Benutzer direkt mit den Knoten verbinden.</translation>
     </message>
     <message>
         <source>Set the administrator&apos;s pass&amp;word</source>
-        <translation type="unfinished"></translation>
+        <translation>&amp;Administratorpasswort festlegen</translation>
     </message>
     <message>
         <source>Otherwise new nodes have the password of the product pack, which is admin.</source>
-        <translation type="unfinished"></translation>
+        <translation>Andernfalls haben neue Knoten das Passwort des Produktpakets, nämlich admin.</translation>
     </message>
     <message>
         <source>&amp;Keystore</source>
-        <translation type="unfinished"></translation>
+        <translation>&amp;Keystore</translation>
     </message>
     <message>
         <source>The file with the cluster&apos;s private key. It replaces wso2carbon.jks on all nodes.</source>
-        <translation type="unfinished"></translation>
+        <translation>Die Datei mit dem privaten Schlüssel des Clusters. Sie ersetzt wso2carbon.jks auf allen Knoten.</translation>
     </message>
     <message>
         <source>Both databases of the plan exist</source>
-        <translation type="unfinished"></translation>
+        <translation>Beide Datenbanken des Plans sind vorhanden</translation>
     </message>
     <message numerus="yes">
         <source>All %n databases of the plan exist</source>
-        <translation type="unfinished">
-            <numerusform></numerusform>
-            <numerusform></numerusform>
+        <translation>
+            <numerusform>%n Datenbank des Plans ist vorhanden</numerusform>
+            <numerusform>Alle %n Datenbanken des Plans sind vorhanden</numerusform>
         </translation>
     </message>
     <message>
         <source>The cluster needs up to %3 connections; %1 is limited to %2</source>
-        <translation type="unfinished"></translation>
+        <translation>Der Cluster benötigt bis zu %3 Verbindungen; %1 ist auf %2 begrenzt</translation>
     </message>
     <message>
         <source>Use InnoDB</source>
-        <translation type="unfinished"></translation>
+        <translation>InnoDB verwenden</translation>
     </message>
     <message>
         <source>Add prepareThreshold=0</source>
-        <translation type="unfinished"></translation>
+        <translation>prepareThreshold=0 hinzufügen</translation>
     </message>
     <message>
         <source>Enter their IP addresses under Host names (plan key &quot;hosts&quot;)</source>
-        <translation type="unfinished"></translation>
+        <translation>Geben Sie deren IP-Adressen unter „Hostnamen“ ein (Planschlüssel &quot;hosts&quot;)</translation>
     </message>
     <message>
         <source>Correct the address under Host names, or in /etc/hosts on this computer</source>
-        <translation type="unfinished"></translation>
+        <translation>Korrigieren Sie die Adresse unter „Hostnamen“ oder in /etc/hosts auf diesem Computer</translation>
     </message>
     <message>
         <source>Add ignore_startup_parameters = extra_float_digits to pgbouncer.ini</source>
-        <translation type="unfinished"></translation>
+        <translation>Fügen Sie ignore_startup_parameters = extra_float_digits zu pgbouncer.ini hinzu</translation>
     </message>
     <message>
         <source>The server settings are correct, and a test write succeeded</source>
-        <translation type="unfinished"></translation>
+        <translation>Die Servereinstellungen sind korrekt, und ein Schreibtest war erfolgreich</translation>
     </message>
     <message>
         <source>The server settings are correct, but no write was tested</source>
-        <translation type="unfinished"></translation>
+        <translation>Die Servereinstellungen sind korrekt, das Schreiben wurde aber nicht getestet</translation>
     </message>
     <message>
         <source>Set the user&apos;s method to mysql_native_password or caching_sha2_password. The latter requires the plugins of MariaDB Connector/C on this computer (on Debian: libmariadb3)</source>
-        <translation type="unfinished"></translation>
+        <translation>Setzen Sie die Methode des Benutzers auf mysql_native_password oder caching_sha2_password. Letztere erfordert die Plugins von MariaDB Connector/C auf diesem Computer (unter Debian: libmariadb3)</translation>
     </message>
     <message>
         <source>The sign-in was not tested, because a plugin is missing on this computer</source>
-        <translation type="unfinished"></translation>
+        <translation>Die Anmeldung wurde nicht getestet, da auf diesem Computer ein Plugin fehlt</translation>
     </message>
     <message>
         <source>Reinstall MariaDB Connector/C, or the portable download of DAS Setup. Details: %1</source>
-        <translation type="unfinished"></translation>
+        <translation>Installieren Sie MariaDB Connector/C oder die portable Version von DAS Setup neu. Details: %1</translation>
     </message>
     <message>
         <source>Let the stores use InnoDB: set eventStore/innoDb to true in the plan</source>
-        <translation type="unfinished"></translation>
+        <translation>Stellen Sie die Speicher auf InnoDB um: Setzen Sie eventStore/innoDb im Plan auf true</translation>
     </message>
     <message>
         <source>Group replication refuses writes to the MyISAM tables of the stores</source>
-        <translation type="unfinished"></translation>
+        <translation>Group Replication lehnt Schreibzugriffe auf die MyISAM-Tabellen der Speicher ab</translation>
     </message>
     <message>
         <source>Galera does not replicate the MyISAM tables of the stores</source>
-        <translation type="unfinished"></translation>
+        <translation>Galera repliziert die MyISAM-Tabellen der Speicher nicht</translation>
     </message>
     <message>
         <source>Group replication refuses writes to these MyISAM tables: %1</source>
-        <translation type="unfinished"></translation>
+        <translation>Group Replication lehnt Schreibzugriffe auf diese MyISAM-Tabellen ab: %1</translation>
     </message>
     <message>
         <source>Run this for each of these tables: %1</source>
-        <translation type="unfinished"></translation>
+        <translation>Führen Sie dies für jede dieser Tabellen aus: %1</translation>
     </message>
     <message>
         <source>Group replication refuses writes to these tables without a primary key: %1</source>
-        <translation type="unfinished"></translation>
+        <translation>Group Replication lehnt Schreibzugriffe auf diese Tabellen ohne Primärschlüssel ab: %1</translation>
     </message>
     <message>
         <source>Use a server that accepts such tables, or MySQL 8.0.23 or newer</source>
-        <translation type="unfinished"></translation>
+        <translation>Verwenden Sie einen Server, der solche Tabellen akzeptiert, oder MySQL 8.0.23 oder neuer</translation>
     </message>
     <message>
         <source>Group replication refuses writes to tables without a primary key, which the product&apos;s script would create in %1</source>
-        <translation type="unfinished"></translation>
+        <translation>Group Replication lehnt Schreibzugriffe auf Tabellen ohne Primärschlüssel ab, wie sie das Skript des Produkts in %1 erstellen würde</translation>
     </message>
     <message>
         <source>The server refuses tables without a primary key, which the product&apos;s script would create in %1</source>
-        <translation type="unfinished"></translation>
+        <translation>Der Server lehnt Tabellen ohne Primärschlüssel ab, wie sie das Skript des Produkts in %1 erstellen würde</translation>
     </message>
     <message>
         <source>Let DAS Setup create the tables with invisible keys: das-setup databases PLAN --create --tables</source>
-        <translation type="unfinished"></translation>
+        <translation>Lassen Sie DAS Setup die Tabellen mit unsichtbaren Schlüsseln erstellen: das-setup databases PLAN --create --tables</translation>
     </message>
     <message>
         <source>binlog_format is STATEMENT, so the server refuses writes at the isolation level READ COMMITTED, and the nodes cannot start</source>
-        <translation type="unfinished"></translation>
+        <translation>binlog_format ist STATEMENT, daher lehnt der Server Schreibzugriffe auf der Isolationsstufe READ COMMITTED ab, und die Knoten können nicht starten</translation>
     </message>
     <message>
         <source>Set binlog_format to ROW or MIXED in my.cnf, and restart the server</source>
-        <translation type="unfinished"></translation>
+        <translation>Setzen Sie binlog_format in my.cnf auf ROW oder MIXED und starten Sie den Server neu</translation>
     </message>
     <message>
         <source>A test write failed: %1</source>
-        <translation type="unfinished"></translation>
+        <translation>Ein Schreibtest ist fehlgeschlagen: %1</translation>
     </message>
     <message>
         <source>The server belongs to a Galera cluster, but some tables have no primary key</source>
-        <translation type="unfinished"></translation>
+        <translation>Der Server gehört zu einem Galera-Cluster, aber einige Tabellen haben keinen Primärschlüssel</translation>
     </message>
     <message>
         <source>Install the Qt SQL driver QPSQL (on Debian: libqt6sql6-psql), and try again</source>
-        <translation type="unfinished"></translation>
+        <translation>Installieren Sie den Qt-SQL-Treiber QPSQL (unter Debian: libqt6sql6-psql) und versuchen Sie es erneut</translation>
     </message>
     <message>
         <source>PostgreSQL %1 is supported, and a test write succeeded</source>
-        <translation type="unfinished"></translation>
+        <translation>PostgreSQL %1 wird unterstützt, und ein Schreibtest war erfolgreich</translation>
     </message>
     <message>
         <source>PostgreSQL %1 is supported, but no write was tested</source>
-        <translation type="unfinished"></translation>
+        <translation>PostgreSQL %1 wird unterstützt, das Schreiben wurde aber nicht getestet</translation>
     </message>
     <message>
         <source>If the database has a publication, create the tables first. Then run ALTER TABLE ... REPLICA IDENTITY FULL for each table without a primary key</source>
-        <translation type="unfinished"></translation>
+        <translation>Falls die Datenbank eine Publikation hat, erstellen Sie zuerst die Tabellen. Führen Sie dann für jede Tabelle ohne Primärschlüssel ALTER TABLE ... REPLICA IDENTITY FULL aus</translation>
     </message>
     <message>
         <source>The pooler %2 has no entry for the database: %3</source>
-        <translation type="unfinished"></translation>
+        <translation>Der Pooler %2 hat keinen Eintrag für die Datenbank: %3</translation>
     </message>
     <message>
         <source>Add the databases of the plan to pgbouncer.ini</source>
-        <translation type="unfinished"></translation>
+        <translation>Fügen Sie die Datenbanken des Plans zu pgbouncer.ini hinzu</translation>
     </message>
     <message>
         <source>A pooler such as PgBouncer shares each server connection and its prepared statements among clients, so the nodes would lose events</source>
-        <translation type="unfinished"></translation>
+        <translation>Ein Pooler wie PgBouncer teilt jede Serververbindung samt Prepared Statements zwischen Clients, daher würden die Knoten Ereignisse verlieren</translation>
     </message>
     <message>
         <source>Add prepareThreshold=0 to the URL parameters, or set pool_mode to session</source>
-        <translation type="unfinished"></translation>
+        <translation>Fügen Sie den URL-Parametern prepareThreshold=0 hinzu oder setzen Sie pool_mode auf session</translation>
     </message>
     <message>
         <source>The test transactions did not finish in time</source>
-        <translation type="unfinished"></translation>
+        <translation>Die Testtransaktionen wurden nicht rechtzeitig abgeschlossen</translation>
     </message>
     <message>
         <source>A test transaction in %1 failed: %2</source>
-        <translation type="unfinished"></translation>
+        <translation>Eine Testtransaktion in %1 ist fehlgeschlagen: %2</translation>
     </message>
     <message>
         <source>The pooler refuses connections whose JDBC URL contains currentSchema</source>
-        <translation type="unfinished"></translation>
+        <translation>Der Pooler lehnt Verbindungen ab, deren JDBC-URL currentSchema enthält</translation>
     </message>
     <message>
         <source>Remove the schema from the plan, and make it the default instead: ALTER ROLE ... IN DATABASE ... SET search_path = ...</source>
-        <translation type="unfinished"></translation>
+        <translation>Entfernen Sie das Schema aus dem Plan und legen Sie es stattdessen als Standard fest: ALTER ROLE ... IN DATABASE ... SET search_path = ...</translation>
     </message>
     <message>
         <source>The pooler refuses the parameter extra_float_digits, which drivers before 42.7.5 send when they connect</source>
-        <translation type="unfinished"></translation>
+        <translation>Der Pooler lehnt den Parameter extra_float_digits ab, den Treiber vor 42.7.5 beim Verbindungsaufbau senden</translation>
     </message>
     <message>
         <source>Check the spelling, or enter its IP address under Host names (plan key &quot;hosts&quot;)</source>
-        <translation type="unfinished"></translation>
+        <translation>Prüfen Sie die Schreibweise oder geben Sie die IP-Adresse unter „Hostnamen“ ein (Planschlüssel &quot;hosts&quot;)</translation>
     </message>
     <message>
         <source>Install FreeTDS and the Qt SQL driver QODBC (on Debian: tdsodbc and libqt6sql6-odbc). The portable download cannot use them, and signs in only with Java and the JDBC driver of the plan</source>
-        <translation type="unfinished"></translation>
+        <translation>Installieren Sie FreeTDS und den Qt-SQL-Treiber QODBC (unter Debian: tdsodbc und libqt6sql6-odbc). Die portable Version kann sie nicht nutzen und meldet sich nur mit Java und dem JDBC-Treiber des Plans an</translation>
     </message>
     <message>
         <source>Load balancer</source>
-        <translation type="unfinished"></translation>
+        <translation>Load Balancer</translation>
     </message>
     <message>
         <source>Fewer than two nodes with the role %1 are well-known members</source>
-        <translation type="unfinished"></translation>
+        <translation>Weniger als zwei Knoten mit der Rolle %1 sind WKA-Mitglieder</translation>
     </message>
     <message>
         <source>No node has the role %1</source>
-        <translation type="unfinished"></translation>
+        <translation>Kein Knoten hat die Rolle %1</translation>
     </message>
     <message>
         <source>Enter the host name of the load balancer</source>
-        <translation type="unfinished"></translation>
+        <translation>Geben Sie den Hostnamen des Load Balancers ein</translation>
     </message>
     <message>
         <source>&quot;%1&quot; is not a valid public name</source>
-        <translation type="unfinished"></translation>
+        <translation>„%1“ ist kein gültiger öffentlicher Name</translation>
     </message>
     <message>
         <source>It is the name that dashboard users enter, without https:// and without a port. The load balancer must listen on port 443.</source>
-        <translation type="unfinished"></translation>
+        <translation>Es ist der Name, den Dashboard-Benutzer eingeben, ohne https:// und ohne Port. Der Load Balancer muss auf Port 443 lauschen.</translation>
     </message>
     <message>
         <source>The public name %1 leads to the node %2</source>
-        <translation type="unfinished"></translation>
+        <translation>Der öffentliche Name %1 führt zum Knoten %2</translation>
     </message>
     <message>
         <source>This works only if the load balancer runs on the host of that node.</source>
-        <translation type="unfinished"></translation>
+        <translation>Dies funktioniert nur, wenn der Load Balancer auf dem Host dieses Knotens läuft.</translation>
     </message>
     <message>
         <source>Use the name and address of the load balancer</source>
-        <translation type="unfinished"></translation>
+        <translation>Verwenden Sie Namen und Adresse des Load Balancers</translation>
     </message>
     <message>
         <source>Fail over after %1 seconds</source>
-        <translation type="unfinished"></translation>
+        <translation>Failover nach %1 Sekunden</translation>
     </message>
     <message>
         <source>The failover time is not a number of seconds</source>
-        <translation type="unfinished"></translation>
+        <translation>Die Failover-Zeit ist keine Anzahl von Sekunden</translation>
     </message>
     <message>
         <source>No failover time is set, and the default is ten minutes</source>
-        <translation type="unfinished"></translation>
+        <translation>Es ist keine Failover-Zeit festgelegt, und der Standard beträgt zehn Minuten</translation>
     </message>
     <message>
         <source>A failover takes ten minutes or more</source>
-        <translation type="unfinished"></translation>
+        <translation>Ein Failover dauert zehn Minuten oder länger</translation>
     </message>
     <message>
         <source>If the host of the active receiver fails, no events are stored for that long.</source>
-        <translation type="unfinished"></translation>
+        <translation>Fällt der Host des aktiven Receivers aus, werden so lange keine Ereignisse gespeichert.</translation>
     </message>
     <message>
         <source>The failover time is very short</source>
-        <translation type="unfinished"></translation>
+        <translation>Die Failover-Zeit ist sehr kurz</translation>
     </message>
     <message>
         <source>A pause of Java that is longer than this time splits the cluster.</source>
-        <translation type="unfinished"></translation>
+        <translation>Eine Pause von Java, die länger als diese Zeit dauert, spaltet den Cluster.</translation>
     </message>
     <message>
         <source>%1. Then run `das-setup keys`</source>
-        <translation type="unfinished"></translation>
+        <translation>%1. Führen Sie dann `das-setup keys` aus</translation>
     </message>
     <message>
         <source>Run `das-setup keys` to create a key pair for this cluster</source>
-        <translation type="unfinished"></translation>
+        <translation>Führen Sie `das-setup keys` aus, um ein Schlüsselpaar für diesen Cluster zu erstellen</translation>
     </message>
     <message>
         <source>Anyone with a product pack could decrypt the traffic or impersonate a server.</source>
-        <translation type="unfinished"></translation>
+        <translation>Jeder mit einem Produktpaket könnte den Datenverkehr entschlüsseln oder sich als Server ausgeben.</translation>
     </message>
     <message>
         <source>The keystore is in the PKCS12 format, which older versions of Java reject</source>
-        <translation type="unfinished"></translation>
+        <translation>Der Keystore hat das PKCS12-Format, das ältere Java-Versionen ablehnen</translation>
     </message>
     <message>
         <source>Java 8u192 reports &quot;Invalid keystore format&quot; for the files of current tools. DAS Setup also cannot read the certificate of a running node.</source>
-        <translation type="unfinished"></translation>
+        <translation>Java 8u192 meldet bei Dateien aktueller Werkzeuge „Invalid keystore format“. Außerdem kann DAS Setup das Zertifikat eines laufenden Knotens nicht lesen.</translation>
     </message>
     <message>
         <source>With this keystore in the plan, run `das-setup keys` to convert it to JKS</source>
-        <translation type="unfinished"></translation>
+        <translation>Führen Sie mit diesem Keystore im Plan `das-setup keys` aus, um ihn in JKS zu konvertieren</translation>
     </message>
     <message>
         <source>The certificate has expired on %1</source>
-        <translation type="unfinished"></translation>
+        <translation>Das Zertifikat ist am %1 abgelaufen</translation>
     </message>
     <message>
         <source>The certificate expires on %1</source>
-        <translation type="unfinished"></translation>
+        <translation>Das Zertifikat läuft am %1 ab</translation>
     </message>
     <message>
         <source>Browsers warn about an expired certificate, and clients that trust only its issuer cannot send events.</source>
-        <translation type="unfinished"></translation>
+        <translation>Browser warnen vor einem abgelaufenen Zertifikat, und Clients, die nur dessen Aussteller vertrauen, können keine Ereignisse senden.</translation>
     </message>
     <message>
         <source>The certificate lacks these names: %1</source>
-        <translation type="unfinished"></translation>
+        <translation>Im Zertifikat fehlen diese Namen: %1</translation>
     </message>
     <message>
         <source>HTTPS clients refuse a server whose certificate lacks its name. Dashboards stay empty without the name by which the server calls itself.</source>
-        <translation type="unfinished"></translation>
+        <translation>HTTPS-Clients lehnen einen Server ab, in dessen Zertifikat sein Name fehlt. Ohne den Namen, unter dem der Server sich selbst aufruft, bleiben die Dashboards leer.</translation>
     </message>
     <message>
         <source>The password of the key is not tested</source>
-        <translation type="unfinished"></translation>
+        <translation>Das Passwort des Schlüssels wird nicht getestet</translation>
     </message>
     <message>
         <source>The contents of the keystore are not checked</source>
-        <translation type="unfinished"></translation>
+        <translation>Der Inhalt des Keystores wird nicht geprüft</translation>
     </message>
     <message>
         <source>This needs the keystore password and Java&apos;s keytool.</source>
-        <translation type="unfinished"></translation>
+        <translation>Dazu sind das Keystore-Passwort und keytool von Java nötig.</translation>
     </message>
     <message>
         <source>Enter the keystore password, which is called %1 in a secrets file</source>
-        <translation type="unfinished"></translation>
+        <translation>Geben Sie das Keystore-Passwort ein; in einer Passwortdatei heißt es %1</translation>
     </message>
     <message>
         <source>%1 (on %2)</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 (auf %2)</translation>
     </message>
     <message>
         <source>Its password is in Secure Vault, or has stayed on the node.</source>
-        <translation type="unfinished"></translation>
+        <translation>Sein Passwort liegt in Secure Vault oder ist auf dem Knoten geblieben.</translation>
     </message>
     <message>
         <source>Read its expiry date on the node with keytool -list -v</source>
-        <translation type="unfinished"></translation>
+        <translation>Lesen Sie das Ablaufdatum auf dem Knoten mit keytool -list -v aus</translation>
     </message>
     <message>
         <source>These files name another keystore than carbon.xml: %1</source>
-        <translation type="unfinished"></translation>
+        <translation>Diese Dateien nennen einen anderen Keystore als carbon.xml: %1</translation>
     </message>
     <message>
         <source>HTTPS or the receivers present the certificate of that keystore, which may be WSO2&apos;s default one.</source>
-        <translation type="unfinished"></translation>
+        <translation>HTTPS oder die Receiver weisen das Zertifikat dieses Keystores vor, möglicherweise das Standardzertifikat von WSO2.</translation>
     </message>
     <message>
         <source>Enter your keystore in the plan, so that all files name it</source>
-        <translation type="unfinished"></translation>
+        <translation>Tragen Sie Ihren Keystore in den Plan ein, damit alle Dateien ihn nennen</translation>
     </message>
     <message>
         <source>The truststore lacks the server&apos;s own certificate</source>
-        <translation type="unfinished"></translation>
+        <translation>Im Truststore fehlt das eigene Zertifikat des Servers</translation>
     </message>
     <message>
         <source>The server refuses TLS connections to itself and to the other nodes.</source>
-        <translation type="unfinished"></translation>
+        <translation>Der Server lehnt TLS-Verbindungen zu sich selbst und zu den anderen Knoten ab.</translation>
     </message>
     <message>
         <source>Enter your keystore in the plan, or import its certificate with keytool -importcert</source>
-        <translation type="unfinished"></translation>
+        <translation>Tragen Sie Ihren Keystore in den Plan ein oder importieren Sie sein Zertifikat mit keytool -importcert</translation>
     </message>
     <message>
         <source>The nodes will have WSO2&apos;s default private key</source>
-        <translation type="unfinished"></translation>
+        <translation>Die Knoten werden den privaten Standardschlüssel von WSO2 haben</translation>
     </message>
     <message>
         <source>Remove this keystore from the plan, and create a key pair</source>
-        <translation type="unfinished"></translation>
+        <translation>Entfernen Sie diesen Keystore aus dem Plan und erstellen Sie ein Schlüsselpaar</translation>
     </message>
     <message>
         <source>The server still has WSO2&apos;s default private key</source>
-        <translation type="unfinished"></translation>
+        <translation>Der Server hat noch den privaten Standardschlüssel von WSO2</translation>
     </message>
     <message>
         <source>The keystore still has the default password, wso2carbon</source>
-        <translation type="unfinished"></translation>
+        <translation>Der Keystore hat noch das Standardpasswort wso2carbon</translation>
     </message>
     <message>
         <source>Use %1 as the public name of a load balancer</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 als öffentlichen Namen eines Load Balancers verwenden</translation>
     </message>
     <message>
         <source>DAS Setup leaves this name out of the hosts files.</source>
-        <translation type="unfinished"></translation>
+        <translation>DAS Setup nimmt diesen Namen nicht in die hosts-Dateien auf.</translation>
     </message>
     <message>
         <source>Keep it if it is the name of a load balancer. Otherwise enter the node&apos;s own name</source>
-        <translation type="unfinished"></translation>
+        <translation>Behalten Sie ihn, wenn es der Name eines Load Balancers ist. Geben Sie andernfalls den eigenen Namen des Knotens ein</translation>
     </message>
     <message>
         <source>Purging is off, so the event store grows without limit</source>
-        <translation type="unfinished"></translation>
+        <translation>Die Bereinigung ist deaktiviert, daher wächst der Ereignisspeicher unbegrenzt</translation>
     </message>
     <message>
         <source>Turn it on early, because purging a very large table can hang.</source>
-        <translation type="unfinished"></translation>
+        <translation>Aktivieren Sie sie frühzeitig, da die Bereinigung einer sehr großen Tabelle hängen bleiben kann.</translation>
     </message>
     <message>
         <source>Enter the number of days to keep events</source>
-        <translation type="unfinished"></translation>
+        <translation>Geben Sie ein, wie viele Tage Ereignisse aufbewahrt werden</translation>
     </message>
     <message>
         <source>Without them, nothing is synchronized. These files are missing: %1.</source>
-        <translation type="unfinished"></translation>
+        <translation>Ohne sie wird nichts synchronisiert. Diese Dateien fehlen: %1.</translation>
     </message>
     <message numerus="yes">
         <source>%1 and %2 both open %3 and %n more ports</source>
-        <translation type="unfinished">
-            <numerusform></numerusform>
-            <numerusform></numerusform>
+        <translation>
+            <numerusform>%1 und %2 öffnen beide %3 und %n weiteren Port</numerusform>
+            <numerusform>%1 und %2 öffnen beide %3 und %n weitere Ports</numerusform>
         </translation>
     </message>
     <message>
         <source>Set security/ownAdminLogin, so that a password is generated</source>
-        <translation type="unfinished"></translation>
+        <translation>Setzen Sie security/ownAdminLogin, damit ein Passwort generiert wird</translation>
     </message>
     <message>
         <source>The plan keeps the default administrator password, admin</source>
-        <translation type="unfinished"></translation>
+        <translation>Der Plan behält das Standardpasswort des Administrators bei: admin</translation>
     </message>
     <message>
         <source>Anyone can sign in to the management console, unless you supply admin.password with every deployment.</source>
-        <translation type="unfinished"></translation>
+        <translation>Jeder kann sich an der Managementkonsole anmelden, sofern Sie nicht bei jeder Bereitstellung admin.password angeben.</translation>
     </message>
     <message>
         <source>user-mgt.xml contains the default administrator password, admin, on %1</source>
-        <translation type="unfinished"></translation>
+        <translation>user-mgt.xml enthält auf %1 das Standardpasswort des Administrators: admin</translation>
     </message>
     <message>
         <source>Anyone can sign in with it, unless it was changed after the first start.</source>
-        <translation type="unfinished"></translation>
+        <translation>Jeder kann sich damit anmelden, sofern es nach dem ersten Start nicht geändert wurde.</translation>
     </message>
     <message>
         <source>Change it in the management console, under Configure, Users and Roles, Change My Password</source>
-        <translation type="unfinished"></translation>
+        <translation>Ändern Sie es in der Managementkonsole unter Configure, Users and Roles, Change My Password</translation>
     </message>
     <message>
         <source>Add it under Host names. For an HA nameservice, enter the active NameNode as hdfs://host:port</source>
-        <translation type="unfinished"></translation>
+        <translation>Tragen Sie ihn unter „Hostnamen“ ein. Geben Sie bei einem HA-Nameservice den aktiven NameNode als hdfs://host:port ein</translation>
     </message>
     <message>
         <source>A line under Host names has no name</source>
-        <translation type="unfinished"></translation>
+        <translation>Eine Zeile unter „Hostnamen“ hat keinen Namen</translation>
     </message>
     <message>
         <source>%1 is listed twice under Host names</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 ist unter „Hostnamen“ doppelt aufgeführt</translation>
     </message>
     <message>
         <source>%1 is not a valid number of days</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 ist keine gültige Anzahl von Tagen</translation>
     </message>
     <message>
         <source>The servers would delete all events.</source>
-        <translation type="unfinished"></translation>
+        <translation>Die Server würden alle Ereignisse löschen.</translation>
     </message>
     <message>
         <source>Events may be deleted before they are summarized</source>
-        <translation type="unfinished"></translation>
+        <translation>Ereignisse werden möglicherweise gelöscht, bevor sie zusammengefasst sind</translation>
     </message>
     <message>
         <source>With one day, the purge at midnight deletes all events of the day that has just ended.</source>
-        <translation type="unfinished"></translation>
+        <translation>Bei einem Tag löscht die Bereinigung um Mitternacht alle Ereignisse des gerade beendeten Tages.</translation>
     </message>
     <message>
         <source>Keep events for two days</source>
-        <translation type="unfinished"></translation>
+        <translation>Ereignisse zwei Tage aufbewahren</translation>
     </message>
     <message>
         <source>Purging also deletes the old results of your Spark scripts</source>
-        <translation type="unfinished"></translation>
+        <translation>Die Bereinigung löscht auch die alten Ergebnisse Ihrer Spark-Skripte</translation>
     </message>
     <message>
         <source>It applies to all tables, unless analytics-config.xml lists others.</source>
-        <translation type="unfinished"></translation>
+        <translation>Sie gilt für alle Tabellen, sofern analytics-config.xml keine anderen aufführt.</translation>
     </message>
     <message>
         <source>To keep the results, list only the tables of events under purge-include-tables in analytics-config.xml</source>
-        <translation type="unfinished"></translation>
+        <translation>Um die Ergebnisse zu behalten, führen Sie in analytics-config.xml unter purge-include-tables nur die Ereignistabellen auf</translation>
     </message>
     <message>
         <source>The committing node needs a user with write access.</source>
-        <translation type="unfinished"></translation>
+        <translation>Der Commit-Knoten benötigt einen Benutzer mit Schreibzugriff.</translation>
     </message>
     <message>
         <source>Choose the committing node</source>
-        <translation type="unfinished"></translation>
+        <translation>Wählen Sie den Commit-Knoten</translation>
     </message>
     <message>
         <source>Make %1 the committing node</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 als Commit-Knoten festlegen</translation>
     </message>
     <message>
         <source>This receiver no longer passes its events to %1. While it is the standby, those events are lost</source>
-        <translation type="unfinished"></translation>
+        <translation>Dieser Receiver gibt seine Ereignisse nicht mehr an %1 weiter. Solange er im Standby ist, gehen diese Ereignisse verloren</translation>
     </message>
     <message>
         <source>Start or restart any node. The receivers connect again when a node joins the cluster</source>
-        <translation type="unfinished"></translation>
+        <translation>Starten Sie einen beliebigen Knoten oder starten Sie einen neu. Die Receiver verbinden sich wieder, sobald ein Knoten dem Cluster beitritt</translation>
     </message>
     <message>
         <source>%1 would lack the user stores of %2 (%3). Choose the node whose settings it takes (&quot;like&quot;)</source>
-        <translation type="unfinished"></translation>
+        <translation>Auf %1 würden die Benutzerspeicher von %2 fehlen (%3). Wählen Sie den Knoten, dessen Einstellungen übernommen werden (&quot;like&quot;)</translation>
     </message>
     <message>
         <source>An authority has issued this certificate. Request a new one for the same key with keytool -certreq, and import it with keytool -importcert</source>
-        <translation type="unfinished"></translation>
+        <translation>Dieses Zertifikat stammt von einer Zertifizierungsstelle. Beantragen Sie mit keytool -certreq ein neues für denselben Schlüssel und importieren Sie es mit keytool -importcert</translation>
     </message>
     <message>
         <source>Renew it with the same key: with the keystore in the plan, run `das-setup keys --renew` and deploy</source>
-        <translation type="unfinished"></translation>
+        <translation>Erneuern Sie es mit demselben Schlüssel: Führen Sie mit dem Keystore im Plan `das-setup keys --renew` aus und stellen Sie dann bereit</translation>
     </message>
     <message>
         <source>Request a new certificate with the same key, using keytool -certreq</source>
-        <translation type="unfinished"></translation>
+        <translation>Beantragen Sie mit keytool -certreq ein neues Zertifikat mit demselben Schlüssel</translation>
     </message>
     <message>
         <source>Create tables...</source>
-        <translation type="unfinished"></translation>
+        <translation>Tabellen erstellen...</translation>
     </message>
     <message>
         <source>administrator</source>
-        <translation type="unfinished"></translation>
+        <translation>Administrator</translation>
     </message>
     <message numerus="yes">
         <source>%n nodes will move to new folders</source>
-        <translation type="unfinished">
-            <numerusform></numerusform>
-            <numerusform></numerusform>
+        <translation>
+            <numerusform>%n Knoten wird in einen neuen Ordner verschoben</numerusform>
+            <numerusform>%n Knoten werden in neue Ordner verschoben</numerusform>
         </translation>
     </message>
     <message>
         <source>The server of a node stops while it moves, one node at a time.</source>
-        <translation type="unfinished"></translation>
+        <translation>Die Knoten werden einzeln verschoben; ihr Server ist währenddessen gestoppt.</translation>
     </message>
     <message>
         <source>A pooler such as PgBouncer shares prepared statements among clients, so events are lost</source>
-        <translation type="unfinished"></translation>
+        <translation>Ein Pooler wie PgBouncer teilt Prepared Statements zwischen Clients, daher gehen Ereignisse verloren</translation>
     </message>
     <message>
         <source>Add the URL parameter prepareThreshold=0, then deploy</source>
-        <translation type="unfinished"></translation>
+        <translation>Fügen Sie den URL-Parameter prepareThreshold=0 hinzu und stellen Sie dann bereit</translation>
     </message>
     <message>
         <source>Drop the database, then run das-setup databases --create --tables, which adds the keys</source>
-        <translation type="unfinished"></translation>
+        <translation>Löschen Sie die Datenbank und führen Sie dann das-setup databases --create --tables aus; dies fügt die Schlüssel hinzu</translation>
     </message>
     <message>
         <source>MySQL refuses the server&apos;s writes, because its binlog_format is STATEMENT</source>
-        <translation type="unfinished"></translation>
+        <translation>MySQL lehnt die Schreibzugriffe des Servers ab, da binlog_format auf STATEMENT steht</translation>
     </message>
     <message>
         <source>MySQL&apos;s group replication refuses writes to MyISAM tables and to tables without a primary key</source>
-        <translation type="unfinished"></translation>
+        <translation>Group Replication von MySQL lehnt Schreibzugriffe auf MyISAM-Tabellen und auf Tabellen ohne Primärschlüssel ab</translation>
     </message>
     <message>
         <source>PgBouncer refuses a parameter that the JDBC driver sends when it connects</source>
-        <translation type="unfinished"></translation>
+        <translation>PgBouncer lehnt einen Parameter ab, den der JDBC-Treiber beim Verbindungsaufbau sendet</translation>
     </message>
     <message>
         <source>Run das-setup test, which names the setting that is needed</source>
-        <translation type="unfinished"></translation>
+        <translation>Führen Sie das-setup test aus; der Befehl nennt die benötigte Einstellung</translation>
     </message>
     <message>
         <source>Run das-setup test, which names the tables and the statement that corrects them</source>
-        <translation type="unfinished"></translation>
+        <translation>Führen Sie das-setup test aus; der Befehl nennt die Tabellen und die Anweisung, die sie korrigiert</translation>
     </message>
     <message>
         <source>Set binlog_format to ROW or MIXED in my.cnf. Restart MySQL, then the server</source>
-        <translation type="unfinished"></translation>
+        <translation>Setzen Sie binlog_format in my.cnf auf ROW oder MIXED. Starten Sie MySQL und dann den Server neu</translation>
     </message>
     <message>
         <source>Set eventStore/innoDb to true in the plan, then deploy</source>
-        <translation type="unfinished"></translation>
+        <translation>Setzen Sie eventStore/innoDb im Plan auf true und stellen Sie dann bereit</translation>
     </message>
     <message>
         <source>The database server refuses tables without a primary key</source>
-        <translation type="unfinished"></translation>
+        <translation>Der Datenbankserver lehnt Tabellen ohne Primärschlüssel ab</translation>
     </message>
     <message>
         <source>The database server refuses the MyISAM tables of a record store</source>
-        <translation type="unfinished"></translation>
+        <translation>Der Datenbankserver lehnt die MyISAM-Tabellen eines Datensatzspeichers ab</translation>
+    </message>
+    <message>
+        <source>deploys over SSH and starts the nodes</source>
+        <translation>stellt über SSH bereit und startet die Knoten</translation>
+    </message>
+    <message>
+        <source>shows whether the cluster works</source>
+        <translation>zeigt, ob der Cluster funktioniert</translation>
+    </message>
+    <message>
+        <source>Renewed the certificate. The key is the same, so Secure Vault keeps working.</source>
+        <translation>Das Zertifikat wurde erneuert. Der Schlüssel ist derselbe, daher funktioniert Secure Vault weiterhin.</translation>
+    </message>
+    <message>
+        <source>WSO2&apos;s publishers that trust the previous certificate also accept this one.</source>
+        <translation>WSO2-Publisher, die dem vorherigen Zertifikat vertrauen, akzeptieren auch dieses.</translation>
+    </message>
+    <message>
+        <source>Publishers must import the new certificate before you deploy it.</source>
+        <translation>Die Publisher müssen das neue Zertifikat importieren, bevor Sie es bereitstellen.</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n targets</source>
+        <translation>
+            <numerusform>%n Ziel</numerusform>
+            <numerusform>%n Ziele</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>%1 is in Secure Vault as %2. Turn Secure Vault on, run `das-setup undo --force`, or remove svns:secretAlias</source>
+        <translation>%1 liegt als %2 in Secure Vault. Aktivieren Sie Secure Vault, führen Sie `das-setup undo --force` aus oder entfernen Sie svns:secretAlias</translation>
+    </message>
+    <message>
+        <source>Enter one of these URLs as the receiver URL in your event publisher. Also enter the name and password of a user who exists on the nodes.</source>
+        <translation>Tragen Sie eine dieser URLs in Ihrem Ereignis-Publisher als Receiver-URL ein. Tragen Sie außerdem Namen und Passwort eines Benutzers ein, der auf den Knoten existiert.</translation>
+    </message>
+    <message>
+        <source>On every ESB node, replace this property in MessageFlowConfigurationPublisher.xml and MessageFlowStatisticsPublisher.xml. Both are in repository/deployment/server/eventpublishers. In both files, also enter a user who exists on the analytics nodes.</source>
+        <translation>Ersetzen Sie auf jedem ESB-Knoten diese Eigenschaft in MessageFlowConfigurationPublisher.xml und MessageFlowStatisticsPublisher.xml. Beide liegen in repository/deployment/server/eventpublishers. Tragen Sie in beide Dateien außerdem einen Benutzer ein, der auf den Analytics-Knoten existiert.</translation>
+    </message>
+    <message>
+        <source>On every Identity Server node, replace this property in IsAnalytics-Publisher-wso2event-AuthenticationData.xml and IsAnalytics-Publisher-wso2event-SessionData.xml. Both are in repository/deployment/server/eventpublishers. In both files, also enter a user who exists on the analytics nodes.</source>
+        <translation>Ersetzen Sie auf jedem Knoten von Identity Server diese Eigenschaft in IsAnalytics-Publisher-wso2event-AuthenticationData.xml und IsAnalytics-Publisher-wso2event-SessionData.xml. Beide liegen in repository/deployment/server/eventpublishers. Tragen Sie in beide Dateien außerdem einen Benutzer ein, der auf den Analytics-Knoten existiert.</translation>
+    </message>
+    <message>
+        <source>Keep all addresses in one pair of braces, because with two pairs every event is counted twice. Send events only to receivers. Other nodes acknowledge events too, but then discard them.</source>
+        <translation>Lassen Sie alle Adressen in einem Paar geschweifter Klammern, denn bei zwei Paaren wird jedes Ereignis doppelt gezählt. Senden Sie Ereignisse nur an Receiver. Andere Knoten bestätigen Ereignisse zwar auch, verwerfen sie dann aber.</translation>
+    </message>
+    <message>
+        <source>This publishes the dashboards, but not the management console. The dashboard nodes also connect to %1, so they must resolve that name to the load balancer and trust its certificate. Their management consoles redirect to port 443, so allow the IP addresses of your administrators where the comment in the configuration shows it.</source>
+        <translation>Dies veröffentlicht die Dashboards, aber nicht die Managementkonsole. Auch die Dashboard-Knoten verbinden sich mit %1; sie müssen diesen Namen daher zum Load Balancer auflösen und dessen Zertifikat vertrauen. Ihre Managementkonsolen leiten auf Port 443 um. Lassen Sie deshalb die IP-Adressen Ihrer Administratoren an der Stelle zu, die der Kommentar in der Konfiguration angibt.</translation>
+    </message>
+    <message>
+        <source>Alternative: load balance the dashboards with HAProxy</source>
+        <translation>Alternative: Last der Dashboards mit HAProxy verteilen</translation>
+    </message>
+    <message>
+        <source>%1 or %2</source>
+        <extracomment>%1 is one or more allowed values, and %2 is the last one.</extracomment>
+        <translation>%1 oder %2</translation>
+    </message>
+    <message>
+        <source>P&amp;ublic name</source>
+        <translation>Öffentlicher &amp;Name</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n region servers are running</source>
+        <translation>
+            <numerusform>%n RegionServer läuft</numerusform>
+            <numerusform>%n RegionServer laufen</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Not tested: the URL is missing or invalid</source>
+        <translation>Nicht getestet: Die URL fehlt oder ist ungültig</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n hints</source>
+        <translation>
+            <numerusform>%n Hinweis</numerusform>
+            <numerusform>%n Hinweise</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n databases</source>
+        <translation>
+            <numerusform>%n Datenbank</numerusform>
+            <numerusform>%n Datenbanken</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>An earlier deployment was interrupted. Restore it first: choose &quot;Into DAS_HOME folders&quot; on the other tab</source>
+        <translation>Eine frühere Bereitstellung wurde unterbrochen. Stellen Sie zuerst den Stand davor wieder her: Wählen Sie auf der anderen Registerkarte „In DAS_HOME-Ordner“</translation>
     </message>
 </context>
 <context>
@@ -9811,7 +9652,7 @@
     </message>
     <message>
         <source>checked before restoring</source>
-        <translation>wird vor dem Wiederherstellen geprüft</translation>
+        <translation>wird vorher geprüft</translation>
     </message>
     <message>
         <source>%1, %2</source>
@@ -9831,11 +9672,11 @@
     </message>
     <message>
         <source>No</source>
-        <translation type="unfinished"></translation>
+        <translation>Nein</translation>
     </message>
     <message>
         <source>Modified since</source>
-        <translation type="unfinished"></translation>
+        <translation>Seither geändert</translation>
     </message>
 </context>
 <context>
@@ -9850,11 +9691,11 @@
     </message>
     <message>
         <source>Show &amp;changes</source>
-        <translation>Änderungen an&amp;zeigen</translation>
+        <translation>Änderungen anze&amp;igen</translation>
     </message>
     <message>
         <source>Reading the backups</source>
-        <translation>Die Sicherungen werden gelesen</translation>
+        <translation>Sicherungen werden gelesen</translation>
     </message>
     <message>
         <source>Cannot read the backups</source>
@@ -9866,7 +9707,7 @@
     </message>
     <message>
         <source>Re&amp;fresh</source>
-        <translation>Ak&amp;tualisieren</translation>
+        <translation>Akt&amp;ualisieren</translation>
     </message>
     <message>
         <source>DAS Setup creates a backup before each deployment.</source>
@@ -9874,19 +9715,19 @@
     </message>
     <message>
         <source>Over SSH, the servers are stopped first. To undo this, deploy again.</source>
-        <translation>Über SSH werden die Server zuerst gestoppt. Um das rückgängig zu machen, stellen Sie erneut bereit.</translation>
+        <translation>Über SSH werden zuerst die Server gestoppt. Um dies rückgängig zu machen, stellen Sie erneut bereit.</translation>
     </message>
     <message>
         <source>%1 has edited files: %2. They are restored too; the edited versions are kept in das-setup-backup.</source>
-        <translation>%1 hat bearbeitete Dateien: %2. Auch sie werden wiederhergestellt; die bearbeiteten Fassungen bleiben in das-setup-backup.</translation>
+        <translation>Auf %1 wurden Dateien bearbeitet: %2. Auch sie werden wiederhergestellt; die bearbeiteten Versionen bleiben in das-setup-backup erhalten.</translation>
     </message>
     <message>
         <source>&amp;Skip %1</source>
-        <translation>%1 übersprin&amp;gen</translation>
+        <translation>%1 übers&amp;pringen</translation>
     </message>
     <message>
         <source>&amp;Skip edited nodes</source>
-        <translation>Bearbeitete Knoten übersprin&amp;gen</translation>
+        <translation>Be&amp;arbeitete Knoten überspringen</translation>
     </message>
     <message>
         <source>Files to restore: %1</source>
@@ -9895,8 +9736,8 @@
     <message numerus="yes">
         <source>%n nodes restored to the files before %1</source>
         <translation>
-            <numerusform>%n Knoten auf die Dateien von vor %1 zurückgesetzt</numerusform>
-            <numerusform>%n Knoten auf die Dateien von vor %1 zurückgesetzt</numerusform>
+            <numerusform>%n Knoten wiederhergestellt (Stand vor %1)</numerusform>
+            <numerusform>%n Knoten wiederhergestellt (Stand vor %1)</numerusform>
         </translation>
     </message>
     <message>
@@ -9905,64 +9746,64 @@
     </message>
     <message>
         <source>Last deployment: %1</source>
-        <translation type="unfinished"></translation>
+        <translation>Letzte Bereitstellung: %1</translation>
     </message>
     <message>
         <source>No deployment to undo</source>
-        <translation type="unfinished"></translation>
+        <translation>Keine Bereitstellung zum Rückgängigmachen</translation>
     </message>
     <message>
         <source>Undo the last deployment</source>
-        <translation type="unfinished"></translation>
+        <translation>Letzte Bereitstellung rückgängig machen</translation>
     </message>
     <message>
         <source>The selected nodes get their previous files. Repeat this to undo earlier deployments.</source>
-        <translation type="unfinished"></translation>
+        <translation>Die ausgewählten Knoten erhalten ihre vorherigen Dateien. Wiederholen Sie dies, um frühere Bereitstellungen rückgängig zu machen.</translation>
     </message>
     <message>
         <source>&amp;Restore nodes...</source>
-        <translation type="unfinished"></translation>
+        <translation>Knoten wiede&amp;rherstellen...</translation>
     </message>
     <message numerus="yes">
         <source>&amp;Restore %n nodes...</source>
-        <translation type="unfinished">
-            <numerusform></numerusform>
-            <numerusform></numerusform>
+        <translation>
+            <numerusform>%n Knot&amp;en wiederherstellen...</numerusform>
+            <numerusform>%n Knot&amp;en wiederherstellen...</numerusform>
         </translation>
     </message>
     <message numerus="yes">
         <source>Restoring %n nodes</source>
-        <translation type="unfinished">
-            <numerusform></numerusform>
-            <numerusform></numerusform>
+        <translation>
+            <numerusform>%n Knoten wird wiederhergestellt</numerusform>
+            <numerusform>%n Knoten werden wiederhergestellt</numerusform>
         </translation>
     </message>
     <message>
         <source>The nodes are restored in one step, which cannot be stopped.</source>
-        <translation type="unfinished"></translation>
+        <translation>Die Knoten werden in einem Schritt wiederhergestellt, der sich nicht anhalten lässt.</translation>
     </message>
     <message numerus="yes">
         <source>Restore %n nodes?</source>
-        <translation type="unfinished">
+        <translation>
             <numerusform>%n Knoten wiederherstellen?</numerusform>
             <numerusform>%n Knoten wiederherstellen?</numerusform>
         </translation>
     </message>
     <message>
         <source>The nodes get the files that they had before the last deployment (%1).</source>
-        <translation type="unfinished"></translation>
+        <translation>Die Knoten erhalten die Dateien, die sie vor der letzten Bereitstellung (%1) hatten.</translation>
     </message>
     <message>
         <source>&amp;Restore</source>
-        <translation type="unfinished">&amp;Wiederherstellen</translation>
+        <translation>Wiede&amp;rherstellen</translation>
     </message>
     <message>
         <source>Cancel</source>
-        <translation type="unfinished">Abbrechen</translation>
+        <translation>Abbrechen</translation>
     </message>
     <message>
         <source>To apply the plan again, use the Deploy tab.</source>
-        <translation type="unfinished"></translation>
+        <translation>Um den Plan wieder anzuwenden, verwenden Sie die Registerkarte „Bereitstellung“.</translation>
     </message>
 </context>
 <context>
@@ -9981,11 +9822,11 @@
     </message>
     <message>
         <source>Node bund&amp;les</source>
-        <translation>Knoten-Bun&amp;dles</translation>
+        <translation>Knoten-Bundle&amp;s</translation>
     </message>
     <message>
         <source>Bundles contain passwords. Share them only over a secure channel.</source>
-        <translation>Bundles enthalten Passwörter. Geben Sie sie nur auf einem sicheren Weg weiter.</translation>
+        <translation>Bundles enthalten Passwörter. Geben Sie sie nur über einen sicheren Kanal weiter.</translation>
     </message>
     <message>
         <source>The bundles were not created</source>
@@ -9997,13 +9838,13 @@
     </message>
     <message>
         <source>Each bundle contains the complete server, for hosts without a product pack.</source>
-        <translation>Jedes Bundle enthält dann den ganzen Server und lässt sich auf einem leeren Rechner entpacken.</translation>
+        <translation>Jedes Bundle enthält den vollständigen Server, für Hosts ohne Produktpaket.</translation>
     </message>
     <message numerus="yes">
         <source>&amp;Create %n bundles</source>
         <translation>
-            <numerusform>%n Bundle er&amp;stellen</numerusform>
-            <numerusform>%n Bundles er&amp;stellen</numerusform>
+            <numerusform>%n Bundle ers&amp;tellen</numerusform>
+            <numerusform>%n Bundles ers&amp;tellen</numerusform>
         </translation>
     </message>
     <message numerus="yes">
@@ -10016,8 +9857,8 @@
     <message numerus="yes">
         <source>%n bundles and the cluster folder will be created</source>
         <translation>
-            <numerusform>%n Bundle und der Ordner cluster werden erstellt</numerusform>
-            <numerusform>%n Bundles und der Ordner cluster werden erstellt</numerusform>
+            <numerusform>%n Bundle und der Clusterordner werden erstellt</numerusform>
+            <numerusform>%n Bundles und der Clusterordner werden erstellt</numerusform>
         </translation>
     </message>
     <message numerus="yes">
@@ -10029,113 +9870,113 @@
     </message>
     <message>
         <source>Include the whole product (%1 each)</source>
-        <translation>Vollständige Packs (je %1)</translation>
+        <translation>Gesamtes Produkt aufnehmen (je %1)</translation>
     </message>
     <message>
         <source>Include the whole product (requires the pack&apos;s zip)</source>
-        <translation>Vollständige Packs: braucht das ZIP des Packs</translation>
+        <translation>Gesamtes Produkt aufnehmen (erfordert das Paket als ZIP-Datei)</translation>
     </message>
     <message>
         <source>new</source>
-        <translation type="unfinished">neu</translation>
+        <translation>neu</translation>
     </message>
     <message>
         <source>replaces the one from %1</source>
-        <translation type="unfinished">ersetzt Stand %1</translation>
+        <translation>ersetzt Stand %1</translation>
     </message>
     <message>
         <source>Creates one zip per node, for someone else to install.</source>
-        <translation type="unfinished"></translation>
+        <translation>Erstellt eine ZIP-Datei pro Knoten, die jemand anderes installiert.</translation>
     </message>
     <message>
         <source>Size</source>
-        <translation type="unfinished">Größe</translation>
+        <translation>Größe</translation>
     </message>
     <message>
         <source>Choose a product pack</source>
-        <translation type="unfinished">Wählen Sie ein Produkt-Pack</translation>
+        <translation>Wählen Sie ein Produktpaket</translation>
     </message>
     <message>
         <source>The bundles cannot be created yet</source>
-        <translation type="unfinished"></translation>
+        <translation>Die Bundles können noch nicht erstellt werden</translation>
     </message>
     <message>
         <source>Choose a folder</source>
-        <translation type="unfinished">Wählen Sie einen Ordner</translation>
+        <translation>Wählen Sie einen Ordner</translation>
     </message>
     <message>
         <source>Enter the full path of the folder</source>
-        <translation type="unfinished">Geben Sie den vollständigen Pfad des Ordners ein</translation>
+        <translation>Geben Sie den vollständigen Pfad des Ordners ein</translation>
     </message>
     <message>
         <source>Bundles are created from the original files.</source>
-        <translation type="unfinished"></translation>
+        <translation>Bundles werden aus den Originaldateien erstellt.</translation>
     </message>
     <message>
         <source>&amp;Show</source>
-        <translation type="unfinished">&amp;Anzeigen</translation>
+        <translation>&amp;Anzeigen</translation>
     </message>
     <message>
         <source>Cannot open the runbook</source>
-        <translation type="unfinished"></translation>
+        <translation>Das Runbook kann nicht geöffnet werden</translation>
     </message>
     <message>
         <source>Runbook</source>
-        <translation type="unfinished">Runbook</translation>
+        <translation>Runbook</translation>
     </message>
     <message>
         <source>Replace files that this plan did not create?</source>
-        <translation type="unfinished"></translation>
+        <translation>Dateien ersetzen, die nicht von diesem Plan stammen?</translation>
     </message>
     <message>
         <source>%1 already contains such files. To keep them in place, choose another folder.</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 enthält bereits solche Dateien. Um sie dort zu belassen, wählen Sie einen anderen Ordner.</translation>
     </message>
     <message>
         <source>Replaced files are kept, with ~ at the end of their names.</source>
-        <translation type="unfinished">Was dafür Platz machen musste, bleibt erhalten, mit ~ am Ende des Namens.</translation>
+        <translation>Ersetzte Dateien bleiben mit ~ am Ende ihres Namens erhalten.</translation>
     </message>
     <message>
         <source>&amp;Replace files</source>
-        <translation type="unfinished"></translation>
+        <translation>Dateien &amp;ersetzen</translation>
     </message>
     <message>
         <source>Cancel</source>
-        <translation type="unfinished">Abbrechen</translation>
+        <translation>Abbrechen</translation>
     </message>
     <message>
         <source>The files are created here, on this computer. They are not copied to the nodes.</source>
-        <translation type="unfinished">Wo die Dateien auf diesem Rechner angelegt werden. Von selbst gelangt nichts auf die Knoten.</translation>
+        <translation>Die Dateien werden hier auf diesem Computer erstellt. Sie werden nicht auf die Knoten kopiert.</translation>
     </message>
     <message>
         <source>Choos&amp;e...</source>
-        <translation type="unfinished">&amp;Wählen...</translation>
+        <translation>Wä&amp;hlen...</translation>
     </message>
     <message>
         <source>&amp;Folder</source>
-        <translation type="unfinished">&amp;Ordner</translation>
+        <translation>Or&amp;dner</translation>
     </message>
     <message>
         <source>Stopped. Nothing was created</source>
-        <translation type="unfinished">Gestoppt. Nichts wurde erstellt</translation>
+        <translation>Angehalten. Es wurde nichts erstellt</translation>
     </message>
     <message>
         <source>The folder has not changed.</source>
-        <translation type="unfinished">Der Ordner ist wie zuvor.</translation>
+        <translation>Der Ordner ist unverändert.</translation>
     </message>
     <message>
         <source>The bundles (%1) contain passwords. Share them only over a secure channel.</source>
-        <translation type="unfinished"></translation>
+        <translation>Die Bundles (%1) enthalten Passwörter. Geben Sie sie nur über einen sicheren Kanal weiter.</translation>
     </message>
     <message>
         <source>Open &amp;runbook</source>
-        <translation type="unfinished"></translation>
+        <translation>&amp;Runbook öffnen</translation>
     </message>
     <message numerus="yes">
         <source>The nodes also need %n jars that the bundles lack.</source>
-        <translation type="unfinished">
-            <numerusform></numerusform>
-            <numerusform></numerusform>
+        <translation>
+            <numerusform>Die Knoten benötigen außerdem %n JAR-Datei, die in den Bundles fehlt.</numerusform>
+            <numerusform>Die Knoten benötigen außerdem %n JAR-Dateien, die in den Bundles fehlen.</numerusform>
         </translation>
     </message>
 </context>
@@ -10143,48 +9984,48 @@
     <name>das::ChangeSummary</name>
     <message>
         <source>Go to %1</source>
-        <translation type="unfinished">Zu „%1“</translation>
+        <translation>Zur Seite „%1“</translation>
     </message>
     <message>
         <source>The changes cannot be computed yet</source>
-        <translation type="unfinished"></translation>
+        <translation>Die Änderungen können noch nicht berechnet werden</translation>
     </message>
     <message>
         <source>Comparing the files...</source>
-        <translation type="unfinished"></translation>
+        <translation>Dateien werden verglichen...</translation>
     </message>
     <message>
         <source>Keep old &amp;password</source>
-        <translation type="unfinished"></translation>
+        <translation>Altes Passwort &amp;behalten</translation>
     </message>
     <message>
         <source>Change &amp;password...</source>
-        <translation type="unfinished"></translation>
+        <translation>Passwo&amp;rt ändern...</translation>
     </message>
     <message numerus="yes">
         <source>%n nodes were not compared, because the product pack is missing.</source>
-        <translation type="unfinished">
-            <numerusform></numerusform>
-            <numerusform></numerusform>
+        <translation>
+            <numerusform>%n Knoten wurde nicht verglichen, da das Produktpaket fehlt.</numerusform>
+            <numerusform>%n Knoten wurden nicht verglichen, da das Produktpaket fehlt.</numerusform>
         </translation>
     </message>
     <message>
         <source>The nodes get the new %1 password.</source>
-        <translation type="unfinished"></translation>
+        <translation>Die Knoten erhalten das neue %1-Passwort.</translation>
     </message>
     <message>
         <source>The nodes have another %1 password than you entered.</source>
-        <translation type="unfinished"></translation>
+        <translation>Die Knoten haben ein anderes %1-Passwort als das eingegebene.</translation>
     </message>
     <message>
         <source>The nodes keep their passwords.</source>
-        <translation type="unfinished"></translation>
+        <translation>Die Knoten behalten ihre Passwörter.</translation>
     </message>
     <message numerus="yes">
         <source>Deploy asks for %n passwords.</source>
-        <translation type="unfinished">
-            <numerusform></numerusform>
-            <numerusform></numerusform>
+        <translation>
+            <numerusform>Die Bereitstellung fragt %n Passwort ab.</numerusform>
+            <numerusform>Die Bereitstellung fragt %n Passwörter ab.</numerusform>
         </translation>
     </message>
 </context>
@@ -10230,305 +10071,305 @@ vorher: %2</translation>
     <name>das::ChangesView</name>
     <message>
         <source>Changes</source>
-        <translation type="unfinished">Änderungen</translation>
+        <translation>Änderungen</translation>
     </message>
     <message>
         <source>Find node, file, or value</source>
-        <translation type="unfinished">Knoten, Datei oder Wert suchen</translation>
+        <translation>Knoten, Datei oder Wert suchen</translation>
     </message>
     <message>
         <source>Filters the tree. Press Enter to go to the tree, or Escape to clear the filter.</source>
-        <translation type="unfinished">Lässt im Baum nur, was diesen Text enthält. Die Eingabetaste führt zum Baum, Esc zeigt wieder alles.</translation>
+        <translation>Filtert den Baum. Drücken Sie die Eingabetaste, um zum Baum zu wechseln, oder Esc, um den Filter zu leeren.</translation>
     </message>
     <message>
         <source>Group by</source>
-        <translation type="unfinished">Ordnung des Baums</translation>
+        <translation>Gruppieren nach</translation>
     </message>
     <message>
         <source>Groups the changes by node or by file.</source>
-        <translation type="unfinished">Gruppiert die Änderungen nach Knoten oder nach Datei.</translation>
+        <translation>Gruppiert die Änderungen nach Knoten oder nach Datei.</translation>
     </message>
     <message>
         <source>Group by node</source>
-        <translation type="unfinished">Nach Knoten</translation>
+        <translation>Nach Knoten gruppieren</translation>
     </message>
     <message>
         <source>Group by file</source>
-        <translation type="unfinished">Nach Datei</translation>
+        <translation>Nach Datei gruppieren</translation>
     </message>
     <message>
         <source>Show pass&amp;words</source>
-        <translation type="unfinished">&amp;Passwörter anzeigen</translation>
+        <translation>&amp;Passwörter anzeigen</translation>
     </message>
     <message>
         <source>Passwords are hidden again when you leave the page.</source>
-        <translation type="unfinished">Beim Verlassen der Seite werden sie wieder verborgen.</translation>
+        <translation>Passwörter werden wieder ausgeblendet, wenn Sie die Seite verlassen.</translation>
     </message>
     <message>
         <source>Previous change (Shift+F8)</source>
-        <translation type="unfinished">Vorherige Änderung (Umschalt+F8)</translation>
+        <translation>Vorherige Änderung (Umschalt+F8)</translation>
     </message>
     <message>
         <source>Next change (F8)</source>
-        <translation type="unfinished">Nächste Änderung (F8)</translation>
+        <translation>Nächste Änderung (F8)</translation>
     </message>
     <message>
         <source>Copy the changes in this file</source>
-        <translation type="unfinished">Diff dieser Datei kopieren</translation>
+        <translation>Änderungen in dieser Datei kopieren</translation>
     </message>
     <message>
         <source>Changes in the file</source>
-        <translation type="unfinished">Diff der Datei</translation>
+        <translation>Änderungen in der Datei</translation>
     </message>
     <message numerus="yes">
         <source>%n lines</source>
-        <translation type="unfinished">
-            <numerusform></numerusform>
-            <numerusform></numerusform>
+        <translation>
+            <numerusform>%n Zeile</numerusform>
+            <numerusform>%n Zeilen</numerusform>
         </translation>
     </message>
     <message>
         <source>on %1</source>
-        <translation type="unfinished">auf %1</translation>
+        <translation>auf %1</translation>
     </message>
     <message>
         <source>This file is added. It is not text: %1.</source>
-        <translation type="unfinished">Diese Datei kommt hinzu. Sie ist kein Text: %1.</translation>
+        <translation>Diese Datei wird hinzugefügt. Sie ist keine Textdatei: %1.</translation>
     </message>
     <message>
         <source>This file is replaced. It is not text.</source>
-        <translation type="unfinished">Diese Datei wird ersetzt. Sie ist kein Text.</translation>
+        <translation>Diese Datei wird ersetzt. Sie ist keine Textdatei.</translation>
     </message>
     <message>
         <source>Change %1 of %2</source>
-        <translation type="unfinished">Änderung %1 von %2</translation>
+        <translation>Änderung %1 von %2</translation>
     </message>
 </context>
 <context>
     <name>das::ClusterKeys</name>
     <message>
         <source>Preparing the key pair...</source>
-        <translation type="unfinished"></translation>
+        <translation>Schlüsselpaar wird vorbereitet...</translation>
     </message>
     <message>
         <source>The key pair is not created: %1</source>
-        <translation type="unfinished"></translation>
+        <translation>Das Schlüsselpaar wurde nicht erstellt: %1</translation>
     </message>
     <message>
         <source>Save the plan, so that its key pair can be created beside it</source>
-        <translation type="unfinished"></translation>
+        <translation>Speichern Sie den Plan, damit sein Schlüsselpaar daneben erstellt werden kann</translation>
     </message>
     <message>
         <source>Complete the nodes, so that the key pair can be created</source>
-        <translation type="unfinished"></translation>
+        <translation>Vervollständigen Sie die Knoten, damit das Schlüsselpaar erstellt werden kann</translation>
     </message>
     <message>
         <source>change of the keystore</source>
-        <translation type="unfinished"></translation>
+        <translation>Änderung des Keystores</translation>
     </message>
 </context>
 <context>
     <name>das::ClusterPage</name>
     <message>
         <source>The live state of the nodes.</source>
-        <translation type="unfinished"></translation>
+        <translation>Der aktuelle Zustand der Knoten.</translation>
     </message>
     <message>
         <source>Not checked</source>
-        <translation type="unfinished"></translation>
+        <translation>Nicht geprüft</translation>
     </message>
     <message>
         <source>%1 of %2 running</source>
-        <translation type="unfinished"></translation>
+        <translation>Laufend: %1 von %2</translation>
     </message>
     <message>
         <source>%1 at %2</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 um %2</translation>
     </message>
     <message>
         <source>While this page is open, DAS Setup asks each node for its state every few seconds. It uses the SSH settings of the Deploy page, and changes nothing. Select a node with the mouse or the arrow keys to see its issues, to read its log, or to start it. F8 selects the next node with an issue.</source>
-        <translation type="unfinished"></translation>
+        <translation>Solange diese Seite geöffnet ist, fragt DAS Setup alle paar Sekunden den Zustand jedes Knotens ab. Es verwendet dazu die SSH-Einstellungen der Seite „Bereitstellung“ und ändert nichts. Wählen Sie einen Knoten mit der Maus oder den Pfeiltasten aus, um seine Probleme zu sehen, sein Log zu lesen oder ihn zu starten. F8 wählt den nächsten Knoten mit einem Problem aus.</translation>
     </message>
     <message>
         <source>Send test event sends one event to each receiver, and reads it back from the event store and the index. The arrows show how far it has come.</source>
-        <translation type="unfinished"></translation>
+        <translation>„Testereignis senden“ sendet je ein Ereignis an jeden Receiver und liest es aus dem Ereignisspeicher und dem Index zurück. Die Pfeile zeigen, wie weit es gekommen ist.</translation>
     </message>
     <message>
         <source>Send &amp;test event</source>
-        <translation type="unfinished"></translation>
+        <translation>&amp;Testereignis senden</translation>
     </message>
     <message>
         <source>Open &amp;dashboard</source>
-        <translation type="unfinished"></translation>
+        <translation>Dashboa&amp;rd öffnen</translation>
     </message>
     <message>
         <source>&amp;Open console</source>
-        <translation type="unfinished"></translation>
+        <translation>K&amp;onsole öffnen</translation>
     </message>
     <message>
         <source>Checking connects over SSH and changes nothing.</source>
-        <translation type="unfinished"></translation>
+        <translation>Die Prüfung verbindet sich über SSH und ändert nichts.</translation>
     </message>
     <message>
         <source>Enter the address and folder of each node first.</source>
-        <translation type="unfinished"></translation>
+        <translation>Geben Sie zuerst Adresse und Ordner jedes Knotens ein.</translation>
     </message>
     <message>
         <source>Observed at %1</source>
-        <translation type="unfinished"></translation>
+        <translation>Stand: %1</translation>
     </message>
     <message>
         <source>Checking the nodes...</source>
-        <translation type="unfinished"></translation>
+        <translation>Knoten werden geprüft...</translation>
     </message>
     <message>
         <source>Chec&amp;k again</source>
-        <translation type="unfinished"></translation>
+        <translation>&amp;Erneut prüfen</translation>
     </message>
     <message>
         <source>Chec&amp;k nodes</source>
-        <translation type="unfinished">&amp;Knoten prüfen</translation>
+        <translation>&amp;Knoten prüfen</translation>
     </message>
     <message>
         <source>Starting</source>
-        <translation type="unfinished"></translation>
+        <translation>Startet</translation>
     </message>
     <message>
         <source>Restarting</source>
-        <translation type="unfinished"></translation>
+        <translation>Startet neu</translation>
     </message>
     <message>
         <source>Restart %1?</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 neu starten?</translation>
     </message>
     <message>
         <source>The server stops, and does no work until it has started again. This can take several minutes.</source>
-        <translation type="unfinished"></translation>
+        <translation>Der Server wird gestoppt und arbeitet erst wieder, wenn er neu gestartet ist. Dies kann mehrere Minuten dauern.</translation>
     </message>
     <message>
         <source>&amp;Restart</source>
-        <translation type="unfinished"></translation>
+        <translation>Ne&amp;u starten</translation>
     </message>
     <message>
         <source>Cancel</source>
-        <translation type="unfinished">Abbrechen</translation>
+        <translation>Abbrechen</translation>
     </message>
     <message>
         <source>End of the log of %1</source>
-        <translation type="unfinished"></translation>
+        <translation>Ende des Logs von %1</translation>
     </message>
     <message>
         <source>The server has not written a log.</source>
-        <translation type="unfinished"></translation>
+        <translation>Der Server hat kein Log geschrieben.</translation>
     </message>
     <message>
         <source>Nodes not checked yet</source>
-        <translation type="unfinished"></translation>
+        <translation>Knoten noch nicht geprüft</translation>
     </message>
 </context>
 <context>
     <name>das::ClusterPanel</name>
     <message>
         <source>The state is not known</source>
-        <translation type="unfinished"></translation>
+        <translation>Der Zustand ist unbekannt</translation>
     </message>
     <message>
         <source>No issues were found</source>
-        <translation type="unfinished"></translation>
+        <translation>Keine Probleme gefunden</translation>
     </message>
     <message>
         <source>Details</source>
-        <translation type="unfinished"></translation>
+        <translation>Details</translation>
     </message>
     <message>
         <source>Dashboard: %1</source>
-        <translation type="unfinished"></translation>
+        <translation>Dashboard: %1</translation>
     </message>
     <message>
         <source>Management console: %1</source>
-        <translation type="unfinished"></translation>
+        <translation>Managementkonsole: %1</translation>
     </message>
     <message>
         <source>The default user is admin, with the password admin.</source>
-        <translation type="unfinished"></translation>
+        <translation>Der Standardbenutzer ist admin, mit dem Passwort admin.</translation>
     </message>
     <message>
         <source>Copy settings for &amp;publishers</source>
-        <translation type="unfinished"></translation>
+        <translation>Pu&amp;blisher-Einstellungen kopieren</translation>
     </message>
     <message>
         <source>%1 (%2): %3</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 (%2): %3</translation>
     </message>
     <message>
         <source>&amp;Start</source>
-        <translation type="unfinished"></translation>
+        <translation>&amp;Starten</translation>
     </message>
     <message>
         <source>Re&amp;start...</source>
-        <translation type="unfinished"></translation>
+        <translation>Neu &amp;starten...</translation>
     </message>
     <message>
         <source>Reading log...</source>
-        <translation type="unfinished"></translation>
+        <translation>Log wird gelesen...</translation>
     </message>
     <message>
         <source>Show &amp;log</source>
-        <translation type="unfinished"></translation>
+        <translation>&amp;Log anzeigen</translation>
     </message>
     <message>
         <source>Addresses</source>
-        <translation type="unfinished"></translation>
+        <translation>Adressen</translation>
     </message>
     <message>
         <source>Sending a test event...</source>
-        <translation type="unfinished"></translation>
+        <translation>Testereignis wird gesendet...</translation>
     </message>
     <message>
         <source>Test event at %1: %2</source>
-        <translation type="unfinished"></translation>
+        <translation>Testereignis um %1: %2</translation>
     </message>
     <message>
         <source>Sign in as the administrator, usually admin. The password is under Nodes, Security.</source>
-        <translation type="unfinished"></translation>
+        <translation>Melden Sie sich als Administrator an, meist admin. Das Passwort finden Sie unter „Knoten“, „Sicherheit“.</translation>
     </message>
     <message>
         <source>Copy password</source>
-        <translation type="unfinished"></translation>
+        <translation>Passwort kopieren</translation>
     </message>
     <message>
         <source>Copies the administrator&apos;s password to the clipboard.</source>
-        <translation type="unfinished"></translation>
+        <translation>Kopiert das Administratorpasswort in die Zwischenablage.</translation>
     </message>
 </context>
 <context>
     <name>das::ClusterTasks</name>
     <message>
         <source>Compare the fingerprints with those of the hosts.</source>
-        <translation type="unfinished"></translation>
+        <translation>Vergleichen Sie die Fingerabdrücke mit denen der Hosts.</translation>
     </message>
     <message numerus="yes">
         <source>Trust %n unknown host keys?</source>
-        <translation type="unfinished">
-            <numerusform></numerusform>
-            <numerusform></numerusform>
+        <translation>
+            <numerusform>%n unbekannten Hostschlüssel als vertrauenswürdig einstufen?</numerusform>
+            <numerusform>%n unbekannte Hostschlüssel als vertrauenswürdig einstufen?</numerusform>
         </translation>
     </message>
     <message>
         <source>&amp;Trust</source>
-        <translation type="unfinished"></translation>
+        <translation>&amp;Vertrauen</translation>
     </message>
     <message>
         <source>Cancel</source>
-        <translation type="unfinished">Abbrechen</translation>
+        <translation>Abbrechen</translation>
     </message>
     <message>
         <source>Password for SSH on %1</source>
-        <translation type="unfinished"></translation>
+        <translation>Passwort für SSH auf %1</translation>
     </message>
     <message>
         <source>Password for sudo on %1</source>
-        <translation type="unfinished">Passwort für sudo auf %1</translation>
+        <translation>Passwort für sudo auf %1</translation>
     </message>
 </context>
 <context>
@@ -10539,19 +10380,19 @@ vorher: %2</translation>
     </message>
     <message>
         <source>Ctrl+T</source>
-        <translation>Strg+T</translation>
+        <translation>Ctrl+T</translation>
     </message>
     <message>
         <source>Sto&amp;p test</source>
-        <translation>Test ab&amp;brechen</translation>
+        <translation>Test stoppe&amp;n</translation>
     </message>
     <message>
         <source>Test aga&amp;in</source>
-        <translation>Erneut &amp;testen</translation>
+        <translation>Erne&amp;ut testen</translation>
     </message>
     <message>
         <source>Nothing to test</source>
-        <translation>Noch nichts zu testen</translation>
+        <translation>Nichts zu testen</translation>
     </message>
     <message>
         <source>Enter the password to test the connection.</source>
@@ -10559,7 +10400,7 @@ vorher: %2</translation>
     </message>
     <message>
         <source>Not tested</source>
-        <translation>Noch nicht getestet</translation>
+        <translation>Nicht getestet</translation>
     </message>
     <message>
         <source>Passed with warnings.</source>
@@ -10579,7 +10420,7 @@ vorher: %2</translation>
     </message>
     <message>
         <source>The test failed.</source>
-        <translation type="unfinished"></translation>
+        <translation>Der Test ist fehlgeschlagen.</translation>
     </message>
 </context>
 <context>
@@ -10610,7 +10451,7 @@ vorher: %2</translation>
     </message>
     <message>
         <source>no setup needed</source>
-        <translation>nichts zu tun</translation>
+        <translation>keine Einrichtung nötig</translation>
     </message>
     <message>
         <source>Purpose</source>
@@ -10622,7 +10463,7 @@ vorher: %2</translation>
     </message>
     <message>
         <source>The server that hosts the database. Press Alt+Down to choose.</source>
-        <translation>Der Server, auf dem sie liegt. Aus der Liste wählen: Alt+Pfeil nach unten.</translation>
+        <translation>Der Server, auf dem die Datenbank liegt. Drücken Sie zum Auswählen Alt+Pfeil nach unten.</translation>
     </message>
     <message>
         <source>User</source>
@@ -10630,7 +10471,7 @@ vorher: %2</translation>
     </message>
     <message>
         <source>The database user. In Oracle, this is the schema that contains the tables.</source>
-        <translation>Der Datenbankbenutzer. In Oracle ist das das Schema mit den Tabellen.</translation>
+        <translation>Der Datenbankbenutzer. In Oracle ist dies das Schema, das die Tabellen enthält.</translation>
     </message>
     <message>
         <source>Password</source>
@@ -10638,11 +10479,11 @@ vorher: %2</translation>
     </message>
     <message>
         <source>The password of this user. Leave it empty to use the one above. It is not saved in the plan.</source>
-        <translation>Das dieses Kontos. Lassen Sie es leer, wenn es das obige ist. Es bleibt im Arbeitsspeicher, nie im Plan.</translation>
+        <translation>Das Passwort dieses Benutzers. Lassen Sie das Feld leer, um das obige zu verwenden. Es wird nicht im Plan gespeichert.</translation>
     </message>
     <message>
         <source>State</source>
-        <translation>Status</translation>
+        <translation>Zustand</translation>
     </message>
     <message>
         <source>change of a database user</source>
@@ -10658,7 +10499,7 @@ vorher: %2</translation>
     </message>
     <message>
         <source>one per node</source>
-        <translation>eine je Knoten</translation>
+        <translation>eine pro Knoten</translation>
     </message>
     <message>
         <source>move of a database</source>
@@ -10673,18 +10514,18 @@ vorher: %2</translation>
     </message>
     <message>
         <source>Pass&amp;word</source>
-        <translation>Pass&amp;wort</translation>
+        <translation>&amp;Passwort</translation>
     </message>
     <message numerus="yes">
         <source>Create %n databases on %1?</source>
         <translation>
-            <numerusform>%n Datenbank auf %1 anlegen?</numerusform>
-            <numerusform>%n Datenbanken auf %1 anlegen?</numerusform>
+            <numerusform>%n Datenbank auf %1 erstellen?</numerusform>
+            <numerusform>%n Datenbanken auf %1 erstellen?</numerusform>
         </translation>
     </message>
     <message>
         <source>&amp;Create</source>
-        <translation>&amp;Anlegen</translation>
+        <translation>&amp;Erstellen</translation>
     </message>
     <message>
         <source>Cancel</source>
@@ -10692,7 +10533,7 @@ vorher: %2</translation>
     </message>
     <message>
         <source>Creating the databases. You can keep working.</source>
-        <translation>Die Datenbanken werden angelegt. Sie können weiterarbeiten.</translation>
+        <translation>Die Datenbanken werden erstellt. Sie können weiterarbeiten.</translation>
     </message>
     <message>
         <source>Database servers and databases of the cluster.</source>
@@ -10715,31 +10556,31 @@ vorher: %2</translation>
     </message>
     <message>
         <source>Re&amp;move connection</source>
-        <translation>Diese ent&amp;fernen</translation>
+        <translation>Verbi&amp;ndung entfernen</translation>
     </message>
     <message>
         <source>Its databases move to the first connection</source>
-        <translation>Was darauf liegt, kommt auf die erste der übrigen</translation>
+        <translation>Ihre Datenbanken werden der ersten Verbindung zugeordnet</translation>
     </message>
     <message>
         <source>&amp;Add connection</source>
-        <translation>Verbindung hin&amp;zufügen</translation>
+        <translation>&amp;Verbindung hinzufügen</translation>
     </message>
     <message>
         <source>For databases on another server</source>
-        <translation>Zu einem weiteren Server, für einige der Datenbanken</translation>
+        <translation>Für Datenbanken auf einem anderen Server</translation>
     </message>
     <message>
         <source>Separate user &amp;for each database</source>
-        <translation>Eigener Benutzer für &amp;jede Datenbank</translation>
+        <translation>Eigener Benutzer pro &amp;Datenbank</translation>
     </message>
     <message>
         <source>Each database gets its own user. Rows without a password use the one above.</source>
-        <translation>Jede Datenbank bekommt einen eigenen Benutzer. Zeilen ohne Passwort verwenden das obige.</translation>
+        <translation>Jede Datenbank erhält einen eigenen Benutzer. Zeilen ohne Passwort verwenden das obige.</translation>
     </message>
     <message>
         <source>separate database users</source>
-        <translation>eigene Datenbankbenutzer</translation>
+        <translation>getrennte Datenbankbenutzer</translation>
     </message>
     <message>
         <source>one user for all databases</source>
@@ -10747,15 +10588,15 @@ vorher: %2</translation>
     </message>
     <message>
         <source>Show S&amp;QL</source>
-        <translation>S&amp;QL anzeigen</translation>
+        <translation>SQL &amp;anzeigen</translation>
     </message>
     <message>
         <source>SQL that creates the databases</source>
-        <translation>SQL, das die Datenbanken anlegt</translation>
+        <translation>SQL zum Erstellen der Datenbanken</translation>
     </message>
     <message>
         <source>Choose a connection for each database</source>
-        <translation>Jede auf der Verbindung, die Sie wählen</translation>
+        <translation>Wählen Sie für jede Datenbank eine Verbindung</translation>
     </message>
     <message>
         <source>In Oracle, each database is a user (schema)</source>
@@ -10763,7 +10604,7 @@ vorher: %2</translation>
     </message>
     <message>
         <source>new connection</source>
-        <translation>weitere Verbindung</translation>
+        <translation>neue Verbindung</translation>
     </message>
     <message>
         <source>removal of a connection</source>
@@ -10772,15 +10613,15 @@ vorher: %2</translation>
     <message numerus="yes">
         <source>Create %n databases?</source>
         <translation>
-            <numerusform>%n Datenbank anlegen?</numerusform>
-            <numerusform>%n Datenbanken anlegen?</numerusform>
+            <numerusform>%n Datenbank erstellen?</numerusform>
+            <numerusform>%n Datenbanken erstellen?</numerusform>
         </translation>
     </message>
     <message numerus="yes">
         <source>&amp;Create %n databases...</source>
         <translation>
-            <numerusform>%n &amp;Datenbank erstellen...</numerusform>
-            <numerusform>%n &amp;Datenbanken erstellen...</numerusform>
+            <numerusform>%n Datenbank &amp;erstellen...</numerusform>
+            <numerusform>%n Datenbanken &amp;erstellen...</numerusform>
         </translation>
     </message>
     <message>
@@ -10796,27 +10637,27 @@ vorher: %2</translation>
     </message>
     <message>
         <source>Most clusters need only one database server. Enter its host, user and password, then test the connection. The table lists the databases. &quot;Create&quot; adds the missing databases and their tables. If the databases are on several servers, add connections. Passwords are not saved in the plan, but you can save them in the keyring. Tests change nothing.</source>
-        <translation type="unfinished"></translation>
+        <translation>Die meisten Cluster benötigen nur einen Datenbankserver. Geben Sie dessen Host, Benutzer und Passwort ein und testen Sie dann die Verbindung. Die Tabelle listet die Datenbanken auf. „Erstellen“ legt die fehlenden Datenbanken und ihre Tabellen an. Liegen die Datenbanken auf mehreren Servern, fügen Sie Verbindungen hinzu. Passwörter werden nicht im Plan gespeichert, Sie können sie aber im Schlüsselbund speichern. Tests ändern nichts.</translation>
     </message>
     <message>
         <source>Each node has its own registry database, such as %1. Change the names on the Nodes page.</source>
-        <translation type="unfinished"></translation>
+        <translation>Jeder Knoten hat eine eigene Registry-Datenbank, etwa %1. Die Namen ändern Sie auf der Seite „Knoten“.</translation>
     </message>
     <message>
         <source>%1. Empty databases get the tables from the product pack, if it has them. Nothing else changes on the server.</source>
-        <translation type="unfinished"></translation>
+        <translation>%1. Leere Datenbanken erhalten die Tabellen aus dem Produktpaket, sofern es sie enthält. Sonst ändert sich auf dem Server nichts.</translation>
     </message>
     <message>
         <source>Choose the product pack first. It contains the scripts that create the tables.</source>
-        <translation type="unfinished"></translation>
+        <translation>Wählen Sie zuerst das Produktpaket. Es enthält die Skripte, die die Tabellen erstellen.</translation>
     </message>
     <message>
         <source>Create the tables?</source>
-        <translation type="unfinished"></translation>
+        <translation>Tabellen erstellen?</translation>
     </message>
     <message>
         <source>Missing databases are created, and empty databases get the tables from the product pack. Tables without a primary key get an invisible one. Nothing else changes on the server.</source>
-        <translation type="unfinished"></translation>
+        <translation>Fehlende Datenbanken werden erstellt, und leere Datenbanken erhalten die Tabellen aus dem Produktpaket. Tabellen ohne Primärschlüssel erhalten einen unsichtbaren. Sonst ändert sich auf dem Server nichts.</translation>
     </message>
 </context>
 <context>
@@ -10827,7 +10668,7 @@ vorher: %2</translation>
     </message>
     <message>
         <source>in progress</source>
-        <translation>läuft</translation>
+        <translation>in Arbeit</translation>
     </message>
     <message>
         <source>done</source>
@@ -10839,18 +10680,18 @@ vorher: %2</translation>
     </message>
     <message>
         <source>State</source>
-        <translation>Status</translation>
+        <translation>Zustand</translation>
     </message>
 </context>
 <context>
     <name>das::DeployPage</name>
     <message>
         <source>Deploy</source>
-        <translation>Bereitstellen</translation>
+        <translation>Bereitstellung</translation>
     </message>
     <message>
         <source>Deploy to the nodes, or create files for someone else to deploy.</source>
-        <translation>Auf den Knoten bereitstellen oder Dateien erstellen, die jemand anderes bereitstellt.</translation>
+        <translation>Stellen Sie auf den Knoten bereit oder erstellen Sie Dateien, die jemand anderes bereitstellt.</translation>
     </message>
     <message>
         <source>%1 of %2</source>
@@ -10870,11 +10711,11 @@ vorher: %2</translation>
     </message>
     <message>
         <source>Enter the %1 password</source>
-        <translation>Geben Sie das Passwort für %1 ein</translation>
+        <translation>Geben Sie das %1-Passwort ein</translation>
     </message>
     <message>
         <source>S&amp;ubversion password</source>
-        <translation>S&amp;ubversion-Passwort</translation>
+        <translation>Sub&amp;version-Passwort</translation>
     </message>
     <message>
         <source>&amp;Show</source>
@@ -10882,11 +10723,11 @@ vorher: %2</translation>
     </message>
     <message>
         <source>&amp;Next</source>
-        <translation>W&amp;eiter</translation>
+        <translation>&amp;Weiter</translation>
     </message>
     <message>
         <source>&amp;Close</source>
-        <translation>Sch&amp;ließen</translation>
+        <translation>Schl&amp;ießen</translation>
     </message>
     <message numerus="yes">
         <source>Fix %n errors in the plan</source>
@@ -10908,7 +10749,7 @@ vorher: %2</translation>
     </message>
     <message>
         <source>View</source>
-        <translation>Was die Seite zeigt</translation>
+        <translation>Ansicht</translation>
     </message>
     <message>
         <source>Backups</source>
@@ -10920,50 +10761,50 @@ vorher: %2</translation>
     </message>
     <message>
         <source>Over SSH, Ansible on this computer configures all nodes or none, then starts them in order. It signs in with your SSH key or password. You can stop and resume at any time.</source>
-        <translation type="unfinished"></translation>
+        <translation>Bei „Über SSH“ konfiguriert Ansible von diesem Computer aus alle Knoten oder keinen und startet sie dann der Reihe nach. Es meldet sich mit Ihrem SSH-Schlüssel oder Passwort an. Sie können jederzeit anhalten und fortsetzen.</translation>
     </message>
     <message>
         <source>No pending changes</source>
-        <translation type="unfinished"></translation>
+        <translation>Keine offenen Änderungen</translation>
     </message>
     <message>
         <source>Comparing the files...</source>
-        <translation type="unfinished"></translation>
+        <translation>Dateien werden verglichen...</translation>
     </message>
     <message>
         <source>Into DAS_HOME folders, DAS Setup writes directly on this computer. Press Enter in a row to choose its folder. DAS Setup keeps a backup. Either all nodes change or none. A node bundle is a zip with the changed files, a script that deploys them, and one that restores the previous files. The cluster folder contains the runbook and the SQL. Bundles contain passwords, so only you can read them.</source>
-        <translation type="unfinished"></translation>
+        <translation>Bei „In DAS_HOME-Ordner“ schreibt DAS Setup direkt auf diesem Computer. Drücken Sie in einer Zeile die Eingabetaste, um deren Ordner zu wählen. DAS Setup legt eine Sicherung an. Entweder werden alle Knoten geändert oder keiner. Ein Knoten-Bundle ist eine ZIP-Datei mit den geänderten Dateien, einem Skript, das sie bereitstellt, und einem, das die vorherigen Dateien wiederherstellt. Der Clusterordner enthält das Runbook und das SQL. Bundles enthalten Passwörter und sind daher nur für Sie lesbar.</translation>
     </message>
     <message>
         <source>Enter or generate the administrator password</source>
-        <translation type="unfinished"></translation>
+        <translation>Geben Sie das Administratorpasswort ein oder generieren Sie eines</translation>
     </message>
     <message>
         <source>Enter the keystore password</source>
-        <translation type="unfinished"></translation>
+        <translation>Geben Sie das Keystore-Passwort ein</translation>
     </message>
     <message>
         <source>The generated passwords are not saved, so nothing was deployed</source>
-        <translation type="unfinished"></translation>
+        <translation>Die generierten Passwörter sind nicht gespeichert, daher wurde nichts bereitgestellt</translation>
     </message>
     <message>
         <source>Administrator password</source>
-        <translation type="unfinished"></translation>
+        <translation>Administratorpasswort</translation>
     </message>
     <message>
         <source>Keystore password</source>
-        <translation type="unfinished"></translation>
+        <translation>Keystore-Passwort</translation>
     </message>
 </context>
 <context>
     <name>das::DeployPanel</name>
     <message>
         <source>&amp;Open folder</source>
-        <translation>&amp;Ordner öffnen</translation>
+        <translation>Ord&amp;ner öffnen</translation>
     </message>
     <message>
         <source>&amp;Stop</source>
-        <translation>Ab&amp;brechen</translation>
+        <translation>&amp;Anhalten</translation>
     </message>
     <message>
         <source>Progress</source>
@@ -10974,7 +10815,7 @@ vorher: %2</translation>
     <name>das::DeployTarget</name>
     <message>
         <source>If you stop, no incomplete files remain.</source>
-        <translation>Wenn Sie abbrechen, bleibt nichts Angefangenes zurück.</translation>
+        <translation>Wenn Sie anhalten, bleiben keine unvollständigen Dateien zurück.</translation>
     </message>
     <message>
         <source>Cancel</source>
@@ -10996,11 +10837,11 @@ vorher: %2</translation>
     </message>
     <message>
         <source>The current step finishes by itself, which can take some minutes. Then deploy again to resume.</source>
-        <translation>Der laufende Schritt endet von selbst; das kann einige Minuten dauern. Stellen Sie dann erneut bereit, um fortzusetzen.</translation>
+        <translation>Der aktuelle Schritt läuft von selbst zu Ende, was einige Minuten dauern kann. Stellen Sie danach erneut bereit, um fortzusetzen.</translation>
     </message>
     <message>
         <source>&amp;Open %1</source>
-        <translation>%1 ö&amp;ffnen</translation>
+        <translation>%1 öff&amp;nen</translation>
     </message>
     <message>
         <source>&amp;Later</source>
@@ -11011,7 +10852,7 @@ vorher: %2</translation>
     <name>das::DeploymentSyncPage</name>
     <message>
         <source>Keeps deployed artifacts in sync on all nodes, through a Subversion (SVN) repository.</source>
-        <translation>Hält bereitgestellte Artefakte über ein Subversion-Repository auf allen Knoten gleich.</translation>
+        <translation>Hält bereitgestellte Artefakte über ein Subversion-Repository (SVN) auf allen Knoten synchron.</translation>
     </message>
     <message>
         <source>None</source>
@@ -11027,15 +10868,15 @@ vorher: %2</translation>
     </message>
     <message>
         <source>Deploy your artifacts on one node. It commits them to Subversion, and the others check them out every minute. The password is not saved in the plan, but you can save it in the keyring.</source>
-        <translation>Ein Knoten committet, was Sie auf ihm bereitstellen, alle anderen checken es jede Minute aus. Zwei committende Knoten kämen sich in die Quere. Das Passwort bleibt im Arbeitsspeicher und, wenn Sie es wünschen, im Schlüsselbund des Desktops.</translation>
+        <translation>Stellen Sie Ihre Artefakte auf einem Knoten bereit. Er committet sie nach Subversion, und die anderen checken sie jede Minute aus. Das Passwort wird nicht im Plan gespeichert, Sie können es aber im Schlüsselbund speichern.</translation>
     </message>
     <message>
         <source>&amp;Subversion</source>
-        <translation>&amp;Subversion</translation>
+        <translation>Subve&amp;rsion</translation>
     </message>
     <message>
         <source>One node commits, all others update every minute.</source>
-        <translation>Ein Knoten committet, alle anderen checken jede Minute aus.</translation>
+        <translation>Ein Knoten committet, alle anderen aktualisieren sich jede Minute.</translation>
     </message>
     <message>
         <source>N&amp;one</source>
@@ -11043,19 +10884,19 @@ vorher: %2</translation>
     </message>
     <message>
         <source>Pass&amp;word</source>
-        <translation>Pass&amp;wort</translation>
+        <translation>Passw&amp;ort</translation>
     </message>
     <message>
         <source>SVN client &amp;libraries</source>
-        <translation>SVN-C&amp;lient-Bibliotheken</translation>
+        <translation>&amp;SVN-Clientbibliotheken</translation>
     </message>
     <message>
         <source>Deploy artifacts on this node. It is usually a receiver.</source>
-        <translation>Stellen Sie Artefakte auf diesem Knoten bereit, üblicherweise einem Receiver.</translation>
+        <translation>Stellen Sie Artefakte auf diesem Knoten bereit. In der Regel ist es ein Receiver.</translation>
     </message>
     <message>
         <source>Nothing was committed.</source>
-        <translation>Nichts wurde committet.</translation>
+        <translation>Es wurde nichts committet.</translation>
     </message>
     <message>
         <source>change of the deployment synchronizer</source>
@@ -11063,7 +10904,7 @@ vorher: %2</translation>
     </message>
     <message>
         <source>Choose an SVN client library</source>
-        <translation>SVN-Client-Bibliothek wählen</translation>
+        <translation>SVN-Clientbibliothek wählen</translation>
     </message>
     <message>
         <source>Java archives (*.jar)</source>
@@ -11071,54 +10912,54 @@ vorher: %2</translation>
     </message>
     <message>
         <source>new SVN client library</source>
-        <translation>neue SVN-Client-Bibliothek</translation>
+        <translation>neue SVN-Clientbibliothek</translation>
     </message>
     <message>
         <source>SVN client libraries</source>
-        <translation>SVN-Client-Bibliotheken</translation>
+        <translation>SVN-Clientbibliotheken</translation>
     </message>
     <message>
         <source>&amp;Choose...</source>
-        <translation>&amp;Auswählen...</translation>
+        <translation>Wähl&amp;en...</translation>
     </message>
     <message>
         <source>Choose an SVN client library to add</source>
-        <translation>SVN-Client-Bibliothek zum Hinzufügen wählen</translation>
+        <translation>SVN-Clientbibliothek zum Hinzufügen wählen</translation>
     </message>
     <message>
         <source>SVNKit and Trilead (jar files). Product packs do not include them.</source>
-        <translation>SVNKit und Trilead (JAR-Dateien). Produkt-Packs enthalten sie nicht.</translation>
+        <translation>SVNKit und Trilead (JAR-Dateien). Produktpakete enthalten sie nicht.</translation>
     </message>
     <message>
         <source>removal of an SVN client library</source>
-        <translation>Entfernen einer SVN-Client-Bibliothek</translation>
+        <translation>Entfernen einer SVN-Clientbibliothek</translation>
     </message>
     <message>
         <source>Simplest option. You deploy each artifact on every node.</source>
-        <translation type="unfinished"></translation>
+        <translation>Einfachste Option. Sie stellen jedes Artefakt auf jedem Knoten bereit.</translation>
     </message>
     <message>
         <source>The Review page downloads them. Without a network, choose them here.</source>
-        <translation type="unfinished"></translation>
+        <translation>Die Seite „Überprüfung“ lädt sie herunter. Ohne Netzwerk wählen Sie sie hier.</translation>
     </message>
 </context>
 <context>
     <name>das::DiagramToolBar</name>
     <message>
         <source>S&amp;top test</source>
-        <translation>Test ab&amp;brechen</translation>
+        <translation>&amp;Test stoppen</translation>
     </message>
     <message>
         <source>&amp;Test all</source>
-        <translation>Alle &amp;testen</translation>
+        <translation>&amp;Alle testen</translation>
     </message>
     <message>
         <source>Test the connections of the whole plan (Ctrl+T)</source>
-        <translation>Die Verbindungen des ganzen Plans testen (Strg+T)</translation>
+        <translation>Die Verbindungen des gesamten Plans testen (Strg+T)</translation>
     </message>
     <message>
         <source>&amp;Export...</source>
-        <translation>E&amp;xportieren...</translation>
+        <translation>&amp;Exportieren...</translation>
     </message>
     <message>
         <source>&amp;SVG, for web pages and editors...</source>
@@ -11130,22 +10971,22 @@ vorher: %2</translation>
     </message>
     <message>
         <source>Includes all nodes and databases</source>
-        <translation>Mit Knoten und Datenbanken, zum Weitergeben</translation>
+        <translation>Enthält alle Knoten und Datenbanken</translation>
     </message>
     <message>
         <source>&amp;Report as HTML...</source>
-        <translation>Bericht als &amp;HTML...</translation>
+        <translation>&amp;Bericht als HTML...</translation>
     </message>
 </context>
 <context>
     <name>das::DiagramView</name>
     <message>
         <source>Drawing of the cluster</source>
-        <translation>Zeichnung des Clusters</translation>
+        <translation>Diagramm des Clusters</translation>
     </message>
     <message>
         <source>Use the arrow keys to select a node or a service.</source>
-        <translation type="unfinished"></translation>
+        <translation>Wählen Sie mit den Pfeiltasten einen Knoten oder Dienst aus.</translation>
     </message>
 </context>
 <context>
@@ -11160,11 +11001,11 @@ vorher: %2</translation>
     </message>
     <message>
         <source>&amp;Close without saving</source>
-        <translation>Ohne Speichern s&amp;chließen</translation>
+        <translation>&amp;Ohne Speichern schließen</translation>
     </message>
     <message>
         <source>&amp;Keep editing</source>
-        <translation>&amp;Weiter bearbeiten</translation>
+        <translation>Weiter &amp;bearbeiten</translation>
     </message>
     <message>
         <source>User&apos;s guide</source>
@@ -11172,7 +11013,7 @@ vorher: %2</translation>
     </message>
     <message>
         <source>&amp;Sign in</source>
-        <translation type="unfinished"></translation>
+        <translation>&amp;Anmelden</translation>
     </message>
 </context>
 <context>
@@ -11186,7 +11027,7 @@ vorher: %2</translation>
     <name>das::EventStorePage</name>
     <message>
         <source>Where the cluster stores events.</source>
-        <translation>Hier legen Receiver die Events ab, die Analyzer und Indexer lesen.</translation>
+        <translation>Wo der Cluster Ereignisse speichert.</translation>
     </message>
     <message numerus="yes">
         <source>HBase, %n ZooKeepers</source>
@@ -11205,11 +11046,11 @@ vorher: %2</translation>
     </message>
     <message>
         <source>For large event volumes. Needs a running Hadoop cluster.</source>
-        <translation>Für große Event-Mengen. Braucht einen laufenden Hadoop-Cluster.</translation>
+        <translation>Für große Ereignismengen. Benötigt einen laufenden Hadoop-Cluster.</translation>
     </message>
     <message>
         <source>Uses the server from the Databases page.</source>
-        <translation>Eine weitere Datenbank auf dem Server der vorigen Seite.</translation>
+        <translation>Verwendet den Server von der Seite „Datenbanken“.</translation>
     </message>
     <message>
         <source>&amp;ZooKeeper quorum</source>
@@ -11221,23 +11062,23 @@ vorher: %2</translation>
     </message>
     <message>
         <source>Nothing was changed.</source>
-        <translation>Nichts wurde geschrieben.</translation>
+        <translation>Es wurde nichts geändert.</translation>
     </message>
     <message>
         <source>change of the event store</source>
-        <translation>Änderung des Event Stores</translation>
+        <translation>Änderung des Ereignisspeichers</translation>
     </message>
     <message>
         <source>Sets hbase.zookeeper.quorum in analytics-datasources.xml. Separate the hosts with commas.</source>
-        <translation>Setzt hbase.zookeeper.quorum in analytics-datasources.xml. Trennen Sie die Hosts mit Kommas.</translation>
+        <translation>Setzt hbase.zookeeper.quorum in analytics-datasources.xml. Trennen Sie die Hosts durch Kommas.</translation>
     </message>
     <message>
         <source>Use HBase for large event volumes. It needs a running Hadoop cluster whose host names every node can resolve. %1 is sufficient for tests and few events.</source>
-        <translation>HBase ist für große Event-Mengen und braucht einen laufenden Hadoop-Cluster; dessen Hosts antworten mit Namen, die jeder Knoten auflösen können muss. Für einen Test oder wenige Events genügt %1.</translation>
+        <translation>Verwenden Sie HBase für große Ereignismengen. Es benötigt einen laufenden Hadoop-Cluster, dessen Hostnamen jeder Knoten auflösen kann. Für Tests und wenige Ereignisse genügt %1.</translation>
     </message>
     <message>
         <source>All nodes share it. The servers create its tables at the first start.</source>
-        <translation>Alle Knoten nutzen sie gemeinsam. Die Server legen ihre Tabellen beim ersten Start an.</translation>
+        <translation>Alle Knoten nutzen sie gemeinsam. Die Server erstellen ihre Tabellen beim ersten Start.</translation>
     </message>
     <message>
         <source>The folder where the Hadoop hosts keep HDFS data.</source>
@@ -11245,7 +11086,11 @@ vorher: %2</translation>
     </message>
     <message>
         <source>Not set</source>
-        <translation type="unfinished"></translation>
+        <translation>Nicht festgelegt</translation>
+    </message>
+    <message>
+        <source>The servers permanently delete older events every night.</source>
+        <translation>Die Server löschen ältere Ereignisse jede Nacht endgültig.</translation>
     </message>
 </context>
 <context>
@@ -11259,7 +11104,7 @@ vorher: %2</translation>
     <name>das::Form</name>
     <message>
         <source>Advanced</source>
-        <translation type="unfinished">Erweitert</translation>
+        <translation>Erweitert</translation>
     </message>
 </context>
 <context>
@@ -11273,27 +11118,27 @@ vorher: %2</translation>
     <name>das::GeneratedPasswords</name>
     <message>
         <source>Save the plan first. Its passwords are saved when the plan is.</source>
-        <translation type="unfinished"></translation>
+        <translation>Speichern Sie zuerst den Plan. Seine Passwörter werden zur selben Zeit gespeichert.</translation>
     </message>
     <message>
         <source>This password does not open the keystore, so it is not saved.</source>
-        <translation type="unfinished"></translation>
+        <translation>Dieses Passwort öffnet den Keystore nicht und wird daher nicht gespeichert.</translation>
     </message>
     <message>
         <source>The password is saved in the keyring, not in the plan.</source>
-        <translation type="unfinished">Das Passwort wird im Schlüsselbund gespeichert, nicht im Plan.</translation>
+        <translation>Das Passwort ist im Schlüsselbund gespeichert, nicht im Plan.</translation>
     </message>
     <message>
         <source>The password is saved in %1, which only you can read.</source>
-        <translation type="unfinished"></translation>
+        <translation>Das Passwort ist in der Datei %1 gespeichert, die nur Sie lesen können.</translation>
     </message>
     <message>
         <source>The password will be saved in the keyring, or else in a private file beside the plan.</source>
-        <translation type="unfinished"></translation>
+        <translation>Das Passwort wird im Schlüsselbund gespeichert, andernfalls in einer privaten Datei neben dem Plan.</translation>
     </message>
     <message>
         <source>No password is saved for this plan. Enter the one that the cluster has, or generate one for a new cluster.</source>
-        <translation type="unfinished"></translation>
+        <translation>Für diesen Plan ist kein Passwort gespeichert. Geben Sie das bestehende Passwort des Clusters ein oder generieren Sie eines für einen neuen Cluster.</translation>
     </message>
 </context>
 <context>
@@ -11304,11 +11149,11 @@ vorher: %2</translation>
     </message>
     <message>
         <source>They may have both old and new files. Restore the previous files.</source>
-        <translation>Sie haben vielleicht alte und neue Dateien zugleich. Stellen Sie die vorherigen Dateien wieder her.</translation>
+        <translation>Dort können alte und neue Dateien gemischt vorliegen. Stellen Sie die vorherigen Dateien wieder her.</translation>
     </message>
     <message>
         <source>&amp;Restore</source>
-        <translation>&amp;Wiederherstellen</translation>
+        <translation>Wi&amp;ederherstellen</translation>
     </message>
     <message>
         <source>&amp;Later</source>
@@ -11320,11 +11165,11 @@ vorher: %2</translation>
     </message>
     <message>
         <source>If you restore the previous files, the edited ones are kept in the backup.</source>
-        <translation>Wenn Sie die vorherigen Dateien wiederherstellen, bleiben die bearbeiteten in der Sicherung.</translation>
+        <translation>Wenn Sie die vorherigen Dateien wiederherstellen, bleiben die bearbeiteten in der Sicherung erhalten.</translation>
     </message>
     <message>
         <source>&amp;Restore anyway</source>
-        <translation>Trotzdem &amp;wiederherstellen</translation>
+        <translation>T&amp;rotzdem wiederherstellen</translation>
     </message>
     <message>
         <source>Cancel</source>
@@ -11340,8 +11185,8 @@ vorher: %2</translation>
     <message numerus="yes">
         <source>%n files were edited after the deployment</source>
         <translation>
-            <numerusform>%n Datei wurde seit dem Schreiben bearbeitet</numerusform>
-            <numerusform>%n Dateien wurden seit dem Schreiben bearbeitet</numerusform>
+            <numerusform>%n Datei wurde nach der Bereitstellung bearbeitet</numerusform>
+            <numerusform>%n Dateien wurden nach der Bereitstellung bearbeitet</numerusform>
         </translation>
     </message>
 </context>
@@ -11357,7 +11202,7 @@ vorher: %2</translation>
     </message>
     <message>
         <source>server is running (process %1)</source>
-        <translation>dort läuft ein Server: Prozess %1</translation>
+        <translation>Server läuft (Prozess %1)</translation>
     </message>
     <message>
         <source>will be changed</source>
@@ -11373,15 +11218,15 @@ vorher: %2</translation>
     </message>
     <message>
         <source>Reading the installation folders</source>
-        <translation>Die Installationsverzeichnisse werden gelesen</translation>
+        <translation>Installationsordner werden gelesen</translation>
     </message>
     <message>
         <source>Restoring the files</source>
-        <translation>Die Dateien werden wiederhergestellt</translation>
+        <translation>Dateien werden wiederhergestellt</translation>
     </message>
     <message>
         <source>Restore the interrupted deployment first</source>
-        <translation>Stellen Sie zuerst die unterbrochene Bereitstellung wieder her</translation>
+        <translation>Stellen Sie zuerst den Stand vor der unterbrochenen Bereitstellung wieder her</translation>
     </message>
     <message>
         <source>An earlier deployment was interrupted</source>
@@ -11389,7 +11234,7 @@ vorher: %2</translation>
     </message>
     <message>
         <source>&amp;Restore</source>
-        <translation>&amp;Wiederherstellen</translation>
+        <translation>Wi&amp;ederherstellen</translation>
     </message>
     <message>
         <source>%1 cannot be changed</source>
@@ -11397,15 +11242,15 @@ vorher: %2</translation>
     </message>
     <message>
         <source>Chec&amp;k again</source>
-        <translation>Erneut &amp;lesen</translation>
+        <translation>Erneut prü&amp;fen</translation>
     </message>
     <message>
         <source>A backup is kept in das-setup-backup of each installation folder.</source>
-        <translation>Eine Sicherung bleibt in das-setup-backup jedes Installationsverzeichnisses.</translation>
+        <translation>In jedem Installationsordner wird unter das-setup-backup eine Sicherung aufbewahrt.</translation>
     </message>
     <message>
         <source>&amp;Deploy</source>
-        <translation>Bereit&amp;stellen</translation>
+        <translation>&amp;Bereitstellen</translation>
     </message>
     <message>
         <source>%1, process %2</source>
@@ -11429,7 +11274,7 @@ vorher: %2</translation>
     </message>
     <message>
         <source>&amp;Restore...</source>
-        <translation>&amp;Wiederherstellen...</translation>
+        <translation>Wiede&amp;rherstellen...</translation>
     </message>
     <message numerus="yes">
         <source>%n nodes cannot be changed</source>
@@ -11441,8 +11286,8 @@ vorher: %2</translation>
     <message numerus="yes">
         <source>%n nodes may have both old and new files. Restore the previous files first.</source>
         <translation>
-            <numerusform>%n Knoten hat vielleicht alte und neue Dateien zugleich. Stellen Sie zuerst die vorherigen Dateien wieder her.</numerusform>
-            <numerusform>%n Knoten haben vielleicht alte und neue Dateien zugleich. Stellen Sie zuerst die vorherigen Dateien wieder her.</numerusform>
+            <numerusform>%n Knoten hat möglicherweise sowohl alte als auch neue Dateien. Stellen Sie zuerst die vorherigen Dateien wieder her.</numerusform>
+            <numerusform>%n Knoten haben möglicherweise sowohl alte als auch neue Dateien. Stellen Sie zuerst die vorherigen Dateien wieder her.</numerusform>
         </translation>
     </message>
     <message numerus="yes">
@@ -11455,8 +11300,8 @@ vorher: %2</translation>
     <message numerus="yes">
         <source>&amp;Deploy to %n nodes</source>
         <translation>
-            <numerusform>Auf %n Knoten bereit&amp;stellen</numerusform>
-            <numerusform>Auf %n Knoten bereit&amp;stellen</numerusform>
+            <numerusform>Auf %n Knoten &amp;bereitstellen</numerusform>
+            <numerusform>Auf %n Knoten &amp;bereitstellen</numerusform>
         </translation>
     </message>
     <message numerus="yes">
@@ -11475,147 +11320,147 @@ vorher: %2</translation>
     </message>
     <message numerus="yes">
         <source>Restore %n nodes?</source>
-        <translation type="unfinished">
+        <translation>
             <numerusform>%n Knoten wiederherstellen?</numerusform>
             <numerusform>%n Knoten wiederherstellen?</numerusform>
         </translation>
     </message>
     <message>
         <source>The nodes get the files that they had before the interrupted deployment.</source>
-        <translation type="unfinished"></translation>
+        <translation>Die Knoten erhalten die Dateien, die sie vor der unterbrochenen Bereitstellung hatten.</translation>
     </message>
     <message>
         <source>Cancel</source>
-        <translation type="unfinished">Abbrechen</translation>
+        <translation>Abbrechen</translation>
     </message>
     <message>
         <source>Choose a folder that contains the configuration of this node</source>
-        <translation type="unfinished"></translation>
+        <translation>Wählen Sie einen Ordner, der die Konfiguration dieses Knotens enthält</translation>
     </message>
     <message>
         <source>Choose the zip of the product pack, which is unpacked into this folder</source>
-        <translation type="unfinished"></translation>
+        <translation>Wählen Sie die ZIP-Datei des Produktpakets; sie wird in diesen Ordner entpackt</translation>
     </message>
     <message>
         <source>The folder has changed since the review</source>
-        <translation type="unfinished"></translation>
+        <translation>Der Ordner hat sich seit der Überprüfung geändert</translation>
     </message>
     <message>
         <source>no folder chosen</source>
-        <translation type="unfinished"></translation>
+        <translation>kein Ordner gewählt</translation>
     </message>
     <message>
         <source>will be unpacked</source>
-        <translation type="unfinished"></translation>
+        <translation>wird entpackt</translation>
     </message>
     <message>
         <source>Files</source>
-        <translation type="unfinished">Dateien</translation>
+        <translation>Dateien</translation>
     </message>
     <message>
         <source>Folder on this computer</source>
-        <translation type="unfinished"></translation>
+        <translation>Ordner auf diesem Computer</translation>
     </message>
     <message>
         <source>In&amp;to DAS_HOME folders</source>
-        <translation type="unfinished"></translation>
+        <translation>In DAS_HO&amp;ME-Ordner</translation>
     </message>
     <message>
         <source>Check the folders again</source>
-        <translation type="unfinished"></translation>
+        <translation>Prüfen Sie die Ordner erneut</translation>
     </message>
     <message>
         <source>Choose the folders</source>
-        <translation type="unfinished"></translation>
+        <translation>Wählen Sie die Ordner</translation>
     </message>
     <message>
         <source>Choose a parent folder for all nodes, or a folder in each row. The paths on the hosts stay as they are in the plan.</source>
-        <translation type="unfinished"></translation>
+        <translation>Wählen Sie einen übergeordneten Ordner für alle Knoten oder in jeder Zeile einen Ordner. Die Pfade auf den Hosts bleiben wie im Plan angegeben.</translation>
     </message>
     <message numerus="yes">
         <source>The product pack is unpacked into %n folders first.</source>
-        <translation type="unfinished">
-            <numerusform></numerusform>
-            <numerusform></numerusform>
+        <translation>
+            <numerusform>Das Produktpaket wird zuerst in %n Ordner entpackt.</numerusform>
+            <numerusform>Das Produktpaket wird zuerst in %n Ordner entpackt.</numerusform>
         </translation>
     </message>
     <message>
         <source>The chosen folders match the plan.</source>
-        <translation type="unfinished"></translation>
+        <translation>Die gewählten Ordner entsprechen dem Plan.</translation>
     </message>
     <message numerus="yes">
         <source>%n nodes have no folder and are skipped.</source>
-        <translation type="unfinished">
-            <numerusform></numerusform>
-            <numerusform></numerusform>
+        <translation>
+            <numerusform>%n Knoten hat keinen Ordner und wird übersprungen.</numerusform>
+            <numerusform>%n Knoten haben keinen Ordner und werden übersprungen.</numerusform>
         </translation>
     </message>
     <message>
         <source>No pending changes</source>
-        <translation type="unfinished"></translation>
+        <translation>Keine offenen Änderungen</translation>
     </message>
     <message>
         <source>&amp;Review changes</source>
-        <translation type="unfinished"></translation>
+        <translation>Ände&amp;rungen überprüfen</translation>
     </message>
     <message>
         <source>Choose &amp;parent folder...</source>
-        <translation type="unfinished"></translation>
+        <translation>Über&amp;geordneten Ordner wählen...</translation>
     </message>
     <message>
         <source>Each node uses the folder with its name in it. Missing folders are unpacked from the product pack.</source>
-        <translation type="unfinished"></translation>
+        <translation>Jeder Knoten verwendet darin den Ordner mit seinem Namen. Fehlende Ordner werden aus dem Produktpaket entpackt.</translation>
     </message>
     <message>
         <source>Choose...</source>
-        <translation type="unfinished"></translation>
+        <translation>Wählen...</translation>
     </message>
     <message>
         <source>Installation folder (DAS_HOME) of %1</source>
-        <translation type="unfinished"></translation>
+        <translation>Installationsordner (DAS_HOME) von %1</translation>
     </message>
     <message>
         <source>change of %1</source>
-        <translation type="unfinished">Änderung von %1</translation>
+        <translation>Änderung von %1</translation>
     </message>
     <message>
         <source>Parent folder of the installation folders</source>
-        <translation type="unfinished"></translation>
+        <translation>Übergeordneter Ordner der Installationsordner</translation>
     </message>
     <message>
         <source>change of the folders</source>
-        <translation type="unfinished"></translation>
+        <translation>Änderung der Ordner</translation>
     </message>
     <message numerus="yes">
         <source>%n files changed. You can undo this deployment on the Backups tab.</source>
-        <translation type="unfinished">
-            <numerusform></numerusform>
-            <numerusform></numerusform>
+        <translation>
+            <numerusform>%n Datei geändert. Sie können diese Bereitstellung auf der Registerkarte „Sicherungen“ rückgängig machen.</numerusform>
+            <numerusform>%n Dateien geändert. Sie können diese Bereitstellung auf der Registerkarte „Sicherungen“ rückgängig machen.</numerusform>
         </translation>
     </message>
     <message>
         <source>Stopped. No node was configured</source>
-        <translation type="unfinished"></translation>
+        <translation>Angehalten. Kein Knoten wurde konfiguriert</translation>
     </message>
     <message>
         <source>All nodes still have their previous files. Folders that were already unpacked remain.</source>
-        <translation type="unfinished"></translation>
+        <translation>Alle Knoten haben noch ihre vorherigen Dateien. Bereits entpackte Ordner bleiben erhalten.</translation>
     </message>
     <message>
         <source>Stop the server in %1 before the node moves</source>
-        <translation type="unfinished"></translation>
+        <translation>Stoppen Sie den Server in %1, bevor der Knoten verschoben wird</translation>
     </message>
     <message>
         <source>moves from %1</source>
-        <translation type="unfinished"></translation>
+        <translation>wird von %1 verschoben</translation>
     </message>
     <message>
         <source>Changes installation folders on this computer.</source>
-        <translation type="unfinished"></translation>
+        <translation>Ändert Installationsordner auf diesem Computer.</translation>
     </message>
     <message>
         <source>A node that moves takes its settings, node ID, index and applications along. Its old folder remains for undo.</source>
-        <translation type="unfinished"></translation>
+        <translation>Ein Knoten, der verschoben wird, nimmt Einstellungen, Knoten-ID, Index und Anwendungen mit. Sein alter Ordner bleibt zum Rückgängigmachen erhalten.</translation>
     </message>
 </context>
 <context>
@@ -11657,11 +11502,11 @@ vorher: %2</translation>
     </message>
     <message>
         <source>The host name that Hadoop uses. Every node gets it in its hosts file.</source>
-        <translation>Der Name, den Hadoop einem Host gibt. Er kommt in die hosts-Datei jedes Bundles; ein Knoten, der ihn nicht auflösen kann, erreicht den Event Store nicht.</translation>
+        <translation>Der Hostname, den Hadoop verwendet. Jeder Knoten erhält ihn in seiner hosts-Datei.</translation>
     </message>
     <message>
         <source>The host&apos;s IP address, as seen from the nodes.</source>
-        <translation>Die Adresse dieses Hosts, wie die Knoten sie erreichen.</translation>
+        <translation>Die IP-Adresse des Hosts aus Sicht der Knoten.</translation>
     </message>
 </context>
 <context>
@@ -11672,27 +11517,27 @@ vorher: %2</translation>
     </message>
     <message>
         <source>No host names</source>
-        <translation>Noch keine Hostnamen</translation>
+        <translation>Keine Hostnamen</translation>
     </message>
     <message>
         <source>Every node must resolve every Hadoop host, through DNS or its hosts file.</source>
-        <translation>Jeder Knoten muss jeden Hadoop-Host auflösen können, über DNS oder über seine hosts-Datei.</translation>
+        <translation>Jeder Knoten muss jeden Hadoop-Host über DNS oder seine hosts-Datei auflösen können.</translation>
     </message>
     <message>
         <source>Every node must resolve these names. The runbook lists them for its hosts file.</source>
-        <translation>Jeder Knoten muss diese Namen auflösen. Das Runbook nennt sie für seine hosts-Datei.</translation>
+        <translation>Jeder Knoten muss diese Namen auflösen können. Das Runbook listet sie für die hosts-Datei auf.</translation>
     </message>
     <message>
         <source>&amp;Add host</source>
-        <translation>Host hinz&amp;ufügen</translation>
+        <translation>Hos&amp;t hinzufügen</translation>
     </message>
     <message>
         <source>Pas&amp;te</source>
-        <translation>Einfü&amp;gen</translation>
+        <translation>&amp;Einfügen</translation>
     </message>
     <message>
         <source>Paste lines of a hosts file, or names and addresses from a spreadsheet</source>
-        <translation>Zeilen einer hosts-Datei oder Namen und Adressen aus einer Tabellenkalkulation</translation>
+        <translation>Zeilen einer hosts-Datei oder Namen und Adressen aus einer Tabellenkalkulation einfügen</translation>
     </message>
     <message>
         <source>&amp;Remove</source>
@@ -11701,8 +11546,8 @@ vorher: %2</translation>
     <message numerus="yes">
         <source>Add %n &amp;missing names</source>
         <translation>
-            <numerusform>%n feh&amp;lenden Namen hinzufügen</numerusform>
-            <numerusform>%n feh&amp;lende Namen hinzufügen</numerusform>
+            <numerusform>%n fehlenden &amp;Namen hinzufügen</numerusform>
+            <numerusform>%n fehlende &amp;Namen hinzufügen</numerusform>
         </translation>
     </message>
 </context>
@@ -11721,11 +11566,11 @@ vorher: %2</translation>
     </message>
     <message>
         <source>Import results</source>
-        <translation>Ergebnis des Imports</translation>
+        <translation>Importergebnisse</translation>
     </message>
     <message>
         <source>C&amp;opy all</source>
-        <translation>Alles &amp;kopieren</translation>
+        <translation>&amp;Alle kopieren</translation>
     </message>
     <message>
         <source>Close</source>
@@ -11740,7 +11585,7 @@ vorher: %2</translation>
     </message>
     <message>
         <source>%1. Check the plan, then save it.</source>
-        <translation>%1. Prüfen Sie den Plan und speichern Sie ihn.</translation>
+        <translation>%1. Prüfen Sie den Plan und speichern Sie ihn dann.</translation>
     </message>
     <message>
         <source>DAS Setup does not manage these settings and never changes them.</source>
@@ -11756,7 +11601,7 @@ vorher: %2</translation>
     </message>
     <message>
         <source>Where</source>
-        <translation>Wo</translation>
+        <translation>Ort</translation>
     </message>
     <message>
         <source>File</source>
@@ -11764,11 +11609,11 @@ vorher: %2</translation>
     </message>
     <message>
         <source>Settings that are not managed</source>
-        <translation type="unfinished"></translation>
+        <translation>Nicht verwaltete Einstellungen</translation>
     </message>
     <message>
         <source>&amp;Review</source>
-        <translation type="unfinished"></translation>
+        <translation>Übe&amp;rprüfen</translation>
     </message>
 </context>
 <context>
@@ -11776,7 +11621,7 @@ vorher: %2</translation>
     <message numerus="yes">
         <source>%n more</source>
         <translation>
-            <numerusform>%n weiterer</numerusform>
+            <numerusform>%n weiteres</numerusform>
             <numerusform>%n weitere</numerusform>
         </translation>
     </message>
@@ -11797,7 +11642,7 @@ vorher: %2</translation>
     <message>
         <source>%1, the first of %2</source>
         <comment>file and line, number of times</comment>
-        <translation>%1, die erste von %2 Stellen</translation>
+        <translation>%1, erstes von %2 Vorkommen</translation>
     </message>
     <message>
         <source>Issues</source>
@@ -11808,11 +11653,11 @@ vorher: %2</translation>
     <name>das::JarButton</name>
     <message>
         <source>Save these jars in your Downloads folder</source>
-        <translation>Speichern Sie diese JARs in Ihrem Ordner Downloads</translation>
+        <translation>Speichern Sie diese JAR-Dateien in Ihrem Download-Ordner</translation>
     </message>
     <message>
         <source>&amp;Open in browser</source>
-        <translation>Im &amp;Browser öffnen</translation>
+        <translation>&amp;Im Browser öffnen</translation>
     </message>
     <message>
         <source>Cancel</source>
@@ -11820,7 +11665,7 @@ vorher: %2</translation>
     </message>
     <message>
         <source>download of jars</source>
-        <translation>Download der JARs</translation>
+        <translation>Herunterladen von JAR-Dateien</translation>
     </message>
     <message>
         <source>Cancel (%1 of %2 done)</source>
@@ -11828,124 +11673,124 @@ vorher: %2</translation>
     </message>
     <message>
         <source>Downloads the missing JDBC drivers and SVN client libraries.</source>
-        <translation type="unfinished"></translation>
+        <translation>Lädt die fehlenden JDBC-Treiber und SVN-Clientbibliotheken herunter.</translation>
     </message>
     <message>
         <source>Download</source>
-        <translation type="unfinished"></translation>
+        <translation>Herunterladen</translation>
     </message>
 </context>
 <context>
     <name>das::KeyPairRows</name>
     <message>
         <source>Give the cluster its own ke&amp;y pair</source>
-        <translation type="unfinished"></translation>
+        <translation>&amp;Eigenes Schlüsselpaar für den Cluster</translation>
     </message>
     <message>
         <source>Otherwise each node keeps the key that it has. Every product pack contains the same one.</source>
-        <translation type="unfinished"></translation>
+        <translation>Andernfalls behält jeder Knoten seinen bisherigen Schlüssel. Jedes Produktpaket enthält denselben.</translation>
     </message>
     <message>
         <source>Optional: your own JKS or PKCS12 file</source>
-        <translation type="unfinished"></translation>
+        <translation>Optional: eigene JKS- oder PKCS12-Datei</translation>
     </message>
     <message>
         <source>Choose...</source>
-        <translation type="unfinished"></translation>
+        <translation>Wählen...</translation>
     </message>
     <message>
         <source>Uses a keystore that you already have.</source>
-        <translation type="unfinished"></translation>
+        <translation>Verwendet einen Keystore, den Sie bereits haben.</translation>
     </message>
     <message>
         <source>Choose a keystore</source>
-        <translation type="unfinished"></translation>
+        <translation>Keystore wählen</translation>
     </message>
     <message>
         <source>Keystores (*.jks *.p12 *.pfx *.keystore);;All files (*)</source>
-        <translation type="unfinished"></translation>
+        <translation>Keystores (*.jks *.p12 *.pfx *.keystore);;Alle Dateien (*)</translation>
     </message>
     <message>
         <source>Renew certificate</source>
-        <translation type="unfinished"></translation>
+        <translation>Zertifikat erneuern</translation>
     </message>
     <message>
         <source>Creates a new certificate for the same key, with the names of all nodes. The next deployment installs it.</source>
-        <translation type="unfinished"></translation>
+        <translation>Erstellt ein neues Zertifikat für denselben Schlüssel, mit den Namen aller Knoten. Die nächste Bereitstellung installiert es.</translation>
     </message>
     <message>
         <source>Certificate</source>
-        <translation type="unfinished">Zertifikat</translation>
+        <translation>Zertifikat</translation>
     </message>
     <message>
         <source>Writes the certificate file for publishers beside the keystore. A PKCS12 keystore is first copied into the JKS format.</source>
-        <translation type="unfinished"></translation>
+        <translation>Schreibt die Zertifikatsdatei für Publisher neben den Keystore. Ein PKCS12-Keystore wird zuvor ins JKS-Format kopiert.</translation>
     </message>
     <message>
         <source>change of the keystore</source>
-        <translation type="unfinished"></translation>
+        <translation>Änderung des Keystores</translation>
     </message>
     <message>
         <source>Convert to JKS</source>
-        <translation type="unfinished"></translation>
+        <translation>In JKS konvertieren</translation>
     </message>
     <message>
         <source>Export certificate</source>
-        <translation type="unfinished"></translation>
+        <translation>Zertifikat exportieren</translation>
     </message>
     <message>
         <source>All nodes get this keystore. Keep it private, and back it up.</source>
-        <translation type="unfinished"></translation>
+        <translation>Alle Knoten erhalten diesen Keystore. Halten Sie ihn geheim und sichern Sie ihn.</translation>
     </message>
     <message>
         <source>Each node keeps the key that it has.</source>
-        <translation type="unfinished"></translation>
+        <translation>Jeder Knoten behält seinen bisherigen Schlüssel.</translation>
     </message>
     <message>
         <source>The key pair is created beside the plan when you reach the Review page.</source>
-        <translation type="unfinished"></translation>
+        <translation>Das Schlüsselpaar wird neben dem Plan erstellt, sobald Sie die Seite „Überprüfung“ erreichen.</translation>
     </message>
     <message>
         <source>It is valid until %1.</source>
-        <translation type="unfinished"></translation>
+        <translation>Es ist bis %1 gültig.</translation>
     </message>
     <message>
         <source>Copy %1 to each publisher, and import it there:</source>
-        <translation type="unfinished"></translation>
+        <translation>Kopieren Sie %1 auf jeden Publisher und importieren Sie die Datei dort:</translation>
     </message>
 </context>
 <context>
     <name>das::LiveCluster</name>
     <message>
         <source>%1 was not started</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 wurde nicht gestartet</translation>
     </message>
     <message>
         <source>The log of %1 cannot be read</source>
-        <translation type="unfinished"></translation>
+        <translation>Das Log von %1 kann nicht gelesen werden</translation>
     </message>
     <message>
         <source>Password of the DAS user %1</source>
-        <translation type="unfinished"></translation>
+        <translation>Passwort des DAS-Benutzers %1</translation>
     </message>
     <message>
         <source>Send a test event?</source>
-        <translation type="unfinished"></translation>
+        <translation>Ein Testereignis senden?</translation>
     </message>
     <message>
         <source>&amp;Send test event</source>
-        <translation type="unfinished"></translation>
+        <translation>Testereignis &amp;senden</translation>
     </message>
     <message>
         <source>Cancel</source>
-        <translation type="unfinished">Abbrechen</translation>
+        <translation>Abbrechen</translation>
     </message>
 </context>
 <context>
     <name>das::NodeActions</name>
     <message>
         <source>&amp;Add node</source>
-        <translation>Knoten &amp;hinzufügen</translation>
+        <translation>&amp;Knoten hinzufügen</translation>
     </message>
     <message>
         <source>Duplicate the selected nodes</source>
@@ -11965,7 +11810,7 @@ vorher: %2</translation>
     </message>
     <message>
         <source>Fill series</source>
-        <translation>Nach unten ausfüllen, hochzählend</translation>
+        <translation>Reihe ausfüllen</translation>
     </message>
     <message>
         <source>Paste rows</source>
@@ -12010,7 +11855,7 @@ vorher: %2</translation>
     </message>
     <message>
         <source>fill series</source>
-        <translation>nach unten ausfüllen</translation>
+        <translation>Reihe ausfüllen</translation>
     </message>
     <message numerus="yes">
         <source>paste %n rows</source>
@@ -12032,14 +11877,14 @@ vorher: %2</translation>
     </message>
     <message>
         <source>Clear the selected cells</source>
-        <translation type="unfinished"></translation>
+        <translation>Ausgewählte Zellen leeren</translation>
     </message>
 </context>
 <context>
     <name>das::NodeCheckRun</name>
     <message>
         <source>Checking the nodes</source>
-        <translation>Die Knoten werden geprüft</translation>
+        <translation>Knoten werden geprüft</translation>
     </message>
     <message>
         <source>The nodes could not be checked</source>
@@ -12065,11 +11910,11 @@ vorher: %2</translation>
     </message>
     <message>
         <source>Checks the requirements and connections of each node. Nothing is changed.</source>
-        <translation>Prüft Voraussetzungen und Verbindungen jedes Knotens. Nichts wird geändert.</translation>
+        <translation>Prüft die Voraussetzungen und Verbindungen jedes Knotens. Es wird nichts geändert.</translation>
     </message>
     <message>
         <source>Chec&amp;k again</source>
-        <translation>Erneu&amp;t prüfen</translation>
+        <translation>Erneut prü&amp;fen</translation>
     </message>
     <message numerus="yes">
         <source>%n unknown host keys</source>
@@ -12084,11 +11929,11 @@ vorher: %2</translation>
     </message>
     <message>
         <source>Tr&amp;ust</source>
-        <translation>Ver&amp;trauen</translation>
+        <translation>&amp;Vertrauen</translation>
     </message>
     <message>
         <source>Skip th&amp;ose nodes</source>
-        <translation>Diese Kn&amp;oten überspringen</translation>
+        <translation>Diese K&amp;noten überspringen</translation>
     </message>
     <message numerus="yes">
         <source>%n nodes have issues</source>
@@ -12099,7 +11944,7 @@ vorher: %2</translation>
     </message>
     <message>
         <source>Select a node and press Enter for details.</source>
-        <translation>Wählen Sie einen Knoten aus und drücken Sie Enter für Einzelheiten.</translation>
+        <translation>Wählen Sie einen Knoten aus und drücken Sie für Details die Eingabetaste.</translation>
     </message>
     <message numerus="yes">
         <source>%n nodes are ready</source>
@@ -12110,13 +11955,13 @@ vorher: %2</translation>
     </message>
     <message>
         <source>Servers start in groups. Each group starts when the one before has joined.</source>
-        <translation>Die Server starten Gruppe für Gruppe, jede, sobald die vorherige beigetreten ist.</translation>
+        <translation>Die Server starten in Gruppen. Jede Gruppe startet, sobald die vorherige beigetreten ist.</translation>
     </message>
     <message numerus="yes">
         <source>This takes about %n minutes.</source>
         <translation>
-            <numerusform>Das dauert etwa %n Minute.</numerusform>
-            <numerusform>Das dauert etwa %n Minuten.</numerusform>
+            <numerusform>Dies dauert etwa %n Minute.</numerusform>
+            <numerusform>Dies dauert etwa %n Minuten.</numerusform>
         </translation>
     </message>
     <message>
@@ -12125,24 +11970,24 @@ vorher: %2</translation>
     </message>
     <message>
         <source>Chec&amp;k nodes</source>
-        <translation>&amp;Knoten prüfen</translation>
+        <translation>Knoten prü&amp;fen</translation>
     </message>
     <message>
         <source>Nodes not checked yet</source>
-        <translation type="unfinished"></translation>
+        <translation>Knoten noch nicht geprüft</translation>
     </message>
     <message numerus="yes">
         <source>This affects %n nodes.</source>
-        <translation type="unfinished">
-            <numerusform></numerusform>
-            <numerusform></numerusform>
+        <translation>
+            <numerusform>Dies betrifft %n Knoten.</numerusform>
+            <numerusform>Dies betrifft %n Knoten.</numerusform>
         </translation>
     </message>
     <message numerus="yes">
         <source>Cannot sign in to %n nodes</source>
-        <translation type="unfinished">
-            <numerusform></numerusform>
-            <numerusform></numerusform>
+        <translation>
+            <numerusform>Anmeldung bei %n Knoten nicht möglich</numerusform>
+            <numerusform>Anmeldung bei %n Knoten nicht möglich</numerusform>
         </translation>
     </message>
 </context>
@@ -12172,7 +12017,7 @@ vorher: %2</translation>
     <name>das::NodesPage</name>
     <message>
         <source>No nodes</source>
-        <translation>Noch keine Knoten</translation>
+        <translation>Keine Knoten</translation>
     </message>
     <message numerus="yes">
         <source>%n nodes</source>
@@ -12183,7 +12028,7 @@ vorher: %2</translation>
     </message>
     <message>
         <source>The table has one row per server. Enter addresses that all nodes can reach, not localhost. The cluster port is Hazelcast&apos;s; nodes on one host need different ones. The port offset is added to the server&apos;s ports, such as HTTPS 9443. The installation folder (DAS_HOME) contains the unpacked product pack. To change several nodes at once, select their rows and type. You can also paste rows from a spreadsheet.</source>
-        <translation>Eine Zeile für jeden Server. Die Adresse kommt in die Memberliste jedes anderen Knotens; nehmen Sie also eine, die alle erreichen, nicht localhost. Der Cluster-Port ist der von Hazelcast; zwei Knoten unter einer Adresse brauchen verschiedene. Der Offset wird zu den Ports des Servers addiert, etwa HTTPS 9443. Installationsverzeichnis ist der Ordner, in den das Produkt auf diesem Knoten entpackt ist. Tippen Sie in mehrere ausgewählte Zeilen zugleich, oder fügen Sie Zeilen aus einer Tabellenkalkulation ein.</translation>
+        <translation>Die Tabelle enthält eine Zeile pro Server. Geben Sie Adressen ein, die alle Knoten erreichen können, nicht localhost. Der Cluster-Port ist der von Hazelcast; Knoten auf demselben Host benötigen unterschiedliche. Der Port-Offset wird zu den Ports des Servers addiert, etwa zu HTTPS 9443. Der Installationsordner (DAS_HOME) enthält das entpackte Produktpaket. Um mehrere Knoten gleichzeitig zu ändern, wählen Sie deren Zeilen aus und beginnen Sie mit der Eingabe. Sie können auch Zeilen aus einer Tabellenkalkulation einfügen.</translation>
     </message>
     <message>
         <source>Roles and ports</source>
@@ -12191,11 +12036,11 @@ vorher: %2</translation>
     </message>
     <message>
         <source>Names and paths</source>
-        <translation>Namen, Pfade</translation>
+        <translation>Namen und Pfade</translation>
     </message>
     <message>
         <source>View</source>
-        <translation>Was die Seite zeigt</translation>
+        <translation>Ansicht</translation>
     </message>
     <message>
         <source>Advanced</source>
@@ -12210,15 +12055,15 @@ vorher: %2</translation>
     </message>
     <message>
         <source>Nodes with the same domain form one cluster.</source>
-        <translation>Knoten schließen sich nur mit Membern derselben Domain zusammen.</translation>
+        <translation>Knoten mit derselben Domäne bilden einen Cluster.</translation>
     </message>
     <message>
         <source>One master is active, the others are on standby. Use at most one per analyzer.</source>
-        <translation>Ein Master ist aktiv, die anderen sind im Standby. Verwenden Sie höchstens einen je Analyzer.</translation>
+        <translation>Ein Master ist aktiv, die anderen sind im Standby. Verwenden Sie höchstens einen pro Analyzer.</translation>
     </message>
     <message>
         <source>On every node, this link leads to the installation folder.</source>
-        <translation>Derselbe Pfad auf jedem Knoten, jeweils auf das eigene Installationsverzeichnis.</translation>
+        <translation>Auf jedem Knoten führt dieser Link zum Installationsordner.</translation>
     </message>
     <message>
         <source>Receivers in HA mode resume their queries after a restart.</source>
@@ -12226,66 +12071,66 @@ vorher: %2</translation>
     </message>
     <message>
         <source>Encrypts the passwords in configuration files. Each start requires the keystore password.</source>
-        <translation>Verschlüsselt die Passwörter in den Konfigurationsdateien. Jeder Start braucht das Keystore-Passwort.</translation>
+        <translation>Verschlüsselt die Passwörter in Konfigurationsdateien. Jeder Start erfordert das Keystore-Passwort.</translation>
     </message>
     <message>
         <source>One row per node. A range such as 192.0.2.[21-27] in a cell fills the rows below it.</source>
-        <translation type="unfinished"></translation>
+        <translation>Eine Zeile pro Knoten. Ein Bereich wie 192.0.2.[21-27] in einer Zelle füllt die Zeilen darunter.</translation>
     </message>
     <message>
         <source>Add a node, or paste rows from a spreadsheet.</source>
-        <translation type="unfinished"></translation>
+        <translation>Fügen Sie einen Knoten hinzu oder fügen Sie Zeilen aus einer Tabellenkalkulation ein.</translation>
     </message>
     <message>
         <source>Security</source>
-        <translation type="unfinished"></translation>
+        <translation>Sicherheit</translation>
     </message>
     <message>
         <source>No load balancer</source>
-        <translation type="unfinished"></translation>
+        <translation>Kein Load Balancer</translation>
     </message>
     <message>
         <source>The host name of a load balancer in front of the dashboards.</source>
-        <translation type="unfinished"></translation>
+        <translation>Der Hostname eines Load Balancers vor den Dashboards.</translation>
     </message>
     <message>
         <source>seconds</source>
-        <translation type="unfinished"></translation>
+        <translation>Sekunden</translation>
     </message>
     <message>
         <source>If a host stops responding, the other nodes take over after this time.</source>
-        <translation type="unfinished"></translation>
+        <translation>Antwortet ein Host nicht mehr, übernehmen die anderen Knoten nach dieser Zeit.</translation>
     </message>
 </context>
 <context>
     <name>das::PackChoice</name>
     <message>
         <source>Choose a product pack</source>
-        <translation>Wählen Sie ein Produkt-Pack</translation>
+        <translation>Wählen Sie ein Produktpaket</translation>
     </message>
     <message>
         <source>Wrong pack version</source>
-        <translation>Pack einer anderen Version</translation>
+        <translation>Falsche Paketversion</translation>
     </message>
     <message>
         <source>Reading the product pack</source>
-        <translation>Das Produkt-Pack wird gelesen</translation>
+        <translation>Produktpaket wird gelesen</translation>
     </message>
     <message>
         <source>Choose a pack of the planned version</source>
-        <translation>Wählen Sie ein Pack der geplanten Version</translation>
+        <translation>Wählen Sie ein Paket der geplanten Version</translation>
     </message>
     <message>
         <source>The product pack as downloaded, in the version that runs on the nodes.</source>
-        <translation>Das Produkt-Pack, wie heruntergeladen, in der Version der Knoten.</translation>
+        <translation>Das Produktpaket wie heruntergeladen, in der Version, die auf den Knoten läuft.</translation>
     </message>
     <message>
         <source>The zip or folder from WSO2</source>
-        <translation>ZIP oder Ordner von WSO2</translation>
+        <translation>ZIP-Datei oder Ordner von WSO2</translation>
     </message>
     <message>
         <source>Product &amp;pack</source>
-        <translation>Produk&amp;t-Pack</translation>
+        <translation>&amp;Produktpaket</translation>
     </message>
     <message>
         <source>Choose &amp;zip...</source>
@@ -12297,7 +12142,7 @@ vorher: %2</translation>
     </message>
     <message>
         <source>Choose the product pack</source>
-        <translation>Produkt-Pack wählen</translation>
+        <translation>Produktpaket wählen</translation>
     </message>
     <message>
         <source>Zip files (*.zip);;All files (*)</source>
@@ -12305,15 +12150,15 @@ vorher: %2</translation>
     </message>
     <message>
         <source>Choose the folder of the product pack</source>
-        <translation>Ordner des Produkt-Packs wählen</translation>
+        <translation>Ordner des Produktpakets wählen</translation>
     </message>
     <message>
         <source>choice of the product pack</source>
-        <translation>Wahl des Produkt-Packs</translation>
+        <translation>Wahl des Produktpakets</translation>
     </message>
     <message>
         <source>Detected pack</source>
-        <translation>Erkannt</translation>
+        <translation>Erkanntes Paket</translation>
     </message>
 </context>
 <context>
@@ -12328,69 +12173,69 @@ vorher: %2</translation>
     </message>
     <message>
         <source>The plan is for %1, but the pack is %2</source>
-        <translation>Der Plan ist für %1, das Pack aber %2</translation>
+        <translation>Der Plan gilt für %1, das Paket ist aber %2</translation>
     </message>
     <message>
         <source>Choose another pack, or change the version in the plan.</source>
-        <translation>Wählen Sie ein anderes Pack, oder ändern Sie die Version im Plan.</translation>
+        <translation>Wählen Sie ein anderes Paket oder ändern Sie die Version im Plan.</translation>
     </message>
     <message>
         <source>&amp;Use %1</source>
-        <translation>%1 &amp;verwenden</translation>
+        <translation>%1 ve&amp;rwenden</translation>
     </message>
 </context>
 <context>
     <name>das::PasswordChange</name>
     <message>
         <source>Test and use</source>
-        <translation type="unfinished"></translation>
+        <translation>Testen und verwenden</translation>
     </message>
     <message>
         <source>The service whose password has changed.</source>
-        <translation type="unfinished"></translation>
+        <translation>Der Dienst, dessen Passwort sich geändert hat.</translation>
     </message>
     <message>
         <source>Service</source>
-        <translation type="unfinished"></translation>
+        <translation>Dienst</translation>
     </message>
     <message>
         <source>New password</source>
-        <translation type="unfinished"></translation>
+        <translation>Neues Passwort</translation>
     </message>
     <message>
         <source>Cancel</source>
-        <translation type="unfinished">Abbrechen</translation>
+        <translation>Abbrechen</translation>
     </message>
     <message>
         <source>Change password</source>
-        <translation type="unfinished"></translation>
+        <translation>Passwort ändern</translation>
     </message>
     <message>
         <source>Enter the %1 password too. The test needs it.</source>
-        <translation type="unfinished"></translation>
+        <translation>Geben Sie auch das %1-Passwort ein. Der Test benötigt es.</translation>
     </message>
     <message>
         <source>Testing the password...</source>
-        <translation type="unfinished"></translation>
+        <translation>Passwort wird getestet...</translation>
     </message>
     <message>
         <source>Change the password on its server first. DAS Setup signs in with it, and the next deployment writes it to the nodes.</source>
-        <translation type="unfinished"></translation>
+        <translation>Ändern Sie das Passwort zuerst auf dem zugehörigen Server. DAS Setup meldet sich damit an, und die nächste Bereitstellung schreibt es auf die Knoten.</translation>
     </message>
     <message>
         <source>The test failed, so the nodes keep their password. %1</source>
-        <translation type="unfinished"></translation>
+        <translation>Der Test ist fehlgeschlagen, daher behalten die Knoten ihr Passwort. %1</translation>
     </message>
     <message>
         <source>This computer could not sign in, so the nodes keep their password.</source>
-        <translation type="unfinished"></translation>
+        <translation>Dieser Computer konnte sich nicht anmelden, daher behalten die Knoten ihr Passwort.</translation>
     </message>
 </context>
 <context>
     <name>das::PasswordField</name>
     <message>
         <source>Hide the password</source>
-        <translation>Passwort verbergen</translation>
+        <translation>Passwort ausblenden</translation>
     </message>
     <message>
         <source>Show the password</source>
@@ -12398,27 +12243,27 @@ vorher: %2</translation>
     </message>
     <message>
         <source>The password in every datasource, or in Secure Vault. It is not saved in the plan. Press Ctrl+E to show it.</source>
-        <translation>Das Passwort in jeder Datenquelle oder in Secure Vault. Es wird nicht im Plan gespeichert. Strg+E zeigt es an.</translation>
+        <translation>Das Passwort in jeder Datenquelle oder in Secure Vault. Es wird nicht im Plan gespeichert. Drücken Sie Strg+E, um es anzuzeigen.</translation>
     </message>
     <message>
         <source>Sets SvnPassword in carbon.xml or in Secure Vault. It is not saved in the plan. Press Ctrl+E to show it.</source>
-        <translation>Setzt SvnPassword in carbon.xml oder in Secure Vault. Es wird nicht im Plan gespeichert. Strg+E zeigt es an.</translation>
+        <translation>Setzt SvnPassword in carbon.xml oder in Secure Vault. Es wird nicht im Plan gespeichert. Drücken Sie Strg+E, um es anzuzeigen.</translation>
     </message>
     <message>
         <source>Sets the password of AdminUser in user-mgt.xml. Press Ctrl+E to show it, or Ctrl+G in the empty field to generate one.</source>
-        <translation type="unfinished"></translation>
+        <translation>Setzt das Passwort von AdminUser in user-mgt.xml. Drücken Sie Strg+E, um es anzuzeigen, oder im leeren Feld Strg+G, um eines zu generieren.</translation>
     </message>
     <message>
         <source>The password of the keystore and of its key. It is not saved in the plan. Press Ctrl+E to show it.</source>
-        <translation type="unfinished"></translation>
+        <translation>Das Passwort des Keystores und seines Schlüssels. Es wird nicht im Plan gespeichert. Drücken Sie Strg+E, um es anzuzeigen.</translation>
     </message>
     <message>
         <source>Generate a password</source>
-        <translation type="unfinished"></translation>
+        <translation>Passwort generieren</translation>
     </message>
     <message>
         <source>Enter it, or click + to generate one</source>
-        <translation type="unfinished"></translation>
+        <translation>Eingeben oder mit + generieren</translation>
     </message>
 </context>
 <context>
@@ -12440,23 +12285,23 @@ vorher: %2</translation>
     </message>
     <message>
         <source>The first row you copied names the columns. Nothing changes until you paste.</source>
-        <translation>Die erste Zeile des Kopierten benennt die Spalten. Nichts ändert sich, bevor Sie zustimmen.</translation>
+        <translation>Die erste kopierte Zeile benennt die Spalten. Erst beim Einfügen ändert sich etwas.</translation>
     </message>
     <message>
         <source>In the first row, choose what each column contains. Nothing changes until you paste.</source>
-        <translation>Die erste Zeile sagt, wohin jede Spalte kommt. Nichts ändert sich, bevor Sie zustimmen.</translation>
+        <translation>Wählen Sie in der ersten Zeile, was jede Spalte enthält. Erst beim Einfügen ändert sich etwas.</translation>
     </message>
     <message>
         <source>Chan&amp;ge the node</source>
-        <translation>&amp;diesen Knoten ändern</translation>
+        <translation>K&amp;noten ändern</translation>
     </message>
     <message>
         <source>Add it under a new na&amp;me</source>
-        <translation>unter neuem Na&amp;men hinzufügen</translation>
+        <translation>&amp;Unter neuem Namen hinzufügen</translation>
     </message>
     <message>
         <source>Values in italics were generated from the name and the other nodes.</source>
-        <translation>Kursive Werte wurden aus dem Namen und den anderen Knoten erzeugt.</translation>
+        <translation>Kursive Werte wurden aus dem Namen und den anderen Knoten generiert.</translation>
     </message>
     <message>
         <source>Cancel</source>
@@ -12472,11 +12317,11 @@ vorher: %2</translation>
     </message>
     <message>
         <source>Generated</source>
-        <translation>abgeleitet</translation>
+        <translation>Generiert</translation>
     </message>
     <message>
         <source>Unchanged</source>
-        <translation>unverändert</translation>
+        <translation>Unverändert</translation>
     </message>
     <message>
         <source>Skip</source>
@@ -12484,121 +12329,121 @@ vorher: %2</translation>
     </message>
     <message>
         <source>New</source>
-        <translation>neu</translation>
+        <translation>Neu</translation>
     </message>
     <message>
         <source>Changed</source>
-        <translation>geändert</translation>
+        <translation>Geändert</translation>
     </message>
     <message>
         <source>A&amp;dd %1, change %2</source>
-        <translation>%1 hin&amp;zufügen, %2 ändern</translation>
+        <translation>%1 &amp;hinzufügen, %2 ändern</translation>
     </message>
     <message numerus="yes">
         <source>&amp;Change %n nodes</source>
         <translation>
-            <numerusform>%n &amp;Knoten ändern</numerusform>
-            <numerusform>%n &amp;Knoten ändern</numerusform>
+            <numerusform>%n Kn&amp;oten ändern</numerusform>
+            <numerusform>%n Kn&amp;oten ändern</numerusform>
         </translation>
     </message>
     <message numerus="yes">
         <source>A&amp;dd %n nodes</source>
         <translation>
-            <numerusform>%n Knoten hin&amp;zufügen</numerusform>
-            <numerusform>%n Knoten hin&amp;zufügen</numerusform>
+            <numerusform>%n Knoten &amp;hinzufügen</numerusform>
+            <numerusform>%n Knoten &amp;hinzufügen</numerusform>
         </translation>
     </message>
     <message>
         <source>If a name exists:</source>
-        <translation>Wenn ein Name schon vorhanden ist:</translation>
+        <translation>Wenn ein Name existiert:</translation>
     </message>
     <message>
         <source>If a node exists:</source>
-        <translation>Wo schon ein Knoten vorhanden ist:</translation>
+        <translation>Wenn ein Knoten existiert:</translation>
     </message>
 </context>
 <context>
     <name>das::PathList</name>
     <message>
         <source>Re&amp;move</source>
-        <translation>Entfer&amp;nen</translation>
+        <translation>&amp;Entfernen</translation>
     </message>
 </context>
 <context>
     <name>das::PlanDrawing</name>
     <message>
         <source>Nothing was changed.</source>
-        <translation type="unfinished">Nichts wurde geschrieben.</translation>
+        <translation>Es wurde nichts geändert.</translation>
     </message>
     <message>
         <source>%1 to %2</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 zu %2</translation>
     </message>
     <message numerus="yes">
         <source>%n connections</source>
-        <translation type="unfinished">
+        <translation>
             <numerusform>%n Verbindung</numerusform>
             <numerusform>%n Verbindungen</numerusform>
         </translation>
     </message>
     <message numerus="yes">
         <source>%n services</source>
-        <translation type="unfinished">
+        <translation>
             <numerusform>%n Dienst</numerusform>
-            <numerusform>%n Dienste</numerusform>
+            <numerusform>%n Diensten</numerusform>
         </translation>
     </message>
     <message>
         <source>%1 Password missing: %2.</source>
-        <translation type="unfinished">%1 Passwort fehlt: %2.</translation>
+        <translation>%1 Passwort fehlt: %2.</translation>
     </message>
     <message>
         <source>&amp;Go to node</source>
-        <translation type="unfinished">&amp;Zum Knoten</translation>
+        <translation>&amp;Zum Knoten</translation>
     </message>
     <message>
         <source>%1, used by all nodes.</source>
-        <translation type="unfinished"></translation>
+        <translation>%1, von allen Knoten genutzt.</translation>
     </message>
     <message>
         <source>&amp;Go to service</source>
-        <translation type="unfinished">&amp;Zum Dienst</translation>
+        <translation>&amp;Zum Dienst</translation>
     </message>
     <message>
         <source>Made by %1 %2, %3</source>
-        <translation type="unfinished">Erstellt mit %1 %2, %3</translation>
+        <translation>Erstellt mit %1 %2, %3</translation>
     </message>
     <message>
         <source>Export report</source>
-        <translation type="unfinished">Bericht exportieren</translation>
+        <translation>Bericht exportieren</translation>
     </message>
     <message>
         <source>Export drawing</source>
-        <translation type="unfinished">Zeichnung exportieren</translation>
+        <translation>Diagramm exportieren</translation>
     </message>
     <message>
         <source>%1 file (*.%2)</source>
-        <translation type="unfinished">%1-Datei (*.%2)</translation>
+        <translation>%1-Datei (*.%2)</translation>
     </message>
     <message>
         <source>Exporting</source>
-        <translation type="unfinished">Export läuft</translation>
+        <translation>Export läuft</translation>
     </message>
     <message>
         <source>Exported as %1</source>
-        <translation type="unfinished">Als %1 exportiert</translation>
+        <translation>Als %1 exportiert</translation>
     </message>
     <message>
         <source>%1 cannot be written</source>
-        <translation type="unfinished">%1 lässt sich nicht schreiben</translation>
+        <translation>%1 kann nicht geschrieben werden</translation>
     </message>
     <message>
         <source>Load balancer</source>
-        <translation type="unfinished"></translation>
+        <translation>Load Balancer</translation>
     </message>
     <message>
         <source>Publishes the dashboards on port 443. DAS Setup does not test it.</source>
-        <translation type="unfinished"></translation>
+        <translation>Veröffentlicht die Dashboards auf Port 443. DAS Setup testet ihn nicht.</translation>
     </message>
 </context>
 <context>
@@ -12609,7 +12454,7 @@ vorher: %2</translation>
     </message>
     <message>
         <source>Cannot open the plan</source>
-        <translation>Der Plan lässt sich nicht öffnen</translation>
+        <translation>Der Plan kann nicht geöffnet werden</translation>
     </message>
     <message>
         <source>Open plan</source>
@@ -12617,7 +12462,7 @@ vorher: %2</translation>
     </message>
     <message>
         <source>Cannot save the plan</source>
-        <translation>Der Plan lässt sich nicht speichern</translation>
+        <translation>Der Plan kann nicht gespeichert werden</translation>
     </message>
     <message>
         <source>Save plan</source>
@@ -12629,15 +12474,15 @@ vorher: %2</translation>
     </message>
     <message>
         <source>%1 has unsaved changes</source>
-        <translation>%1 hat nicht gespeicherte Änderungen</translation>
+        <translation>%1 enthält ungespeicherte Änderungen</translation>
     </message>
     <message>
         <source>DAS Setup closed before you saved them.</source>
-        <translation>Das Programm endete, bevor sie in eine Datei geschrieben wurden.</translation>
+        <translation>DAS Setup wurde beendet, bevor Sie sie gespeichert haben.</translation>
     </message>
     <message>
         <source>&amp;Recover</source>
-        <translation>Wiede&amp;rherstellen</translation>
+        <translation>Wie&amp;derherstellen</translation>
     </message>
     <message>
         <source>&amp;Discard</source>
@@ -12645,15 +12490,11 @@ vorher: %2</translation>
     </message>
     <message>
         <source>%1 has changed on disk</source>
-        <translation>%1 wurde seit dem Öffnen auf der Festplatte geändert</translation>
-    </message>
-    <message>
-        <source>Saving overwrites these changes. To keep both versions, use &quot;Save as&quot;.</source>
-        <translation>Speichern überschreibt diese Änderungen. Um beide Fassungen zu behalten, verwenden Sie „Speichern unter“.</translation>
+        <translation>%1 wurde auf dem Datenträger geändert</translation>
     </message>
     <message>
         <source>&amp;Overwrite</source>
-        <translation>E&amp;rsetzen</translation>
+        <translation>Üb&amp;erschreiben</translation>
     </message>
     <message>
         <source>Cancel</source>
@@ -12661,7 +12502,11 @@ vorher: %2</translation>
     </message>
     <message>
         <source>full path of the product pack</source>
-        <translation type="unfinished"></translation>
+        <translation>vollständiger Pfad des Produktpakets</translation>
+    </message>
+    <message>
+        <source>Saving overwrites these changes. To keep both versions, use &quot;Save plan as&quot;.</source>
+        <translation>Beim Speichern werden diese Änderungen überschrieben. Um beide Versionen zu behalten, verwenden Sie „Plan speichern unter“.</translation>
     </message>
 </context>
 <context>
@@ -12672,15 +12517,15 @@ vorher: %2</translation>
     </message>
     <message>
         <source>Unsaved changes</source>
-        <translation>Geändert, nicht gespeichert</translation>
+        <translation>Ungespeicherte Änderungen</translation>
     </message>
     <message>
         <source>Saved %1</source>
-        <translation>Gespeichert %1</translation>
+        <translation>Gespeichert um %1</translation>
     </message>
     <message>
         <source>Not saved</source>
-        <translation>Noch nicht gespeichert</translation>
+        <translation>Nicht gespeichert</translation>
     </message>
     <message>
         <source>Saved</source>
@@ -12688,27 +12533,27 @@ vorher: %2</translation>
     </message>
     <message>
         <source>domain named after the plan</source>
-        <translation>Domain nach dem Plan benannt</translation>
+        <translation>Benennung der Domäne nach dem Plan</translation>
     </message>
     <message>
         <source>Click Download on the Review page</source>
-        <translation type="unfinished"></translation>
+        <translation>Klicken Sie auf der Seite „Überprüfung“ auf „Herunterladen“</translation>
     </message>
     <message>
         <source>change of the cluster name</source>
-        <translation type="unfinished"></translation>
+        <translation>Änderung des Clusternamens</translation>
     </message>
     <message>
         <source>With the keystore in the plan, click Renew certificate on the Security tab of the Nodes page</source>
-        <translation type="unfinished"></translation>
+        <translation>Klicken Sie mit dem Keystore im Plan auf der Seite „Knoten“ unter „Sicherheit“ auf „Zertifikat erneuern“</translation>
     </message>
     <message>
         <source>With the keystore in the plan, click Convert to JKS on the Security tab of the Nodes page</source>
-        <translation type="unfinished"></translation>
+        <translation>Klicken Sie mit dem Keystore im Plan auf der Seite „Knoten“ unter „Sicherheit“ auf „In JKS konvertieren“</translation>
     </message>
     <message>
         <source>Give the cluster its own key pair</source>
-        <translation type="unfinished"></translation>
+        <translation>Eigenes Schlüsselpaar für den Cluster verwenden</translation>
     </message>
 </context>
 <context>
@@ -12719,7 +12564,7 @@ vorher: %2</translation>
     </message>
     <message>
         <source>Choose a product pack</source>
-        <translation>Wählen Sie ein Produkt-Pack</translation>
+        <translation>Wählen Sie ein Produktpaket</translation>
     </message>
     <message>
         <source>Add nodes to the plan</source>
@@ -12734,7 +12579,7 @@ vorher: %2</translation>
     </message>
     <message>
         <source>Standalone analytics</source>
-        <translation>Eigenständige Analytics</translation>
+        <translation>Eigenständiges Analytics</translation>
     </message>
     <message>
         <source>API Manager Analytics</source>
@@ -12762,19 +12607,19 @@ vorher: %2</translation>
     </message>
     <message>
         <source>Pro&amp;duct</source>
-        <translation>Pro&amp;dukt</translation>
+        <translation>Produ&amp;kt</translation>
     </message>
     <message>
         <source>&amp;Version</source>
-        <translation>Versio&amp;n</translation>
+        <translation>&amp;Version</translation>
     </message>
     <message>
         <source>The product on the nodes. It determines which files change and which deployment patterns are available.</source>
-        <translation>Was auf den Knoten läuft. Davon hängt ab, welche Dateien geändert werden und wie sich die Knoten die Arbeit teilen können.</translation>
+        <translation>Das Produkt auf den Knoten. Es bestimmt, welche Dateien sich ändern und welche Bereitstellungsmuster verfügbar sind.</translation>
     </message>
     <message>
         <source>The version that is installed on the nodes.</source>
-        <translation>Die Version auf den Knoten.</translation>
+        <translation>Die Version, die auf den Knoten installiert ist.</translation>
     </message>
     <message>
         <source>choice of the product</source>
@@ -12797,7 +12642,7 @@ vorher: %2</translation>
     </message>
     <message>
         <source>The plan takes the value that most nodes have. Differences are listed for review.</source>
-        <translation>Der Plan übernimmt den Wert, den die meisten Knoten haben. Unterschiede werden zur Prüfung aufgeführt.</translation>
+        <translation>Der Plan übernimmt den Wert, den die meisten Knoten haben. Unterschiede werden zur Überprüfung aufgelistet.</translation>
     </message>
     <message>
         <source>Import</source>
@@ -12812,7 +12657,7 @@ vorher: %2</translation>
     </message>
     <message>
         <source>Installation folders</source>
-        <translation>Installationsverzeichnisse</translation>
+        <translation>Installationsordner</translation>
     </message>
     <message>
         <source>&amp;Add folder...</source>
@@ -12820,15 +12665,15 @@ vorher: %2</translation>
     </message>
     <message>
         <source>DAS Setup changes nothing on the nodes and does not import passwords.</source>
-        <translation>DAS Setup ändert nichts auf den Knoten und importiert keine Passwörter.</translation>
+        <translation>DAS Setup ändert auf den Knoten nichts und importiert keine Passwörter.</translation>
     </message>
     <message>
         <source>Or add the installation folder of each node. You can also drop folders or snapshots here.</source>
-        <translation>Oder fügen Sie das Installationsverzeichnis jedes Knotens hinzu. Sie können auch Ordner oder Snapshots hierher ziehen.</translation>
+        <translation>Oder fügen Sie den Installationsordner jedes Knotens hinzu. Sie können Ordner oder Snapshots auch hierher ziehen.</translation>
     </message>
     <message>
         <source>The SSH user and the address of one node. DAS Setup finds the others. If its server is stopped, add the folder: admin@192.0.2.11:/opt/das</source>
-        <translation>Der SSH-Benutzer und die Adresse eines Knotens. DAS Setup findet die anderen. Ist sein Server gestoppt, hängen Sie das Verzeichnis an: admin@192.0.2.11:/opt/das</translation>
+        <translation>Der SSH-Benutzer und die Adresse eines Knotens. DAS Setup findet die anderen. Ist sein Server gestoppt, ergänzen Sie den Ordner: admin@192.0.2.11:/opt/das</translation>
     </message>
     <message>
         <source>Password for sudo</source>
@@ -12840,7 +12685,7 @@ vorher: %2</translation>
     </message>
     <message>
         <source>One &amp;node, over SSH</source>
-        <translation>Ein &amp;Knoten, über SSH</translation>
+        <translation>&amp;Ein Knoten, über SSH</translation>
     </message>
     <message>
         <source>&amp;Skip</source>
@@ -12854,7 +12699,7 @@ vorher: %2</translation>
         <source>%n unknown host keys. Trust them?</source>
         <translation>
             <numerusform>%n unbekannter Hostschlüssel. Ihm vertrauen?</numerusform>
-            <numerusform>%n unbekannte Hostschlüssel. Ihnen vertrauen?</numerusform>
+            <numerusform>%n unbekannte Hostschlüssel. Diesen vertrauen?</numerusform>
         </translation>
     </message>
     <message numerus="yes">
@@ -12866,7 +12711,7 @@ vorher: %2</translation>
     </message>
     <message>
         <source>Enter USER@HOST, or add one installation folder per node.</source>
-        <translation>Geben Sie USER@HOST ein, oder fügen Sie je Knoten ein Installationsverzeichnis hinzu.</translation>
+        <translation>Geben Sie USER@HOST ein oder fügen Sie pro Knoten einen Installationsordner hinzu.</translation>
     </message>
     <message>
         <source>Trust</source>
@@ -12878,22 +12723,22 @@ vorher: %2</translation>
     </message>
     <message>
         <source>SSH password</source>
-        <translation type="unfinished"></translation>
+        <translation>SSH-Passwort</translation>
     </message>
     <message>
         <source>The password of the SSH user. It is not saved.</source>
-        <translation type="unfinished"></translation>
+        <translation>Das Passwort des SSH-Benutzers. Es wird nicht gespeichert.</translation>
     </message>
     <message>
         <source>Enter the SSH password for %1.</source>
-        <translation type="unfinished"></translation>
+        <translation>Geben Sie das SSH-Passwort für %1 ein.</translation>
     </message>
 </context>
 <context>
     <name>das::RememberCheck</name>
     <message>
         <source>Save in &amp;keyring</source>
-        <translation>Im &amp;Schlüsselbund speichern</translation>
+        <translation>&amp;Im Schlüsselbund speichern</translation>
     </message>
     <message>
         <source>Saved for this user and server.</source>
@@ -12905,52 +12750,52 @@ vorher: %2</translation>
     </message>
     <message>
         <source>The password is saved in the keyring, not in the plan.</source>
-        <translation>Das Passwort wird im Schlüsselbund gespeichert, nicht im Plan.</translation>
+        <translation>Das Passwort ist im Schlüsselbund gespeichert, nicht im Plan.</translation>
     </message>
     <message>
         <source>Passwords are not stored in the plan.</source>
-        <translation type="unfinished"></translation>
+        <translation>Passwörter werden nicht im Plan gespeichert.</translation>
     </message>
 </context>
 <context>
     <name>das::ReviewPage</name>
     <message>
         <source>Check what the next deployment will change.</source>
-        <translation type="unfinished"></translation>
+        <translation>Prüfen Sie, was die nächste Bereitstellung ändern wird.</translation>
     </message>
     <message>
         <source>Comparing</source>
-        <translation type="unfinished">Vergleich läuft</translation>
+        <translation>Vergleich läuft</translation>
     </message>
     <message numerus="yes">
         <source>%n files will change</source>
-        <translation type="unfinished">
-            <numerusform></numerusform>
-            <numerusform></numerusform>
+        <translation>
+            <numerusform>%n Datei ändert sich</numerusform>
+            <numerusform>%n Dateien ändern sich</numerusform>
         </translation>
     </message>
     <message>
         <source>The drawing shows the plan, and its arrows show the flow of events. Select a card with the mouse or the arrow keys to see its issues. To change its values, press Enter or double-click. Test all tests the connections to all services and changes nothing. Export creates an SVG or PNG picture, or an HTML report.</source>
-        <translation type="unfinished"></translation>
+        <translation>Das Diagramm zeigt den Plan, seine Pfeile zeigen den Fluss der Ereignisse. Wählen Sie eine Karte mit der Maus oder den Pfeiltasten aus, um ihre Probleme zu sehen. Um ihre Werte zu ändern, drücken Sie die Eingabetaste oder doppelklicken Sie. „Alle testen“ testet die Verbindungen zu allen Diensten und ändert nichts. „Exportieren“ erstellt ein SVG- oder PNG-Bild oder einen HTML-Bericht.</translation>
     </message>
     <message>
         <source>Show changes lists every line that will change, with the reason. Press F8 for the next change, Shift+F8 for the previous one, and Ctrl+F to search. Nodes keep their passwords unless you choose Change password.</source>
-        <translation type="unfinished"></translation>
+        <translation>„Änderungen anzeigen“ listet jede Zeile, die sich ändern wird, mit Begründung auf. Drücken Sie F8 für die nächste Änderung, Umschalt+F8 für die vorherige und Strg+F zum Suchen. Die Knoten behalten ihre Passwörter, sofern Sie nicht „Passwort ändern“ wählen.</translation>
     </message>
     <message numerus="yes">
         <source>Drivers: %n files are missing.</source>
-        <translation type="unfinished">
-            <numerusform></numerusform>
-            <numerusform></numerusform>
+        <translation>
+            <numerusform>Treiber: %n Datei fehlt.</numerusform>
+            <numerusform>Treiber: %n Dateien fehlen.</numerusform>
         </translation>
     </message>
     <message>
         <source>&amp;Show drawing</source>
-        <translation type="unfinished"></translation>
+        <translation>&amp;Diagramm anzeigen</translation>
     </message>
     <message>
         <source>&amp;Show changes</source>
-        <translation type="unfinished"></translation>
+        <translation>Ä&amp;nderungen anzeigen</translation>
     </message>
 </context>
 <context>
@@ -12965,7 +12810,7 @@ vorher: %2</translation>
     </message>
     <message>
         <source>in progress</source>
-        <translation>läuft</translation>
+        <translation>in Arbeit</translation>
     </message>
     <message>
         <source>no</source>
@@ -13005,11 +12850,11 @@ vorher: %2</translation>
     </message>
     <message>
         <source>removed from the cluster</source>
-        <translation>gehört nicht mehr zum Cluster</translation>
+        <translation>aus dem Cluster entfernt</translation>
     </message>
     <message>
         <source>waits for other nodes</source>
-        <translation type="unfinished"></translation>
+        <translation>wartet auf andere Knoten</translation>
     </message>
 </context>
 <context>
@@ -13028,7 +12873,7 @@ vorher: %2</translation>
     </message>
     <message>
         <source>Choose a product pack</source>
-        <translation>Wählen Sie ein Produkt-Pack</translation>
+        <translation>Wählen Sie ein Produktpaket</translation>
     </message>
     <message>
         <source>Not available with Secure Vault</source>
@@ -13036,7 +12881,7 @@ vorher: %2</translation>
     </message>
     <message>
         <source>Install Ansible on this computer</source>
-        <translation>Installieren Sie Ansible auf diesem Rechner</translation>
+        <translation>Installieren Sie Ansible auf diesem Computer</translation>
     </message>
     <message>
         <source>This plan cannot be deployed over SSH</source>
@@ -13044,11 +12889,11 @@ vorher: %2</translation>
     </message>
     <message>
         <source>Ansible is not installed on this computer</source>
-        <translation>Ansible ist auf diesem Rechner nicht installiert</translation>
+        <translation>Ansible ist auf diesem Computer nicht installiert</translation>
     </message>
     <message>
         <source>Chec&amp;k again</source>
-        <translation>Erneu&amp;t prüfen</translation>
+        <translation>Erneut prü&amp;fen</translation>
     </message>
     <message numerus="yes">
         <source>%n nodes will be configured and started</source>
@@ -13066,7 +12911,7 @@ vorher: %2</translation>
     </message>
     <message>
         <source>&amp;Restore</source>
-        <translation>&amp;Wiederherstellen</translation>
+        <translation>Wiede&amp;rherstellen</translation>
     </message>
     <message>
         <source>Cancel</source>
@@ -13075,21 +12920,21 @@ vorher: %2</translation>
     <message numerus="yes">
         <source>&amp;Deploy to %n nodes</source>
         <translation>
-            <numerusform>Auf %n Knoten bereit&amp;stellen</numerusform>
-            <numerusform>Auf %n Knoten bereit&amp;stellen</numerusform>
+            <numerusform>Auf %n Knoten &amp;bereitstellen</numerusform>
+            <numerusform>Auf %n Knoten &amp;bereitstellen</numerusform>
         </translation>
     </message>
     <message>
         <source>&amp;Resume from %1</source>
-        <translation>Ab %1 fort&amp;setzen</translation>
+        <translation>Ab %1 fo&amp;rtsetzen</translation>
     </message>
     <message>
         <source>Stopping after the current step</source>
-        <translation>Abbruch nach dem laufenden Schritt</translation>
+        <translation>Wird nach dem aktuellen Schritt angehalten</translation>
     </message>
     <message>
         <source>Stopping the servers and restoring the files</source>
-        <translation>Die Server werden gestoppt und die Dateien wiederhergestellt</translation>
+        <translation>Server werden gestoppt und Dateien wiederhergestellt</translation>
     </message>
     <message>
         <source>Starting group %1 of %2</source>
@@ -13097,38 +12942,38 @@ vorher: %2</translation>
     </message>
     <message>
         <source>Stops after the current step. Running servers keep running.</source>
-        <translation>Stoppt nach dem laufenden Schritt. Laufende Server laufen weiter.</translation>
+        <translation>Hält nach dem aktuellen Schritt an. Laufende Server laufen weiter.</translation>
     </message>
     <message>
         <source>SSH us&amp;er</source>
-        <translation>SSH-Be&amp;nutzer</translation>
+        <translation>SS&amp;H-Benutzer</translation>
     </message>
     <message>
         <source>from your SSH configuration</source>
-        <translation>wie SSH hier eingerichtet ist</translation>
+        <translation>aus Ihrer SSH-Konfiguration</translation>
     </message>
     <message>
         <source>Run ser&amp;vers as</source>
-        <translation>Ser&amp;ver laufen als</translation>
+        <translation>Server a&amp;usführen als</translation>
     </message>
     <message>
         <source>Deployment not started</source>
-        <translation>Nichts wurde begonnen</translation>
+        <translation>Bereitstellung nicht gestartet</translation>
     </message>
     <message numerus="yes">
         <source>%n nodes have joined the cluster</source>
         <translation>
-            <numerusform>%n Knoten läuft als ein Cluster</numerusform>
-            <numerusform>%n Knoten laufen als ein Cluster</numerusform>
+            <numerusform>%n Knoten ist dem Cluster beigetreten</numerusform>
+            <numerusform>%n Knoten sind dem Cluster beigetreten</numerusform>
         </translation>
     </message>
     <message>
         <source>A backup is kept on each node.</source>
-        <translation>Auf jedem Knoten bleibt eine Sicherung.</translation>
+        <translation>Auf jedem Knoten wird eine Sicherung aufbewahrt.</translation>
     </message>
     <message>
         <source>Restore all no&amp;des...</source>
-        <translation>Alles &amp;wiederherstellen...</translation>
+        <translation>Alle &amp;Knoten wiederherstellen...</translation>
     </message>
     <message numerus="yes">
         <source>%n nodes restored</source>
@@ -13144,19 +12989,19 @@ vorher: %2</translation>
     <message numerus="yes">
         <source>Stopped: %n nodes are running</source>
         <translation>
-            <numerusform>Abgebrochen; %n Knoten läuft</numerusform>
-            <numerusform>Abgebrochen; %n Knoten laufen</numerusform>
+            <numerusform>Angehalten: %n Knoten läuft</numerusform>
+            <numerusform>Angehalten: %n Knoten laufen</numerusform>
         </translation>
     </message>
     <message>
         <source>They keep running. You can resume the deployment at any time.</source>
-        <translation>Sie laufen weiter. Sie können die Bereitstellung jederzeit fortsetzen.</translation>
+        <translation>Sie laufen weiter. Die Bereitstellung lässt sich jederzeit fortsetzen.</translation>
     </message>
     <message numerus="yes">
         <source>%n nodes keep running.</source>
         <translation>
-            <numerusform>%n Knoten läuft und bleibt, wie er ist.</numerusform>
-            <numerusform>%n Knoten laufen und bleiben, wie sie sind.</numerusform>
+            <numerusform>%n Knoten läuft weiter.</numerusform>
+            <numerusform>%n Knoten laufen weiter.</numerusform>
         </translation>
     </message>
     <message>
@@ -13172,21 +13017,21 @@ vorher: %2</translation>
     </message>
     <message>
         <source>Servers may fail to start or to join.</source>
-        <translation>Ihre Server starten vielleicht nicht oder finden einander nicht.</translation>
+        <translation>Server können möglicherweise nicht starten oder nicht beitreten.</translation>
     </message>
     <message>
         <source>&amp;Deploy</source>
-        <translation>Bereit&amp;stellen</translation>
+        <translation>&amp;Bereitstellen</translation>
     </message>
     <message>
         <source>Restores the previous files. Servers that ran before are restarted, the others are stopped. If a file was edited later, nothing changes.</source>
-        <translation>Jede ersetzte Datei ist dann wie zuvor. Server, die gestartet wurden, werden gestoppt; die, die vorher liefen, starten neu. Hat jemand seither eine Datei bearbeitet, wird nichts geändert.</translation>
+        <translation>Stellt die vorherigen Dateien wieder her. Server, die zuvor liefen, werden neu gestartet, die anderen gestoppt. Wurde eine Datei später bearbeitet, ändert sich nichts.</translation>
     </message>
     <message numerus="yes">
         <source>&amp;Change %n nodes</source>
         <translation>
-            <numerusform>%n &amp;Knoten ändern</numerusform>
-            <numerusform>%n &amp;Knoten ändern</numerusform>
+            <numerusform>%n Kno&amp;ten ändern</numerusform>
+            <numerusform>%n Kno&amp;ten ändern</numerusform>
         </translation>
     </message>
     <message>
@@ -13195,7 +13040,7 @@ vorher: %2</translation>
     </message>
     <message>
         <source>Creates missing databases and tables before the first start. This computer must reach the database server.</source>
-        <translation>Erstellt fehlende Datenbanken und Tabellen vor dem ersten Start. Dieser Rechner muss den Datenbankserver erreichen.</translation>
+        <translation>Erstellt vor dem ersten Start fehlende Datenbanken und Tabellen. Dieser Computer muss den Datenbankserver erreichen.</translation>
     </message>
     <message numerus="yes">
         <source>%n nodes will change, one after another</source>
@@ -13206,23 +13051,23 @@ vorher: %2</translation>
     </message>
     <message>
         <source>The table shows the order. Each node joins before the next one stops.</source>
-        <translation>Die Tabelle zeigt die Reihenfolge. Jeder Knoten tritt bei, bevor der nächste stoppt.</translation>
+        <translation>Die Tabelle zeigt die Reihenfolge. Jeder Knoten tritt bei, bevor der nächste gestoppt wird.</translation>
     </message>
     <message>
         <source>Servers that ran before are running again.</source>
-        <translation>Die, die vorher liefen, laufen mit ihren alten Dateien.</translation>
+        <translation>Server, die zuvor liefen, laufen wieder.</translation>
     </message>
     <message>
         <source>The other nodes keep running.</source>
-        <translation>Die anderen Knoten laufen und bleiben, wie sie sind.</translation>
+        <translation>Die anderen Knoten laufen weiter.</translation>
     </message>
     <message>
         <source>Another deployment has not finished: %1</source>
-        <translation>Eine andere Bereitstellung ist noch nicht fertig: %1</translation>
+        <translation>Eine andere Bereitstellung ist nicht abgeschlossen: %1</translation>
     </message>
     <message>
         <source>Nothing was changed. If someone is deploying now, wait. Otherwise, this deployment can replace it.</source>
-        <translation>Nichts wurde geändert. Stellt gerade jemand bereit, warten Sie. Sonst kann diese Bereitstellung sie ersetzen.</translation>
+        <translation>Es wurde nichts geändert. Falls gerade jemand bereitstellt, warten Sie. Andernfalls kann diese Bereitstellung die andere ersetzen.</translation>
     </message>
     <message numerus="yes">
         <source>About %n minutes left.</source>
@@ -13233,206 +13078,206 @@ vorher: %2</translation>
     </message>
     <message>
         <source>owner of the folder</source>
-        <translation type="unfinished"></translation>
+        <translation>Eigentümer des Ordners</translation>
     </message>
     <message>
         <source>The user who owns the installation folders and runs the servers. DAS Setup changes to this user with sudo. Leave it empty if the SSH user owns the folders or is root: each server then runs as the owner of its folder.</source>
-        <translation type="unfinished"></translation>
+        <translation>Der Benutzer, dem die Installationsordner gehören und der die Server ausführt. DAS Setup wechselt mit sudo zu diesem Benutzer. Lassen Sie das Feld leer, wenn die Ordner dem SSH-Benutzer gehören oder dieser root ist: Jeder Server läuft dann als Eigentümer seines Ordners.</translation>
     </message>
     <message>
         <source>Replace the unfinished deployment?</source>
-        <translation type="unfinished"></translation>
+        <translation>Die nicht abgeschlossene Bereitstellung ersetzen?</translation>
     </message>
     <message>
         <source>Continue only if nobody else is deploying to these nodes now.</source>
-        <translation type="unfinished"></translation>
+        <translation>Fahren Sie nur fort, wenn gerade niemand sonst auf diesen Knoten bereitstellt.</translation>
     </message>
     <message>
         <source>&amp;Replace deployment</source>
-        <translation type="unfinished"></translation>
+        <translation>Bereitstellung &amp;ersetzen</translation>
     </message>
     <message numerus="yes">
         <source>Remove %n nodes from the cluster?</source>
-        <translation type="unfinished">
-            <numerusform></numerusform>
-            <numerusform></numerusform>
+        <translation>
+            <numerusform>%n Knoten aus dem Cluster entfernen?</numerusform>
+            <numerusform>%n Knoten aus dem Cluster entfernen?</numerusform>
         </translation>
     </message>
     <message>
         <source>The servers of nodes that are not in the plan are stopped, and their original files are restored.</source>
-        <translation type="unfinished"></translation>
+        <translation>Die Server von Knoten, die nicht im Plan enthalten sind, werden gestoppt, und ihre Originaldateien werden wiederhergestellt.</translation>
     </message>
     <message>
         <source>&amp;Remove nodes</source>
-        <translation type="unfinished"></translation>
+        <translation>Knoten &amp;entfernen</translation>
     </message>
     <message>
         <source>The user who signs in to the hosts. Leave it empty to use your SSH configuration.</source>
-        <translation type="unfinished"></translation>
+        <translation>Der Benutzer, der sich bei den Hosts anmeldet. Lassen Sie das Feld leer, um Ihre SSH-Konfiguration zu verwenden.</translation>
     </message>
     <message>
         <source>Key &amp;file</source>
-        <translation type="unfinished"></translation>
+        <translation>Schlüssel&amp;datei</translation>
     </message>
     <message>
         <source>The path of your private SSH key. It may be relative to the plan file. Leave it empty to use your SSH agent and configuration.</source>
-        <translation type="unfinished"></translation>
+        <translation>Der Pfad Ihres privaten SSH-Schlüssels. Er darf relativ zur Plandatei sein. Lassen Sie das Feld leer, um Ihren SSH-Agenten und Ihre SSH-Konfiguration zu verwenden.</translation>
     </message>
     <message>
         <source>SSH pass&amp;word</source>
-        <translation type="unfinished"></translation>
+        <translation>SSH-Passw&amp;ort</translation>
     </message>
     <message>
         <source>if SSH or sudo needs one</source>
-        <translation type="unfinished"></translation>
+        <translation>falls für SSH oder sudo nötig</translation>
     </message>
     <message>
         <source>The password of the SSH user, for signing in and for sudo. It is not saved.</source>
-        <translation type="unfinished"></translation>
+        <translation>Das Passwort des SSH-Benutzers, für die Anmeldung und für sudo. Es wird nicht gespeichert.</translation>
     </message>
     <message>
         <source>&amp;Jump host</source>
-        <translation type="unfinished"></translation>
+        <translation>&amp;Jump-Host</translation>
     </message>
     <message>
         <source>optional</source>
-        <translation type="unfinished"></translation>
+        <translation>optional</translation>
     </message>
     <message>
         <source>The host through which this computer reaches the nodes, such as admin@gateway:2222. Leave it empty to use your SSH configuration.</source>
-        <translation type="unfinished"></translation>
+        <translation>Der Host, über den dieser Computer die Knoten erreicht, etwa admin@gateway:2222. Lassen Sie das Feld leer, um Ihre SSH-Konfiguration zu verwenden.</translation>
     </message>
     <message>
         <source>SS&amp;H port</source>
-        <translation type="unfinished"></translation>
+        <translation>SSH-&amp;Port</translation>
     </message>
     <message>
         <source>The SSH port of the nodes&apos; hosts. Leave it empty to use your SSH configuration.</source>
-        <translation type="unfinished"></translation>
+        <translation>Der SSH-Port auf den Hosts der Knoten. Lassen Sie das Feld leer, um Ihre SSH-Konfiguration zu verwenden.</translation>
     </message>
     <message>
         <source>Create d&amp;atabases and tables</source>
-        <translation type="unfinished"></translation>
+        <translation>Datenban&amp;ken und Tabellen erstellen</translation>
     </message>
     <message>
         <source>change of the SSH settings</source>
-        <translation type="unfinished"></translation>
+        <translation>Änderung der SSH-Einstellungen</translation>
     </message>
     <message>
         <source>Some host keys are unknown</source>
-        <translation type="unfinished"></translation>
+        <translation>Einige Hostschlüssel sind unbekannt</translation>
     </message>
     <message>
         <source>Nothing was changed. Check the nodes to trust their keys.</source>
-        <translation type="unfinished"></translation>
+        <translation>Es wurde nichts geändert. Prüfen Sie die Knoten, um ihren Schlüsseln zu vertrauen.</translation>
     </message>
     <message>
         <source>Show lo&amp;g</source>
-        <translation type="unfinished"></translation>
+        <translation>&amp;Log anzeigen</translation>
     </message>
     <message>
         <source>Files that were not in the review</source>
-        <translation type="unfinished"></translation>
+        <translation>Dateien, die nicht Teil der Überprüfung waren</translation>
     </message>
     <message numerus="yes">
         <source>%n files that you have not reviewed would change</source>
-        <translation type="unfinished">
-            <numerusform></numerusform>
-            <numerusform></numerusform>
+        <translation>
+            <numerusform>%n Datei, die Sie nicht überprüft haben, würde sich ändern</numerusform>
+            <numerusform>%n Dateien, die Sie nicht überprüft haben, würden sich ändern</numerusform>
         </translation>
     </message>
     <message>
         <source>Nothing was changed. The nodes have other files or passwords than this computer expected. If you continue, running servers restart as the table shows.</source>
-        <translation type="unfinished"></translation>
+        <translation>Es wurde nichts geändert. Die Knoten haben andere Dateien oder Passwörter, als dieser Computer erwartet hat. Wenn Sie fortfahren, werden laufende Server wie in der Tabelle angegeben neu gestartet.</translation>
     </message>
     <message>
         <source>Show f&amp;iles</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>C&amp;lose the event ports with a firewall rule while a receiver restarts</source>
-        <translation type="unfinished"></translation>
+        <translation>Dateien an&amp;zeigen</translation>
     </message>
     <message>
         <source>A restarting receiver accepts events and loses them. This temporary rule keeps clients away until it stores events again. It needs root, and nft or iptables on the host.</source>
-        <translation type="unfinished"></translation>
+        <translation>Ein neu startender Receiver nimmt Ereignisse an und verliert sie. Diese temporäre Regel hält Clients fern, bis er wieder Ereignisse speichert. Sie erfordert root-Rechte sowie nft oder iptables auf dem Host.</translation>
     </message>
     <message>
         <source>Configures the nodes and starts their servers.</source>
-        <translation type="unfinished"></translation>
+        <translation>Konfiguriert die Knoten und startet ihre Server.</translation>
     </message>
     <message>
         <source>Events can be lost while a receiver restarts.</source>
-        <translation type="unfinished"></translation>
+        <translation>Während ein Receiver neu startet, können Ereignisse verloren gehen.</translation>
     </message>
     <message>
         <source>Starting the deployment</source>
-        <translation type="unfinished"></translation>
+        <translation>Bereitstellung wird gestartet</translation>
     </message>
     <message>
         <source>Starting the servers</source>
-        <translation type="unfinished"></translation>
+        <translation>Server werden gestartet</translation>
+    </message>
+    <message>
+        <source>Close the event &amp;ports with a firewall rule while a receiver restarts</source>
+        <translation>Erei&amp;gnisports beim Neustart eines Receivers per Firewall-Regel schließen</translation>
     </message>
 </context>
 <context>
     <name>das::SandboxBanner</name>
     <message>
         <source>Cancel</source>
-        <translation type="unfinished">Abbrechen</translation>
+        <translation>Abbrechen</translation>
     </message>
     <message>
         <source>Close</source>
-        <translation type="unfinished">Schließen</translation>
+        <translation>Schließen</translation>
     </message>
     <message>
         <source>The sandbox is ready.</source>
-        <translation type="unfinished"></translation>
+        <translation>Die Sandbox ist bereit.</translation>
     </message>
     <message>
         <source>Open the sandbox</source>
-        <translation type="unfinished"></translation>
+        <translation>Sandbox öffnen</translation>
     </message>
     <message>
         <source>This sandbox runs on this computer. Deploy the plan, then start the nodes on the last page.</source>
-        <translation type="unfinished"></translation>
+        <translation>Diese Sandbox läuft auf diesem Computer. Stellen Sie den Plan bereit und starten Sie dann die Knoten auf der letzten Seite.</translation>
     </message>
     <message>
         <source>This sandbox runs MariaDB and Subversion on this computer. Its sample pack contains no server, so the nodes need no jars and cannot start.</source>
-        <translation type="unfinished"></translation>
+        <translation>Diese Sandbox führt MariaDB und Subversion auf diesem Computer aus. Ihr Beispielpaket enthält keinen Server, daher benötigen die Knoten keine JAR-Dateien und können nicht starten.</translation>
     </message>
     <message>
         <source>Set up my own cluster</source>
-        <translation type="unfinished"></translation>
+        <translation>Eigenen Cluster einrichten</translation>
     </message>
 </context>
 <context>
     <name>das::SandboxRun</name>
     <message>
         <source>Starting the sandbox...</source>
-        <translation type="unfinished"></translation>
+        <translation>Sandbox wird gestartet...</translation>
     </message>
 </context>
 <context>
     <name>das::SecurityForm</name>
     <message>
         <source>The servers take the password at the cluster&apos;s first start. After that, change it in the management console first, and then here.</source>
-        <translation type="unfinished"></translation>
+        <translation>Die Server übernehmen das Passwort beim ersten Start des Clusters. Ändern Sie es danach zuerst in der Managementkonsole und dann hier.</translation>
     </message>
     <message>
         <source>&amp;Password</source>
-        <translation type="unfinished"></translation>
+        <translation>&amp;Passwort</translation>
     </message>
     <message>
         <source>Keystore password</source>
-        <translation type="unfinished"></translation>
+        <translation>Keystore-Passwort</translation>
     </message>
     <message>
         <source>Copy</source>
-        <translation type="unfinished"></translation>
+        <translation>Kopieren</translation>
     </message>
     <message>
         <source>Copies the password to the clipboard.</source>
-        <translation type="unfinished"></translation>
+        <translation>Kopiert das Passwort in die Zwischenablage.</translation>
     </message>
 </context>
 <context>
@@ -13443,7 +13288,7 @@ vorher: %2</translation>
     </message>
     <message>
         <source>{database} is replaced by each name in the table below.</source>
-        <translation>{database} steht für den Namen in der Tabelle unten.</translation>
+        <translation>{database} wird durch den jeweiligen Namen aus der Tabelle unten ersetzt.</translation>
     </message>
     <message>
         <source>&lt;host&gt;</source>
@@ -13459,15 +13304,15 @@ vorher: %2</translation>
     </message>
     <message>
         <source>Choose &amp;driver...</source>
-        <translation>T&amp;reiber wählen...</translation>
+        <translation>&amp;Treiber wählen...</translation>
     </message>
     <message>
         <source>The JDBC driver (a jar file). Product packs do not include it.</source>
-        <translation>Die JAR-Datei des JDBC-Treibers, die kein Pack enthält. Sie kommt in jedes Installationsverzeichnis.</translation>
+        <translation>Der JDBC-Treiber (eine JAR-Datei). Produktpakete enthalten ihn nicht.</translation>
     </message>
     <message>
         <source>Use host and po&amp;rt</source>
-        <translation>Host und Port &amp;verwenden</translation>
+        <translation>Host &amp;und Port verwenden</translation>
     </message>
     <message>
         <source>for all users</source>
@@ -13479,11 +13324,11 @@ vorher: %2</translation>
     </message>
     <message>
         <source>Edit UR&amp;L</source>
-        <translation>UR&amp;L bearbeiten</translation>
+        <translation>U&amp;RL bearbeiten</translation>
     </message>
     <message>
         <source>Add URL parameters, or paste a JDBC URL</source>
-        <translation>Für Optionen des Treibers oder um eine URL einzufügen</translation>
+        <translation>URL-Parameter hinzufügen oder eine JDBC-URL einfügen</translation>
     </message>
     <message>
         <source>change to host and port</source>
@@ -13491,11 +13336,11 @@ vorher: %2</translation>
     </message>
     <message>
         <source>JDBC driver included in the pack</source>
-        <translation>Treiber im Pack</translation>
+        <translation>JDBC-Treiber im Paket enthalten</translation>
     </message>
     <message>
         <source>Choose the JDBC driver</source>
-        <translation>JAR-Datei des Treibers wählen</translation>
+        <translation>JDBC-Treiber wählen</translation>
     </message>
     <message>
         <source>Java archives (*.jar)</source>
@@ -13503,15 +13348,15 @@ vorher: %2</translation>
     </message>
     <message>
         <source>change of the JDBC driver</source>
-        <translation>Änderung der JAR-Datei des Treibers</translation>
+        <translation>Änderung des JDBC-Treibers</translation>
     </message>
     <message>
         <source>Driver: %1</source>
-        <translation type="unfinished"></translation>
+        <translation>Treiber: %1</translation>
     </message>
     <message>
         <source>No JDBC driver yet</source>
-        <translation type="unfinished"></translation>
+        <translation>Noch kein JDBC-Treiber</translation>
     </message>
 </context>
 <context>
@@ -13526,19 +13371,19 @@ vorher: %2</translation>
     </message>
     <message>
         <source>Sets up clusters of WSO2 DAS and EI Analytics.</source>
-        <translation>Richtet Cluster von WSO2 DAS und EI Analytics ein.</translation>
+        <translation>Richtet Cluster aus WSO2 DAS und EI Analytics ein.</translation>
     </message>
     <message>
         <source>&amp;New plan</source>
-        <translation>&amp;Neuer Plan</translation>
+        <translation>Neuer &amp;Plan</translation>
     </message>
     <message>
         <source>&amp;Open plan...</source>
-        <translation>Plan &amp;öffnen...</translation>
+        <translation>Plan öffn&amp;en...</translation>
     </message>
     <message>
         <source>Open &amp;recent plan</source>
-        <translation>&amp;Zuletzt verwendeten Plan öffnen</translation>
+        <translation>&amp;Zuletzt geöffnete Pläne</translation>
     </message>
     <message>
         <source>&amp;Save plan</source>
@@ -13550,23 +13395,23 @@ vorher: %2</translation>
     </message>
     <message>
         <source>&amp;Help</source>
-        <translation>&amp;Hilfe</translation>
+        <translation>Hil&amp;fe</translation>
     </message>
     <message>
         <source>A&amp;bout DAS Setup</source>
-        <translation>Ü&amp;ber DAS Setup</translation>
+        <translation>Über D&amp;AS Setup</translation>
     </message>
     <message>
         <source>&amp;Close</source>
-        <translation>S&amp;chließen</translation>
+        <translation>Schließe&amp;n</translation>
     </message>
     <message>
         <source>Same as &amp;system</source>
-        <translation>Wie da&amp;s System</translation>
+        <translation>Wie das &amp;System</translation>
     </message>
     <message>
         <source>&amp;Language</source>
-        <translation>&amp;Sprache</translation>
+        <translation>Sprac&amp;he</translation>
     </message>
     <message>
         <source>&amp;Light</source>
@@ -13574,11 +13419,11 @@ vorher: %2</translation>
     </message>
     <message>
         <source>Da&amp;rk</source>
-        <translation>D&amp;unkel</translation>
+        <translation>&amp;Dunkel</translation>
     </message>
     <message>
         <source>A&amp;ppearance</source>
-        <translation>&amp;Erscheinungsbild</translation>
+        <translation>Erscheinun&amp;gsbild</translation>
     </message>
 </context>
 <context>
@@ -13596,16 +13441,16 @@ vorher: %2</translation>
         <translation>Plan %1</translation>
     </message>
     <message>
-        <source>%1 errors, %2 warnings, %3 hints</source>
-        <translation>%1 Fehler, %2 Warnungen, %3 Hinweise</translation>
-    </message>
-    <message>
         <source>All issues</source>
         <translation>Alle Probleme</translation>
     </message>
     <message>
         <source>Deployment synchronizer</source>
         <translation>Deployment Synchronizer</translation>
+    </message>
+    <message>
+        <source>errors: %1, warnings: %2, hints: %3</source>
+        <translation>Fehler: %1, Warnungen: %2, Hinweise: %3</translation>
     </message>
 </context>
 <context>
@@ -13616,7 +13461,7 @@ vorher: %2</translation>
     </message>
     <message>
         <source>SQL that creates the databases</source>
-        <translation>Anweisungen zum Anlegen der Datenbanken</translation>
+        <translation>SQL zum Erstellen der Datenbanken</translation>
     </message>
     <message>
         <source>Choose a product to see the SQL.</source>
@@ -13624,22 +13469,22 @@ vorher: %2</translation>
     </message>
     <message>
         <source>Run it once, as a user who can create databases. It contains no password.</source>
-        <translation>Einmal als Benutzer ausführen, der Datenbanken anlegen darf. Enthält kein Passwort.</translation>
+        <translation>Führen Sie es einmal als Benutzer aus, der Datenbanken erstellen darf. Es enthält kein Passwort.</translation>
     </message>
     <message>
         <source>Copied to the clipboard.</source>
-        <translation>Die Anweisungen sind in der Zwischenablage.</translation>
+        <translation>In die Zwischenablage kopiert.</translation>
     </message>
 </context>
 <context>
     <name>das::StartPage</name>
     <message>
         <source>&amp;Fully distributed</source>
-        <translation>&amp;Vollständig verteilt</translation>
+        <translation>Vollstä&amp;ndig verteilt</translation>
     </message>
     <message>
         <source>Separate nodes for receiving, analysis, indexing and dashboards.</source>
-        <translation>Receiver, Analyzer, Indexer und ein Dashboard auf jeweils eigenen Knoten.</translation>
+        <translation>Getrennte Knoten für Empfang, Analyse, Indizierung und Dashboards.</translation>
     </message>
     <message>
         <source>&amp;Minimum high availability</source>
@@ -13647,7 +13492,7 @@ vorher: %2</translation>
     </message>
     <message>
         <source>Two identical nodes. If one fails, the other takes over.</source>
-        <translation>Zwei gleiche Knoten. Fällt einer aus, übernimmt der andere.</translation>
+        <translation>Zwei identische Knoten. Fällt einer aus, übernimmt der andere.</translation>
     </message>
     <message>
         <source>&amp;Custom</source>
@@ -13655,23 +13500,23 @@ vorher: %2</translation>
     </message>
     <message>
         <source>Any number of nodes with any mix of roles.</source>
-        <translation>Beliebig viele Knoten, beliebige Rollen.</translation>
+        <translation>Beliebig viele Knoten mit beliebig kombinierten Rollen.</translation>
     </message>
     <message>
         <source>S&amp;how issues</source>
-        <translation>&amp;Probleme anzeigen</translation>
+        <translation>Probleme anze&amp;igen</translation>
     </message>
     <message>
         <source>Recent plans</source>
-        <translation>Zuletzt verwendete Pläne</translation>
+        <translation>Zuletzt geöffnete Pläne</translation>
     </message>
     <message>
         <source>&amp;Open plan...</source>
-        <translation>Plan &amp;öffnen...</translation>
+        <translation>Pl&amp;an öffnen...</translation>
     </message>
     <message>
         <source>&amp;Import existing cluster...</source>
-        <translation>Vorhandenen C&amp;luster importieren...</translation>
+        <translation>Vor&amp;handenen Cluster importieren...</translation>
     </message>
     <message>
         <source>choice of the pattern</source>
@@ -13679,18 +13524,18 @@ vorher: %2</translation>
     </message>
     <message>
         <source>Add the installation folder of a node</source>
-        <translation>Installationsverzeichnis eines Knotens hinzufügen</translation>
+        <translation>Installationsordner eines Knotens hinzufügen</translation>
     </message>
     <message numerus="yes">
         <source>This plan was imported from %n installation folders: %1.</source>
         <translation>
-            <numerusform>Dieser Plan wurde aus %n Installationsverzeichnis importiert: %1.</numerusform>
-            <numerusform>Dieser Plan wurde aus %n Installationsverzeichnissen importiert: %1.</numerusform>
+            <numerusform>Dieser Plan wurde aus %n Installationsordner importiert: %1.</numerusform>
+            <numerusform>Dieser Plan wurde aus %n Installationsordnern importiert: %1.</numerusform>
         </translation>
     </message>
     <message>
         <source>Existing plan or cluster</source>
-        <translation>Oder mit einem vorhandenen Plan oder Cluster beginnen</translation>
+        <translation>Vorhandener Plan oder Cluster</translation>
     </message>
     <message>
         <source>%1 does not support this deployment pattern.</source>
@@ -13698,11 +13543,11 @@ vorher: %2</translation>
     </message>
     <message>
         <source>Choose the product pack: the zip that you downloaded from WSO2, or the folder it was unpacked to. DAS Setup only reads it. The version in bin/version.txt determines which files change. Do not use a pack that has been started: all nodes would share its node ID. You can plan without a pack, but not create bundles.</source>
-        <translation>Geben Sie das ZIP des Packs an, wie es heruntergeladen wurde, oder den Ordner, in den es entpackt wurde. Es wird nur gelesen, nie geändert. bin/version.txt nennt das Produkt, und davon hängt ab, welche Dateien die Bundles ändern. Ein Pack, das schon gestartet wurde, enthält Daten dieses Laufs, etwa eine Knoten-ID, die dann alle Knoten gemeinsam hätten. Ohne Pack können Sie für eine Version planen; Bundles brauchen das Pack.</translation>
+        <translation>Wählen Sie das Produktpaket: die ZIP-Datei, die Sie von WSO2 heruntergeladen haben, oder den Ordner, in den sie entpackt wurde. DAS Setup liest es nur. Die Version in bin/version.txt bestimmt, welche Dateien sich ändern. Verwenden Sie kein Paket, das bereits gestartet wurde: Alle Knoten hätten dann dessen Knoten-ID. Ohne Paket können Sie planen, aber keine Bundles erstellen.</translation>
     </message>
     <message>
         <source>Recent plan</source>
-        <translation>Zuletzt verwendeter Plan</translation>
+        <translation>Zuletzt geöffnet</translation>
     </message>
     <message>
         <source>Product</source>
@@ -13718,51 +13563,51 @@ vorher: %2</translation>
     </message>
     <message>
         <source>Name the cluster and choose its product, or open an existing plan.</source>
-        <translation type="unfinished"></translation>
+        <translation>Benennen Sie den Cluster und wählen Sie sein Produkt, oder öffnen Sie einen vorhandenen Plan.</translation>
     </message>
     <message>
         <source>Enter a name for the cluster</source>
-        <translation type="unfinished"></translation>
+        <translation>Geben Sie einen Namen für den Cluster ein</translation>
     </message>
     <message>
         <source>Choose the product on the nodes and how the roles are spread over them. You can change everything later. A plan is one file without passwords. Open plan opens a saved plan. Import existing cluster creates a plan from installation folders that were configured by hand, and lists their differences. Another pattern does not overwrite the values that you have entered.</source>
-        <translation type="unfinished"></translation>
+        <translation>Wählen Sie das Produkt auf den Knoten und wie die Rollen auf sie verteilt werden. Sie können später alles ändern. Ein Plan ist eine einzelne Datei ohne Passwörter. „Plan öffnen“ öffnet einen gespeicherten Plan. „Vorhandenen Cluster importieren“ erstellt einen Plan aus manuell konfigurierten Installationsordnern und listet deren Unterschiede auf. Ein anderes Muster überschreibt Ihre eingegebenen Werte nicht.</translation>
     </message>
     <message>
         <source>such as Orders</source>
-        <translation type="unfinished"></translation>
+        <translation>z. B. Bestellungen</translation>
     </message>
     <message>
         <source>&amp;Try it on this computer</source>
-        <translation type="unfinished"></translation>
+        <translation>Auf &amp;diesem Computer ausprobieren</translation>
     </message>
     <message>
         <source>Starts MariaDB and Subversion on this computer, and opens a plan with two nodes in ~/das-setup. If you have chosen the zip from WSO2, the nodes can start too.</source>
-        <translation type="unfinished"></translation>
+        <translation>Startet MariaDB und Subversion auf diesem Computer und öffnet einen Plan mit zwei Knoten in ~/das-setup. Wenn Sie die ZIP-Datei von WSO2 gewählt haben, können auch die Knoten starten.</translation>
     </message>
     <message>
         <source>Open e&amp;xample</source>
-        <translation type="unfinished"></translation>
+        <translation>Beispiel ö&amp;ffnen</translation>
     </message>
     <message>
         <source>Opens the plan of WSO2&apos;s guide, with seven nodes and HBase. Its hosts do not exist.</source>
-        <translation type="unfinished"></translation>
+        <translation>Öffnet den Plan aus der Anleitung von WSO2, mit sieben Knoten und HBase. Seine Hosts existieren nicht.</translation>
     </message>
     <message>
         <source>New to DAS Setup?</source>
-        <translation type="unfinished"></translation>
+        <translation>Neu bei DAS Setup?</translation>
     </message>
     <message>
         <source>Cannot create the sample pack</source>
-        <translation type="unfinished">Das Beispiel-Pack wurde nicht geschrieben</translation>
+        <translation>Das Beispielpaket kann nicht erstellt werden</translation>
     </message>
     <message>
         <source>Example</source>
-        <translation type="unfinished"></translation>
+        <translation>Beispiel</translation>
     </message>
     <message>
         <source>Enter a name for the cluster. The plan then saves itself in the folder ~/das-setup.</source>
-        <translation type="unfinished"></translation>
+        <translation>Geben Sie einen Namen für den Cluster ein. Der Plan wird dann automatisch im Ordner ~/das-setup gespeichert.</translation>
     </message>
 </context>
 <context>
@@ -13787,35 +13632,35 @@ vorher: %2</translation>
     </message>
     <message>
         <source>Event store</source>
-        <translation>Event Store</translation>
+        <translation>Ereignisspeicher</translation>
     </message>
     <message>
         <source>Deploy</source>
-        <translation>Bereitstellen</translation>
+        <translation>Bereitstellung</translation>
     </message>
     <message>
         <source>the %1 page</source>
-        <translation>Seite „%1“</translation>
+        <translation>die Seite „%1“</translation>
     </message>
     <message>
         <source>Review</source>
-        <translation>Kontrollieren</translation>
+        <translation>Überprüfung</translation>
     </message>
     <message>
         <source>Product</source>
-        <translation type="unfinished">Produkt</translation>
+        <translation>Produkt</translation>
     </message>
     <message>
         <source>Nodes</source>
-        <translation type="unfinished">Knoten</translation>
+        <translation>Knoten</translation>
     </message>
     <message>
         <source>Synchronizer</source>
-        <translation type="unfinished"></translation>
+        <translation>Synchronizer</translation>
     </message>
     <message>
         <source>Cluster</source>
-        <translation type="unfinished">Cluster</translation>
+        <translation>Cluster</translation>
     </message>
 </context>
 <context>
@@ -13829,7 +13674,7 @@ vorher: %2</translation>
     <name>das::WizardFooter</name>
     <message>
         <source>%1 (you can continue)</source>
-        <translation>%1; Sie können fortfahren</translation>
+        <translation>%1 (Sie können fortfahren)</translation>
     </message>
     <message>
         <source>&amp;Back</source>
@@ -13837,11 +13682,11 @@ vorher: %2</translation>
     </message>
     <message>
         <source>&amp;Next</source>
-        <translation>W&amp;eiter</translation>
+        <translation>&amp;Weiter</translation>
     </message>
     <message>
         <source>&amp;Close</source>
-        <translation>Sch&amp;ließen</translation>
+        <translation>Schließe&amp;n</translation>
     </message>
     <message numerus="yes">
         <source>Fix %n errors to continue</source>
@@ -13852,57 +13697,57 @@ vorher: %2</translation>
     </message>
     <message>
         <source>Review pla&amp;n</source>
-        <translation>Plan ans&amp;ehen</translation>
+        <translation>&amp;Plan überprüfen</translation>
     </message>
 </context>
 <context>
     <name>das::WizardPages</name>
     <message>
         <source>Incomplete</source>
-        <translation type="unfinished"></translation>
+        <translation>Unvollständig</translation>
     </message>
 </context>
 <context>
     <name>profile</name>
     <message>
         <source>0.0.0.0 would be announced to the other nodes</source>
-        <translation>0.0.0.0 würde den anderen Knoten unverändert genannt</translation>
+        <translation>0.0.0.0 würde den anderen Knoten bekannt gegeben</translation>
     </message>
     <message>
         <source>A dashboard node runs no receivers, analyzers or indexers</source>
-        <translation>Auf einem Dashboard-Knoten laufen keine Receiver, Analyzer oder Indexer</translation>
+        <translation>Ein Dashboard-Knoten führt keine Receiver, Analyzer oder Indexer aus</translation>
     </message>
     <message>
         <source>SVN client library</source>
-        <translation>Eine Bibliothek des Subversion-Clients</translation>
+        <translation>SVN-Clientbibliothek</translation>
     </message>
     <message>
         <source>All nodes share one config registry</source>
-        <translation>Alle Knoten sehen eine gemeinsame Konfigurations-Registry</translation>
+        <translation>Alle Knoten teilen sich eine Konfigurations-Registry</translation>
     </message>
     <message>
         <source>All nodes share one governance registry</source>
-        <translation>Alle Knoten sehen eine gemeinsame Governance-Registry</translation>
+        <translation>Alle Knoten teilen sich eine Governance-Registry</translation>
     </message>
     <message>
         <source>Binary events (TLS)</source>
-        <translation>Binary-Events (TLS)</translation>
+        <translation>Binärereignisse (TLS)</translation>
     </message>
     <message>
         <source>Binary events (TLS), unused here</source>
-        <translation>Binary-Events (TLS), hier nicht verwendet</translation>
+        <translation>Binärereignisse (TLS), hier ungenutzt</translation>
     </message>
     <message>
         <source>Binary events</source>
-        <translation>Binary-Events</translation>
+        <translation>Binärereignisse</translation>
     </message>
     <message>
         <source>Binary events, unused here</source>
-        <translation>Binary-Events, hier nicht verwendet</translation>
+        <translation>Binärereignisse, hier ungenutzt</translation>
     </message>
     <message>
         <source>Both nodes, as in WSO2&apos;s guide</source>
-        <translation>Beide Knoten, mit derselben Liste auf jedem, wie in der Anleitung</translation>
+        <translation>Beide Knoten, wie in der Anleitung von WSO2</translation>
     </message>
     <message>
         <source>Declares the prefix of the aliases</source>
@@ -13910,27 +13755,27 @@ vorher: %2</translation>
     </message>
     <message>
         <source>EVENT_STORE is in HBase</source>
-        <translation>EVENT_STORE schreibt in HBase</translation>
+        <translation>EVENT_STORE liegt in HBase</translation>
     </message>
     <message>
         <source>EVENT_STORE_WO is in HBase</source>
-        <translation>EVENT_STORE_WO schreibt in HBase</translation>
+        <translation>EVENT_STORE_WO liegt in HBase</translation>
     </message>
     <message>
         <source>Separate folder for each tenant</source>
-        <translation>Jeder Mandant hat einen eigenen Ordner im Repository</translation>
+        <translation>Eigener Ordner für jeden Mandanten</translation>
     </message>
     <message>
         <source>Embedded Kerberos, if enabled</source>
-        <translation>Eingebettetes Kerberos, falls eingeschaltet</translation>
+        <translation>Eingebettetes Kerberos, falls aktiviert</translation>
     </message>
     <message>
         <source>Embedded LDAP, if enabled</source>
-        <translation>Eingebettetes LDAP, falls eingeschaltet</translation>
+        <translation>Eingebettetes LDAP, falls aktiviert</translation>
     </message>
     <message>
         <source>Every node checks out the artifacts</source>
-        <translation>Jeder Knoten übernimmt, was committet wurde</translation>
+        <translation>Jeder Knoten checkt die Artefakte aus</translation>
     </message>
     <message>
         <source>Every other node of the cluster</source>
@@ -13938,31 +13783,31 @@ vorher: %2</translation>
     </message>
     <message>
         <source>Only one node commits</source>
-        <translation>Genau ein Knoten führt Commits aus</translation>
+        <translation>Nur ein Knoten committet</translation>
     </message>
     <message>
         <source>HA event synchronisation</source>
-        <translation>HA-Event-Abgleich</translation>
+        <translation>HA-Ereignissynchronisierung</translation>
     </message>
     <message>
         <source>HA management</source>
-        <translation>HA-Verwaltung</translation>
+        <translation>HA-Management</translation>
     </message>
     <message>
         <source>HBase, through its ZooKeeper quorum</source>
-        <translation>HBase, über sein ZooKeeper-Quorum gefunden</translation>
+        <translation>HBase, über sein ZooKeeper-Quorum</translation>
     </message>
     <message>
         <source>INDEX_STAGING_STORE is in HBase</source>
-        <translation>INDEX_STAGING_STORE schreibt in HBase</translation>
+        <translation>INDEX_STAGING_STORE liegt in HBase</translation>
     </message>
     <message>
         <source>Requires a Storm cluster</source>
-        <translation>Es braucht einen Storm-Cluster, und dieser ist keiner</translation>
+        <translation>Erfordert einen Storm-Cluster</translation>
     </message>
     <message>
         <source>The first enabled mode wins, and HA comes later</source>
-        <translation>Es steht vor HA, und der erste eingeschaltete Modus gilt</translation>
+        <translation>Der erste aktivierte Modus gilt, und HA steht weiter hinten</translation>
     </message>
     <message>
         <source>JMX registry</source>
@@ -13974,35 +13819,35 @@ vorher: %2</translation>
     </message>
     <message>
         <source>Port offset, for several nodes on one host</source>
-        <translation>Verschiebt die Ports dieses Knotens, damit mehrere auf einen Rechner passen</translation>
+        <translation>Port-Offset, für mehrere Knoten auf einem Host</translation>
     </message>
     <message>
         <source>One receiver is active, the other is on standby</source>
-        <translation>Von den beiden Receivern ist einer aktiv, der andere übernimmt</translation>
+        <translation>Ein Receiver ist aktiv, der andere im Standby</translation>
     </message>
     <message>
         <source>One mode must be enabled</source>
-        <translation>Ein Modus muss eingeschaltet sein</translation>
+        <translation>Ein Modus muss aktiviert sein</translation>
     </message>
     <message>
         <source>Same path to the installation folder on every node</source>
-        <translation>Derselbe Pfad zum Installationsverzeichnis auf jedem Knoten</translation>
+        <translation>Derselbe Pfad zum Installationsordner auf jedem Knoten</translation>
     </message>
     <message>
         <source>HA mode supports two receivers</source>
-        <translation>Im HA-Modus laufen nur zwei Receiver</translation>
+        <translation>Der HA-Modus unterstützt zwei Receiver</translation>
     </message>
     <message>
         <source>Loads the HBase datasource</source>
-        <translation>Liest die HBase-Datenquelle</translation>
+        <translation>Lädt die HBase-Datenquelle</translation>
     </message>
     <message>
         <source>Loads the HDFS datasource</source>
-        <translation>Liest die HDFS-Datenquelle</translation>
+        <translation>Lädt die HDFS-Datenquelle</translation>
     </message>
     <message>
         <source>Spark application page</source>
-        <translation>Spark-Web-UI (Anwendung)</translation>
+        <translation>Spark-Anwendungsseite</translation>
     </message>
     <message>
         <source>Spark blocks</source>
@@ -14030,27 +13875,27 @@ vorher: %2</translation>
     </message>
     <message>
         <source>JDBC driver, through the symbolic link</source>
-        <translation>Spark findet den JDBC-Treiber unter dem Link</translation>
+        <translation>JDBC-Treiber, über den symbolischen Link</translation>
     </message>
     <message>
         <source>Added OSGi bundles, through the symbolic link</source>
-        <translation>Spark findet die hinzugefügten OSGi-Bundles unter dem Link</translation>
+        <translation>Hinzugefügte OSGi-Bundles, über den symbolischen Link</translation>
     </message>
     <message>
         <source>Data folder, through the symbolic link</source>
-        <translation>Spark findet den Datenordner unter dem Link</translation>
+        <translation>Datenordner, über den symbolischen Link</translation>
     </message>
     <message>
         <source>The server&apos;s OSGi bundles, through the symbolic link</source>
-        <translation>Spark findet die OSGi-Bundles des Servers unter dem Link</translation>
+        <translation>Die OSGi-Bundles des Servers, über den symbolischen Link</translation>
     </message>
     <message>
         <source>The server&apos;s libraries, through the symbolic link</source>
-        <translation>Spark findet die Bibliotheken des Servers unter dem Link</translation>
+        <translation>Die Bibliotheken des Servers, über den symbolischen Link</translation>
     </message>
     <message>
         <source>Spark history page</source>
-        <translation>Spark-Web-UI (History)</translation>
+        <translation>Spark-Verlaufsseite</translation>
     </message>
     <message>
         <source>Spark master (REST)</source>
@@ -14058,7 +13903,7 @@ vorher: %2</translation>
     </message>
     <message>
         <source>Spark master page</source>
-        <translation>Spark-Web-UI (Master)</translation>
+        <translation>Spark-Master-Seite</translation>
     </message>
     <message>
         <source>Spark master</source>
@@ -14066,19 +13911,19 @@ vorher: %2</translation>
     </message>
     <message>
         <source>Configuration, through the symbolic link</source>
-        <translation>Spark liest die Konfiguration unter dem Link</translation>
+        <translation>Konfiguration, über den symbolischen Link</translation>
     </message>
     <message>
         <source>Configuration, through the symbolic link. The launcher overrides load-spark-env-vars.sh</source>
-        <translation>Spark liest die Konfiguration unter dem Link; hier gesetzt, weil das Startskript sie nach load-spark-env-vars.sh erneut setzt</translation>
+        <translation>Konfiguration, über den symbolischen Link. Der Launcher hat Vorrang vor load-spark-env-vars.sh</translation>
     </message>
     <message>
         <source>Spark starts when this many masters are running</source>
-        <translation>Spark startet, sobald so viele Master da sind</translation>
+        <translation>Spark startet, sobald so viele Master laufen</translation>
     </message>
     <message>
         <source>Spark worker page</source>
-        <translation>Spark-Web-UI (Worker)</translation>
+        <translation>Spark-Worker-Seite</translation>
     </message>
     <message>
         <source>Spark worker</source>
@@ -14094,7 +13939,7 @@ vorher: %2</translation>
     </message>
     <message>
         <source>SVN client library (SVNKit)</source>
-        <translation>Der Subversion-Client</translation>
+        <translation>SVN-Clientbibliothek (SVNKit)</translation>
     </message>
     <message>
         <source>The Subversion password</source>
@@ -14102,27 +13947,27 @@ vorher: %2</translation>
     </message>
     <message>
         <source>The Subversion password, before ciphertool.sh encrypts it</source>
-        <translation>Das Subversion-Passwort, bis ciphertool.sh es verschlüsselt hat</translation>
+        <translation>Das Subversion-Passwort, bevor ciphertool.sh es verschlüsselt</translation>
     </message>
     <message>
         <source>The address that this node announces to the others</source>
-        <translation>Die Adresse, die dieser Knoten den anderen von sich nennt</translation>
+        <translation>Die Adresse, die dieser Knoten den anderen bekannt gibt</translation>
     </message>
     <message>
         <source>The password&apos;s alias in Secure Vault</source>
-        <translation>Der Alias, unter dem Secure Vault das Passwort aufbewahrt</translation>
+        <translation>Der Alias des Passworts in Secure Vault</translation>
     </message>
     <message>
         <source>The analyzers create their own Spark cluster</source>
-        <translation>Die Analyzer bilden einen eigenen Spark-Cluster über Hazelcast</translation>
+        <translation>Die Analyzer bilden einen eigenen Spark-Cluster</translation>
     </message>
     <message>
         <source>Artifacts are in Subversion</source>
-        <translation>Die Artefakte liegen in Subversion</translation>
+        <translation>Artefakte liegen in Subversion</translation>
     </message>
     <message>
         <source>The event store&apos;s datasource</source>
-        <translation>Die Datenquelle des Event Stores</translation>
+        <translation>Die Datenquelle des Ereignisspeichers</translation>
     </message>
     <message>
         <source>The index data in HDFS</source>
@@ -14134,71 +13979,71 @@ vorher: %2</translation>
     </message>
     <message>
         <source>The member list requires wka</source>
-        <translation>Die Memberliste unten gilt nur mit wka</translation>
+        <translation>Die Mitgliederliste erfordert wka</translation>
     </message>
     <message>
         <source>Host name of the management console</source>
-        <translation>Der Name der Management Console dieses Knotens</translation>
+        <translation>Hostname der Managementkonsole</translation>
     </message>
     <message>
         <source>Host name for users and clients</source>
-        <translation>Der Name, unter dem Benutzer und Clients diesen Knoten erreichen</translation>
+        <translation>Hostname für Benutzer und Clients</translation>
     </message>
     <message>
         <source>The alias that the server expects</source>
-        <translation>Der einzige Alias, unter dem der Server danach sucht</translation>
+        <translation>Der Alias, den der Server erwartet</translation>
     </message>
     <message>
         <source>Port for cluster members, without port offset</source>
-        <translation>Der Port dieses Knotens im Cluster; kein Offset verschiebt ihn</translation>
+        <translation>Port für Clustermitglieder, ohne Port-Offset</translation>
     </message>
     <message>
         <source>The shared registry</source>
-        <translation>Die Registry, die alle Knoten einbinden</translation>
+        <translation>Die gemeinsame Registry</translation>
     </message>
     <message>
         <source>The shared registry. Its cacheId is user@URL of the database</source>
-        <translation>Die Registry, auf die die Einbindungen zeigen; ihre cacheId ist Benutzer@URL der Datenbank</translation>
+        <translation>Die gemeinsame Registry. Ihre cacheId ist Benutzer@URL der Datenbank</translation>
     </message>
     <message>
         <source>The original 11000 is also the port of the Spark worker</source>
-        <translation>Der Standardwert 11000 ist auch der Port des Spark-Workers</translation>
+        <translation>Der ursprüngliche Port 11000 ist auch der des Spark-Workers</translation>
     </message>
     <message>
         <source>The original path does not exist</source>
-        <translation>Die Originalzeile hat einen Pfad, der nirgendwohin führt</translation>
+        <translation>Der ursprüngliche Pfad existiert nicht</translation>
     </message>
     <message>
         <source>Shared users and roles</source>
-        <translation>Die Benutzer und Rollen, die sich alle Knoten teilen</translation>
+        <translation>Gemeinsame Benutzer und Rollen</translation>
     </message>
     <message>
         <source>Thrift authentication, if enabled</source>
-        <translation>Thrift-Authentifizierung, falls eingeschaltet</translation>
+        <translation>Thrift-Authentifizierung, falls aktiviert</translation>
     </message>
     <message>
         <source>Thrift events (TLS)</source>
-        <translation>Thrift-Events (TLS)</translation>
+        <translation>Thrift-Ereignisse (TLS)</translation>
     </message>
     <message>
         <source>Thrift events (TLS), unused here</source>
-        <translation>Thrift-Events (TLS), hier nicht verwendet</translation>
+        <translation>Thrift-Ereignisse (TLS), hier ungenutzt</translation>
     </message>
     <message>
         <source>Thrift events</source>
-        <translation>Thrift-Events</translation>
+        <translation>Thrift-Ereignisse</translation>
     </message>
     <message>
         <source>Thrift events, unused here</source>
-        <translation>Thrift-Events, hier nicht verwendet</translation>
+        <translation>Thrift-Ereignisse, hier ungenutzt</translation>
     </message>
     <message>
         <source>Turns clustering on</source>
-        <translation>Schaltet das Clustering ein</translation>
+        <translation>Aktiviert das Clustering</translation>
     </message>
     <message>
         <source>Users and roles are in the shared database</source>
-        <translation>Benutzer und Rollen kommen aus der gemeinsamen Datenbank</translation>
+        <translation>Benutzer und Rollen liegen in der gemeinsamen Datenbank</translation>
     </message>
     <message>
         <source>Web console and services (HTTP)</source>
@@ -14210,47 +14055,47 @@ vorher: %2</translation>
     </message>
     <message>
         <source>The location of the password, for ciphertool.sh</source>
-        <translation>Hier findet ciphertool.sh den Alias</translation>
+        <translation>Der Ort des Passworts, für ciphertool.sh</translation>
     </message>
     <message>
         <source>Address for state requests of the other receiver</source>
-        <translation>Hier fragt der andere Receiver den Zustand ab</translation>
+        <translation>Adresse für Zustandsabfragen des anderen Receivers</translation>
     </message>
     <message>
         <source>Address for event sync with the other receiver</source>
-        <translation>Hierhin sendet der andere Receiver Events zum Abgleich</translation>
+        <translation>Adresse für die Ereignissynchronisierung mit dem anderen Receiver</translation>
     </message>
     <message>
         <source>Turns the deployment synchronizer on or off</source>
-        <translation>Ob die Knoten ihre Artefakte über Subversion teilen</translation>
+        <translation>Aktiviert oder deaktiviert den Deployment Synchronizer</translation>
     </message>
     <message>
         <source>Persists event-processing state</source>
-        <translation>Ob der Zustand laufender Abfragen auf der Festplatte gesichert wird</translation>
+        <translation>Speichert den Zustand der Ereignisverarbeitung</translation>
     </message>
     <message>
         <source>The server waits for this many nodes</source>
-        <translation>Mit mehr, als es solche Knoten gibt, würde ein Start nie enden</translation>
+        <translation>Der Server wartet auf so viele Knoten</translation>
     </message>
     <message>
         <source>EVENT_STORE is in a database</source>
-        <translation>EVENT_STORE schreibt in eine Datenbank</translation>
+        <translation>EVENT_STORE liegt in einer Datenbank</translation>
     </message>
     <message>
         <source>EVENT_STORE_WO is in a database</source>
-        <translation>EVENT_STORE_WO schreibt in eine Datenbank</translation>
+        <translation>EVENT_STORE_WO liegt in einer Datenbank</translation>
     </message>
     <message>
         <source>The ZooKeeper quorum of HBase</source>
-        <translation>HBase wird über sein ZooKeeper-Quorum gefunden</translation>
+        <translation>Das ZooKeeper-Quorum von HBase</translation>
     </message>
     <message>
         <source>INDEX_STAGING_STORE is in a database</source>
-        <translation>INDEX_STAGING_STORE schreibt in eine Datenbank</translation>
+        <translation>INDEX_STAGING_STORE liegt in einer Datenbank</translation>
     </message>
     <message>
         <source>Consists of the database&apos;s user and URL</source>
-        <translation>Sie richtet sich nach Benutzer und URL der Datenbank</translation>
+        <translation>Besteht aus Benutzer und URL der Datenbank</translation>
     </message>
     <message>
         <source>The HBase master</source>
@@ -14262,19 +14107,19 @@ vorher: %2</translation>
     </message>
     <message>
         <source>The shared config registry</source>
-        <translation>Die Konfigurations-Registry, die alle Knoten einbinden</translation>
+        <translation>Die gemeinsame Konfigurations-Registry</translation>
     </message>
     <message>
         <source>The database of the config registry</source>
-        <translation>Die Datenbank, in der die Konfigurations-Registry liegt</translation>
+        <translation>Die Datenbank der Konfigurations-Registry</translation>
     </message>
     <message>
         <source>The class of the JDBC driver</source>
-        <translation>Die Treiberklasse, die zur JAR-Datei des Treibers passt</translation>
+        <translation>Die Klasse des JDBC-Treibers</translation>
     </message>
     <message>
         <source>The JDBC driver</source>
-        <translation>Der Treiber der Datenbank</translation>
+        <translation>Der JDBC-Treiber</translation>
     </message>
     <message>
         <source>The data folder</source>
@@ -14290,11 +14135,11 @@ vorher: %2</translation>
     </message>
     <message>
         <source>The password, before ciphertool.sh encrypts it</source>
-        <translation>Das Passwort, bis ciphertool.sh es verschlüsselt hat</translation>
+        <translation>Das Passwort, bevor ciphertool.sh es verschlüsselt</translation>
     </message>
     <message>
         <source>The port of the ZooKeeper quorum</source>
-        <translation>Der Port des Quorums</translation>
+        <translation>Der Port des ZooKeeper-Quorums</translation>
     </message>
     <message>
         <source>The user of the database</source>
@@ -14302,47 +14147,47 @@ vorher: %2</translation>
     </message>
     <message>
         <source>How the local config registry is replaced</source>
-        <translation>Was aus der eigenen Konfigurations-Registry des Knotens wird</translation>
+        <translation>Wie die lokale Konfigurations-Registry ersetzt wird</translation>
     </message>
     <message>
         <source>How the local governance registry is replaced</source>
-        <translation>Was aus der eigenen Governance-Registry des Knotens wird</translation>
+        <translation>Wie die lokale Governance-Registry ersetzt wird</translation>
     </message>
     <message>
         <source>Test query for this type of database</source>
-        <translation>Darauf antwortet diese Art von Server, und nichts bleibt offen</translation>
+        <translation>Testabfrage für diesen Datenbanktyp</translation>
     </message>
     <message>
         <source>HBase&apos;s znode in ZooKeeper</source>
-        <translation>Hier hält HBase seinen Zustand in ZooKeeper</translation>
+        <translation>Der Znode von HBase in ZooKeeper</translation>
     </message>
     <message>
         <source>The path of the config registry</source>
-        <translation>Hier liegt die Konfigurations-Registry in der Datenbank</translation>
+        <translation>Der Pfad der Konfigurations-Registry</translation>
     </message>
     <message>
         <source>The JDBC URL</source>
-        <translation>Hier liegt die Datenbank</translation>
+        <translation>Die JDBC-URL</translation>
     </message>
     <message>
         <source>SQL Server supports only one clustered index for each table</source>
-        <translation>SQL Server lehnt einen zweiten gruppierten Index ab</translation>
+        <translation>SQL Server unterstützt nur einen gruppierten Index pro Tabelle</translation>
     </message>
     <message>
         <source>SQL Server supports only one clustered index for each table, also for Spark&apos;s tables</source>
-        <translation>SQL Server lehnt einen zweiten gruppierten Index ab: Die Spark-Skripte könnten ihre Tabellen nicht anlegen</translation>
+        <translation>SQL Server unterstützt nur einen gruppierten Index pro Tabelle, auch bei den Tabellen von Spark</translation>
     </message>
     <message>
         <source>SQL Server supports only one clustered index for each table. Events need it for their time</source>
-        <translation>SQL Server lehnt einen zweiten gruppierten Index ab: Die Events hätten keinen Index für die Zeit</translation>
+        <translation>SQL Server unterstützt nur einen gruppierten Index pro Tabelle. Ereignisse benötigen ihn für ihren Zeitstempel</translation>
     </message>
     <message>
         <source>Faster updates from PostgreSQL 9.5 on</source>
-        <translation>Schreibt bereits vorhandene Datensätze in einem Zug, ab PostgreSQL 9.5</translation>
+        <translation>Schnellere Aktualisierungen ab PostgreSQL 9.5</translation>
     </message>
     <message>
         <source>The most memory that the server may use</source>
-        <translation>So viel Arbeitsspeicher darf der Server höchstens nutzen</translation>
+        <translation>Der Arbeitsspeicher, den der Server höchstens belegen darf</translation>
     </message>
     <message>
         <source>the HBase master</source>
@@ -14382,7 +14227,7 @@ vorher: %2</translation>
     </message>
     <message>
         <source>the cluster domain</source>
-        <translation>die Cluster-Domain</translation>
+        <translation>die Cluster-Domäne</translation>
     </message>
     <message>
         <source>the keystore</source>
@@ -14394,7 +14239,7 @@ vorher: %2</translation>
     </message>
     <message>
         <source>the membership scheme</source>
-        <translation>das Membership-Schema</translation>
+        <translation>das Mitgliedschaftsschema</translation>
     </message>
     <message>
         <source>the number of Spark masters</source>
@@ -14414,11 +14259,11 @@ vorher: %2</translation>
     </message>
     <message>
         <source>the use of a folder for each tenant</source>
-        <translation>die Verwendung eines Ordners je Mandant</translation>
+        <translation>die Verwendung eines Ordners pro Mandant</translation>
     </message>
     <message>
         <source>the user store</source>
-        <translation>die Benutzerverwaltung</translation>
+        <translation>der Benutzerspeicher</translation>
     </message>
     <message>
         <source>the use of Storm</source>
@@ -14426,7 +14271,7 @@ vorher: %2</translation>
     </message>
     <message>
         <source>the kind of store</source>
-        <translation>die Art des Stores</translation>
+        <translation>der Speichertyp</translation>
     </message>
     <message>
         <source>the number of replicas</source>
@@ -14446,63 +14291,63 @@ vorher: %2</translation>
     </message>
     <message>
         <source>Clients stay with the other receiver while this one starts</source>
-        <translation type="unfinished"></translation>
+        <translation>Clients bleiben beim anderen Receiver, während dieser startet</translation>
     </message>
     <message>
         <source>Deletes old events at midnight</source>
-        <translation type="unfinished"></translation>
+        <translation>Löscht alte Ereignisse um Mitternacht</translation>
     </message>
     <message>
         <source>Deletes old events</source>
-        <translation type="unfinished"></translation>
+        <translation>Löscht alte Ereignisse</translation>
     </message>
     <message>
         <source>In the mode REMOTE, the data API signs in as the administrator</source>
-        <translation type="unfinished"></translation>
+        <translation>Im Modus REMOTE meldet sich die Daten-API als Administrator an</translation>
     </message>
     <message>
         <source>Links use the port of the load balancer</source>
-        <translation type="unfinished"></translation>
+        <translation>Links verwenden den Port des Load Balancers</translation>
     </message>
     <message>
         <source>Purges all tables</source>
-        <translation type="unfinished"></translation>
+        <translation>Bereinigt alle Tabellen</translation>
     </message>
     <message>
         <source>Purges only raw events, and keeps the summaries</source>
-        <translation type="unfinished"></translation>
+        <translation>Bereinigt nur Rohereignisse und behält die Zusammenfassungen</translation>
     </message>
     <message>
         <source>The administrator&apos;s password for the first start. After that, only the management console can change it</source>
-        <translation type="unfinished"></translation>
+        <translation>Das Administratorpasswort für den ersten Start. Danach lässt es sich nur noch in der Managementkonsole ändern</translation>
     </message>
     <message>
         <source>The alias of the cluster&apos;s key</source>
-        <translation type="unfinished"></translation>
+        <translation>Der Alias des Clusterschlüssels</translation>
     </message>
     <message>
         <source>The cluster&apos;s keystore</source>
-        <translation type="unfinished"></translation>
+        <translation>Der Keystore des Clusters</translation>
     </message>
     <message>
         <source>The number of days for which events are kept</source>
-        <translation type="unfinished"></translation>
+        <translation>Die Anzahl der Tage, die Ereignisse aufbewahrt werden</translation>
     </message>
     <message>
         <source>The password of the cluster&apos;s keystore</source>
-        <translation type="unfinished"></translation>
+        <translation>Das Passwort des Cluster-Keystores</translation>
     </message>
     <message>
         <source>The portal calls itself through the load balancer</source>
-        <translation type="unfinished"></translation>
+        <translation>Das Portal ruft sich selbst über den Load Balancer auf</translation>
     </message>
     <message>
         <source>The store creates InnoDB tables</source>
-        <translation type="unfinished"></translation>
+        <translation>Der Speicher erstellt InnoDB-Tabellen</translation>
     </message>
     <message>
         <source>the failover time</source>
-        <translation type="unfinished"></translation>
+        <translation>die Failover-Zeit</translation>
     </message>
 </context>
 </TS>

@@ -5,7 +5,7 @@
     <name>das</name>
     <message>
         <source>the installation folder of %1 is missing; add its &quot;home&quot; to the plan, or create bundles</source>
-        <translation>%1 no tiene «home» en el que escribir; indíquelo o cree paquetes</translation>
+        <translation>falta la carpeta de instalación de %1; agregue su &quot;home&quot; al plan o cree paquetes</translation>
     </message>
     <message>
         <source>the plan has no nodes</source>
@@ -13,15 +13,15 @@
     </message>
     <message>
         <source>node &quot;%1&quot; is not in the plan</source>
-        <translation>no hay ningún nodo «%1» en el plan</translation>
+        <translation>el nodo &quot;%1&quot; no está en el plan</translation>
     </message>
     <message>
         <source>%1: restored after an interrupted deployment</source>
-        <translation>%1: se deshizo un apply interrumpido</translation>
+        <translation>%1: restaurado tras un despliegue interrumpido</translation>
     </message>
     <message>
         <source>nothing was changed; stop the server, or use --yes</source>
-        <translation>no se escribió nada; detenga el servidor o use --yes</translation>
+        <translation>no se cambió nada; detenga el servidor o use --yes</translation>
     </message>
     <message>
         <source>backup: %1</source>
@@ -29,7 +29,7 @@
     </message>
     <message>
         <source>All nodes on this computer are up to date</source>
-        <translation>Todos los nodos de este equipo están al día</translation>
+        <translation>Todos los nodos de este equipo están actualizados</translation>
     </message>
     <message>
         <source>errors: %1, warnings: %2, hints: %3</source>
@@ -37,19 +37,19 @@
     </message>
     <message>
         <source>product: &quot;%1&quot; is not supported; see `das-setup products`</source>
-        <translation>product: «%1» no es compatible; `das-setup products` muestra los compatibles</translation>
+        <translation>product: &quot;%1&quot; no se admite; consulte `das-setup products`</translation>
     </message>
     <message>
         <source>source: enter the product pack: the zip from WSO2, or its unpacked folder</source>
-        <translation>source: no se indica ninguna distribución del producto; indique su zip o su carpeta desempaquetada</translation>
+        <translation>source: introduzca la distribución del producto: el zip de WSO2 o su carpeta descomprimida</translation>
     </message>
     <message>
         <source>%1: not deployed to %2</source>
-        <translation>%1: no se escribió nada en %2</translation>
+        <translation>%1: no desplegado en %2</translation>
     </message>
     <message>
         <source>--only: unknown test %1; use %2</source>
-        <translation>--only: no existe la prueba %1; use %2</translation>
+        <translation>--only: prueba desconocida %1; use %2</translation>
     </message>
     <message numerus="yes">
         <source>%1  %2  %n files</source>
@@ -60,11 +60,11 @@
     </message>
     <message>
         <source>was edited after the last deployment</source>
-        <translation>se modificó después de escribirse</translation>
+        <translation>se editó después del último despliegue</translation>
     </message>
     <message>
         <source>nothing was changed; --force restores the files and keeps a backup of the edited ones</source>
-        <translation>no se cambió nada; --force restaura los archivos anteriores y guarda los modificados en la copia de seguridad</translation>
+        <translation>no se cambió nada; --force restaura los archivos y guarda una copia de seguridad de los editados</translation>
     </message>
     <message>
         <source>Nothing to restore</source>
@@ -72,51 +72,51 @@
     </message>
     <message>
         <source>--product: &quot;%1&quot; is not supported; see `das-setup products`</source>
-        <translation>--product: «%1» no es compatible; `das-setup products` muestra los compatibles</translation>
+        <translation>--product: &quot;%1&quot; no se admite; consulte `das-setup products`</translation>
     </message>
     <message>
         <source>--pattern: unknown pattern &quot;%1&quot;; use fully-distributed, minimum-ha or custom</source>
-        <translation>--pattern: «%1» no se conoce; use fully-distributed, minimum-ha o custom</translation>
+        <translation>--pattern: patrón desconocido &quot;%1&quot;; use fully-distributed, minimum-ha o custom</translation>
     </message>
     <message>
         <source>--pattern: %1 does not support %2; use %3</source>
-        <translation>--pattern: %1 no está disponible como %2; use %3</translation>
+        <translation>--pattern: %1 no admite %2; use %3</translation>
     </message>
     <message>
         <source>--out: the sample pack is always %1; remove --product</source>
-        <translation>--out: la distribución de ejemplo es %1; omita --product</translation>
+        <translation>--out: la distribución de ejemplo siempre es %1; quite --product</translation>
     </message>
     <message>
         <source>other users can access this file; run chmod 600 on it</source>
-        <translation>otros usuarios pueden leer o cambiar este archivo; ejecute chmod 600 sobre él</translation>
+        <translation>otros usuarios pueden acceder a este archivo; aplíquele chmod 600</translation>
     </message>
     <message>
         <source>must be a JSON object: {...}</source>
-        <translation>debe ser un objeto {...}</translation>
+        <translation>debe ser un objeto JSON: {...}</translation>
     </message>
     <message>
         <source>%1: must be text in quotes</source>
-        <translation>%1: debe ser un texto entre comillas</translation>
+        <translation>%1: debe ser texto entre comillas</translation>
     </message>
     <message>
         <source>%1: duplicate key</source>
-        <translation>%1: aparece dos veces</translation>
+        <translation>%1: clave duplicada</translation>
     </message>
     <message>
         <source>Waiting for the keyring. You may have to unlock it.</source>
-        <translation>Esperando al depósito de claves del escritorio; puede que haya que desbloquearlo.</translation>
+        <translation>Esperando al llavero. Puede que tenga que desbloquearlo.</translation>
     </message>
     <message>
         <source>%1 is missing. Enter it when prompted, or use --secrets FILE or %2</source>
-        <translation>se necesita %1: indíquela con --secrets ARCHIVO, en %2, o en un terminal cuando se pida</translation>
+        <translation>Falta %1. Introduzca el valor cuando se le pida, o use --secrets FILE o %2</translation>
     </message>
     <message>
         <source>--logs: &quot;%1&quot; is not valid; use NODE=FILE with a node of the plan</source>
-        <translation>--logs: «%1» no tiene la forma NODO=ARCHIVO con un nodo del plan</translation>
+        <translation>--logs: &quot;%1&quot; no es válido; use NODE=FILE con un nodo del plan</translation>
     </message>
     <message>
         <source>--logs: the file is missing in &quot;%1&quot;</source>
-        <translation>--logs: «%1» no indica ningún archivo</translation>
+        <translation>--logs: falta el archivo en &quot;%1&quot;</translation>
     </message>
     <message>
         <source>Sets up a cluster of WSO2 DAS or EI Analytics.</source>
@@ -128,31 +128,31 @@
     </message>
     <message>
         <source>Saves a picture of every page and exits.</source>
-        <translation>Guarda una imagen de cada página y termina.</translation>
+        <translation>Guarda una imagen de cada página y sale.</translation>
     </message>
     <message>
         <source>%1: the installation folder is missing; unpack the product pack there</source>
-        <translation>%1: no existe esa carpeta; desempaquete antes la distribución en ella</translation>
+        <translation>%1: falta la carpeta de instalación; descomprima allí la distribución del producto</translation>
     </message>
     <message>
         <source>was edited after the changes were computed; review them again</source>
-        <translation>cambió después de calcular los cambios; revíselos de nuevo</translation>
+        <translation>se editó después de calcular los cambios; revíselos de nuevo</translation>
     </message>
     <message>
         <source>%1 and %2 have the same installation folder; choose another one</source>
-        <translation>%1 y %2 escribirían aquí los dos; dé a cada uno su propia carpeta de instalación</translation>
+        <translation>%1 y %2 tienen la misma carpeta de instalación; elija otra</translation>
     </message>
     <message>
         <source>stopped; nothing was changed</source>
-        <translation>detenido; no se escribió nada</translation>
+        <translation>detenido; no se cambió nada</translation>
     </message>
     <message>
         <source>is not a file list of a das-setup backup</source>
-        <translation>no es una lista de das-setup</translation>
+        <translation>no es una lista de archivos de una copia de seguridad de das-setup</translation>
     </message>
     <message>
         <source>the file name contains a line break; rename it</source>
-        <translation>no se puede escribir un nombre de archivo con salto de línea; cámbielo</translation>
+        <translation>el nombre del archivo contiene un salto de línea; cámbielo</translation>
     </message>
     <message>
         <source>cannot be removed</source>
@@ -160,63 +160,63 @@
     </message>
     <message>
         <source>%1 must have the form FILE//XPATH,false; correct or remove the line</source>
-        <translation>%1 no tiene la forma ARCHIVO//XPATH,false; corrija la línea o elimínela</translation>
+        <translation>%1 debe tener la forma FILE//XPATH,false; corrija o quite la línea</translation>
     </message>
     <message>
         <source>%1 refers to %2, which is missing from the product pack; correct or remove the line. Otherwise ciphertool.sh fails</source>
-        <translation>%1 apunta a %2, que no está en la distribución; ciphertool.sh se detendría a la mitad. Corrija la línea o elimínela</translation>
+        <translation>%1 hace referencia a %2, que falta en la distribución del producto; corrija o quite la línea. De lo contrario, ciphertool.sh falla</translation>
     </message>
     <message>
         <source>the XPath of %1 is not supported; use a plain path to the element</source>
-        <translation>la ruta de %1 no se puede comprobar; escriba una que baje hasta el elemento paso a paso</translation>
+        <translation>el XPath de %1 no se admite; use una ruta simple al elemento</translation>
     </message>
     <message>
         <source>the XPath of %1 matches nothing in %2; correct or remove the line. Otherwise ciphertool.sh fails</source>
-        <translation>la ruta de %1 no encuentra nada en %2; ciphertool.sh se detendría a la mitad. Corrija la línea o elimínela</translation>
+        <translation>el XPath de %1 no coincide con nada en %2; corrija o quite la línea. De lo contrario, ciphertool.sh falla</translation>
     </message>
     <message>
         <source>%1 is missing from cipher-text.properties; add it, or remove the alias. Otherwise the alias becomes the password</source>
-        <translation>%1 no tiene línea en cipher-text.properties: el propio alias pasaría a ser la contraseña. Añada una o elimine el alias</translation>
+        <translation>falta %1 en cipher-text.properties; agréguelo o quite el alias. De lo contrario, el alias pasa a ser la contraseña</translation>
     </message>
     <message>
         <source>%1 is missing from cipher-tool.properties; add it, or remove the password. Otherwise ciphertool.sh fails</source>
-        <translation>%1 no tiene línea en cipher-tool.properties y ciphertool.sh se detendría ahí. Añada una o elimine la contraseña</translation>
+        <translation>falta %1 en cipher-tool.properties; agréguelo o quite la contraseña. De lo contrario, ciphertool.sh falla</translation>
     </message>
     <message>
         <source>contains more than %1 aliases, which is not supported</source>
-        <translation>contiene más de %1 alias y no se puede comprobar</translation>
+        <translation>contiene más de %1 alias, lo cual no se admite</translation>
     </message>
     <message>
         <source>%1 is missing from the product pack; the start command replaces it</source>
-        <translation>%1 no está en la distribución; la línea de arranque cumple su función</translation>
+        <translation>Falta %1 en la distribución del producto; el comando de inicio lo sustituye</translation>
     </message>
     <message>
         <source>%1 is missing from the product pack; set on the node: %2</source>
-        <translation>%1 no está en la distribución; en el nodo, establezca en él: %2</translation>
+        <translation>Falta %1 en la distribución del producto; establezca en el nodo: %2</translation>
     </message>
     <message>
         <source>%1 contains %2 encrypted passwords, which are not changed. To change one, run ciphertool.sh -Dchange</source>
-        <translation>%1 contiene %2 contraseñas ya cifradas; se dejaron como están. Una contraseña que haya cambiado se pasa a ciphertool.sh -Dchange</translation>
+        <translation>%1 contiene %2 contraseñas cifradas, que no se cambian. Para cambiar una, ejecute ciphertool.sh -Dchange</translation>
     </message>
     <message>
         <source>%1 contains ${, which the product replaces; choose another password</source>
-        <translation>%1 contiene ${, que el producto sustituiría; elija una contraseña que no lo contenga</translation>
+        <translation>%1 contiene ${, que el producto reemplaza; elija otra contraseña</translation>
     </message>
     <message>
         <source>%1 contains a line break or another unsupported character; choose another password</source>
-        <translation>%1 contiene un salto de línea u otro carácter que los archivos no admiten; elija una contraseña sin él</translation>
+        <translation>%1 contiene un salto de línea u otro carácter no admitido; elija otra contraseña</translation>
     </message>
     <message>
         <source>enter a password for %1: Secure Vault does not support empty ones</source>
-        <translation>la contraseña de %1 está vacía y Secure Vault no puede guardarla; elija una o prescinda de Secure Vault</translation>
+        <translation>introduzca una contraseña para %1: Secure Vault no admite contraseñas vacías</translation>
     </message>
     <message>
         <source>choose a password without ] for %1: Secure Vault does not support it</source>
-        <translation>la contraseña de %1 contiene ], por donde ciphertool.sh la cortaría; elija una sin ese carácter o prescinda de Secure Vault</translation>
+        <translation>elija una contraseña sin ] para %1: Secure Vault no admite ese carácter</translation>
     </message>
     <message>
         <source>is too long; the limit is %1 MB</source>
-        <translation>supera los %1 MB; ningún archivo de configuración es tan grande</translation>
+        <translation>es demasiado grande; el límite es %1 MB</translation>
     </message>
     <message>
         <source>contains a NUL byte; it is not a text file</source>
@@ -224,15 +224,15 @@
     </message>
     <message>
         <source>duplicate key %1 on lines %2; keep one of them</source>
-        <translation>la clave %1 aparece varias veces, en las líneas %2; deje solo una</translation>
+        <translation>clave %1 duplicada en las líneas %2; conserve solo una</translation>
     </message>
     <message>
         <source>a properties file supports only keys and values</source>
-        <translation>un archivo de propiedades solo tiene claves y valores</translation>
+        <translation>un archivo de propiedades solo admite claves y valores</translation>
     </message>
     <message>
         <source>the key is missing</source>
-        <translation>no se indica ninguna clave</translation>
+        <translation>falta la clave</translation>
     </message>
     <message>
         <source>the key %1 is missing</source>
@@ -240,87 +240,87 @@
     </message>
     <message>
         <source>duplicate %1 on lines %2; keep one of them</source>
-        <translation>%1 aparece varias veces, en las líneas %2; deje solo una</translation>
+        <translation>%1 se repite en las líneas %2; conserve solo una</translation>
     </message>
     <message>
         <source>%1 is not a valid variable name</source>
-        <translation>%1 no es un nombre de variable</translation>
+        <translation>%1 no es un nombre de variable válido</translation>
     </message>
     <message>
         <source>the java command that starts %1 is missing</source>
-        <translation>no contiene ningún comando java que inicie %1</translation>
+        <translation>falta el comando java que inicia %1</translation>
     </message>
     <message>
         <source>%1 is not a valid Java option; use the form -Dname</source>
-        <translation>%1 no es una opción de Java como -Dname</translation>
+        <translation>%1 no es una opción de Java válida; use la forma -Dname</translation>
     </message>
     <message>
         <source>the line %1= is missing</source>
-        <translation>no tiene ninguna línea que empiece por %1=</translation>
+        <translation>falta la línea %1=</translation>
     </message>
     <message>
         <source>a shell script supports only variables and Java options</source>
-        <translation>un script de shell solo tiene variables y opciones de Java</translation>
+        <translation>un script de shell solo admite variables y opciones de Java</translation>
     </message>
     <message>
         <source>the quotes around %1 do not match</source>
-        <translation>las comillas de %1 no dejan claro qué forma parte de su valor</translation>
+        <translation>las comillas que rodean %1 no coinciden</translation>
     </message>
     <message>
         <source>the new value of %1 contains a line break</source>
-        <translation>el nuevo valor de %1 contiene un fin de línea</translation>
+        <translation>el nuevo valor de %1 contiene un salto de línea</translation>
     </message>
     <message>
         <source>the encoding %1 is not supported; save the file as UTF-8</source>
-        <translation>la codificación %1 no es compatible; guarde el archivo como UTF-8</translation>
+        <translation>la codificación %1 no se admite; guarde el archivo como UTF-8</translation>
     </message>
     <message>
         <source>is not valid %1; correct the file or its declared encoding</source>
-        <translation>los bytes no son %1; corrija el archivo o la codificación que declara</translation>
+        <translation>no es %1 válido; corrija el archivo o su codificación declarada</translation>
     </message>
     <message>
         <source>two edits overlap, or one is outside the text</source>
-        <translation>dos cambios se solapan o uno queda fuera del texto</translation>
+        <translation>dos ediciones se superponen o una queda fuera del texto</translation>
     </message>
     <message>
         <source>the encoding %1 does not support a character of the new text</source>
-        <translation>la codificación %1 no incluye un carácter que hay que escribir</translation>
+        <translation>la codificación %1 no admite un carácter del nuevo texto</translation>
     </message>
     <message>
         <source>contains an internal DTD subset, which is not supported; remove it</source>
-        <translation>tiene un tipo de documento con subconjunto interno, que no se puede editar con seguridad; quítelo</translation>
+        <translation>contiene un subconjunto DTD interno, que no se admite; quítelo</translation>
     </message>
     <message>
         <source>contains a tag with more than %1 attributes, which is not supported</source>
-        <translation>tiene una etiqueta con más de %1 atributos</translation>
+        <translation>contiene una etiqueta con más de %1 atributos, lo cual no se admite</translation>
     </message>
     <message>
         <source>%1 matches %2 elements, on lines %3; keep one of them</source>
-        <translation>%1 coincide en %2 lugares, en las líneas %3; deje solo uno</translation>
+        <translation>%1 coincide con %2 elementos, en las líneas %3; conserve solo uno</translation>
     </message>
     <message>
         <source>%1 is missing; %2 exists</source>
-        <translation>nada coincide con %1; lo que hay es %2</translation>
+        <translation>falta %1; existe %2</translation>
     </message>
     <message>
         <source>%1 is missing</source>
-        <translation>nada coincide con %1</translation>
+        <translation>falta %1</translation>
     </message>
     <message>
         <source>%1 is not a sibling of %2</source>
-        <translation>%1 no es hermano de %2</translation>
+        <translation>%1 no es un elemento hermano de %2</translation>
     </message>
     <message>
         <source>the new element does not match %1</source>
-        <translation>lo que se va a escribir no coincide con %1</translation>
+        <translation>el nuevo elemento no coincide con %1</translation>
     </message>
     <message>
         <source>the path %1 must end with an element</source>
-        <translation>la ruta %1 debe indicar un elemento</translation>
+        <translation>la ruta %1 debe terminar en un elemento</translation>
     </message>
     <message>
         <source>an XML file does not support Java options</source>
-        <translation>un archivo XML no tiene opciones de Java</translation>
+        <translation>un archivo XML no admite opciones de Java</translation>
     </message>
     <message>
         <source>the new value contains a character that XML does not support</source>
@@ -328,19 +328,19 @@
     </message>
     <message>
         <source>the new XML contains characters that the file&apos;s encoding does not support</source>
-        <translation>el XML que se va a insertar contiene, en un nombre, un comentario o una sección CDATA, caracteres que la codificación del archivo no incluye</translation>
+        <translation>el nuevo XML contiene caracteres que la codificación del archivo no admite</translation>
     </message>
     <message>
         <source>the element %1 contains text; elements cannot be added</source>
-        <translation>el elemento %1 contiene texto y no admite otro elemento dentro</translation>
+        <translation>el elemento %1 contiene texto; no se pueden agregar elementos</translation>
     </message>
     <message>
         <source>the new XML contains a NUL byte</source>
-        <translation>el XML que se va a insertar contiene un byte NUL</translation>
+        <translation>el nuevo XML contiene un byte NUL</translation>
     </message>
     <message>
         <source>the new XML %1</source>
-        <translation>el XML que se va a insertar %1</translation>
+        <translation>el nuevo XML %1</translation>
     </message>
     <message>
         <source>is not well-formed XML: %1</source>
@@ -348,15 +348,15 @@
     </message>
     <message>
         <source>is not well-formed XML: unknown entity. Write &amp; as &amp;amp;</source>
-        <translation>no es XML bien formado: &amp; no inicia ninguna entidad conocida; en un texto se escribe &amp;amp;</translation>
+        <translation>no es XML bien formado: entidad desconocida. Escriba &amp; como &amp;amp;</translation>
     </message>
     <message>
         <source>contains more than %1 levels of elements, which is not supported</source>
-        <translation>tiene más de %1 niveles de elementos</translation>
+        <translation>contiene más de %1 niveles de elementos, lo cual no se admite</translation>
     </message>
     <message>
         <source>contains default attributes, which are not supported</source>
-        <translation>tiene atributos que no están escritos en la etiqueta</translation>
+        <translation>contiene atributos predeterminados, que no se admiten</translation>
     </message>
     <message>
         <source>the end of the path</source>
@@ -380,27 +380,27 @@
     </message>
     <message>
         <source>the path %1 is not valid: expected %2 at column %3</source>
-        <translation>la ruta %1 es incorrecta: se esperaba %2 en la columna %3</translation>
+        <translation>la ruta %1 no es válida: se esperaba %2 en la columna %3</translation>
     </message>
     <message>
         <source>the element %1 contains elements; its text cannot be set</source>
-        <translation>el elemento %1 contiene elementos y no admite texto</translation>
+        <translation>el elemento %1 contiene elementos; no se puede establecer su texto</translation>
     </message>
     <message>
         <source>cluster/secureVault: playbooks do not support Secure Vault, which asks for the keystore password on each host; create bundles and follow the runbook, or turn Secure Vault off</source>
-        <translation>cluster/secureVault: con Secure Vault, ciphertool.sh pide la contraseña del almacén de claves en cada host, y también cada arranque, y los playbooks no pueden responder; exporte los paquetes y siga el runbook, o desactive Secure Vault</translation>
+        <translation>cluster/secureVault: los playbooks no admiten Secure Vault, que pide la contraseña del keystore en cada host; cree paquetes y siga el runbook, o desactive Secure Vault</translation>
     </message>
     <message>
         <source>&quot;%1&quot; is not a valid node name; use letters, digits and -</source>
-        <translation>el id de nodo «%1» no puede dar nombre a un archivo; use letras, dígitos y -</translation>
+        <translation>&quot;%1&quot; no es un nombre de nodo válido; use letras, dígitos y -</translation>
     </message>
     <message>
         <source>duplicate node name &quot;%1&quot;; rename one</source>
-        <translation>dos nodos se llaman «%1»; dé a cada uno su propio id</translation>
+        <translation>nombre de nodo &quot;%1&quot; duplicado; cambie uno</translation>
     </message>
     <message>
         <source>not enough disk space: %1 free, %3 needed for %2 whole packs; free some, or choose another folder</source>
-        <translation>aquí hay %1 libres, pero las distribuciones completas de todos los nodos (%2) necesitan %3; libere espacio o elija otra carpeta</translation>
+        <translation>espacio en disco insuficiente: hay %1 libres y se necesitan %3 para %2 distribuciones completas; libere espacio o elija otra carpeta</translation>
     </message>
     <message>
         <source>cannot be created</source>
@@ -408,7 +408,7 @@
     </message>
     <message>
         <source>cannot be written to: %1; choose another folder</source>
-        <translation>no se puede escribir en ella: %1; elija otra carpeta</translation>
+        <translation>no permite escribir: %1; elija otra carpeta</translation>
     </message>
     <message>
         <source>it cannot be created</source>
@@ -416,11 +416,11 @@
     </message>
     <message>
         <source>is not a folder; remove it, or choose another folder</source>
-        <translation>estorba y no es una carpeta; elimínelo o elija otra carpeta</translation>
+        <translation>no es una carpeta; elimínelo o elija otra carpeta</translation>
     </message>
     <message>
         <source>is not a file; remove it, or choose another folder</source>
-        <translation>estorba y no es un archivo; elimínelo o elija otra carpeta</translation>
+        <translation>no es un archivo; elimínelo o elija otra carpeta</translation>
     </message>
     <message>
         <source>cannot be written: %1</source>
@@ -428,15 +428,15 @@
     </message>
     <message>
         <source>was changed while it was read; try again</source>
-        <translation>cambió después de leerse; empiece de nuevo</translation>
+        <translation>cambió mientras se leía; inténtelo de nuevo</translation>
     </message>
     <message>
         <source>is a folder, but whole packs need a zip; set &quot;source&quot; to the zip from WSO2, or create bundles of the changed files</source>
-        <translation>es una carpeta; las distribuciones completas se crean a partir de un zip: indique en «source» el zip de la distribución tal como se descargó, o escriba paquetes con los archivos cambiados</translation>
+        <translation>es una carpeta, pero las distribuciones completas necesitan un zip; indique el zip de WSO2 en &quot;source&quot; o cree paquetes con los archivos cambiados</translation>
     </message>
     <message>
         <source>cannot be added to the zip: %1</source>
-        <translation>no se puede incluir en un zip: %1</translation>
+        <translation>no se puede agregar al zip: %1</translation>
     </message>
     <message>
         <source>cannot be read</source>
@@ -448,7 +448,7 @@
     </message>
     <message>
         <source>the URL parameters</source>
-        <translation>las opciones de la URL</translation>
+        <translation>la lista de parámetros de URL</translation>
     </message>
     <message>
         <source>the driver class</source>
@@ -472,23 +472,23 @@
     </message>
     <message>
         <source>%1: %2 is &quot;%3&quot;, but &quot;%4&quot; %5</source>
-        <translation>%1: %2 es «%3», pero «%4» %5</translation>
+        <translation>%1: %2 es &quot;%3&quot;, pero es &quot;%4&quot; %5</translation>
     </message>
     <message>
         <source>Set &quot;%1&quot; there, or this value on all others</source>
-        <translation>Escriba «%1» ahí, o en todos los demás lo que pone aquí</translation>
+        <translation>Establezca allí &quot;%1&quot;, o este valor en todos los demás</translation>
     </message>
     <message>
         <source>A plan cannot contain the value &quot;%1&quot;</source>
-        <translation>«%1» no es un valor que pueda contener un plan</translation>
+        <translation>Un plan no puede contener el valor &quot;%1&quot;</translation>
     </message>
     <message>
         <source>The product does not accept it either, or replaces it at the start.</source>
-        <translation>El producto tampoco lo aceptaría, o lo completa al arrancar.</translation>
+        <translation>El producto tampoco lo acepta, o lo reemplaza al iniciarse.</translation>
     </message>
     <message>
         <source>Correct it there, or enter it in the plan</source>
-        <translation>Corríjalo ahí o introdúzcalo en el plan</translation>
+        <translation>Corríjalo allí o introdúzcalo en el plan</translation>
     </message>
     <message>
         <source>%1 does not list %2 (%3) as a member</source>
@@ -504,19 +504,19 @@
     </message>
     <message>
         <source>Add the member</source>
-        <translation>Añada el miembro</translation>
+        <translation>Agregue el miembro</translation>
     </message>
     <message>
         <source>%1 has the member %2, which was not imported</source>
-        <translation>%1 incluye el miembro %2, que no es ninguna de las instalaciones</translation>
+        <translation>%1 tiene el miembro %2, que no se importó</translation>
     </message>
     <message>
         <source>Its installation folder is missing here, or the address is wrong.</source>
-        <translation>No se indicó su instalación o la dirección es incorrecta.</translation>
+        <translation>Aquí falta su carpeta de instalación, o la dirección es incorrecta.</translation>
     </message>
     <message>
         <source>Import its installation folder too, or remove the member</source>
-        <translation>Importe también su instalación o elimine el miembro</translation>
+        <translation>Importe también su carpeta de instalación o quite el miembro</translation>
     </message>
     <message>
         <source>%1 lists itself, %2, as a member</source>
@@ -524,35 +524,35 @@
     </message>
     <message>
         <source>It cannot find other nodes there.</source>
-        <translation>En esa dirección no se encuentra ningún otro nodo.</translation>
+        <translation>Allí no puede encontrar otros nodos.</translation>
     </message>
     <message>
         <source>List the other nodes instead</source>
-        <translation>Incluya los demás nodos en su lugar</translation>
+        <translation>Incluya en su lugar los demás nodos</translation>
     </message>
     <message>
         <source>%1 and %2 both commit</source>
-        <translation>%1 hace commit, y %2 también</translation>
+        <translation>Tanto %1 como %2 hacen commit</translation>
     </message>
     <message>
         <source>Two nodes that commit overwrite each other&apos;s artifacts.</source>
-        <translation>Si dos hacen commit, se sobrescriben entre sí.</translation>
+        <translation>Dos nodos que hacen commit se sobrescriben los artefactos mutuamente.</translation>
     </message>
     <message>
         <source>Set AutoCommit to false on all but one</source>
-        <translation>Ponga AutoCommit a false en todos menos uno</translation>
+        <translation>Establezca AutoCommit en false en todos menos uno</translation>
     </message>
     <message>
         <source>%1: %2 is an H2 file on that node only</source>
-        <translation>%1: %2 es H2, un archivo exclusivo de ese nodo</translation>
+        <translation>%1: %2 es un archivo H2 que solo está en ese nodo</translation>
     </message>
     <message>
         <source>Other nodes cannot read it.</source>
-        <translation>Ningún otro nodo ve lo que contiene.</translation>
+        <translation>Los demás nodos no pueden leerlo.</translation>
     </message>
     <message>
         <source>%1: the URL of %2 still contains a placeholder from the guide</source>
-        <translation>%1: la URL de %2 aún contiene un marcador de la guía</translation>
+        <translation>%1: la URL de %2 aún contiene un marcador de posición de la guía</translation>
     </message>
     <message>
         <source>%1: the URL of %2 does not have the form jdbc:mysql://HOST:PORT/DATABASE</source>
@@ -560,11 +560,11 @@
     </message>
     <message>
         <source>A plan needs this form.</source>
-        <translation>Un plan admite un solo servidor MySQL.</translation>
+        <translation>Un plan necesita esta forma.</translation>
     </message>
     <message>
         <source>Replace the placeholder</source>
-        <translation>Escriba el valor que le corresponde</translation>
+        <translation>Reemplace el marcador de posición</translation>
     </message>
     <message>
         <source>Correct it, or enter the database in the plan</source>
@@ -572,15 +572,15 @@
     </message>
     <message>
         <source>%1: a URL or user of %2 is in Secure Vault</source>
-        <translation>%1: una URL o un usuario de %2 se guarda en Secure Vault</translation>
+        <translation>%1: una URL o un usuario de %2 está en Secure Vault</translation>
     </message>
     <message>
         <source>The file contains only its alias.</source>
-        <translation>En el archivo solo está su alias.</translation>
+        <translation>El archivo solo contiene su alias.</translation>
     </message>
     <message>
         <source>Enter it in the plan</source>
-        <translation>Introdúzcalo en el plan</translation>
+        <translation>Introduzca el valor en el plan</translation>
     </message>
     <message>
         <source>%1: the URL of %2 contains a password</source>
@@ -588,15 +588,15 @@
     </message>
     <message>
         <source>The plan does not contain it.</source>
-        <translation>El plan la omite.</translation>
+        <translation>El plan no la contiene.</translation>
     </message>
     <message>
         <source>Remove it from the URL. It has its own element</source>
-        <translation>Quítela de la URL; tiene su propio lugar</translation>
+        <translation>Quítela de la URL. Tiene su propio elemento</translation>
     </message>
     <message>
         <source>%1: %2 uses the datasource &quot;%3&quot;, which is missing</source>
-        <translation>%1: %2 usa la fuente de datos «%3», que no existe</translation>
+        <translation>%1: %2 usa la fuente de datos &quot;%3&quot;, que no existe</translation>
     </message>
     <message>
         <source>It may be in a comment, or have another name.</source>
@@ -604,19 +604,19 @@
     </message>
     <message>
         <source>Enter an existing datasource</source>
-        <translation>Indique una fuente de datos que exista</translation>
+        <translation>Introduzca una fuente de datos existente</translation>
     </message>
     <message>
         <source>%1: %2 has no datasource</source>
-        <translation>%1: %2 no indica ninguna fuente de datos</translation>
+        <translation>%1: %2 no tiene fuente de datos</translation>
     </message>
     <message>
         <source>The element is missing or misspelled.</source>
-        <translation>El elemento no existe o está escrito de otra manera.</translation>
+        <translation>El elemento falta o está mal escrito.</translation>
     </message>
     <message>
         <source>Enter a datasource; `das-setup diff` shows where</source>
-        <translation>Indique una fuente de datos; `das-setup diff` muestra dónde</translation>
+        <translation>Introduzca una fuente de datos; `das-setup diff` muestra dónde</translation>
     </message>
     <message>
         <source>%1 keeps %2 in its own database</source>
@@ -624,11 +624,11 @@
     </message>
     <message>
         <source>&quot;%1&quot; is what this node&apos;s registry uses.</source>
-        <translation>«%1» es la que usa el registro de este nodo.</translation>
+        <translation>&quot;%1&quot; es la que usa el registro de este nodo.</translation>
     </message>
     <message>
         <source>Enter the datasource that all nodes share</source>
-        <translation>Indique la fuente de datos que comparten todos los nodos</translation>
+        <translation>Introduzca la fuente de datos que comparten todos los nodos</translation>
     </message>
     <message>
         <source>%1: no store uses the datasource %2</source>
@@ -640,27 +640,27 @@
     </message>
     <message>
         <source>Enter it in analytics-config.xml, or remove it</source>
-        <translation>Indíquela en analytics-config.xml o elimínela</translation>
+        <translation>Introdúzcala en analytics-config.xml o quítela</translation>
     </message>
     <message>
         <source>%1 runs in HA mode, but is not a receiver</source>
-        <translation>%1 funciona en modo HA, pero no es receptor</translation>
+        <translation>%1 se ejecuta en modo HA, pero no es un receptor</translation>
     </message>
     <message>
         <source>It may become active instead of a receiver.</source>
-        <translation>Puede quitarle el papel activo a un receptor.</translation>
+        <translation>Puede quedar activo en lugar de un receptor.</translation>
     </message>
     <message>
         <source>Turn off HA mode there</source>
-        <translation>Desactive ahí el modo HA</translation>
+        <translation>Desactive allí el modo HA</translation>
     </message>
     <message>
         <source>%1 runs in HA mode, like two other receivers</source>
-        <translation>%1 funciona en modo HA, igual que otros dos receptores</translation>
+        <translation>%1 se ejecuta en modo HA, como otros dos receptores</translation>
     </message>
     <message>
         <source>It publishes each event again.</source>
-        <translation>Publica cada evento una vez más.</translation>
+        <translation>Vuelve a publicar cada evento.</translation>
     </message>
     <message>
         <source>%1 is a receiver without HA mode</source>
@@ -668,15 +668,15 @@
     </message>
     <message>
         <source>No mode is enabled, so each receiver publishes every event.</source>
-        <translation>No hay ningún modo activado. Cada receptor publica entonces todos los eventos.</translation>
+        <translation>No hay ningún modo habilitado, por lo que cada receptor publica todos los eventos.</translation>
     </message>
     <message>
         <source>The mode &quot;%1&quot; is enabled first, so each receiver publishes every event.</source>
-        <translation>El modo «%1» es el primero activado y solo cuenta el primero. Cada receptor publica entonces todos los eventos.</translation>
+        <translation>El modo &quot;%1&quot; es el primero habilitado, por lo que cada receptor publica todos los eventos.</translation>
     </message>
     <message>
         <source>Enable the mode HA, and disable the modes before it</source>
-        <translation>Active el modo HA y ninguno antes que él</translation>
+        <translation>Habilite el modo HA y deshabilite los modos que lo preceden</translation>
     </message>
     <message>
         <source>%1 has no %2</source>
@@ -684,7 +684,7 @@
     </message>
     <message>
         <source>Every pack of %1 contains it.</source>
-        <translation>Está en toda distribución de %1.</translation>
+        <translation>Todas las distribuciones de %1 lo contienen.</translation>
     </message>
     <message>
         <source>Copy it from the pack</source>
@@ -696,11 +696,11 @@
     </message>
     <message>
         <source>The product uses line %1.</source>
-        <translation>El producto lee el de la línea %1.</translation>
+        <translation>El producto usa la línea %1.</translation>
     </message>
     <message>
         <source>Remove the other one</source>
-        <translation>Elimine el otro</translation>
+        <translation>Quite la otra</translation>
     </message>
     <message>
         <source>%1 defines the datasource %2 twice</source>
@@ -708,11 +708,11 @@
     </message>
     <message>
         <source>The first is in %1, line %2. The server then loads no further datasource.</source>
-        <translation>La primera está en %1, línea %2. El servidor no carga entonces más fuentes de datos.</translation>
+        <translation>La primera está en %1, línea %2. Después, el servidor no carga más fuentes de datos.</translation>
     </message>
     <message>
         <source>Remove one of them</source>
-        <translation>Elimine una de ellas</translation>
+        <translation>Quite una de ellas</translation>
     </message>
     <message>
         <source>%1: %2 is not separated from its value</source>
@@ -720,19 +720,19 @@
     </message>
     <message>
         <source>The server ignores the line.</source>
-        <translation>La línea entera se toma por un nombre que nada consulta.</translation>
+        <translation>El servidor ignora la línea.</translation>
     </message>
     <message>
         <source>Add a space after %1</source>
-        <translation>Ponga un espacio después de %1</translation>
+        <translation>Agregue un espacio después de %1</translation>
     </message>
     <message>
         <source>The roles of %1 are only in its start command. DAS Setup assumes %2</source>
-        <translation>Lo que hace %1 figura en su línea de arranque, que no está en la instalación; se toma por %2</translation>
+        <translation>Los roles de %1 solo constan en su comando de inicio. DAS Setup supone %2</translation>
     </message>
     <message>
         <source>A node that starts without options has all roles.</source>
-        <translation>Un nodo que arranca sin opciones lo hace todo.</translation>
+        <translation>Un nodo que se inicia sin opciones tiene todos los roles.</translation>
     </message>
     <message>
         <source>Correct the roles in the plan</source>
@@ -740,15 +740,15 @@
     </message>
     <message>
         <source>%1 is an original %2</source>
-        <translation>%1 es %2 recién desempaquetado</translation>
+        <translation>%1 es un %2 original</translation>
     </message>
     <message>
         <source>It is not configured for a cluster.</source>
-        <translation>No hay nada de clúster configurado en él.</translation>
+        <translation>No está configurado para un clúster.</translation>
     </message>
     <message>
         <source>Configure it, or do not import it</source>
-        <translation>Configúrelo o déjelo fuera</translation>
+        <translation>Configúrelo o no lo importe</translation>
     </message>
     <message>
         <source>its own registry</source>
@@ -772,15 +772,15 @@
     </message>
     <message>
         <source>is not a folder; choose the installation folder of a node</source>
-        <translation>no es una carpeta; indique la carpeta de instalación de un nodo</translation>
+        <translation>no es una carpeta; elija la carpeta de instalación de un nodo</translation>
     </message>
     <message>
         <source>is %1, but the folders before it are %2. A cluster has one product</source>
-        <translation>es %1, pero las instalaciones anteriores son %2; un clúster tiene un solo producto</translation>
+        <translation>es %1, pero las carpetas anteriores son %2. Un clúster tiene un solo producto</translation>
     </message>
     <message>
         <source>is a duplicate</source>
-        <translation>se indica dos veces</translation>
+        <translation>es un duplicado</translation>
     </message>
     <message>
         <source>%1 does not mount %2</source>
@@ -788,27 +788,27 @@
     </message>
     <message>
         <source>It does not share that part of the registry.</source>
-        <translation>Reserva esa parte del registro para sí mismo.</translation>
+        <translation>No comparte esa parte del registro.</translation>
     </message>
     <message>
         <source>Add the mount; `das-setup diff` shows it</source>
-        <translation>Añada el montaje; `das-setup diff` lo muestra</translation>
+        <translation>Agregue el montaje; `das-setup diff` lo muestra</translation>
     </message>
     <message>
         <source>%1: the mount of %2 has no database</source>
-        <translation>%1: el montaje de %2 no lleva a ninguna base de datos</translation>
+        <translation>%1: el montaje de %2 no tiene base de datos</translation>
     </message>
     <message>
         <source>Use the same name for both. Data in the local registry stays there</source>
-        <translation>Dé a ambos el mismo nombre. Lo que el nodo haya escrito entretanto en su propio registro se queda ahí</translation>
+        <translation>Use el mismo nombre para ambos. Los datos del registro local permanecen allí</translation>
     </message>
     <message>
         <source>The remoteInstance &quot;%1&quot; with a dbConfig is missing.</source>
-        <translation>Ningún remoteInstance con dbConfig tiene el id «%1».</translation>
+        <translation>Falta el remoteInstance &quot;%1&quot; con un dbConfig.</translation>
     </message>
     <message>
         <source>The dbConfig &quot;%1&quot; with a dataSource is missing.</source>
-        <translation>Ningún dbConfig con dataSource tiene el nombre «%1».</translation>
+        <translation>Falta el dbConfig &quot;%1&quot; con un dataSource.</translation>
     </message>
     <message>
         <source>%1: the cacheId is not the user and URL of %2</source>
@@ -816,59 +816,59 @@
     </message>
     <message>
         <source>It has no effect together with a dbConfig.</source>
-        <translation>Junto a un dbConfig no tiene efecto.</translation>
+        <translation>No tiene efecto junto con un dbConfig.</translation>
     </message>
     <message>
         <source>bin/version.txt is missing: choose the zip from WSO2, or the folder that contains bin</source>
-        <translation>no contiene bin/version.txt: elija el zip de la distribución o la carpeta donde está bin</translation>
+        <translation>falta bin/version.txt: elija el zip de WSO2 o la carpeta que contiene bin</translation>
     </message>
     <message>
         <source>%1, the successor of Data Analytics Server, is not supported</source>
-        <translation>%1 es el sucesor de Data Analytics Server y se configura con otros archivos</translation>
+        <translation>%1, el sucesor de Data Analytics Server, no se admite</translation>
     </message>
     <message>
         <source>this version of %1 is not supported</source>
-        <translation>no se conoce la versión de %1</translation>
+        <translation>esta versión de %1 no se admite</translation>
     </message>
     <message>
         <source>%1 is not supported</source>
-        <translation>%1 no es compatible</translation>
+        <translation>%1 no se admite</translation>
     </message>
     <message>
         <source>this pack of %1 does not contain the analytics server: %2 is missing</source>
-        <translation>%1 sin %2: esta distribución no contiene el servidor de analítica</translation>
+        <translation>esta distribución de %1 no contiene el servidor de analítica: falta %2</translation>
     </message>
     <message>
         <source>choose the top folder of the pack: this is only %2 of %1</source>
-        <translation>esta es la carpeta de analítica de %1: elija la carpeta de la propia distribución, en la que es %2</translation>
+        <translation>elija la carpeta raíz de la distribución: esto es solo %2 de %1</translation>
     </message>
     <message>
         <source>this pack of %1 contains only the integrator: %2 is missing</source>
-        <translation>%1 sin %2: esta distribución contiene el integrador, pero no el servidor de analítica</translation>
+        <translation>esta distribución de %1 solo contiene el integrador: falta %2</translation>
     </message>
     <message>
         <source>is missing: choose the folder that contains bin</source>
-        <translation>falta: elija la carpeta donde está bin</translation>
+        <translation>falta: elija la carpeta que contiene bin</translation>
     </message>
     <message>
         <source>%1. Supported are: %2.</source>
-        <translation>%1. Son compatibles: %2.</translation>
+        <translation>%1. Se admiten: %2.</translation>
     </message>
     <message>
         <source>is outside the product pack</source>
-        <translation>no es una ruta dentro de la distribución</translation>
+        <translation>está fuera de la distribución del producto</translation>
     </message>
     <message>
         <source>is a symbolic link to outside the product pack; replace it with the file</source>
-        <translation>se alcanza por un enlace simbólico que sale de la distribución; ponga ahí el archivo mismo</translation>
+        <translation>es un enlace simbólico que apunta fuera de la distribución del producto; reemplácelo por el archivo</translation>
     </message>
     <message>
         <source>is not a regular file; download the product pack again</source>
-        <translation>no es un archivo; una distribución del producto tiene uno aquí</translation>
+        <translation>no es un archivo normal; vuelva a descargar la distribución del producto</translation>
     </message>
     <message>
         <source>is too long (%1 bytes); the limit is %2</source>
-        <translation>tiene %1 bytes; ningún archivo de configuración supera los %2</translation>
+        <translation>es demasiado grande (%1 bytes); el límite es %2</translation>
     </message>
     <message>
         <source>sample pack</source>
@@ -876,15 +876,15 @@
     </message>
     <message>
         <source>choose a product pack: the zip from WSO2, or its unpacked folder</source>
-        <translation>no se indica ninguna distribución del producto: elija su zip o su carpeta desempaquetada</translation>
+        <translation>elija una distribución del producto: el zip de WSO2 o su carpeta descomprimida</translation>
     </message>
     <message>
         <source>does not exist: choose the zip from WSO2, or its unpacked folder</source>
-        <translation>no existe: elija el zip de la distribución del producto o su carpeta desempaquetada</translation>
+        <translation>no existe: elija el zip de WSO2 o su carpeta descomprimida</translation>
     </message>
     <message>
         <source>is a pipe or a device: choose the zip from WSO2, or its unpacked folder</source>
-        <translation>es una tubería o un dispositivo: elija el zip de la distribución del producto o su carpeta desempaquetada</translation>
+        <translation>es una tubería o un dispositivo: elija el zip de WSO2 o su carpeta descomprimida</translation>
     </message>
     <message>
         <source>cannot be read: %1</source>
@@ -892,31 +892,31 @@
     </message>
     <message>
         <source>is damaged; download the pack again</source>
-        <translation>está dañado; descargue de nuevo la distribución</translation>
+        <translation>está dañado; vuelva a descargar la distribución</translation>
     </message>
     <message>
         <source>&quot;%1&quot; is both a file and a folder; download the pack again</source>
-        <translation>la entrada «%1» es a la vez archivo y carpeta; descargue de nuevo la distribución</translation>
+        <translation>&quot;%1&quot; es a la vez un archivo y una carpeta; vuelva a descargar la distribución</translation>
     </message>
     <message>
         <source>&quot;%1&quot; is outside the zip&apos;s folder; download the pack again</source>
-        <translation>la entrada «%1» se sale de la carpeta del zip; descargue de nuevo la distribución</translation>
+        <translation>&quot;%1&quot; está fuera de la carpeta del zip; vuelva a descargar la distribución</translation>
     </message>
     <message>
         <source>duplicate entry &quot;%1&quot;; download the pack again</source>
-        <translation>la entrada «%1» aparece dos veces; descargue de nuevo la distribución</translation>
+        <translation>entrada &quot;%1&quot; duplicada; vuelva a descargar la distribución</translation>
     </message>
     <message>
         <source>cannot be opened as a zip: %1; choose the zip from WSO2, or its unpacked folder</source>
-        <translation>no se puede abrir como zip: %1; elija el zip de la distribución o su carpeta desempaquetada</translation>
+        <translation>no se puede abrir como zip: %1; elija el zip de WSO2 o su carpeta descomprimida</translation>
     </message>
     <message>
         <source>is encrypted; download the pack again</source>
-        <translation>está cifrado; use la distribución tal como se descargó</translation>
+        <translation>está cifrado; vuelva a descargar la distribución</translation>
     </message>
     <message>
         <source>cannot be read: %1; download the pack again</source>
-        <translation>no se puede leer: %1; descargue de nuevo la distribución</translation>
+        <translation>no se puede leer: %1; vuelva a descargar la distribución</translation>
     </message>
     <message>
         <source>Number too big</source>
@@ -924,15 +924,15 @@
     </message>
     <message>
         <source>nested too deeply</source>
-        <translation>demasiados niveles de anidamiento</translation>
+        <translation>anidamiento demasiado profundo</translation>
     </message>
     <message>
         <source>is longer than %1 MB, the maximum for a plan</source>
-        <translation>supera los %1 MB; ningún plan es tan grande</translation>
+        <translation>supera los %1 MB, el máximo para un plan</translation>
     </message>
     <message>
         <source>not valid JSON: %1</source>
-        <translation>JSON no válido: %1</translation>
+        <translation>no es JSON válido: %1</translation>
     </message>
     <message>
         <source>it contains a NUL byte</source>
@@ -940,7 +940,7 @@
     </message>
     <message>
         <source>must be text in quotes</source>
-        <translation>debe ser un texto entre comillas</translation>
+        <translation>debe ser texto entre comillas</translation>
     </message>
     <message>
         <source>must be a whole number</source>
@@ -956,7 +956,7 @@
     </message>
     <message>
         <source>&quot;%1&quot; is not valid; use %2</source>
-        <translation>«%1» no se conoce; use %2</translation>
+        <translation>&quot;%1&quot; no es válido; use %2</translation>
     </message>
     <message>
         <source>must be a list [...]</source>
@@ -968,15 +968,15 @@
     </message>
     <message>
         <source>duplicate key</source>
-        <translation>aparece dos veces</translation>
+        <translation>clave duplicada</translation>
     </message>
     <message>
         <source>a plan cannot contain a password; use --secrets FILE or the environment</source>
-        <translation>un plan nunca contiene contraseñas; use --secrets ARCHIVO o el entorno</translation>
+        <translation>un plan no puede contener una contraseña; use --secrets FILE o el entorno</translation>
     </message>
     <message>
         <source>a cluster can have at most %1 nodes</source>
-        <translation>no se admiten clústeres de más de %1 nodos</translation>
+        <translation>un clúster puede tener como máximo %1 nodos</translation>
     </message>
     <message>
         <source>The clocks of %1 and this computer agree</source>
@@ -992,11 +992,11 @@
     </message>
     <message>
         <source>Synchronize the clocks of all hosts (NTP)</source>
-        <translation>Sincronice los relojes de todos los equipos con un mismo servidor de hora</translation>
+        <translation>Sincronice los relojes de todos los hosts (NTP)</translation>
     </message>
     <message>
         <source>Synchronize the clocks of all hosts (NTP) before the first start. Otherwise HBase rejects region servers, and events get wrong times</source>
-        <translation>Ponga en hora los relojes antes del primer arranque: HBase rechaza RegionServers y los eventos caen en una hora equivocada. Sincronice los relojes de todos los equipos con un mismo servidor de hora</translation>
+        <translation>Sincronice los relojes de todos los hosts (NTP) antes del primer inicio. De lo contrario, HBase rechaza los servidores de región y los eventos reciben horas incorrectas</translation>
     </message>
     <message>
         <source>not a frame of Hadoop&apos;s RPC</source>
@@ -1016,7 +1016,7 @@
     </message>
     <message>
         <source>HBase is older than 0.96, which DAS does not support</source>
-        <translation>HBase es anterior a 0.96: DAS no puede leer sus znodes</translation>
+        <translation>HBase es anterior a 0.96, lo cual DAS no admite</translation>
     </message>
     <message>
         <source>DAS needs HBase 1.1.2 or later</source>
@@ -1032,7 +1032,7 @@
     </message>
     <message>
         <source>The HBase version is unknown</source>
-        <translation>HBase no indica su versión</translation>
+        <translation>Se desconoce la versión de HBase</translation>
     </message>
     <message>
         <source>HBase %1</source>
@@ -1040,11 +1040,11 @@
     </message>
     <message>
         <source>%1 is %2 on this computer, but %3 in the plan</source>
-        <translation>%1 es aquí %2; en el plan, %3</translation>
+        <translation>%1 es %2 en este equipo, pero %3 en el plan</translation>
     </message>
     <message>
         <source>HBase uses host names that this computer cannot resolve: %1</source>
-        <translation>HBase remite a sus clientes a nombres que no se resuelven aquí: %1</translation>
+        <translation>HBase usa nombres de host que este equipo no puede resolver: %1</translation>
     </message>
     <message>
         <source>The names do not resolve</source>
@@ -1052,27 +1052,27 @@
     </message>
     <message>
         <source>HBase has no active master</source>
-        <translation>HBase no tiene ningún master activo</translation>
+        <translation>HBase no tiene ningún maestro activo</translation>
     </message>
     <message>
         <source>Use %1</source>
-        <translation>Use %1</translation>
+        <translation>Usar %1</translation>
     </message>
     <message>
         <source>The active master is %1</source>
-        <translation>El master activo es %1</translation>
+        <translation>El maestro activo es %1</translation>
     </message>
     <message>
         <source>HBase has no region server</source>
-        <translation>HBase no tiene ningún RegionServer</translation>
+        <translation>HBase no tiene ningún servidor de región</translation>
     </message>
     <message>
         <source>The time was up</source>
-        <translation>No quedó tiempo</translation>
+        <translation>Se agotó el tiempo</translation>
     </message>
     <message>
         <source>ZooKeeper does not know the HBase servers</source>
-        <translation>ZooKeeper no indica dónde se ejecuta HBase</translation>
+        <translation>Los servidores HBase no constan en ZooKeeper</translation>
     </message>
     <message>
         <source>Znodes</source>
@@ -1088,11 +1088,11 @@
     </message>
     <message>
         <source>Master</source>
-        <translation>Master</translation>
+        <translation>Maestro</translation>
     </message>
     <message>
         <source>Region servers</source>
-        <translation>RegionServers</translation>
+        <translation>Servidores de región</translation>
     </message>
     <message>
         <source>HBase</source>
@@ -1104,15 +1104,15 @@
     </message>
     <message>
         <source>%1 is missing in ZooKeeper: HBase has never started with it</source>
-        <translation>ZooKeeper no contiene %1: HBase nunca ha arrancado con él</translation>
+        <translation>Falta %1 en ZooKeeper: HBase nunca se ha iniciado con él</translation>
     </message>
     <message>
         <source>Start HBase with this quorum, or enter the quorum that it uses</source>
-        <translation>Inicie HBase con este quórum o indique el quórum que usa</translation>
+        <translation>Inicie HBase con este cuórum o introduzca el cuórum que usa</translation>
     </message>
     <message>
         <source>HBase uses %1 in ZooKeeper, but DAS expects %2</source>
-        <translation>ZooKeeper contiene %1, no %2, donde DAS busca HBase</translation>
+        <translation>HBase usa %1 en ZooKeeper, pero DAS espera %2</translation>
     </message>
     <message>
         <source>%1 in ZooKeeper cannot be read: %2</source>
@@ -1120,7 +1120,7 @@
     </message>
     <message>
         <source>No ZooKeeper server of the quorum opens a session: %1</source>
-        <translation>Ningún miembro del quórum abre una sesión: %1</translation>
+        <translation>Ningún servidor ZooKeeper del cuórum abre una sesión: %1</translation>
     </message>
     <message>
         <source>The NameNode does not respond</source>
@@ -1128,31 +1128,31 @@
     </message>
     <message>
         <source>%1 is not a NameNode, but a web server</source>
-        <translation>%1 no es un NameNode: habla HTTP</translation>
+        <translation>%1 no es un NameNode, sino un servidor web</translation>
     </message>
     <message>
         <source>Enter the port of fs.defaultFS, usually 8020 or 9000, not the web port</source>
-        <translation>Indique el puerto de fs.defaultFS, normalmente 8020 o 9000, no el de las páginas web</translation>
+        <translation>Introduzca el puerto de fs.defaultFS, normalmente 8020 o 9000, no el puerto web</translation>
     </message>
     <message>
         <source>%1 requires Kerberos</source>
-        <translation>%1 exige Kerberos</translation>
+        <translation>%1 requiere Kerberos</translation>
     </message>
     <message>
         <source>DAS does not support it. Use a cluster whose hadoop.security.authentication is simple</source>
-        <translation>DAS inicia sesión en HDFS sin Kerberos: use un clúster cuyo hadoop.security.authentication sea simple</translation>
+        <translation>DAS no lo admite. Use un clúster cuyo hadoop.security.authentication sea simple</translation>
     </message>
     <message>
         <source>%1 is a Hadoop server, but not a NameNode</source>
-        <translation>%1 es un servidor de Hadoop, pero no un NameNode</translation>
+        <translation>%1 es un servidor Hadoop, pero no un NameNode</translation>
     </message>
     <message>
         <source>Enter the host and port of fs.defaultFS in core-site.xml</source>
-        <translation>Indique el host y el puerto de fs.defaultFS de core-site.xml</translation>
+        <translation>Introduzca el host y el puerto de fs.defaultFS de core-site.xml</translation>
     </message>
     <message>
         <source>%1 is still starting</source>
-        <translation>%1 aún está arrancando</translation>
+        <translation>%1 todavía se está iniciando</translation>
     </message>
     <message>
         <source>Test again in a minute</source>
@@ -1168,7 +1168,7 @@
     </message>
     <message>
         <source>A NameNode. Only its superuser can see the version</source>
-        <translation>Es un NameNode; solo indica su versión a su superusuario</translation>
+        <translation>Un NameNode. Solo su superusuario puede ver la versión</translation>
     </message>
     <message>
         <source>A NameNode of Hadoop %1</source>
@@ -1184,23 +1184,23 @@
     </message>
     <message>
         <source>The NameNode is in state %1 and does not serve files</source>
-        <translation>Es un NameNode en estado %1: no sirve archivos</translation>
+        <translation>El NameNode está en estado %1 y no sirve archivos</translation>
     </message>
     <message>
         <source>Enter the active NameNode in the plan</source>
-        <translation>Indique en el plan el NameNode activo</translation>
+        <translation>Introduzca el NameNode activo en el plan</translation>
     </message>
     <message>
         <source>Only the active NameNode provides this</source>
-        <translation>Solo puede decirlo el NameNode activo</translation>
+        <translation>Solo el NameNode activo proporciona este dato</translation>
     </message>
     <message>
         <source>The NameNode does not provide this: %1</source>
-        <translation>El NameNode no lo indica: %1</translation>
+        <translation>El NameNode no proporciona este dato: %1</translation>
     </message>
     <message>
         <source>The NameNode is in safe mode, which is read-only</source>
-        <translation>El NameNode está en modo seguro: nadie puede escribir ahora</translation>
+        <translation>El NameNode está en modo seguro, que es de solo lectura</translation>
     </message>
     <message>
         <source>Safe mode is off</source>
@@ -1208,27 +1208,27 @@
     </message>
     <message>
         <source>Start the nodes after it has left safe mode: hdfs dfsadmin -safemode wait</source>
-        <translation>No arranque ningún nodo hasta que salga del modo seguro: hdfs dfsadmin -safemode wait</translation>
+        <translation>Inicie los nodos cuando haya salido del modo seguro: hdfs dfsadmin -safemode wait</translation>
     </message>
     <message>
         <source>%1 blocks are missing, %2 are corrupt</source>
-        <translation>Faltan %1 bloques y %2 están dañados</translation>
+        <translation>Faltan %1 bloques y hay %2 dañados</translation>
     </message>
     <message>
         <source>Start the missing DataNodes, then run hdfs fsck /</source>
-        <translation>Inicie los DataNodes caídos y ejecute después hdfs fsck /</translation>
+        <translation>Inicie los DataNodes que faltan y después ejecute hdfs fsck /</translation>
     </message>
     <message>
         <source>Only %1 of %2 are free</source>
-        <translation>Solo hay libres %1 de %2</translation>
+        <translation>Solo hay %1 libres de %2</translation>
     </message>
     <message>
         <source>Add space to the DataNodes</source>
-        <translation>Añada espacio a los DataNodes</translation>
+        <translation>Agregue espacio a los DataNodes</translation>
     </message>
     <message>
         <source>No DataNode has joined, so HDFS has no space</source>
-        <translation>No se ha unido ningún DataNode: no hay espacio</translation>
+        <translation>No se ha unido ningún DataNode, por lo que HDFS no tiene espacio</translation>
     </message>
     <message>
         <source>Start the DataNodes, and check their logs</source>
@@ -1236,7 +1236,7 @@
     </message>
     <message>
         <source>%1 of %2 are free</source>
-        <translation>Hay libres %1 de %2</translation>
+        <translation>Hay %1 libres de %2</translation>
     </message>
     <message>
         <source>The NameNode responds with an error: %1</source>
@@ -1264,7 +1264,7 @@
     </message>
     <message>
         <source>Check the port. It is in fs.defaultFS of the NameNode&apos;s core-site.xml, usually 8020 or 9000, not the web port</source>
-        <translation>Compruebe el puerto: es el de fs.defaultFS en el core-site.xml del NameNode, normalmente 8020 o 9000, no el de sus páginas web</translation>
+        <translation>Compruebe el puerto. Figura en fs.defaultFS de core-site.xml del NameNode y suele ser 8020 o 9000, no el puerto web</translation>
     </message>
     <message>
         <source>%1 is not a NameNode: %2</source>
@@ -1272,23 +1272,23 @@
     </message>
     <message>
         <source>it is an HBase server</source>
-        <translation>habla HBase</translation>
+        <translation>es un servidor HBase</translation>
     </message>
     <message>
         <source>%1 uses version %2 of Hadoop&apos;s IPC, so it is older than Hadoop 2.1</source>
-        <translation>%1 habla la versión %2 del IPC de Hadoop: es anterior a Hadoop 2.1</translation>
+        <translation>%1 usa la versión %2 del IPC de Hadoop, así que es anterior a Hadoop 2.1</translation>
     </message>
     <message>
         <source>Check the port. ZooKeeper&apos;s clientPort is usually 2181</source>
-        <translation>Compruebe el puerto: los clientes de ZooKeeper se conectan a su clientPort, normalmente 2181</translation>
+        <translation>Compruebe el puerto. El clientPort de ZooKeeper suele ser 2181</translation>
     </message>
     <message>
         <source>The ZooKeeper server %1 has no quorum, or is still starting</source>
-        <translation>%1 es un servidor ZooKeeper que no atiende a nadie: no tiene quórum o aún está arrancando</translation>
+        <translation>El servidor ZooKeeper %1 no tiene cuórum o todavía se está iniciando</translation>
     </message>
     <message>
         <source>Start the other ZooKeeper servers, and check the server lines in zoo.cfg</source>
-        <translation>Inicie los demás miembros y compruebe las líneas server de su zoo.cfg</translation>
+        <translation>Inicie los demás servidores ZooKeeper y compruebe las líneas server de zoo.cfg</translation>
     </message>
     <message>
         <source>not a response of ZooKeeper</source>
@@ -1300,15 +1300,15 @@
     </message>
     <message>
         <source>%1 is not a ZooKeeper server: %2</source>
-        <translation>%1 no habla ZooKeeper: %2</translation>
+        <translation>%1 no es un servidor ZooKeeper: %2</translation>
     </message>
     <message>
         <source>It is the only server of the quorum</source>
-        <translation>Es el único miembro del quórum</translation>
+        <translation>Es el único servidor del cuórum</translation>
     </message>
     <message>
         <source>The quorum needs %1 of its %2 servers</source>
-        <translation>El quórum se mantiene mientras funcionen %1 de sus %2 miembros</translation>
+        <translation>El cuórum necesita %1 de sus %2 servidores</translation>
     </message>
     <message>
         <source>A ZooKeeper server</source>
@@ -1320,15 +1320,15 @@
     </message>
     <message>
         <source>Check the log of that server</source>
-        <translation>Revise el log de ese miembro</translation>
+        <translation>Revise el log de ese servidor</translation>
     </message>
     <message>
         <source>No session</source>
-        <translation>No hay sesión</translation>
+        <translation>Sin sesión</translation>
     </message>
     <message>
         <source>Opens a session: the quorum is complete</source>
-        <translation>Abre una sesión: el quórum se mantiene</translation>
+        <translation>Abre una sesión: el cuórum está completo</translation>
     </message>
     <message>
         <source>Opens a session</source>
@@ -1340,11 +1340,11 @@
     </message>
     <message>
         <source>It runs standalone, without the %1 other servers</source>
-        <translation>Funciona solo y no sabe nada de los otros %1 miembros</translation>
+        <translation>Se ejecuta de forma independiente, sin los otros %1 servidores</translation>
     </message>
     <message>
         <source>Add a server line for every server to each zoo.cfg, or enter only this server in the plan</source>
-        <translation>Ponga en el zoo.cfg de cada miembro una línea server por miembro, o indique solo este en el plan</translation>
+        <translation>Agregue a cada zoo.cfg una línea server por servidor o introduzca solo este servidor en el plan</translation>
     </message>
     <message>
         <source>ZooKeeper %1, %2</source>
@@ -1368,27 +1368,27 @@
     </message>
     <message>
         <source>ZooKeeper denies access to %1</source>
-        <translation>ZooKeeper no permite leer %1</translation>
+        <translation>ZooKeeper deniega el acceso a %1</translation>
     </message>
     <message>
         <source>ZooKeeper cannot read %1: %2</source>
-        <translation>ZooKeeper no puede dar %1: %2</translation>
+        <translation>ZooKeeper no puede leer %1: %2</translation>
     </message>
     <message>
         <source>%1 is not a valid ZooKeeper address</source>
-        <translation>%1 no es una dirección para ZooKeeper</translation>
+        <translation>%1 no es una dirección de ZooKeeper válida</translation>
     </message>
     <message>
         <source>%1 does not open a session within %2</source>
-        <translation>%1 no abre ninguna sesión en %2</translation>
+        <translation>%1 no abre una sesión en %2</translation>
     </message>
     <message>
         <source>the name server did not respond for %1 within %2</source>
-        <translation>el servicio de resolución no respondió sobre %1 en %2</translation>
+        <translation>el servidor de nombres no respondió sobre %1 en %2</translation>
     </message>
     <message>
         <source>this computer cannot resolve %1</source>
-        <translation>%1 no se resuelve en este equipo</translation>
+        <translation>este equipo no puede resolver %1</translation>
     </message>
     <message>
         <source>Stopped</source>
@@ -1400,19 +1400,19 @@
     </message>
     <message>
         <source>%1 is already running (process %2) and uses %3</source>
-        <translation>%1 ya está en ejecución (proceso %2): están ocupados %3</translation>
+        <translation>%1 ya está en ejecución (proceso %2) y usa %3</translation>
     </message>
     <message>
         <source>Stop it before its files are replaced</source>
-        <translation>Deténgalo antes de sustituir sus archivos</translation>
+        <translation>Deténgalo antes de que se reemplacen sus archivos</translation>
     </message>
     <message>
         <source>Another program on this computer uses ports of %1: %2</source>
-        <translation>Algo en este equipo ocupa puertos de %1: %2</translation>
+        <translation>Otro programa de este equipo usa puertos de %1: %2</translation>
     </message>
     <message>
         <source>Find it with “ss -ltnp” and stop it, or use another port or port offset for %1</source>
-        <translation>Averigüe qué es con «ss -ltnp»; deténgalo, o dé a %1 otro puerto u otro desplazamiento</translation>
+        <translation>Búsquelo con “ss -ltnp” y deténgalo, o use otro puerto u offset de puertos para %1</translation>
     </message>
     <message>
         <source>Free ports</source>
@@ -1428,19 +1428,19 @@
     </message>
     <message>
         <source>The URL parameters require encryption, which the server does not support</source>
-        <translation>Las opciones de la URL exigen cifrado, que el servidor no ofrece</translation>
+        <translation>Los parámetros de URL exigen cifrado, que el servidor no admite</translation>
     </message>
     <message>
         <source>The plan has no driver class</source>
-        <translation>El plan no indica ninguna clase de controlador</translation>
+        <translation>El plan no tiene clase de controlador</translation>
     </message>
     <message>
         <source>Use com.mysql.jdbc.Driver, or %1 from Connector/J 8 on</source>
-        <translation>Use com.mysql.jdbc.Driver, o %1 desde Connector/J 8</translation>
+        <translation>Use com.mysql.jdbc.Driver, o %1 a partir de Connector/J 8</translation>
     </message>
     <message>
         <source>%1 does not contain the class %2</source>
-        <translation>%1 no tiene la clase %2</translation>
+        <translation>%1 no contiene la clase %2</translation>
     </message>
     <message>
         <source>%1 is too old for %2</source>
@@ -1452,31 +1452,31 @@
     </message>
     <message>
         <source>Access denied for %1 on %2: wrong user or password</source>
-        <translation>%2 no deja entrar a %1: usuario o contraseña incorrectos</translation>
+        <translation>Acceso denegado a %1 en %2: usuario o contraseña incorrectos</translation>
     </message>
     <message>
         <source>Check both, and whether this user can connect from this computer. Response: %3</source>
-        <translation>Compruebe ambos y que esta cuenta pueda entrar desde este equipo. El servidor dice: %3</translation>
+        <translation>Compruebe ambos y si este usuario puede conectarse desde este equipo. Respuesta: %3</translation>
     </message>
     <message>
         <source>%1 cannot sign in to %2 with a password</source>
-        <translation>%1 no inicia sesión con contraseña en %2</translation>
+        <translation>%1 no puede iniciar sesión en %2 con contraseña</translation>
     </message>
     <message>
         <source>This user exists only for local sign-in. Create a user with a password for the cluster</source>
-        <translation>La cuenta usa el inicio de sesión de su propio equipo. Cree un usuario con contraseña para el clúster</translation>
+        <translation>Este usuario solo existe para el inicio de sesión local. Cree un usuario con contraseña para el clúster</translation>
     </message>
     <message>
         <source>%2 does not allow connections from this computer</source>
-        <translation>%2 no deja entrar a nadie desde este equipo</translation>
+        <translation>%2 no permite conexiones desde este equipo</translation>
     </message>
     <message>
         <source>Create the user for the addresses of all nodes and of this computer: CREATE USER &apos;name&apos;@&apos;address&apos;. Response: %3</source>
-        <translation>Cree la cuenta para las direcciones de todos los nodos y, para probarla, de este equipo: CREATE USER &apos;name&apos;@&apos;address&apos;. El servidor dice: %3</translation>
+        <translation>Cree el usuario para las direcciones de todos los nodos y de este equipo: CREATE USER &apos;name&apos;@&apos;address&apos;. Respuesta: %3</translation>
     </message>
     <message>
         <source>%2 blocks this computer after too many connection errors</source>
-        <translation>%2 bloquea este equipo tras demasiadas conexiones interrumpidas</translation>
+        <translation>%2 bloquea este equipo tras demasiados errores de conexión</translation>
     </message>
     <message>
         <source>Run FLUSH HOSTS on the server, and increase max_connect_errors</source>
@@ -1484,23 +1484,23 @@
     </message>
     <message>
         <source>%2 has too many connections</source>
-        <translation>%2 no admite más conexiones</translation>
+        <translation>%2 tiene demasiadas conexiones</translation>
     </message>
     <message>
         <source>Increase max_connections, or the limit of the user. Response: %3</source>
-        <translation>Aumente max_connections o el límite del usuario. El servidor dice: %3</translation>
+        <translation>Aumente max_connections o el límite del usuario. Respuesta: %3</translation>
     </message>
     <message>
         <source>%1 does not have the privileges on %2: %3</source>
-        <translation>%1 no tiene permiso para eso en %2: %3</translation>
+        <translation>%1 no tiene los privilegios en %2: %3</translation>
     </message>
     <message>
         <source>Ask an administrator to run GRANT ALL PRIVILEGES ON database.* TO the user</source>
-        <translation>Pida a un administrador que lo conceda: GRANT ALL PRIVILEGES ON database.* TO el usuario</translation>
+        <translation>Pida a un administrador que ejecute GRANT ALL PRIVILEGES ON database.* TO con el usuario</translation>
     </message>
     <message>
         <source>The password of %1 has an old format that is no longer supported</source>
-        <translation>%1 tiene una contraseña en el formato antiguo, que ya nada acepta</translation>
+        <translation>La contraseña de %1 tiene un formato antiguo que ya no se admite</translation>
     </message>
     <message>
         <source>Set the password again with old_passwords=0</source>
@@ -1508,19 +1508,19 @@
     </message>
     <message>
         <source>The password of %1 has expired</source>
-        <translation>La contraseña de %1 ha caducado</translation>
+        <translation>La contraseña de %1 expiró</translation>
     </message>
     <message>
         <source>Set a new password with ALTER USER, without expiry</source>
-        <translation>Establezca una nueva con ALTER USER, sin caducidad</translation>
+        <translation>Establezca una nueva contraseña con ALTER USER, sin expiración</translation>
     </message>
     <message>
         <source>The user %1 is locked</source>
-        <translation>La cuenta %1 está bloqueada</translation>
+        <translation>El usuario %1 está bloqueado</translation>
     </message>
     <message>
         <source>Unlock it with ALTER USER ... ACCOUNT UNLOCK. Response: %3</source>
-        <translation>Desbloquéela con ALTER USER ... ACCOUNT UNLOCK. El servidor dice: %3</translation>
+        <translation>Desbloquéelo con ALTER USER ... ACCOUNT UNLOCK. Respuesta: %3</translation>
     </message>
     <message>
         <source>%2 accepts only encrypted connections</source>
@@ -1528,19 +1528,19 @@
     </message>
     <message>
         <source>Remove useSSL=false from the JDBC URL</source>
-        <translation>Quite useSSL=false de las opciones de la URL</translation>
+        <translation>Quite useSSL=false de la URL JDBC</translation>
     </message>
     <message>
         <source>%1 uses a sign-in method that is not available here: %3</source>
-        <translation>%1 inicia sesión con un método que no está disponible aquí: %3</translation>
+        <translation>%1 usa un método de inicio de sesión que no está disponible aquí: %3</translation>
     </message>
     <message>
         <source>%2 requires a sign-in method for %1 that is not secure, or not supported here</source>
-        <translation>%2 quiere que %1 inicie sesión con un método que podría revelar la contraseña o que no se conoce aquí</translation>
+        <translation>%2 exige para %1 un método de inicio de sesión que no es seguro o que no se admite aquí</translation>
     </message>
     <message>
         <source>Set the user&apos;s method to mysql_native_password or caching_sha2_password</source>
-        <translation>Asigne a la cuenta mysql_native_password o caching_sha2_password</translation>
+        <translation>Establezca el método del usuario en mysql_native_password o caching_sha2_password</translation>
     </message>
     <message>
         <source>The sign-in of %1 was interrupted: %3</source>
@@ -1548,23 +1548,23 @@
     </message>
     <message>
         <source>caching_sha2_password requires TLS, or an RSA key on the server and allowPublicKeyRetrieval=true in the JDBC URL. Or use mysql_native_password for this user</source>
-        <translation>Con caching_sha2_password el servidor necesita TLS o su clave RSA; Connector/J necesita entonces allowPublicKeyRetrieval=true en las opciones de la URL. O asigne a la cuenta mysql_native_password</translation>
+        <translation>caching_sha2_password requiere TLS, o bien una clave RSA en el servidor y allowPublicKeyRetrieval=true en la URL JDBC. También puede usar mysql_native_password para este usuario</translation>
     </message>
     <message>
         <source>Cannot establish an encrypted connection to %2: %3</source>
-        <translation>No se pudo establecer una conexión cifrada con %2: %3</translation>
+        <translation>No se puede establecer una conexión cifrada con %2: %3</translation>
     </message>
     <message>
         <source>Check the server&apos;s certificate and tls_version, or add useSSL=false to the JDBC URL</source>
-        <translation>Compruebe el certificado del servidor y tls_version, o ponga useSSL=false en las opciones de la URL</translation>
+        <translation>Compruebe el certificado del servidor y tls_version, o agregue useSSL=false a la URL JDBC</translation>
     </message>
     <message>
         <source>%2 is currently not connected to its Galera cluster: %3</source>
-        <translation>%2 no forma parte ahora de su clúster Galera: %3</translation>
+        <translation>%2 no está conectado ahora a su clúster Galera: %3</translation>
     </message>
     <message>
         <source>Reconnect it, or enter another server of that cluster</source>
-        <translation>Haga que vuelva a unirse o indique otro nodo de ese clúster</translation>
+        <translation>Vuelva a conectarlo o introduzca otro servidor de ese clúster</translation>
     </message>
     <message>
         <source>%2 is shutting down</source>
@@ -1576,11 +1576,11 @@
     </message>
     <message>
         <source>%2 is read-only: %3</source>
-        <translation>%2 no acepta cambios: %3</translation>
+        <translation>%2 es de solo lectura: %3</translation>
     </message>
     <message>
         <source>Enter the primary server, not a replica, or turn off read_only</source>
-        <translation>Indique el servidor principal, no una réplica, o desactive read_only</translation>
+        <translation>Introduzca el servidor principal, no una réplica, o desactive read_only</translation>
     </message>
     <message>
         <source>%2 does not accept the name: %3</source>
@@ -1588,15 +1588,15 @@
     </message>
     <message>
         <source>Use at most 64 letters, digits and underscores</source>
-        <translation>Use letras, dígitos y guiones bajos, 64 como máximo</translation>
+        <translation>Use como máximo 64 letras, dígitos y guiones bajos</translation>
     </message>
     <message>
         <source>%2 sends an invalid MySQL response: %3</source>
-        <translation>%2 no respeta el protocolo de MySQL: %3</translation>
+        <translation>%2 envía una respuesta de MySQL no válida: %3</translation>
     </message>
     <message>
         <source>Check the port, and proxies or firewalls on the way</source>
-        <translation>Compruebe el puerto y lo que haya entre este equipo y el servidor</translation>
+        <translation>Compruebe el puerto y los proxies o firewalls intermedios</translation>
     </message>
     <message>
         <source>%2 closed the connection</source>
@@ -1604,11 +1604,11 @@
     </message>
     <message>
         <source>Check the error log of the server. Response: %3</source>
-        <translation>Revise el log de errores del servidor. Aquí dice: %3</translation>
+        <translation>Revise el log de errores del servidor. Respuesta: %3</translation>
     </message>
     <message>
         <source>%1 needs a password on %2</source>
-        <translation>%2 no deja entrar a %1 sin contraseña</translation>
+        <translation>%1 necesita una contraseña en %2</translation>
     </message>
     <message>
         <source>Enter the password</source>
@@ -1616,7 +1616,7 @@
     </message>
     <message>
         <source>Response of %2: %3</source>
-        <translation>%2 dice: %3</translation>
+        <translation>Respuesta de %2: %3</translation>
     </message>
     <message>
         <source>Look up error %1 in the server&apos;s manual</source>
@@ -1636,7 +1636,7 @@
     </message>
     <message>
         <source>Privileges</source>
-        <translation>Permisos</translation>
+        <translation>Privilegios</translation>
     </message>
     <message>
         <source>Character sets</source>
@@ -1644,7 +1644,7 @@
     </message>
     <message>
         <source>Settings</source>
-        <translation>Ajustes</translation>
+        <translation>Configuración</translation>
     </message>
     <message>
         <source>Connections</source>
@@ -1660,35 +1660,35 @@
     </message>
     <message>
         <source>Turn on TLS on the server, or add useSSL=false to the JDBC URL</source>
-        <translation>Active TLS en el servidor o ponga useSSL=false en las opciones de la URL</translation>
+        <translation>Active TLS en el servidor o agregue useSSL=false a la URL JDBC</translation>
     </message>
     <message>
         <source>The connection is not encrypted: the server does not support it</source>
-        <translation>Las opciones de la URL piden cifrado, que el servidor no ofrece: los datos viajan sin cifrar</translation>
+        <translation>La conexión no está cifrada: el servidor no lo admite</translation>
     </message>
     <message>
         <source>The connection is not encrypted</source>
-        <translation>El servidor no ofrece cifrado y tampoco se pide</translation>
+        <translation>La conexión no está cifrada</translation>
     </message>
     <message>
         <source>The connection ended before this check</source>
-        <translation>La conexión no llegó tan lejos</translation>
+        <translation>La conexión terminó antes de esta comprobación</translation>
     </message>
     <message>
         <source>The URL parameters turn off encryption, which the server supports</source>
-        <translation>El servidor ofrece cifrado; las opciones de la URL lo desactivan</translation>
+        <translation>Los parámetros de URL desactivan el cifrado, que el servidor admite</translation>
     </message>
     <message>
         <source>Encrypted with %1; the driver also checks the certificate, which this test does not</source>
-        <translation>Cifrado con %1; el controlador comprueba además el certificado, cosa que esta prueba no hace</translation>
+        <translation>Cifrada con %1; el controlador también comprueba el certificado, pero esta prueba no</translation>
     </message>
     <message>
         <source>Import it into Java&apos;s truststore on each node, or add verifyServerCertificate=false to the JDBC URL</source>
-        <translation>Impórtelo en el almacén de confianza de Java de cada nodo, o añada verifyServerCertificate=false a las opciones de la URL</translation>
+        <translation>Impórtelo en el truststore de Java de cada nodo o agregue verifyServerCertificate=false a la URL JDBC</translation>
     </message>
     <message>
         <source>Encrypted with %1; the certificate is not checked</source>
-        <translation>Cifrado con %1; el certificado no se comprueba</translation>
+        <translation>Cifrada con %1; el certificado no se comprueba</translation>
     </message>
     <message>
         <source>%1 can sign in only over an encrypted connection</source>
@@ -1716,19 +1716,19 @@
     </message>
     <message>
         <source>The server has %1. Names are case-sensitive. </source>
-        <translation>El servidor tiene %1 y distingue mayúsculas. </translation>
+        <translation>El servidor tiene %1. Los nombres distinguen mayúsculas y minúsculas. </translation>
     </message>
     <message>
         <source>%1 are the same database on this server</source>
-        <translation>%1 son una misma base de datos en este servidor</translation>
+        <translation>%1 son la misma base de datos en este servidor</translation>
     </message>
     <message>
         <source>Names are not case-sensitive there (lower_case_table_names is %1). Use different names</source>
-        <translation>No distingue mayúsculas (lower_case_table_names es %1). Deles nombres que difieran en algo más</translation>
+        <translation>Allí los nombres no distinguen mayúsculas y minúsculas (lower_case_table_names es %1). Use nombres distintos</translation>
     </message>
     <message>
         <source>%1 of %2 databases are missing, or not visible to %3, who cannot create them: %4</source>
-        <translation>%1 de %2 bases de datos faltan o están ocultas para %3, que no puede crearlas: %4</translation>
+        <translation>%1 de %2 bases de datos faltan o no son visibles para %3, que no puede crearlas: %4</translation>
     </message>
     <message>
         <source>Ask an administrator to run the SQL of das-setup databases, and then: GRANT ALL PRIVILEGES ON %1 TO %2</source>
@@ -1744,15 +1744,15 @@
     </message>
     <message>
         <source>%1 has all privileges on every database</source>
-        <translation>%1 puede crear y usar las tablas de todas las bases de datos</translation>
+        <translation>%1 tiene todos los privilegios sobre todas las bases de datos</translation>
     </message>
     <message>
         <source>%1 needs the privileges %2 on %3</source>
-        <translation>A %1 le falta %2 sobre %3</translation>
+        <translation>%1 necesita los privilegios %2 sobre %3</translation>
     </message>
     <message>
         <source>For each of them: GRANT ALL PRIVILEGES ON %1 TO %2</source>
-        <translation>Para cada una: GRANT ALL PRIVILEGES ON %1 TO %2</translation>
+        <translation>Para cada una de ellas: GRANT ALL PRIVILEGES ON %1 TO %2</translation>
     </message>
     <message>
         <source>%1 nodes with %2 pools of %3 each. </source>
@@ -1760,11 +1760,11 @@
     </message>
     <message>
         <source>Set max_connections to %1 in my.cnf</source>
-        <translation>Ponga max_connections a %1 en my.cnf</translation>
+        <translation>Establezca max_connections en %1 en my.cnf</translation>
     </message>
     <message>
         <source>Increase MAX_USER_CONNECTIONS of the user to %1</source>
-        <translation>Aumente MAX_USER_CONNECTIONS de la cuenta a %1</translation>
+        <translation>Aumente MAX_USER_CONNECTIONS del usuario a %1</translation>
     </message>
     <message>
         <source>Before it has tables: ALTER DATABASE %1 CHARACTER SET latin1</source>
@@ -1772,15 +1772,15 @@
     </message>
     <message>
         <source>%1 is %2, but the script of this version expects latin1</source>
-        <translation>%1 es %2; el script de esta versión está hecho para latin1</translation>
+        <translation>%1 usa %2, pero el script de esta versión espera latin1</translation>
     </message>
     <message>
         <source>Use a server with a simple replica, or the same cluster member for all nodes</source>
-        <translation>Use un servidor con una réplica simple, o haga que todos los nodos usen un mismo miembro</translation>
+        <translation>Use un servidor con una réplica simple, o el mismo miembro del clúster para todos los nodos</translation>
     </message>
     <message>
         <source>MyISAM is disabled on the server, but the stores use it</source>
-        <translation>El servidor tiene desactivado MyISAM, que los almacenes usan</translation>
+        <translation>MyISAM está deshabilitado en el servidor, pero los almacenes lo usan</translation>
     </message>
     <message>
         <source>The server is read-only</source>
@@ -1796,23 +1796,23 @@
     </message>
     <message>
         <source>sql_mode contains NO_ZERO_DATE, so dbscripts/mysql.sql and -Dsetup fail with error 1067</source>
-        <translation>sql_mode tiene NO_ZERO_DATE: dbscripts/mysql.sql, y por tanto -Dsetup, falla con el error 1067</translation>
+        <translation>sql_mode contiene NO_ZERO_DATE, por lo que dbscripts/mysql.sql y -Dsetup fallan con el error 1067</translation>
     </message>
     <message>
         <source>Run %1 yourself before the first start, and do not use -Dsetup</source>
-        <translation>Ejecute %1 a mano, antes del primer arranque y sin -Dsetup</translation>
+        <translation>Ejecute %1 manualmente antes del primer inicio y no use -Dsetup</translation>
     </message>
     <message>
         <source>Run %1 yourself before the first start, after SET SESSION sql_mode=&apos;&apos;. Or remove NO_ZERO_DATE from the server&apos;s sql_mode</source>
-        <translation>Ejecute %1 a mano en una sesión con SET SESSION sql_mode=&apos;&apos;, antes del primer arranque, o quite NO_ZERO_DATE del sql_mode del servidor</translation>
+        <translation>Ejecute %1 manualmente antes del primer inicio, después de SET SESSION sql_mode=&apos;&apos;. O quite NO_ZERO_DATE del sql_mode del servidor</translation>
     </message>
     <message>
         <source>The character sets are correct</source>
-        <translation>Los juegos de caracteres son adecuados para los scripts y los índices</translation>
+        <translation>Los juegos de caracteres son correctos</translation>
     </message>
     <message>
         <source>%1 or -Dsetup creates the tables</source>
-        <translation>Las tablas se crean con %1 o con -Dsetup</translation>
+        <translation>%1 o -Dsetup crea las tablas</translation>
     </message>
     <message>
         <source>%1 is not a MySQL server: %2</source>
@@ -1820,11 +1820,11 @@
     </message>
     <message>
         <source>Check the port; MySQL&apos;s is 3306 by default</source>
-        <translation>Compruebe el puerto; el de MySQL es 3306 por omisión</translation>
+        <translation>Compruebe el puerto; el predeterminado de MySQL es 3306</translation>
     </message>
     <message>
         <source>%1 is too slow: not finished within %2</source>
-        <translation>%1 responde demasiado despacio: no terminó en %2</translation>
+        <translation>%1 es demasiado lento: no terminó en %2</translation>
     </message>
     <message>
         <source>Check the load of the server, or allow more time for the test</source>
@@ -1848,15 +1848,15 @@
     </message>
     <message>
         <source>%1 cannot be reached: %2</source>
-        <translation>No se puede llegar a %1: %2</translation>
+        <translation>No se puede acceder a %1: %2</translation>
     </message>
     <message>
         <source>%1 accepts the connection, but does not respond within %2</source>
-        <translation>%1 acepta la conexión y después no dice nada durante %2</translation>
+        <translation>%1 acepta la conexión, pero no responde en %2</translation>
     </message>
     <message>
         <source>%1 closes the connection before the %2 handshake</source>
-        <translation>%1 cierra la conexión antes de hablar %2</translation>
+        <translation>%1 cierra la conexión antes de la negociación de %2</translation>
     </message>
     <message>
         <source>%1: %2</source>
@@ -1864,11 +1864,11 @@
     </message>
     <message>
         <source>Check the port, and whether the server is running and listens on that address</source>
-        <translation>Compruebe el puerto y que el servidor esté en ejecución y escuche en esa dirección</translation>
+        <translation>Compruebe el puerto y si el servidor está en ejecución y escucha en esa dirección</translation>
     </message>
     <message>
         <source>Check the address %1, the firewall, and whether the host is running</source>
-        <translation>Compruebe el cortafuegos, que el equipo esté encendido y la dirección %1</translation>
+        <translation>Compruebe la dirección %1, el firewall y si el host está encendido</translation>
     </message>
     <message>
         <source>Check the port and the load of the server, or allow more time for the test</source>
@@ -1876,7 +1876,7 @@
     </message>
     <message>
         <source>Check the port, and whether the server allows connections from this computer</source>
-        <translation>Compruebe el puerto y si el servidor deja entrar a este equipo</translation>
+        <translation>Compruebe el puerto y si el servidor permite conexiones desde este equipo</translation>
     </message>
     <message>
         <source>Check host and port</source>
@@ -1884,19 +1884,19 @@
     </message>
     <message>
         <source>it responds with %1</source>
-        <translation>habla %1</translation>
+        <translation>responde con %1</translation>
     </message>
     <message>
         <source>response: “%1”</source>
-        <translation>dijo «%1»</translation>
+        <translation>respuesta: “%1”</translation>
     </message>
     <message>
         <source>it uses another protocol</source>
-        <translation>envió bytes de otro protocolo</translation>
+        <translation>usa otro protocolo</translation>
     </message>
     <message>
         <source>this computer does not trust its issuer</source>
-        <translation>lo emitió alguien en quien este equipo no confía</translation>
+        <translation>este equipo no confía en su emisor</translation>
     </message>
     <message>
         <source>it was issued for another host name</source>
@@ -1904,7 +1904,7 @@
     </message>
     <message>
         <source>it has expired</source>
-        <translation>ha caducado</translation>
+        <translation>ha expirado</translation>
     </message>
     <message>
         <source>it is not valid yet</source>
@@ -1916,11 +1916,11 @@
     </message>
     <message>
         <source>Use http:// for this port, or enter the https port</source>
-        <translation>Use http:// para este puerto, o el puerto que habla https</translation>
+        <translation>Use http:// para este puerto o introduzca el puerto https</translation>
     </message>
     <message>
         <source>Use http:// for this port, or enter the port of svnserve, usually 3690</source>
-        <translation>Use http:// para este puerto, o el puerto de svnserve, que suele ser 3690</translation>
+        <translation>Use http:// para este puerto o introduzca el puerto de svnserve, normalmente 3690</translation>
     </message>
     <message>
         <source>Use svn:// for this port</source>
@@ -1928,11 +1928,11 @@
     </message>
     <message>
         <source>Check scheme and port. svnserve usually has port 3690, web servers 80 or 443</source>
-        <translation>Compruebe el esquema y el puerto: svnserve suele escuchar en 3690; los servidores web, en 80 y 443</translation>
+        <translation>Compruebe el esquema y el puerto. svnserve suele usar el puerto 3690; los servidores web, el 80 o el 443</translation>
     </message>
     <message>
         <source>%1 does not use %2: %3</source>
-        <translation>%1 no habla %2: %3</translation>
+        <translation>%1 no usa %2: %3</translation>
     </message>
     <message>
         <source>Repository</source>
@@ -1956,11 +1956,11 @@
     </message>
     <message>
         <source>The user can commit. The test committed nothing</source>
-        <translation>El usuario puede hacer commit; la prueba no hizo ninguno</translation>
+        <translation>El usuario puede hacer commit. La prueba no hizo ningún commit</translation>
     </message>
     <message>
         <source>Not tested: the time was up</source>
-        <translation>Sin probar: no quedaba tiempo</translation>
+        <translation>Sin probar: se agotó el tiempo</translation>
     </message>
     <message>
         <source>Not tested: no Subversion server responded</source>
@@ -1972,7 +1972,7 @@
     </message>
     <message>
         <source>Not tested: the server is not trusted</source>
-        <translation>Sin probar: no se envía nada a un servidor que no es de confianza</translation>
+        <translation>Sin probar: el servidor no es de confianza</translation>
     </message>
     <message>
         <source>Not tested: not signed in</source>
@@ -1980,7 +1980,7 @@
     </message>
     <message>
         <source>Not visible</source>
-        <translation>No se ve: el servidor no muestra nada</translation>
+        <translation>No visible</translation>
     </message>
     <message>
         <source>Not tested: cannot read</source>
@@ -1988,15 +1988,15 @@
     </message>
     <message>
         <source>Not tested: the repository is missing</source>
-        <translation>Sin probar: no hay repositorio</translation>
+        <translation>Sin probar: falta el repositorio</translation>
     </message>
     <message>
         <source>Committing requires a user</source>
-        <translation>Nadie puede hacer commit sin iniciar sesión</translation>
+        <translation>Para hacer commit se requiere un usuario</translation>
     </message>
     <message>
         <source>Reading requires a user</source>
-        <translation>Nadie puede leer sin iniciar sesión</translation>
+        <translation>Para leer se requiere un usuario</translation>
     </message>
     <message>
         <source>Enter a user of the repository and the password</source>
@@ -2004,27 +2004,27 @@
     </message>
     <message>
         <source>%1 can sign in, but not commit</source>
-        <translation>%1 inicia sesión y no puede hacer commit</translation>
+        <translation>%1 puede iniciar sesión, pero no hacer commit</translation>
     </message>
     <message>
         <source>%1 can sign in, but not read</source>
-        <translation>%1 inicia sesión y no puede leer</translation>
+        <translation>%1 puede iniciar sesión, pero no leer</translation>
     </message>
     <message>
         <source>Grant %1 read and write access (rw) to the repository&apos;s folder</source>
-        <translation>Dé a %1 acceso de lectura y escritura (rw) a la carpeta del repositorio</translation>
+        <translation>Conceda a %1 acceso de lectura y escritura (rw) a la carpeta del repositorio</translation>
     </message>
     <message>
         <source>No repository at %1</source>
-        <translation>No hay repositorio en %1</translation>
+        <translation>No hay ningún repositorio en %1</translation>
     </message>
     <message>
         <source>Check the path of the URL. It starts with the name of the repository</source>
-        <translation>Compruebe la ruta de la URL: empieza por el nombre del repositorio</translation>
+        <translation>Compruebe la ruta de la URL. Empieza por el nombre del repositorio</translation>
     </message>
     <message>
         <source>A web server, but without Subversion at this URL: %1</source>
-        <translation>Es un servidor web, y no hay Subversion en esta URL: %1</translation>
+        <translation>Un servidor web, pero sin Subversion en esta URL: %1</translation>
     </message>
     <message>
         <source>Check host, port and path</source>
@@ -2040,11 +2040,11 @@
     </message>
     <message>
         <source>Access denied for %1: wrong user or password</source>
-        <translation>Acceso denegado para %1: usuario o contraseña incorrectos</translation>
+        <translation>Acceso denegado a %1: usuario o contraseña incorrectos</translation>
     </message>
     <message>
         <source>Check user and password. Both are case-sensitive</source>
-        <translation>Compruebe el usuario y la contraseña; ambos distinguen mayúsculas</translation>
+        <translation>Compruebe el usuario y la contraseña. Ambos distinguen mayúsculas y minúsculas</translation>
     </message>
     <message>
         <source>The server redirects to %1</source>
@@ -2068,7 +2068,7 @@
     </message>
     <message>
         <source>The server does not require a user so far</source>
-        <translation>Hasta ahora el servidor no pide usuario</translation>
+        <translation>Hasta ahora, el servidor no exige un usuario</translation>
     </message>
     <message>
         <source>A repository at revision %1</source>
@@ -2076,7 +2076,7 @@
     </message>
     <message>
         <source>The version of the server is unknown</source>
-        <translation>El servidor no indica su versión</translation>
+        <translation>Se desconoce la versión del servidor</translation>
     </message>
     <message>
         <source>Subversion %1 or later</source>
@@ -2092,11 +2092,7 @@
     </message>
     <message>
         <source>The time of the server is unknown</source>
-        <translation>El servidor no indica su hora</translation>
-    </message>
-    <message>
-        <source>Not tested: the URL is missing</source>
-        <translation>Sin probar: no hay ninguna URL que probar</translation>
+        <translation>Se desconoce la hora del servidor</translation>
     </message>
     <message>
         <source>Subversion</source>
@@ -2104,19 +2100,19 @@
     </message>
     <message>
         <source>svn+ssh is not supported. The servers support http, https and svn</source>
-        <translation>svn+ssh no funciona: el cliente Subversion de los servidores habla http, https y svn</translation>
+        <translation>svn+ssh no se admite. Los servidores admiten http, https y svn</translation>
     </message>
     <message>
         <source>Enter an https URL of the repository</source>
-        <translation>Ofrezca el repositorio por https e introduzca esa URL</translation>
+        <translation>Introduzca una URL https del repositorio</translation>
     </message>
     <message>
         <source>file:// is a folder on one host. Each node would have its own</source>
-        <translation>file:// es una carpeta de un solo equipo: cada nodo tendría la suya</translation>
+        <translation>file:// es una carpeta de un solo host. Cada nodo tendría la suya</translation>
     </message>
     <message>
         <source>Enter an https or svn URL of the repository</source>
-        <translation>Ofrezca el repositorio por https o svn e introduzca esa URL</translation>
+        <translation>Introduzca una URL https o svn del repositorio</translation>
     </message>
     <message>
         <source>The repository URL has no scheme</source>
@@ -2124,7 +2120,7 @@
     </message>
     <message>
         <source>Subversion does not support %1://</source>
-        <translation>Subversion no conoce %1://</translation>
+        <translation>Subversion no admite %1://</translation>
     </message>
     <message>
         <source>Enter a URL that starts with http://, https:// or svn://</source>
@@ -2132,7 +2128,7 @@
     </message>
     <message>
         <source>The URL is not valid</source>
-        <translation>Esto no es una URL</translation>
+        <translation>La URL no es válida</translation>
     </message>
     <message>
         <source>Enter the URL of your repository</source>
@@ -2140,11 +2136,11 @@
     </message>
     <message>
         <source>The repository URL has no host</source>
-        <translation>La URL del repositorio no indica ningún host</translation>
+        <translation>La URL del repositorio no tiene host</translation>
     </message>
     <message>
         <source>This is the example URL of the product pack</source>
-        <translation>Es la URL del carbon.xml original, que no lleva a ninguna parte</translation>
+        <translation>Esta es la URL de ejemplo de la distribución del producto</translation>
     </message>
     <message>
         <source>The repository URL has the port 0</source>
@@ -2156,19 +2152,19 @@
     </message>
     <message>
         <source>Remove it. User and password have their own fields</source>
-        <translation>Quítelo: el usuario y la contraseña tienen su propio lugar</translation>
+        <translation>Quítelo. El usuario y la contraseña tienen sus propios campos</translation>
     </message>
     <message>
         <source>Cluster membership (Hazelcast)</source>
-        <translation>Pertenencia al clúster (Hazelcast)</translation>
+        <translation>Membresía del clúster (Hazelcast)</translation>
     </message>
     <message>
         <source>is not a regular file</source>
-        <translation>no es un archivo, sino una carpeta, una tubería o un dispositivo</translation>
+        <translation>no es un archivo normal</translation>
     </message>
     <message>
         <source>cannot be replaced</source>
-        <translation>no se puede colocar en su sitio</translation>
+        <translation>no se puede reemplazar</translation>
     </message>
     <message>
         <source>fully distributed</source>
@@ -2181,38 +2177,6 @@
     <message>
         <source>custom</source>
         <translation>personalizado</translation>
-    </message>
-    <message>
-        <source>1 node</source>
-        <translation>1 nodo</translation>
-    </message>
-    <message>
-        <source>%1 nodes</source>
-        <translation>%1 nodos</translation>
-    </message>
-    <message>
-        <source>1 error</source>
-        <translation>1 error</translation>
-    </message>
-    <message>
-        <source>%1 errors</source>
-        <translation>%1 errores</translation>
-    </message>
-    <message>
-        <source>1 warning</source>
-        <translation>1 advertencia</translation>
-    </message>
-    <message>
-        <source>%1 warnings</source>
-        <translation>%1 advertencias</translation>
-    </message>
-    <message>
-        <source>1 hint</source>
-        <translation>1 sugerencia</translation>
-    </message>
-    <message>
-        <source>%1 hints</source>
-        <translation>%1 sugerencias</translation>
     </message>
     <message>
         <source>Receiver</source>
@@ -2264,19 +2228,11 @@
     </message>
     <message>
         <source>management</source>
-        <translation>gestión</translation>
+        <translation>administración</translation>
     </message>
     <message>
         <source>Spark web UI</source>
-        <translation>Páginas de Spark</translation>
-    </message>
-    <message>
-        <source>1 database</source>
-        <translation>1 base de datos</translation>
-    </message>
-    <message>
-        <source>%1 databases</source>
-        <translation>%1 bases de datos</translation>
+        <translation>Web de Spark</translation>
     </message>
     <message>
         <source>warning</source>
@@ -2292,19 +2248,19 @@
     </message>
     <message>
         <source>Switch to Custom</source>
-        <translation>Use el patrón personalizado</translation>
+        <translation>Cambiar a Personalizado</translation>
     </message>
     <message>
         <source>&quot;%1&quot; is not supported</source>
-        <translation>«%1» no es compatible</translation>
+        <translation>&quot;%1&quot; no se admite</translation>
     </message>
     <message>
         <source>DAS Setup does not support this product.</source>
-        <translation>DAS Setup no es compatible con este producto.</translation>
+        <translation>DAS Setup no admite este producto.</translation>
     </message>
     <message>
         <source>%1 does not support the pattern %2</source>
-        <translation>%1 no está disponible como %2</translation>
+        <translation>%1 no admite el patrón %2</translation>
     </message>
     <message>
         <source>Its guides describe other patterns.</source>
@@ -2312,7 +2268,7 @@
     </message>
     <message>
         <source>Switch to %1</source>
-        <translation>Use el patrón %1</translation>
+        <translation>Cambiar a %1</translation>
     </message>
     <message>
         <source>The product pack is missing</source>
@@ -2320,11 +2276,11 @@
     </message>
     <message>
         <source>Bundles are created from it.</source>
-        <translation>A partir de ella se crean los paquetes.</translation>
+        <translation>Los paquetes se crean a partir de ella.</translation>
     </message>
     <message>
         <source>Choose the zip or folder of the product pack</source>
-        <translation>Indique la carpeta o el zip de la distribución</translation>
+        <translation>Elija el zip o la carpeta de la distribución del producto</translation>
     </message>
     <message>
         <source>The cluster has no nodes</source>
@@ -2332,7 +2288,7 @@
     </message>
     <message>
         <source>Add the nodes of the cluster</source>
-        <translation>Añada sus nodos</translation>
+        <translation>Agregue los nodos del clúster</translation>
     </message>
     <message>
         <source>%1 is the only well-known member</source>
@@ -2340,39 +2296,39 @@
     </message>
     <message>
         <source>If it is down, no node can join.</source>
-        <translation>Mientras esté caído, ningún nodo puede unirse.</translation>
+        <translation>Si está caído, ningún nodo puede unirse.</translation>
     </message>
     <message>
         <source>Add a second node</source>
-        <translation>Añada un segundo nodo</translation>
+        <translation>Agregar un segundo nodo</translation>
     </message>
     <message>
         <source>If all of them are down, no node can join.</source>
-        <translation>Mientras ninguno esté activo, ningún nodo puede unirse.</translation>
+        <translation>Si todos están caídos, ningún nodo puede unirse.</translation>
     </message>
     <message>
         <source>Let each node list all others</source>
-        <translation>Haga que cada nodo incluya a todos los demás</translation>
+        <translation>Incluir en cada nodo a todos los demás</translation>
     </message>
     <message>
         <source>In %1, Spark cannot read encrypted passwords.</source>
-        <translation>Los executors de Spark de %1 leen ese archivo sin Secure Vault.</translation>
+        <translation>En %1, Spark no puede leer contraseñas cifradas.</translation>
     </message>
     <message>
         <source>Allow only the server&apos;s user to read that file</source>
-        <translation>Permita leer ese archivo solo a la cuenta del servidor</translation>
+        <translation>Permita que solo el usuario del servidor lea ese archivo</translation>
     </message>
     <message>
         <source>Each of %1 nodes has all others as well-known members</source>
-        <translation>Cada uno de los %1 nodos incluye a todos los demás</translation>
+        <translation>Cada uno de los %1 nodos tiene a todos los demás como miembros conocidos</translation>
     </message>
     <message>
         <source>Each new node changes a file on all others. Receivers start first, so they can be the only well-known members.</source>
-        <translation>Cada nodo nuevo cambia un archivo en todos ellos. Los receptores, que arrancan primero, pueden ser los únicos miembros conocidos: los demás se conocen a través de ellos, siempre que haya un receptor activo cuando arranca un nodo.</translation>
+        <translation>Cada nodo nuevo cambia un archivo en todos los demás. Los receptores se inician primero, así que pueden ser los únicos miembros conocidos.</translation>
     </message>
     <message>
         <source>List only the receivers</source>
-        <translation>Incluya solo los receptores</translation>
+        <translation>Incluir solo los receptores</translation>
     </message>
     <message>
         <source>The cluster needs every role at least once.</source>
@@ -2380,7 +2336,7 @@
     </message>
     <message>
         <source>Give a node the role %1</source>
-        <translation>Dé a un nodo el rol %1</translation>
+        <translation>Asigne a un nodo el rol %1</translation>
     </message>
     <message>
         <source>%1 has no role</source>
@@ -2388,11 +2344,11 @@
     </message>
     <message>
         <source>It would do nothing.</source>
-        <translation>Arrancaría y no haría nada.</translation>
+        <translation>No haría nada.</translation>
     </message>
     <message>
         <source>Choose a role</source>
-        <translation>Elija qué hace</translation>
+        <translation>Elija un rol</translation>
     </message>
     <message>
         <source>%1 has several roles</source>
@@ -2400,11 +2356,11 @@
     </message>
     <message>
         <source>In a fully distributed cluster, each node has one role.</source>
-        <translation>Totalmente distribuido significa un rol por nodo.</translation>
+        <translation>En un clúster totalmente distribuido, cada nodo tiene un solo rol.</translation>
     </message>
     <message>
         <source>If it fails, no other node takes over.</source>
-        <translation>Mientras esté caído, nadie hace su trabajo.</translation>
+        <translation>Si falla, ningún otro nodo lo releva.</translation>
     </message>
     <message>
         <source>Only one receiver node</source>
@@ -2416,19 +2372,19 @@
     </message>
     <message>
         <source>Add a second receiver node</source>
-        <translation>Añada un segundo receptor</translation>
+        <translation>Agregar un segundo nodo receptor</translation>
     </message>
     <message>
         <source>HA mode supports two receivers; this plan has %1</source>
-        <translation>%1 receptores; el modo HA admite dos</translation>
+        <translation>El modo HA admite dos receptores; este plan tiene %1</translation>
     </message>
     <message>
         <source>%1 and %2 process events in HA mode. The other receivers publish each event again.</source>
-        <translation>%1 y %2 ejecutan el procesador de eventos en modo HA. En los demás sigue en modo único, así que los planes en tiempo real publican ahí cada evento otra vez.</translation>
+        <translation>%1 y %2 procesan los eventos en modo HA. Los demás receptores vuelven a publicar cada evento.</translation>
     </message>
     <message>
         <source>Use two receivers, or do not deploy real-time plans</source>
-        <translation>Deje dos receptores o no despliegue planes en tiempo real</translation>
+        <translation>Use dos receptores o no despliegue planes en tiempo real</translation>
     </message>
     <message>
         <source>%1 indexers for %2 shards</source>
@@ -2436,15 +2392,15 @@
     </message>
     <message>
         <source>Indexers without a shard are idle. The number of shards cannot change after the first start.</source>
-        <translation>Un indexador sin fragmento no tiene nada que hacer. El número de fragmentos no se puede cambiar tras el primer arranque.</translation>
+        <translation>Los indexadores sin fragmento quedan inactivos. El número de fragmentos no puede cambiar tras el primer inicio.</translation>
     </message>
     <message>
         <source>Use %1 indexers, or increase shardCount in analytics-config.xml of the product pack</source>
-        <translation>Deje %1 indexadores, o aumente shardCount en el analytics-config.xml de la distribución del producto</translation>
+        <translation>Use %1 indexadores o aumente shardCount en analytics-config.xml de la distribución del producto</translation>
     </message>
     <message>
         <source>Minimum high availability needs exactly two nodes; this plan has %1</source>
-        <translation>La alta disponibilidad mínima tiene dos nodos; este plan, %1</translation>
+        <translation>La alta disponibilidad mínima necesita exactamente dos nodos; este plan tiene %1</translation>
     </message>
     <message>
         <source>%1 does not have all four roles</source>
@@ -2452,19 +2408,19 @@
     </message>
     <message>
         <source>In minimum high availability, each node has all roles.</source>
-        <translation>En la alta disponibilidad mínima cada nodo lo hace todo.</translation>
+        <translation>En la alta disponibilidad mínima, cada nodo tiene todos los roles.</translation>
     </message>
     <message>
         <source>Give it all four roles</source>
-        <translation>Dele los cuatro roles</translation>
+        <translation>Asignarle los cuatro roles</translation>
     </message>
     <message>
         <source>Two nodes risk a split brain</source>
-        <translation>Con dos nodos hay riesgo de split-brain</translation>
+        <translation>Con dos nodos hay riesgo de split brain</translation>
     </message>
     <message>
         <source>If the network between them fails, both become active and publish each event twice.</source>
-        <translation>Si falla la red entre ellos, ambos se activan y publican cada evento dos veces.</translation>
+        <translation>Si falla la red entre ellos, ambos pasan a estar activos y publican cada evento dos veces.</translation>
     </message>
     <message>
         <source>Restart one of them after a network failure</source>
@@ -2472,71 +2428,71 @@
     </message>
     <message>
         <source>%1 uses the ports of the integrator</source>
-        <translation>%1 tiene los puertos del integrador</translation>
+        <translation>%1 usa los puertos del integrador</translation>
     </message>
     <message>
         <source>The product pack has port offset %1, so that both servers can run on one host.</source>
-        <translation>La distribución tiene el desplazamiento %1 para que sus dos servidores puedan funcionar en un mismo equipo.</translation>
+        <translation>La distribución del producto tiene el offset de puertos %1 para que ambos servidores puedan ejecutarse en un mismo host.</translation>
     </message>
     <message>
         <source>Use port offset %1</source>
-        <translation>Use el desplazamiento %1</translation>
+        <translation>Usar el offset de puertos %1</translation>
     </message>
     <message>
         <source>The cluster domain is missing</source>
-        <translation>El clúster no tiene dominio</translation>
+        <translation>Falta el dominio del clúster</translation>
     </message>
     <message>
         <source>Nodes with the same domain form a cluster.</source>
-        <translation>Los nodos se encuentran por su nombre.</translation>
+        <translation>Los nodos con el mismo dominio forman un clúster.</translation>
     </message>
     <message>
         <source>Use wso2.das.domain</source>
-        <translation>Use wso2.das.domain</translation>
+        <translation>Usar wso2.das.domain</translation>
     </message>
     <message>
         <source>The domain &quot;%1&quot; contains spaces</source>
-        <translation>El dominio «%1» tiene espacios</translation>
+        <translation>El dominio &quot;%1&quot; contiene espacios</translation>
     </message>
     <message>
         <source>It must be identical on every node.</source>
-        <translation>Es un nombre de grupo y debe ser idéntico, espacio por espacio, en todos los nodos.</translation>
+        <translation>Debe ser idéntico en todos los nodos.</translation>
     </message>
     <message>
         <source>Remove the spaces</source>
-        <translation>Quite los espacios</translation>
+        <translation>Quitar los espacios</translation>
     </message>
     <message>
         <source>The name of the database &quot;%1&quot; is missing</source>
-        <translation>La base de datos «%1» no tiene nombre</translation>
+        <translation>Falta el nombre de la base de datos &quot;%1&quot;</translation>
     </message>
     <message>
         <source>The database of the event store is missing</source>
-        <translation>El almacén de eventos no tiene base de datos</translation>
+        <translation>Falta la base de datos del almacén de eventos</translation>
     </message>
     <message>
         <source>By default, it is a file on each node that other nodes cannot read.</source>
-        <translation>La original es un archivo en cada nodo, que los demás no ven.</translation>
+        <translation>De forma predeterminada, es un archivo en cada nodo que los demás nodos no pueden leer.</translation>
     </message>
     <message>
         <source>&quot;%1&quot; is not a valid database name</source>
-        <translation>«%1» no puede ser un nombre de base de datos</translation>
+        <translation>&quot;%1&quot; no es un nombre de base de datos válido</translation>
     </message>
     <message>
         <source>Use at most 64 letters, digits, underscores, hyphens and $.</source>
-        <translation>Letras, dígitos, guion bajo, guion y $, 64 como máximo, no necesitan comillas.</translation>
+        <translation>Use como máximo 64 letras, dígitos, guiones bajos, guiones y $.</translation>
     </message>
     <message>
         <source>%1 and %2 use the same database, %3</source>
-        <translation>%1 y %2 son una misma base de datos, %3</translation>
+        <translation>%1 y %2 usan la misma base de datos, %3</translation>
     </message>
     <message>
         <source>You cannot back up or move them separately.</source>
-        <translation>Funciona, pero ya no se pueden respaldar, mover ni vaciar por separado.</translation>
+        <translation>No puede moverlos ni hacer copias de seguridad de ellos por separado.</translation>
     </message>
     <message>
         <source>Enter the host name or address of the database server</source>
-        <translation>Introduzca su dirección o nombre de host</translation>
+        <translation>Introduzca el nombre de host o la dirección del servidor de base de datos</translation>
     </message>
     <message>
         <source>Enter only the host</source>
@@ -2544,75 +2500,75 @@
     </message>
     <message>
         <source>&quot;%1&quot; is not a valid host</source>
-        <translation>«%1» no es un host</translation>
+        <translation>&quot;%1&quot; no es un host válido</translation>
     </message>
     <message>
         <source>Enter a host name or an IP address, without a port.</source>
-        <translation>Escriba un nombre de host o una dirección IP, sin puerto.</translation>
+        <translation>Introduzca un nombre de host o una dirección IP, sin puerto.</translation>
     </message>
     <message>
         <source>%1 is a different host on each node</source>
-        <translation>%1 es un equipo distinto en cada nodo</translation>
+        <translation>%1 es un host distinto en cada nodo</translation>
     </message>
     <message>
         <source>Enter the server&apos;s address, as seen from the nodes</source>
-        <translation>Introduzca la dirección del servidor tal como la ven los nodos</translation>
+        <translation>Introduzca la dirección del servidor, tal como se ve desde los nodos</translation>
     </message>
     <message>
         <source>%1 is not a valid port</source>
-        <translation>%1 no es un puerto</translation>
+        <translation>%1 no es un puerto válido</translation>
     </message>
     <message>
         <source>Enter a port from 1 to 65535.</source>
-        <translation>Los puertos van de 1 a 65535.</translation>
+        <translation>Introduzca un puerto de 1 a 65535.</translation>
     </message>
     <message>
         <source>All datasources sign in as this user.</source>
-        <translation>Todas las fuentes de datos inician sesión con él.</translation>
+        <translation>Todas las fuentes de datos inician sesión con este usuario.</translation>
     </message>
     <message>
         <source>The URL parameters contain a password</source>
-        <translation>Las opciones de la URL contienen una contraseña</translation>
+        <translation>Los parámetros de URL contienen una contraseña</translation>
     </message>
     <message>
         <source>It would be visible in the plan and in logs.</source>
-        <translation>Quedaría en el plan, en cada diff y en los logs de los servidores.</translation>
+        <translation>Quedaría visible en el plan y en los logs.</translation>
     </message>
     <message>
         <source>Remove it</source>
-        <translation>Quítela</translation>
+        <translation>Quitar</translation>
     </message>
     <message>
         <source>The URL parameters start with &quot;%1&quot;</source>
-        <translation>Las opciones de la URL empiezan por «%1»</translation>
+        <translation>Los parámetros de URL empiezan por &quot;%1&quot;</translation>
     </message>
     <message>
         <source>DAS Setup adds the &quot;?&quot; itself.</source>
-        <translation>El «?» de la URL se añade automáticamente.</translation>
+        <translation>DAS Setup agrega el &quot;?&quot; automáticamente.</translation>
     </message>
     <message>
         <source>The URL parameters contain &quot;&amp;amp;&quot;</source>
-        <translation>Las opciones de la URL contienen «&amp;amp;»</translation>
+        <translation>Los parámetros de URL contienen &quot;&amp;amp;&quot;</translation>
     </message>
     <message>
         <source>DAS Setup escapes values itself.</source>
-        <translation>Los valores se escapan al escribirse; este se escaparía dos veces.</translation>
+        <translation>DAS Setup escapa los valores automáticamente.</translation>
     </message>
     <message>
         <source>Use a plain &amp;</source>
-        <translation>Use un &amp; simple</translation>
+        <translation>Usar un simple &amp;</translation>
     </message>
     <message>
         <source>&quot;%1&quot; is not a URL parameter</source>
-        <translation>«%1» no es una opción de URL</translation>
+        <translation>&quot;%1&quot; no es un parámetro de URL</translation>
     </message>
     <message>
         <source>Write parameters as key=value, separated by &amp;.</source>
-        <translation>Las opciones son key=value, unidas por &amp;.</translation>
+        <translation>Escriba los parámetros como clave=valor, separados por &amp;.</translation>
     </message>
     <message>
         <source>Correct or remove it</source>
-        <translation>Corríjala o quítela</translation>
+        <translation>Corríjalo o quítelo</translation>
     </message>
     <message>
         <source>%1 is not a class of Connector/J</source>
@@ -2620,43 +2576,43 @@
     </message>
     <message>
         <source>Use %1, or %2 from Connector/J 8 on.</source>
-        <translation>Es %1, y %2 desde Connector/J 8.</translation>
+        <translation>Use %1, o %2 a partir de Connector/J 8.</translation>
     </message>
     <message>
         <source>Use %1. The old name still works, but logs a warning.</source>
-        <translation>Es %1. El nombre antiguo aún funciona y deja una advertencia en el log.</translation>
+        <translation>Use %1. El nombre anterior aún funciona, pero genera una advertencia en el log.</translation>
     </message>
     <message>
         <source>No datasource could connect.</source>
-        <translation>No se abriría ninguna fuente de datos.</translation>
+        <translation>Ninguna fuente de datos podría conectarse.</translation>
     </message>
     <message>
         <source>&quot;%1&quot; is not a jar file</source>
-        <translation>«%1» no es un jar</translation>
+        <translation>&quot;%1&quot; no es un archivo jar</translation>
     </message>
     <message>
         <source>Connector/J is often downloaded as an archive that contains the jar file.</source>
-        <translation>Connector/J se descarga a menudo como un archivo comprimido que contiene el jar.</translation>
+        <translation>Connector/J suele descargarse como un archivo comprimido que contiene el archivo jar.</translation>
     </message>
     <message>
         <source>Choose the jar file itself</source>
-        <translation>Indique el propio jar</translation>
+        <translation>Elija el propio archivo jar</translation>
     </message>
     <message>
         <source>The name of %1 is missing</source>
-        <translation>%1 no tiene id</translation>
+        <translation>Falta el nombre de %1</translation>
     </message>
     <message>
         <source>&quot;%1&quot; is not a valid node name</source>
-        <translation>«%1» no puede ser un id</translation>
+        <translation>&quot;%1&quot; no es un nombre de nodo válido</translation>
     </message>
     <message>
         <source>Use at most 64 letters, digits, dots, underscores and hyphens. Start with a letter or digit.</source>
-        <translation>Use como máximo 64 letras, cifras, puntos, guiones bajos y guiones. Empiece por una letra o una cifra.</translation>
+        <translation>Use como máximo 64 letras, dígitos, puntos, guiones bajos y guiones. Empiece por una letra o un dígito.</translation>
     </message>
     <message>
         <source>Rename it to %1</source>
-        <translation>Llámelo %1</translation>
+        <translation>Renombrarlo como %1</translation>
     </message>
     <message>
         <source>Two nodes have the name %1</source>
@@ -2668,15 +2624,15 @@
     </message>
     <message>
         <source>Rename the second one to %1</source>
-        <translation>Llame %1 al segundo</translation>
+        <translation>Renombrar el segundo como %1</translation>
     </message>
     <message>
         <source>The address of %1 is missing</source>
-        <translation>%1 no tiene dirección</translation>
+        <translation>Falta la dirección de %1</translation>
     </message>
     <message>
         <source>The other nodes connect to this address.</source>
-        <translation>Hazelcast la da a los demás nodos como camino hacia este.</translation>
+        <translation>Los demás nodos se conectan a esta dirección.</translation>
     </message>
     <message>
         <source>Enter the IPv4 address of the node</source>
@@ -2684,63 +2640,63 @@
     </message>
     <message>
         <source>%1 has the loopback address %2</source>
-        <translation>%1 tiene la dirección de bucle local %2</translation>
+        <translation>%1 tiene la dirección de loopback %2</translation>
     </message>
     <message>
         <source>Other nodes cannot reach it there.</source>
-        <translation>Cualquier otro nodo que reciba esta dirección se llama a sí mismo.</translation>
+        <translation>Los demás nodos no pueden acceder a él en esa dirección.</translation>
     </message>
     <message>
         <source>Enter an address that the other nodes can reach</source>
-        <translation>Introduzca la dirección con que los demás nodos llegan a él</translation>
+        <translation>Introduzca una dirección a la que puedan acceder los demás nodos</translation>
     </message>
     <message>
         <source>%1 is not the address of a single node</source>
-        <translation>%1 no es la dirección de un nodo concreto</translation>
+        <translation>%1 no es la dirección de un único nodo</translation>
     </message>
     <message>
         <source>Other nodes cannot connect to it.</source>
-        <translation>Se comunica a los demás nodos tal cual y no lleva a ninguna parte.</translation>
+        <translation>Los demás nodos no pueden conectarse a ella.</translation>
     </message>
     <message>
         <source>Enter the node&apos;s own address</source>
-        <translation>Introduzca la dirección del propio nodo</translation>
+        <translation>Introduzca la dirección propia del nodo</translation>
     </message>
     <message>
         <source>&quot;%1&quot; is not an IP address</source>
-        <translation>«%1» no es una dirección IP</translation>
+        <translation>&quot;%1&quot; no es una dirección IP</translation>
     </message>
     <message>
         <source>The host name of %1 is missing</source>
-        <translation>%1 no tiene nombre de host</translation>
+        <translation>Falta el nombre de host de %1</translation>
     </message>
     <message>
         <source>Users and clients reach the node by this name.</source>
-        <translation>carbon.xml necesita el nombre con que usuarios y clientes llegan al nodo.</translation>
+        <translation>Los usuarios y los clientes acceden al nodo con este nombre.</translation>
     </message>
     <message>
         <source>Use its address</source>
-        <translation>Use su dirección</translation>
+        <translation>Usar su dirección</translation>
     </message>
     <message>
         <source>The management host name of %1 is missing</source>
-        <translation>%1 no tiene nombre de host de gestión</translation>
+        <translation>Falta el nombre del host de administración de %1</translation>
     </message>
     <message>
         <source>It is the host name of the management console.</source>
-        <translation>Es el nombre de su consola de gestión.</translation>
+        <translation>Es el nombre de host de la consola de administración.</translation>
     </message>
     <message>
         <source>Use its host name</source>
-        <translation>Use su nombre de host</translation>
+        <translation>Usar su nombre de host</translation>
     </message>
     <message>
         <source>&quot;%1&quot; is not a valid host name</source>
-        <translation>«%1» no es un nombre de host</translation>
+        <translation>&quot;%1&quot; no es un nombre de host válido</translation>
     </message>
     <message>
         <source>Use only letters, digits, hyphens and dots.</source>
-        <translation>Un nombre de host tiene letras, dígitos, guiones y puntos; sin esquema, sin puerto y sin guion bajo.</translation>
+        <translation>Use solo letras, dígitos, guiones y puntos.</translation>
     </message>
     <message>
         <source>Enter a host name</source>
@@ -2748,19 +2704,19 @@
     </message>
     <message>
         <source>%1 and %2 have the same host name, %3</source>
-        <translation>%1 y %2 tienen el nombre de host %3</translation>
+        <translation>%1 y %2 tienen el mismo nombre de host, %3</translation>
     </message>
     <message>
         <source>The installation folder of %1 is missing</source>
-        <translation>%1 no tiene carpeta de instalación</translation>
+        <translation>Falta la carpeta de instalación de %1</translation>
     </message>
     <message>
         <source>Enter the folder that contains its product pack</source>
-        <translation>Introduzca la carpeta de su distribución</translation>
+        <translation>Introduzca la carpeta que contiene su distribución del producto</translation>
     </message>
     <message>
         <source>The installation folder &quot;%1&quot; is not a full path</source>
-        <translation>La carpeta de instalación «%1» no es una ruta absoluta</translation>
+        <translation>La carpeta de instalación &quot;%1&quot; no es una ruta completa</translation>
     </message>
     <message>
         <source>Scripts and the symbolic link need the full path.</source>
@@ -2772,19 +2728,19 @@
     </message>
     <message>
         <source>Each node needs its own installation folder.</source>
-        <translation>Cada nodo necesita su propia distribución.</translation>
+        <translation>Cada nodo necesita su propia carpeta de instalación.</translation>
     </message>
     <message>
         <source>Enter a different folder for each node</source>
-        <translation>Dé a cada nodo su propia carpeta</translation>
+        <translation>Introduzca una carpeta distinta para cada nodo</translation>
     </message>
     <message>
         <source>The database of %1 is missing</source>
-        <translation>%1 no tiene base de datos</translation>
+        <translation>Falta la base de datos de %1</translation>
     </message>
     <message>
         <source>Each node needs its own database for the local registry.</source>
-        <translation>Su registro local, WSO2_CARBON_DB, necesita una propia.</translation>
+        <translation>Cada nodo necesita su propia base de datos para el registro local.</translation>
     </message>
     <message>
         <source>%1 and %2 share the database %3</source>
@@ -2792,11 +2748,11 @@
     </message>
     <message>
         <source>%1 uses the shared database %2 for its local registry</source>
-        <translation>%1 usa como propia la base de datos compartida %2</translation>
+        <translation>%1 usa la base de datos compartida %2 para su registro local</translation>
     </message>
     <message>
         <source>Its data would mix with the data that all nodes share.</source>
-        <translation>Su registro local se mezclaría con lo que comparten todos los nodos.</translation>
+        <translation>Sus datos se mezclarían con los que comparten todos los nodos.</translation>
     </message>
     <message>
         <source>The product pack</source>
@@ -2804,7 +2760,7 @@
     </message>
     <message>
         <source>The installation folder of %1</source>
-        <translation>La instalación de %1</translation>
+        <translation>La carpeta de instalación de %1</translation>
     </message>
     <message>
         <source>The product pack cannot be used</source>
@@ -2816,23 +2772,23 @@
     </message>
     <message>
         <source>The files differ between versions.</source>
-        <translation>Los archivos difieren de una versión a otra.</translation>
+        <translation>Los archivos difieren entre versiones.</translation>
     </message>
     <message>
         <source>Change the plan to %1</source>
-        <translation>Planifique para %1</translation>
+        <translation>Cambiar el plan a %1</translation>
     </message>
     <message>
         <source>%1 is missing in the product pack</source>
-        <translation>A la distribución del producto le falta %1</translation>
+        <translation>Falta %1 en la distribución del producto</translation>
     </message>
     <message>
         <source>The nodes need this file.</source>
-        <translation>Los nodos lo necesitan modificado.</translation>
+        <translation>Los nodos necesitan este archivo.</translation>
     </message>
     <message>
         <source>Use the original pack, as downloaded</source>
-        <translation>Use la distribución tal como se descargó</translation>
+        <translation>Use la distribución original, tal como se descargó</translation>
     </message>
     <message>
         <source>It contains %1.</source>
@@ -2840,23 +2796,23 @@
     </message>
     <message>
         <source>%1 is missing.</source>
-        <translation>Le falta %1.</translation>
+        <translation>Falta %1.</translation>
     </message>
     <message>
         <source>The installation folder of %1 does not contain %2</source>
-        <translation>La instalación de %1 no es una distribución de %2</translation>
+        <translation>La carpeta de instalación de %1 no contiene %2</translation>
     </message>
     <message>
         <source>Unpack the product pack there</source>
-        <translation>Desempaquete ahí la distribución del producto</translation>
+        <translation>Descomprima allí la distribución del producto</translation>
     </message>
     <message>
         <source>Use a pack that was never started, or delete the file</source>
-        <translation>Use una distribución que nunca se haya ejecutado o borre el archivo</translation>
+        <translation>Use una distribución que nunca se haya iniciado o elimine el archivo</translation>
     </message>
     <message>
         <source>%1 and %2 have the same node ID</source>
-        <translation>%1 y %2 tienen el mismo id de nodo</translation>
+        <translation>%1 y %2 tienen el mismo ID de nodo</translation>
     </message>
     <message>
         <source>%1 has a running server: process %2</source>
@@ -2864,7 +2820,7 @@
     </message>
     <message>
         <source>A server reads its files only when it starts.</source>
-        <translation>Un servidor solo lee sus archivos al arrancar.</translation>
+        <translation>Un servidor solo lee sus archivos al iniciarse.</translation>
     </message>
     <message>
         <source>Stop it before its files change</source>
@@ -2872,7 +2828,7 @@
     </message>
     <message>
         <source>%1 has been started: it contains a wso2carbon.pid</source>
-        <translation>%1 ya se ha arrancado: contiene un wso2carbon.pid</translation>
+        <translation>%1 ya se inició alguna vez: contiene un wso2carbon.pid</translation>
     </message>
     <message>
         <source>It may contain data of that run.</source>
@@ -2880,35 +2836,35 @@
     </message>
     <message>
         <source>Use a pack that was never started</source>
-        <translation>Use una distribución que nunca se haya ejecutado</translation>
+        <translation>Use una distribución que nunca se haya iniciado</translation>
     </message>
     <message>
         <source>%1 has a hazelcast.xml, which overrides the members of this plan</source>
-        <translation>%1 tiene un hazelcast.xml que prevalece sobre los miembros de este plan</translation>
+        <translation>%1 tiene un hazelcast.xml, que prevalece sobre los miembros de este plan</translation>
     </message>
     <message>
         <source>The server then ignores the network settings in axis2.xml.</source>
-        <translation>El servidor lo lee en lugar de los ajustes de red de axis2.xml.</translation>
+        <translation>En ese caso, el servidor ignora la configuración de red de axis2.xml.</translation>
     </message>
     <message>
         <source>Remove %1</source>
-        <translation>Elimine %1</translation>
+        <translation>Quite %1</translation>
     </message>
     <message>
         <source>%1: the server also loads %2, which is not valid XML</source>
-        <translation>%1: también se carga %2, que no es XML</translation>
+        <translation>%1: el servidor también carga %2, que no es XML válido</translation>
     </message>
     <message>
         <source>%1: the server also loads %2, which defines %3 again</source>
-        <translation>%1: también se carga %2, que vuelve a definir %3</translation>
+        <translation>%1: el servidor también carga %2, que vuelve a definir %3</translation>
     </message>
     <message>
         <source>The server loads every *-datasources.xml in that folder, and no further datasource after such an error.</source>
-        <translation>El servidor lee todos los *-datasources.xml de esa carpeta y, tras un error así, ninguna fuente de datos más.</translation>
+        <translation>El servidor carga todos los *-datasources.xml de esa carpeta y, tras un error así, no carga más fuentes de datos.</translation>
     </message>
     <message>
         <source>Remove it, or rename it so that it does not end in -datasources.xml</source>
-        <translation>Elimínelo, o cámbiele el nombre para que no termine en -datasources.xml</translation>
+        <translation>Elimínelo o renómbrelo para que no termine en -datasources.xml</translation>
     </message>
     <message>
         <source>it contains a das-setup folder</source>
@@ -2916,7 +2872,7 @@
     </message>
     <message>
         <source>The product pack was configured before: %1</source>
-        <translation>La distribución del producto ya se ha configurado antes: %1</translation>
+        <translation>La distribución del producto ya se configuró antes: %1</translation>
     </message>
     <message>
         <source>Every node would get these settings, unless the plan changes them.</source>
@@ -2924,7 +2880,7 @@
     </message>
     <message>
         <source>Without them, nothing is synchronized.</source>
-        <translation>Sin él, el servidor arranca, deja un error en el log y no sincroniza nada.</translation>
+        <translation>Sin ellas no se sincroniza nada.</translation>
     </message>
     <message>
         <source>Choose a free port</source>
@@ -2932,35 +2888,35 @@
     </message>
     <message>
         <source>Use port %1 for %2</source>
-        <translation>Use el puerto %1 para %2</translation>
+        <translation>Usar el puerto %1 para %2</translation>
     </message>
     <message>
         <source>Move the nodes to different hosts</source>
-        <translation>Ponga los nodos en equipos distintos</translation>
+        <translation>Mueva los nodos a hosts distintos</translation>
     </message>
     <message>
         <source>Use port offset %1 for %2</source>
-        <translation>Use el desplazamiento %1 para %2</translation>
+        <translation>Usar el offset de puertos %1 para %2</translation>
     </message>
     <message>
         <source>%1 and %2 have the same address and port, %3:%4</source>
-        <translation>%1 y %2 comparten %3:%4</translation>
+        <translation>%1 y %2 tienen la misma dirección y el mismo puerto, %3:%4</translation>
     </message>
     <message>
         <source>Hazelcast would move one of them to another port, where other nodes cannot find it.</source>
-        <translation>Hazelcast movería uno de ellos al siguiente puerto libre, donde los demás nodos no lo buscan.</translation>
+        <translation>Hazelcast movería uno de ellos a otro puerto, donde los demás nodos no pueden encontrarlo.</translation>
     </message>
     <message>
         <source>Port offset %1 is not valid</source>
-        <translation>El desplazamiento de puertos %1 no es válido</translation>
+        <translation>El offset de puertos %1 no es válido</translation>
     </message>
     <message>
         <source>The port offset must be 0 or more.</source>
-        <translation>Un desplazamiento es 0 o mayor.</translation>
+        <translation>El offset de puertos debe ser 0 o mayor.</translation>
     </message>
     <message>
         <source>A port would become %1. The highest port is 65535.</source>
-        <translation>Llevaría un puerto a %1; 65535 es el último.</translation>
+        <translation>Un puerto pasaría a ser %1. El puerto más alto es 65535.</translation>
     </message>
     <message>
         <source>%1 opens %2 twice</source>
@@ -2968,19 +2924,19 @@
     </message>
     <message>
         <source>Two of its services use this port.</source>
-        <translation>Dos de sus servicios quieren ese puerto.</translation>
+        <translation>Dos de sus servicios usan este puerto.</translation>
     </message>
     <message>
         <source>%1 and %2 both open %3</source>
-        <translation>%1 y %2 abren los dos %3</translation>
+        <translation>Tanto %1 como %2 abren %3</translation>
     </message>
     <message>
         <source>No other service on the host may use the cluster port. The port offset does not change it.</source>
-        <translation>El puerto del clúster necesita un número que no use ningún otro servicio del equipo; el desplazamiento no lo cambia.</translation>
+        <translation>Ningún otro servicio del host debe usar el puerto de clúster. El offset de puertos no lo cambia.</translation>
     </message>
     <message>
         <source>Both run on %1. The second one would fail to start. Nodes on one host need different port offsets.</source>
-        <translation>Coinciden en %1. El segundo en arrancar falla. Los nodos de un mismo equipo necesitan desplazamientos distintos.</translation>
+        <translation>Ambos se ejecutan en %1. El segundo no podría iniciarse. Los nodos de un mismo host necesitan offsets de puertos distintos.</translation>
     </message>
     <message>
         <source>node %1</source>
@@ -2988,27 +2944,27 @@
     </message>
     <message>
         <source>Spark waits for all its masters, so it would never start.</source>
-        <translation>Spark espera a todos sus masters, así que nunca arrancaría.</translation>
+        <translation>Spark espera a todos sus maestros, por lo que nunca se iniciaría.</translation>
     </message>
     <message>
         <source>Spark needs at least one master</source>
-        <translation>Spark necesita al menos un master</translation>
+        <translation>Spark necesita al menos un maestro</translation>
     </message>
     <message>
         <source>No standby Spark master</source>
-        <translation>No hay ningún master de Spark en espera</translation>
+        <translation>No hay maestro de Spark en espera</translation>
     </message>
     <message>
         <source>There are enough analyzers for two masters.</source>
-        <translation>Hay analizadores suficientes para dos.</translation>
+        <translation>Hay suficientes analizadores para dos maestros.</translation>
     </message>
     <message>
         <source>&quot;%1&quot; is not a full path</source>
-        <translation>«%1» no es una ruta absoluta</translation>
+        <translation>&quot;%1&quot; no es una ruta completa</translation>
     </message>
     <message>
         <source>The link must have the same path on every analyzer.</source>
-        <translation>El enlace debe estar en el mismo lugar en todos los analizadores.</translation>
+        <translation>El enlace debe tener la misma ruta en todos los analizadores.</translation>
     </message>
     <message>
         <source>The installation folders of the analyzers differ</source>
@@ -3016,7 +2972,7 @@
     </message>
     <message>
         <source>Spark needs one path for all of them: a symbolic link.</source>
-        <translation>Spark usa la misma ruta en todas partes: un enlace simbólico a cada instalación.</translation>
+        <translation>Spark necesita una sola ruta para todas: un enlace simbólico.</translation>
     </message>
     <message>
         <source>%1 is an installation folder</source>
@@ -3024,27 +2980,27 @@
     </message>
     <message>
         <source>The link cannot have the path of its target.</source>
-        <translation>Un enlace no puede estar donde está su destino.</translation>
+        <translation>El enlace no puede tener la ruta de su destino.</translation>
     </message>
     <message>
         <source>%1 and %2 use the same link on %3</source>
-        <translation>%1 y %2 comparten un enlace en %3</translation>
+        <translation>%1 y %2 usan el mismo enlace en %3</translation>
     </message>
     <message>
         <source>It can point to only one installation folder.</source>
-        <translation>Apunta a una sola instalación; los executors de ambos nodos se ejecutan desde ella.</translation>
+        <translation>Solo puede apuntar a una carpeta de instalación.</translation>
     </message>
     <message>
         <source>Move the analyzers to different hosts</source>
-        <translation>Ponga los analizadores en equipos distintos</translation>
+        <translation>Mueva los analizadores a hosts distintos</translation>
     </message>
     <message>
         <source>The ZooKeeper quorum is empty</source>
-        <translation>El quórum de ZooKeeper está vacío</translation>
+        <translation>El cuórum de ZooKeeper está vacío</translation>
     </message>
     <message>
         <source>The nodes find HBase through ZooKeeper.</source>
-        <translation>HBase se encuentra a través de él; sin él, cada nodo se pregunta a sí mismo.</translation>
+        <translation>Los nodos encuentran HBase mediante ZooKeeper.</translation>
     </message>
     <message>
         <source>Enter the ZooKeeper hosts</source>
@@ -3056,23 +3012,23 @@
     </message>
     <message>
         <source>Enter only the hosts. The port has its own field.</source>
-        <translation>El quórum es una lista de hosts; su puerto es un valor aparte.</translation>
+        <translation>Introduzca solo los hosts. El puerto tiene su propio campo.</translation>
     </message>
     <message>
         <source>The quorum contains a host twice</source>
-        <translation>El quórum indica un host dos veces</translation>
+        <translation>El cuórum contiene un host dos veces</translation>
     </message>
     <message>
         <source>Remove the duplicate</source>
-        <translation>Indíquelo una sola vez</translation>
+        <translation>Quitar el duplicado</translation>
     </message>
     <message>
         <source>The quorum has an even number of hosts: %1</source>
-        <translation>Un quórum de %1 es par</translation>
+        <translation>El cuórum tiene un número par de hosts: %1</translation>
     </message>
     <message>
         <source>It survives no more failures than a quorum of %1.</source>
-        <translation>No soporta más fallos que uno de %1.</translation>
+        <translation>No tolera más fallos que un cuórum de %1.</translation>
     </message>
     <message>
         <source>Check whether a host is missing</source>
@@ -3080,7 +3036,7 @@
     </message>
     <message>
         <source>Use 2181</source>
-        <translation>Use 2181</translation>
+        <translation>Usar 2181</translation>
     </message>
     <message>
         <source>Enter host:port</source>
@@ -3088,11 +3044,11 @@
     </message>
     <message>
         <source>Use %1:60000</source>
-        <translation>Use %1:60000</translation>
+        <translation>Usar %1:60000</translation>
     </message>
     <message>
         <source>&quot;%1&quot; does not have the form host:port</source>
-        <translation>«%1» no tiene la forma host:puerto</translation>
+        <translation>&quot;%1&quot; no tiene la forma host:puerto</translation>
     </message>
     <message>
         <source>Enter hdfs://host:port of the NameNode</source>
@@ -3100,11 +3056,11 @@
     </message>
     <message>
         <source>The HDFS address is missing</source>
-        <translation>HDFS no tiene dirección</translation>
+        <translation>Falta la dirección de HDFS</translation>
     </message>
     <message>
         <source>%1 stores its index files there.</source>
-        <translation>%1 guarda ahí sus datos de índice.</translation>
+        <translation>%1 almacena allí sus archivos de índice.</translation>
     </message>
     <message>
         <source>Enter hdfs://host:port</source>
@@ -3112,11 +3068,11 @@
     </message>
     <message>
         <source>Use hdfs://%1</source>
-        <translation>Use hdfs://%1</translation>
+        <translation>Usar hdfs://%1</translation>
     </message>
     <message>
         <source>&quot;%1&quot; does not have the form hdfs://host:port</source>
-        <translation>«%1» no tiene la forma hdfs://host:puerto</translation>
+        <translation>&quot;%1&quot; no tiene la forma hdfs://host:puerto</translation>
     </message>
     <message>
         <source>HDFS is not used</source>
@@ -3124,39 +3080,39 @@
     </message>
     <message>
         <source>%1 stores its index files on the nodes.</source>
-        <translation>%1 guarda sus datos de índice en sus propios discos.</translation>
+        <translation>%1 almacena sus archivos de índice en los nodos.</translation>
     </message>
     <message>
         <source>Remove the value</source>
-        <translation>Omítalo</translation>
+        <translation>Quitar el valor</translation>
     </message>
     <message>
         <source>Every node must resolve every Hadoop host, through DNS or its hosts file.</source>
-        <translation>Todos los nodos deben resolver todos los hosts de Hadoop, por DNS o por su archivo hosts.</translation>
+        <translation>Cada nodo debe resolver todos los hosts de Hadoop, mediante DNS o su archivo hosts.</translation>
     </message>
     <message>
         <source>It would make the hosts file invalid.</source>
-        <translation>Estropearía el archivo hosts.</translation>
+        <translation>Invalidaría el archivo hosts.</translation>
     </message>
     <message>
         <source>Remove the line</source>
-        <translation>Elimine la línea</translation>
+        <translation>Quitar la línea</translation>
     </message>
     <message>
         <source>Only the first line would be used.</source>
-        <translation>Prevalecería la primera línea.</translation>
+        <translation>Solo se usaría la primera línea.</translation>
     </message>
     <message>
         <source>Remove the second line</source>
-        <translation>Elimine la segunda línea</translation>
+        <translation>Quitar la segunda línea</translation>
     </message>
     <message>
         <source>&quot;%1&quot; is not a valid IPv4 address</source>
-        <translation>«%1» no es una dirección IPv4</translation>
+        <translation>&quot;%1&quot; no es una dirección IPv4 válida</translation>
     </message>
     <message>
         <source>It is the address of %1.</source>
-        <translation>Corresponde a %1.</translation>
+        <translation>Es la dirección de %1.</translation>
     </message>
     <message>
         <source>Enter the host&apos;s address</source>
@@ -3164,27 +3120,27 @@
     </message>
     <message>
         <source>On each node, this address is the node itself.</source>
-        <translation>Cada nodo que busque el nombre se preguntaría a sí mismo.</translation>
+        <translation>En cada nodo, esta dirección es el propio nodo.</translation>
     </message>
     <message>
         <source>Enter the address, as seen from the nodes</source>
-        <translation>Introduzca la dirección tal como la ven los nodos</translation>
+        <translation>Introduzca la dirección, tal como se ve desde los nodos</translation>
     </message>
     <message>
         <source>The nodes are not synchronized</source>
-        <translation>Nada sincroniza los nodos</translation>
+        <translation>Los nodos no se sincronizan</translation>
     </message>
     <message>
         <source>Artifacts that you deploy on one node are missing on the others.</source>
-        <translation>Lo que se despliega en un nodo no llega a los demás.</translation>
+        <translation>Los artefactos que despliegue en un nodo faltarán en los demás.</translation>
     </message>
     <message>
         <source>Deploy every artifact on every node, or use Subversion</source>
-        <translation>Despliegue cada aplicación en todos los nodos o use Subversion</translation>
+        <translation>Despliegue cada artefacto en todos los nodos o use Subversion</translation>
     </message>
     <message>
         <source>The repository URL is missing</source>
-        <translation>El repositorio no tiene URL</translation>
+        <translation>Falta la URL del repositorio</translation>
     </message>
     <message>
         <source>Enter the URL of a Subversion repository</source>
@@ -3192,35 +3148,35 @@
     </message>
     <message>
         <source>It must start with http://, https:// or svn://.</source>
-        <translation>Empieza por http://, https:// o svn://.</translation>
+        <translation>Debe empezar por http://, https:// o svn://.</translation>
     </message>
     <message>
         <source>Add http://</source>
-        <translation>Ponga http:// delante</translation>
+        <translation>Agregar http://</translation>
     </message>
     <message>
         <source>svn+ssh is not supported</source>
-        <translation>svn+ssh no funciona aquí</translation>
+        <translation>svn+ssh no se admite</translation>
     </message>
     <message>
         <source>The servers support http, https and svn.</source>
-        <translation>El cliente Subversion de los servidores habla http, https y svn.</translation>
+        <translation>Los servidores admiten http, https y svn.</translation>
     </message>
     <message>
         <source>The repository URL is a placeholder</source>
-        <translation>La URL del repositorio es un marcador</translation>
+        <translation>La URL del repositorio es un marcador de posición</translation>
     </message>
     <message>
         <source>It is an example from a guide or from the product pack.</source>
-        <translation>Procede de una guía o de la distribución del producto y no lleva a ninguna parte.</translation>
+        <translation>Es un ejemplo de una guía o de la distribución del producto.</translation>
     </message>
     <message>
         <source>It would be visible in logs. User and password have their own fields.</source>
-        <translation>El usuario y la contraseña tienen su propio lugar; aquí aparecerían en logs y diffs.</translation>
+        <translation>Quedaría visible en los logs. El usuario y la contraseña tienen sus propios campos.</translation>
     </message>
     <message>
         <source>The repository user is missing</source>
-        <translation>El repositorio no tiene usuario</translation>
+        <translation>Falta el usuario del repositorio</translation>
     </message>
     <message>
         <source>No node commits</source>
@@ -3228,47 +3184,47 @@
     </message>
     <message>
         <source>Exactly one node must commit. It is usually a receiver.</source>
-        <translation>Hace commit exactamente un nodo, normalmente un receptor.</translation>
+        <translation>Exactamente un nodo debe hacer commit. Suele ser un receptor.</translation>
     </message>
     <message>
         <source>The node %1 does not exist</source>
-        <translation>Ningún nodo se llama %1</translation>
+        <translation>El nodo %1 no existe</translation>
     </message>
     <message>
         <source>No node would commit.</source>
-        <translation>Así que ninguno haría commit.</translation>
+        <translation>Ningún nodo haría commit.</translation>
     </message>
     <message>
         <source>%1 commits and is not a receiver</source>
-        <translation>%1 hace commit y no es receptor</translation>
+        <translation>%1 hace commit y no es un receptor</translation>
     </message>
     <message>
         <source>Receivers start first, so use one of them.</source>
-        <translation>Los receptores arrancan primero, así que conviene que el nodo que hace commit sea uno de ellos.</translation>
+        <translation>Los receptores se inician primero, así que use uno de ellos.</translation>
     </message>
     <message>
         <source>The SVN client libraries are missing</source>
-        <translation>No se indica ningún cliente Subversion</translation>
+        <translation>Faltan las bibliotecas cliente de SVN</translation>
     </message>
     <message>
         <source>&quot;%1&quot; contains ${</source>
-        <translation>«%1» contiene ${</translation>
+        <translation>&quot;%1&quot; contiene ${</translation>
     </message>
     <message>
         <source>The server replaces ${name} with a system property.</source>
-        <translation>El servidor sustituye ${name} por una propiedad del sistema.</translation>
+        <translation>El servidor reemplaza ${name} por una propiedad del sistema.</translation>
     </message>
     <message>
         <source>Enter the value itself</source>
-        <translation>Introduzca el propio valor</translation>
+        <translation>Introduzca el valor en sí</translation>
     </message>
     <message>
         <source>&quot;%1&quot; contains @das-setup:</source>
-        <translation>«%1» contiene @das-setup:</translation>
+        <translation>&quot;%1&quot; contiene @das-setup:</translation>
     </message>
     <message>
         <source>Ansible replaces it with a password.</source>
-        <translation>La implantación con Ansible pone contraseñas donde aparece eso.</translation>
+        <translation>Ansible lo reemplaza por una contraseña.</translation>
     </message>
     <message>
         <source>Enter another value</source>
@@ -3280,19 +3236,19 @@
     </message>
     <message>
         <source>It could break a file, or change how the value is displayed.</source>
-        <translation>No se puede escribir en una sola línea de un archivo, o se mostraría como otra cosa.</translation>
+        <translation>Podría dañar un archivo o cambiar cómo se muestra el valor.</translation>
     </message>
     <message>
         <source>&quot;%1&quot; starts or ends with a space</source>
-        <translation>«%1» tiene espacios al principio o al final</translation>
+        <translation>&quot;%1&quot; empieza o termina con un espacio</translation>
     </message>
     <message>
         <source>The servers treat spaces as part of the value.</source>
-        <translation>Los servidores los toman como parte del valor.</translation>
+        <translation>Los servidores tratan los espacios como parte del valor.</translation>
     </message>
     <message>
         <source>Remove them</source>
-        <translation>Quítelos</translation>
+        <translation>Quitarlos</translation>
     </message>
     <message>
         <source>Read the log from this line</source>
@@ -3300,7 +3256,7 @@
     </message>
     <message>
         <source>started in %1 s</source>
-        <translation>arrancó en %1 s</translation>
+        <translation>iniciado en %1 s</translation>
     </message>
     <message>
         <source>coordinator</source>
@@ -3308,39 +3264,39 @@
     </message>
     <message>
         <source>Spark master</source>
-        <translation>master de Spark</translation>
+        <translation>Maestro de Spark</translation>
     </message>
     <message>
         <source>An index is too long for the database&apos;s character set</source>
-        <translation>El juego de caracteres de la base de datos ocupa más bytes de los que admite un índice</translation>
+        <translation>Un índice es demasiado largo para el juego de caracteres de la base de datos</translation>
     </message>
     <message>
         <source>Drop the database, create it with CHARACTER SET latin1, and run the pack&apos;s script again</source>
-        <translation>Elimínela, créela con CHARACTER SET latin1 y ejecute de nuevo el script de la distribución</translation>
+        <translation>Elimine la base de datos, créela con CHARACTER SET latin1 y vuelva a ejecutar el script de la distribución</translation>
     </message>
     <message>
         <source>The script for MySQL 5.6 does not work on this server</source>
-        <translation>El script para MySQL 5.6 se ejecutó en un servidor más nuevo</translation>
+        <translation>El script para MySQL 5.6 no funciona en este servidor</translation>
     </message>
     <message>
         <source>Drop the database and create it as described in the runbook, without -Dsetup</source>
-        <translation>Elimine la base de datos, créela de nuevo y ejecute el script como indica el runbook, sin -Dsetup</translation>
+        <translation>Elimine la base de datos y créela como se describe en el runbook, sin -Dsetup</translation>
     </message>
     <message>
         <source>Increase max_connections. Each node uses about 50 for each database</source>
-        <translation>Aumente max_connections: cada nodo abre unas 50 con cada base de datos</translation>
+        <translation>Aumente max_connections. Cada nodo usa unas 50 por base de datos</translation>
     </message>
     <message>
         <source>The JDBC URL is not valid: the &quot;?&quot; before the URL parameters is missing</source>
-        <translation>Una opción de la URL de JDBC se tomó por el nombre de la base de datos: falta el «?»</translation>
+        <translation>La URL JDBC no es válida: falta el &quot;?&quot; antes de los parámetros de URL</translation>
     </message>
     <message>
         <source>A database is missing</source>
-        <translation>Una base de datos no existe</translation>
+        <translation>Falta una base de datos</translation>
     </message>
     <message>
         <source>Create it: das-setup databases</source>
-        <translation>Créela: das-setup databases muestra el SQL</translation>
+        <translation>Créela: das-setup databases</translation>
     </message>
     <message>
         <source>A statement of a database script failed</source>
@@ -3348,7 +3304,7 @@
     </message>
     <message>
         <source>Read the cause below this line. Empty the database before you run the script again</source>
-        <translation>Lea la causa debajo; un script interrumpido necesita una base de datos vacía</translation>
+        <translation>Lea la causa después de esta línea. Vacíe la base de datos antes de volver a ejecutar el script</translation>
     </message>
     <message>
         <source>The tables of a database could not be created</source>
@@ -3356,31 +3312,31 @@
     </message>
     <message>
         <source>Run the pack&apos;s script on an empty database, as described in the runbook</source>
-        <translation>Ejecute a mano el script de la distribución sobre una base de datos vacía, como indica el runbook</translation>
+        <translation>Ejecute el script de la distribución en una base de datos vacía, como se describe en el runbook</translation>
     </message>
     <message>
         <source>The provider of a datasource is disabled</source>
-        <translation>El proveedor de una fuente de datos no está activado</translation>
+        <translation>El proveedor de una fuente de datos está deshabilitado</translation>
     </message>
     <message>
         <source>Uncomment the provider in analytics-datasources.xml</source>
-        <translation>Saque del comentario la línea del proveedor en analytics-datasources.xml</translation>
+        <translation>Descomente el proveedor en analytics-datasources.xml</translation>
     </message>
     <message>
         <source>A datasource file is not well-formed XML</source>
-        <translation>Un archivo de fuentes de datos no está bien formado, a menudo por un &amp; suelto en una URL; no se carga ninguna de sus fuentes de datos</translation>
+        <translation>Un archivo de fuentes de datos no es XML bien formado</translation>
     </message>
     <message>
         <source>In the file named in this line, write &amp;amp; instead of &amp;</source>
-        <translation>Escriba &amp;amp; en el archivo que indica la línea</translation>
+        <translation>En el archivo indicado en esta línea, escriba &amp;amp; en lugar de &amp;</translation>
     </message>
     <message>
         <source>Duplicate datasource name</source>
-        <translation>Dos fuentes de datos tienen el mismo nombre</translation>
+        <translation>Nombre de fuente de datos duplicado</translation>
     </message>
     <message>
         <source>Remove the second datasource, or the copy of a *-datasources.xml</source>
-        <translation>Elimine la segunda, que suele ser una copia de un *-datasources.xml junto al original</translation>
+        <translation>Quite la segunda fuente de datos o la copia de un *-datasources.xml</translation>
     </message>
     <message>
         <source>The provider of a datasource could not be loaded</source>
@@ -3388,55 +3344,55 @@
     </message>
     <message>
         <source>Compare the provider&apos;s class with the original file</source>
-        <translation>Compare la clase del proveedor en el archivo con el archivo original</translation>
+        <translation>Compare la clase del proveedor con el archivo original</translation>
     </message>
     <message>
         <source>The datasources of a file could not be loaded</source>
-        <translation>No se pudieron configurar las fuentes de datos de un archivo</translation>
+        <translation>No se pudieron cargar las fuentes de datos de un archivo</translation>
     </message>
     <message>
         <source>Read the reason at the end of this line</source>
-        <translation>Lea el motivo al final de la línea</translation>
+        <translation>Lea el motivo al final de esta línea</translation>
     </message>
     <message>
         <source>HDFS was in safe mode when the node started</source>
-        <translation>HDFS estaba en modo seguro cuando arrancó el nodo</translation>
+        <translation>HDFS estaba en modo seguro cuando se inició el nodo</translation>
     </message>
     <message>
         <source>Wait until the NameNode has left safe mode, then restart the node</source>
-        <translation>Espere a que el NameNode salga de él y arranque de nuevo el nodo</translation>
+        <translation>Espere a que el NameNode salga del modo seguro y después reinicie el nodo</translation>
     </message>
     <message>
         <source>The event store does not support this JDBC driver</source>
-        <translation>La base de datos se presenta con un nombre que el almacén no conoce</translation>
+        <translation>El almacén de eventos no admite este controlador JDBC</translation>
     </message>
     <message>
         <source>Use MySQL Connector/J instead of MariaDB Connector/J</source>
-        <translation>Use MySQL Connector/J: el de MariaDB da otro nombre de producto</translation>
+        <translation>Use MySQL Connector/J en lugar de MariaDB Connector/J</translation>
     </message>
     <message>
         <source>The database of a store cannot be reached</source>
-        <translation>No se pudo conectar con la base de datos de un almacén</translation>
+        <translation>No se puede acceder a la base de datos de un almacén</translation>
     </message>
     <message>
         <source>The HBase datasource is not valid</source>
-        <translation>La fuente de datos de HBase no está definida como espera el almacén</translation>
+        <translation>La fuente de datos de HBase no es válida</translation>
     </message>
     <message>
         <source>Compare it with the plan: das-setup diff</source>
-        <translation>Compárela con el plan: das-setup diff</translation>
+        <translation>Compárelo con el plan: das-setup diff</translation>
     </message>
     <message>
         <source>HBase cannot be reached</source>
-        <translation>No se puede llegar a HBase</translation>
+        <translation>No se puede acceder a HBase</translation>
     </message>
     <message>
         <source>The HDFS datasource is not valid</source>
-        <translation>La fuente de datos de HDFS no está definida como espera el sistema de archivos</translation>
+        <translation>La fuente de datos de HDFS no es válida</translation>
     </message>
     <message>
         <source>HDFS cannot be reached</source>
-        <translation>No se puede llegar a HDFS</translation>
+        <translation>No se puede acceder a HDFS</translation>
     </message>
     <message>
         <source>A record store could not be created</source>
@@ -3448,27 +3404,27 @@
     </message>
     <message>
         <source>The primary store in analytics-config.xml does not exist</source>
-        <translation>analytics-config.xml indica un almacén principal que no existe</translation>
+        <translation>El almacén principal de analytics-config.xml no existe</translation>
     </message>
     <message>
         <source>The datasource of a record store is missing</source>
-        <translation>Un almacén de registros indica una fuente de datos que no existe</translation>
+        <translation>Falta la fuente de datos de un almacén de registros</translation>
     </message>
     <message>
         <source>Compare the names in analytics-config.xml and analytics-datasources.xml</source>
-        <translation>Compare los nombres en analytics-config.xml y analytics-datasources.xml</translation>
+        <translation>Compare los nombres de analytics-config.xml y analytics-datasources.xml</translation>
     </message>
     <message>
         <source>The event stores failed to start</source>
-        <translation>Los almacenes no están activos; el servidor arranca de todos modos, sin ellos</translation>
+        <translation>Los almacenes de eventos no pudieron iniciarse</translation>
     </message>
     <message>
         <source>Read the reason at the end of this line, then restart the node</source>
-        <translation>Lea el motivo al final de la línea y arranque de nuevo el nodo</translation>
+        <translation>Lea el motivo al final de esta línea y reinicie el nodo</translation>
     </message>
     <message>
         <source>The datasource in registry.xml does not exist</source>
-        <translation>registry.xml indica una fuente de datos que no existe</translation>
+        <translation>La fuente de datos de registry.xml no existe</translation>
     </message>
     <message>
         <source>Compare registry.xml with master-datasources.xml</source>
@@ -3476,27 +3432,27 @@
     </message>
     <message>
         <source>The JNDI name in registry.xml does not belong to a datasource</source>
-        <translation>Ninguna fuente de datos tiene el nombre JNDI que pide registry.xml</translation>
+        <translation>El nombre JNDI de registry.xml no pertenece a ninguna fuente de datos</translation>
     </message>
     <message>
         <source>Duplicate mount in registry.xml</source>
-        <translation>registry.xml monta una instancia dos veces</translation>
+        <translation>Montaje duplicado en registry.xml</translation>
     </message>
     <message>
         <source>Remove the second mount</source>
-        <translation>Elimine la segunda</translation>
+        <translation>Quite el segundo montaje</translation>
     </message>
     <message>
         <source>The path of a mount already exists in the local registry</source>
-        <translation>Un montaje de un arranque anterior, o un recurso, estorba en la base de datos propia del nodo</translation>
+        <translation>La ruta de un montaje ya existe en el registro local</translation>
     </message>
     <message>
         <source>Delete that path from the local registry, or use an empty database</source>
-        <translation>Elimine lo que haya en esa ruta de la base de datos propia del nodo, o empiece con una vacía</translation>
+        <translation>Elimine esa ruta del registro local o use una base de datos vacía</translation>
     </message>
     <message>
         <source>A mount has no registry instance and is ignored</source>
-        <translation>Un montaje no indica ninguna instancia y se ignora</translation>
+        <translation>Un montaje no tiene instancia de registro y se ignora</translation>
     </message>
     <message>
         <source>Compare registry.xml with the plan: das-setup diff</source>
@@ -3504,51 +3460,51 @@
     </message>
     <message>
         <source>The user store failed to start</source>
-        <translation>El almacén de usuarios no está activo, y sin él no arranca casi nada</translation>
+        <translation>El almacén de usuarios no pudo iniciarse</translation>
     </message>
     <message>
         <source>Check the user database, its user, tables and driver</source>
-        <translation>Compruebe la base de datos de usuarios, su cuenta, sus tablas y el controlador</translation>
+        <translation>Compruebe la base de datos de usuarios, su usuario, sus tablas y su controlador</translation>
     </message>
     <message>
         <source>This node announces itself to the others as 127.0.0.1</source>
-        <translation>A los demás nodos se les indica que este está en 127.0.0.1</translation>
+        <translation>Este nodo se anuncia a los demás como 127.0.0.1</translation>
     </message>
     <message>
         <source>The membership scheme in axis2.xml is not valid</source>
-        <translation>axis2.xml indica un esquema de pertenencia que no existe</translation>
+        <translation>El esquema de membresía de axis2.xml no es válido</translation>
     </message>
     <message>
         <source>Set membershipScheme to wka</source>
-        <translation>Ponga membershipScheme a wka</translation>
+        <translation>Establezca membershipScheme en wka</translation>
     </message>
     <message>
         <source>Clustering failed to start</source>
-        <translation>No se pudo configurar el clúster</translation>
+        <translation>El modo clúster no pudo iniciarse</translation>
     </message>
     <message>
         <source>Read the cause below this line</source>
-        <translation>Lea la causa debajo</translation>
+        <translation>Lea la causa después de esta línea</translation>
     </message>
     <message>
         <source>The node stopped, because too few nodes were running</source>
-        <translation>Quedaban muy pocos nodos, así que el nodo se apagó</translation>
+        <translation>El nodo se detuvo porque había muy pocos nodos en ejecución</translation>
     </message>
     <message>
         <source>Start the missing nodes, or reduce the static quorum</source>
-        <translation>Arranque los nodos que faltan o reduzca el quórum estático</translation>
+        <translation>Inicie los nodos que faltan o reduzca el cuórum estático</translation>
     </message>
     <message>
         <source>The server failed to start completely</source>
-        <translation>No se pudo terminar el arranque</translation>
+        <translation>El servidor no pudo iniciarse por completo</translation>
     </message>
     <message>
         <source>The server failed to start</source>
-        <translation>El servidor no llegó a arrancar</translation>
+        <translation>El servidor no pudo iniciarse</translation>
     </message>
     <message>
         <source>Harmless in DAS 3.0.1 at a start with -Dsetup</source>
-        <translation>DAS 3.0.1 lo escribe en el log al arrancar con -Dsetup; no tiene consecuencias</translation>
+        <translation>Inofensivo en DAS 3.0.1 en un inicio con -Dsetup</translation>
     </message>
     <message>
         <source>Nothing to do</source>
@@ -3556,171 +3512,171 @@
     </message>
     <message>
         <source>Stop the program that uses it, or choose another port offset</source>
-        <translation>Detenga lo que lo ocupa o dé al nodo otro desplazamiento de puertos</translation>
+        <translation>Detenga el programa que lo usa o elija otro offset de puertos</translation>
     </message>
     <message>
         <source>The JMX port is in use</source>
-        <translation>El puerto JMX está ocupado</translation>
+        <translation>El puerto JMX está en uso</translation>
     </message>
     <message>
         <source>The port for Thrift events is in use</source>
-        <translation>El puerto de eventos Thrift está ocupado</translation>
+        <translation>El puerto de eventos Thrift está en uso</translation>
     </message>
     <message>
         <source>The port for binary events is in use</source>
-        <translation>El puerto de eventos binarios está ocupado</translation>
+        <translation>El puerto de eventos binarios está en uso</translation>
     </message>
     <message>
         <source>The event sync port is in use, or its address is wrong</source>
-        <translation>El puerto de sincronización de eventos está ocupado o su dirección no es de este nodo</translation>
+        <translation>El puerto de sincronización de eventos está en uso o su dirección es incorrecta</translation>
     </message>
     <message>
         <source>Compare eventSync in event-processor.xml with the node&apos;s address</source>
-        <translation>Compare eventSync en event-processor.xml con la dirección del nodo</translation>
+        <translation>Compare eventSync de event-processor.xml con la dirección del nodo</translation>
     </message>
     <message>
         <source>The HA management port is in use, or its address is wrong</source>
-        <translation>El puerto de gestión de HA está ocupado o su dirección no es de este nodo</translation>
+        <translation>El puerto de administración de HA está en uso o su dirección es incorrecta</translation>
     </message>
     <message>
         <source>Compare management in event-processor.xml with the node&apos;s address</source>
-        <translation>Compare management en event-processor.xml con la dirección del nodo</translation>
+        <translation>Compare management de event-processor.xml con la dirección del nodo</translation>
     </message>
     <message>
         <source>A port is in use</source>
-        <translation>Un puerto está ocupado</translation>
+        <translation>Un puerto está en uso</translation>
     </message>
     <message>
         <source>All modes in event-processor.xml are disabled</source>
-        <translation>event-processor.xml no activa ningún modo</translation>
+        <translation>Todos los modos de event-processor.xml están deshabilitados</translation>
     </message>
     <message>
         <source>An address in event-processor.xml is wrong</source>
-        <translation>event-processor.xml da al otro nodo una dirección que no lleva a ninguna parte</translation>
+        <translation>Una dirección de event-processor.xml es incorrecta</translation>
     </message>
     <message>
         <source>Set the host names of eventSync, management and presentation to the node&apos;s address</source>
-        <translation>Ponga la dirección del nodo como nombre de host en eventSync, management y presentation</translation>
+        <translation>Indique la dirección del nodo como nombre de host de eventSync, management y presentation</translation>
     </message>
     <message>
         <source>The passive node could not copy the state of the active one</source>
-        <translation>El nodo pasivo no recibió el estado del activo</translation>
+        <translation>El nodo pasivo no pudo copiar el estado del activo</translation>
     </message>
     <message>
         <source>Open the HA management port between them, then restart the passive node</source>
-        <translation>Abra el puerto de gestión de HA entre los dos y arranque de nuevo el nodo pasivo</translation>
+        <translation>Abra el puerto de administración de HA entre ellos y reinicie el nodo pasivo</translation>
     </message>
     <message>
         <source>The other node does not respond on its event sync port</source>
-        <translation>El puerto de sincronización de eventos del otro nodo no respondió; es normal mientras ese nodo esté caído</translation>
+        <translation>El otro nodo no responde en su puerto de sincronización de eventos</translation>
     </message>
     <message>
         <source>Start that node, or open the port between them</source>
-        <translation>Si está activo, abra el puerto entre los dos</translation>
+        <translation>Inicie ese nodo o abra el puerto entre ellos</translation>
     </message>
     <message>
         <source>The value of carbon.spark.master is not valid in this version</source>
-        <translation>Esta versión no conoce el valor de carbon.spark.master</translation>
+        <translation>El valor de carbon.spark.master no es válido en esta versión</translation>
     </message>
     <message>
         <source>Set it to local in DAS 3.0.x, to carbon in later versions</source>
-        <translation>Póngalo a local en DAS 3.0.x y a carbon en versiones posteriores</translation>
+        <translation>Use el valor local en DAS 3.0.x y carbon en las versiones posteriores</translation>
     </message>
     <message>
         <source>Spark requires clustering, which is off</source>
-        <translation>Spark debe usar el clúster, que está desactivado</translation>
+        <translation>Spark requiere el modo clúster, que está desactivado</translation>
     </message>
     <message>
         <source>Turn clustering on in axis2.xml</source>
-        <translation>Active el clúster en axis2.xml</translation>
+        <translation>Active el modo clúster en axis2.xml</translation>
     </message>
     <message>
         <source>Spark&apos;s symbolic link is missing</source>
-        <translation>El enlace simbólico indicado a Spark no existe</translation>
+        <translation>Falta el enlace simbólico de Spark</translation>
     </message>
     <message>
         <source>Create the link to the installation folder, with the same path on every node</source>
-        <translation>Cree el enlace a la instalación en todos los nodos, en la misma ruta</translation>
+        <translation>Cree el enlace a la carpeta de instalación, con la misma ruta en todos los nodos</translation>
     </message>
     <message>
         <source>No Spark master is running</source>
-        <translation>Ningún analizador ejecuta un master de Spark</translation>
+        <translation>No hay ningún maestro de Spark en ejecución</translation>
     </message>
     <message>
         <source>Restart the analyzers</source>
-        <translation>Arranque de nuevo los analizadores</translation>
+        <translation>Reinicie los analizadores</translation>
     </message>
     <message>
         <source>Spark failed to start</source>
-        <translation>Spark no llegó a arrancar</translation>
+        <translation>Spark no pudo iniciarse</translation>
     </message>
     <message>
         <source>A script was started on a node that is not an analyzer</source>
-        <translation>Un script iba a ejecutarse en un nodo que no es analizador</translation>
+        <translation>Se inició un script en un nodo que no es un analizador</translation>
     </message>
     <message>
         <source>Run it on an analyzer. Compare this node&apos;s start command with the runbook</source>
-        <translation>Ejecútelo en un analizador; compare la línea de arranque de este nodo con el runbook</translation>
+        <translation>Ejecútelo en un analizador. Compare el comando de inicio de este nodo con el runbook</translation>
     </message>
     <message>
         <source>This version requires &quot;local&quot; to create a Spark cluster</source>
-        <translation>Esta versión solo forma su propio clúster de Spark con «local»</translation>
+        <translation>Esta versión requiere &quot;local&quot; para crear un clúster de Spark</translation>
     </message>
     <message>
         <source>Set carbon.spark.master to local</source>
-        <translation>Ponga carbon.spark.master a local</translation>
+        <translation>Establezca carbon.spark.master en local</translation>
     </message>
     <message>
         <source>&quot;local&quot; is deprecated; use &quot;carbon&quot;</source>
-        <translation>«local» aún funciona en esta versión, pero lo correcto es «carbon»</translation>
+        <translation>&quot;local&quot; está obsoleto; use &quot;carbon&quot;</translation>
     </message>
     <message>
         <source>Set carbon.spark.master to carbon</source>
-        <translation>Ponga carbon.spark.master a carbon</translation>
+        <translation>Establezca carbon.spark.master en carbon</translation>
     </message>
     <message>
         <source>A script was started before the Spark cluster was ready</source>
-        <translation>Un script quiso ejecutarse antes de que el clúster de Spark estuviera activo</translation>
+        <translation>Se inició un script antes de que el clúster de Spark estuviera listo</translation>
     </message>
     <message>
         <source>If this continues, start at least as many analyzers as carbon.spark.master.count</source>
-        <translation>Si sigue así: arranque tantos analizadores como indica carbon.spark.master.count</translation>
+        <translation>Si continúa, inicie al menos tantos analizadores como indica carbon.spark.master.count</translation>
     </message>
     <message>
         <source>A Spark worker stopped responding</source>
-        <translation>Se perdió un worker de Spark</translation>
+        <translation>Un worker de Spark dejó de responder</translation>
     </message>
     <message>
         <source>Check that the analyzer runs and has enough memory</source>
-        <translation>Compruebe si ese analizador está en ejecución y su memoria</translation>
+        <translation>Compruebe que el analizador está en ejecución y tiene suficiente memoria</translation>
     </message>
     <message>
         <source>An indexer cannot be reached</source>
-        <translation>No se pudo llegar a un indexador</translation>
+        <translation>No se puede acceder a un indexador</translation>
     </message>
     <message>
         <source>Start all indexers, and check that they have joined the cluster</source>
-        <translation>Compruebe si todos los indexadores están en ejecución y en el clúster</translation>
+        <translation>Inicie todos los indexadores y compruebe que se unieron al clúster</translation>
     </message>
     <message>
         <source>More than one node commits</source>
-        <translation>Otro nodo también hace commit</translation>
+        <translation>Más de un nodo hace commit</translation>
     </message>
     <message>
         <source>Set AutoCommit to true on one node only</source>
-        <translation>Ponga AutoCommit a true en un solo nodo</translation>
+        <translation>Establezca AutoCommit en true en un solo nodo</translation>
     </message>
     <message>
         <source>Add the SVNKit and Trilead jars, then restart the server</source>
-        <translation>Coloque los jars de SVNKit y Trilead y arranque de nuevo</translation>
+        <translation>Agregue los jars de SVNKit y Trilead, y reinicie el servidor</translation>
     </message>
     <message>
         <source>The URL of the deployment synchronizer is not valid</source>
-        <translation>El sincronizador de despliegue no tiene una URL utilizable</translation>
+        <translation>La URL del sincronizador de despliegues no es válida</translation>
     </message>
     <message>
         <source>Compare DeploymentSynchronizer in carbon.xml with the plan: das-setup diff</source>
-        <translation>Compare DeploymentSynchronizer en carbon.xml con el plan: das-setup diff</translation>
+        <translation>Compare DeploymentSynchronizer de carbon.xml con el plan: das-setup diff</translation>
     </message>
     <message>
         <source>The folder in the Subversion repository could not be created</source>
@@ -3728,27 +3684,27 @@
     </message>
     <message>
         <source>Artifacts could not be checked out from Subversion</source>
-        <translation>No se pudieron obtener artefactos de Subversion</translation>
+        <translation>No se pudo hacer checkout de los artefactos desde Subversion</translation>
     </message>
     <message>
         <source>Artifacts could not be committed to Subversion</source>
-        <translation>No se pudo hacer commit de artefactos en Subversion</translation>
+        <translation>No se pudo hacer commit de los artefactos en Subversion</translation>
     </message>
     <message>
         <source>The deployment synchronizer failed to start</source>
-        <translation>El sincronizador de despliegue no arrancó</translation>
+        <translation>El sincronizador de despliegues no pudo iniciarse</translation>
     </message>
     <message>
         <source>A run of the deployment synchronizer failed</source>
-        <translation>Falló una ejecución del sincronizador de despliegue</translation>
+        <translation>Falló una ejecución del sincronizador de despliegues</translation>
     </message>
     <message>
         <source>Unversioned files block the checkout from Subversion</source>
-        <translation>Estorban archivos que Subversion no conoce</translation>
+        <translation>Hay archivos sin versionar que bloquean el checkout desde Subversion</translation>
     </message>
     <message>
         <source>If this continues, move deployment/server away and restart the server</source>
-        <translation>Si continúa: aparte deployment/server y arranque de nuevo</translation>
+        <translation>Si continúa, mueva deployment/server a otro lugar y reinicie el servidor</translation>
     </message>
     <message>
         <source>the log cannot be read: %1</source>
@@ -3756,107 +3712,107 @@
     </message>
     <message>
         <source>the log is a pipe or a device, not a file</source>
-        <translation>el log no es un archivo: es una tubería o un dispositivo</translation>
+        <translation>el log es una tubería o un dispositivo, no un archivo</translation>
     </message>
     <message>
         <source>Log missing: %1</source>
-        <translation>Sin log: %1</translation>
+        <translation>Falta el log: %1</translation>
     </message>
     <message>
         <source>The log contains no server messages</source>
-        <translation>El log no contiene ninguna línea de un servidor</translation>
+        <translation>El log no contiene mensajes del servidor</translation>
     </message>
     <message>
         <source>Start the node, or choose its wso2carbon.log with --logs %1=FILE</source>
-        <translation>Arranque el nodo o indique su wso2carbon.log con --logs %1=ARCHIVO</translation>
+        <translation>Inicie el nodo o elija su wso2carbon.log con --logs %1=FILE</translation>
     </message>
     <message>
         <source>Copy the older wso2carbon.log.YYYY-MM-DD to the same folder</source>
-        <translation>Deje a su lado el wso2carbon.log.AAAA-MM-DD anterior</translation>
+        <translation>Copie el wso2carbon.log.YYYY-MM-DD anterior a la misma carpeta</translation>
     </message>
     <message>
         <source>The server waits for %1 servers of task type %2</source>
-        <translation>El arranque espera a %1 servidores del tipo de tarea %2</translation>
+        <translation>El servidor espera a %1 servidores del tipo de tarea %2</translation>
     </message>
     <message>
         <source>The server waits for %1</source>
-        <translation>El arranque espera a %1</translation>
+        <translation>El servidor espera a %1</translation>
     </message>
     <message>
         <source>Find the first error above this line</source>
-        <translation>Busque el primer error por encima de esta línea</translation>
+        <translation>Busque el primer error antes de esta línea</translation>
     </message>
     <message>
         <source>The server is still starting</source>
-        <translation>El arranque no ha terminado</translation>
+        <translation>El servidor todavía se está iniciando</translation>
     </message>
     <message>
         <source>The server is stopped</source>
-        <translation>El servidor se detuvo</translation>
+        <translation>El servidor está detenido</translation>
     </message>
     <message>
         <source>Clustering is off</source>
-        <translation>El clúster está desactivado</translation>
+        <translation>El modo clúster está desactivado</translation>
     </message>
     <message>
         <source>Hazelcast uses %1 instead of axis2.xml</source>
-        <translation>Hazelcast se configura con %1, así que axis2.xml no se aplica</translation>
+        <translation>Hazelcast usa %1 en lugar de axis2.xml</translation>
     </message>
     <message>
         <source>Remove hazelcast.xml or -Dhazelcast.config</source>
-        <translation>Elimine hazelcast.xml o -Dhazelcast.config</translation>
+        <translation>Quite hazelcast.xml o -Dhazelcast.config</translation>
     </message>
     <message>
         <source>The membership scheme is %1 instead of wka</source>
-        <translation>El esquema de pertenencia es %1, no wka: no se usa la lista de miembros</translation>
+        <translation>El esquema de membresía es %1 en lugar de wka</translation>
     </message>
     <message>
         <source>The cluster domain is %1 instead of %2</source>
-        <translation>El dominio del clúster es %1, no %2: es otro clúster</translation>
+        <translation>El dominio del clúster es %1 en lugar de %2</translation>
     </message>
     <message>
         <source>Hazelcast uses port %1 instead of %2</source>
-        <translation>Hazelcast escucha en el puerto %1, no en %2, donde lo buscan los demás</translation>
+        <translation>Hazelcast usa el puerto %1 en lugar del %2</translation>
     </message>
     <message>
         <source>Free port %1, compare axis2.xml with das-setup diff, then restart the node</source>
-        <translation>El puerto %1 estaba ocupado o axis2.xml difiere: libere el puerto, compare con das-setup diff y arranque de nuevo</translation>
+        <translation>Libere el puerto %1, compare axis2.xml con das-setup diff y reinicie el nodo</translation>
     </message>
     <message>
         <source>Hazelcast announces this node at %1 instead of %2</source>
-        <translation>Hazelcast indica a los demás que este nodo está en %1, no en %2</translation>
+        <translation>Hazelcast anuncia este nodo en %1 en lugar de %2</translation>
     </message>
     <message>
         <source>Open the cluster port in both directions, then restart one of them</source>
-        <translation>Si ambos están en ejecución, se cortó la red entre ellos: abra el puerto del clúster en ambos sentidos y arranque de nuevo uno de ellos</translation>
+        <translation>Abra el puerto de clúster en ambos sentidos y reinicie uno de ellos</translation>
     </message>
     <message>
         <source>Not in one cluster with %1</source>
-        <translation>Ningún log lo muestra en un mismo clúster con %1</translation>
+        <translation>No está en el mismo clúster que %1</translation>
     </message>
     <message>
         <source>Compare domain, addresses and members (das-setup diff). Open the cluster port in both directions</source>
-        <translation>Compare dominio, direcciones y miembros (das-setup diff) y abra el puerto del clúster en ambos sentidos</translation>
+        <translation>Compare el dominio, las direcciones y los miembros (das-setup diff). Abra el puerto de clúster en ambos sentidos</translation>
     </message>
     <message>
         <source>%1 is in the cluster, but not in the plan</source>
-        <translation>%1 está en el clúster, pero no es un nodo del plan</translation>
+        <translation>%1 está en el clúster, pero no en el plan</translation>
     </message>
     <message>
         <source>Add it to the plan, correct its address, or give it another domain</source>
-        <translation>Añádalo al plan o dele otro dominio; puede que un nodo del plan tenga una dirección distinta de la prevista</translation>
+        <translation>Agréguelo al plan, corrija su dirección o asígnele otro dominio</translation>
     </message>
     <message>
         <source>Split brain: %1 is also coordinator</source>
-        <translation>Es coordinador, y %1 también: hay más de un clúster</translation>
+        <translation>Split brain: %1 también es coordinador</translation>
     </message>
     <message>
         <source>Compare domain and members, and open the cluster port in both directions. Then restart the smaller cluster</source>
-        <translation>Compare dominio y miembros, abra el puerto del clúster en ambos sentidos y arranque de nuevo el clúster menor</translation>
+        <translation>Compare el dominio y los miembros, y abra el puerto de clúster en ambos sentidos. Después reinicie el clúster más pequeño</translation>
     </message>
     <message>
         <source>Split brain: its leader is %1, unlike that of %2</source>
-        <translation>Indica %1 como líder del grupo del servicio de datos, no %2: hay más de un clúster</translation>
+        <translation>Split brain: su líder es %1, distinto del de %2</translation>
     </message>
     <message>
         <source>Compare the node&apos;s files with the plan: das-setup diff</source>
@@ -3868,79 +3824,79 @@
     </message>
     <message>
         <source>Spark runs only on this node</source>
-        <translation>Spark se ejecuta solo en este nodo</translation>
+        <translation>Spark solo se ejecuta en este nodo</translation>
     </message>
     <message>
         <source>Spark did not start</source>
-        <translation>Un analizador en el que Spark no arrancó</translation>
+        <translation>Spark no se inició</translation>
     </message>
     <message>
         <source>Compare its start command with the runbook, and find errors above this line</source>
-        <translation>Compare su línea de arranque con el runbook y busque errores más arriba</translation>
+        <translation>Compare su comando de inicio con el runbook y busque errores antes de esta línea</translation>
     </message>
     <message>
         <source>Spark cannot run scripts; %1 of %2 masters are running</source>
-        <translation>Spark no se puede usar: ningún analizador inició un cliente; hay %1 de %2 masters activos</translation>
+        <translation>Spark no puede ejecutar scripts; hay %1 de %2 maestros en ejecución</translation>
     </message>
     <message>
         <source>Start at least as many analyzers as carbon.spark.master.count</source>
-        <translation>Arranque tantos analizadores como indica carbon.spark.master.count, en un mismo clúster</translation>
+        <translation>Inicie al menos tantos analizadores como indica carbon.spark.master.count</translation>
     </message>
     <message>
         <source>A Spark master runs, but the node is not an analyzer</source>
-        <translation>Un master de Spark se ejecuta en un nodo que no es analizador</translation>
+        <translation>Se ejecuta un maestro de Spark, pero el nodo no es un analizador</translation>
     </message>
     <message>
         <source>Restart it with the start command from the runbook</source>
-        <translation>Arránquelo con la línea de arranque del runbook</translation>
+        <translation>Reinícielo con el comando de inicio del runbook</translation>
     </message>
     <message>
         <source>It indexes, but is not an indexer</source>
-        <translation>Indexa, pero no es indexador</translation>
+        <translation>Indexa, pero no es un indexador</translation>
     </message>
     <message>
         <source>The indexer does not index</source>
-        <translation>Un indexador que no indexa</translation>
+        <translation>El indexador no indexa</translation>
     </message>
     <message>
         <source>Event processing is not in HA mode: every result is published twice</source>
-        <translation>Los eventos se procesan en modo único: cada receptor publica todos los resultados</translation>
+        <translation>El procesamiento de eventos no está en modo HA: cada resultado se publica dos veces</translation>
     </message>
     <message>
         <source>Event processing did not start in HA mode</source>
-        <translation>No pasó a ser miembro activo ni pasivo del procesamiento de eventos en modo HA</translation>
+        <translation>El procesamiento de eventos no se inició en modo HA</translation>
     </message>
     <message>
         <source>Compare event-processor.xml with the plan (das-setup diff), and find errors above this line</source>
-        <translation>Compare event-processor.xml con el plan (das-setup diff) y busque errores más arriba</translation>
+        <translation>Compare event-processor.xml con el plan (das-setup diff) y busque errores antes de esta línea</translation>
     </message>
     <message>
         <source>%1 is also active: every result is published twice</source>
-        <translation>Es el miembro activo, y %1 también: los resultados se publican dos veces</translation>
+        <translation>%1 también está activo: cada resultado se publica dos veces</translation>
     </message>
     <message>
         <source>Compare domain and members, then restart one of them</source>
-        <translation>Reúna los dos en un mismo clúster y arranque de nuevo uno de ellos</translation>
+        <translation>Compare el dominio y los miembros, y reinicie uno de ellos</translation>
     </message>
     <message>
         <source>The stores may not be running</source>
-        <translation>Ninguna línea muestra que los almacenes estén activos</translation>
+        <translation>Puede que los almacenes no estén en ejecución</translation>
     </message>
     <message>
         <source>Find errors above this line</source>
-        <translation>Busque errores más arriba; un almacén fallido no detiene el arranque</translation>
+        <translation>Busque errores antes de esta línea</translation>
     </message>
     <message>
         <source>The shared registry is not mounted</source>
-        <translation>No hay ningún registro compartido montado</translation>
+        <translation>El registro compartido no está montado</translation>
     </message>
     <message>
         <source>It commits artifacts, but only %1 may</source>
-        <translation>Hace commit de artefactos, lo que solo corresponde a %1</translation>
+        <translation>Hace commit de artefactos, pero solo debe hacerlo %1</translation>
     </message>
     <message>
         <source>the node that commits</source>
-        <translation>un nodo con AutoCommit</translation>
+        <translation>el nodo de commit</translation>
     </message>
     <message numerus="yes">
         <source> (%n times)</source>
@@ -3951,7 +3907,7 @@
     </message>
     <message>
         <source>HBase master</source>
-        <translation>Master de HBase</translation>
+        <translation>Maestro de HBase</translation>
     </message>
     <message>
         <source>NameNode</source>
@@ -3963,23 +3919,23 @@
     </message>
     <message>
         <source>Creates Ansible playbooks that deploy the bundles</source>
-        <translation>Escribe un inventario, variables y playbooks que implantan los paquetes; no pide contraseñas</translation>
+        <translation>Crea playbooks de Ansible que despliegan los paquetes</translation>
     </message>
     <message>
         <source>README.md in the folder lists what to enter and what to run. No password is needed.</source>
-        <translation>El README.md de la carpeta indica qué rellenar y qué ejecutar.</translation>
+        <translation>El archivo README.md de la carpeta indica qué introducir y qué ejecutar. No se necesita ninguna contraseña.</translation>
     </message>
     <message>
         <source>The output folder. It is created if it is missing</source>
-        <translation>La carpeta en la que se escribe; se crea si no existe</translation>
+        <translation>La carpeta de salida. Se crea si no existe</translation>
     </message>
     <message>
         <source>Deploys the plan to the installation folders on this computer</source>
-        <translation>Escribe en las instalaciones del plan: en todas o en ninguna</translation>
+        <translation>Despliega el plan en las carpetas de instalación de este equipo</translation>
     </message>
     <message>
         <source>It changes all of them or none, and keeps a backup. A plan with errors is rejected: see `das-setup check`.</source>
-        <translation>Lo que había se guarda en das-setup-backup de cada instalación. Se rechaza un plan en el que `das-setup check` encuentre un error.</translation>
+        <translation>Cambia todas o ninguna y guarda una copia de seguridad. Un plan con errores se rechaza: consulte `das-setup check`.</translation>
     </message>
     <message>
         <source>Only this node</source>
@@ -3987,31 +3943,31 @@
     </message>
     <message>
         <source>Deploys even if a server is running</source>
-        <translation>Escribe aunque haya un servidor en marcha en una instalación</translation>
+        <translation>Despliega aunque haya un servidor en ejecución</translation>
     </message>
     <message>
         <source>Creates a zip for each node, and a folder for the whole cluster</source>
-        <translation>Escribe un zip para cada nodo y una carpeta para todo el clúster</translation>
+        <translation>Crea un zip para cada nodo y una carpeta para todo el clúster</translation>
     </message>
     <message>
         <source>The zips contain passwords. Share them only over a secure channel. Continue with cluster/RUNBOOK.md.</source>
-        <translation>Los zips contienen contraseñas, así que solo usted puede leerlos. En cada uno, das-setup/README.md indica al administrador del nodo qué hacer, y cluster/RUNBOOK.md, cómo poner en marcha el clúster.</translation>
+        <translation>Los archivos zip contienen contraseñas. Compártalos solo por un canal seguro. Continúe con cluster/RUNBOOK.md.</translation>
     </message>
     <message>
         <source>Includes the whole product pack, which must be a zip</source>
-        <translation>Incluye la distribución completa en cada zip; el source del plan tiene que ser un zip</translation>
+        <translation>Incluye la distribución completa del producto, que debe ser un zip</translation>
     </message>
     <message>
         <source>Prints one line for each issue: severity, rule, key, message, fix. Exit code 1: an error was found.</source>
-        <translation>Una línea por problema: gravedad, regla, lugar en el plan, qué falla y qué hacer. Código de salida 1: hay un error.</translation>
+        <translation>Muestra una línea por problema: gravedad, regla, clave, mensaje, solución. Código de salida 1: se encontró un error.</translation>
     </message>
     <message>
         <source>unknown argument: %1</source>
-        <translation>desconocido aquí: %1</translation>
+        <translation>argumento desconocido: %1</translation>
     </message>
     <message>
         <source>%1 takes one value</source>
-        <translation>%1 admite un solo valor</translation>
+        <translation>%1 requiere un solo valor</translation>
     </message>
     <message>
         <source>See `%1`.</source>
@@ -4023,11 +3979,11 @@
     </message>
     <message>
         <source>JSON file with the passwords, readable only by you</source>
-        <translation>Archivo JSON con las contraseñas; solo su propietario debe poder leerlo</translation>
+        <translation>Archivo JSON con las contraseñas, que solo usted puede leer</translation>
     </message>
     <message>
         <source>Prints the SQL that creates the databases, or creates them</source>
-        <translation>Muestra el SQL que crea las bases de datos, o crea las que faltan</translation>
+        <translation>Muestra el SQL que crea las bases de datos, o las crea</translation>
     </message>
     <message>
         <source>Draws the cluster as an SVG file</source>
@@ -4035,15 +3991,15 @@
     </message>
     <message>
         <source>The SVG file to create</source>
-        <translation>El archivo SVG que se escribe</translation>
+        <translation>El archivo SVG que se creará</translation>
     </message>
     <message>
         <source>Shows every line that will change, as a unified diff</source>
-        <translation>Muestra lo que cambiaría, como diff unificado</translation>
+        <translation>Muestra cada línea que cambiará, como diff unificado</translation>
     </message>
     <message>
         <source>Shows what the last deployment changed, and what was edited since</source>
-        <translation>De lo que escribió apply: lo original frente a lo escrito, y lo escrito frente a lo que hay ahora; salida 1 si algún archivo se modificó después</translation>
+        <translation>Muestra qué cambió el último despliegue y qué se editó desde entonces</translation>
     </message>
     <message>
         <source>%1 (default: %2)</source>
@@ -4059,47 +4015,39 @@
     </message>
     <message>
         <source>Examples:</source>
-        <translation>Por ejemplo:</translation>
+        <translation>Ejemplos:</translation>
     </message>
     <message>
         <source>First steps:</source>
-        <translation>El orden habitual:</translation>
+        <translation>Primeros pasos:</translation>
     </message>
     <message>
         <source>creates a sample plan to edit</source>
-        <translation>un plan para empezar; edítelo</translation>
+        <translation>crea un plan de ejemplo para editar</translation>
     </message>
     <message>
         <source>lists its issues</source>
-        <translation>qué errores tiene</translation>
+        <translation>enumera sus problemas</translation>
     </message>
     <message>
         <source>tests the connections</source>
-        <translation>si responden los servicios</translation>
+        <translation>prueba las conexiones</translation>
     </message>
     <message>
         <source>shows every line that will change</source>
-        <translation>todas las líneas que cambiarían</translation>
-    </message>
-    <message>
-        <source>creates a zip for each node</source>
-        <translation>un zip para cada nodo</translation>
-    </message>
-    <message>
-        <source>verifies the running cluster</source>
-        <translation>si forman un solo clúster</translation>
+        <translation>muestra cada línea que cambiará</translation>
     </message>
     <message>
         <source>The password of the %1 user</source>
-        <translation>La contraseña de la cuenta de %1</translation>
+        <translation>La contraseña del usuario de %1</translation>
     </message>
     <message>
         <source>Environment:</source>
-        <translation>Variables de entorno:</translation>
+        <translation>Entorno:</translation>
     </message>
     <message>
         <source>Passwords are read from the --secrets file, the environment or the keyring. If one is missing, the terminal asks for it.</source>
-        <translation>Las contraseñas se toman del archivo de --secrets, del entorno o del depósito de claves del escritorio; en un terminal se le piden.</translation>
+        <translation>Las contraseñas se leen del archivo de --secrets, del entorno o del llavero. Si falta alguna, se pide en la terminal.</translation>
     </message>
     <message>
         <source>Exit codes:</source>
@@ -4107,23 +4055,23 @@
     </message>
     <message>
         <source>successful</source>
-        <translation>hecho; no se encontró nada</translation>
+        <translation>correcto</translation>
     </message>
     <message>
         <source>errors or differences were found, or a test failed</source>
-        <translation>la respuesta es no: un error encontrado, una comprobación fallida, una diferencia</translation>
+        <translation>se encontraron errores o diferencias, o falló una prueba</translation>
     </message>
     <message>
         <source>the command or the plan is not valid; nothing was changed</source>
-        <translation>la llamada o el plan son incorrectos; no se tocó nada</translation>
+        <translation>el comando o el plan no es válido; no se cambió nada</translation>
     </message>
     <message>
         <source>reading or writing failed; existing files are unchanged</source>
-        <translation>falló la lectura o la escritura; lo que había sigue ahí</translation>
+        <translation>falló la lectura o la escritura; los archivos existentes no cambiaron</translation>
     </message>
     <message>
         <source>Sets up a cluster of WSO2 DAS or other WSO2 analytics from one plan file.</source>
-        <translation>Configura un clúster de WSO2 DAS o EI Analytics a partir de un solo archivo de plan: lo comprueba, muestra cada línea que cambiará y escribe un paquete para cada nodo.</translation>
+        <translation>Configura un clúster de WSO2 DAS u otro producto de analítica de WSO2 a partir de un archivo de plan.</translation>
     </message>
     <message>
         <source>Options:</source>
@@ -4135,7 +4083,7 @@
     </message>
     <message>
         <source>More: %1</source>
-        <translation>Más: %1</translation>
+        <translation>Más información: %1</translation>
     </message>
     <message>
         <source>Arguments:</source>
@@ -4143,31 +4091,31 @@
     </message>
     <message>
         <source>Imports an existing cluster into a plan, and lists its issues</source>
-        <translation>Lee instalaciones ya configuradas, crea un plan con ellas e indica en qué no concuerdan</translation>
+        <translation>Importa un clúster existente a un plan y enumera sus problemas</translation>
     </message>
     <message>
         <source>The plan takes the value that most nodes have. Passwords are not imported. Exit code 1: an error was found.</source>
-        <translation>Lo que dice la mayoría de las instalaciones pasa al plan. No se lee ninguna contraseña. Código de salida 1: hay un error.</translation>
+        <translation>El plan toma el valor que tiene la mayoría de los nodos. Las contraseñas no se importan. Código de salida 1: se encontró un error.</translation>
     </message>
     <message>
         <source>The plan file to create</source>
-        <translation>Escribe el plan en este archivo</translation>
+        <translation>El archivo de plan que se creará</translation>
     </message>
     <message>
         <source>Timeout for each target, in seconds</source>
-        <translation>Segundos de que dispone cada destino</translation>
+        <translation>Tiempo de espera por destino, en segundos</translation>
     </message>
     <message>
         <source>Lists the supported products</source>
-        <translation>Muestra los productos compatibles</translation>
+        <translation>Enumera los productos admitidos</translation>
     </message>
     <message>
         <source>Prints the id for the plan file, and the title.</source>
-        <translation>Una línea por producto: el id con que un plan lo indica y el título.</translation>
+        <translation>Muestra el ID para el archivo del plan y el título.</translation>
     </message>
     <message>
         <source>Checks the product profiles for mistakes</source>
-        <translation>Comprueba todos los perfiles: datos conocidos, rutas válidas, ids únicos</translation>
+        <translation>Busca errores en los perfiles de producto</translation>
     </message>
     <message>
         <source>Restores the files as they were before the last deployment</source>
@@ -4175,39 +4123,39 @@
     </message>
     <message>
         <source>If files were edited since, it prints the differences and changes nothing. Exit code 1: files were edited.</source>
-        <translation>Código de salida 1: un archivo se modificó después; se muestra la diferencia y no se cambió nada.</translation>
+        <translation>Si se editaron archivos desde entonces, muestra las diferencias y no cambia nada. Código de salida 1: se editaron archivos.</translation>
     </message>
     <message>
         <source>The installation folders</source>
-        <translation>Las instalaciones</translation>
+        <translation>Las carpetas de instalación</translation>
     </message>
     <message>
         <source>Lists the backups only</source>
-        <translation>Solo muestra las copias de seguridad de las instalaciones</translation>
+        <translation>Solo enumera las copias de seguridad</translation>
     </message>
     <message>
         <source>Also replaces files that were edited since. A backup of them is kept</source>
-        <translation>Sustituye los archivos modificados después; se guardan en la copia de seguridad</translation>
+        <translation>Reemplaza también los archivos editados desde entonces. Se guarda una copia de seguridad de ellos</translation>
     </message>
     <message>
         <source>Prints a complete sample plan</source>
-        <translation>Muestra un plan completo para empezar</translation>
+        <translation>Muestra un plan de ejemplo completo</translation>
     </message>
     <message>
         <source>Replace its hosts, addresses and names with your own.</source>
-        <translation>Después, ponga en él sus propios hosts, direcciones y nombres.</translation>
+        <translation>Reemplace sus hosts, direcciones y nombres por los suyos.</translation>
     </message>
     <message>
         <source>fully-distributed, minimum-ha or custom. Default: depends on the product</source>
-        <translation>fully-distributed, minimum-ha o custom; si se omite, el primero del producto</translation>
+        <translation>fully-distributed, minimum-ha o custom. Predeterminado: depende del producto</translation>
     </message>
     <message>
         <source>A product id. See `das-setup products`</source>
-        <translation>Un id de los que muestra `das-setup products`</translation>
+        <translation>Un ID de producto. Consulte `das-setup products`</translation>
     </message>
     <message>
         <source>Creates the plan and a small sample pack in this folder</source>
-        <translation>Escribe en esta carpeta el plan y una pequeña distribución de ejemplo con la que funciona</translation>
+        <translation>Crea el plan y una pequeña distribución de ejemplo en esta carpeta</translation>
     </message>
     <message>
         <source>Cannot create the folder %1.</source>
@@ -4219,47 +4167,47 @@
     </message>
     <message>
         <source>Page to open: %1.</source>
-        <translation>Página que se abre: %1.</translation>
+        <translation>Página que se abrirá: %1.</translation>
     </message>
     <message>
         <source>Unknown page %1. Pages: %2.</source>
-        <translation>No existe la página %1. Páginas: %2.</translation>
+        <translation>Página desconocida: %1. Páginas: %2.</translation>
     </message>
     <message>
         <source>the output is incomplete: writing failed</source>
-        <translation>no se pudo escribir la salida completa</translation>
+        <translation>la salida está incompleta: falló la escritura</translation>
     </message>
     <message>
         <source>%1: backup of the previous file</source>
-        <translation>%1: aquí se guarda lo que había antes</translation>
+        <translation>%1: copia de seguridad del archivo anterior</translation>
     </message>
     <message>
         <source>Choose the product: --product %1</source>
-        <translation>Indique cuál es: --product %1</translation>
+        <translation>Elija el producto: --product %1</translation>
     </message>
     <message>
         <source>The product, if it is not detected. For ids, see `das-setup products`</source>
-        <translation>El producto, si las instalaciones no lo indican; un id de `das-setup products`</translation>
+        <translation>El producto, si no se detecta. Para ver los ID, consulte `das-setup products`</translation>
     </message>
     <message>
         <source>unknown key; use %1 and %2</source>
-        <translation>hay una clave desconocida; use %1 y %2</translation>
+        <translation>clave desconocida; use %1 y %2</translation>
     </message>
     <message>
         <source>is damaged: the list of saved files is empty</source>
-        <translation>está dañado: no nombra ninguno de los archivos guardados</translation>
+        <translation>está dañado: la lista de archivos guardados está vacía</translation>
     </message>
     <message>
         <source>permission denied; run this as its owner or as root</source>
-        <translation>no se puede leer; ejecute esto como su propietario o como root</translation>
+        <translation>permiso denegado; ejecute esto como su propietario o como root</translation>
     </message>
     <message>
         <source>another das-setup is deploying here (process %1 on %2); try again later. If that process has ended, remove %3</source>
-        <translation>otro das-setup, el proceso %1 en %2, está escribiendo en esta instalación; inténtelo de nuevo cuando termine. Si ese proceso no existe, elimine %3</translation>
+        <translation>otro das-setup está desplegando aquí (proceso %1 en %2); inténtelo más tarde. Si ese proceso ya terminó, elimine %3</translation>
     </message>
     <message>
         <source>is damaged; nothing was changed</source>
-        <translation>está dañado; no se colocó nada en su sitio</translation>
+        <translation>está dañado; no se cambió nada</translation>
     </message>
     <message>
         <source>MySQL 5.7 or newer</source>
@@ -4270,72 +4218,8 @@
         <translation>MySQL 5.6</translation>
     </message>
     <message>
-        <source>Install the bundles</source>
-        <translation>Llevar cada paquete a su nodo</translation>
-    </message>
-    <message>
-        <source>Encrypt the passwords</source>
-        <translation>Cifrar las contraseñas</translation>
-    </message>
-    <message>
-        <source>Start the receiver</source>
-        <translation>Arrancar el receptor</translation>
-    </message>
-    <message>
-        <source>Start the receivers</source>
-        <translation>Arrancar los receptores</translation>
-    </message>
-    <message>
-        <source>Start the analyzer</source>
-        <translation>Arrancar el analizador</translation>
-    </message>
-    <message>
-        <source>Start the analyzers</source>
-        <translation>Arrancar los analizadores</translation>
-    </message>
-    <message>
-        <source>Start the indexer</source>
-        <translation>Arrancar el indexador</translation>
-    </message>
-    <message>
         <source>Start the indexers</source>
-        <translation>Arrancar los indexadores</translation>
-    </message>
-    <message>
-        <source>Start the dashboard</source>
-        <translation>Arrancar el panel</translation>
-    </message>
-    <message>
-        <source>Start the dashboards</source>
-        <translation>Arrancar los paneles</translation>
-    </message>
-    <message>
-        <source>Start %1</source>
-        <translation>Arrancar %1</translation>
-    </message>
-    <message>
-        <source>Start the nodes, %1 first</source>
-        <translation>Arrancar %1 y los nodos como él</translation>
-    </message>
-    <message>
-        <source>First wait until all earlier nodes log &quot;WSO2 Carbon started in&quot;.</source>
-        <translation>Cuando los logs de todos los anteriores muestren «WSO2 Carbon started in».</translation>
-    </message>
-    <message>
-        <source>Start %1 first: it creates the folder in Subversion.</source>
-        <translation>Primero %1: crea la carpeta en Subversion.</translation>
-    </message>
-    <message>
-        <source>Start these nodes together.</source>
-        <translation>No espere entre uno y otro.</translation>
-    </message>
-    <message>
-        <source>Create the databases</source>
-        <translation>Crear las bases de datos</translation>
-    </message>
-    <message>
-        <source>Add the host names</source>
-        <translation>Añadir los nombres de host</translation>
+        <translation>Iniciar los indexadores</translation>
     </message>
     <message>
         <source>is %1, not %2</source>
@@ -4343,15 +4227,15 @@
     </message>
     <message>
         <source>%1 is not supported: from version %2 on, it is based on Stream Processor</source>
-        <translation>%1 se basa en Stream Processor: desde la versión %2, su analítica no tiene ninguno de los archivos de Data Analytics Server</translation>
+        <translation>%1 no se admite: desde la versión %2 se basa en Stream Processor</translation>
     </message>
     <message>
         <source>&quot;%1&quot; does not contain Data Analytics Server</source>
-        <translation>«%1» no es Data Analytics Server ni un producto que lo contenga</translation>
+        <translation>&quot;%1&quot; no contiene Data Analytics Server</translation>
     </message>
     <message>
         <source>the version of this pack is unknown; it may be %1</source>
-        <translation>esta distribución no indica su versión; puede ser %1</translation>
+        <translation>se desconoce la versión de esta distribución; puede ser %1</translation>
     </message>
     <message>
         <source>Users and permissions</source>
@@ -4387,7 +4271,7 @@
     </message>
     <message>
         <source>%1 is not an HBase server: %2</source>
-        <translation>%1 no habla HBase: %2</translation>
+        <translation>%1 no es un servidor HBase: %2</translation>
     </message>
     <message>
         <source>Check the HBase logs</source>
@@ -4395,59 +4279,51 @@
     </message>
     <message>
         <source>DAS does not support Kerberos for HBase</source>
-        <translation>DAS inicia sesión en HBase sin Kerberos</translation>
+        <translation>DAS no admite Kerberos para HBase</translation>
     </message>
     <message>
         <source>%1 is not ready yet: %2</source>
-        <translation>%1 aún no da servicio: %2</translation>
+        <translation>%1 aún no está listo: %2</translation>
     </message>
     <message>
         <source>Check its log. HBase waits while HDFS is in safe mode</source>
-        <translation>Revise su log: HBase espera mientras HDFS está en modo seguro</translation>
+        <translation>Revise su log. HBase espera mientras HDFS está en modo seguro</translation>
     </message>
     <message>
         <source>The host names of the HBase servers resolve: %1</source>
-        <translation>Se conocen los nombres de los servidores de HBase: %1</translation>
+        <translation>Los nombres de host de los servidores HBase se resuelven: %1</translation>
     </message>
     <message>
         <source>Start it: bin/hbase-daemon.sh start master</source>
-        <translation>Arránquelo: bin/hbase-daemon.sh start master</translation>
+        <translation>Inícielo: bin/hbase-daemon.sh start master</translation>
     </message>
     <message>
         <source>The plan has %1. DAS finds the master through ZooKeeper, so this is only a difference in the documents</source>
-        <translation>El plan indica %1. DAS encuentra el master mediante ZooKeeper; solo ports.csv y la fuente de datos nombran el del plan</translation>
+        <translation>El plan indica %1. DAS encuentra el maestro mediante ZooKeeper, así que la diferencia solo afecta a los documentos</translation>
     </message>
     <message>
         <source>Check the master&apos;s log. It waits while HDFS is in safe mode</source>
-        <translation>Revise el log del master: espera mientras HDFS está en modo seguro</translation>
+        <translation>Revise el log del maestro. Espera mientras HDFS está en modo seguro</translation>
     </message>
     <message>
         <source>Start them. If they run: </source>
-        <translation>Arránquelos. Si ya están en ejecución: </translation>
+        <translation>Inícielos. Si están en ejecución: </translation>
     </message>
     <message>
         <source>HBase is still starting: its catalog is not available yet</source>
-        <translation>HBase aún está arrancando: ningún servidor atiende su catálogo</translation>
-    </message>
-    <message>
-        <source>1 region server is running</source>
-        <translation>1 RegionServer da servicio</translation>
-    </message>
-    <message>
-        <source>%1 region servers are running</source>
-        <translation>%1 RegionServers dan servicio</translation>
+        <translation>HBase todavía se está iniciando: su catálogo aún no está disponible</translation>
     </message>
     <message>
         <source>HBase requires Kerberos</source>
-        <translation>HBase exige Kerberos</translation>
+        <translation>HBase requiere Kerberos</translation>
     </message>
     <message>
         <source>DAS does not support it. Use an HBase whose hbase.security.authentication is simple</source>
-        <translation>DAS inicia sesión en HBase sin Kerberos: use uno cuyo hbase.security.authentication sea simple</translation>
+        <translation>DAS no lo admite. Use un HBase cuyo hbase.security.authentication sea simple</translation>
     </message>
     <message>
         <source>Add the property zookeeper.znode.parent to the datasource WSO2_ANALYTICS_RS_DB_HBASE of the product pack</source>
-        <translation>Añada la propiedad zookeeper.znode.parent a la fuente de datos WSO2_ANALYTICS_RS_DB_HBASE de la distribución del producto; HBase se queda como está</translation>
+        <translation>Agregue la propiedad zookeeper.znode.parent a la fuente de datos WSO2_ANALYTICS_RS_DB_HBASE de la distribución del producto</translation>
     </message>
     <message>
         <source>not the address of a server of HBase</source>
@@ -4455,11 +4331,11 @@
     </message>
     <message>
         <source>For an HA nameservice, enter the active NameNode as host:port. DAS does not follow a failover</source>
-        <translation>Si es un nameservice de HA, indique el NameNode activo como host:puerto; DAS se detiene si hay un failover</translation>
+        <translation>Para un nameservice de HA, introduzca el NameNode activo como host:puerto. DAS no sigue una conmutación por error</translation>
     </message>
     <message>
         <source>The NameNode does not show the permissions</source>
-        <translation>El NameNode no indica quién puede escribir</translation>
+        <translation>El NameNode no muestra los permisos</translation>
     </message>
     <message>
         <source>%1 can write to %2</source>
@@ -4467,7 +4343,7 @@
     </message>
     <message>
         <source>Only %1 can write to %2, where DAS stores its indexes</source>
-        <translation>Solo %1 puede escribir en %2, donde DAS guarda sus índices</translation>
+        <translation>Solo %1 puede escribir en %2, donde DAS almacena sus índices</translation>
     </message>
     <message>
         <source>Run DAS as %1 on every node, or with HADOOP_USER_NAME=%1</source>
@@ -4475,11 +4351,11 @@
     </message>
     <message>
         <source>As %1, with the user who runs DAS on every node: hdfs dfs -mkdir /_data; hdfs dfs -chown USER /_data</source>
-        <translation>Como %1, donde CUENTA es la cuenta con la que se ejecuta DAS en todos los nodos: hdfs dfs -mkdir /_data; hdfs dfs -chown CUENTA /_data</translation>
+        <translation>Como %1, con el usuario que ejecuta DAS en todos los nodos: hdfs dfs -mkdir /_data; hdfs dfs -chown USER /_data</translation>
     </message>
     <message>
         <source>Not tested: the NameNode&apos;s web pages do not list them</source>
-        <translation>Sin probar: las páginas web del NameNode no los indican</translation>
+        <translation>Sin probar: las páginas web del NameNode no los enumeran</translation>
     </message>
     <message>
         <source>Accept connections: %1</source>
@@ -4487,7 +4363,7 @@
     </message>
     <message>
         <source>Open the firewall. If a DataNode joined as 127.0.0.1, correct its hosts file and restart it</source>
-        <translation>Abra el cortafuegos. Un DataNode que se unió como 127.0.0.1 tiene su propio nombre junto a esa dirección en su archivo hosts: corríjalo y arránquelo de nuevo</translation>
+        <translation>Abra el firewall. Si un DataNode se unió como 127.0.0.1, corrija su archivo hosts y reinícielo</translation>
     </message>
     <message>
         <source>Writing</source>
@@ -4499,7 +4375,7 @@
     </message>
     <message>
         <source>Use MySQL Connector/J 5.1.49, which also supports MariaDB</source>
-        <translation>Use MySQL Connector/J 5.1.49, que también sirve para MariaDB</translation>
+        <translation>Use MySQL Connector/J 5.1.49, que también admite MariaDB</translation>
     </message>
     <message>
         <source>MariaDB Connector/J requires URL parameters</source>
@@ -4507,7 +4383,7 @@
     </message>
     <message>
         <source>Add %1 to the JDBC URL, or use MySQL Connector/J 5.1.49</source>
-        <translation>Añada %1 a las opciones de la URL, o use MySQL Connector/J 5.1.49</translation>
+        <translation>Agregue %1 a la URL JDBC o use MySQL Connector/J 5.1.49</translation>
     </message>
     <message>
         <source>MariaDB Connector/J works</source>
@@ -4519,59 +4395,59 @@
     </message>
     <message>
         <source>Add useSSL=false to the JDBC URL, or use Connector/J %1 or newer</source>
-        <translation>Añada useSSL=false a las opciones de la URL, o use Connector/J %1 o posterior</translation>
+        <translation>Agregue useSSL=false a la URL JDBC o use Connector/J %1 o posterior</translation>
     </message>
     <message>
         <source>Not every Connector/J can connect to %1</source>
-        <translation>%1 no se abre con cualquier Connector/J</translation>
+        <translation>No todas las versiones de Connector/J pueden conectarse a %1</translation>
     </message>
     <message>
         <source>%1 supports no TLS version that Java accepts since 8u291</source>
-        <translation>%1 no ofrece ninguna versión de TLS que Java acepte desde 8u291</translation>
+        <translation>%1 no admite ninguna versión de TLS que Java acepte desde 8u291</translation>
     </message>
     <message>
         <source>The driver rejects %1 without encryption until another client has signed in</source>
-        <translation>El controlador rechaza %1 sin cifrado hasta que alguien haya iniciado sesión</translation>
+        <translation>Sin cifrado, el controlador rechaza a %1 hasta que otro cliente haya iniciado sesión</translation>
     </message>
     <message>
         <source>Add allowPublicKeyRetrieval=true to the JDBC URL</source>
-        <translation>Añada allowPublicKeyRetrieval=true a las opciones de la URL</translation>
+        <translation>Agregue allowPublicKeyRetrieval=true a la URL JDBC</translation>
     </message>
     <message>
         <source>Connector/J 5.1 encrypts the connection only if the JDBC URL requires it</source>
-        <translation>El servidor ofrece cifrado; Connector/J 5.1 solo lo usa si lo indican las opciones de la URL</translation>
+        <translation>Connector/J 5.1 solo cifra la conexión si la URL JDBC lo exige</translation>
     </message>
     <message>
         <source>Use Connector/J 5.1.49, and replace useSSL=false in the JDBC URL with useSSL=true&amp;verifyServerCertificate=false&amp;enabledTLSProtocols=TLSv1.2</source>
-        <translation>Use Connector/J 5.1.49 y, en las opciones de la URL, useSSL=true&amp;verifyServerCertificate=false&amp;enabledTLSProtocols=TLSv1.2 en lugar de useSSL=false</translation>
+        <translation>Use Connector/J 5.1.49 y reemplace useSSL=false en la URL JDBC por useSSL=true&amp;verifyServerCertificate=false&amp;enabledTLSProtocols=TLSv1.2</translation>
     </message>
     <message>
         <source>%1 is %2: its tables would fail with error %3</source>
-        <translation>%1 es %2, que es demasiado ancho: sus tablas fallan con el error %3</translation>
+        <translation>%1 usa %2: sus tablas fallarían con el error %3</translation>
     </message>
     <message>
         <source>%1 contains only some of its tables: a script or -Dsetup was interrupted</source>
-        <translation>%1 contiene solo una parte de sus tablas: se interrumpió un script o -Dsetup</translation>
+        <translation>%1 solo contiene algunas de sus tablas: se interrumpió un script o -Dsetup</translation>
     </message>
     <message>
         <source>Drop %1 and create it again before you run its script</source>
-        <translation>Elimine %1 y créela de nuevo antes de ejecutar su script</translation>
+        <translation>Elimine %1 y vuelva a crearla antes de ejecutar su script</translation>
     </message>
     <message>
         <source>User names can contain only Latin letters. To change this before it has tables: ALTER DATABASE %1 CHARACTER SET utf8</source>
-        <translation>Los nombres de usuario solo conservan letras latinas. Para otras, antes de que tenga tablas: ALTER DATABASE %1 CHARACTER SET utf8</translation>
+        <translation>Los nombres de usuario solo pueden contener letras latinas. Para cambiarlo antes de que tenga tablas: ALTER DATABASE %1 CHARACTER SET utf8</translation>
     </message>
     <message>
         <source>User names can contain only Latin letters. To change this, add characterEncoding=UTF-8 to the JDBC URL</source>
-        <translation>Los nombres de usuario solo conservan letras latinas: añada characterEncoding=UTF-8 a las opciones de la URL</translation>
+        <translation>Los nombres de usuario solo pueden contener letras latinas. Para cambiarlo, agregue characterEncoding=UTF-8 a la URL JDBC</translation>
     </message>
     <message>
         <source>The databases are missing. das-setup creates them with the correct character set</source>
-        <translation>Aún no hay ninguna base de datos; las que crea das-setup reciben el juego de caracteres adecuado</translation>
+        <translation>Faltan las bases de datos. das-setup las crea con el juego de caracteres correcto</translation>
     </message>
     <message>
         <source>The repository already contains files. They replace folders of the same names on a new node</source>
-        <translation>El repositorio ya contiene archivos: un nodo nuevo pierde sus propias carpetas con los mismos nombres</translation>
+        <translation>El repositorio ya contiene archivos. Reemplazarán las carpetas del mismo nombre en un nodo nuevo</translation>
     </message>
     <message>
         <source>Use an empty folder for a new cluster</source>
@@ -4579,31 +4455,31 @@
     </message>
     <message>
         <source>, or create the missing folder: svn mkdir --parents %1</source>
-        <translation>, o cree usted la carpeta que falta: svn mkdir --parents %1</translation>
+        <translation>, o cree la carpeta que falta: svn mkdir --parents %1</translation>
     </message>
     <message>
         <source>The nodes accept it, but this test does not. Add its issuer to the trusted certificates of this computer to test the rest</source>
-        <translation>Los nodos lo aceptan de todos modos; esta prueba no. Haga que este equipo confíe en su emisor para probar el resto</translation>
+        <translation>Los nodos lo aceptan, pero esta prueba no. Agregue su emisor a los certificados de confianza de este equipo para probar el resto</translation>
     </message>
     <message>
         <source>%1 is too old: 1.7 or newer is required</source>
-        <translation>%1: el cliente de los productos requiere 1.7 o posterior</translation>
+        <translation>%1 es demasiado antiguo: se requiere 1.7 o posterior</translation>
     </message>
     <message>
         <source>All nodes share it, so it must be on %1.</source>
-        <translation>La comparten todos los nodos, así que debe estar en %1.</translation>
+        <translation>Todos los nodos la comparten, por lo que debe estar en %1.</translation>
     </message>
     <message>
         <source>%1 is not a MySQL driver</source>
-        <translation>%1 no contiene ningún controlador de MySQL</translation>
+        <translation>%1 no es un controlador de MySQL</translation>
     </message>
     <message>
         <source>It contains another library.</source>
-        <translation>Su manifiesto indica otra biblioteca.</translation>
+        <translation>Contiene otra biblioteca.</translation>
     </message>
     <message>
         <source>%1 is not an OSGi bundle, so the servers ignore it</source>
-        <translation>%1 no es un bundle OSGi: los servidores lo omiten</translation>
+        <translation>%1 no es un bundle OSGi, por lo que los servidores lo ignoran</translation>
     </message>
     <message>
         <source>With %1 large events are lost</source>
@@ -4611,51 +4487,51 @@
     </message>
     <message>
         <source>With %1 no event can be stored</source>
-        <translation>Con %1 no se puede guardar ningún evento</translation>
+        <translation>Con %1 no se puede almacenar ningún evento</translation>
     </message>
     <message>
         <source>Connector/J 5.1 then fails to store events.</source>
-        <translation>Connector/J 5.1 falla donde la analítica escribe sus registros; el 8 no.</translation>
+        <translation>En ese caso, Connector/J 5.1 no logra almacenar los eventos.</translation>
     </message>
     <message>
         <source>Remove the parameter</source>
-        <translation>Quite la opción</translation>
+        <translation>Quitar el parámetro</translation>
     </message>
     <message>
         <source>It requires Java 17. These servers run on Java 7 or 8.</source>
-        <translation>Necesita Java 17, y estos servidores funcionan con 7 u 8.</translation>
+        <translation>Requiere Java 17. Estos servidores se ejecutan con Java 7 u 8.</translation>
     </message>
     <message>
         <source>Analytics does not recognize the database through this driver.</source>
-        <translation>La analítica no encuentra ajustes para la base de datos que este indica.</translation>
+        <translation>El servidor de analítica no reconoce la base de datos con este controlador.</translation>
     </message>
     <message>
         <source>Use MySQL Connector/J, which also supports MariaDB</source>
-        <translation>Use MySQL Connector/J, que también sirve para MariaDB</translation>
+        <translation>Use MySQL Connector/J, que también admite MariaDB</translation>
     </message>
     <message>
         <source>Without them, analytics does not recognize the database. MySQL Connector/J also supports MariaDB.</source>
-        <translation>La analítica no encuentra ajustes para la base de datos que este indica por sí solo. MySQL Connector/J también sirve para MariaDB.</translation>
+        <translation>Sin ellos, el servidor de analítica no reconoce la base de datos. MySQL Connector/J también admite MariaDB.</translation>
     </message>
     <message>
         <source>Add %1</source>
-        <translation>Añada %1</translation>
+        <translation>Agregar %1</translation>
     </message>
     <message>
         <source>The driver class has another name from Connector/J 8 on</source>
-        <translation>En Connector/J 8 y posteriores, la clase del controlador tiene otro nombre</translation>
+        <translation>La clase del controlador tiene otro nombre a partir de Connector/J 8</translation>
     </message>
     <message>
         <source>The installation folder of %1 has a space in its path</source>
-        <translation>La instalación de %1 tiene un espacio en su ruta</translation>
+        <translation>La ruta de la carpeta de instalación de %1 contiene un espacio</translation>
     </message>
     <message>
         <source>The server does not start from such a folder.</source>
-        <translation>El lanzador del servidor no arranca nada ahí, y no dice nada.</translation>
+        <translation>El servidor no se inicia desde una carpeta así.</translation>
     </message>
     <message>
         <source>Unpack the product pack in a folder without spaces</source>
-        <translation>Desempaquete la distribución en una carpeta sin espacios</translation>
+        <translation>Descomprima la distribución del producto en una carpeta sin espacios</translation>
     </message>
     <message>
         <source>Indexers treat nodes with the same ID as one node.</source>
@@ -4663,47 +4539,47 @@
     </message>
     <message>
         <source>The product pack has been started: every node would get its node ID, %1</source>
-        <translation>La distribución del producto ya se ha arrancado: su id de nodo, %1, sería el de todos los nodos</translation>
+        <translation>La distribución del producto ya se inició alguna vez: todos los nodos recibirían su ID de nodo, %1</translation>
     </message>
     <message>
         <source>Delete %1 in the installation folder of %2 before it starts</source>
-        <translation>Elimine %1 en la instalación de %2 antes de que arranque</translation>
+        <translation>Elimine %1 de la carpeta de instalación de %2 antes de que se inicie</translation>
     </message>
     <message>
         <source>%1 has no %2 driver</source>
-        <translation>%1 no tiene controlador de %2</translation>
+        <translation>%1 no tiene el controlador de %2</translation>
     </message>
     <message>
         <source>This version loads the %1 driver from %2. Without it, no datasource connects.</source>
-        <translation>No hay ningún jar de %1 en %2, donde busca esta versión. Sin él no se abre ninguna fuente de datos.</translation>
+        <translation>Esta versión carga el controlador de %1 desde %2. Sin él, ninguna fuente de datos se conecta.</translation>
     </message>
     <message>
         <source>The events are stored in %1.</source>
-        <translation>Los eventos están en %1.</translation>
+        <translation>Los eventos se almacenan en %1.</translation>
     </message>
     <message>
         <source>the log contains several containers, such as %1; save each in a separate file</source>
-        <translation>el log es de varios contenedores, entre ellos %1: guarde el de cada uno por separado</translation>
+        <translation>el log contiene varios contenedores, como %1; guarde cada uno en un archivo aparte</translation>
     </message>
     <message>
         <source>Spark uses the address %1 instead of %2</source>
-        <translation>Spark escucha en %1, una dirección del equipo distinta de %2</translation>
+        <translation>Spark usa la dirección %1 en lugar de %2</translation>
     </message>
     <message>
         <source>Restart the node with SPARK_LOCAL_IP=%1 before the start command</source>
-        <translation>Arranque el nodo con SPARK_LOCAL_IP=%1 delante de su línea de arranque</translation>
+        <translation>Reinicie el nodo con SPARK_LOCAL_IP=%1 delante del comando de inicio</translation>
     </message>
     <message>
         <source>Remove the network interface that was added last, such as docker0</source>
-        <translation>Esta versión toma la interfaz de red creada en último lugar, como docker0: elimínela</translation>
+        <translation>Quite la última interfaz de red agregada, como docker0</translation>
     </message>
     <message>
         <source>the pack is %1, but the plan is for %2; choose another pack or product</source>
-        <translation>esta distribución es %1, pero el plan es para %2; elija la otra distribución o el otro producto</translation>
+        <translation>la distribución es %1, pero el plan es para %2; elija otra distribución u otro producto</translation>
     </message>
     <message>
         <source>&quot;%1&quot; is damaged: %2; download the pack again</source>
-        <translation>la entrada «%1» está dañada: %2; descargue de nuevo la distribución</translation>
+        <translation>&quot;%1&quot; está dañado: %2; vuelva a descargar la distribución</translation>
     </message>
     <message>
         <source>A disk of the node is full</source>
@@ -4711,35 +4587,35 @@
     </message>
     <message>
         <source>An index is locked by a server that was killed</source>
-        <translation>Un servidor terminado a la fuerza dejó su bloqueo en un índice, que desde entonces no se escribe</translation>
+        <translation>Un índice está bloqueado por un servidor que se terminó a la fuerza</translation>
     </message>
     <message>
         <source>A table is missing</source>
-        <translation>Una tabla no existe: no se ejecutó el script de la base de datos</translation>
+        <translation>Falta una tabla</translation>
     </message>
     <message>
         <source>Add the URL parameter allowPublicKeyRetrieval=true</source>
-        <translation>Añada allowPublicKeyRetrieval=true a las opciones de la URL de JDBC</translation>
+        <translation>Agregue el parámetro de URL allowPublicKeyRetrieval=true</translation>
     </message>
     <message>
         <source>All connections of a datasource are in use</source>
-        <translation>Todas las conexiones del pool de una fuente de datos están en uso</translation>
+        <translation>Todas las conexiones de una fuente de datos están en uso</translation>
     </message>
     <message>
         <source>Harmless at a start with -Dsetup</source>
-        <translation>Al arrancar con -Dsetup, esto se escribe en el log antes de crear las tablas; no tiene consecuencias</translation>
+        <translation>Inofensivo en un inicio con -Dsetup</translation>
     </message>
     <message>
         <source>Start the DataNodes, check their addresses, and open their port</source>
-        <translation>Compruebe que los DataNodes estén en ejecución, que se hayan registrado con direcciones a las que lleguen los demás y que su puerto esté abierto</translation>
+        <translation>Inicie los DataNodes, compruebe sus direcciones y abra su puerto</translation>
     </message>
     <message>
         <source>Compare rdbms-config.xml with the original file. It may be from an older version</source>
-        <translation>Compare rdbms-config.xml con el de la distribución: se puso una copia antigua en una más nueva</translation>
+        <translation>Compare rdbms-config.xml con el archivo original. Puede ser de una versión anterior</translation>
     </message>
     <message>
         <source>Correct the name in the hosts file. From DAS 3.1.0 on, you can also put SPARK_LOCAL_IP=ADDRESS before the start command</source>
-        <translation>Corrija ese nombre en el archivo hosts; DAS 3.1.0 y versiones posteriores también aceptan SPARK_LOCAL_IP=DIRECCIÓN delante de la línea de arranque</translation>
+        <translation>Corrija el nombre en el archivo hosts. A partir de DAS 3.1.0, también puede poner SPARK_LOCAL_IP=ADDRESS delante del comando de inicio</translation>
     </message>
     <message>
         <source>Drop the database and create it with CHARACTER SET latin1</source>
@@ -4747,99 +4623,99 @@
     </message>
     <message>
         <source>HBase was still starting</source>
-        <translation>HBase aún estaba arrancando</translation>
+        <translation>HBase todavía se estaba iniciando</translation>
     </message>
     <message>
         <source>Permission denied by HDFS for the server&apos;s user</source>
-        <translation>HDFS no permite escribir a la cuenta de este servidor</translation>
+        <translation>HDFS denegó el permiso al usuario del servidor</translation>
     </message>
     <message>
         <source>Free disk space, then restart the server</source>
-        <translation>Libere espacio y arranque de nuevo el servidor</translation>
+        <translation>Libere espacio en disco y reinicie el servidor</translation>
     </message>
     <message>
         <source>Create the folder /_data with that user as owner. Use the same user on all nodes</source>
-        <translation>Cree la carpeta /_data y asígnela a esa cuenta; todos los nodos se ejecutan con una misma cuenta, o con el mismo HADOOP_USER_NAME</translation>
+        <translation>Cree la carpeta /_data con ese usuario como propietario. Use el mismo usuario en todos los nodos</translation>
     </message>
     <message>
         <source>The JDBC driver may not retrieve the server&apos;s public key</source>
-        <translation>MySQL 8 inicia la sesión de una cuenta con una clave que el controlador no puede pedir</translation>
+        <translation>El controlador JDBC no tiene permitido obtener la clave pública del servidor</translation>
     </message>
     <message>
         <source>Enter the active NameNode in the plan, then deploy again</source>
-        <translation>Indique en el plan el NameNode activo, escriba de nuevo los archivos y arranque de nuevo el nodo</translation>
+        <translation>Introduzca el NameNode activo en el plan y vuelva a desplegar</translation>
     </message>
     <message>
         <source>This node cannot reach any HDFS DataNode</source>
-        <translation>No se puede llegar a ningún DataNode de HDFS desde este nodo</translation>
+        <translation>Este nodo no puede acceder a ningún DataNode de HDFS</translation>
     </message>
     <message>
         <source>Nothing to do, unless it is repeated</source>
-        <translation>No hay que hacer nada, salvo que continúe</translation>
+        <translation>No hay que hacer nada, salvo que se repita</translation>
     </message>
     <message>
         <source>Increase maxActive of the datasource and max_connections of the database</source>
-        <translation>Aumente maxActive de la fuente de datos y, con él, max_connections de la base de datos</translation>
+        <translation>Aumente maxActive de la fuente de datos y max_connections de la base de datos</translation>
     </message>
     <message>
         <source>Increase the user&apos;s limit (nofile), then restart the server</source>
-        <translation>Aumente el límite (nofile) de esta cuenta y arranque de nuevo el servidor</translation>
+        <translation>Aumente el límite del usuario (nofile) y reinicie el servidor</translation>
     </message>
     <message>
         <source>Run the pack&apos;s script on that database, as described in the runbook</source>
-        <translation>Ejecute el script de la distribución sobre esa base de datos, como indica el runbook</translation>
+        <translation>Ejecute el script de la distribución en esa base de datos, como se describe en el runbook</translation>
     </message>
     <message>
         <source>recordMergeQuery and recordInsertQuery are missing in rdbms-config.xml</source>
-        <translation>Spark no puede escribir su propia tabla: en la sección vigente de rdbms-config.xml faltan recordMergeQuery y recordInsertQuery</translation>
+        <translation>Faltan recordMergeQuery y recordInsertQuery en rdbms-config.xml</translation>
     </message>
     <message>
         <source>The host name leads to an address that this host does not have</source>
-        <translation>Spark toma la dirección a la que lleva el nombre del equipo, y el equipo no la tiene</translation>
+        <translation>El nombre de host apunta a una dirección que este host no tiene</translation>
     </message>
     <message>
         <source>Stop the node, delete the write.lock named in this line, then start the node</source>
-        <translation>Detenga el nodo, elimine el write.lock que indica la línea y arránquelo de nuevo</translation>
+        <translation>Detenga el nodo, elimine el write.lock indicado en esta línea e inicie el nodo</translation>
     </message>
     <message>
         <source>The NameNode in the plan is on standby</source>
-        <translation>El NameNode del plan no es el activo</translation>
+        <translation>El NameNode del plan está en espera</translation>
     </message>
     <message>
         <source>The server&apos;s user has reached the limit of open files</source>
-        <translation>La cuenta del servidor no puede abrir tantos archivos como necesita</translation>
+        <translation>El usuario del servidor alcanzó el límite de archivos abiertos</translation>
     </message>
     <message>
         <source>The server ran out of memory</source>
-        <translation>El servidor se quedó sin memoria, y puede que una parte se haya detenido</translation>
+        <translation>El servidor se quedó sin memoria</translation>
     </message>
     <message>
         <source>The event store does not support the character sets utf8 and utf8mb4</source>
-        <translation>Las tablas de los almacenes no caben en una base de datos con utf8 o utf8mb4</translation>
+        <translation>El almacén de eventos no admite los juegos de caracteres utf8 y utf8mb4</translation>
     </message>
     <message>
         <source>This node still uses a member that has left the cluster</source>
-        <translation>Este nodo sigue contando con un miembro que ya no está, por lo que fallan sus scripts</translation>
+        <translation>Este nodo aún usa un miembro que salió del clúster</translation>
     </message>
     <message>
         <source>Wait until HBase is ready and HDFS is out of safe mode, then restart the node</source>
-        <translation>Espere a que sirva tablas, cosa que no hace mientras HDFS está en modo seguro; después arranque de nuevo el nodo</translation>
+        <translation>Espere a que HBase esté listo y HDFS salga del modo seguro, y después reinicie el nodo</translation>
     </message>
     <message>
         <source>%1 is missing. Enter it when prompted, or use --secrets FILE</source>
-        <translation>se necesita %1: indíquela con --secrets ARCHIVO o en un terminal cuando se pida</translation>
+        <translation>Falta %1. Introduzca el valor cuando se le pida o use --secrets FILE</translation>
     </message>
     <message>
         <source>the external Spark master</source>
-        <translation>el master de Spark externo</translation>
+        <translation>el maestro externo de Spark</translation>
     </message>
     <message>
         <source>%1. Without this change, the node keeps working as now.</source>
-        <translation>%1. Si se deja como está, la instalación sigue como hasta ahora.</translation>
+        <translation>%1. Sin este cambio, el nodo sigue funcionando como hasta ahora.</translation>
     </message>
     <message>
         <source>Deploy the plan, or leave the node unchanged</source>
-        <translation>Aplique el plan o deje la instalación como está</translation>
+        <translation>Despliegue el plan o deje el nodo como está</translation>
     </message>
     <message>
         <source>all %1</source>
@@ -4859,11 +4735,11 @@
     </message>
     <message>
         <source>The other nodes use a server. It works, but is lost with the node.</source>
-        <translation>En los demás nodos está en un servidor. Funciona, pero se pierde con el nodo.</translation>
+        <translation>Los demás nodos usan un servidor. Funciona, pero se pierde con el nodo.</translation>
     </message>
     <message>
         <source>Use a database on the server</source>
-        <translation>Use una base de datos del servidor</translation>
+        <translation>Use una base de datos en el servidor</translation>
     </message>
     <message>
         <source>%1 mounts %2 twice</source>
@@ -4871,11 +4747,11 @@
     </message>
     <message>
         <source>The first is in line %1. The registry then does not start.</source>
-        <translation>El primer montaje está en la línea %1. El registro no arranca entonces.</translation>
+        <translation>El primer montaje está en la línea %1. Así, el registro no se inicia.</translation>
     </message>
     <message>
         <source>Remove one of the two</source>
-        <translation>Elimine uno de los dos</translation>
+        <translation>Quite uno de los dos</translation>
     </message>
     <message>
         <source>Shared configuration registry</source>
@@ -4887,59 +4763,59 @@
     </message>
     <message>
         <source>must contain at least one</source>
-        <translation>debe indicar al menos uno</translation>
+        <translation>debe contener al menos un elemento</translation>
     </message>
     <message>
         <source>use only letters, digits, - and _, not &quot;%1&quot;</source>
-        <translation>«%1» no es un nombre válido; use letras, dígitos, - y _</translation>
+        <translation>use solo letras, dígitos, - y _, no &quot;%1&quot;</translation>
     </message>
     <message>
         <source>%1 is not supported; this program supports versions up to %2</source>
-        <translation>%1 no se conoce; este programa lee versiones hasta la %2</translation>
+        <translation>%1 no se admite; este programa admite hasta la versión %2</translation>
     </message>
     <message>
         <source>The database &quot;%1&quot; is a separate file on each node</source>
-        <translation>La base de datos «%1» es un archivo de cada nodo</translation>
+        <translation>La base de datos &quot;%1&quot; es un archivo distinto en cada nodo</translation>
     </message>
     <message>
         <source>Move it to the database server</source>
-        <translation>Póngala en el servidor</translation>
+        <translation>Moverla al servidor de base de datos</translation>
     </message>
     <message>
         <source>The %1 host is missing</source>
-        <translation>El servidor %1 no tiene host</translation>
+        <translation>Falta el host de %1</translation>
     </message>
     <message>
         <source>The nodes run on several hosts and share one %1 server.</source>
-        <translation>Los nodos están en varios equipos y comparten un mismo servidor %1.</translation>
+        <translation>Los nodos se ejecutan en varios hosts y comparten un servidor %1.</translation>
     </message>
     <message>
         <source>The %1 user is missing</source>
-        <translation>El servidor %1 no tiene usuario</translation>
+        <translation>Falta el usuario de %1</translation>
     </message>
     <message>
         <source>The %1 driver is missing</source>
-        <translation>No se indica ningún jar de %1</translation>
+        <translation>Falta el controlador de %1</translation>
     </message>
     <message>
         <source>Product packs do not include the %1 driver. Without it, no datasource connects.</source>
-        <translation>Las distribuciones no contienen ningún controlador de %1. Sin él no se abre ninguna fuente de datos.</translation>
+        <translation>Las distribuciones del producto no incluyen el controlador de %1. Sin él, ninguna fuente de datos se conecta.</translation>
     </message>
     <message>
         <source>The %1 service name is missing</source>
-        <translation>El servidor %1 no tiene servicio</translation>
+        <translation>Falta el nombre del servicio de %1</translation>
     </message>
     <message>
         <source>The JDBC URL needs a service name or a SID.</source>
-        <translation>Una URL indica un servicio o un SID.</translation>
+        <translation>La URL JDBC necesita un nombre de servicio o un SID.</translation>
     </message>
     <message>
         <source>Enter the service name or SID</source>
-        <translation>Escriba el nombre del servicio o el SID</translation>
+        <translation>Introduzca el nombre del servicio o el SID</translation>
     </message>
     <message>
         <source>Use IP addresses for all nodes, or DNS names for all.</source>
-        <translation>Use direcciones IP para todos los nodos, o nombres DNS para todos.</translation>
+        <translation>Use direcciones IP para todos los nodos o nombres DNS para todos.</translation>
     </message>
     <message>
         <source>the service</source>
@@ -4947,79 +4823,63 @@
     </message>
     <message>
         <source>Deploy anyway?</source>
-        <translation>¿Escribir de todos modos?</translation>
+        <translation>¿Desplegar de todos modos?</translation>
     </message>
     <message>
         <source>Tests the connections to databases, ZooKeeper, HBase, HDFS, Subversion and hosts</source>
-        <translation>Conecta con las bases de datos, ZooKeeper/HBase, HDFS, SVN y los hosts indicados; no cambia nada</translation>
+        <translation>Prueba las conexiones con las bases de datos, ZooKeeper, HBase, HDFS, Subversion y los hosts</translation>
     </message>
     <message>
         <source>Only these services: databases, zookeeper, hbase, hdfs, svn, hosts</source>
-        <translation>Solo estas, separadas por comas: databases, zookeeper, hbase, hdfs, svn, hosts</translation>
+        <translation>Solo estos servicios: databases, zookeeper, hbase, hdfs, svn, hosts</translation>
     </message>
     <message>
         <source>nothing was changed; use --yes to confirm</source>
-        <translation>no se cambió nada; --yes responde a la pregunta</translation>
+        <translation>no se cambió nada; use --yes para confirmar</translation>
     </message>
     <message>
         <source>%1 (press Enter to keep the current one)</source>
-        <translation>%1 (Intro: como está ahí)</translation>
-    </message>
-    <message>
-        <source>Set the mail server for alerts</source>
-        <translation>Indicar el servidor de correo de las alertas</translation>
-    </message>
-    <message>
-        <source>To send alerts by e-mail, set the same values on every receiver, in %1.</source>
-        <translation>En todos los receptores, en %1, si las alertas deben salir por correo: el mismo en todos, ya que cualquiera puede pasar a ser el que las envía.</translation>
+        <translation>%1 (pulse Intro para conservar la actual)</translation>
     </message>
     <message>
         <source>Send events from API Manager</source>
-        <translation>Hacer que API Manager envíe sus eventos</translation>
+        <translation>Enviar eventos desde API Manager</translation>
     </message>
     <message>
         <source>On every API Manager node, replace these elements of &lt;Analytics&gt; in repository/conf/api-manager.xml. API Manager&apos;s administrator must exist on the analytics nodes, with the same password.</source>
-        <translation>En todos los nodos de API Manager, en repository/conf/api-manager.xml: en &lt;Analytics&gt;, en lugar de los elementos con estos nombres. La cuenta es el administrador propio de API Manager, que los nodos de analítica deben conocer con la misma contraseña.</translation>
+        <translation>En cada nodo de API Manager, reemplace estos elementos de &lt;Analytics&gt; en repository/conf/api-manager.xml. El administrador de API Manager debe existir en los nodos de analítica, con la misma contraseña.</translation>
     </message>
     <message>
         <source>Show statistics in API Manager</source>
-        <translation>Hacer que API Manager lea las estadísticas</translation>
+        <translation>Mostrar estadísticas en API Manager</translation>
     </message>
     <message>
         <source>On every API Manager node, replace this datasource in repository/conf/datasources/master-datasources.xml. Enter the database password, then restart API Manager.</source>
-        <translation>En todos los nodos de API Manager, en repository/conf/datasources/master-datasources.xml: en lugar de la fuente de datos con ese nombre, con la contraseña de la base de datos. Después, arranque de nuevo API Manager.</translation>
+        <translation>En cada nodo de API Manager, reemplace esta fuente de datos en repository/conf/datasources/master-datasources.xml. Introduzca la contraseña de la base de datos y reinicie API Manager.</translation>
     </message>
     <message>
         <source>Send events from Identity Server</source>
-        <translation>Hacer que Identity Server envíe sus eventos</translation>
-    </message>
-    <message>
-        <source>On every Identity Server node, replace this property in IsAnalytics-Publisher-wso2event-AuthenticationData.xml and IsAnalytics-Publisher-wso2event-SessionData.xml. Both are in repository/deployment/server/eventpublishers. Enter a user of the analytics nodes there.</source>
-        <translation>En todos los nodos de Identity Server, en repository/deployment/server/eventpublishers: en IsAnalytics-Publisher-wso2event-AuthenticationData.xml e IsAnalytics-Publisher-wso2event-SessionData.xml, en lugar de la propiedad con ese nombre. Su usuario y contraseña son los de una cuenta de los nodos de analítica, admin de fábrica.</translation>
+        <translation>Enviar eventos desde Identity Server</translation>
     </message>
     <message>
         <source>Publish sign-ins and sessions from Identity Server</source>
-        <translation>Hacer que Identity Server informe de inicios de sesión y sesiones</translation>
+        <translation>Publicar inicios de sesión y sesiones desde Identity Server</translation>
     </message>
     <message>
         <source>On every Identity Server node, replace these listeners in repository/conf/identity/identity.xml. Then restart Identity Server.</source>
-        <translation>En todos los nodos de Identity Server, en repository/conf/identity/identity.xml: en lugar de los listeners con estos nombres. Después, arranque de nuevo Identity Server.</translation>
+        <translation>En cada nodo de Identity Server, reemplace estos listeners en repository/conf/identity/identity.xml. Después reinicie Identity Server.</translation>
     </message>
     <message>
         <source>Send events from the ESB</source>
-        <translation>Hacer que el ESB envíe sus eventos</translation>
-    </message>
-    <message>
-        <source>On every ESB node, replace this property in MessageFlowConfigurationPublisher.xml and MessageFlowStatisticsPublisher.xml. Both are in repository/deployment/server/eventpublishers. Enter a user of the analytics nodes there.</source>
-        <translation>En todos los nodos del ESB, en repository/deployment/server/eventpublishers: en MessageFlowConfigurationPublisher.xml y MessageFlowStatisticsPublisher.xml, en lugar de la propiedad con ese nombre. Su usuario y contraseña son los de una cuenta de los nodos de analítica, admin de fábrica.</translation>
+        <translation>Enviar eventos desde el ESB</translation>
     </message>
     <message>
         <source>Collect statistics in the ESB</source>
-        <translation>Hacer que el ESB recopile estadísticas</translation>
+        <translation>Recopilar estadísticas en el ESB</translation>
     </message>
     <message>
         <source>On every ESB node, replace this line in repository/conf/synapse.properties. Then restart the ESB.</source>
-        <translation>En todos los nodos del ESB, en repository/conf/synapse.properties: en lugar de la línea con ese nombre. Después, arranque de nuevo el ESB.</translation>
+        <translation>En cada nodo del ESB, reemplace esta línea en repository/conf/synapse.properties. Después reinicie el ESB.</translation>
     </message>
     <message>
         <source>Statistics of API Manager</source>
@@ -5043,7 +4903,7 @@
     </message>
     <message>
         <source>The plan has no %1 server</source>
-        <translation>El plan no indica ningún servidor %1</translation>
+        <translation>El plan no tiene ningún servidor %1</translation>
     </message>
     <message>
         <source>tables: %1</source>
@@ -5051,7 +4911,7 @@
     </message>
     <message>
         <source>all empty</source>
-        <translation>están vacías</translation>
+        <translation>todas vacías</translation>
     </message>
     <message>
         <source>%1 of %2 databases are missing, and %3 cannot create them: %4</source>
@@ -5059,11 +4919,11 @@
     </message>
     <message>
         <source>User and databases were not tested</source>
-        <translation>No se probaron la cuenta ni las bases de datos</translation>
+        <translation>No se probaron el usuario ni las bases de datos</translation>
     </message>
     <message>
         <source>Install Java on this computer, and choose the JDBC driver in the plan</source>
-        <translation>Instale Java aquí y elija el jar del controlador en el plan</translation>
+        <translation>Instale Java en este equipo y elija el controlador JDBC en el plan</translation>
     </message>
     <message>
         <source>%1 accepts connections</source>
@@ -5071,55 +4931,55 @@
     </message>
     <message>
         <source>%1 needs a newer Java than this computer has</source>
-        <translation>%1 necesita un Java más nuevo que el de este equipo</translation>
+        <translation>%1 necesita un Java más reciente que el de este equipo</translation>
     </message>
     <message>
         <source>Choose a driver for the Java version of the nodes</source>
-        <translation>Elija un controlador para el Java de los nodos</translation>
+        <translation>Elija un controlador para la versión de Java de los nodos</translation>
     </message>
     <message>
         <source>%1 cannot connect to %2 as %3: %4</source>
-        <translation>%1 no abre %2 como %3: %4</translation>
+        <translation>%1 no puede conectarse a %2 como %3: %4</translation>
     </message>
     <message>
         <source>The servers will use the same driver, URL and user: %1</source>
-        <translation>Los servidores usarán el mismo controlador, la misma URL y la misma cuenta: %1</translation>
+        <translation>Los servidores usarán el mismo controlador, URL y usuario: %1</translation>
     </message>
     <message>
         <source>%1 cannot connect to %2 within %3</source>
-        <translation>%1 no abre %2 en %3</translation>
+        <translation>%1 no puede conectarse a %2 en %3</translation>
     </message>
     <message>
         <source>%1 connects to every datasource: %2 %3</source>
-        <translation>%1 abre todas las fuentes de datos: %2 %3</translation>
+        <translation>%1 se conecta a todas las fuentes de datos: %2 %3</translation>
     </message>
     <message>
         <source>The URL parameters turn off encryption</source>
-        <translation>Las opciones de la URL desactivan el cifrado</translation>
+        <translation>Los parámetros de URL desactivan el cifrado</translation>
     </message>
     <message>
         <source>Add sslrootcert with the CA certificate to the JDBC URL, or set sslmode=require</source>
-        <translation>Indique el certificado de su autoridad con sslrootcert en las opciones de la URL, o ponga sslmode=require</translation>
+        <translation>Agregue sslrootcert con el certificado de la CA a la URL JDBC o establezca sslmode=require</translation>
     </message>
     <message>
         <source>%1 signed in</source>
-        <translation>%1 puede entrar</translation>
+        <translation>%1 inició sesión</translation>
     </message>
     <message>
         <source>%1 did not finish the sign-in of %2 within %3</source>
-        <translation>%1 empezó el inicio de sesión de %2 y luego dejó de responder: no terminó en %3</translation>
+        <translation>%1 no completó el inicio de sesión de %2 en %3</translation>
     </message>
     <message>
         <source>Check the load of the server, and proxies or firewalls on the way. Or allow more time for the test</source>
-        <translation>Compruebe la carga del servidor y lo que hay entre este equipo y el servidor, o dé más tiempo a la prueba</translation>
+        <translation>Compruebe la carga del servidor y los proxies o firewalls intermedios. O dé más tiempo a la prueba</translation>
     </message>
     <message>
         <source>similar problems with %1</source>
-        <translation>lo mismo o peor con %1</translation>
+        <translation>problemas similares con %1</translation>
     </message>
     <message>
         <source>As the owner of the database %1: </source>
-        <translation>En la base de datos %1, como su propietario: </translation>
+        <translation>Como propietario de la base de datos %1: </translation>
     </message>
     <message>
         <source>%1 has no schema %2 for %3</source>
@@ -5131,7 +4991,7 @@
     </message>
     <message>
         <source>%1 cannot read and write %2 of the %3 tables in %4</source>
-        <translation>%1 no puede leer ni escribir %2 de las %3 tablas de %4</translation>
+        <translation>%1 no puede leer y escribir %2 de las %3 tablas de %4</translation>
     </message>
     <message>
         <source>Ask an administrator to run the SQL of das-setup databases, or ALTER ROLE %1 CREATEDB</source>
@@ -5139,23 +4999,23 @@
     </message>
     <message>
         <source>%1 cannot store all letters of user names</source>
-        <translation>Los nombres de usuarios pierden letras en %1</translation>
+        <translation>%1 no puede almacenar todas las letras de los nombres de usuario</translation>
     </message>
     <message>
         <source>Create the databases again with ENCODING &apos;UTF8&apos; TEMPLATE template0</source>
-        <translation>Antes de que tengan tablas, créelas de nuevo con ENCODING &apos;UTF8&apos; TEMPLATE template0</translation>
+        <translation>Vuelva a crear las bases de datos con ENCODING &apos;UTF8&apos; TEMPLATE template0</translation>
     </message>
     <message>
         <source>The databases are missing</source>
-        <translation>Aún no existe ninguna base de datos</translation>
+        <translation>Faltan las bases de datos</translation>
     </message>
     <message>
         <source>Enter the primary server, not a standby. Or add targetServerType=primary to the JDBC URL</source>
-        <translation>Indique el servidor primario, no uno en espera; o añada targetServerType=primary a las opciones de la URL, y el controlador lo encuentra</translation>
+        <translation>Introduzca el servidor principal, no uno en espera. O agregue targetServerType=primary a la URL JDBC</translation>
     </message>
     <message>
         <source>PostgreSQL %1 does not support ON CONFLICT, which Spark and the event store use</source>
-        <translation>PostgreSQL %1 no conoce ON CONFLICT, con que Spark y el almacén de eventos actualizan tablas</translation>
+        <translation>PostgreSQL %1 no admite ON CONFLICT, que usan Spark y el almacén de eventos</translation>
     </message>
     <message>
         <source>Use PostgreSQL 9.5 or newer</source>
@@ -5163,39 +5023,39 @@
     </message>
     <message>
         <source>A standby, which the driver skips</source>
-        <translation>Un servidor en espera, que el controlador pasa por alto</translation>
+        <translation>Un servidor en espera, que el controlador omite</translation>
     </message>
     <message>
         <source>Set max_connections to %1 in postgresql.conf and restart the server</source>
-        <translation>Ponga max_connections a %1 en postgresql.conf y reinicie el servidor</translation>
+        <translation>Establezca max_connections en %1 en postgresql.conf y reinicie el servidor</translation>
     </message>
     <message>
         <source>Use PostgreSQL JDBC 42.2.29 with Java 8 on the nodes. For Java 7, SET password_encryption = &apos;md5&apos;, set the user&apos;s password again, and use md5 in pg_hba.conf</source>
-        <translation>Use PostgreSQL JDBC 42.2.29 con Java 8 en los nodos. Con Java 7 no sirve ningún controlador: en ese caso, SET password_encryption = &apos;md5&apos;, asigne de nuevo la contraseña a la cuenta y ponga md5 en pg_hba.conf</translation>
+        <translation>Use PostgreSQL JDBC 42.2.29 con Java 8 en los nodos. Para Java 7, ejecute SET password_encryption = &apos;md5&apos;, vuelva a establecer la contraseña del usuario y use md5 en pg_hba.conf</translation>
     </message>
     <message>
         <source>All drivers can sign in</source>
-        <translation>Todos los controladores pueden iniciar sesión aquí</translation>
+        <translation>Todos los controladores pueden iniciar sesión</translation>
     </message>
     <message>
         <source>The user has a SCRAM password, which not every driver supports</source>
-        <translation>La cuenta tiene una contraseña SCRAM, que no todos los controladores conocen</translation>
+        <translation>El usuario tiene una contraseña SCRAM, que no todos los controladores admiten</translation>
     </message>
     <message>
         <source>%1 does not support SCRAM passwords, which the user has</source>
-        <translation>%1 no conoce las contraseñas SCRAM, y la cuenta tiene una</translation>
+        <translation>%1 no admite contraseñas SCRAM, como la que tiene el usuario</translation>
     </message>
     <message>
         <source>%1 supports the user&apos;s SCRAM password</source>
-        <translation>%1 inicia sesión con la contraseña SCRAM de la cuenta</translation>
+        <translation>%1 admite la contraseña SCRAM del usuario</translation>
     </message>
     <message>
         <source>It requires Java 8 on the nodes</source>
-        <translation>Necesita Java 8 en los nodos</translation>
+        <translation>Requiere Java 8 en los nodos</translation>
     </message>
     <message>
         <source>The role %1 cannot sign in</source>
-        <translation>%1 es un rol que no inicia sesión</translation>
+        <translation>El rol %1 no puede iniciar sesión</translation>
     </message>
     <message>
         <source>Ask an administrator to run ALTER ROLE ... LOGIN for it</source>
@@ -5203,39 +5063,39 @@
     </message>
     <message>
         <source>%2 does not allow %1 to connect from this computer</source>
-        <translation>%2 no deja entrar a %1 desde este equipo</translation>
+        <translation>%2 no permite que %1 se conecte desde este equipo</translation>
     </message>
     <message>
         <source>Add the addresses of all nodes and of this computer to pg_hba.conf, and reload the server. Response: %3</source>
-        <translation>Añada a pg_hba.conf las direcciones de todos los nodos y, para la prueba, la de este equipo, y recargue el servidor. El servidor dice: %3</translation>
+        <translation>Agregue a pg_hba.conf las direcciones de todos los nodos y de este equipo, y recargue el servidor. Respuesta: %3</translation>
     </message>
     <message>
         <source>Increase max_connections, or the limit of the user or database. Response: %3</source>
-        <translation>Aumente max_connections o el límite de la cuenta o de la base de datos. El servidor dice: %3</translation>
+        <translation>Aumente max_connections o el límite del usuario o de la base de datos. Respuesta: %3</translation>
     </message>
     <message>
         <source>%2 does not accept connections now: %3</source>
-        <translation>%2 no acepta a nadie ahora: %3</translation>
+        <translation>%2 no acepta conexiones ahora: %3</translation>
     </message>
     <message>
         <source>Wait until it has started, then test again</source>
-        <translation>Espere a que haya arrancado y repita la prueba</translation>
+        <translation>Espere a que se inicie y repita la prueba</translation>
     </message>
     <message>
         <source>Ask an administrator to do it, or to grant the privileges</source>
-        <translation>Pida a un administrador que lo haga o que conceda el permiso</translation>
+        <translation>Pida a un administrador que lo haga o que conceda los privilegios</translation>
     </message>
     <message>
         <source>Enter the primary server, not a standby</source>
-        <translation>Indique el servidor primario, no uno en espera</translation>
+        <translation>Introduzca el servidor principal, no uno en espera</translation>
     </message>
     <message>
         <source>The user does not exist on %2: %3</source>
-        <translation>%2 no conoce la cuenta: %3</translation>
+        <translation>El usuario no existe en %2: %3</translation>
     </message>
     <message>
         <source>Ask an administrator to create it first: CREATE ROLE ... LOGIN PASSWORD ...</source>
-        <translation>Pida a un administrador que la cree primero: CREATE ROLE ... LOGIN PASSWORD ...</translation>
+        <translation>Pida a un administrador que lo cree primero: CREATE ROLE ... LOGIN PASSWORD ...</translation>
     </message>
     <message>
         <source>%1 is not a PostgreSQL server: %2</source>
@@ -5243,15 +5103,15 @@
     </message>
     <message>
         <source>Check the port; PostgreSQL&apos;s is 5432 by default</source>
-        <translation>Compruebe el puerto; el de PostgreSQL es 5432 por omisión</translation>
+        <translation>Compruebe el puerto; el predeterminado de PostgreSQL es 5432</translation>
     </message>
     <message>
         <source>Turn on ssl on the server, or set sslmode=prefer in the JDBC URL</source>
-        <translation>Active ssl en el servidor o ponga sslmode=prefer en las opciones de la URL</translation>
+        <translation>Active ssl en el servidor o establezca sslmode=prefer en la URL JDBC</translation>
     </message>
     <message>
         <source>Cannot establish an encrypted connection to %1: %2</source>
-        <translation>No se pudo establecer una conexión cifrada con %1: %2</translation>
+        <translation>No se puede establecer una conexión cifrada con %1: %2</translation>
     </message>
     <message>
         <source>Check the server&apos;s certificate and ssl_min_protocol_version</source>
@@ -5259,23 +5119,23 @@
     </message>
     <message>
         <source>%1 requests the password of %2 unencrypted. It was not sent</source>
-        <translation>%1 quiere la contraseña de %2 legible para cualquiera por el camino; no se envió</translation>
+        <translation>%1 pide la contraseña de %2 sin cifrar. No se envió</translation>
     </message>
     <message>
         <source>Use scram-sha-256 or md5 instead of password in pg_hba.conf, or turn on ssl on the server</source>
-        <translation>Ponga scram-sha-256 o md5 en lugar de password en pg_hba.conf, o active ssl en el servidor</translation>
+        <translation>Use scram-sha-256 o md5 en lugar de password en pg_hba.conf, o active ssl en el servidor</translation>
     </message>
     <message>
         <source>Check the error log of the server</source>
-        <translation>Consulte el log de errores del servidor</translation>
+        <translation>Revise el log de errores del servidor</translation>
     </message>
     <message>
         <source>Check both, and whether the server allows SQL Server authentication</source>
-        <translation>Compruebe ambos, y que el servidor acepte inicios de sesión propios además de los de Windows</translation>
+        <translation>Compruebe ambos y si el servidor permite la autenticación de SQL Server</translation>
     </message>
     <message>
         <source>Add this user to db_owner there</source>
-        <translation>Hágala miembro de db_owner en ella</translation>
+        <translation>Agregue allí este usuario a db_owner</translation>
     </message>
     <message>
         <source>Ask an administrator to run the SQL of das-setup databases</source>
@@ -5283,162 +5143,138 @@
     </message>
     <message>
         <source>The users can create tables in every database</source>
-        <translation>Las cuentas pueden crear tablas en todas las bases de datos</translation>
+        <translation>Los usuarios pueden crear tablas en todas las bases de datos</translation>
     </message>
     <message>
         <source>Requires Java, and the JDBC driver in the plan</source>
-        <translation>Necesita Java, y el jar del controlador en el plan</translation>
+        <translation>Requiere Java y el controlador JDBC en el plan</translation>
     </message>
     <message>
         <source>Ansible ended without a message</source>
-        <translation>Ansible terminó sin decir nada</translation>
+        <translation>Ansible terminó sin ningún mensaje</translation>
     </message>
     <message>
         <source>On %1, the passwords in %2 are not encrypted</source>
-        <translation>En %1, las contraseñas de %2 quedan en texto sin cifrar</translation>
+        <translation>En %1, las contraseñas de %2 no están cifradas</translation>
     </message>
     <message>
         <source>API Manager and all nodes share it, so it must be on %1.</source>
-        <translation>API Manager y todos los nodos la comparten, así que debe estar en %1.</translation>
+        <translation>API Manager y todos los nodos la comparten, por lo que debe estar en %1.</translation>
     </message>
     <message>
         <source>The config registry of the nodes is mounted at /_system/config</source>
-        <translation>El registro de configuración de los nodos va a /_system/config</translation>
+        <translation>El registro de configuración de los nodos está montado en /_system/config</translation>
     </message>
     <message>
         <source>The product that sends the events uses the same path. They would overwrite each other&apos;s data.</source>
-        <translation>El producto cuyos eventos llegan aquí guarda ahí el suyo: en una misma base de datos, cada uno cambiaría el del otro.</translation>
+        <translation>El producto que envía los eventos usa la misma ruta. Se sobrescribirían los datos mutuamente.</translation>
     </message>
     <message>
         <source>%1 and %2 have different mail settings</source>
-        <translation>%1 y %2 enviarían los correos de maneras distintas</translation>
+        <translation>%1 y %2 tienen configuraciones de correo distintas</translation>
     </message>
     <message>
         <source>Either of them may send the alerts.</source>
-        <translation>El receptor activo envía las alertas, y cualquiera puede pasar a serlo.</translation>
+        <translation>Cualquiera de los dos puede enviar las alertas.</translation>
     </message>
     <message>
         <source>Enter the same mail server in output-event-adapters.xml of both</source>
-        <translation>Escriba el mismo servidor de correo en el output-event-adapters.xml de ambos</translation>
+        <translation>Introduzca el mismo servidor de correo en output-event-adapters.xml de ambos</translation>
     </message>
     <message>
         <source>Drop the database and create it with CHARACTER SET latin1. Its tables appear after some minutes</source>
-        <translation>Elimínela y créela con CHARACTER SET latin1: sus tablas aparecen minutos después</translation>
+        <translation>Elimine la base de datos y créela con CHARACTER SET latin1. Sus tablas aparecen al cabo de unos minutos</translation>
     </message>
     <message>
         <source>Find datasource errors above this line. Compare stats-datasources.xml with the plan: das-setup diff</source>
-        <translation>Busque más arriba un error de las fuentes de datos y compare stats-datasources.xml con el plan: das-setup diff</translation>
+        <translation>Busque errores de fuentes de datos antes de esta línea. Compare stats-datasources.xml con el plan: das-setup diff</translation>
     </message>
     <message>
         <source>The statistics database of API Manager must use the character set latin1</source>
-        <translation>La base de datos de las estadísticas de API Manager no está en latin1, así que no se pueden crear sus tablas</translation>
+        <translation>La base de datos de estadísticas de API Manager debe usar el juego de caracteres latin1</translation>
     </message>
     <message>
         <source>API Manager&apos;s statistics database is not available to Spark</source>
-        <translation>Los scripts de Spark no encuentran ninguna base de datos para las estadísticas de API Manager</translation>
+        <translation>La base de datos de estadísticas de API Manager no está disponible para Spark</translation>
     </message>
     <message>
         <source>%1 is missing (the password of %2). Enter it on the Databases page, or use --secrets FILE</source>
-        <translation>Se necesita %1, ya que %2 inicia sesión con ella: introdúzcala en la página Bases de datos o indíquela con --secrets ARCHIVO</translation>
+        <translation>Falta %1 (la contraseña de %2). Introdúzcala en la página Bases de datos o use --secrets FILE</translation>
     </message>
     <message>
         <source>With --create: also creates the tables</source>
-        <translation>Con --create: ejecutar también los scripts de la distribución en las bases de datos que no tienen tablas</translation>
+        <translation>Con --create: crea también las tablas</translation>
     </message>
     <message>
         <source>Creates a report about the cluster</source>
-        <translation>Escribe una página sobre el clúster, para entregarla</translation>
+        <translation>Crea un informe sobre el clúster</translation>
     </message>
     <message>
         <source>It contains the topology, nodes, databases, services and past deployments, but no passwords.</source>
-        <translation>Contiene el dibujo, los nodos con direcciones y puertos, las bases de datos y los servicios, y qué se escribió en las instalaciones de este equipo y cuándo. No contiene ninguna contraseña.</translation>
+        <translation>Contiene la topología, los nodos, las bases de datos, los servicios y los despliegues anteriores, pero ninguna contraseña.</translation>
     </message>
     <message>
         <source>The HTML file to create</source>
-        <translation>El archivo HTML que se escribirá</translation>
+        <translation>El archivo HTML que se creará</translation>
     </message>
     <message numerus="yes">
         <source>%n unknown host keys. Trust them?</source>
         <translation>
-            <numerusform>SSH aún no conoce %n host. ¿Confiar en él?</numerusform>
-            <numerusform>SSH aún no conoce %n hosts. ¿Confiar en ellos?</numerusform>
+            <numerusform>%n clave de host desconocida. ¿Confiar en ella?</numerusform>
+            <numerusform>%n claves de host desconocidas. ¿Confiar en ellas?</numerusform>
         </translation>
     </message>
     <message>
         <source>Restore the files as they were before the last deployment? Servers that it started stop; all others restart.</source>
-        <translation>¿Restaurar lo que cambió la última implantación? Los servidores que arrancó se detienen, y los que ya estaban en ejecución se reinician con sus archivos antiguos.</translation>
+        <translation>¿Restaurar los archivos tal como estaban antes del último despliegue? Los servidores que este inició se detienen; todos los demás se reinician.</translation>
     </message>
     <message>
         <source>nothing was changed; use --new-keys to trust unknown host keys</source>
-        <translation>no se cambió nada; --new-keys confía en los hosts nuevos</translation>
+        <translation>no se cambió nada; use --new-keys para confiar en las claves de host desconocidas</translation>
     </message>
     <message>
         <source>Shows what would be done on each node, and changes nothing</source>
-        <translation>Solo comprobar los nodos y decir qué se haría en cada uno, en este orden</translation>
+        <translation>Muestra lo que se haría en cada nodo, sin cambiar nada</translation>
     </message>
     <message>
         <source>Checks the nodes only: Java, disk space, clock, host names, ports, limits and connections</source>
-        <translation>Solo comprobar desde cada nodo si está listo: Java, espacio, reloj, nombres, puertos, límites, y si llega a los demás y a todos los servicios</translation>
+        <translation>Solo comprueba los nodos: Java, espacio en disco, reloj, nombres de host, puertos, límites y conexiones</translation>
     </message>
     <message>
         <source>Does not create databases and tables</source>
-        <translation>Las bases de datos y las tablas ya existen: no crearlas antes del primer arranque</translation>
+        <translation>No crea bases de datos ni tablas</translation>
     </message>
     <message>
         <source>Trusts unknown host keys. A changed host key is always rejected</source>
-        <translation>Confiar sin preguntar en los hosts que SSH aún no conoce; una clave cambiada siempre se rechaza</translation>
-    </message>
-    <message>
-        <source>Run once, in the cluster folder. The host needs the %1 client and an installation folder.</source>
-        <translation>Una vez, en la carpeta cluster, donde estén el cliente de %1 y alguna instalación. También crea las tablas, y pide la contraseña una sola vez.</translation>
-    </message>
-    <message>
-        <source>Each server becomes a systemd service. Use systemctl to start and stop it.</source>
-        <translation>Esto convierte cada servidor en un servicio de systemd. Desde su próximo arranque, systemctl lo arranca y lo detiene.</translation>
-    </message>
-    <message>
-        <source>Save the keystore password in the file password-persist.</source>
-        <translation>Entonces no hay nadie que indique la contraseña del almacén de claves: guárdela en un archivo password-persist.</translation>
-    </message>
-    <message>
-        <source>Start the servers at boot</source>
-        <translation>Hacer que los servidores vuelvan tras un reinicio del equipo</translation>
+        <translation>Confía en las claves de host desconocidas. Una clave de host que cambió siempre se rechaza</translation>
     </message>
     <message>
         <source>Load balancing: to all receivers in turn</source>
-        <translation>A cada receptor por turno</translation>
+        <translation>Balanceo de carga: a todos los receptores por turnos</translation>
     </message>
     <message>
         <source>Failover: to the first receiver that responds</source>
-        <translation>Al primero que responda</translation>
+        <translation>Conmutación por error: al primer receptor que responda</translation>
     </message>
     <message>
         <source>Send events</source>
         <translation>Enviar eventos</translation>
     </message>
     <message>
-        <source>Enter one of these URLs as the receiver URL in your event publisher. Add a user and password that exist on the nodes.</source>
-        <translation>La URL de receptor de un publicador de eventos, o del DataPublisher de un programa propio, según su protocolo. La acompaña una cuenta de los nodos.</translation>
-    </message>
-    <message>
         <source>Load balance the dashboards with nginx</source>
-        <translation>Poner nginx delante de los paneles</translation>
-    </message>
-    <message>
-        <source>Or with HAProxy</source>
-        <translation>O HAProxy</translation>
+        <translation>Balancear la carga de los paneles con nginx</translation>
     </message>
     <message>
         <source>Another program is creating its tables. Try again later</source>
-        <translation>Alguien más está creando sus tablas; inténtelo de nuevo cuando termine</translation>
+        <translation>Otro programa está creando sus tablas. Inténtelo más tarde</translation>
     </message>
     <message>
         <source>It may contain only some of its tables. Drop it to create it again</source>
-        <translation>Puede contener solo una parte de sus tablas: elimínela y se creará de nuevo</translation>
+        <translation>Puede que solo contenga algunas de sus tablas. Elimínela para volver a crearla</translation>
     </message>
     <message>
         <source>%1 has no schema there for the tables</source>
-        <translation>%1 no tiene ahí ningún esquema que admita sus tablas</translation>
+        <translation>%1 no tiene allí ningún esquema para las tablas</translation>
     </message>
     <message numerus="yes">
         <source>created the tables of %n databases</source>
@@ -5449,27 +5285,27 @@
     </message>
     <message>
         <source>creating databases and tables</source>
-        <translation>se están creando las bases de datos y las tablas</translation>
+        <translation>creando bases de datos y tablas</translation>
     </message>
     <message>
         <source>%1 would leave the cluster, because its domain or membership settings change. Stop all servers, then deploy again</source>
-        <translation>%1 saldría del clúster: cambia el nombre del clúster, o la forma en que se encuentran sus miembros, y los servidores del antiguo y del nuevo nunca se encuentran. Detenga todos los servidores y vuelva a implantar</translation>
+        <translation>%1 saldría del clúster porque cambia su dominio o su configuración de membresía. Detenga todos los servidores y vuelva a desplegar</translation>
     </message>
     <message>
         <source>starts</source>
-        <translation>arranca</translation>
+        <translation>se inicia</translation>
     </message>
     <message>
         <source>%1: its server stops, and its original files are restored</source>
-        <translation>%1: su servidor se detiene, y sus archivos vuelven a ser los de la distribución</translation>
+        <translation>%1: su servidor se detiene y se restauran sus archivos originales</translation>
     </message>
     <message>
         <source>restarts with its previous files</source>
-        <translation>se reinicia con sus archivos antiguos</translation>
+        <translation>se reinicia con sus archivos anteriores</translation>
     </message>
     <message>
         <source>restarts, because its start command changes</source>
-        <translation>se reinicia, ya que se arranca de otra manera</translation>
+        <translation>se reinicia porque cambia su comando de inicio</translation>
     </message>
     <message>
         <source>restarts: %1</source>
@@ -5477,19 +5313,19 @@
     </message>
     <message>
         <source>%1; no other node takes over meanwhile</source>
-        <translation>%1; mientras tanto, ningún otro nodo hace su trabajo</translation>
+        <translation>%1; ningún otro nodo lo releva mientras tanto</translation>
     </message>
     <message>
         <source>keeps running unchanged</source>
-        <translation>sigue en ejecución tal como está</translation>
+        <translation>sigue en ejecución sin cambios</translation>
     </message>
     <message>
         <source>keeps running, and reads %1 at its next start</source>
-        <translation>sigue en ejecución y lee %1 en su próximo arranque</translation>
+        <translation>sigue en ejecución y leerá %1 en su próximo inicio</translation>
     </message>
     <message>
         <source>is replaced</source>
-        <translation>se sustituye</translation>
+        <translation>se reemplaza</translation>
     </message>
     <message>
         <source>is no longer in the plan</source>
@@ -5497,11 +5333,11 @@
     </message>
     <message>
         <source>does not change</source>
-        <translation>queda como está</translation>
+        <translation>no cambia</translation>
     </message>
     <message>
         <source>It is running again with its previous files</source>
-        <translation>Vuelve a estar en ejecución con sus archivos antiguos</translation>
+        <translation>Vuelve a estar en ejecución con sus archivos anteriores</translation>
     </message>
     <message>
         <source>%1 cannot be read</source>
@@ -5509,19 +5345,19 @@
     </message>
     <message>
         <source>The file is missing, or not a jar file.</source>
-        <translation>No existe o no es un jar.</translation>
+        <translation>El archivo no existe o no es un archivo jar.</translation>
     </message>
     <message>
         <source>DAS Setup can create a bundle for it, but cannot deploy to it.</source>
-        <translation>Puede tener un paquete, pero desde aquí no se puede escribir nada en él.</translation>
+        <translation>DAS Setup puede crear un paquete para este nodo, pero no desplegar en él.</translation>
     </message>
     <message>
         <source>The installation folders of %1</source>
-        <translation>Las instalaciones de %1</translation>
+        <translation>Las carpetas de instalación de %1</translation>
     </message>
     <message>
         <source>%1 have no %2 driver</source>
-        <translation>%1 no tienen controlador de %2</translation>
+        <translation>%1 no tienen el controlador de %2</translation>
     </message>
     <message>
         <source>Enter the full path</source>
@@ -5529,75 +5365,55 @@
     </message>
     <message>
         <source>Only the file permissions protect the key.</source>
-        <translation>Todo el mundo la conoce: solo los permisos del archivo protegen la clave.</translation>
+        <translation>Solo los permisos del archivo protegen la clave.</translation>
     </message>
     <message>
         <source>Choose a supported product</source>
-        <translation>Elija un producto compatible</translation>
+        <translation>Elija un producto admitido</translation>
     </message>
     <message>
         <source>Choose the pack of a supported product</source>
-        <translation>Elija el paquete de un producto compatible</translation>
-    </message>
-    <message>
-        <source>Create the index folder in HDFS</source>
-        <translation>Crear la carpeta de los índices en HDFS</translation>
-    </message>
-    <message>
-        <source>Run once, as HDFS superuser. Replace ACCOUNT with the servers&apos; user, which must be the same on every node.</source>
-        <translation>Una vez, como superusuario de HDFS, para la cuenta que ejecuta los servidores. Debe ser la misma en todos los nodos, o HADOOP_USER_NAME estar definido para todos.</translation>
+        <translation>Elija la distribución de un producto admitido</translation>
     </message>
     <message>
         <source>%1: renamed, because it is no longer in the plan</source>
-        <translation>%1: renombrado, pues el plan ya no tiene nada con ese nombre</translation>
+        <translation>%1: se renombró porque ya no está en el plan</translation>
     </message>
     <message>
         <source>%1 on %2: the administrator must save the SQL below as %3 and run: %4</source>
-        <translation>%1 en %2 queda en manos de su administrador, que guarda el SQL de abajo como %3 y ejecuta: %4</translation>
+        <translation>%1 en %2: el administrador debe guardar el siguiente SQL como %3 y ejecutar: %4</translation>
     </message>
     <message>
         <source>To create the tables as well, run %1 of `das-setup bundle`</source>
-        <translation>%1 de `das-setup bundle` también lo hace, y crea las tablas</translation>
+        <translation>Para crear también las tablas, ejecute %1 de `das-setup bundle`</translation>
     </message>
     <message>
         <source>Creates what is missing on the server. For Oracle and SQL Server, it prints the SQL instead</source>
-        <translation>Crear lo que falta en el servidor; nada más se cambia ahí. Para Oracle y SQL Server muestra lo que ejecutan sus administradores</translation>
+        <translation>Crea lo que falta en el servidor. Para Oracle y SQL Server, solo muestra el SQL</translation>
     </message>
     <message>
         <source>%1: only its symbolic link changed</source>
-        <translation>%1: solo cambió el enlace simbólico que lleva ahí</translation>
+        <translation>%1: solo cambió su enlace simbólico</translation>
     </message>
     <message>
         <source>cannot create a symbolic link to %1</source>
-        <translation>no puede haber un enlace simbólico a %1</translation>
-    </message>
-    <message>
-        <source>JDK 7 or 8, and JAVA_HOME for the server&apos;s user</source>
-        <translation>JDK 7 u 8, y JAVA_HOME para la cuenta que ejecuta el servidor</translation>
-    </message>
-    <message>
-        <source>%1, unpacked and never started</source>
-        <translation>%1, descomprimido y nunca iniciado</translation>
+        <translation>no se puede crear un enlace simbólico a %1</translation>
     </message>
     <message>
         <source>%1 in %2</source>
         <translation>%1 en %2</translation>
     </message>
     <message>
-        <source>Prepare each node</source>
-        <translation>Preparar cada nodo</translation>
-    </message>
-    <message>
         <source>If these are copies, enter the installation folders in the plan. Otherwise use a symbolic link</source>
-        <translation>Si son copias, indique en el plan dónde están las instalaciones; si no, use un enlace simbólico</translation>
+        <translation>Si son copias, introduzca las carpetas de instalación en el plan. Si no, use un enlace simbólico</translation>
     </message>
     <message>
         <source>An administrator must create the databases of %1, with %2 from the bundles. Then deploy again without creating databases</source>
-        <translation>Las bases de datos de %1 las crea su administrador, con %2 de los paquetes. Cuando existan, implante de nuevo sin crear bases de datos</translation>
+        <translation>Un administrador debe crear las bases de datos de %1, con %2 de los paquetes. Después, vuelva a desplegar sin crear bases de datos</translation>
     </message>
     <message>
         <source>was removed by the last deployment and stays stopped: deploy a plan that contains it to add it again</source>
-        <translation>se retiró en la última implantación y sigue detenido: implante un plan que lo incluya para recuperarlo</translation>
+        <translation>se quitó en el último despliegue y sigue detenido: para volver a agregarlo, despliegue un plan que lo contenga</translation>
     </message>
     <message>
         <source>%1 cannot use Secure Vault</source>
@@ -5605,15 +5421,15 @@
     </message>
     <message>
         <source>Its ciphertool.sh requires %1, which is missing in wso2/analytics/conf.</source>
-        <translation>Su ciphertool.sh necesita %1, que falta en wso2/analytics/conf.</translation>
+        <translation>Su ciphertool.sh requiere %1, que falta en wso2/analytics/conf.</translation>
     </message>
     <message>
         <source>Turn off Secure Vault</source>
-        <translation>Prescindir de Secure Vault</translation>
+        <translation>Desactivar Secure Vault</translation>
     </message>
     <message>
         <source>More Spark masters than analyzers: %1 for %2</source>
-        <translation>Más masters de Spark que analizadores: %1 para %2</translation>
+        <translation>Hay más maestros de Spark que analizadores: %1 para %2</translation>
     </message>
     <message>
         <source>%1 of %2 others</source>
@@ -5621,54 +5437,46 @@
     </message>
     <message>
         <source>Unknown rule %1. `das-setup explain` lists all rules.</source>
-        <translation>No existe la regla %1. `das-setup explain` muestra todas las reglas.</translation>
+        <translation>Regla desconocida: %1. `das-setup explain` enumera todas las reglas.</translation>
     </message>
     <message>
         <source>Explains a rule, or lists all rules</source>
-        <translation>Explica una regla de check o muestra todas las reglas</translation>
+        <translation>Explica una regla o enumera todas las reglas</translation>
     </message>
     <message>
         <source>Shows the fact behind the rule, and its source.</source>
-        <translation>Muestra cómo se comporta el producto, la base de datos o el cliente en que se basa la regla, y cómo se sabe.</translation>
+        <translation>Muestra el hecho en que se basa la regla y su fuente.</translation>
     </message>
     <message>
         <source>The rule&apos;s id, from the output of check</source>
-        <translation>El id de una regla, tal como lo muestra check</translation>
+        <translation>El ID de la regla, según la salida de check</translation>
     </message>
     <message numerus="yes">
         <source>%n nodes are not in the plan. Stop their servers and restore the original files?</source>
         <translation>
-            <numerusform>%n nodo no está en el plan. ¿Detener su servidor y restaurar sus archivos originales?</numerusform>
-            <numerusform>%n nodos no están en el plan. ¿Detener sus servidores y restaurar sus archivos originales?</numerusform>
+            <numerusform>%n nodo no está en el plan. ¿Detener su servidor y restaurar los archivos originales?</numerusform>
+            <numerusform>%n nodos no están en el plan. ¿Detener sus servidores y restaurar los archivos originales?</numerusform>
         </translation>
     </message>
     <message>
         <source>It checks all nodes first, and configures all of them or none. Missing databases and tables are created. Running servers restart one after another, and only if their files changed. Ctrl-C stops after the current step; the same command resumes from there. Exit code 1: a node failed.</source>
-        <translation>Se comprueban todos los nodos antes de cambiar ninguno. La distribución se desempaqueta donde falta una instalación. Se configuran todos los nodos o ninguno; se crean las bases de datos y tablas que faltan; después, los nodos arrancan en su orden. Si hay servidores en ejecución, indica qué cambia en cada nodo y reinicia uno tras otro los que lo necesitan; uno que no se une recupera sus archivos antiguos. Los nodos que ya no están en el plan se detienen cuando usted lo acepta. Ctrl-C detiene tras el paso en curso, y la misma llamada continúa desde ahí. Código de salida 1: un nodo no llegó al final; su línea dice por qué.</translation>
+        <translation>Primero comprueba todos los nodos y después configura todos o ninguno. Se crean las bases de datos y tablas que faltan. Los servidores en ejecución se reinician uno tras otro, y solo si sus archivos cambiaron. Ctrl-C detiene el proceso tras el paso actual; el mismo comando lo reanuda desde ahí. Código de salida 1: falló un nodo.</translation>
     </message>
     <message>
         <source>must not be a symbolic link; remove it</source>
-        <translation>es un enlace simbólico, que das-setup nunca crea ahí; elimínelo</translation>
+        <translation>no debe ser un enlace simbólico; elimínelo</translation>
     </message>
     <message>
         <source>belongs to another user; deploy this node separately, as that user or as root</source>
-        <translation>pertenece a otro usuario; escríbala por separado, como ese usuario o como root</translation>
+        <translation>pertenece a otro usuario; despliegue este nodo por separado, como ese usuario o como root</translation>
     </message>
     <message>
         <source>the XPath of %1 matches different passwords in %2; use a separate alias and path for each</source>
-        <translation>la ruta de %1 encuentra contraseñas distintas en %2, y ciphertool.sh conservaría solo una. Escriba una ruta para cada una</translation>
+        <translation>el XPath de %1 coincide con contraseñas distintas en %2; use un alias y una ruta para cada una</translation>
     </message>
     <message>
         <source>These secrets are not in Secure Vault and stay plain text: %1</source>
-        <translation>Secure Vault no contiene estos secretos. Quedan en texto sin cifrar: %1</translation>
-    </message>
-    <message>
-        <source>%1 is in Secure Vault as %2. Turn Secure Vault on, run `das-setup restore --force`, or remove svns:secretAlias</source>
-        <translation>%1 está en Secure Vault como %2, y el servidor la seguiría buscando ahí. Active Secure Vault, vuelva atrás con `das-setup restore --force` o elimine svns:secretAlias</translation>
-    </message>
-    <message>
-        <source>At the very first start, start %1 alone. Start the others when it logs &quot;Cluster initialization completed&quot;.</source>
-        <translation>Antes del primerísimo arranque de los demás, espere a que el log de %1 muestre «Cluster initialization completed».</translation>
+        <translation>Estos secretos no están en Secure Vault y quedan en texto plano: %1</translation>
     </message>
     <message>
         <source>contains the files of another plan, %1; choose another folder</source>
@@ -5676,39 +5484,39 @@
     </message>
     <message>
         <source>%1 has only an IPv6 address, but the servers support only IPv4</source>
-        <translation>%1 solo tiene una dirección IPv6, y los servidores funcionan con IPv4</translation>
+        <translation>%1 solo tiene una dirección IPv6, pero los servidores solo admiten IPv4</translation>
     </message>
     <message>
         <source>the server no longer offers it</source>
-        <translation>al principio se ofrecía cifrado y ahora no</translation>
+        <translation>el servidor ya no lo ofrece</translation>
     </message>
     <message>
         <source>%2 now requests the password of %1 with a weaker method. It was not sent</source>
-        <translation>%2 pide ahora la contraseña de %1 de una forma menos segura que al principio; no se envió</translation>
+        <translation>%2 pide ahora la contraseña de %1 con un método más débil. No se envió</translation>
     </message>
     <message>
         <source>Make sure that this is your server. Use one method for all databases in pg_hba.conf</source>
-        <translation>Asegúrese de que este es su servidor. Ponga en pg_hba.conf un mismo método para todas las bases de datos</translation>
+        <translation>Asegúrese de que este sea su servidor. Use un solo método para todas las bases de datos en pg_hba.conf</translation>
     </message>
     <message>
         <source>%1 requests an unencrypted password. It was not sent</source>
-        <translation>%1 pide una contraseña que cualquiera puede leer por el camino; no se envió</translation>
+        <translation>%1 pide una contraseña sin cifrar. No se envió</translation>
     </message>
     <message>
         <source>Turn on CRAM-MD5 or DIGEST-MD5 in svnserve, or use https</source>
-        <translation>Haga que svnserve ofrezca CRAM-MD5 o DIGEST-MD5, o use https</translation>
+        <translation>Active CRAM-MD5 o DIGEST-MD5 en svnserve, o use https</translation>
     </message>
     <message>
         <source>keeps running with its previous files</source>
-        <translation>sigue en ejecución, con sus archivos antiguos</translation>
+        <translation>sigue en ejecución con sus archivos anteriores</translation>
     </message>
     <message>
         <source>%1 is an IPv6 address, but the servers support only IPv4</source>
-        <translation>%1 es una dirección IPv6; los servidores solo funcionan con IPv4</translation>
+        <translation>%1 es una dirección IPv6, pero los servidores solo admiten IPv4</translation>
     </message>
     <message>
         <source>Their start script sets -Djava.net.preferIPv4Stack=true.</source>
-        <translation>Su script de arranque define -Djava.net.preferIPv4Stack=true.</translation>
+        <translation>Su script de inicio establece -Djava.net.preferIPv4Stack=true.</translation>
     </message>
     <message>
         <source>Enter the IPv4 address</source>
@@ -5716,23 +5524,23 @@
     </message>
     <message>
         <source>Another server created the users at the same time</source>
-        <translation>Otro servidor llenó al mismo tiempo la base de datos de usuarios vacía</translation>
+        <translation>Otro servidor creó los usuarios al mismo tiempo</translation>
     </message>
     <message>
         <source>Restart this server</source>
-        <translation>Arranque de nuevo este servidor</translation>
+        <translation>Reinicie este servidor</translation>
     </message>
     <message>
         <source>Stop the program that uses it, or choose another port offset. Then restart the server</source>
-        <translation>Detenga lo que lo ocupa y arranque de nuevo el servidor, o dé al nodo otro desplazamiento de puertos</translation>
+        <translation>Detenga el programa que lo usa o elija otro offset de puertos. Después reinicie el servidor</translation>
     </message>
     <message>
         <source>The port of the web console is in use</source>
-        <translation>El puerto web está ocupado, por lo que nadie llega a la consola de este servidor</translation>
+        <translation>El puerto de la consola web está en uso</translation>
     </message>
     <message>
         <source>Removes restored backups, which still contain passwords</source>
-        <translation>Eliminar las copias de seguridad que se restauraron; aún contienen contraseñas</translation>
+        <translation>Elimina las copias de seguridad restauradas, que aún contienen contraseñas</translation>
     </message>
     <message>
         <source>the schema</source>
@@ -5744,15 +5552,15 @@
     </message>
     <message>
         <source>Enter the database user</source>
-        <translation>Escriba el usuario de la base de datos</translation>
+        <translation>Introduzca el usuario de la base de datos</translation>
     </message>
     <message>
         <source>Enter the repository user</source>
-        <translation>Escriba el usuario del repositorio</translation>
+        <translation>Introduzca el usuario del repositorio</translation>
     </message>
     <message>
         <source>Another deployment has not finished (%1). Continue anyway?</source>
-        <translation>Otro despliegue no ha terminado (%1). ¿Continuar de todos modos?</translation>
+        <translation>Hay otro despliegue sin terminar (%1). ¿Continuar de todos modos?</translation>
     </message>
     <message>
         <source>its files change</source>
@@ -5760,7 +5568,7 @@
     </message>
     <message>
         <source>restarts with changed files</source>
-        <translation>se reinicia con los archivos cambiados</translation>
+        <translation>se reinicia con archivos cambiados</translation>
     </message>
     <message>
         <source>its previous files are restored</source>
@@ -5772,23 +5580,23 @@
     </message>
     <message>
         <source>%1 has &quot;%2&quot;, but needs &quot;%3&quot;</source>
-        <translation>%1 tiene «%2», pero necesita «%3»</translation>
+        <translation>%1 tiene &quot;%2&quot;, pero necesita &quot;%3&quot;</translation>
     </message>
     <message>
         <source>Set &quot;%1&quot; there</source>
-        <translation>Establezca «%1» allí</translation>
+        <translation>Establezca allí &quot;%1&quot;</translation>
     </message>
     <message>
         <source>%1. Download it from %2, and enter it in the plan</source>
-        <translation>%1. Descárguelo de %2 e indíquelo en el plan</translation>
+        <translation>%1. Descárguelo de %2 e introdúzcalo en el plan</translation>
     </message>
     <message>
         <source>Downloads missing jars with Maven and includes them</source>
-        <translation>Descarga con Maven los jar que faltan y los incluye</translation>
+        <translation>Descarga con Maven los jars que faltan y los incluye</translation>
     </message>
     <message>
         <source>On every ESB node, replace this line in conf/synapse.properties. Then restart the ESB.</source>
-        <translation>En cada nodo del ESB, sustituya esta línea en conf/synapse.properties. Después reinicie el ESB.</translation>
+        <translation>En cada nodo del ESB, reemplace esta línea en conf/synapse.properties. Después reinicie el ESB.</translation>
     </message>
     <message>
         <source>%1 is a standalone server</source>
@@ -5796,7 +5604,7 @@
     </message>
     <message>
         <source>To create a cluster, add a second node</source>
-        <translation>Para crear un clúster, añada un segundo nodo</translation>
+        <translation>Para crear un clúster, agregue un segundo nodo</translation>
     </message>
     <message>
         <source>%1 only counts for the quorum</source>
@@ -5820,7 +5628,7 @@
     </message>
     <message>
         <source>The download has a wrong checksum</source>
-        <translation>La descarga tiene una suma de comprobación incorrecta</translation>
+        <translation>La suma de comprobación de la descarga es incorrecta</translation>
     </message>
     <message>
         <source>Maven failed. To see why, run: %1</source>
@@ -5836,11 +5644,11 @@
     </message>
     <message>
         <source>Use separate databases only for a new cluster</source>
-        <translation>Use bases de datos separadas solo en un clúster nuevo</translation>
+        <translation>Use bases de datos separadas solo para un clúster nuevo</translation>
     </message>
     <message>
         <source>DAS Setup does not manage %1 databases</source>
-        <translation>DAS Setup no gestiona bases de datos %1</translation>
+        <translation>DAS Setup no administra bases de datos %1</translation>
     </message>
     <message>
         <source>Only %1 would be used</source>
@@ -5856,11 +5664,11 @@
     </message>
     <message>
         <source>Add encrypt=true or encrypt=false to the JDBC URL</source>
-        <translation>Añada encrypt=true o encrypt=false a la URL JDBC</translation>
+        <translation>Agregue encrypt=true o encrypt=false a la URL JDBC</translation>
     </message>
     <message>
         <source>The plan keeps those of each node. A new node would not join.</source>
-        <translation>El plan conserva los de cada nodo. Un nodo nuevo no se uniría.</translation>
+        <translation>El plan conserva la de cada nodo. Un nodo nuevo no se uniría.</translation>
     </message>
     <message>
         <source>A table name is too long for this version of Oracle</source>
@@ -5868,11 +5676,11 @@
     </message>
     <message>
         <source>Access denied by the database server: wrong user, password or host, or a missing Secure Vault entry</source>
-        <translation>Acceso denegado por el servidor de bases de datos: usuario, contraseña o host incorrectos, o falta una entrada de Secure Vault</translation>
+        <translation>Acceso denegado por el servidor de base de datos: usuario, contraseña o host incorrectos, o falta una entrada de Secure Vault</translation>
     </message>
     <message>
         <source>Add the driver&apos;s jar, as described in the bundle&apos;s README, then restart the server</source>
-        <translation>Añada el jar del controlador según el README del paquete y reinicie el servidor</translation>
+        <translation>Agregue el jar del controlador, como se describe en el README del paquete, y reinicie el servidor</translation>
     </message>
     <message>
         <source>Compare KeyAlias in carbon.xml with keytool -list</source>
@@ -5884,7 +5692,7 @@
     </message>
     <message>
         <source>Import the server&apos;s certificate into the client&apos;s client-truststore.jks</source>
-        <translation>Importe el certificado del servidor en el client-truststore.jks del cliente</translation>
+        <translation>Importe el certificado del servidor en client-truststore.jks del cliente</translation>
     </message>
     <message>
         <source>Increase Oracle&apos;s parameter PROCESSES</source>
@@ -5896,7 +5704,7 @@
     </message>
     <message>
         <source>Spark has stopped, for example after a database outage</source>
-        <translation>Spark se ha detenido, por ejemplo tras una caída de la base de datos</translation>
+        <translation>Spark se detuvo, por ejemplo, tras una caída de la base de datos</translation>
     </message>
     <message>
         <source>The JDBC driver is missing</source>
@@ -5904,19 +5712,19 @@
     </message>
     <message>
         <source>The database server cannot be reached from the node</source>
-        <translation>No se puede llegar al servidor de bases de datos desde el nodo</translation>
+        <translation>No se puede acceder al servidor de base de datos desde el nodo</translation>
     </message>
     <message>
         <source>The database server has too many connections</source>
-        <translation>El servidor de bases de datos tiene demasiadas conexiones</translation>
+        <translation>El servidor de base de datos tiene demasiadas conexiones</translation>
     </message>
     <message>
         <source>The key alias in carbon.xml may be missing in the keystore</source>
-        <translation>Puede que el alias de clave de carbon.xml falte en el almacén de claves</translation>
+        <translation>Puede que el alias de clave de carbon.xml falte en el keystore</translation>
     </message>
     <message>
         <source>The service name or SID does not exist on the Oracle server</source>
-        <translation>El nombre de servicio o SID no existe en el servidor Oracle</translation>
+        <translation>El nombre del servicio o el SID no existe en el servidor Oracle</translation>
     </message>
     <message>
         <source>Use Oracle 12.2 or later</source>
@@ -5924,7 +5732,7 @@
     </message>
     <message>
         <source>This node waited for an indexer that had left</source>
-        <translation>Este nodo esperó a un indexador que había salido</translation>
+        <translation>Este nodo esperó a un indexador que ya había salido</translation>
     </message>
     <message>
         <source>Skipped; %1 answers the question: %2</source>
@@ -5943,7 +5751,7 @@
     </message>
     <message>
         <source>Skipped: %1 needs a password for sudo, or another SSH user</source>
-        <translation>Omitido: %1 necesita una contraseña de sudo u otro usuario de SSH</translation>
+        <translation>Omitido: %1 necesita una contraseña de sudo u otro usuario SSH</translation>
     </message>
     <message>
         <source>Signs in to the other members without asking</source>
@@ -5951,7 +5759,7 @@
     </message>
     <message>
         <source>Prints a script that takes a snapshot on a node</source>
-        <translation>Muestra un script que crea una instantánea en un nodo</translation>
+        <translation>Muestra un script que toma una instantánea en un nodo</translation>
     </message>
     <message>
         <source>A snapshot contains the configuration without passwords. `das-setup import` reads it.</source>
@@ -5959,7 +5767,7 @@
     </message>
     <message>
         <source>%1 takes the settings of %2, whose files are not on this computer; deploy over SSH, or enter a snapshot of %2</source>
-        <translation>%1 toma los ajustes de %2, cuyos archivos no están en este equipo; despliegue por SSH o indique una instantánea de %2</translation>
+        <translation>%1 toma la configuración de %2, cuyos archivos no están en este equipo; despliegue por SSH o introduzca una instantánea de %2</translation>
     </message>
     <message>
         <source>As on %1</source>
@@ -5971,7 +5779,7 @@
     </message>
     <message>
         <source>%1 is installed already; create bundles without the whole product</source>
-        <translation>%1 ya está instalado; cree paquetes sin la distribución completa</translation>
+        <translation>%1 ya está instalado; cree paquetes sin el producto completo</translation>
     </message>
     <message>
         <source>%1 is not running</source>
@@ -5983,15 +5791,15 @@
     </message>
     <message>
         <source>the snapshot is incomplete or was edited; create it again</source>
-        <translation>la instantánea está incompleta o se editó; créela de nuevo</translation>
+        <translation>la instantánea está incompleta o se editó; vuelva a crearla</translation>
     </message>
     <message>
         <source>contains several servers; give snapshot.sh the folder of one</source>
-        <translation>contiene varios servidores; indique a snapshot.sh la carpeta de uno</translation>
+        <translation>contiene varios servidores; indique a snapshot.sh la carpeta de uno solo</translation>
     </message>
     <message>
         <source>%1 has lost its configuration; choose the node whose settings it takes (&quot;like&quot;)</source>
-        <translation>%1 ha perdido su configuración; elija el nodo del que toma los ajustes (&quot;like&quot;)</translation>
+        <translation>%1 perdió su configuración; elija el nodo del que la tomará (&quot;like&quot;)</translation>
     </message>
     <message>
         <source>%1 is a new node; choose a product pack</source>
@@ -6003,7 +5811,7 @@
     </message>
     <message>
         <source>Import again, and enter its address too</source>
-        <translation>Importe de nuevo e indique también su dirección</translation>
+        <translation>Vuelva a importar e introduzca también su dirección</translation>
     </message>
     <message>
         <source>no node was imported</source>
@@ -6011,7 +5819,7 @@
     </message>
     <message>
         <source>runs servers of several clusters; enter one of them: %1</source>
-        <translation>ejecuta servidores de varios clústeres; indique uno de ellos: %1</translation>
+        <translation>ejecuta servidores de varios clústeres; introduzca uno de ellos: %1</translation>
     </message>
     <message>
         <source>no server of this cluster was found</source>
@@ -6019,7 +5827,7 @@
     </message>
     <message>
         <source>%1 takes the settings of %2, which is not another node</source>
-        <translation>%1 toma los ajustes de %2, que no es otro nodo</translation>
+        <translation>%1 toma la configuración de %2, que no es otro nodo</translation>
     </message>
     <message>
         <source>%1 would start from the original files</source>
@@ -6027,19 +5835,19 @@
     </message>
     <message>
         <source>It would lack the keystores, user stores and jars of the others.</source>
-        <translation>Le faltarían los almacenes de claves, los almacenes de usuarios y los jar de los demás.</translation>
+        <translation>Le faltarían los keystores, los almacenes de usuarios y los jars de los demás.</translation>
     </message>
     <message>
         <source>Take the settings of %1</source>
-        <translation>Tomar los ajustes de %1</translation>
+        <translation>Tomar la configuración de %1</translation>
     </message>
     <message>
         <source>Let each new node take the settings of a running node (&quot;like&quot;)</source>
-        <translation>Haga que cada nodo nuevo tome los ajustes de un nodo en ejecución (&quot;like&quot;)</translation>
+        <translation>Haga que cada nodo nuevo tome la configuración de un nodo en ejecución (&quot;like&quot;)</translation>
     </message>
     <message>
         <source>%1 cannot be skipped: a new node takes its settings</source>
-        <translation>No se puede omitir %1: un nodo nuevo toma sus ajustes</translation>
+        <translation>No se puede omitir %1: un nodo nuevo toma su configuración</translation>
     </message>
     <message>
         <source>stops</source>
@@ -6055,15 +5863,11 @@
     </message>
     <message>
         <source>Enter a heap size such as 4g or 2048m</source>
-        <translation>Introduzca un tamaño de heap como 4g o 2048m</translation>
+        <translation>Introduzca un tamaño de heap, como 4g o 2048m</translation>
     </message>
     <message>
         <source>Java does not start with less than %1; enter a larger heap size</source>
-        <translation>Java no arranca con menos de %1; introduzca un tamaño de heap mayor</translation>
-    </message>
-    <message>
-        <source>SVN client libraries, as README.md of each bundle describes</source>
-        <translation>Bibliotecas cliente de SVN, como describe README.md de cada paquete</translation>
+        <translation>Java no se inicia con menos de %1; introduzca un tamaño de heap mayor</translation>
     </message>
     <message>
         <source>&amp;Server</source>
@@ -6071,7 +5875,7 @@
     </message>
     <message>
         <source>The type of database server. It determines the JDBC URL, the driver and the SQL.</source>
-        <translation>Dónde están las bases de datos. La URL, el controlador, los nombres y las sentencias dependen de ello.</translation>
+        <translation>El tipo de servidor de base de datos. Determina la URL JDBC, el controlador y el SQL.</translation>
     </message>
     <message>
         <source>&amp;Host</source>
@@ -6079,47 +5883,47 @@
     </message>
     <message>
         <source>The host of the database server in every JDBC URL. All nodes must reach it, so do not enter localhost. Separate several fail-over hosts with commas.</source>
-        <translation>El equipo del servidor de bases de datos, en la URL de todas las fuentes de datos. Todos los nodos deben llegar a él con este nombre: con localhost, cada uno buscaría un servidor propio. Si hay varios para la conmutación por error, van uno tras otro, separados por comas.</translation>
+        <translation>El host del servidor de base de datos en cada URL JDBC. Todos los nodos deben poder acceder a él, así que no introduzca localhost. Separe con comas varios hosts de conmutación por error.</translation>
     </message>
     <message>
         <source>P&amp;ort</source>
-        <translation>Puer&amp;to</translation>
+        <translation>Puert&amp;o</translation>
     </message>
     <message>
         <source>The port of the database server in every JDBC URL.</source>
-        <translation>El puerto del servidor de bases de datos, en las mismas URL.</translation>
+        <translation>El puerto del servidor de base de datos en cada URL JDBC.</translation>
     </message>
     <message>
         <source>&amp;User</source>
-        <translation>&amp;Usuario</translation>
+        <translation>Usua&amp;rio</translation>
     </message>
     <message>
         <source>Needs all privileges on these databases, from every node.</source>
-        <translation>Necesita todos los privilegios en estas bases de datos, desde cada nodo.</translation>
+        <translation>Necesita todos los privilegios sobre estas bases de datos, desde todos los nodos.</translation>
     </message>
     <message>
         <source>Ser&amp;vice</source>
-        <translation>Serv&amp;icio</translation>
+        <translation>Servici&amp;o</translation>
     </message>
     <message>
         <source>The Oracle service name in every JDBC URL. Enter a SID as :SID.</source>
-        <translation>El servicio que conoce el listener del servidor, en todas las URL. Un SID se escribe como :SID.</translation>
+        <translation>El nombre del servicio de Oracle en cada URL JDBC. Introduzca un SID como :SID.</translation>
     </message>
     <message>
         <source>Ins&amp;tance</source>
-        <translation>Inst&amp;ancia</translation>
+        <translation>&amp;Instancia</translation>
     </message>
     <message>
         <source>A named instance of SQL Server. Leave it empty to connect to the port.</source>
-        <translation>Una instancia con nombre de SQL Server, en todas las URL en lugar del puerto. Déjela vacía para la que está en ese puerto.</translation>
+        <translation>Una instancia con nombre de SQL Server. Deje el campo vacío para conectarse al puerto.</translation>
     </message>
     <message>
         <source>UR&amp;L</source>
-        <translation>UR&amp;L</translation>
+        <translation>&amp;URL</translation>
     </message>
     <message>
         <source>The JDBC URL of every datasource, with its URL parameters. Do not enter a password in it.</source>
-        <translation>La URL de JDBC de todas las fuentes de datos, con las opciones del controlador. No debe contener ninguna contraseña.</translation>
+        <translation>La URL JDBC de cada fuente de datos, con sus parámetros de URL. No incluya en ella ninguna contraseña.</translation>
     </message>
     <message>
         <source>Data&amp;base</source>
@@ -6127,15 +5931,15 @@
     </message>
     <message>
         <source>The database of the datasource WSO2_ANALYTICS_EVENT_STORE_DB in analytics-datasources.xml.</source>
-        <translation>La base de datos de los eventos, en la URL de WSO2_ANALYTICS_EVENT_STORE_DB en analytics-datasources.xml.</translation>
+        <translation>La base de datos de la fuente de datos WSO2_ANALYTICS_EVENT_STORE_DB de analytics-datasources.xml.</translation>
     </message>
     <message>
         <source>HBase ma&amp;ster</source>
-        <translation>Ma&amp;ster de HBase</translation>
+        <translation>&amp;Maestro de HBase</translation>
     </message>
     <message>
         <source>Sets hbase.master in analytics-datasources.xml: host and port of the master.</source>
-        <translation>El nombre y el puerto del master: hbase.master en analytics-datasources.xml.</translation>
+        <translation>Establece hbase.master en analytics-datasources.xml: host y puerto del maestro.</translation>
     </message>
     <message>
         <source>The port on all of these hosts, usually 2181. Sets hbase.zookeeper.property.clientPort in analytics-datasources.xml.</source>
@@ -6143,47 +5947,47 @@
     </message>
     <message>
         <source>HDFS NameNod&amp;e</source>
-        <translation>Nam&amp;eNode de HDFS</translation>
+        <translation>&amp;NameNode de HDFS</translation>
     </message>
     <message>
         <source>Sets fs.default.name in analytics-datasources.xml: hdfs://, host and port of the NameNode.</source>
-        <translation>hdfs://, nombre y puerto del NameNode: fs.default.name en analytics-datasources.xml.</translation>
+        <translation>Establece fs.default.name en analytics-datasources.xml: hdfs://, host y puerto del NameNode.</translation>
     </message>
     <message>
         <source>&amp;Data folder</source>
-        <translation>Carpeta de &amp;datos</translation>
+        <translation>&amp;Carpeta de datos</translation>
     </message>
     <message>
         <source>Sets dfs.data.dir in analytics-datasources.xml. Use the value from Hadoop&apos;s own configuration.</source>
-        <translation>dfs.data.dir en analytics-datasources.xml: donde las máquinas de Hadoop guardan su parte de HDFS, según su propia configuración.</translation>
+        <translation>Establece dfs.data.dir en analytics-datasources.xml. Use el valor de la configuración del propio Hadoop.</translation>
     </message>
     <message>
         <source>Repository &amp;URL</source>
-        <translation>&amp;URL del repositorio</translation>
+        <translation>UR&amp;L del repositorio</translation>
     </message>
     <message>
         <source>Sets SvnUrl in carbon.xml. All nodes must reach this URL.</source>
-        <translation>SvnUrl en carbon.xml de todos los nodos. Un nodo que no llega a ella no recibe nada de lo que se despliega.</translation>
+        <translation>Establece SvnUrl en carbon.xml. Todos los nodos deben poder acceder a esta URL.</translation>
     </message>
     <message>
         <source>Use&amp;r</source>
-        <translation>Usuari&amp;o</translation>
+        <translation>Usua&amp;rio</translation>
     </message>
     <message>
         <source>Sets SvnUser in carbon.xml. This user needs write access to the repository.</source>
-        <translation>SvnUser en carbon.xml de todos los nodos. Sin permiso de escritura no se hace ningún commit.</translation>
+        <translation>Establece SvnUser en carbon.xml. Este usuario necesita acceso de escritura al repositorio.</translation>
     </message>
     <message>
         <source>Append the &amp;tenant ID to the URL</source>
-        <translation>Añadir el id del &amp;tenant a la URL</translation>
+        <translation>&amp;Agregar el ID del tenant a la URL</translation>
     </message>
     <message>
         <source>Sets SvnUrlAppendTenantId in carbon.xml. Otherwise all tenants share one folder.</source>
-        <translation>SvnUrlAppendTenantId en carbon.xml de todos los nodos. Sin él, todos los tenants comparten una carpeta y sus artefactos se mezclan.</translation>
+        <translation>Establece SvnUrlAppendTenantId en carbon.xml. De lo contrario, todos los tenants comparten una carpeta.</translation>
     </message>
     <message>
         <source>Turns on AutoCommit in carbon.xml of this node only. Deploy artifacts here; other nodes do not commit them.</source>
-        <translation>AutoCommit en carbon.xml: activado en este nodo y desactivado en los demás. Despliegue solo aquí; lo que se despliega en otro nodo se queda en él.</translation>
+        <translation>Activa AutoCommit solo en carbon.xml de este nodo. Despliegue aquí los artefactos; los demás nodos no hacen commit de ellos.</translation>
     </message>
     <message>
         <source>Cluster &amp;domain</source>
@@ -6191,23 +5995,23 @@
     </message>
     <message>
         <source>Sets the cluster domain in axis2.xml. Nodes with another domain do not join.</source>
-        <translation>El dominio del clúster en axis2.xml de todos los nodos. Un nodo con otro dominio arranca, pero nunca se une.</translation>
+        <translation>Establece el dominio del clúster en axis2.xml. Los nodos con otro dominio no se unen.</translation>
     </message>
     <message>
         <source>Encrypt passwords (Secure &amp;Vault)</source>
-        <translation>Guardar las contraseñas en Secure &amp;Vault</translation>
+        <translation>&amp;Cifrar contraseñas (Secure Vault)</translation>
     </message>
     <message>
         <source>Configuration files then contain aliases instead of passwords. Run ciphertool.sh on each node before its first start.</source>
-        <translation>Los archivos de configuración contienen alias en lugar de contraseñas. Hasta que se ejecute ciphertool.sh en un nodo, su servidor no puede leerlas.</translation>
+        <translation>Los archivos de configuración contendrán alias en lugar de contraseñas. Ejecute ciphertool.sh en cada nodo antes de su primer inicio.</translation>
     </message>
     <message>
         <source>Spark &amp;masters</source>
-        <translation>&amp;Masters de Spark</translation>
+        <translation>&amp;Maestros de Spark</translation>
     </message>
     <message>
         <source>Sets carbon.spark.master.count in spark-defaults.conf. Spark starts only when that many analyzers run.</source>
-        <translation>carbon.spark.master.count en spark-defaults.conf de los analizadores. Spark espera hasta que haya tantos analizadores en marcha: con un número demasiado alto no arranca nunca.</translation>
+        <translation>Establece carbon.spark.master.count en spark-defaults.conf. Spark solo se inicia cuando se ejecuta ese número de analizadores.</translation>
     </message>
     <message>
         <source>Symbolic &amp;link</source>
@@ -6215,15 +6019,15 @@
     </message>
     <message>
         <source>Sets carbon.das.symbolic.link in spark-defaults.conf. Spark finds the server&apos;s libraries through this link. Leave it empty if all installation folders have the same path.</source>
-        <translation>carbon.das.symbolic.link en spark-defaults.conf de los analizadores. Si el enlace falta o apunta a otro sitio, Spark no encuentra las bibliotecas del servidor. Déjelo vacío si todas las instalaciones tienen la misma ruta.</translation>
+        <translation>Establece carbon.das.symbolic.link en spark-defaults.conf. Spark encuentra las bibliotecas del servidor mediante este enlace. Déjelo vacío si todas las carpetas de instalación tienen la misma ruta.</translation>
     </message>
     <message>
         <source>Persist event-processing stat&amp;e</source>
-        <translation>Guardar el estado del &amp;procesamiento de eventos</translation>
+        <translation>Conservar el estado del &amp;procesamiento de eventos</translation>
     </message>
     <message>
         <source>Sets persistence in event-processor.xml of the receivers. The server never deletes its files in cep_persistence.</source>
-        <translation>Establece la persistencia en event-processor.xml de los receptores. El servidor nunca borra sus archivos en cep_persistence.</translation>
+        <translation>Establece la persistencia en event-processor.xml de los receptores. El servidor nunca elimina sus archivos de cep_persistence.</translation>
     </message>
     <message>
         <source>Node</source>
@@ -6231,7 +6035,7 @@
     </message>
     <message>
         <source>A short name, such as receiver1. Its bundle has the same name.</source>
-        <translation>Un nombre corto, como receiver1. Designa el paquete, y el nodo en todas las listas; no figura en ningún archivo del producto.</translation>
+        <translation>Un nombre corto, como receiver1. Su paquete lleva el mismo nombre.</translation>
     </message>
     <message>
         <source>Address</source>
@@ -6239,23 +6043,23 @@
     </message>
     <message>
         <source>Sets localMemberHost in axis2.xml. All other nodes must reach this address, so do not enter localhost.</source>
-        <translation>localMemberHost en axis2.xml, y una línea de la lista de miembros de los demás nodos. Con localhost, o con una dirección a la que los demás no llegan, el nodo se queda solo.</translation>
+        <translation>Establece localMemberHost en axis2.xml. Todos los demás nodos deben poder acceder a esta dirección, así que no introduzca localhost.</translation>
     </message>
     <message>
         <source>Cluster port</source>
-        <translation>Puerto del clúster</translation>
+        <translation>Puerto de clúster</translation>
     </message>
     <message>
         <source>Sets localMemberPort in axis2.xml, without the port offset. Open this port between all nodes. Nodes on one host need different ports.</source>
-        <translation>localMemberPort en axis2.xml; el desplazamiento no lo cambia. Debe estar abierto entre todos los nodos, y dos nodos con la misma dirección necesitan puertos distintos.</translation>
+        <translation>Establece localMemberPort en axis2.xml, sin el offset de puertos. Abra este puerto entre todos los nodos. Los nodos de un mismo host necesitan puertos distintos.</translation>
     </message>
     <message>
         <source>Port offset</source>
-        <translation>Desplaz. de puertos</translation>
+        <translation>Offset de puertos</translation>
     </message>
     <message>
         <source>Sets Offset in carbon.xml, which is added to the server&apos;s ports. Nodes on one host need different offsets.</source>
-        <translation>Offset en carbon.xml, que se suma a los puertos del servidor. Los nodos de un mismo equipo necesitan desplazamientos con los que no coincida ningún puerto; si no, el segundo no arranca.</translation>
+        <translation>Establece Offset en carbon.xml, que se suma a los puertos del servidor. Los nodos de un mismo host necesitan offsets distintos.</translation>
     </message>
     <message>
         <source>Heap size</source>
@@ -6271,15 +6075,15 @@
     </message>
     <message>
         <source>Sets HostName in carbon.xml, which appears in links. Users and clients must resolve it.</source>
-        <translation>HostName en carbon.xml: el nombre de los enlaces que reciben personas y clientes. Si no se resuelve, no llevan a ninguna parte.</translation>
+        <translation>Establece HostName en carbon.xml, que aparece en los enlaces. Los usuarios y los clientes deben poder resolverlo.</translation>
     </message>
     <message>
         <source>Management host name</source>
-        <translation>Nombre de host de gestión</translation>
+        <translation>Host de administración</translation>
     </message>
     <message>
         <source>Sets MgtHostName in carbon.xml: the host name of the management console.</source>
-        <translation>MgtHostName en carbon.xml: el nombre de la consola de gestión.</translation>
+        <translation>Establece MgtHostName en carbon.xml: el nombre de host de la consola de administración.</translation>
     </message>
     <message>
         <source>Database</source>
@@ -6287,7 +6091,7 @@
     </message>
     <message>
         <source>The local registry: WSO2_CARBON_DB in master-datasources.xml. Each node needs its own database. Not used if the Databases page keeps local registries in H2 files.</source>
-        <translation>El propio registro del nodo: WSO2_CARBON_DB en master-datasources.xml. Dos nodos con una misma base de datos se estropean el registro. No se usa mientras la página «Bases de datos» deje cada registro en su instalación.</translation>
+        <translation>El registro local: WSO2_CARBON_DB en master-datasources.xml. Cada nodo necesita su propia base de datos. No se usa si la página Bases de datos guarda los registros locales en archivos H2.</translation>
     </message>
     <message>
         <source>Installation folder</source>
@@ -6299,11 +6103,11 @@
     </message>
     <message>
         <source>Settings from</source>
-        <translation>Ajustes de</translation>
+        <translation>Configuración de</translation>
     </message>
     <message>
         <source>For a new or lost node: the node whose configuration, keystores and jars it gets.</source>
-        <translation>Para un nodo nuevo o perdido: el nodo del que recibe la configuración, los almacenes de claves y los jar.</translation>
+        <translation>Para un nodo nuevo o perdido: el nodo del que recibe la configuración, los keystores y los jars.</translation>
     </message>
     <message>
         <source>Use the SVN client libraries in %1</source>
@@ -6319,27 +6123,27 @@
     </message>
     <message>
         <source>%1 needs SVN client libraries</source>
-        <translation>%1 necesita las bibliotecas cliente de SVN</translation>
+        <translation>%1 necesita bibliotecas cliente de SVN</translation>
     </message>
     <message>
         <source>%1 need SVN client libraries</source>
-        <translation>%1 necesitan las bibliotecas cliente de SVN</translation>
+        <translation>%1 necesitan bibliotecas cliente de SVN</translation>
     </message>
     <message>
         <source>Receives and stores events. Starts with -receiverNode.</source>
-        <translation>Recibe eventos y los almacena; se arranca con -receiverNode.</translation>
+        <translation>Recibe y almacena eventos. Se inicia con -receiverNode.</translation>
     </message>
     <message>
         <source>Indexes stored events for search. Starts with -indexerNode.</source>
-        <translation>Hace que se pueda buscar en los eventos almacenados; se arranca con -indexerNode.</translation>
+        <translation>Indexa los eventos almacenados para las búsquedas. Se inicia con -indexerNode.</translation>
     </message>
     <message>
         <source>Runs the Spark scripts. Starts with -analyzerNode.</source>
-        <translation>Ejecuta los scripts de Spark; se arranca con -analyzerNode.</translation>
+        <translation>Ejecuta los scripts de Spark. Se inicia con -analyzerNode.</translation>
     </message>
     <message>
         <source>Shows the results in dashboards.</source>
-        <translation>Muestra los resultados a los usuarios.</translation>
+        <translation>Muestra los resultados en paneles.</translation>
     </message>
     <message>
         <source>HTTPS</source>
@@ -6347,31 +6151,31 @@
     </message>
     <message>
         <source>The port of the management console, computed from the port offset.</source>
-        <translation>El puerto de la consola de gestión, calculado a partir del desplazamiento.</translation>
+        <translation>El puerto de la consola de administración, calculado a partir del offset de puertos.</translation>
     </message>
     <message>
         <source>&quot;%1&quot; is not a number</source>
-        <translation>«%1» no es un número</translation>
+        <translation>&quot;%1&quot; no es un número</translation>
     </message>
     <message>
         <source>%1 is computed and cannot be changed</source>
-        <translation>%1 se calcula</translation>
+        <translation>%1 se calcula y no se puede cambiar</translation>
     </message>
     <message>
         <source>Enter yes or no, not &quot;%1&quot;</source>
-        <translation>«%1» no es ni sí ni no</translation>
+        <translation>Introduzca yes o no, en lugar de &quot;%1&quot;</translation>
     </message>
     <message>
         <source>Create the folder .subversion there, and make this user its owner</source>
-        <translation>Cree allí la carpeta .subversion y haga a este usuario su propietario</translation>
+        <translation>Cree allí la carpeta .subversion y haga que este usuario sea su propietario</translation>
     </message>
     <message>
         <source>Increase the heap size of this node in the plan, then deploy</source>
-        <translation>Aumente el tamaño del heap de este nodo en el plan y despliegue</translation>
+        <translation>Aumente el tamaño de heap de este nodo en el plan y después despliegue</translation>
     </message>
     <message>
         <source>The SVN client cannot write to the home directory of the server&apos;s user</source>
-        <translation>El cliente de SVN no puede escribir en la carpeta personal del usuario del servidor</translation>
+        <translation>El cliente de SVN no puede escribir en el directorio personal del usuario del servidor</translation>
     </message>
     <message>
         <source>restarts together with all others; the database must accept the previous password</source>
@@ -6379,15 +6183,11 @@
     </message>
     <message>
         <source>%1 would not join: the plan keeps the membership settings of axis2.xml, which the original file lacks. Choose the node whose settings it takes (&quot;like&quot;)</source>
-        <translation>%1 no se uniría: el plan conserva los ajustes de pertenencia de axis2.xml, que faltan en el archivo original. Elija el nodo cuyos ajustes toma (&quot;like&quot;)</translation>
+        <translation>%1 no se uniría: el plan conserva la configuración de membresía de axis2.xml, que falta en el archivo original. Elija el nodo del que tomará la configuración (&quot;like&quot;)</translation>
     </message>
     <message>
         <source>The datasource %1 in %2 is not changed; enter a new address or password there too</source>
-        <translation>La fuente de datos %1 de %2 no se modifica; introduzca también allí la dirección o contraseña nueva</translation>
-    </message>
-    <message>
-        <source>JDK 8, and JAVA_HOME for the server&apos;s user</source>
-        <translation>JDK 8, y JAVA_HOME para la cuenta que ejecuta el servidor</translation>
+        <translation>La fuente de datos %1 de %2 no se cambia; si hay una nueva dirección o contraseña, introdúzcala también allí</translation>
     </message>
     <message>
         <source>Also in %1, line %2</source>
@@ -6395,7 +6195,7 @@
     </message>
     <message>
         <source>%1 announces %2, but is listed as %3</source>
-        <translation>%1 se anuncia como %2, pero figura como %3</translation>
+        <translation>%1 anuncia %2, pero figura como %3</translation>
     </message>
     <message>
         <source>Correct this line, or the member lists</source>
@@ -6403,15 +6203,15 @@
     </message>
     <message>
         <source>%1 contains Data Analytics Server, but is not supported yet</source>
-        <translation>%1 contiene Data Analytics Server, pero aún no es compatible</translation>
+        <translation>%1 contiene Data Analytics Server, pero aún no se admite</translation>
     </message>
     <message>
         <source>For a new node, create its tables and add the driver by hand</source>
-        <translation>Para un nodo nuevo, cree sus tablas y añada el controlador a mano</translation>
+        <translation>Para un nodo nuevo, cree sus tablas y agregue el controlador a mano</translation>
     </message>
     <message>
         <source>%1 lacks the cluster&apos;s membership settings in axis2.xml</source>
-        <translation>%1: faltan en axis2.xml los ajustes de pertenencia del clúster</translation>
+        <translation>%1 no tiene la configuración de membresía del clúster en axis2.xml</translation>
     </message>
     <message>
         <source>The server that counts for the quorum is not in the plan</source>
@@ -6419,23 +6219,23 @@
     </message>
     <message>
         <source>If you change the domain or an address, change it there too</source>
-        <translation>Si cambia el dominio o una dirección, cámbielos también allí</translation>
+        <translation>Si cambia el dominio o una dirección, haga el cambio también allí</translation>
     </message>
     <message>
         <source>Nodes that have run keep their config registry in the old database</source>
-        <translation>Los nodos que ya se ejecutaron conservan su registro de configuración en la base de datos anterior</translation>
+        <translation>Los nodos que ya se ejecutaron mantienen su registro de configuración en la base de datos anterior</translation>
     </message>
     <message>
         <source>The local registry remembers the mount.</source>
-        <translation>El registro local recuerda el montaje.</translation>
+        <translation>El registro local conserva el montaje.</translation>
     </message>
     <message>
         <source>Use the original pack. For installed nodes, import their snapshots</source>
-        <translation>Use la distribución original. Para nodos instalados, importe sus instantáneas</translation>
+        <translation>Use la distribución original. Para nodos ya instalados, importe sus instantáneas</translation>
     </message>
     <message>
         <source>A certificate has expired</source>
-        <translation>Un certificado ha caducado</translation>
+        <translation>Un certificado expiró</translation>
     </message>
     <message>
         <source>A certificate was issued for another host name</source>
@@ -6451,7 +6251,7 @@
     </message>
     <message>
         <source>Connect with the name in the certificate, or replace the certificate</source>
-        <translation>Conéctese con el nombre del certificado, o sustituya el certificado</translation>
+        <translation>Conéctese con el nombre que figura en el certificado o reemplace el certificado</translation>
     </message>
     <message>
         <source>Create the database with a page size of 32 K</source>
@@ -6463,15 +6263,15 @@
     </message>
     <message>
         <source>Deploy the stream of that table, or remove the script</source>
-        <translation>Despliegue el flujo de esa tabla, o quite el script</translation>
+        <translation>Despliegue el flujo de esa tabla o quite el script</translation>
     </message>
     <message>
         <source>Read the cause below this line, or turn off JDBC reporting in metrics.xml</source>
-        <translation>Lea la causa debajo de esta línea, o desactive los informes JDBC en metrics.xml</translation>
+        <translation>Lea la causa después de esta línea o desactive los informes JDBC en metrics.xml</translation>
     </message>
     <message>
         <source>Replace it in the keystore and in the clients&apos; truststores</source>
-        <translation>Sustitúyalo en el almacén de claves y en los almacenes de confianza de los clientes</translation>
+        <translation>Reemplácelo en el keystore y en los truststores de los clientes</translation>
     </message>
     <message>
         <source>Test the password in the configuration with keytool -list</source>
@@ -6487,7 +6287,7 @@
     </message>
     <message>
         <source>The password of a keystore is wrong</source>
-        <translation>La contraseña de un almacén de claves es incorrecta</translation>
+        <translation>La contraseña de un keystore es incorrecta</translation>
     </message>
     <message>
         <source>The registry cannot use its database</source>
@@ -6495,15 +6295,15 @@
     </message>
     <message>
         <source>%1 is missing; use --secrets FILE</source>
-        <translation>Falta %1; use --secrets FILE</translation>
+        <translation>falta %1; use --secrets FILE</translation>
     </message>
     <message>
         <source>Start the other nodes of this role. If they run, restart this one</source>
-        <translation>Arranque los demás nodos de este rol. Si ya están en marcha, reinicie este</translation>
+        <translation>Inicie los demás nodos de este rol. Si están en ejecución, reinicie este</translation>
     </message>
     <message>
         <source>today %1</source>
-        <translation>hoy, %1</translation>
+        <translation>hoy %1</translation>
     </message>
     <message>
         <source>yesterday</source>
@@ -6515,18 +6315,18 @@
     </message>
     <message>
         <source>empty</source>
-        <translation>está vacía</translation>
+        <translation>vacía</translation>
     </message>
     <message numerus="yes">
         <source>%n tables</source>
         <translation>
-            <numerusform>tiene %n tabla</numerusform>
-            <numerusform>tiene %n tablas</numerusform>
+            <numerusform>%n tabla</numerusform>
+            <numerusform>%n tablas</numerusform>
         </translation>
     </message>
     <message>
         <source>test outdated</source>
-        <translation>cambió después</translation>
+        <translation>prueba obsoleta</translation>
     </message>
     <message>
         <source>testing</source>
@@ -6534,11 +6334,11 @@
     </message>
     <message>
         <source>missing</source>
-        <translation>aún no existe</translation>
+        <translation>falta</translation>
     </message>
     <message>
         <source>%1 of %2 missing</source>
-        <translation>%1 de %2 aún no existen</translation>
+        <translation>faltan %1 de %2</translation>
     </message>
     <message>
         <source>all exist</source>
@@ -6587,12 +6387,8 @@
         <translation>ayer, %1</translation>
     </message>
     <message>
-        <source>An earlier deployment was interrupted. Restore it first: choose &quot;On this computer&quot; on the other tab</source>
-        <translation>Un despliegue anterior se interrumpió. Restáurelo primero: elija «En este equipo» en la otra pestaña</translation>
-    </message>
-    <message>
         <source>%1 (custom URL)</source>
-        <translation>%1 por su URL</translation>
+        <translation>%1 (URL personalizada)</translation>
     </message>
     <message>
         <source>%1 on %2</source>
@@ -6600,23 +6396,23 @@
     </message>
     <message>
         <source>Testing %1 of %2. You can keep working.</source>
-        <translation>Probando, %1 de %2. Puede seguir trabajando.</translation>
+        <translation>Probando %1 de %2. Puede seguir trabajando.</translation>
     </message>
     <message>
         <source>Changed since the test at %1</source>
-        <translation>Cambió después de la prueba (%1)</translation>
+        <translation>Hay cambios desde la prueba de las %1</translation>
     </message>
     <message>
         <source>Stopped at %1. %2</source>
-        <translation>Detenido (%1). %2</translation>
+        <translation>Detenida a las %1. %2</translation>
     </message>
     <message>
         <source>Duplicate name: %1</source>
-        <translation>%1 aparece dos veces</translation>
+        <translation>Nombre duplicado: %1</translation>
     </message>
     <message>
         <source>&quot;%1&quot; is not a role</source>
-        <translation>«%1» no es un rol</translation>
+        <translation>&quot;%1&quot; no es un rol</translation>
     </message>
     <message>
         <source>Roles</source>
@@ -6633,23 +6429,23 @@
     <message>
         <source>passed</source>
         <comment>a test</comment>
-        <translation>correcto</translation>
+        <translation>superada</translation>
     </message>
     <message>
         <source>failed</source>
-        <translation>fallido</translation>
+        <translation>falló</translation>
     </message>
     <message>
         <source>skipped</source>
-        <translation>omitido</translation>
+        <translation>omitida</translation>
     </message>
     <message>
         <source>not tested: stopped</source>
-        <translation>sin probar: detenido</translation>
+        <translation>sin probar: detenida</translation>
     </message>
     <message>
         <source>waiting</source>
-        <translation>en espera</translation>
+        <translation>esperando</translation>
     </message>
     <message numerus="yes">
         <source>Create %n databases...</source>
@@ -6668,11 +6464,11 @@
     </message>
     <message>
         <source>%1 similar</source>
-        <translation>%1 más como este</translation>
+        <translation>similares: %1</translation>
     </message>
     <message>
         <source>%1 is not a valid product pack</source>
-        <translation>%1 no se puede usar como distribución del producto</translation>
+        <translation>%1 no es una distribución del producto válida</translation>
     </message>
     <message>
         <source>Choose the zip or folder of the product pack. You can continue without it.</source>
@@ -6680,7 +6476,7 @@
     </message>
     <message>
         <source>Detected from bin/version.txt. %1.</source>
-        <translation>Reconocida por bin/version.txt. %1.</translation>
+        <translation>Detectada a partir de bin/version.txt. %1.</translation>
     </message>
     <message>
         <source>Which version is this pack?</source>
@@ -6688,11 +6484,11 @@
     </message>
     <message>
         <source>Its files match several versions.</source>
-        <translation>Sus archivos corresponden a varias versiones.</translation>
+        <translation>Sus archivos coinciden con varias versiones.</translation>
     </message>
     <message>
         <source>The range has more than %1 nodes</source>
-        <translation>Esto equivale a más de %1 nodos</translation>
+        <translation>El rango tiene más de %1 nodos</translation>
     </message>
     <message>
         <source>A number is missing</source>
@@ -6700,7 +6496,7 @@
     </message>
     <message>
         <source>The end of the range is missing</source>
-        <translation>El rango no tiene final</translation>
+        <translation>Falta el final del rango</translation>
     </message>
     <message>
         <source>The range ends before it begins: %1 is less than %2</source>
@@ -6708,27 +6504,27 @@
     </message>
     <message>
         <source>The bracket &quot;[&quot; is missing</source>
-        <translation>El corchete «]» no tiene apertura</translation>
+        <translation>Falta el corchete &quot;[&quot;</translation>
     </message>
     <message>
         <source>The bracket &quot;]&quot; is missing</source>
-        <translation>El corchete «[» no está cerrado</translation>
+        <translation>Falta el corchete &quot;]&quot;</translation>
     </message>
     <message>
         <source>Started</source>
-        <translation>Arrancado</translation>
+        <translation>Iniciado</translation>
     </message>
     <message>
         <source>%1 and %2 share the datasource %3; give both the same database and user</source>
-        <translation>%1 y %2 comparten la fuente de datos %3; dé a ambos la misma base de datos y el mismo usuario</translation>
+        <translation>%1 y %2 comparten la fuente de datos %3; asígneles la misma base de datos y el mismo usuario</translation>
     </message>
     <message>
         <source>The user store in %1 is not changed; enter a new address or password there too</source>
-        <translation>El almacén de usuarios de %1 no se cambia; escriba también allí la nueva dirección o contraseña</translation>
+        <translation>El almacén de usuarios de %1 no se cambia; si hay una nueva dirección o contraseña, introdúzcala también allí</translation>
     </message>
     <message>
         <source>The password of %1 stays in %2; set a new one there</source>
-        <translation>La contraseña de %1 sigue en %2; defina allí una nueva</translation>
+        <translation>La contraseña de %1 permanece en %2; establezca allí una nueva</translation>
     </message>
     <message>
         <source>%1 still contains the old address %2; change it there if it means this node</source>
@@ -6736,7 +6532,7 @@
     </message>
     <message>
         <source>The keystore %1 is not copied; copy it from %2</source>
-        <translation>El almacén de claves %1 no se copia; cópielo de %2</translation>
+        <translation>El keystore %1 no se copia; cópielo de %2</translation>
     </message>
     <message>
         <source>The host %1 is not used</source>
@@ -6752,15 +6548,15 @@
     </message>
     <message>
         <source>-Xms is not a number here; change the heap size in this file</source>
-        <translation>-Xms no es un número aquí; cambie el tamaño del heap en este archivo</translation>
+        <translation>-Xms no es un número aquí; cambie el tamaño de heap en este archivo</translation>
     </message>
     <message>
         <source>This is not a text file. It is replaced completely.</source>
-        <translation>Este archivo no es texto: se reemplaza entero.</translation>
+        <translation>No es un archivo de texto. Se reemplaza por completo.</translation>
     </message>
     <message>
         <source>Changes in the file</source>
-        <translation>Diferencia del archivo</translation>
+        <translation>Cambios en el archivo</translation>
     </message>
     <message>
         <source>Files</source>
@@ -6768,7 +6564,7 @@
     </message>
     <message>
         <source>Cannot read the pack</source>
-        <translation>Distribución ilegible</translation>
+        <translation>No se puede leer la distribución</translation>
     </message>
     <message>
         <source>Choose another pack</source>
@@ -6776,15 +6572,15 @@
     </message>
     <message>
         <source>Pack not supported</source>
-        <translation>Distribución no compatible</translation>
+        <translation>Distribución no admitida</translation>
     </message>
     <message>
         <source>Choose a supported pack</source>
-        <translation>Elija una distribución compatible</translation>
+        <translation>Elija una distribución admitida</translation>
     </message>
     <message>
         <source>Unknown pack version</source>
-        <translation>Versión de la distribución desconocida</translation>
+        <translation>Versión de distribución desconocida</translation>
     </message>
     <message>
         <source>Choose the version of the pack</source>
@@ -6796,7 +6592,7 @@
     </message>
     <message>
         <source>The product pack does not contain %1, which creates the tables. Choose the original pack, as downloaded</source>
-        <translation>La distribución no tiene %1, que crea las tablas: indique en «source» la distribución completa tal como se descargó</translation>
+        <translation>La distribución del producto no contiene %1, que crea las tablas. Elija la distribución original, tal como se descargó</translation>
     </message>
     <message>
         <source>%1, at character %2</source>
@@ -6808,2992 +6604,3037 @@
     </message>
     <message>
         <source>is not a regular file; replace it with the original file</source>
-        <translation>no es un archivo normal; sustitúyalo por el archivo original</translation>
+        <translation>no es un archivo normal; reemplácelo por el archivo original</translation>
     </message>
     <message>
         <source>Prints a JSON array of objects with these keys: %1</source>
-        <translation type="unfinished"></translation>
+        <translation>Muestra un array JSON de objetos con estas claves: %1</translation>
     </message>
     <message>
         <source>The password of the first database connection, whatever its type</source>
-        <translation type="unfinished"></translation>
+        <translation>La contraseña de la primera conexión de base de datos, sea del tipo que sea</translation>
     </message>
     <message>
         <source>Prints the issues instead of the plan, as a JSON array of objects with these keys: %1</source>
-        <translation type="unfinished"></translation>
+        <translation>Muestra los problemas en lugar del plan, como array JSON de objetos con estas claves: %1</translation>
     </message>
     <message>
         <source>With --list: prints a JSON array of objects with these keys: %1</source>
-        <translation type="unfinished"></translation>
+        <translation>Con --list: muestra un array JSON de objetos con estas claves: %1</translation>
     </message>
     <message>
         <source>The user that owns the installation folders and runs the servers. Requires sudo. Default: the owner of each folder, who must be the SSH user unless that is root</source>
-        <translation type="unfinished"></translation>
+        <translation>El usuario propietario de las carpetas de instalación, que ejecuta los servidores. Requiere sudo. Predeterminado: el propietario de cada carpeta, que debe ser el usuario SSH salvo que este sea root</translation>
     </message>
     <message>
         <source>root cannot switch to the owner of this folder; run das-setup as that user</source>
-        <translation type="unfinished"></translation>
+        <translation>root no puede cambiar al propietario de esta carpeta; ejecute das-setup como ese usuario</translation>
     </message>
     <message>
         <source>was deployed to or restored in the meantime; nothing was changed</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Create the symbolic links</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Each start needs the file password-tmp. See section 5 of the runbook.</source>
-        <translation type="unfinished">Cada arranque necesita un archivo password-tmp: sección 4 del runbook. {5 ?}</translation>
+        <translation>entretanto recibió un despliegue o se restauró; no se cambió nada</translation>
     </message>
     <message>
         <source>not all nodes returned a snapshot</source>
-        <translation type="unfinished"></translation>
+        <translation>no todos los nodos devolvieron una instantánea</translation>
     </message>
     <message>
         <source>The snapshots of the plan were not updated (%1). Import the cluster again to update them.</source>
-        <translation type="unfinished"></translation>
+        <translation>No se actualizaron las instantáneas del plan (%1). Vuelva a importar el clúster para actualizarlas.</translation>
     </message>
     <message>
         <source>%1 needs %2 as a link to its installation folder</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 necesita %2 como enlace a su carpeta de instalación</translation>
     </message>
     <message>
         <source>To avoid them, give all analyzers the same installation folder</source>
-        <translation type="unfinished"></translation>
+        <translation>Para evitarlos, asigne a todos los analizadores la misma carpeta de instalación</translation>
     </message>
     <message>
         <source>Using these downloaded jars from %1: %2</source>
-        <translation type="unfinished"></translation>
+        <translation>Se usan estos jars descargados de %1: %2</translation>
     </message>
     <message>
         <source>Stopping after the current step. Running servers keep running. Press Ctrl-C again to stop at once</source>
-        <translation type="unfinished"></translation>
+        <translation>Se detendrá tras el paso actual. Los servidores en ejecución siguen funcionando. Pulse Ctrl-C otra vez para detener de inmediato</translation>
     </message>
     <message>
         <source>Password for SSH on %1</source>
-        <translation type="unfinished"></translation>
+        <translation>Contraseña de SSH en %1</translation>
     </message>
     <message>
         <source>nothing was changed, because another deployment has not finished (%1). If it is no longer running, use --take-over</source>
-        <translation type="unfinished"></translation>
+        <translation>no se cambió nada porque hay otro despliegue sin terminar (%1). Si ya no está en ejecución, use --take-over</translation>
     </message>
     <message>
         <source>%1 cannot be used with %2</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 no se puede usar con %2</translation>
     </message>
     <message>
         <source>--node can only be used with --local</source>
-        <translation type="unfinished"></translation>
+        <translation>--node solo se puede usar con --local</translation>
     </message>
     <message>
         <source>Uses the installation folders on this computer instead of SSH</source>
-        <translation type="unfinished"></translation>
+        <translation>Usa las carpetas de instalación de este equipo en lugar de SSH</translation>
     </message>
     <message>
         <source>Takes over the nodes from another deployment that has not finished</source>
-        <translation type="unfinished"></translation>
+        <translation>Toma el control de los nodos de otro despliegue sin terminar</translation>
     </message>
     <message>
         <source>The SSH user. Default: from the plan, or from your SSH configuration</source>
-        <translation type="unfinished"></translation>
+        <translation>El usuario SSH. Predeterminado: el del plan o el de su configuración de SSH</translation>
     </message>
     <message>
         <source>Settings for the hosts, as in settings.yml of `das-setup ansible`</source>
-        <translation type="unfinished"></translation>
+        <translation>Configuración de los hosts, como en settings.yml de `das-setup ansible`</translation>
     </message>
     <message>
         <source>With --local: only this node</source>
-        <translation type="unfinished"></translation>
+        <translation>Con --local: solo este nodo</translation>
     </message>
     <message>
         <source>Removes nodes without asking. With --local: deploys even if a server runs</source>
-        <translation type="unfinished"></translation>
+        <translation>Quita nodos sin preguntar. Con --local: despliega aunque haya un servidor en ejecución</translation>
     </message>
     <message>
         <source>Deploys the plan over SSH, or to folders on this computer</source>
-        <translation type="unfinished"></translation>
+        <translation>Despliega el plan por SSH o en carpetas de este equipo</translation>
     </message>
     <message>
         <source>The plan file, or installation folders on this computer</source>
-        <translation type="unfinished"></translation>
+        <translation>El archivo del plan, o carpetas de instalación de este equipo</translation>
     </message>
     <message>
         <source>Does not ask for confirmation</source>
-        <translation type="unfinished"></translation>
+        <translation>No pide confirmación</translation>
     </message>
     <message>
         <source>Undoes the last deployment</source>
-        <translation type="unfinished"></translation>
+        <translation>Deshace el último despliegue</translation>
     </message>
     <message>
         <source>Run it again to undo the deployment before. If files were edited since, it changes nothing. The options --list, --force and --remove-restored are for folders on this computer. Exit code 1: a node failed, or files were edited.</source>
-        <translation type="unfinished"></translation>
+        <translation>Ejecútelo de nuevo para deshacer el despliegue anterior. Si se editaron archivos desde entonces, no cambia nada. Las opciones --list, --force y --remove-restored son para carpetas de este equipo. Código de salida 1: falló un nodo o se editaron archivos.</translation>
     </message>
     <message>
         <source>Downloading the missing jars with Maven. This can take a few minutes.</source>
-        <translation type="unfinished"></translation>
+        <translation>Descargando con Maven los jars que faltan. Puede tardar unos minutos.</translation>
     </message>
     <message>
         <source>Skipped: %1 needs an SSH password, or a key that you have copied to it with ssh-copy-id</source>
-        <translation type="unfinished"></translation>
+        <translation>Omitido: %1 necesita una contraseña de SSH o una clave que usted le haya copiado con ssh-copy-id</translation>
     </message>
     <message>
         <source>--timeout: %1 is not valid; enter more than 0 and at most 3600 seconds</source>
-        <translation type="unfinished"></translation>
+        <translation>--timeout: %1 no es válido; introduzca más de 0 y como máximo 3600 segundos</translation>
     </message>
     <message>
         <source>is a symbolic link that leads out of the installation folder; replace it with its target</source>
-        <translation type="unfinished"></translation>
+        <translation>es un enlace simbólico que apunta fuera de la carpeta de instalación; reemplácelo por su destino</translation>
     </message>
     <message>
         <source>; fix the cause, then run das-setup undo again</source>
-        <translation type="unfinished"></translation>
+        <translation>; corrija la causa y vuelva a ejecutar das-setup undo</translation>
     </message>
     <message>
         <source>was edited after an interrupted deployment; run das-setup undo here to see the differences</source>
-        <translation type="unfinished"></translation>
+        <translation>se editó tras un despliegue interrumpido; ejecute aquí das-setup undo para ver las diferencias</translation>
     </message>
     <message>
         <source>an earlier deployment was interrupted; run das-setup undo first</source>
-        <translation type="unfinished"></translation>
+        <translation>se interrumpió un despliegue anterior; ejecute primero das-setup undo</translation>
     </message>
     <message>
         <source>; not all files were restored (%1): fix the cause, then run das-setup undo</source>
-        <translation type="unfinished"></translation>
+        <translation>; no se restauraron todos los archivos (%1): corrija la causa y ejecute das-setup undo</translation>
     </message>
     <message>
         <source>%1: %2 needs passwords that its snapshot lacks; run `das-setup deploy --local` on the node</source>
-        <translation type="unfinished"></translation>
+        <translation>%1: %2 necesita contraseñas que faltan en su instantánea; ejecute `das-setup deploy --local` en el nodo</translation>
     </message>
     <message>
         <source>%1 needs the passwords and keystores of %2; deploy over SSH, or create its snapshot with the option --with-secrets</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 necesita las contraseñas y los keystores de %2; despliegue por SSH o cree su instantánea con la opción --with-secrets</translation>
     </message>
     <message>
         <source>%1 (and %2 more)</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 (y %2 más)</translation>
     </message>
     <message>
         <source>node.sh has ended unexpectedly, with exit code %1</source>
-        <translation type="unfinished"></translation>
+        <translation>node.sh terminó inesperadamente, con el código de salida %1</translation>
     </message>
     <message>
         <source>The status of the node is incomplete</source>
-        <translation type="unfinished"></translation>
+        <translation>El estado del nodo está incompleto</translation>
     </message>
     <message>
         <source>Try again</source>
-        <translation type="unfinished"></translation>
+        <translation>Inténtelo de nuevo</translation>
     </message>
     <message>
         <source>correct this setting: %1</source>
-        <translation type="unfinished"></translation>
+        <translation>corrija este ajuste: %1</translation>
     </message>
     <message>
         <source>Its step was not awaited, and may still be running</source>
-        <translation type="unfinished"></translation>
+        <translation>No se esperó a que terminara su paso, que puede seguir en ejecución</translation>
     </message>
     <message>
         <source>Run the same command again to continue</source>
-        <translation type="unfinished"></translation>
+        <translation>Vuelva a ejecutar el mismo comando para continuar</translation>
     </message>
     <message>
         <source>Its deployment history in das-setup-backup is damaged, so it is unknown what to undo</source>
-        <translation type="unfinished"></translation>
+        <translation>Su historial de despliegues en das-setup-backup está dañado, por lo que se desconoce qué hay que deshacer</translation>
     </message>
     <message>
         <source>Run &quot;node.sh undo&quot; on each node, or deploy the previous plan</source>
-        <translation type="unfinished"></translation>
+        <translation>Ejecute &quot;node.sh undo&quot; en cada nodo o despliegue el plan anterior</translation>
     </message>
     <message>
         <source>%1 does not contain the product</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 no contiene el producto</translation>
     </message>
     <message>
         <source>Unpack the product pack there, or choose its zip</source>
-        <translation type="unfinished"></translation>
+        <translation>Descomprima allí la distribución del producto o elija su zip</translation>
     </message>
     <message>
         <source>Its JDBC driver is missing: %1</source>
-        <translation type="unfinished"></translation>
+        <translation>Falta su controlador JDBC: %1</translation>
     </message>
     <message>
         <source>Add the driver&apos;s jar to the plan, or download it with --fetch-jars</source>
-        <translation type="unfinished"></translation>
+        <translation>Agregue al plan el jar del controlador o descárguelo con --fetch-jars</translation>
     </message>
     <message>
         <source>%1 GB free</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 GB libres</translation>
     </message>
     <message>
         <source>Its server is not running</source>
-        <translation type="unfinished"></translation>
+        <translation>Su servidor no está en ejecución</translation>
     </message>
     <message>
         <source>runs, but the logs do not show whether it has joined</source>
-        <translation type="unfinished"></translation>
+        <translation>está en ejecución, pero los logs no muestran si se unió</translation>
     </message>
     <message>
         <source>password (%1)</source>
-        <translation type="unfinished"></translation>
+        <translation>contraseña (%1)</translation>
     </message>
     <message>
         <source>restarts, because its files have changed since it started</source>
-        <translation type="unfinished"></translation>
+        <translation>se reinicia porque sus archivos cambiaron desde que se inició</translation>
     </message>
     <message>
         <source>is no longer in the plan, but cannot be reached. If its server still runs, stop it there</source>
-        <translation type="unfinished"></translation>
+        <translation>ya no está en el plan, pero no es accesible. Si su servidor sigue en ejecución, deténgalo allí</translation>
     </message>
     <message>
         <source>is not part of this cluster, and stays as it is</source>
-        <translation type="unfinished"></translation>
+        <translation>no forma parte de este clúster y queda como está</translation>
     </message>
     <message>
         <source>The host finishes a step that it has begun. Run the same command again when it responds</source>
-        <translation type="unfinished"></translation>
+        <translation>El host termina el paso que haya comenzado. Vuelva a ejecutar el mismo comando cuando responda</translation>
     </message>
     <message>
         <source>Its server is still running</source>
-        <translation type="unfinished"></translation>
+        <translation>Su servidor sigue en ejecución</translation>
     </message>
     <message>
         <source>its folder is now %1: delete it once nobody needs it</source>
-        <translation type="unfinished"></translation>
+        <translation>su carpeta ahora es %1: elimínela cuando nadie la necesite</translation>
     </message>
     <message>
         <source>It was not restarted, because %1 is not running and has to take over in the meantime</source>
-        <translation type="unfinished"></translation>
+        <translation>No se reinició porque %1, que debe relevarlo mientras tanto, no está en ejecución</translation>
     </message>
     <message>
         <source>Run the same command again to start that node first</source>
-        <translation type="unfinished"></translation>
+        <translation>Vuelva a ejecutar el mismo comando para iniciar primero ese nodo</translation>
     </message>
     <message>
         <source>joins the cluster</source>
-        <translation type="unfinished"></translation>
+        <translation>se une al clúster</translation>
     </message>
     <message>
         <source>Its server has ended while other nodes were joining</source>
-        <translation type="unfinished"></translation>
+        <translation>Su servidor terminó mientras se unían otros nodos</translation>
     </message>
     <message>
         <source>It runs, but is not in one cluster with %1</source>
-        <translation type="unfinished"></translation>
+        <translation>Está en ejecución, pero no en el mismo clúster que %1</translation>
     </message>
     <message>
         <source>Let each node reach the other&apos;s cluster port, and stop servers that were started with older files</source>
-        <translation type="unfinished"></translation>
+        <translation>Permita que cada nodo acceda al puerto de clúster del otro y detenga los servidores que se iniciaron con archivos anteriores</translation>
     </message>
     <message>
         <source>%1 is a standalone server without an address; create a bundle, or run `das-setup deploy --local` on its host</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>To see what is missing, unzip the bundle on the node and run &quot;node.sh check&quot;.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Copy each zip to its node, then run this there. It keeps a backup.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Only needed if node.sh has no permission to create them. Run as root.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Add them to /etc/hosts on every node, or to DNS. If a host cannot resolve its own name, &quot;node.sh check&quot; prints one more line.</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 es un servidor independiente sin dirección; cree un paquete o ejecute `das-setup deploy --local` en su host</translation>
     </message>
     <message>
         <source>%1: `das-setup deploy --local` would write &quot;%2&quot;</source>
-        <translation type="unfinished"></translation>
+        <translation>%1: `das-setup deploy --local` escribiría &quot;%2&quot;</translation>
     </message>
     <message>
         <source>%1: `das-setup deploy --local` would change &quot;%2&quot; to &quot;%3&quot;</source>
-        <translation type="unfinished"></translation>
+        <translation>%1: `das-setup deploy --local` cambiaría &quot;%2&quot; por &quot;%3&quot;</translation>
     </message>
     <message>
         <source>An import signs in to at most %1 members</source>
-        <translation type="unfinished"></translation>
+        <translation>Una importación inicia sesión en %1 miembros como máximo</translation>
     </message>
     <message>
         <source>Write the settings as a YAML mapping of Ansible variables</source>
-        <translation type="unfinished"></translation>
+        <translation>Escriba la configuración como un mapa YAML de variables de Ansible</translation>
     </message>
     <message>
         <source>Give %1 a plain value. DAS Setup cannot evaluate templates or encrypted values in connection settings</source>
-        <translation type="unfinished"></translation>
+        <translation>Asigne a %1 un valor simple. DAS Setup no puede evaluar plantillas ni valores cifrados en la configuración de conexión</translation>
     </message>
     <message>
         <source>Set ansible_port to a number from 1 to 65535</source>
-        <translation type="unfinished"></translation>
+        <translation>Establezca ansible_port en un número de 1 a 65535</translation>
     </message>
     <message>
         <source>The host allows sudo only in a terminal</source>
-        <translation type="unfinished"></translation>
+        <translation>El host solo permite sudo en una terminal</translation>
     </message>
     <message>
         <source>Remove the option requiretty from the host&apos;s sudoers file</source>
-        <translation type="unfinished"></translation>
+        <translation>Quite la opción requiretty del archivo sudoers del host</translation>
     </message>
     <message>
         <source>The host has no sudo</source>
-        <translation type="unfinished"></translation>
+        <translation>El host no tiene sudo</translation>
     </message>
     <message>
         <source>Install sudo, or sign in as root or as the owner of the installation folder</source>
-        <translation type="unfinished"></translation>
+        <translation>Instale sudo, o inicie sesión como root o como propietario de la carpeta de instalación</translation>
     </message>
     <message>
         <source>The host does not allow %1 to use sudo</source>
-        <translation type="unfinished"></translation>
+        <translation>El host no permite que %1 use sudo</translation>
     </message>
     <message>
         <source>Add the user to the sudoers file, or sign in as root or as the owner of the installation folder</source>
-        <translation type="unfinished"></translation>
+        <translation>Agregue el usuario al archivo sudoers, o inicie sesión como root o como propietario de la carpeta de instalación</translation>
     </message>
     <message>
         <source>The host&apos;s sudo does not allow %1 to become root</source>
-        <translation type="unfinished"></translation>
+        <translation>El sudo del host no permite que %1 pase a ser root</translation>
     </message>
     <message>
         <source>Allow the user to run commands as root, or sign in as the owner of the installation folder</source>
-        <translation type="unfinished"></translation>
+        <translation>Permita que el usuario ejecute comandos como root o inicie sesión como propietario de la carpeta de instalación</translation>
     </message>
     <message>
         <source>The password for sudo is wrong</source>
-        <translation type="unfinished"></translation>
+        <translation>La contraseña de sudo es incorrecta</translation>
     </message>
     <message>
         <source>Try again, and enter the password of %1</source>
-        <translation type="unfinished"></translation>
+        <translation>Inténtelo de nuevo e introduzca la contraseña que usa %1</translation>
     </message>
     <message>
         <source>The host requires a password for sudo</source>
-        <translation type="unfinished"></translation>
+        <translation>El host exige una contraseña para sudo</translation>
     </message>
     <message>
         <source>Enter the password, or set ansible_become_password in the settings file</source>
-        <translation type="unfinished"></translation>
+        <translation>Introduzca la contraseña o establezca ansible_become_password en el archivo de configuración</translation>
     </message>
     <message>
         <source>Access denied for %1</source>
-        <translation type="unfinished"></translation>
+        <translation>Acceso denegado a %1</translation>
     </message>
     <message>
         <source>The host key has changed</source>
-        <translation type="unfinished"></translation>
+        <translation>La clave de host cambió</translation>
     </message>
     <message>
         <source>If the host was reinstalled, remove the old key with ssh-keygen -R. Otherwise, someone may be intercepting the connection</source>
-        <translation type="unfinished"></translation>
+        <translation>Si se reinstaló el host, elimine la clave anterior con ssh-keygen -R. Si no, puede que alguien esté interceptando la conexión</translation>
     </message>
     <message>
         <source>The temporary folder on this computer does not allow programs to run</source>
-        <translation type="unfinished"></translation>
+        <translation>La carpeta temporal de este equipo no permite ejecutar programas</translation>
     </message>
     <message>
         <source>Set TMPDIR to a folder that is not mounted with noexec</source>
-        <translation type="unfinished"></translation>
+        <translation>Indique en TMPDIR una carpeta que no esté montada con noexec</translation>
     </message>
     <message>
         <source>The host key is not trusted yet</source>
-        <translation type="unfinished"></translation>
+        <translation>La clave de host aún no es de confianza</translation>
     </message>
     <message>
         <source>Trust the host key, or run ssh once to add it to the known hosts</source>
-        <translation type="unfinished"></translation>
+        <translation>Confíe en la clave de host o ejecute ssh una vez para agregarla a los hosts conocidos</translation>
     </message>
     <message>
         <source>The host offers only old SSH algorithms</source>
-        <translation type="unfinished"></translation>
+        <translation>El host solo ofrece algoritmos SSH antiguos</translation>
     </message>
     <message>
         <source>Update its SSH server, or allow the algorithms in your SSH configuration, for example with &quot;HostKeyAlgorithms +ssh-rsa&quot; and &quot;PubkeyAcceptedAlgorithms +ssh-rsa&quot;</source>
-        <translation type="unfinished"></translation>
+        <translation>Actualice su servidor SSH o permita los algoritmos en su configuración de SSH, por ejemplo, con &quot;HostKeyAlgorithms +ssh-rsa&quot; y &quot;PubkeyAcceptedAlgorithms +ssh-rsa&quot;</translation>
     </message>
     <message>
         <source>Enter the correct SSH password, choose a key file, load a key with ssh-add, or copy your key to the host with ssh-copy-id</source>
-        <translation type="unfinished"></translation>
+        <translation>Introduzca la contraseña de SSH correcta, elija un archivo de clave, cargue una clave con ssh-add o copie su clave al host con ssh-copy-id</translation>
     </message>
     <message>
         <source>Choose a key file, load a key with ssh-add, or copy your key to the host with ssh-copy-id</source>
-        <translation type="unfinished"></translation>
+        <translation>Elija un archivo de clave, cargue una clave con ssh-add o copie su clave al host con ssh-copy-id</translation>
     </message>
     <message>
         <source>Check the address, and make sure that the host is running and that no firewall blocks SSH</source>
-        <translation type="unfinished"></translation>
+        <translation>Compruebe la dirección y asegúrese de que el host esté encendido y de que ningún firewall bloquee SSH</translation>
     </message>
     <message>
         <source>The host name is unknown</source>
-        <translation type="unfinished"></translation>
+        <translation>El nombre de host es desconocido</translation>
     </message>
     <message>
         <source>Correct the name, or use the IP address</source>
-        <translation type="unfinished"></translation>
+        <translation>Corrija el nombre o use la dirección IP</translation>
     </message>
     <message>
         <source>The host refused the connection to the SSH port</source>
-        <translation type="unfinished"></translation>
+        <translation>El host rechazó la conexión al puerto SSH</translation>
     </message>
     <message>
         <source>Start its SSH server, or set the port as ssh.port in the plan or in your SSH configuration</source>
-        <translation type="unfinished"></translation>
+        <translation>Inicie su servidor SSH, o indique el puerto en ssh.port del plan o en su configuración de SSH</translation>
     </message>
     <message>
         <source>The connection to the host timed out</source>
-        <translation type="unfinished"></translation>
+        <translation>Se agotó el tiempo de espera de la conexión con el host</translation>
     </message>
     <message>
         <source>The network has no route to the host</source>
-        <translation type="unfinished"></translation>
+        <translation>La red no tiene ninguna ruta al host</translation>
     </message>
     <message>
         <source>The host closed the connection before the sign-in</source>
-        <translation type="unfinished"></translation>
+        <translation>El host cerró la conexión antes del inicio de sesión</translation>
     </message>
     <message>
         <source>The connection to the host was lost</source>
-        <translation type="unfinished"></translation>
+        <translation>Se perdió la conexión con el host</translation>
     </message>
     <message>
         <source>the SSH user</source>
-        <translation type="unfinished"></translation>
+        <translation>el usuario SSH</translation>
     </message>
     <message>
         <source>The SSH connection failed without a message</source>
-        <translation type="unfinished"></translation>
+        <translation>La conexión SSH falló sin ningún mensaje</translation>
     </message>
     <message>
         <source>The program ssh is not installed on this computer</source>
-        <translation type="unfinished"></translation>
+        <translation>El programa ssh no está instalado en este equipo</translation>
     </message>
     <message>
         <source>Install the OpenSSH client</source>
-        <translation type="unfinished"></translation>
+        <translation>Instale el cliente de OpenSSH</translation>
     </message>
     <message>
         <source>The program ssh failed to start: %1</source>
-        <translation type="unfinished"></translation>
+        <translation>El programa ssh no pudo iniciarse: %1</translation>
     </message>
     <message>
         <source>The host did not finish the command within %1 s</source>
-        <translation type="unfinished"></translation>
+        <translation>El host no terminó el comando en %1 s</translation>
     </message>
     <message>
         <source>The host sent too much output</source>
-        <translation type="unfinished"></translation>
+        <translation>El host envió demasiados datos de salida</translation>
     </message>
     <message>
         <source>The command was cancelled</source>
-        <translation type="unfinished"></translation>
+        <translation>Se canceló el comando</translation>
     </message>
     <message>
         <source>Spark uses the leading analyzer&apos;s folder on all analyzers. A deployment over SSH and the bundles create such links.</source>
-        <translation type="unfinished"></translation>
+        <translation>Spark usa la carpeta del analizador líder en todos los analizadores. Un despliegue por SSH y los paquetes crean esos enlaces.</translation>
     </message>
     <message>
         <source>%1 is not a valid SSH port</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 no es un puerto SSH válido</translation>
     </message>
     <message>
         <source>A port is a number from 1 to 65535.</source>
-        <translation type="unfinished"></translation>
+        <translation>Un puerto es un número de 1 a 65535.</translation>
     </message>
     <message>
         <source>Use the port from your SSH configuration</source>
-        <translation type="unfinished"></translation>
+        <translation>Usar el puerto de su configuración de SSH</translation>
     </message>
     <message>
         <source>&quot;%1&quot; is not a valid name for SSH</source>
-        <translation type="unfinished"></translation>
+        <translation>&quot;%1&quot; no es un nombre válido para SSH</translation>
     </message>
     <message>
         <source>It could be mistaken for an option or an Ansible template.</source>
-        <translation type="unfinished"></translation>
+        <translation>Podría confundirse con una opción o una plantilla de Ansible.</translation>
     </message>
     <message>
         <source>Enter a name without spaces, braces or a leading hyphen</source>
-        <translation type="unfinished"></translation>
+        <translation>Introduzca un nombre sin espacios, llaves ni guion inicial</translation>
     </message>
     <message>
         <source>&quot;%1&quot; contains a placeholder of a snapshot</source>
-        <translation type="unfinished"></translation>
+        <translation>&quot;%1&quot; contiene un marcador de posición de una instantánea</translation>
     </message>
     <message>
         <source>This part stayed on the node, because it could be a secret.</source>
-        <translation type="unfinished"></translation>
+        <translation>Esta parte se quedó en el nodo porque podría ser un secreto.</translation>
     </message>
     <message>
         <source>Set AutoCommit to false on this node: das-setup deploy --local</source>
-        <translation type="unfinished"></translation>
+        <translation>Establezca AutoCommit en false en este nodo: das-setup deploy --local</translation>
     </message>
     <message>
         <source>Add the names of all HBase and ZooKeeper hosts to DNS or the hosts file. Run das-setup test on this node</source>
-        <translation type="unfinished"></translation>
+        <translation>Agregue los nombres de todos los hosts de HBase y ZooKeeper al DNS o al archivo hosts. Ejecute das-setup test en este nodo</translation>
     </message>
     <message>
         <source>Check address, port and firewall. Run das-setup test on this node</source>
-        <translation type="unfinished"></translation>
+        <translation>Compruebe la dirección, el puerto y el firewall. Ejecute das-setup test en este nodo</translation>
     </message>
     <message>
         <source>Check the NameNode&apos;s name and port. Run das-setup test on this node</source>
-        <translation type="unfinished"></translation>
+        <translation>Compruebe el nombre y el puerto del NameNode. Ejecute das-setup test en este nodo</translation>
     </message>
     <message>
         <source>Check the user&apos;s permission to commit with das-setup test</source>
-        <translation type="unfinished"></translation>
+        <translation>Compruebe con das-setup test el permiso del usuario para hacer commit</translation>
     </message>
     <message>
         <source>Deploy the plan again: das-setup deploy --local</source>
-        <translation type="unfinished"></translation>
+        <translation>Vuelva a desplegar el plan: das-setup deploy --local</translation>
     </message>
     <message>
         <source>Read the SQL message in this line. Run das-setup test on this node</source>
-        <translation type="unfinished"></translation>
+        <translation>Lea el mensaje SQL de esta línea. Ejecute das-setup test en este nodo</translation>
     </message>
     <message>
         <source>Set localMemberHost to the node&apos;s address: das-setup deploy --local</source>
-        <translation type="unfinished"></translation>
+        <translation>Indique en localMemberHost la dirección del nodo: das-setup deploy --local</translation>
     </message>
     <message>
         <source>Test the connection with das-setup test. Compare the datasource with cipher-text.properties</source>
-        <translation type="unfinished"></translation>
+        <translation>Pruebe la conexión con das-setup test. Compare la fuente de datos con cipher-text.properties</translation>
     </message>
     <message>
         <source>Test the user with das-setup test. After a conflict, empty deployment/server and restart the server</source>
-        <translation type="unfinished"></translation>
+        <translation>Pruebe el usuario con das-setup test. Tras un conflicto, vacíe deployment/server y reinicie el servidor</translation>
     </message>
     <message>
         <source>The bundles are ready. Continue with %1</source>
-        <translation type="unfinished"></translation>
+        <translation>Los paquetes están listos. Continúe con %1</translation>
     </message>
     <message>
         <source>The product pack %1 does not exist, so its files and jars are not checked</source>
-        <translation type="unfinished"></translation>
+        <translation>La distribución del producto %1 no existe, por lo que no se comprueban sus archivos ni sus jars</translation>
     </message>
     <message>
         <source>Enter the path of the zip from WSO2</source>
-        <translation type="unfinished"></translation>
+        <translation>Introduzca la ruta del zip de WSO2</translation>
     </message>
     <message>
         <source>Did you mean &quot;%1&quot;?</source>
-        <translation type="unfinished"></translation>
+        <translation>¿Quiso decir &quot;%1&quot;?</translation>
     </message>
     <message>
         <source>unknown option: %1</source>
-        <translation type="unfinished"></translation>
+        <translation>opción desconocida: %1</translation>
     </message>
     <message>
         <source>unknown command: %1</source>
-        <translation type="unfinished"></translation>
+        <translation>comando desconocido: %1</translation>
     </message>
     <message>
         <source>Next: %1</source>
-        <translation type="unfinished"></translation>
+        <translation>Siguiente paso: %1</translation>
     </message>
     <message>
         <source>Management console: %1</source>
-        <translation type="unfinished"></translation>
+        <translation>Consola de administración: %1</translation>
     </message>
     <message>
         <source>Dashboards: %1</source>
-        <translation type="unfinished"></translation>
+        <translation>Paneles: %1</translation>
     </message>
     <message>
         <source>To check that events arrive, run the command &quot;status&quot; with --event.</source>
-        <translation type="unfinished"></translation>
+        <translation>Para comprobar que los eventos llegan, ejecute el comando &quot;status&quot; con --event.</translation>
     </message>
     <message>
         <source>files to change: %1</source>
-        <translation type="unfinished"></translation>
+        <translation>archivos por cambiar: %1</translation>
     </message>
     <message>
         <source>Compares the plan with the snapshots, the installation folders on this computer, the last deployment over SSH from this computer, or the original files. Exit code 1: there are differences.</source>
-        <translation type="unfinished"></translation>
+        <translation>Compara el plan con las instantáneas, las carpetas de instalación de este equipo, el último despliegue por SSH desde este equipo o los archivos originales. Código de salida 1: hay diferencias.</translation>
     </message>
     <message>
         <source>Downloaded %1 of %2</source>
-        <translation type="unfinished"></translation>
+        <translation>Descargados: %1 de %2</translation>
     </message>
     <message>
         <source>tries it on this computer</source>
-        <translation type="unfinished"></translation>
+        <translation>lo prueba en este equipo</translation>
     </message>
     <message>
         <source>Commands:</source>
-        <translation type="unfinished"></translation>
+        <translation>Comandos:</translation>
     </message>
     <message>
         <source>imported nodes: %1, issues: %2</source>
-        <translation type="unfinished"></translation>
+        <translation>nodos importados: %1, problemas: %2</translation>
     </message>
     <message>
         <source>USER@HOST of a node, the installation folders or snapshots of all nodes, or their parent folder</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>%1 targets</source>
-        <translation type="unfinished"></translation>
+        <translation>USER@HOST de un nodo, las carpetas de instalación o instantáneas de todos los nodos, o su carpeta superior</translation>
     </message>
     <message>
         <source>failed: %1, warnings: %2, skipped: %3, passed: %4</source>
-        <translation type="unfinished"></translation>
+        <translation>fallidas: %1, advertencias: %2, omitidas: %3, superadas: %4</translation>
     </message>
     <message>
         <source>Prints one line for the passed checks of each service, and one for each other check: status, service, target, result, fix. Exit code 1: a test failed.</source>
-        <translation type="unfinished"></translation>
+        <translation>Muestra una línea para las comprobaciones superadas de cada servicio y una por cada comprobación restante: estado, servicio, destino, resultado, solución. Código de salida 1: falló una prueba.</translation>
     </message>
     <message>
         <source>%1 has failed</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 falló</translation>
     </message>
     <message>
         <source>The connection tests have passed, and the plan is deployed.</source>
-        <translation type="unfinished"></translation>
+        <translation>Se superaron las pruebas de conexión y el plan está desplegado.</translation>
     </message>
     <message>
         <source>Plan</source>
-        <translation type="unfinished">Plan</translation>
+        <translation>Plan</translation>
     </message>
     <message>
         <source>Passwords</source>
-        <translation type="unfinished"></translation>
+        <translation>Contraseñas</translation>
     </message>
     <message>
         <source>This pack contains no server, so no jars were downloaded and the nodes cannot start. To start them, use --pack with the zip from WSO2.</source>
-        <translation type="unfinished"></translation>
+        <translation>Esta distribución no contiene ningún servidor, por lo que no se descargaron jars y los nodos no pueden iniciarse. Para iniciarlos, use --pack con el zip de WSO2.</translation>
     </message>
     <message>
         <source>The sandbox runs until you press Ctrl-C. In another terminal, try:</source>
-        <translation type="unfinished"></translation>
+        <translation>El entorno de pruebas se ejecuta hasta que pulse Ctrl-C. En otra terminal, pruebe:</translation>
     </message>
     <message>
         <source>Testing the connections...</source>
-        <translation type="unfinished"></translation>
+        <translation>Probando las conexiones...</translation>
     </message>
     <message>
         <source>Stopping the sandbox...</source>
-        <translation type="unfinished"></translation>
+        <translation>Deteniendo el entorno de pruebas...</translation>
     </message>
     <message>
         <source>Runs a small cluster on this computer, to try DAS Setup</source>
-        <translation type="unfinished"></translation>
+        <translation>Ejecuta un pequeño clúster en este equipo para probar DAS Setup</translation>
     </message>
     <message>
         <source>It starts MariaDB and Subversion on 127.0.0.1, writes DIR/sandbox.dasplan and DIR/secrets.json, creates the databases, and deploys two nodes into DIR. All servers stop with Ctrl-C. The same command starts them again.</source>
-        <translation type="unfinished"></translation>
+        <translation>Inicia MariaDB y Subversion en 127.0.0.1, escribe DIR/sandbox.dasplan y DIR/secrets.json, crea las bases de datos y despliega dos nodos en DIR. Todos los servidores se detienen con Ctrl-C. El mismo comando vuelve a iniciarlos.</translation>
     </message>
     <message>
         <source>A new folder, or the folder of an earlier sandbox</source>
-        <translation type="unfinished"></translation>
+        <translation>Una carpeta nueva o la de un entorno de pruebas anterior</translation>
     </message>
     <message>
         <source>The zip from WSO2. With it, the nodes start too, which needs Maven and Java 8. Default: a sample pack without a server</source>
-        <translation type="unfinished"></translation>
+        <translation>El zip de WSO2. Con él también se inician los nodos, lo que requiere Maven y Java 8. Predeterminado: una distribución de ejemplo sin servidor</translation>
     </message>
     <message>
         <source>Stops the servers as soon as the sandbox is complete</source>
-        <translation type="unfinished"></translation>
+        <translation>Detiene los servidores en cuanto el entorno de pruebas está completo</translation>
     </message>
     <message>
         <source>Reads copied logs instead of asking the nodes</source>
-        <translation type="unfinished"></translation>
+        <translation>Lee logs copiados en lugar de consultar los nodos</translation>
     </message>
     <message>
         <source>Keeps asking the nodes, and prints each change until you press Ctrl-C</source>
-        <translation type="unfinished"></translation>
+        <translation>Consulta los nodos continuamente y muestra cada cambio hasta que pulse Ctrl-C</translation>
     </message>
     <message>
         <source>Also sends a test event to each receiver, and reads it back</source>
-        <translation type="unfinished"></translation>
+        <translation>Además envía un evento de prueba a cada receptor y lo vuelve a leer</translation>
     </message>
     <message>
         <source>With --event: deploys the test stream without asking</source>
-        <translation type="unfinished"></translation>
+        <translation>Con --event: despliega el flujo de prueba sin preguntar</translation>
     </message>
     <message>
         <source>Shows whether the cluster is working, and if not, why not</source>
-        <translation type="unfinished"></translation>
+        <translation>Muestra si el clúster funciona y, si no, por qué</translation>
     </message>
     <message>
         <source>It asks each node over SSH, or directly if all installation folders are on this computer and no SSH user is given. Exit code 1: a node is not running, there is an error, or the test event has not passed. With --logs, only an error in the logs counts.</source>
-        <translation type="unfinished"></translation>
+        <translation>Consulta cada nodo por SSH, o directamente si todas las carpetas de instalación están en este equipo y no se indica un usuario SSH. Código de salida 1: un nodo no está en ejecución, hay un error o el evento de prueba no pasó. Con --logs, solo cuenta un error en los logs.</translation>
     </message>
     <message>
         <source>No event was sent. Use --yes to deploy the test stream</source>
-        <translation type="unfinished"></translation>
+        <translation>No se envió ningún evento. Use --yes para desplegar el flujo de prueba</translation>
     </message>
     <message>
         <source>Waiting for the servers to deploy the test stream, and later to remove it. Each can take a minute</source>
-        <translation type="unfinished"></translation>
+        <translation>Esperando a que los servidores desplieguen el flujo de prueba y, después, a que lo quiten. Cada paso puede tardar un minuto</translation>
     </message>
     <message>
         <source>Password of the administrator %1</source>
-        <translation type="unfinished"></translation>
+        <translation>Contraseña del administrador %1</translation>
     </message>
     <message>
         <source>the log ends at %1</source>
-        <translation type="unfinished"></translation>
+        <translation>el log termina el %1</translation>
     </message>
     <message>
         <source>sees %1 of %2 peers</source>
-        <translation type="unfinished"></translation>
+        <translation>ve %1 de %2 pares</translation>
     </message>
     <message>
         <source>, not seen: %1</source>
-        <translation type="unfinished"></translation>
+        <translation>, no vistos: %1</translation>
     </message>
     <message>
         <source>Starts the sandbox in this folder, and opens its plan.</source>
-        <translation type="unfinished"></translation>
+        <translation>Inicia el entorno de pruebas en esta carpeta y abre su plan.</translation>
     </message>
     <message>
         <source>wso2carbon.log has no line of the running server</source>
-        <translation type="unfinished"></translation>
+        <translation>wso2carbon.log no tiene ninguna línea del servidor en ejecución</translation>
     </message>
     <message>
         <source>active receiver since %1</source>
-        <translation type="unfinished"></translation>
+        <translation>receptor activo desde %1</translation>
     </message>
     <message>
         <source>standby receiver since %1</source>
-        <translation type="unfinished"></translation>
+        <translation>receptor en espera desde %1</translation>
     </message>
     <message>
         <source>Spark leader since %1</source>
-        <translation type="unfinished"></translation>
+        <translation>líder de Spark desde %1</translation>
     </message>
     <message>
         <source>standby Spark master since %1</source>
-        <translation type="unfinished"></translation>
+        <translation>maestro de Spark en espera desde %1</translation>
     </message>
     <message>
         <source>%1 of %2 index shards as of %3</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 de %2 fragmentos del índice a fecha de %3</translation>
     </message>
     <message>
         <source>Deploy the plan</source>
-        <translation type="unfinished"></translation>
+        <translation>Despliegue el plan</translation>
     </message>
     <message>
         <source>It is unknown whether the nodes are running.</source>
-        <translation type="unfinished"></translation>
+        <translation>Se desconoce si los nodos están en ejecución.</translation>
     </message>
     <message>
         <source>Both nodes are running.</source>
-        <translation type="unfinished"></translation>
+        <translation>Ambos nodos están en ejecución.</translation>
     </message>
     <message numerus="yes">
         <source>All %n nodes are running.</source>
-        <translation type="unfinished">
-            <numerusform></numerusform>
-            <numerusform></numerusform>
+        <translation>
+            <numerusform>%n nodo está en ejecución.</numerusform>
+            <numerusform>Los %n nodos están en ejecución.</numerusform>
         </translation>
     </message>
     <message>
         <source>No node is running.</source>
-        <translation type="unfinished"></translation>
+        <translation>Ningún nodo está en ejecución.</translation>
     </message>
     <message numerus="yes">
         <source>%n of %1 nodes are running.</source>
-        <translation type="unfinished">
-            <numerusform></numerusform>
-            <numerusform></numerusform>
+        <translation>
+            <numerusform>%n de %1 nodos está en ejecución.</numerusform>
+            <numerusform>%n de %1 nodos están en ejecución.</numerusform>
         </translation>
     </message>
     <message numerus="yes">
         <source>There are %n errors.</source>
-        <translation type="unfinished">
-            <numerusform></numerusform>
-            <numerusform></numerusform>
+        <translation>
+            <numerusform>Hay %n error.</numerusform>
+            <numerusform>Hay %n errores.</numerusform>
         </translation>
     </message>
     <message numerus="yes">
         <source>There are %n warnings.</source>
-        <translation type="unfinished">
-            <numerusform></numerusform>
-            <numerusform></numerusform>
+        <translation>
+            <numerusform>Hay %n advertencia.</numerusform>
+            <numerusform>Hay %n advertencias.</numerusform>
         </translation>
     </message>
     <message>
         <source>it was not read</source>
-        <translation type="unfinished"></translation>
+        <translation>no se leyó</translation>
     </message>
     <message>
         <source>Active</source>
-        <translation type="unfinished"></translation>
+        <translation>Activo</translation>
     </message>
     <message>
         <source>Standby</source>
-        <translation type="unfinished"></translation>
+        <translation>En espera</translation>
     </message>
     <message>
         <source>Spark standby</source>
-        <translation type="unfinished"></translation>
+        <translation>Spark en espera</translation>
     </message>
     <message>
         <source>Running</source>
-        <translation type="unfinished"></translation>
+        <translation>En ejecución</translation>
     </message>
     <message numerus="yes">
         <source>Running, %n errors</source>
-        <translation type="unfinished">
-            <numerusform></numerusform>
-            <numerusform></numerusform>
+        <translation>
+            <numerusform>En ejecución, %n error</numerusform>
+            <numerusform>En ejecución, %n errores</numerusform>
         </translation>
     </message>
     <message numerus="yes">
         <source>Running, %n warnings</source>
-        <translation type="unfinished">
-            <numerusform></numerusform>
-            <numerusform></numerusform>
+        <translation>
+            <numerusform>En ejecución, %n advertencia</numerusform>
+            <numerusform>En ejecución, %n advertencias</numerusform>
         </translation>
     </message>
     <message>
         <source>Unknown</source>
-        <translation type="unfinished"></translation>
+        <translation>Desconocido</translation>
     </message>
     <message>
         <source>Unreachable</source>
-        <translation type="unfinished"></translation>
+        <translation>Inaccesible</translation>
     </message>
     <message>
         <source>Starting</source>
-        <translation type="unfinished"></translation>
+        <translation>Iniciando</translation>
     </message>
     <message>
         <source>Test event stored</source>
-        <translation type="unfinished"></translation>
+        <translation>Evento de prueba almacenado</translation>
     </message>
     <message>
         <source>The password is no longer accepted</source>
-        <translation type="unfinished"></translation>
+        <translation>La contraseña ya no se acepta</translation>
     </message>
     <message>
         <source>Send the test event again</source>
-        <translation type="unfinished"></translation>
+        <translation>Vuelva a enviar el evento de prueba</translation>
     </message>
     <message>
         <source>%1 has refused the event: %2</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 rechazó el evento: %2</translation>
     </message>
     <message>
         <source>Read the server&apos;s log</source>
-        <translation type="unfinished"></translation>
+        <translation>Lea el log del servidor</translation>
     </message>
     <message>
         <source>%1 could not check the password: %2</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 no pudo comprobar la contraseña: %2</translation>
     </message>
     <message>
         <source>Read the server&apos;s log, and test its connection to the user store</source>
-        <translation type="unfinished"></translation>
+        <translation>Lea el log del servidor y pruebe su conexión con el almacén de usuarios</translation>
     </message>
     <message>
         <source>The REST API at %1 reports an error (HTTP status %2): %3</source>
-        <translation type="unfinished"></translation>
+        <translation>La API REST de %1 informa de un error (estado HTTP %2): %3</translation>
     </message>
     <message>
         <source>The REST API at %1 does not respond as expected (HTTP status %2)</source>
-        <translation type="unfinished"></translation>
+        <translation>La API REST de %1 no responde como se esperaba (estado HTTP %2)</translation>
     </message>
     <message>
         <source>Check that the server has deployed analytics.war and accepts the administrator&apos;s password, or open the table %1 in the console&apos;s Data Explorer</source>
-        <translation type="unfinished"></translation>
+        <translation>Compruebe que el servidor desplegó analytics.war y acepta la contraseña del administrador, o abra la tabla %1 en Data Explorer de la consola</translation>
     </message>
     <message>
         <source>The test event could not be read back at the step &quot;%1&quot; on %2</source>
-        <translation type="unfinished"></translation>
+        <translation>No se pudo volver a leer el evento de prueba en el paso &quot;%1&quot; en %2</translation>
     </message>
     <message>
         <source>The test is incomplete, because the step &quot;%1&quot; on %2 was skipped</source>
-        <translation type="unfinished"></translation>
+        <translation>La prueba está incompleta porque se omitió el paso &quot;%1&quot; en %2</translation>
     </message>
     <message>
         <source>The test stream could not be removed from %1</source>
-        <translation type="unfinished"></translation>
+        <translation>No se pudo quitar el flujo de prueba de %1</translation>
     </message>
     <message>
         <source>The test event stopped at the step &quot;%1&quot; on %2</source>
-        <translation type="unfinished"></translation>
+        <translation>El evento de prueba se detuvo en el paso &quot;%1&quot; en %2</translation>
     </message>
     <message>
         <source>Sign in</source>
-        <translation type="unfinished">Iniciar sesión</translation>
+        <translation>Iniciar sesión</translation>
     </message>
     <message>
         <source>Deploy stream</source>
-        <translation type="unfinished"></translation>
+        <translation>Desplegar flujo</translation>
     </message>
     <message>
         <source>Send</source>
-        <translation type="unfinished"></translation>
+        <translation>Enviar</translation>
     </message>
     <message>
         <source>Store</source>
-        <translation type="unfinished"></translation>
+        <translation>Almacenar</translation>
     </message>
     <message>
         <source>Index</source>
-        <translation type="unfinished"></translation>
+        <translation>Indexar</translation>
     </message>
     <message>
         <source>Clean up</source>
-        <translation type="unfinished"></translation>
+        <translation>Limpiar</translation>
     </message>
     <message>
         <source>The test was cancelled</source>
-        <translation type="unfinished"></translation>
+        <translation>Se canceló la prueba</translation>
     </message>
     <message>
         <source>No test event was sent, because no node is a receiver</source>
-        <translation type="unfinished"></translation>
+        <translation>No se envió ningún evento de prueba porque ningún nodo es receptor</translation>
     </message>
     <message>
         <source>The test event of each receiver was stored and indexed</source>
-        <translation type="unfinished"></translation>
+        <translation>El evento de prueba de cada receptor se almacenó y se indexó</translation>
     </message>
     <message>
         <source>The test event of each receiver was stored</source>
-        <translation type="unfinished"></translation>
+        <translation>El evento de prueba de cada receptor se almacenó</translation>
     </message>
     <message>
         <source>The server runs, but does not listen on these ports: %1</source>
-        <translation type="unfinished"></translation>
+        <translation>El servidor está en ejecución, pero no escucha en estos puertos: %1</translation>
     </message>
     <message>
         <source>Find errors in the log, then restart the server</source>
-        <translation type="unfinished"></translation>
+        <translation>Busque errores en el log y reinicie el servidor</translation>
     </message>
     <message>
         <source>Spark&apos;s executors keep ending, so scripts fail or hang</source>
-        <translation type="unfinished"></translation>
+        <translation>Los ejecutores de Spark terminan una y otra vez, por lo que los scripts fallan o se bloquean</translation>
     </message>
     <message>
         <source>Deploy the plan again, which links the other analyzers&apos; installation folders to this one</source>
-        <translation type="unfinished"></translation>
+        <translation>Vuelva a desplegar el plan, lo que enlaza las carpetas de instalación de los otros analizadores con esta</translation>
     </message>
     <message>
         <source>Read the executor&apos;s log</source>
-        <translation type="unfinished"></translation>
+        <translation>Lea el log del ejecutor</translation>
     </message>
     <message>
         <source>The disk has only %1 MB free</source>
-        <translation type="unfinished"></translation>
+        <translation>El disco solo tiene %1 MB libres</translation>
     </message>
     <message>
         <source>Free at least 2 GB for logs, indexes and Spark</source>
-        <translation type="unfinished"></translation>
+        <translation>Libere al menos 2 GB para logs, índices y Spark</translation>
     </message>
     <message>
         <source>The server&apos;s certificate expired on %1</source>
-        <translation type="unfinished"></translation>
+        <translation>El certificado del servidor expiró el %1</translation>
     </message>
     <message>
         <source>The server&apos;s certificate expires on %1</source>
-        <translation type="unfinished"></translation>
+        <translation>El certificado del servidor expira el %1</translation>
     </message>
     <message>
         <source>These files have changed since the last deployment: %1</source>
-        <translation type="unfinished"></translation>
+        <translation>Estos archivos cambiaron desde el último despliegue: %1</translation>
     </message>
     <message>
         <source>If the changes are intended, make sure that the plan agrees with them</source>
-        <translation type="unfinished"></translation>
+        <translation>Si los cambios son intencionados, asegúrese de que el plan coincida con ellos</translation>
     </message>
     <message>
         <source>The server&apos;s process is suspended</source>
-        <translation type="unfinished"></translation>
+        <translation>El proceso del servidor está suspendido</translation>
     </message>
     <message>
         <source>Resume it with kill -CONT, or restart the server</source>
-        <translation type="unfinished"></translation>
+        <translation>Reanúdelo con kill -CONT o reinicie el servidor</translation>
     </message>
     <message>
         <source>A deployment to this node has not finished (%1). Wait until it ends, or deploy again</source>
-        <translation type="unfinished"></translation>
+        <translation>Hay un despliegue sin terminar en este nodo (%1). Espere a que termine o vuelva a desplegar</translation>
     </message>
     <message>
         <source>Check that the server has finished starting, that its port offset is the one in the plan, and that no firewall rejects the port</source>
-        <translation type="unfinished"></translation>
+        <translation>Compruebe que el servidor terminó de iniciarse, que su offset de puertos es el del plan y que ningún firewall rechaza el puerto</translation>
     </message>
     <message>
         <source>This computer cannot connect to %1: %2</source>
-        <translation type="unfinished"></translation>
+        <translation>Este equipo no puede conectarse a %1: %2</translation>
     </message>
     <message>
         <source>no response</source>
-        <translation type="unfinished"></translation>
+        <translation>sin respuesta</translation>
     </message>
     <message>
         <source>Open port %1 for this computer in the firewall, or send the test event from a computer in the network of the nodes. The event does not use the SSH jump host</source>
-        <translation type="unfinished"></translation>
+        <translation>Abra el puerto %1 para este equipo en el firewall o envíe el evento de prueba desde un equipo de la red de los nodos. El evento no usa el host de salto SSH</translation>
     </message>
     <message>
         <source>The TLS handshake with %1 has failed: %2</source>
-        <translation type="unfinished"></translation>
+        <translation>Falló la negociación TLS con %1: %2</translation>
     </message>
     <message>
         <source>Check that the server listens on this port, and that it offers TLS 1.2</source>
-        <translation type="unfinished"></translation>
+        <translation>Compruebe que el servidor escucha en este puerto y que ofrece TLS 1.2</translation>
     </message>
     <message>
         <source>The password was not sent to %1, because this computer does not trust its certificate (SHA-256 %2), and the node&apos;s keystore could not be read</source>
-        <translation type="unfinished"></translation>
+        <translation>La contraseña no se envió a %1 porque este equipo no confía en su certificado (SHA-256 %2) y no se pudo leer el keystore del nodo</translation>
     </message>
     <message>
         <source>Use a keystore in the JKS format, or a certificate that this computer trusts for the node&apos;s address or host name</source>
-        <translation type="unfinished"></translation>
+        <translation>Use un keystore en formato JKS o un certificado en el que este equipo confíe para la dirección o el nombre de host del nodo</translation>
     </message>
     <message>
         <source>The password was not sent to %1, because its certificate (SHA-256 %2) is not the one in the node&apos;s keystore, and this computer does not trust it</source>
-        <translation type="unfinished"></translation>
+        <translation>La contraseña no se envió a %1 porque su certificado (SHA-256 %2) no es el del keystore del nodo y este equipo no confía en él</translation>
     </message>
     <message>
         <source>If the keystore was replaced, restart the server. Otherwise check which program responds on this port</source>
-        <translation type="unfinished"></translation>
+        <translation>Si se reemplazó el keystore, reinicie el servidor. Si no, compruebe qué programa responde en este puerto</translation>
     </message>
     <message>
         <source>%1 does not respond in the expected protocol</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 no responde con el protocolo esperado</translation>
     </message>
     <message>
         <source>Check the node&apos;s port offset, and which program listens on this port</source>
-        <translation type="unfinished"></translation>
+        <translation>Compruebe el offset de puertos del nodo y qué programa escucha en este puerto</translation>
     </message>
     <message>
         <source>%1 has closed the connection without a response</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 cerró la conexión sin responder</translation>
     </message>
     <message>
         <source>%1 has not responded within %2 s</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 no respondió en %2 s</translation>
     </message>
     <message>
         <source>Read the server&apos;s log, and check the load of its host</source>
-        <translation type="unfinished"></translation>
+        <translation>Lea el log del servidor y compruebe la carga de su host</translation>
     </message>
     <message>
         <source>The node could not be inspected, so its certificate is unknown</source>
-        <translation type="unfinished"></translation>
+        <translation>No se pudo inspeccionar el nodo, por lo que se desconoce su certificado</translation>
     </message>
     <message>
         <source>Start it</source>
-        <translation type="unfinished"></translation>
+        <translation>Inícielo</translation>
     </message>
     <message>
         <source>Signing in as %1</source>
-        <translation type="unfinished"></translation>
+        <translation>Iniciando sesión como %1</translation>
     </message>
     <message>
         <source>Access denied for %1 with the default password</source>
-        <translation type="unfinished"></translation>
+        <translation>Acceso denegado a %1 con la contraseña predeterminada</translation>
     </message>
     <message>
         <source>Enter the administrator&apos;s password (%1)</source>
-        <translation type="unfinished"></translation>
+        <translation>Introduzca la contraseña del administrador (%1)</translation>
     </message>
     <message>
         <source>Sending the event</source>
-        <translation type="unfinished"></translation>
+        <translation>Enviando el evento</translation>
     </message>
     <message>
         <source>The server has acknowledged the event</source>
-        <translation type="unfinished"></translation>
+        <translation>El servidor confirmó la recepción del evento</translation>
     </message>
     <message>
         <source>Reading the event of %1 from the event store</source>
-        <translation type="unfinished"></translation>
+        <translation>Leyendo el evento de %1 en el almacén de eventos</translation>
     </message>
     <message>
         <source>The event store has the event of %1</source>
-        <translation type="unfinished"></translation>
+        <translation>El almacén de eventos tiene el evento de %1</translation>
     </message>
     <message>
         <source>%1 has acknowledged the event, but the event store does not have it after %2 s</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 confirmó la recepción del evento, pero el almacén de eventos no lo tiene después de %2 s</translation>
     </message>
     <message>
         <source>Read the logs of the receivers, test their connection to the event store, and check that %1 uses the same event store</source>
-        <translation type="unfinished"></translation>
+        <translation>Lea los logs de los receptores, pruebe su conexión con el almacén de eventos y compruebe que %1 usa el mismo almacén de eventos</translation>
     </message>
     <message>
         <source>Searching for the event of %1</source>
-        <translation type="unfinished"></translation>
+        <translation>Buscando el evento de %1</translation>
     </message>
     <message>
         <source>Start the indexers. All of them are stopped</source>
-        <translation type="unfinished"></translation>
+        <translation>Inicie los indexadores. Todos están detenidos</translation>
     </message>
     <message>
         <source>A search finds the event of %1</source>
-        <translation type="unfinished"></translation>
+        <translation>Una búsqueda encuentra el evento de %1</translation>
     </message>
     <message>
         <source>The event of %1 is stored, but a search does not find it</source>
-        <translation type="unfinished"></translation>
+        <translation>El evento de %1 está almacenado, pero una búsqueda no lo encuentra</translation>
     </message>
     <message>
         <source>Restart an indexer that has dropped out of its group. If the indexers have a backlog, test again later</source>
-        <translation type="unfinished"></translation>
+        <translation>Reinicie el indexador que haya salido de su grupo. Si los indexadores tienen trabajo acumulado, repita la prueba más tarde</translation>
     </message>
     <message>
         <source>No event is sent while the state of a receiver is unknown, because each running receiver needs the test stream</source>
-        <translation type="unfinished"></translation>
+        <translation>No se envía ningún evento mientras se desconozca el estado de un receptor, porque cada receptor en ejecución necesita el flujo de prueba</translation>
     </message>
     <message>
         <source>This node commits the artifacts to Subversion, and was not seen running</source>
-        <translation type="unfinished"></translation>
+        <translation>Este nodo hace commit de los artefactos en Subversion y no se lo vio en ejecución</translation>
     </message>
     <message>
         <source>Start it, because only this node can deploy the test stream</source>
-        <translation type="unfinished"></translation>
+        <translation>Inícielo, porque solo este nodo puede desplegar el flujo de prueba</translation>
     </message>
     <message>
         <source>The test needs the stream %1. Its three files are written to %2 and removed afterwards. No server restarts. The table %1 stays in the event store, with one record for each receiver. Deploy the test stream?</source>
-        <translation type="unfinished"></translation>
+        <translation>La prueba necesita el flujo %1. Sus tres archivos se escriben en %2 y se eliminan después. No se reinicia ningún servidor. La tabla %1 permanece en el almacén de eventos, con un registro por receptor. ¿Desplegar el flujo de prueba?</translation>
     </message>
     <message>
         <source>Deploying the test stream was not confirmed</source>
-        <translation type="unfinished"></translation>
+        <translation>No se confirmó el despliegue del flujo de prueba</translation>
     </message>
     <message>
         <source>Waiting for the test stream</source>
-        <translation type="unfinished"></translation>
+        <translation>Esperando el flujo de prueba</translation>
     </message>
     <message>
         <source>The test stream could not be written to %1</source>
-        <translation type="unfinished"></translation>
+        <translation>No se pudo escribir el flujo de prueba en %1</translation>
     </message>
     <message>
         <source>The server has deployed the stream %1</source>
-        <translation type="unfinished"></translation>
+        <translation>El servidor desplegó el flujo %1</translation>
     </message>
     <message>
         <source>The log does not show within %1 s that the test stream is deployed</source>
-        <translation type="unfinished"></translation>
+        <translation>Después de %1 s, el log no muestra que el flujo de prueba esté desplegado</translation>
     </message>
     <message>
         <source>Read the log at this line: %1</source>
-        <translation type="unfinished"></translation>
+        <translation>Lea el log en esta línea: %1</translation>
     </message>
     <message>
         <source>Check that %1 commits to Subversion, and that %2 updates from it</source>
-        <translation type="unfinished"></translation>
+        <translation>Compruebe que %1 hace commit en Subversion y que %2 se actualiza desde allí</translation>
     </message>
     <message>
         <source>Check that the server has finished starting, and that it logs messages of the level INFO</source>
-        <translation type="unfinished"></translation>
+        <translation>Compruebe que el servidor terminó de iniciarse y que escribe en el log los mensajes de nivel INFO</translation>
     </message>
     <message>
         <source>Removing the test stream</source>
-        <translation type="unfinished"></translation>
+        <translation>Quitando el flujo de prueba</translation>
     </message>
     <message>
         <source>Delete the three files named %1 below repository/deployment/server on this node</source>
-        <translation type="unfinished"></translation>
+        <translation>Elimine los tres archivos llamados %1 que hay bajo repository/deployment/server en este nodo</translation>
     </message>
     <message>
         <source>The files of the test stream are removed</source>
-        <translation type="unfinished"></translation>
+        <translation>Se eliminaron los archivos del flujo de prueba</translation>
     </message>
     <message>
         <source>Checking...</source>
-        <translation type="unfinished"></translation>
+        <translation>Comprobando...</translation>
     </message>
     <message>
         <source>Reached</source>
-        <translation type="unfinished">Accesible</translation>
+        <translation>Accesible</translation>
     </message>
     <message>
         <source>Configured</source>
-        <translation type="unfinished">Configurado</translation>
+        <translation>Configurado</translation>
     </message>
     <message>
         <source>Joined</source>
-        <translation type="unfinished">Unido</translation>
+        <translation>Unido</translation>
     </message>
     <message>
         <source>Restored</source>
-        <translation type="unfinished"></translation>
+        <translation>Restaurado</translation>
     </message>
     <message>
         <source>Removed</source>
-        <translation type="unfinished"></translation>
+        <translation>Quitado</translation>
     </message>
     <message>
         <source>Waiting</source>
-        <translation type="unfinished"></translation>
+        <translation>Esperando</translation>
     </message>
     <message>
         <source>Failed</source>
-        <translation type="unfinished">Error</translation>
+        <translation>Falló</translation>
     </message>
     <message>
         <source>In progress</source>
-        <translation type="unfinished"></translation>
+        <translation>En curso</translation>
     </message>
     <message>
         <source>restarts to join the other indexers</source>
-        <translation type="unfinished"></translation>
+        <translation>se reinicia para unirse a los otros indexadores</translation>
     </message>
     <message>
         <source>It is still not in the group of indexers after two restarts, so searches may miss events</source>
-        <translation type="unfinished"></translation>
+        <translation>Tras dos reinicios sigue fuera del grupo de indexadores, por lo que las búsquedas pueden omitir eventos</translation>
     </message>
     <message>
         <source>Stop all nodes, then run the same command again</source>
-        <translation type="unfinished"></translation>
+        <translation>Detenga todos los nodos y vuelva a ejecutar el mismo comando</translation>
     </message>
     <message>
         <source>restarted, because it had dropped out of the group of indexers</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Keep all addresses in one pair of braces. With two pairs, every event counts twice. Send events only to receivers: other nodes acknowledge them too, but discard them.</source>
-        <translation type="unfinished"></translation>
+        <translation>se reinició porque había salido del grupo de indexadores</translation>
     </message>
     <message>
         <source>All nodes must use the same value.</source>
-        <translation type="unfinished"></translation>
+        <translation>Todos los nodos deben usar el mismo valor.</translation>
     </message>
     <message>
         <source>maxActive (%1)</source>
-        <translation type="unfinished"></translation>
+        <translation>maxActive (%1)</translation>
     </message>
     <message>
         <source>Maven cannot reach its repository; check the network</source>
-        <translation type="unfinished"></translation>
+        <translation>Maven no puede acceder a su repositorio; compruebe la red</translation>
     </message>
     <message>
         <source>Unpacking was cancelled</source>
-        <translation type="unfinished"></translation>
+        <translation>Se canceló la descompresión</translation>
     </message>
     <message>
         <source>unknown key. Did you mean &quot;%1&quot;?</source>
-        <translation type="unfinished"></translation>
+        <translation>clave desconocida. ¿Quiso decir &quot;%1&quot;?</translation>
     </message>
     <message>
         <source>Cluster n&amp;ame</source>
-        <translation type="unfinished"></translation>
+        <translation>Nombre del clús&amp;ter</translation>
     </message>
     <message>
         <source>Names the plan file, the folder of the bundles and the cluster domain.</source>
-        <translation type="unfinished"></translation>
+        <translation>Da nombre al archivo del plan, a la carpeta de los paquetes y al dominio del clúster.</translation>
     </message>
     <message>
         <source>Committing no&amp;de</source>
-        <translation type="unfinished"></translation>
+        <translation>Nodo &amp;de commit</translation>
     </message>
     <message>
         <source>The cluster needs up to %2 connections; the server allows %1, of which other clients use %3</source>
-        <translation type="unfinished"></translation>
+        <translation>El clúster necesita hasta %2 conexiones; el servidor permite %1, de las que otros clientes usan %3</translation>
     </message>
     <message>
         <source>The cluster needs up to %2 connections; the server allows %1</source>
-        <translation type="unfinished"></translation>
+        <translation>El clúster necesita hasta %2 conexiones; el servidor permite %1</translation>
     </message>
     <message>
         <source>Read access is OK</source>
-        <translation type="unfinished"></translation>
+        <translation>El acceso de lectura funciona</translation>
     </message>
     <message>
         <source>Read access is OK. The committing node will create the folder %1</source>
-        <translation type="unfinished"></translation>
+        <translation>El acceso de lectura funciona. El nodo de commit creará la carpeta %1</translation>
     </message>
     <message>
         <source>%1 has failed: %2</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 falló: %2</translation>
     </message>
     <message>
         <source>%1 does not respond</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 no responde</translation>
     </message>
     <message>
         <source>%1 has ended: %2</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 terminó: %2</translation>
     </message>
     <message>
         <source>is a folder; choose the zip from WSO2</source>
-        <translation type="unfinished"></translation>
+        <translation>es una carpeta; elija el zip de WSO2</translation>
     </message>
     <message>
         <source>Starting %1...</source>
-        <translation type="unfinished"></translation>
+        <translation>Iniciando %1...</translation>
     </message>
     <message>
         <source>is not empty; choose a new folder for the sandbox</source>
-        <translation type="unfinished"></translation>
+        <translation>no está vacía; elija una carpeta nueva para el entorno de pruebas</translation>
     </message>
     <message>
         <source>this sandbox is already running; stop it, or choose another folder</source>
-        <translation type="unfinished"></translation>
+        <translation>este entorno de pruebas ya está en ejecución; deténgalo o elija otra carpeta</translation>
     </message>
     <message>
         <source>this sandbox was created for another pack; choose a new folder</source>
-        <translation type="unfinished"></translation>
+        <translation>este entorno de pruebas se creó para otra distribución; elija una carpeta nueva</translation>
     </message>
     <message>
         <source>this plan uses servers or folders outside the sandbox; move it to another folder</source>
-        <translation type="unfinished"></translation>
+        <translation>este plan usa servidores o carpetas ajenos al entorno de pruebas; muévalo a otra carpeta</translation>
     </message>
     <message>
         <source>Downloading the JDBC driver and the SVN client libraries...</source>
-        <translation type="unfinished"></translation>
+        <translation>Descargando el controlador JDBC y las bibliotecas cliente de SVN...</translation>
     </message>
     <message>
         <source>Starting MariaDB and Subversion...</source>
-        <translation type="unfinished"></translation>
+        <translation>Iniciando MariaDB y Subversion...</translation>
     </message>
     <message>
         <source>Creating the databases...</source>
-        <translation type="unfinished"></translation>
+        <translation>Creando las bases de datos...</translation>
     </message>
     <message>
         <source>Unpacking the product pack for %1...</source>
-        <translation type="unfinished"></translation>
+        <translation>Descomprimiendo la distribución del producto para %1...</translation>
     </message>
     <message>
         <source>The sandbox needs these programs: %1. On Debian, install them with: %2</source>
-        <translation type="unfinished"></translation>
+        <translation>El entorno de pruebas necesita estos programas: %1. En Debian, instálelos con: %2</translation>
     </message>
     <message>
         <source>Test passed</source>
-        <translation type="unfinished"></translation>
+        <translation>Prueba superada</translation>
     </message>
     <message>
         <source>Warning</source>
-        <translation type="unfinished"></translation>
+        <translation>Advertencia</translation>
     </message>
     <message>
         <source>Error</source>
-        <translation type="unfinished"></translation>
+        <translation>Error</translation>
     </message>
     <message>
         <source>No response</source>
-        <translation type="unfinished"></translation>
+        <translation>Sin respuesta</translation>
     </message>
     <message>
         <source>If the active node fails, the standby node takes over.</source>
-        <translation type="unfinished"></translation>
+        <translation>Si falla el nodo activo, lo releva el nodo en espera.</translation>
     </message>
     <message>
         <source>No address</source>
-        <translation type="unfinished"></translation>
+        <translation>Sin dirección</translation>
     </message>
     <message>
         <source>(no name)</source>
-        <translation type="unfinished"></translation>
+        <translation>(sin nombre)</translation>
     </message>
     <message>
         <source>High-availability pair</source>
-        <translation type="unfinished"></translation>
+        <translation>Par de alta disponibilidad</translation>
     </message>
     <message>
         <source>Both nodes have all roles</source>
-        <translation type="unfinished"></translation>
+        <translation>Ambos nodos tienen todos los roles</translation>
     </message>
     <message>
         <source>ZooKeeper: %1 of %2 responded</source>
-        <translation type="unfinished"></translation>
+        <translation>ZooKeeper: respondieron %1 de %2</translation>
     </message>
     <message>
         <source>Event store</source>
-        <translation type="unfinished">Almacén de eventos</translation>
+        <translation>Almacén de eventos</translation>
     </message>
     <message>
         <source>Used by all nodes</source>
-        <translation type="unfinished"></translation>
+        <translation>Usado por todos los nodos</translation>
     </message>
     <message>
         <source>%1 commits</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 hace commit</translation>
     </message>
     <message>
         <source>Download %1 (%2) with --fetch-jars</source>
-        <translation type="unfinished"></translation>
+        <translation>Descargue %1 (%2) con --fetch-jars</translation>
     </message>
     <message>
         <source>Download them with --fetch-jars</source>
-        <translation type="unfinished"></translation>
+        <translation>Descárguelas con --fetch-jars</translation>
     </message>
     <message>
         <source>Enter the IP address of %1</source>
-        <translation type="unfinished"></translation>
+        <translation>Introduzca la dirección IP de %1</translation>
     </message>
     <message>
         <source>Add it under Host names, or to DNS</source>
-        <translation type="unfinished"></translation>
+        <translation>Agréguelo en Nombres de host o al DNS</translation>
     </message>
     <message>
         <source>The unknown key &quot;%1&quot; is ignored</source>
-        <translation type="unfinished"></translation>
+        <translation>Se ignora la clave desconocida &quot;%1&quot;</translation>
     </message>
     <message>
         <source>Correct it in the plan file.</source>
-        <translation type="unfinished"></translation>
+        <translation>Corríjala en el archivo del plan.</translation>
     </message>
     <message>
         <source>The indexer runs, but has dropped out of the group of indexers (as of %1)</source>
-        <translation type="unfinished"></translation>
+        <translation>El indexador está en ejecución, pero salió del grupo de indexadores (a fecha de %1)</translation>
     </message>
     <message>
         <source>Restart this indexer</source>
-        <translation type="unfinished"></translation>
+        <translation>Reinicie este indexador</translation>
     </message>
     <message>
         <source>No indexer is running, so every search finds nothing</source>
-        <translation type="unfinished"></translation>
+        <translation>No hay ningún indexador en ejecución, por lo que las búsquedas no encuentran nada</translation>
     </message>
     <message>
         <source>Searches miss events. Index shards without a running owner: %1 of %2 (as of %3)</source>
-        <translation type="unfinished"></translation>
+        <translation>Las búsquedas omiten eventos. Fragmentos del índice sin propietario en ejecución: %1 de %2 (a fecha de %3)</translation>
     </message>
     <message>
         <source>Start or restart the indexers, one after another</source>
-        <translation type="unfinished"></translation>
+        <translation>Inicie o reinicie los indexadores, uno tras otro</translation>
     </message>
     <message>
         <source>Copies of the index belong to a node ID that no node has: %1</source>
-        <translation type="unfinished"></translation>
+        <translation>Hay copias del índice que pertenecen a un ID de nodo que ningún nodo tiene: %1</translation>
     </message>
     <message>
         <source>Give this ID to the indexer that has replaced the former one</source>
-        <translation type="unfinished"></translation>
+        <translation>Asigne este ID al indexador que reemplazó al anterior</translation>
     </message>
     <message>
         <source>&quot;%1&quot;, logged at %2</source>
-        <translation type="unfinished"></translation>
+        <translation>&quot;%1&quot;, registrado el %2</translation>
     </message>
     <message>
         <source>&quot;%1&quot;, logged first at %2 and last at %3</source>
-        <translation type="unfinished"></translation>
+        <translation>&quot;%1&quot;, registrado por primera vez el %2 y por última vez el %3</translation>
     </message>
     <message>
         <source>The log has an error that DAS Setup does not know</source>
-        <translation type="unfinished"></translation>
+        <translation>El log contiene un error que DAS Setup no reconoce</translation>
     </message>
     <message>
         <source>Earlier: %1</source>
-        <translation type="unfinished"></translation>
+        <translation>Anteriormente: %1</translation>
     </message>
     <message>
         <source>The other nodes lost this server at %1, although it kept running</source>
-        <translation type="unfinished"></translation>
+        <translation>Los demás nodos perdieron este servidor el %1, aunque siguió en ejecución</translation>
     </message>
     <message>
         <source>Open the cluster port in both directions, then restart this node</source>
-        <translation type="unfinished"></translation>
+        <translation>Abra el puerto de clúster en ambos sentidos y reinicie este nodo</translation>
     </message>
     <message>
         <source>The server is down: the other nodes lost it at %1</source>
-        <translation type="unfinished"></translation>
+        <translation>El servidor está caído: los demás nodos lo perdieron el %1</translation>
     </message>
     <message>
         <source>Check its host, then start the server</source>
-        <translation type="unfinished"></translation>
+        <translation>Compruebe su host y después inicie el servidor</translation>
     </message>
     <message>
         <source>It lost the connection to %1 at %2</source>
-        <translation type="unfinished"></translation>
+        <translation>Perdió la conexión con %1 el %2</translation>
     </message>
     <message>
         <source>Events are not stored, because no running receiver is the active one</source>
-        <translation type="unfinished"></translation>
+        <translation>Los eventos no se almacenan porque ningún receptor en ejecución es el activo</translation>
     </message>
     <message>
         <source>Compare domain and members, then restart this receiver</source>
-        <translation type="unfinished"></translation>
+        <translation>Compare el dominio y los miembros, y reinicie este receptor</translation>
     </message>
     <message>
         <source>Check where log4j.properties sends the log</source>
-        <translation type="unfinished"></translation>
+        <translation>Compruebe adónde envía el log log4j.properties</translation>
     </message>
     <message>
         <source>Choose its log with --logs %1=FILE</source>
-        <translation type="unfinished"></translation>
+        <translation>Elija su log con --logs %1=FILE</translation>
     </message>
     <message>
         <source>Cluster members and roles are not verified, because the log does not reach back to the start of the server</source>
-        <translation type="unfinished"></translation>
+        <translation>No se verifican los miembros del clúster ni los roles porque el log no se remonta al inicio del servidor</translation>
     </message>
     <message>
         <source>Send a test event to check that the cluster works</source>
-        <translation type="unfinished"></translation>
+        <translation>Envíe un evento de prueba para comprobar que el clúster funciona</translation>
     </message>
     <message>
         <source>The server is shutting down</source>
-        <translation type="unfinished"></translation>
+        <translation>El servidor se está apagando</translation>
     </message>
     <message>
         <source>Wait until it has stopped, then start it</source>
-        <translation type="unfinished"></translation>
+        <translation>Espere a que se detenga y después inícielo</translation>
     </message>
     <message>
         <source>The server has ended without shutting down. Its log ends at %1</source>
-        <translation type="unfinished"></translation>
+        <translation>El servidor terminó sin apagarse correctamente. Su log termina el %1</translation>
     </message>
     <message>
         <source>Check whether the host has restarted or run out of memory, then start the server</source>
-        <translation type="unfinished"></translation>
+        <translation>Compruebe si el host se reinició o se quedó sin memoria, y después inicie el servidor</translation>
     </message>
     <message>
         <source>The start is stuck, because the cluster has lost the flag for which every starting node waits</source>
-        <translation type="unfinished"></translation>
+        <translation>El inicio está bloqueado porque el clúster perdió el indicador que espera cada nodo al iniciarse</translation>
     </message>
     <message>
         <source>Stop all nodes, then start them. Restarting only this node does not help</source>
-        <translation type="unfinished"></translation>
+        <translation>Detenga todos los nodos y después inícielos. Reiniciar solo este nodo no sirve</translation>
     </message>
     <message>
         <source>The start that began at %1 is stuck</source>
-        <translation type="unfinished"></translation>
+        <translation>El inicio que comenzó el %1 está bloqueado</translation>
     </message>
     <message>
         <source>Read the end of the log, then restart the server</source>
-        <translation type="unfinished"></translation>
+        <translation>Lea el final del log y reinicie el servidor</translation>
     </message>
     <message>
         <source>Wait a few minutes, then check again</source>
-        <translation type="unfinished"></translation>
+        <translation>Espere unos minutos y vuelva a comprobar</translation>
     </message>
     <message>
         <source>Testing</source>
-        <translation type="unfinished"></translation>
+        <translation>Probando</translation>
     </message>
     <message>
         <source>Test outdated</source>
-        <translation type="unfinished"></translation>
+        <translation>Prueba obsoleta</translation>
     </message>
     <message>
         <source>Tested at %1. %2</source>
-        <translation type="unfinished"></translation>
+        <translation>Probado a las %1. %2</translation>
     </message>
     <message>
         <source>%1 → %2</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 → %2</translation>
     </message>
     <message>
         <source>Compared with the installation folders on this computer.</source>
-        <translation type="unfinished"></translation>
+        <translation>Comparado con las carpetas de instalación de este equipo.</translation>
     </message>
     <message>
         <source>Compared with the files that were last read from the nodes.</source>
-        <translation type="unfinished"></translation>
+        <translation>Comparado con los últimos archivos leídos de los nodos.</translation>
     </message>
     <message>
         <source>Compared with the last deployment from this computer.</source>
-        <translation type="unfinished"></translation>
+        <translation>Comparado con el último despliegue desde este equipo.</translation>
     </message>
     <message>
         <source>Compared with the original files of the product pack.</source>
-        <translation type="unfinished"></translation>
+        <translation>Comparado con los archivos originales de la distribución del producto.</translation>
     </message>
     <message>
         <source>JDBC URL</source>
-        <translation type="unfinished"></translation>
+        <translation>URL JDBC</translation>
     </message>
     <message>
         <source>No pending changes</source>
-        <translation type="unfinished"></translation>
+        <translation>Sin cambios pendientes</translation>
     </message>
     <message>
         <source>%1 on %2 will change</source>
         <comment>28 files, 7 nodes</comment>
-        <translation type="unfinished"></translation>
+        <translation>Habrá cambios en %1 de %2</translation>
     </message>
     <message numerus="yes">
         <source>%n files</source>
-        <translation type="unfinished">
+        <translation>
             <numerusform>%n archivo</numerusform>
             <numerusform>%n archivos</numerusform>
         </translation>
     </message>
     <message numerus="yes">
         <source>%n nodes</source>
-        <translation type="unfinished">
+        <translation>
             <numerusform>%n nodo</numerusform>
             <numerusform>%n nodos</numerusform>
         </translation>
     </message>
     <message>
         <source>Complete cluster configuration</source>
-        <translation type="unfinished"></translation>
+        <translation>Configuración completa del clúster</translation>
     </message>
     <message>
         <source>%1 (%2)</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 (%2)</translation>
     </message>
     <message numerus="yes">
         <source>%n more changes</source>
-        <translation type="unfinished">
-            <numerusform></numerusform>
-            <numerusform></numerusform>
+        <translation>
+            <numerusform>%n cambio más</numerusform>
+            <numerusform>%n cambios más</numerusform>
         </translation>
     </message>
     <message>
         <source>Running servers must restart, and servers with the old and the new values do not form one cluster.</source>
-        <translation type="unfinished"></translation>
+        <translation>Los servidores en ejecución deben reiniciarse, y los que tienen los valores antiguos no forman clúster con los que tienen los nuevos.</translation>
     </message>
     <message>
         <source>Running servers must restart to use the new values.</source>
-        <translation type="unfinished"></translation>
+        <translation>Los servidores en ejecución deben reiniciarse para usar los nuevos valores.</translation>
     </message>
     <message>
         <source>Running servers need no restart.</source>
-        <translation type="unfinished"></translation>
+        <translation>No es necesario reiniciar los servidores en ejecución.</translation>
     </message>
     <message>
         <source>Copied</source>
-        <translation type="unfinished">Copiado</translation>
+        <translation>Copiado</translation>
     </message>
     <message>
         <source>A Carbon application failed to deploy, and the server has removed its artifacts again</source>
-        <translation type="unfinished"></translation>
+        <translation>Falló el despliegue de una aplicación Carbon y el servidor volvió a quitar sus artefactos</translation>
     </message>
     <message>
         <source>A publisher is refused because of its password, so its events are lost</source>
-        <translation type="unfinished"></translation>
+        <translation>Se rechaza un publicador por su contraseña, por lo que sus eventos se pierden</translation>
     </message>
     <message>
         <source>A stream was removed before its event receiver</source>
-        <translation type="unfinished"></translation>
+        <translation>Se quitó un flujo antes que su receptor de eventos</translation>
     </message>
     <message>
         <source>Accepted events were not stored, or not indexed</source>
-        <translation type="unfinished"></translation>
+        <translation>Hay eventos aceptados que no se almacenaron o no se indexaron</translation>
     </message>
     <message>
         <source>Add that name to the certificate, or set the hostname in portal/configs/designer.json to a name that it has</source>
-        <translation type="unfinished"></translation>
+        <translation>Agregue ese nombre al certificado o establezca hostname de portal/configs/designer.json en un nombre que el certificado contenga</translation>
     </message>
     <message>
         <source>Check that all indexers and the event store run, and read the cause below this line</source>
-        <translation type="unfinished"></translation>
+        <translation>Compruebe que todos los indexadores y el almacén de eventos están en ejecución, y lea la causa después de esta línea</translation>
     </message>
     <message>
         <source>Check that receiver&apos;s address, certificate and password in the file in deployment/server/eventpublishers</source>
-        <translation type="unfinished"></translation>
+        <translation>Compruebe la dirección, el certificado y la contraseña de ese receptor en el archivo de deployment/server/eventpublishers</translation>
     </message>
     <message>
         <source>Compare the stream&apos;s definition on this node with that of the publisher</source>
-        <translation type="unfinished"></translation>
+        <translation>Compare la definición del flujo en este nodo con la del publicador</translation>
     </message>
     <message>
         <source>Correct the password where the publisher keeps it: in api-manager.xml, in its files in deployment/server/eventpublishers, or in its own settings</source>
-        <translation type="unfinished"></translation>
+        <translation>Corrija la contraseña donde la guarda el publicador: en api-manager.xml, en sus archivos de deployment/server/eventpublishers o en su propia configuración</translation>
     </message>
     <message>
         <source>Dashboards stay empty, because the certificate lacks the host name that the portal uses</source>
-        <translation type="unfinished"></translation>
+        <translation>Los paneles quedan vacíos porque en el certificado falta el nombre de host que usa el portal</translation>
     </message>
     <message>
         <source>Deploy the stream on this node, in the version that the publisher sends</source>
-        <translation type="unfinished"></translation>
+        <translation>Despliegue el flujo en este nodo, en la versión que envía el publicador</translation>
     </message>
     <message>
         <source>Events are dropped, because their stream is not deployed on this node</source>
-        <translation type="unfinished"></translation>
+        <translation>Se descartan eventos porque su flujo no está desplegado en este nodo</translation>
     </message>
     <message>
         <source>Events are dropped, because they do not match their stream</source>
-        <translation type="unfinished"></translation>
+        <translation>Se descartan eventos porque no coinciden con su flujo</translation>
     </message>
     <message>
         <source>Events are dropped, because this node cannot pass them on to the address in this line</source>
-        <translation type="unfinished"></translation>
+        <translation>Se descartan eventos porque este nodo no puede reenviarlos a la dirección de esta línea</translation>
     </message>
     <message>
         <source>If this continues although all nodes run, restart this node</source>
-        <translation type="unfinished"></translation>
+        <translation>Si continúa aunque todos los nodos estén en ejecución, reinicie este nodo</translation>
     </message>
     <message>
         <source>If you have removed both, or have cancelled a test event, nothing needs to be done</source>
-        <translation type="unfinished"></translation>
+        <translation>Si quitó ambos o canceló un evento de prueba, no hay que hacer nada</translation>
     </message>
     <message>
         <source>Install Java 8, set JAVA_HOME to it, and start the server again</source>
-        <translation type="unfinished"></translation>
+        <translation>Instale Java 8, haga que JAVA_HOME apunte a él y vuelva a iniciar el servidor</translation>
     </message>
     <message>
         <source>Read the cause below this line, and deploy the file in deployment/server/eventsink again</source>
-        <translation type="unfinished"></translation>
+        <translation>Lea la causa después de esta línea y vuelva a desplegar el archivo de deployment/server/eventsink</translation>
     </message>
     <message>
         <source>Read the error above this line, correct the application, and deploy it again</source>
-        <translation type="unfinished"></translation>
+        <translation>Lea el error anterior a esta línea, corrija la aplicación y vuelva a desplegarla</translation>
     </message>
     <message>
         <source>Reduce the heap size of this node in the plan, or add memory</source>
-        <translation type="unfinished"></translation>
+        <translation>Reduzca el tamaño de heap de este nodo en el plan o agregue memoria</translation>
     </message>
     <message>
         <source>Run das-setup test, which checks the privileges and the server&apos;s settings. If it passes, compare rdbms-config.xml with the original file</source>
-        <translation type="unfinished"></translation>
+        <translation>Ejecute das-setup test, que comprueba los privilegios y la configuración del servidor. Si se supera, compare rdbms-config.xml con el archivo original</translation>
     </message>
     <message>
         <source>Run the script again. If this repeats, let each Spark worker run only one executor</source>
-        <translation type="unfinished"></translation>
+        <translation>Vuelva a ejecutar el script. Si se repite, haga que cada worker de Spark tenga un solo ejecutor</translation>
     </message>
     <message>
         <source>Spark has lost the connection to another analyzer</source>
-        <translation type="unfinished"></translation>
+        <translation>Spark perdió la conexión con otro analizador</translation>
     </message>
     <message>
         <source>Start all indexers. While it waits, this node may log new members late: check the status again in two minutes</source>
-        <translation type="unfinished"></translation>
+        <translation>Inicie todos los indexadores. Mientras espera, este nodo puede anotar con retraso los nuevos miembros en el log: vuelva a comprobar el estado dentro de dos minutos</translation>
     </message>
     <message>
         <source>Start that analyzer, and open Spark&apos;s ports between the analyzers</source>
-        <translation type="unfinished"></translation>
+        <translation>Inicie ese analizador y abra los puertos de Spark entre los analizadores</translation>
     </message>
     <message>
         <source>Start the receiver at that address, and let this node reach it</source>
-        <translation type="unfinished"></translation>
+        <translation>Inicie el receptor de esa dirección y permita que este nodo acceda a él</translation>
     </message>
     <message>
         <source>Stop the server, delete repository/deployment/server/.svn, and start the server</source>
-        <translation type="unfinished"></translation>
+        <translation>Detenga el servidor, elimine repository/deployment/server/.svn e inicie el servidor</translation>
     </message>
     <message>
         <source>The database has cancelled a write because of a deadlock, so a script has failed</source>
-        <translation type="unfinished"></translation>
+        <translation>La base de datos canceló una escritura por un interbloqueo, por lo que falló un script</translation>
     </message>
     <message>
         <source>The database refused a write, and the record store does not log the reason</source>
-        <translation type="unfinished"></translation>
+        <translation>La base de datos rechazó una escritura y el almacén de registros no anota el motivo en el log</translation>
     </message>
     <message>
         <source>The events of a stream are not stored, because its event store could not be deployed</source>
-        <translation type="unfinished"></translation>
+        <translation>Los eventos de un flujo no se almacenan porque no se pudo desplegar su almacén de eventos</translation>
     </message>
     <message>
         <source>The host has too little memory for the server&apos;s heap</source>
-        <translation type="unfinished"></translation>
+        <translation>El host no tiene suficiente memoria para el heap del servidor</translation>
     </message>
     <message>
         <source>The synchronizer fails at every run, probably because its first checkout was interrupted</source>
-        <translation type="unfinished"></translation>
+        <translation>El sincronizador falla en cada ejecución, probablemente porque se interrumpió su primer checkout</translation>
     </message>
     <message>
         <source>This Java is too new for the server</source>
-        <translation type="unfinished"></translation>
+        <translation>Este Java es demasiado reciente para el servidor</translation>
     </message>
     <message>
         <source>This node cannot sign in at the receiver in this line, so its events do not arrive there</source>
-        <translation type="unfinished"></translation>
+        <translation>Este nodo no puede iniciar sesión en el receptor de esta línea, por lo que sus eventos no llegan allí</translation>
     </message>
     <message>
         <source>This is the former name of the command status. Exit code 1: a node has an error or no log. Exit code 3: a log cannot be read, or all logs are missing.</source>
-        <translation type="unfinished"></translation>
+        <translation>Es el nombre anterior del comando status. Código de salida 1: un nodo tiene un error o no tiene log. Código de salida 3: no se puede leer un log o faltan todos los logs.</translation>
     </message>
     <message>
         <source>Only one indexer node</source>
-        <translation type="unfinished"></translation>
+        <translation>Solo hay un nodo indexador</translation>
     </message>
     <message>
         <source>Add a second indexer node</source>
-        <translation type="unfinished"></translation>
+        <translation>Agregar un segundo nodo indexador</translation>
     </message>
     <message>
         <source>Only one analyzer node</source>
-        <translation type="unfinished"></translation>
+        <translation>Solo hay un nodo analizador</translation>
     </message>
     <message>
         <source>Add a second analyzer node</source>
-        <translation type="unfinished"></translation>
+        <translation>Agregar un segundo nodo analizador</translation>
     </message>
     <message>
         <source>Only one dashboard node</source>
-        <translation type="unfinished"></translation>
+        <translation>Solo hay un nodo de paneles</translation>
     </message>
     <message>
         <source>Add a second dashboard node</source>
-        <translation type="unfinished"></translation>
+        <translation>Agregar un segundo nodo de paneles</translation>
     </message>
     <message>
         <source>%1: the product pack was unpacked in %2</source>
-        <translation type="unfinished"></translation>
+        <translation>%1: la distribución del producto se descomprimió en %2</translation>
     </message>
     <message>
         <source>%1: has moved to %2 with its settings, node ID, index and applications. %3 remains for undo; do not start its server</source>
-        <translation type="unfinished"></translation>
+        <translation>%1: se movió a %2 con su configuración, ID de nodo, índice y aplicaciones. %3 se conserva para poder deshacer; no inicie su servidor</translation>
     </message>
     <message>
         <source>Checks the plan, the product pack, the keystore and the installation folders</source>
-        <translation type="unfinished"></translation>
+        <translation>Comprueba el plan, la distribución del producto, el keystore y las carpetas de instalación</translation>
     </message>
     <message>
         <source>A restarting receiver loses events. Close its event ports with a temporary firewall rule until it stores events again?</source>
-        <translation type="unfinished"></translation>
+        <translation>Un receptor pierde eventos mientras se reinicia. ¿Cerrar sus puertos de eventos con una regla de firewall temporal hasta que vuelva a almacenar eventos?</translation>
     </message>
     <message>
         <source>The event ports stay open during restarts. To close them, use --close-event-ports.</source>
-        <translation type="unfinished"></translation>
+        <translation>Los puertos de eventos quedan abiertos durante los reinicios. Para cerrarlos, use --close-event-ports.</translation>
     </message>
     <message>
         <source>Move these nodes to their new installation folders: %1?</source>
-        <translation type="unfinished"></translation>
+        <translation>¿Mover estos nodos a sus nuevas carpetas de instalación: %1?</translation>
     </message>
     <message>
         <source>Keeps clients away from each restarting receiver with a temporary firewall rule. This needs root on the hosts</source>
-        <translation type="unfinished"></translation>
+        <translation>Bloquea con una regla de firewall temporal el acceso de los clientes a cada receptor que se reinicia. Requiere root en los hosts</translation>
     </message>
     <message>
         <source>The password of the product&apos;s administrator</source>
-        <translation type="unfinished"></translation>
+        <translation>La contraseña del administrador del producto</translation>
     </message>
     <message>
         <source>The password of the cluster&apos;s keystore</source>
-        <translation type="unfinished"></translation>
+        <translation>La contraseña del keystore del clúster</translation>
     </message>
     <message>
         <source>The plan has no keystore to renew. Run `das-setup keys` without --renew, or enter the nodes&apos; keystore as security/keystore</source>
-        <translation type="unfinished"></translation>
+        <translation>El plan no tiene ningún keystore que renovar. Ejecute `das-setup keys` sin --renew o introduzca el keystore de los nodos en security/keystore</translation>
     </message>
     <message>
         <source>The plan&apos;s keystore does not exist. Restore it, or remove security/keystore from the plan to create a new key pair</source>
-        <translation type="unfinished"></translation>
+        <translation>El keystore del plan no existe. Restáurelo o quite security/keystore del plan para crear un nuevo par de claves</translation>
     </message>
     <message>
         <source>Created a key pair, and entered its keystore in the plan. Keep the keystore private, and back it up.</source>
-        <translation type="unfinished"></translation>
+        <translation>Se creó un par de claves y su keystore se agregó al plan. Mantenga el keystore en privado y haga una copia de seguridad.</translation>
     </message>
     <message>
         <source>Copied the keystore into the JKS format, and entered the copy in the plan.</source>
-        <translation type="unfinished"></translation>
+        <translation>El keystore se copió al formato JKS y la copia se agregó al plan.</translation>
     </message>
     <message>
         <source>The plan already has a keystore, which is not changed. To renew its certificate, use --renew.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Renewed the certificate. The key is the same, so Secure Vault and WSO2&apos;s publishers keep working.</source>
-        <translation type="unfinished"></translation>
+        <translation>El plan ya tiene un keystore, que no se cambia. Para renovar su certificado, use --renew.</translation>
     </message>
     <message>
         <source>Keystore: %1</source>
-        <translation type="unfinished"></translation>
+        <translation>Keystore: %1</translation>
     </message>
     <message>
         <source>Certificate: %1</source>
-        <translation type="unfinished"></translation>
+        <translation>Certificado: %1</translation>
     </message>
     <message>
         <source>Names: %1</source>
-        <translation type="unfinished"></translation>
+        <translation>Nombres: %1</translation>
     </message>
     <message>
         <source>Valid until: %1</source>
-        <translation type="unfinished"></translation>
+        <translation>Válido hasta: %1</translation>
     </message>
     <message>
         <source>Copy the certificate to each publisher, and import it there:</source>
-        <translation type="unfinished"></translation>
+        <translation>Copie el certificado a cada publicador e impórtelo allí:</translation>
     </message>
     <message>
         <source>The certificate cannot contain %1, because a name in it may only have letters, digits, hyphens and dots.</source>
-        <translation type="unfinished"></translation>
+        <translation>El certificado no puede contener %1, porque sus nombres solo pueden tener letras, dígitos, guiones y puntos.</translation>
     </message>
     <message>
         <source>Creates the cluster&apos;s key pair, or renews its certificate</source>
-        <translation type="unfinished"></translation>
+        <translation>Crea el par de claves del clúster o renueva su certificado</translation>
     </message>
     <message>
         <source>Creates a keystore and its certificate file beside the plan, and enters the keystore in the plan. Without a password for it, one is generated. If the plan has a keystore, its key is never replaced, but a PKCS12 file is copied into the JKS format. This command needs Java&apos;s keytool.</source>
-        <translation type="unfinished"></translation>
+        <translation>Crea un keystore y su archivo de certificado junto al plan, y agrega el keystore al plan. Si no tiene contraseña, se genera una. Si el plan ya tiene un keystore, su clave nunca se reemplaza, pero un archivo PKCS12 se copia al formato JKS. Este comando necesita keytool de Java.</translation>
     </message>
     <message>
         <source>Creates a new certificate for the same key, with the names of all nodes</source>
-        <translation type="unfinished"></translation>
+        <translation>Crea un nuevo certificado para la misma clave, con los nombres de todos los nodos</translation>
     </message>
     <message>
         <source>The node has returned from %1 to %2. Enter that folder in the plan</source>
-        <translation type="unfinished"></translation>
+        <translation>El nodo volvió de %1 a %2. Introduzca esa carpeta en el plan</translation>
     </message>
     <message>
         <source>The nodes have started, and listen on all network interfaces. Sign in as admin, with admin.password from the file above.</source>
-        <translation type="unfinished"></translation>
+        <translation>Los nodos se iniciaron y escuchan en todas las interfaces de red. Inicie sesión como admin, con admin.password del archivo indicado arriba.</translation>
     </message>
     <message>
         <source>%1 was generated and saved in %2. Keep this file private, and back it up</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 se generó y se guardó en %2. Mantenga este archivo en privado y haga una copia de seguridad</translation>
     </message>
     <message>
         <source>%1 is missing, and the cluster has one already. Restore %2, or use --secrets FILE or %3</source>
-        <translation type="unfinished"></translation>
+        <translation>Falta %1, y el clúster ya tiene una. Restaure %2, o use --secrets FILE o %3</translation>
     </message>
     <message>
         <source>%1 must have 5 to 30 characters and no spaces; the server refuses to sign in with any other password</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 debe tener de 5 a 30 caracteres, sin espacios; el servidor rechaza el inicio de sesión con cualquier otra contraseña</translation>
     </message>
     <message>
         <source>After the cluster&apos;s first start, the administrator&apos;s password in user-mgt.xml has no effect. Change it in the management console too, under Configure, Users and Roles, Change My Password</source>
-        <translation type="unfinished"></translation>
+        <translation>Tras el primer inicio del clúster, la contraseña del administrador en user-mgt.xml no tiene efecto. Cámbiela también en la consola de administración, en Configure, Users and Roles, Change My Password</translation>
     </message>
     <message>
         <source>The truststore %1 is not changed, because it has its own password, format or folder; import the cluster&apos;s certificate there with keytool -importcert</source>
-        <translation type="unfinished"></translation>
+        <translation>El truststore %1 no se cambia porque tiene contraseña, formato o carpeta propios; importe en él el certificado del clúster con keytool -importcert</translation>
     </message>
     <message>
         <source>Trusts the cluster&apos;s certificate instead of WSO2&apos;s default one</source>
-        <translation type="unfinished"></translation>
+        <translation>Confía en el certificado del clúster en lugar del predeterminado de WSO2</translation>
     </message>
     <message>
         <source>Secure Vault has encrypted these passwords with the node&apos;s current key, and a different key cannot decrypt them. Enter them here as plain text in square brackets, with the new keystore password. Then deploy, and encrypt them again</source>
-        <translation type="unfinished"></translation>
+        <translation>Secure Vault cifró estas contraseñas con la clave actual del nodo, y otra clave no puede descifrarlas. Introdúzcalas aquí en texto plano entre corchetes, con la nueva contraseña del keystore. Después despliegue y vuelva a cifrarlas</translation>
     </message>
     <message>
         <source>A keystore in the PKCS12 format cannot be read without its password; convert it with `das-setup keys`</source>
-        <translation type="unfinished"></translation>
+        <translation>Un keystore en formato PKCS12 no se puede leer sin su contraseña; conviértalo con `das-setup keys`</translation>
     </message>
     <message>
         <source>The keystore password is in Secure Vault, and is not changed; make sure that it is the new keystore&apos;s</source>
-        <translation type="unfinished"></translation>
+        <translation>La contraseña del keystore está en Secure Vault y no se cambia; asegúrese de que sea la del nuevo keystore</translation>
     </message>
     <message>
         <source>The cluster&apos;s key pair</source>
-        <translation type="unfinished"></translation>
+        <translation>El par de claves del clúster</translation>
     </message>
     <message>
         <source>The cluster&apos;s key pair is not created yet</source>
-        <translation type="unfinished"></translation>
+        <translation>Aún no se ha creado el par de claves del clúster</translation>
     </message>
     <message>
         <source>proxyPort in catalina-server.xml and the host in the portal&apos;s designer.json are not changed; reset them if the node is no longer behind a load balancer</source>
-        <translation type="unfinished"></translation>
+        <translation>proxyPort de catalina-server.xml y el host del archivo designer.json del portal no se cambian; restablézcalos si el nodo ya no está detrás de un balanceador de carga</translation>
     </message>
     <message>
         <source>analytics-config.xml has its own list of tables to purge, which is not changed</source>
-        <translation type="unfinished"></translation>
+        <translation>analytics-config.xml tiene su propia lista de tablas para purgar, que no se cambia</translation>
     </message>
     <message>
         <source>Purging stays on and deletes old events; to stop it, set purging-enable to false in analytics-config.xml of all nodes</source>
-        <translation type="unfinished"></translation>
+        <translation>La purga sigue activada y elimina los eventos antiguos; para detenerla, establezca purging-enable en false en analytics-config.xml de todos los nodos</translation>
     </message>
     <message>
         <source>The applications in %1 are not copied, because the snapshot of %2 does not list them; create it again</source>
-        <translation type="unfinished"></translation>
+        <translation>Las aplicaciones de %1 no se copian porque la instantánea de %2 no las enumera; vuelva a crearla</translation>
     </message>
     <message>
         <source>The web application %1 is not copied; copy it from %2</source>
-        <translation type="unfinished"></translation>
+        <translation>La aplicación web %1 no se copia; cópiela de %2</translation>
     </message>
     <message>
         <source>The node is in %1, but the plan has %2</source>
-        <translation type="unfinished"></translation>
+        <translation>El nodo está en %1, pero el plan indica %2</translation>
     </message>
     <message>
         <source>Deploy the plan to move the node, or enter its current installation folder in the plan</source>
-        <translation type="unfinished"></translation>
+        <translation>Despliegue el plan para mover el nodo o introduzca en el plan su carpeta de instalación actual</translation>
     </message>
     <message>
         <source>Check the administrator&apos;s password (%1), and that this user has the permission to publish events. After the cluster&apos;s first start, only the management console can change the password</source>
-        <translation type="unfinished"></translation>
+        <translation>Compruebe la contraseña del administrador (%1) y que este usuario tenga permiso para publicar eventos. Tras el primer inicio del clúster, la contraseña solo se puede cambiar en la consola de administración</translation>
     </message>
     <message>
         <source>The program ansible-playbook is not installed on this computer. Install the package ansible-core, or run `pipx install ansible-core`</source>
-        <translation type="unfinished"></translation>
+        <translation>El programa ansible-playbook no está instalado en este equipo. Instale el paquete ansible-core o ejecute `pipx install ansible-core`</translation>
     </message>
     <message>
         <source>A temporary firewall rule keeps Thrift and binary clients away from each restarting receiver. Events can still be lost if a client&apos;s queue fills up, or if they arrive in another way.</source>
-        <translation type="unfinished"></translation>
+        <translation>Una regla de firewall temporal bloquea el acceso de los clientes Thrift y binarios a cada receptor que se reinicia. Aun así, pueden perderse eventos si se llena la cola de un cliente o si llegan por otra vía.</translation>
     </message>
     <message>
         <source>While a receiver restarts, the events of up to a minute can be lost without an error. Closing the event ports prevents most of that.</source>
-        <translation type="unfinished"></translation>
+        <translation>Mientras un receptor se reinicia, puede perderse hasta un minuto de eventos sin ningún error. Cerrar los puertos de eventos lo evita en su mayor parte.</translation>
     </message>
     <message>
         <source>Events can be lost until the receivers run again. Stop the clients first if every event counts.</source>
-        <translation type="unfinished"></translation>
+        <translation>Pueden perderse eventos hasta que los receptores vuelvan a ejecutarse. Si no puede perder ninguno, detenga primero los clientes.</translation>
     </message>
     <message>
         <source>Searches can miss events for a while, and a running Spark script can fail.</source>
-        <translation type="unfinished"></translation>
+        <translation>Las búsquedas pueden omitir eventos durante un tiempo, y un script de Spark en ejecución puede fallar.</translation>
     </message>
     <message>
         <source>Inspecting the nodes</source>
-        <translation type="unfinished"></translation>
+        <translation>Inspeccionando los nodos</translation>
     </message>
     <message>
         <source>Comparing the files</source>
-        <translation type="unfinished"></translation>
+        <translation>Comparando los archivos</translation>
     </message>
     <message>
         <source>Checking the hosts</source>
-        <translation type="unfinished"></translation>
+        <translation>Comprobando los hosts</translation>
     </message>
     <message>
         <source>Reviewing the changes</source>
-        <translation type="unfinished"></translation>
+        <translation>Revisando los cambios</translation>
     </message>
     <message>
         <source>Checking the running servers</source>
-        <translation type="unfinished"></translation>
+        <translation>Comprobando los servidores en ejecución</translation>
     </message>
     <message>
         <source>Preparing the databases</source>
-        <translation type="unfinished"></translation>
+        <translation>Preparando las bases de datos</translation>
     </message>
     <message>
         <source>Configuring the nodes</source>
-        <translation type="unfinished">Configurando los nodos</translation>
+        <translation>Configurando los nodos</translation>
     </message>
     <message>
         <source>Checking the cluster</source>
-        <translation type="unfinished"></translation>
+        <translation>Comprobando el clúster</translation>
     </message>
     <message>
         <source>Recording the deployment</source>
-        <translation type="unfinished"></translation>
+        <translation>Registrando el despliegue</translation>
     </message>
     <message>
         <source>Updating the snapshots</source>
-        <translation type="unfinished"></translation>
+        <translation>Actualizando las instantáneas</translation>
     </message>
     <message>
         <source>%1 cannot return with its old index node ID, which %2 uses now. Move its installation folder away, then deploy again</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 no puede volver con su antiguo ID de nodo del índice, que ahora usa %2. Mueva su carpeta de instalación a otro lugar y vuelva a desplegar</translation>
     </message>
     <message>
         <source>%1: unpack the product pack there, or choose its zip</source>
-        <translation type="unfinished"></translation>
+        <translation>%1: descomprima allí la distribución del producto o elija su zip</translation>
     </message>
     <message>
         <source>stop the server of %1 first: it runs in %2, and moves to %3</source>
-        <translation type="unfinished"></translation>
+        <translation>detenga primero el servidor de %1: se ejecuta en %2 y se mueve a %3</translation>
     </message>
     <message>
         <source>cannot be given to the owner of %1; deploy as that user</source>
-        <translation type="unfinished"></translation>
+        <translation>no se puede asignar al propietario de %1; despliegue como ese usuario</translation>
     </message>
     <message>
         <source>the node has moved here from %1; undo that over SSH, or run &quot;sh das-setup/node.sh undo&quot; in this folder</source>
-        <translation type="unfinished"></translation>
+        <translation>el nodo se movió aquí desde %1; deshágalo por SSH o ejecute &quot;sh das-setup/node.sh undo&quot; en esta carpeta</translation>
     </message>
     <message>
         <source>the node has moved to %1; use that folder instead</source>
-        <translation type="unfinished"></translation>
+        <translation>el nodo se movió a %1; use esa carpeta</translation>
     </message>
     <message>
         <source>%1: it hands its index shards to the other indexers and stops, and its original files are restored</source>
-        <translation type="unfinished"></translation>
+        <translation>%1: entrega sus fragmentos del índice a los otros indexadores y se detiene, y se restauran sus archivos originales</translation>
     </message>
     <message>
         <source>%1; these files also change: %2</source>
-        <translation type="unfinished"></translation>
+        <translation>%1; también cambian estos archivos: %2</translation>
     </message>
     <message>
         <source>starts, and rebuilds the index shards of its predecessor</source>
-        <translation type="unfinished"></translation>
+        <translation>se inicia y reconstruye los fragmentos del índice de su predecesor</translation>
     </message>
     <message>
         <source>%1 cannot move to %2 while the database password changes. Deploy the new password first, with the previous installation folders</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 no puede moverse a %2 mientras cambia la contraseña de la base de datos. Despliegue primero la nueva contraseña, con las carpetas de instalación anteriores</translation>
     </message>
     <message>
         <source>returns to %1 with its previous settings and its current index and applications; enter that folder in the plan afterwards</source>
-        <translation type="unfinished"></translation>
+        <translation>vuelve a %1 con su configuración anterior y con su índice y aplicaciones actuales; introduzca después esa carpeta en el plan</translation>
     </message>
     <message>
         <source>its server did not start to hand its index shards back: the next indexer that you add takes them over</source>
-        <translation type="unfinished"></translation>
+        <translation>su servidor no se inició para devolver sus fragmentos del índice: los asumirá el próximo indexador que agregue</translation>
     </message>
     <message>
         <source>a JSON file supports only setting a value</source>
-        <translation type="unfinished"></translation>
+        <translation>un archivo JSON solo admite establecer un valor</translation>
     </message>
     <message>
         <source>Trust the cluster&apos;s certificate</source>
-        <translation type="unfinished"></translation>
+        <translation>Confiar en el certificado del clúster</translation>
     </message>
     <message>
         <source>Publishers sign in over TLS, so they send no events until they trust this certificate. Copy %1 to each publisher, run this command in the folder of its truststore, and restart it. In WSO2&apos;s products, the folder is repository/resources/security, and the password is originally wso2carbon.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>This publishes the dashboards, but not the management console. The dashboard nodes also connect to %1, so they must resolve that name to the load balancer and trust its certificate. Their consoles redirect to port 443, so allow the addresses of your administrators where the comment says so.</source>
-        <translation type="unfinished"></translation>
+        <translation>Los publicadores inician sesión por TLS, así que no envían eventos hasta que confían en este certificado. Copie %1 a cada publicador, ejecute este comando en la carpeta de su truststore y reinícielo. En los productos de WSO2, la carpeta es repository/resources/security y la contraseña original es wso2carbon.</translation>
     </message>
     <message>
         <source>The certificate file must also contain the private key.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Install the bundles with the cluster&apos;s key pair first. The command asks for the keystore password.</source>
-        <translation type="unfinished"></translation>
+        <translation>El archivo del certificado también debe contener la clave privada.</translation>
     </message>
     <message>
         <source>moves from %1 to %2 with its settings, node ID, index and applications; the old folder remains for undo</source>
-        <translation type="unfinished"></translation>
+        <translation>se mueve de %1 a %2 con su configuración, ID de nodo, índice y aplicaciones; la carpeta anterior se conserva para poder deshacer</translation>
     </message>
     <message>
         <source>Some files differ between the node and the new pack. Read %1</source>
-        <translation type="unfinished"></translation>
+        <translation>Algunos archivos difieren entre el nodo y la nueva distribución. Lea %1</translation>
     </message>
     <message>
         <source>No synchronizer copies applications between these nodes. A receiver drops the events of a stream that it lacks.</source>
-        <translation type="unfinished"></translation>
+        <translation>Ningún sincronizador copia las aplicaciones entre estos nodos. Un receptor descarta los eventos de los flujos que no tiene.</translation>
     </message>
     <message>
         <source>%1 lacks applications that %2 has: %3</source>
-        <translation type="unfinished"></translation>
+        <translation>A %1 le faltan aplicaciones que tiene %2: %3</translation>
     </message>
     <message>
         <source>Copy them from %1, unless the difference is intended</source>
-        <translation type="unfinished"></translation>
+        <translation>Cópielas de %1, salvo que la diferencia sea intencionada</translation>
     </message>
     <message>
         <source>%1 and %2 have different versions of applications: %3</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 y %2 tienen versiones distintas de aplicaciones: %3</translation>
     </message>
     <message>
         <source>Compare them with those of %1, and keep the right version on both</source>
-        <translation type="unfinished"></translation>
+        <translation>Compárelas con las de %1 y conserve la versión correcta en ambos</translation>
     </message>
     <message>
         <source>The links of %1 do not use port 443 of the load balancer</source>
-        <translation type="unfinished"></translation>
+        <translation>Los enlaces de %1 no usan el puerto 443 del balanceador de carga</translation>
     </message>
     <message>
         <source>DAS Setup keeps this setting, but its links and examples use port 443.</source>
-        <translation type="unfinished"></translation>
+        <translation>DAS Setup conserva este ajuste, pero sus enlaces y ejemplos usan el puerto 443.</translation>
     </message>
     <message>
         <source>If the load balancer listens on port 443, set proxyPort=&quot;443&quot; there, and enter its name in the portal&apos;s designer.json</source>
-        <translation type="unfinished"></translation>
+        <translation>Si el balanceador de carga escucha en el puerto 443, establezca allí proxyPort=&quot;443&quot; e introduzca su nombre en el archivo designer.json del portal</translation>
     </message>
     <message>
         <source>The portal of %1 fetches its gadgets from %2, port %3</source>
-        <translation type="unfinished"></translation>
+        <translation>El portal de %1 obtiene sus gadgets de %2, puerto %3</translation>
     </message>
     <message>
         <source>Unless the load balancer runs on that host, dashboards stay empty.</source>
-        <translation type="unfinished"></translation>
+        <translation>Si el balanceador de carga no se ejecuta en ese host, los paneles quedan vacíos.</translation>
     </message>
     <message>
         <source>Enter the name of the load balancer there</source>
-        <translation type="unfinished"></translation>
+        <translation>Introduzca allí el nombre del balanceador de carga</translation>
     </message>
     <message>
         <source>the public name</source>
-        <translation type="unfinished"></translation>
+        <translation>el nombre público</translation>
     </message>
     <message>
         <source>the port of the load balancer</source>
-        <translation type="unfinished">el puerto del balanceador de carga</translation>
+        <translation>el puerto del balanceador de carga</translation>
     </message>
     <message>
         <source>the host name of the portal</source>
-        <translation type="unfinished"></translation>
+        <translation>el nombre de host del portal</translation>
     </message>
     <message>
         <source>Enter %1 there. The datasource %2 is defined but not used. Users who exist only in the node&apos;s own database must be created again</source>
-        <translation type="unfinished"></translation>
+        <translation>Introduzca allí %1. La fuente de datos %2 está definida, pero no se usa. Hay que volver a crear los usuarios que solo existen en la base de datos propia del nodo</translation>
     </message>
     <message>
         <source>Purging is on at %1, but names no table</source>
-        <translation type="unfinished"></translation>
+        <translation>La purga está activada en %1, pero no indica ninguna tabla</translation>
     </message>
     <message>
         <source>The server reads only the tables in purge-include-tables, so it deletes nothing.</source>
-        <translation type="unfinished"></translation>
+        <translation>El servidor solo lee las tablas de purge-include-tables, por lo que no elimina nada.</translation>
     </message>
     <message>
         <source>List the tables in purge-include-tables, or set eventStore.keepDays in the plan</source>
-        <translation type="unfinished"></translation>
+        <translation>Enumere las tablas en purge-include-tables o establezca eventStore.keepDays en el plan</translation>
     </message>
     <message>
         <source>%1 purges all tables, including the summaries</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 purga todas las tablas, incluidos los resúmenes</translation>
     </message>
     <message>
         <source>The dashboards lose their history together with the raw events.</source>
-        <translation type="unfinished"></translation>
+        <translation>Los paneles pierden su historial junto con los eventos sin procesar.</translation>
     </message>
     <message>
         <source>Set eventStore.keepDays in the plan, which purges only the tables of raw events</source>
-        <translation type="unfinished"></translation>
+        <translation>Establezca eventStore.keepDays en el plan, que solo purga las tablas de eventos sin procesar</translation>
     </message>
     <message>
         <source>the use of purging</source>
-        <translation type="unfinished"></translation>
+        <translation>el uso de la purga</translation>
     </message>
     <message>
         <source>the number of days to keep events</source>
-        <translation type="unfinished"></translation>
+        <translation>el número de días de retención de eventos</translation>
     </message>
     <message>
         <source>%1: more settings differ from those of %2</source>
-        <translation type="unfinished"></translation>
+        <translation>%1: hay más ajustes que difieren de los de %2</translation>
     </message>
     <message>
         <source>Compare the file with %1</source>
-        <translation type="unfinished"></translation>
+        <translation>Compare el archivo con %1</translation>
     </message>
     <message>
         <source>Nodes with the same role usually need the same settings.</source>
-        <translation type="unfinished"></translation>
+        <translation>Los nodos con el mismo rol suelen necesitar la misma configuración.</translation>
     </message>
     <message>
         <source>Unless this is intended, make it the same as in %1</source>
-        <translation type="unfinished"></translation>
+        <translation>Salvo que sea intencionado, déjelo igual que en %1</translation>
     </message>
     <message>
         <source>%1: a setting differs from that of %2</source>
-        <translation type="unfinished"></translation>
+        <translation>%1: un ajuste difiere del de %2</translation>
     </message>
     <message>
         <source>%1: %2 is missing, but %3 has it</source>
-        <translation type="unfinished"></translation>
+        <translation>%1: falta %2, pero %3 lo tiene</translation>
     </message>
     <message>
         <source>%1: %2 is set, but is missing on %3</source>
-        <translation type="unfinished"></translation>
+        <translation>%1: %2 está definido, pero falta en %3</translation>
     </message>
     <message>
         <source>%1: %2 is &quot;%3&quot;, but &quot;%4&quot; on %5</source>
-        <translation type="unfinished"></translation>
+        <translation>%1: %2 es &quot;%3&quot;, pero es &quot;%4&quot; en %5</translation>
     </message>
     <message>
         <source>%1: %2 has another value than on %3</source>
-        <translation type="unfinished"></translation>
+        <translation>%1: %2 tiene un valor distinto del de %3</translation>
     </message>
     <message>
         <source>Copy it from %1, or remove it there</source>
-        <translation type="unfinished"></translation>
+        <translation>Cópielo de %1 o quítelo de allí</translation>
     </message>
     <message>
         <source>%1: a deployment would change %2</source>
-        <translation type="unfinished"></translation>
+        <translation>%1: un despliegue cambiaría %2</translation>
     </message>
     <message>
         <source>Review the change with `das-setup diff`</source>
-        <translation type="unfinished"></translation>
+        <translation>Revise el cambio con `das-setup diff`</translation>
     </message>
     <message>
         <source>The program mvn (Maven) is not installed on this computer</source>
-        <translation type="unfinished"></translation>
+        <translation>El programa mvn (Maven) no está instalado en este equipo</translation>
     </message>
     <message>
         <source>The file is damaged, or its format is neither JKS nor PKCS12</source>
-        <translation type="unfinished"></translation>
+        <translation>El archivo está dañado o su formato no es JKS ni PKCS12</translation>
     </message>
     <message>
         <source>The certificate of the key %1 is damaged</source>
-        <translation type="unfinished"></translation>
+        <translation>El certificado de la clave %1 está dañado</translation>
     </message>
     <message>
         <source>The keystore cannot be read: %1</source>
-        <translation type="unfinished"></translation>
+        <translation>No se puede leer el keystore: %1</translation>
     </message>
     <message>
         <source>A server does not start without its keystore.</source>
-        <translation type="unfinished"></translation>
+        <translation>Un servidor no se inicia sin su keystore.</translation>
     </message>
     <message>
         <source>Check the file and the keystore password</source>
-        <translation type="unfinished"></translation>
+        <translation>Compruebe el archivo y la contraseña del keystore</translation>
     </message>
     <message>
         <source>The keystore contains no private key</source>
-        <translation type="unfinished"></translation>
+        <translation>El keystore no contiene ninguna clave privada</translation>
     </message>
     <message>
         <source>A server needs the private key of its certificate.</source>
-        <translation type="unfinished"></translation>
+        <translation>Un servidor necesita la clave privada de su certificado.</translation>
     </message>
     <message>
         <source>Use the keystore with which the certificate was requested</source>
-        <translation type="unfinished"></translation>
+        <translation>Use el keystore con el que se solicitó el certificado</translation>
     </message>
     <message>
         <source>The keystore has no key with the alias %1</source>
-        <translation type="unfinished"></translation>
+        <translation>El keystore no tiene ninguna clave con el alias %1</translation>
     </message>
     <message>
         <source>Spark and other parts of the server fail to start.</source>
-        <translation type="unfinished"></translation>
+        <translation>Spark y otras partes del servidor no logran iniciarse.</translation>
     </message>
     <message>
         <source>Set KeyAlias in carbon.xml to one of these: %1</source>
-        <translation type="unfinished"></translation>
+        <translation>Establezca KeyAlias de carbon.xml en uno de estos valores: %1</translation>
     </message>
     <message>
         <source>The keystore contains several private keys: %1</source>
-        <translation type="unfinished"></translation>
+        <translation>El keystore contiene varias claves privadas: %1</translation>
     </message>
     <message>
         <source>The receivers ignore the alias, and may present any of the certificates.</source>
-        <translation type="unfinished"></translation>
+        <translation>Los receptores ignoran el alias y pueden presentar cualquiera de los certificados.</translation>
     </message>
     <message>
         <source>Remove all keys but one with keytool -delete</source>
-        <translation type="unfinished"></translation>
+        <translation>Elimine todas las claves menos una con keytool -delete</translation>
     </message>
     <message>
         <source>The key password differs from the keystore password</source>
-        <translation type="unfinished"></translation>
+        <translation>La contraseña de la clave difiere de la del keystore</translation>
     </message>
     <message>
         <source>The Thrift receiver has one setting for both, and fails to start with &quot;Cannot recover key&quot;.</source>
-        <translation type="unfinished"></translation>
+        <translation>El receptor Thrift tiene un solo ajuste para ambas y falla al iniciarse con &quot;Cannot recover key&quot;.</translation>
     </message>
     <message>
         <source>Give the key the password of the keystore with keytool -keypasswd</source>
-        <translation type="unfinished"></translation>
+        <translation>Asigne a la clave la contraseña del keystore con keytool -keypasswd</translation>
     </message>
     <message>
         <source>Secure Vault needs an RSA key, and the keystore has none</source>
-        <translation type="unfinished"></translation>
+        <translation>Secure Vault necesita una clave RSA y el keystore no tiene ninguna</translation>
     </message>
     <message>
         <source>EC and DSA keys cannot encrypt, so ciphertool.sh fails.</source>
-        <translation type="unfinished"></translation>
+        <translation>Las claves EC y DSA no pueden cifrar, por lo que ciphertool.sh falla.</translation>
     </message>
     <message>
         <source>Use a keystore with an RSA key, or turn Secure Vault off</source>
-        <translation type="unfinished"></translation>
+        <translation>Use un keystore con una clave RSA o desactive Secure Vault</translation>
     </message>
     <message>
         <source>The key usage of the certificate does not let Secure Vault encrypt</source>
-        <translation type="unfinished"></translation>
+        <translation>El uso de clave del certificado no permite que Secure Vault cifre</translation>
     </message>
     <message>
         <source>ciphertool.sh fails with &quot;Wrong key usage&quot;.</source>
-        <translation type="unfinished"></translation>
+        <translation>ciphertool.sh falla con &quot;Wrong key usage&quot;.</translation>
     </message>
     <message>
         <source>Request a certificate whose key usage includes dataEncipherment. Otherwise turn Secure Vault off, or set it up by hand with a separate key</source>
-        <translation type="unfinished"></translation>
+        <translation>Solicite un certificado cuyo uso de clave incluya dataEncipherment. Si no, desactive Secure Vault o configúrelo a mano con una clave aparte</translation>
     </message>
     <message>
         <source>Cannot create a temporary folder for keytool: %1</source>
-        <translation type="unfinished"></translation>
+        <translation>No se puede crear una carpeta temporal para keytool: %1</translation>
     </message>
     <message>
         <source>%1 did not finish: %2</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 no terminó: %2</translation>
     </message>
     <message>
         <source>keytool has failed: %1</source>
-        <translation type="unfinished"></translation>
+        <translation>keytool falló: %1</translation>
     </message>
     <message>
         <source>Java&apos;s keytool is missing on this computer. Install Java, for example the package default-jre-headless</source>
-        <translation type="unfinished"></translation>
+        <translation>Falta keytool de Java en este equipo. Instale Java, por ejemplo, el paquete default-jre-headless</translation>
     </message>
     <message>
         <source>The password is wrong, or the file is damaged</source>
-        <translation type="unfinished"></translation>
+        <translation>La contraseña es incorrecta o el archivo está dañado</translation>
     </message>
     <message>
         <source>is not a regular file, so %1 cannot be saved beside it</source>
-        <translation type="unfinished"></translation>
+        <translation>no es un archivo normal, por lo que no se puede guardar %1 junto a él</translation>
     </message>
     <message>
         <source>Days to &amp;keep events</source>
-        <translation type="unfinished"></translation>
+        <translation>&amp;Días de retención</translation>
     </message>
     <message>
         <source>Turns on purging in analytics-config.xml, which deletes older events every night. If it is not set, the nodes keep the purging settings that they have.</source>
-        <translation type="unfinished"></translation>
+        <translation>Activa la purga en analytics-config.xml, que elimina cada noche los eventos más antiguos. Si no se define, los nodos conservan la configuración de purga que tengan.</translation>
     </message>
     <message>
         <source>&amp;Use InnoDB instead of MyISAM</source>
-        <translation type="unfinished"></translation>
+        <translation>Usar InnoDB en &amp;lugar de MyISAM</translation>
     </message>
     <message>
         <source>Sets the category of the stores in analytics-config.xml. Group replication and many managed MySQL services refuse MyISAM. Existing tables stay unchanged.</source>
-        <translation type="unfinished"></translation>
+        <translation>Establece la categoría de los almacenes en analytics-config.xml. La replicación de grupo y muchos servicios administrados de MySQL rechazan MyISAM. Las tablas existentes no cambian.</translation>
     </message>
     <message>
         <source>&amp;Failover time</source>
-        <translation type="unfinished"></translation>
+        <translation>&amp;Tiempo de conmutación</translation>
     </message>
     <message>
         <source>Sets the heartbeat timeout in hazelcast.properties, in seconds. Choose more than the longest pause of Java. With 0, DAS Setup sets no time.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Pu&amp;blic name</source>
-        <translation type="unfinished"></translation>
+        <translation>Establece el tiempo de espera del heartbeat en hazelcast.properties, en segundos. Elija un valor mayor que la pausa más larga de Java. Con 0, DAS Setup no establece ningún tiempo.</translation>
     </message>
     <message>
         <source>The host name of a load balancer in front of the dashboards. Leave it empty if dashboard users connect to the nodes directly.</source>
-        <translation type="unfinished"></translation>
+        <translation>El nombre de host de un balanceador de carga situado delante de los paneles. Déjelo vacío si los usuarios de los paneles se conectan directamente a los nodos.</translation>
     </message>
     <message>
         <source>Set the administrator&apos;s pass&amp;word</source>
-        <translation type="unfinished"></translation>
+        <translation>&amp;Establecer la contraseña del administrador</translation>
     </message>
     <message>
         <source>Otherwise new nodes have the password of the product pack, which is admin.</source>
-        <translation type="unfinished"></translation>
+        <translation>De lo contrario, los nodos nuevos tienen la contraseña de la distribución del producto, que es admin.</translation>
     </message>
     <message>
         <source>&amp;Keystore</source>
-        <translation type="unfinished"></translation>
+        <translation>&amp;Keystore</translation>
     </message>
     <message>
         <source>The file with the cluster&apos;s private key. It replaces wso2carbon.jks on all nodes.</source>
-        <translation type="unfinished"></translation>
+        <translation>El archivo con la clave privada del clúster. Reemplaza wso2carbon.jks en todos los nodos.</translation>
     </message>
     <message>
         <source>Both databases of the plan exist</source>
-        <translation type="unfinished"></translation>
+        <translation>Existen las dos bases de datos del plan</translation>
     </message>
     <message numerus="yes">
         <source>All %n databases of the plan exist</source>
-        <translation type="unfinished">
-            <numerusform></numerusform>
-            <numerusform></numerusform>
+        <translation>
+            <numerusform>Existe %n base de datos del plan</numerusform>
+            <numerusform>Existen las %n bases de datos del plan</numerusform>
         </translation>
     </message>
     <message>
         <source>The cluster needs up to %3 connections; %1 is limited to %2</source>
-        <translation type="unfinished"></translation>
+        <translation>El clúster necesita hasta %3 conexiones; %1 tiene un límite de %2</translation>
     </message>
     <message>
         <source>Use InnoDB</source>
-        <translation type="unfinished"></translation>
+        <translation>Usar InnoDB</translation>
     </message>
     <message>
         <source>Add prepareThreshold=0</source>
-        <translation type="unfinished"></translation>
+        <translation>Agregar prepareThreshold=0</translation>
     </message>
     <message>
         <source>Enter their IP addresses under Host names (plan key &quot;hosts&quot;)</source>
-        <translation type="unfinished"></translation>
+        <translation>Introduzca sus direcciones IP en Nombres de host (clave &quot;hosts&quot; del plan)</translation>
     </message>
     <message>
         <source>Correct the address under Host names, or in /etc/hosts on this computer</source>
-        <translation type="unfinished"></translation>
+        <translation>Corrija la dirección en Nombres de host o en /etc/hosts de este equipo</translation>
     </message>
     <message>
         <source>Add ignore_startup_parameters = extra_float_digits to pgbouncer.ini</source>
-        <translation type="unfinished"></translation>
+        <translation>Agregue ignore_startup_parameters = extra_float_digits a pgbouncer.ini</translation>
     </message>
     <message>
         <source>The server settings are correct, and a test write succeeded</source>
-        <translation type="unfinished"></translation>
+        <translation>La configuración del servidor es correcta y una escritura de prueba funcionó</translation>
     </message>
     <message>
         <source>The server settings are correct, but no write was tested</source>
-        <translation type="unfinished"></translation>
+        <translation>La configuración del servidor es correcta, pero no se probó la escritura</translation>
     </message>
     <message>
         <source>Set the user&apos;s method to mysql_native_password or caching_sha2_password. The latter requires the plugins of MariaDB Connector/C on this computer (on Debian: libmariadb3)</source>
-        <translation type="unfinished"></translation>
+        <translation>Establezca el método del usuario en mysql_native_password o caching_sha2_password. Este último requiere los complementos de MariaDB Connector/C en este equipo (en Debian: libmariadb3)</translation>
     </message>
     <message>
         <source>The sign-in was not tested, because a plugin is missing on this computer</source>
-        <translation type="unfinished"></translation>
+        <translation>No se probó el inicio de sesión porque falta un complemento en este equipo</translation>
     </message>
     <message>
         <source>Reinstall MariaDB Connector/C, or the portable download of DAS Setup. Details: %1</source>
-        <translation type="unfinished"></translation>
+        <translation>Reinstale MariaDB Connector/C o la versión portátil de DAS Setup. Detalles: %1</translation>
     </message>
     <message>
         <source>Let the stores use InnoDB: set eventStore/innoDb to true in the plan</source>
-        <translation type="unfinished"></translation>
+        <translation>Haga que los almacenes usen InnoDB: establezca eventStore/innoDb en true en el plan</translation>
     </message>
     <message>
         <source>Group replication refuses writes to the MyISAM tables of the stores</source>
-        <translation type="unfinished"></translation>
+        <translation>La replicación de grupo rechaza las escrituras en las tablas MyISAM de los almacenes</translation>
     </message>
     <message>
         <source>Galera does not replicate the MyISAM tables of the stores</source>
-        <translation type="unfinished"></translation>
+        <translation>Galera no replica las tablas MyISAM de los almacenes</translation>
     </message>
     <message>
         <source>Group replication refuses writes to these MyISAM tables: %1</source>
-        <translation type="unfinished"></translation>
+        <translation>La replicación de grupo rechaza las escrituras en estas tablas MyISAM: %1</translation>
     </message>
     <message>
         <source>Run this for each of these tables: %1</source>
-        <translation type="unfinished"></translation>
+        <translation>Ejecute esto para cada una de estas tablas: %1</translation>
     </message>
     <message>
         <source>Group replication refuses writes to these tables without a primary key: %1</source>
-        <translation type="unfinished"></translation>
+        <translation>La replicación de grupo rechaza las escrituras en estas tablas sin clave primaria: %1</translation>
     </message>
     <message>
         <source>Use a server that accepts such tables, or MySQL 8.0.23 or newer</source>
-        <translation type="unfinished"></translation>
+        <translation>Use un servidor que acepte esas tablas, o MySQL 8.0.23 o posterior</translation>
     </message>
     <message>
         <source>Group replication refuses writes to tables without a primary key, which the product&apos;s script would create in %1</source>
-        <translation type="unfinished"></translation>
+        <translation>La replicación de grupo rechaza las escrituras en tablas sin clave primaria, que el script del producto crearía en %1</translation>
     </message>
     <message>
         <source>The server refuses tables without a primary key, which the product&apos;s script would create in %1</source>
-        <translation type="unfinished"></translation>
+        <translation>El servidor rechaza las tablas sin clave primaria, que el script del producto crearía en %1</translation>
     </message>
     <message>
         <source>Let DAS Setup create the tables with invisible keys: das-setup databases PLAN --create --tables</source>
-        <translation type="unfinished"></translation>
+        <translation>Deje que DAS Setup cree las tablas con claves invisibles: das-setup databases PLAN --create --tables</translation>
     </message>
     <message>
         <source>binlog_format is STATEMENT, so the server refuses writes at the isolation level READ COMMITTED, and the nodes cannot start</source>
-        <translation type="unfinished"></translation>
+        <translation>binlog_format es STATEMENT, por lo que el servidor rechaza las escrituras con el nivel de aislamiento READ COMMITTED y los nodos no pueden iniciarse</translation>
     </message>
     <message>
         <source>Set binlog_format to ROW or MIXED in my.cnf, and restart the server</source>
-        <translation type="unfinished"></translation>
+        <translation>Establezca binlog_format en ROW o MIXED en my.cnf y reinicie el servidor</translation>
     </message>
     <message>
         <source>A test write failed: %1</source>
-        <translation type="unfinished"></translation>
+        <translation>Falló una escritura de prueba: %1</translation>
     </message>
     <message>
         <source>The server belongs to a Galera cluster, but some tables have no primary key</source>
-        <translation type="unfinished"></translation>
+        <translation>El servidor pertenece a un clúster Galera, pero algunas tablas no tienen clave primaria</translation>
     </message>
     <message>
         <source>Install the Qt SQL driver QPSQL (on Debian: libqt6sql6-psql), and try again</source>
-        <translation type="unfinished"></translation>
+        <translation>Instale el controlador QPSQL de Qt SQL (en Debian: libqt6sql6-psql) e inténtelo de nuevo</translation>
     </message>
     <message>
         <source>PostgreSQL %1 is supported, and a test write succeeded</source>
-        <translation type="unfinished"></translation>
+        <translation>PostgreSQL %1 se admite y una escritura de prueba funcionó</translation>
     </message>
     <message>
         <source>PostgreSQL %1 is supported, but no write was tested</source>
-        <translation type="unfinished"></translation>
+        <translation>PostgreSQL %1 se admite, pero no se probó la escritura</translation>
     </message>
     <message>
         <source>If the database has a publication, create the tables first. Then run ALTER TABLE ... REPLICA IDENTITY FULL for each table without a primary key</source>
-        <translation type="unfinished"></translation>
+        <translation>Si la base de datos tiene una publicación, cree primero las tablas. Después ejecute ALTER TABLE ... REPLICA IDENTITY FULL para cada tabla sin clave primaria</translation>
     </message>
     <message>
         <source>The pooler %2 has no entry for the database: %3</source>
-        <translation type="unfinished"></translation>
+        <translation>El pooler %2 no tiene ninguna entrada para la base de datos: %3</translation>
     </message>
     <message>
         <source>Add the databases of the plan to pgbouncer.ini</source>
-        <translation type="unfinished"></translation>
+        <translation>Agregue las bases de datos del plan a pgbouncer.ini</translation>
     </message>
     <message>
         <source>A pooler such as PgBouncer shares each server connection and its prepared statements among clients, so the nodes would lose events</source>
-        <translation type="unfinished"></translation>
+        <translation>Un pooler como PgBouncer comparte entre los clientes cada conexión al servidor y sus sentencias preparadas, por lo que los nodos perderían eventos</translation>
     </message>
     <message>
         <source>Add prepareThreshold=0 to the URL parameters, or set pool_mode to session</source>
-        <translation type="unfinished"></translation>
+        <translation>Agregue prepareThreshold=0 a los parámetros de URL o establezca pool_mode en session</translation>
     </message>
     <message>
         <source>The test transactions did not finish in time</source>
-        <translation type="unfinished"></translation>
+        <translation>Las transacciones de prueba no terminaron a tiempo</translation>
     </message>
     <message>
         <source>A test transaction in %1 failed: %2</source>
-        <translation type="unfinished"></translation>
+        <translation>Falló una transacción de prueba en %1: %2</translation>
     </message>
     <message>
         <source>The pooler refuses connections whose JDBC URL contains currentSchema</source>
-        <translation type="unfinished"></translation>
+        <translation>El pooler rechaza las conexiones cuya URL JDBC contiene currentSchema</translation>
     </message>
     <message>
         <source>Remove the schema from the plan, and make it the default instead: ALTER ROLE ... IN DATABASE ... SET search_path = ...</source>
-        <translation type="unfinished"></translation>
+        <translation>Quite el esquema del plan y conviértalo en el predeterminado: ALTER ROLE ... IN DATABASE ... SET search_path = ...</translation>
     </message>
     <message>
         <source>The pooler refuses the parameter extra_float_digits, which drivers before 42.7.5 send when they connect</source>
-        <translation type="unfinished"></translation>
+        <translation>El pooler rechaza el parámetro extra_float_digits, que los controladores anteriores a 42.7.5 envían al conectarse</translation>
     </message>
     <message>
         <source>Check the spelling, or enter its IP address under Host names (plan key &quot;hosts&quot;)</source>
-        <translation type="unfinished"></translation>
+        <translation>Compruebe que esté bien escrito o introduzca su dirección IP en Nombres de host (clave &quot;hosts&quot; del plan)</translation>
     </message>
     <message>
         <source>Install FreeTDS and the Qt SQL driver QODBC (on Debian: tdsodbc and libqt6sql6-odbc). The portable download cannot use them, and signs in only with Java and the JDBC driver of the plan</source>
-        <translation type="unfinished"></translation>
+        <translation>Instale FreeTDS y el controlador QODBC de Qt SQL (en Debian: tdsodbc y libqt6sql6-odbc). La versión portátil no puede usarlos y solo inicia sesión con Java y el controlador JDBC del plan</translation>
     </message>
     <message>
         <source>Load balancer</source>
-        <translation type="unfinished"></translation>
+        <translation>Balanceador de carga</translation>
     </message>
     <message>
         <source>Fewer than two nodes with the role %1 are well-known members</source>
-        <translation type="unfinished"></translation>
+        <translation>Menos de dos nodos con el rol %1 son miembros conocidos</translation>
     </message>
     <message>
         <source>No node has the role %1</source>
-        <translation type="unfinished"></translation>
+        <translation>Ningún nodo tiene el rol %1</translation>
     </message>
     <message>
         <source>Enter the host name of the load balancer</source>
-        <translation type="unfinished"></translation>
+        <translation>Introduzca el nombre de host del balanceador de carga</translation>
     </message>
     <message>
         <source>&quot;%1&quot; is not a valid public name</source>
-        <translation type="unfinished"></translation>
+        <translation>&quot;%1&quot; no es un nombre público válido</translation>
     </message>
     <message>
         <source>It is the name that dashboard users enter, without https:// and without a port. The load balancer must listen on port 443.</source>
-        <translation type="unfinished"></translation>
+        <translation>Es el nombre que introducen los usuarios de los paneles, sin https:// y sin puerto. El balanceador de carga debe escuchar en el puerto 443.</translation>
     </message>
     <message>
         <source>The public name %1 leads to the node %2</source>
-        <translation type="unfinished"></translation>
+        <translation>El nombre público %1 apunta al nodo %2</translation>
     </message>
     <message>
         <source>This works only if the load balancer runs on the host of that node.</source>
-        <translation type="unfinished"></translation>
+        <translation>Solo funciona si el balanceador de carga se ejecuta en el host de ese nodo.</translation>
     </message>
     <message>
         <source>Use the name and address of the load balancer</source>
-        <translation type="unfinished"></translation>
+        <translation>Use el nombre y la dirección del balanceador de carga</translation>
     </message>
     <message>
         <source>Fail over after %1 seconds</source>
-        <translation type="unfinished"></translation>
+        <translation>Conmutar tras %1 segundos</translation>
     </message>
     <message>
         <source>The failover time is not a number of seconds</source>
-        <translation type="unfinished"></translation>
+        <translation>El tiempo de conmutación no es un número de segundos</translation>
     </message>
     <message>
         <source>No failover time is set, and the default is ten minutes</source>
-        <translation type="unfinished"></translation>
+        <translation>No hay tiempo de conmutación definido y el predeterminado es de diez minutos</translation>
     </message>
     <message>
         <source>A failover takes ten minutes or more</source>
-        <translation type="unfinished"></translation>
+        <translation>Una conmutación por error tarda diez minutos o más</translation>
     </message>
     <message>
         <source>If the host of the active receiver fails, no events are stored for that long.</source>
-        <translation type="unfinished"></translation>
+        <translation>Si falla el host del receptor activo, no se almacenan eventos durante ese tiempo.</translation>
     </message>
     <message>
         <source>The failover time is very short</source>
-        <translation type="unfinished"></translation>
+        <translation>El tiempo de conmutación es muy corto</translation>
     </message>
     <message>
         <source>A pause of Java that is longer than this time splits the cluster.</source>
-        <translation type="unfinished"></translation>
+        <translation>Una pausa de Java más larga que este tiempo divide el clúster.</translation>
     </message>
     <message>
         <source>%1. Then run `das-setup keys`</source>
-        <translation type="unfinished"></translation>
+        <translation>%1. Después ejecute `das-setup keys`</translation>
     </message>
     <message>
         <source>Run `das-setup keys` to create a key pair for this cluster</source>
-        <translation type="unfinished"></translation>
+        <translation>Ejecute `das-setup keys` para crear un par de claves para este clúster</translation>
     </message>
     <message>
         <source>Anyone with a product pack could decrypt the traffic or impersonate a server.</source>
-        <translation type="unfinished"></translation>
+        <translation>Cualquiera que tenga una distribución del producto podría descifrar el tráfico o suplantar a un servidor.</translation>
     </message>
     <message>
         <source>The keystore is in the PKCS12 format, which older versions of Java reject</source>
-        <translation type="unfinished"></translation>
+        <translation>El keystore está en formato PKCS12, que las versiones antiguas de Java rechazan</translation>
     </message>
     <message>
         <source>Java 8u192 reports &quot;Invalid keystore format&quot; for the files of current tools. DAS Setup also cannot read the certificate of a running node.</source>
-        <translation type="unfinished"></translation>
+        <translation>Java 8u192 indica &quot;Invalid keystore format&quot; con los archivos de las herramientas actuales. Además, DAS Setup no puede leer el certificado de un nodo en ejecución.</translation>
     </message>
     <message>
         <source>With this keystore in the plan, run `das-setup keys` to convert it to JKS</source>
-        <translation type="unfinished"></translation>
+        <translation>Con este keystore en el plan, ejecute `das-setup keys` para convertirlo a JKS</translation>
     </message>
     <message>
         <source>The certificate has expired on %1</source>
-        <translation type="unfinished"></translation>
+        <translation>El certificado expiró el %1</translation>
     </message>
     <message>
         <source>The certificate expires on %1</source>
-        <translation type="unfinished"></translation>
+        <translation>El certificado expira el %1</translation>
     </message>
     <message>
         <source>Browsers warn about an expired certificate, and clients that trust only its issuer cannot send events.</source>
-        <translation type="unfinished"></translation>
+        <translation>Los navegadores advierten de un certificado expirado, y los clientes que solo confían en su emisor no pueden enviar eventos.</translation>
     </message>
     <message>
         <source>The certificate lacks these names: %1</source>
-        <translation type="unfinished"></translation>
+        <translation>Faltan estos nombres en el certificado: %1</translation>
     </message>
     <message>
         <source>HTTPS clients refuse a server whose certificate lacks its name. Dashboards stay empty without the name by which the server calls itself.</source>
-        <translation type="unfinished"></translation>
+        <translation>Los clientes HTTPS rechazan un servidor cuyo certificado no incluye su nombre. Sin el nombre con el que el servidor se llama a sí mismo, los paneles quedan vacíos.</translation>
     </message>
     <message>
         <source>The password of the key is not tested</source>
-        <translation type="unfinished"></translation>
+        <translation>No se ha probado la contraseña de la clave</translation>
     </message>
     <message>
         <source>The contents of the keystore are not checked</source>
-        <translation type="unfinished"></translation>
+        <translation>No se ha comprobado el contenido del keystore</translation>
     </message>
     <message>
         <source>This needs the keystore password and Java&apos;s keytool.</source>
-        <translation type="unfinished"></translation>
+        <translation>Para ello se necesitan la contraseña del keystore y keytool de Java.</translation>
     </message>
     <message>
         <source>Enter the keystore password, which is called %1 in a secrets file</source>
-        <translation type="unfinished"></translation>
+        <translation>Introduzca la contraseña del keystore, que en un archivo de secretos se llama %1</translation>
     </message>
     <message>
         <source>%1 (on %2)</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 (en %2)</translation>
     </message>
     <message>
         <source>Its password is in Secure Vault, or has stayed on the node.</source>
-        <translation type="unfinished"></translation>
+        <translation>Su contraseña está en Secure Vault o se quedó en el nodo.</translation>
     </message>
     <message>
         <source>Read its expiry date on the node with keytool -list -v</source>
-        <translation type="unfinished"></translation>
+        <translation>Consulte su fecha de expiración en el nodo con keytool -list -v</translation>
     </message>
     <message>
         <source>These files name another keystore than carbon.xml: %1</source>
-        <translation type="unfinished"></translation>
+        <translation>Estos archivos indican un keystore distinto del de carbon.xml: %1</translation>
     </message>
     <message>
         <source>HTTPS or the receivers present the certificate of that keystore, which may be WSO2&apos;s default one.</source>
-        <translation type="unfinished"></translation>
+        <translation>HTTPS o los receptores presentan el certificado de ese keystore, que puede ser el predeterminado de WSO2.</translation>
     </message>
     <message>
         <source>Enter your keystore in the plan, so that all files name it</source>
-        <translation type="unfinished"></translation>
+        <translation>Introduzca su keystore en el plan para que todos los archivos lo indiquen</translation>
     </message>
     <message>
         <source>The truststore lacks the server&apos;s own certificate</source>
-        <translation type="unfinished"></translation>
+        <translation>Falta el certificado del propio servidor en el truststore</translation>
     </message>
     <message>
         <source>The server refuses TLS connections to itself and to the other nodes.</source>
-        <translation type="unfinished"></translation>
+        <translation>El servidor rechaza las conexiones TLS consigo mismo y con los demás nodos.</translation>
     </message>
     <message>
         <source>Enter your keystore in the plan, or import its certificate with keytool -importcert</source>
-        <translation type="unfinished"></translation>
+        <translation>Introduzca su keystore en el plan o importe su certificado con keytool -importcert</translation>
     </message>
     <message>
         <source>The nodes will have WSO2&apos;s default private key</source>
-        <translation type="unfinished"></translation>
+        <translation>Los nodos tendrán la clave privada predeterminada de WSO2</translation>
     </message>
     <message>
         <source>Remove this keystore from the plan, and create a key pair</source>
-        <translation type="unfinished"></translation>
+        <translation>Quite este keystore del plan y cree un par de claves</translation>
     </message>
     <message>
         <source>The server still has WSO2&apos;s default private key</source>
-        <translation type="unfinished"></translation>
+        <translation>El servidor aún tiene la clave privada predeterminada de WSO2</translation>
     </message>
     <message>
         <source>The keystore still has the default password, wso2carbon</source>
-        <translation type="unfinished"></translation>
+        <translation>El keystore aún tiene la contraseña predeterminada, wso2carbon</translation>
     </message>
     <message>
         <source>Use %1 as the public name of a load balancer</source>
-        <translation type="unfinished"></translation>
+        <translation>Usar %1 como nombre público de un balanceador de carga</translation>
     </message>
     <message>
         <source>DAS Setup leaves this name out of the hosts files.</source>
-        <translation type="unfinished"></translation>
+        <translation>DAS Setup omite este nombre en los archivos hosts.</translation>
     </message>
     <message>
         <source>Keep it if it is the name of a load balancer. Otherwise enter the node&apos;s own name</source>
-        <translation type="unfinished"></translation>
+        <translation>Consérvelo si es el nombre de un balanceador de carga. Si no, introduzca el nombre propio del nodo</translation>
     </message>
     <message>
         <source>Purging is off, so the event store grows without limit</source>
-        <translation type="unfinished"></translation>
+        <translation>La purga está desactivada, por lo que el almacén de eventos crece sin límite</translation>
     </message>
     <message>
         <source>Turn it on early, because purging a very large table can hang.</source>
-        <translation type="unfinished"></translation>
+        <translation>Actívela pronto, porque la purga de una tabla muy grande puede bloquearse.</translation>
     </message>
     <message>
         <source>Enter the number of days to keep events</source>
-        <translation type="unfinished"></translation>
+        <translation>Introduzca el número de días de retención de eventos</translation>
     </message>
     <message>
         <source>Without them, nothing is synchronized. These files are missing: %1.</source>
-        <translation type="unfinished"></translation>
+        <translation>Sin ellas no se sincroniza nada. Faltan estos archivos: %1.</translation>
     </message>
     <message numerus="yes">
         <source>%1 and %2 both open %3 and %n more ports</source>
-        <translation type="unfinished">
-            <numerusform></numerusform>
-            <numerusform></numerusform>
+        <translation>
+            <numerusform>Tanto %1 como %2 abren %3 y %n puerto más</numerusform>
+            <numerusform>Tanto %1 como %2 abren %3 y %n puertos más</numerusform>
         </translation>
     </message>
     <message>
         <source>Set security/ownAdminLogin, so that a password is generated</source>
-        <translation type="unfinished"></translation>
+        <translation>Establezca security/ownAdminLogin para que se genere una contraseña</translation>
     </message>
     <message>
         <source>The plan keeps the default administrator password, admin</source>
-        <translation type="unfinished"></translation>
+        <translation>El plan conserva la contraseña predeterminada del administrador, admin</translation>
     </message>
     <message>
         <source>Anyone can sign in to the management console, unless you supply admin.password with every deployment.</source>
-        <translation type="unfinished"></translation>
+        <translation>Cualquiera puede iniciar sesión en la consola de administración, salvo que usted proporcione admin.password en cada despliegue.</translation>
     </message>
     <message>
         <source>user-mgt.xml contains the default administrator password, admin, on %1</source>
-        <translation type="unfinished"></translation>
+        <translation>user-mgt.xml contiene la contraseña predeterminada del administrador, admin, en %1</translation>
     </message>
     <message>
         <source>Anyone can sign in with it, unless it was changed after the first start.</source>
-        <translation type="unfinished"></translation>
+        <translation>Cualquiera puede iniciar sesión con ella, salvo que se haya cambiado tras el primer inicio.</translation>
     </message>
     <message>
         <source>Change it in the management console, under Configure, Users and Roles, Change My Password</source>
-        <translation type="unfinished"></translation>
+        <translation>Cámbiela en la consola de administración, en Configure, Users and Roles, Change My Password</translation>
     </message>
     <message>
         <source>Add it under Host names. For an HA nameservice, enter the active NameNode as hdfs://host:port</source>
-        <translation type="unfinished"></translation>
+        <translation>Agréguelo en Nombres de host. Para un nameservice de HA, introduzca el NameNode activo como hdfs://host:puerto</translation>
     </message>
     <message>
         <source>A line under Host names has no name</source>
-        <translation type="unfinished"></translation>
+        <translation>Una línea de Nombres de host no tiene nombre</translation>
     </message>
     <message>
         <source>%1 is listed twice under Host names</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 figura dos veces en Nombres de host</translation>
     </message>
     <message>
         <source>%1 is not a valid number of days</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 no es un número de días válido</translation>
     </message>
     <message>
         <source>The servers would delete all events.</source>
-        <translation type="unfinished"></translation>
+        <translation>Los servidores eliminarían todos los eventos.</translation>
     </message>
     <message>
         <source>Events may be deleted before they are summarized</source>
-        <translation type="unfinished"></translation>
+        <translation>Los eventos pueden eliminarse antes de resumirse</translation>
     </message>
     <message>
         <source>With one day, the purge at midnight deletes all events of the day that has just ended.</source>
-        <translation type="unfinished"></translation>
+        <translation>Con un solo día, la purga de medianoche elimina todos los eventos del día que acaba de terminar.</translation>
     </message>
     <message>
         <source>Keep events for two days</source>
-        <translation type="unfinished"></translation>
+        <translation>Conservar los eventos dos días</translation>
     </message>
     <message>
         <source>Purging also deletes the old results of your Spark scripts</source>
-        <translation type="unfinished"></translation>
+        <translation>La purga también elimina los resultados antiguos de sus scripts de Spark</translation>
     </message>
     <message>
         <source>It applies to all tables, unless analytics-config.xml lists others.</source>
-        <translation type="unfinished"></translation>
+        <translation>Se aplica a todas las tablas, salvo que analytics-config.xml enumere otras.</translation>
     </message>
     <message>
         <source>To keep the results, list only the tables of events under purge-include-tables in analytics-config.xml</source>
-        <translation type="unfinished"></translation>
+        <translation>Para conservar los resultados, enumere solo las tablas de eventos en purge-include-tables de analytics-config.xml</translation>
     </message>
     <message>
         <source>The committing node needs a user with write access.</source>
-        <translation type="unfinished"></translation>
+        <translation>El nodo de commit necesita un usuario con acceso de escritura.</translation>
     </message>
     <message>
         <source>Choose the committing node</source>
-        <translation type="unfinished"></translation>
+        <translation>Elija el nodo de commit</translation>
     </message>
     <message>
         <source>Make %1 the committing node</source>
-        <translation type="unfinished"></translation>
+        <translation>Usar %1 como nodo de commit</translation>
     </message>
     <message>
         <source>This receiver no longer passes its events to %1. While it is the standby, those events are lost</source>
-        <translation type="unfinished"></translation>
+        <translation>Este receptor ya no pasa sus eventos a %1. Mientras esté en espera, esos eventos se pierden</translation>
     </message>
     <message>
         <source>Start or restart any node. The receivers connect again when a node joins the cluster</source>
-        <translation type="unfinished"></translation>
+        <translation>Inicie o reinicie cualquier nodo. Los receptores vuelven a conectarse cuando un nodo se une al clúster</translation>
     </message>
     <message>
         <source>%1 would lack the user stores of %2 (%3). Choose the node whose settings it takes (&quot;like&quot;)</source>
-        <translation type="unfinished"></translation>
+        <translation>A %1 le faltarían los almacenes de usuarios de %2 (%3). Elija el nodo del que tomará la configuración (&quot;like&quot;)</translation>
     </message>
     <message>
         <source>An authority has issued this certificate. Request a new one for the same key with keytool -certreq, and import it with keytool -importcert</source>
-        <translation type="unfinished"></translation>
+        <translation>Este certificado lo emitió una autoridad. Solicite uno nuevo para la misma clave con keytool -certreq e impórtelo con keytool -importcert</translation>
     </message>
     <message>
         <source>Renew it with the same key: with the keystore in the plan, run `das-setup keys --renew` and deploy</source>
-        <translation type="unfinished"></translation>
+        <translation>Renuévelo con la misma clave: con el keystore en el plan, ejecute `das-setup keys --renew` y despliegue</translation>
     </message>
     <message>
         <source>Request a new certificate with the same key, using keytool -certreq</source>
-        <translation type="unfinished"></translation>
+        <translation>Solicite un nuevo certificado con la misma clave, mediante keytool -certreq</translation>
     </message>
     <message>
         <source>Create tables...</source>
-        <translation type="unfinished"></translation>
+        <translation>Crear tablas...</translation>
     </message>
     <message>
         <source>administrator</source>
-        <translation type="unfinished"></translation>
+        <translation>administrador</translation>
     </message>
     <message numerus="yes">
         <source>%n nodes will move to new folders</source>
-        <translation type="unfinished">
-            <numerusform></numerusform>
-            <numerusform></numerusform>
+        <translation>
+            <numerusform>%n nodo se moverá a una carpeta nueva</numerusform>
+            <numerusform>%n nodos se moverán a carpetas nuevas</numerusform>
         </translation>
     </message>
     <message>
         <source>The server of a node stops while it moves, one node at a time.</source>
-        <translation type="unfinished"></translation>
+        <translation>El servidor de un nodo se detiene mientras este se mueve, un nodo a la vez.</translation>
     </message>
     <message>
         <source>A pooler such as PgBouncer shares prepared statements among clients, so events are lost</source>
-        <translation type="unfinished"></translation>
+        <translation>Un pooler como PgBouncer comparte las sentencias preparadas entre los clientes, por lo que se pierden eventos</translation>
     </message>
     <message>
         <source>Add the URL parameter prepareThreshold=0, then deploy</source>
-        <translation type="unfinished"></translation>
+        <translation>Agregue el parámetro de URL prepareThreshold=0 y después despliegue</translation>
     </message>
     <message>
         <source>Drop the database, then run das-setup databases --create --tables, which adds the keys</source>
-        <translation type="unfinished"></translation>
+        <translation>Elimine la base de datos y ejecute das-setup databases --create --tables, que agrega las claves</translation>
     </message>
     <message>
         <source>MySQL refuses the server&apos;s writes, because its binlog_format is STATEMENT</source>
-        <translation type="unfinished"></translation>
+        <translation>MySQL rechaza las escrituras del servidor porque su binlog_format es STATEMENT</translation>
     </message>
     <message>
         <source>MySQL&apos;s group replication refuses writes to MyISAM tables and to tables without a primary key</source>
-        <translation type="unfinished"></translation>
+        <translation>La replicación de grupo de MySQL rechaza las escrituras en tablas MyISAM y en tablas sin clave primaria</translation>
     </message>
     <message>
         <source>PgBouncer refuses a parameter that the JDBC driver sends when it connects</source>
-        <translation type="unfinished"></translation>
+        <translation>PgBouncer rechaza un parámetro que el controlador JDBC envía al conectarse</translation>
     </message>
     <message>
         <source>Run das-setup test, which names the setting that is needed</source>
-        <translation type="unfinished"></translation>
+        <translation>Ejecute das-setup test, que indica el ajuste necesario</translation>
     </message>
     <message>
         <source>Run das-setup test, which names the tables and the statement that corrects them</source>
-        <translation type="unfinished"></translation>
+        <translation>Ejecute das-setup test, que indica las tablas y la sentencia que las corrige</translation>
     </message>
     <message>
         <source>Set binlog_format to ROW or MIXED in my.cnf. Restart MySQL, then the server</source>
-        <translation type="unfinished"></translation>
+        <translation>Establezca binlog_format en ROW o MIXED en my.cnf. Reinicie MySQL y después el servidor</translation>
     </message>
     <message>
         <source>Set eventStore/innoDb to true in the plan, then deploy</source>
-        <translation type="unfinished"></translation>
+        <translation>Establezca eventStore/innoDb en true en el plan y después despliegue</translation>
     </message>
     <message>
         <source>The database server refuses tables without a primary key</source>
-        <translation type="unfinished"></translation>
+        <translation>El servidor de base de datos rechaza las tablas sin clave primaria</translation>
     </message>
     <message>
         <source>The database server refuses the MyISAM tables of a record store</source>
-        <translation type="unfinished"></translation>
+        <translation>El servidor de base de datos rechaza las tablas MyISAM de un almacén de registros</translation>
+    </message>
+    <message>
+        <source>deploys over SSH and starts the nodes</source>
+        <translation>despliega por SSH e inicia los nodos</translation>
+    </message>
+    <message>
+        <source>shows whether the cluster works</source>
+        <translation>muestra si el clúster funciona</translation>
+    </message>
+    <message>
+        <source>Renewed the certificate. The key is the same, so Secure Vault keeps working.</source>
+        <translation>Se renovó el certificado. La clave es la misma, por lo que Secure Vault sigue funcionando.</translation>
+    </message>
+    <message>
+        <source>WSO2&apos;s publishers that trust the previous certificate also accept this one.</source>
+        <translation>Los publicadores de WSO2 que confían en el certificado anterior también aceptan este.</translation>
+    </message>
+    <message>
+        <source>Publishers must import the new certificate before you deploy it.</source>
+        <translation>Los publicadores deben importar el nuevo certificado antes de que usted lo despliegue.</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n targets</source>
+        <translation>
+            <numerusform>%n destino</numerusform>
+            <numerusform>%n destinos</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>%1 is in Secure Vault as %2. Turn Secure Vault on, run `das-setup undo --force`, or remove svns:secretAlias</source>
+        <translation>%1 está en Secure Vault como %2. Active Secure Vault, ejecute `das-setup undo --force` o quite svns:secretAlias</translation>
+    </message>
+    <message>
+        <source>Enter one of these URLs as the receiver URL in your event publisher. Also enter the name and password of a user who exists on the nodes.</source>
+        <translation>Introduzca una de estas URL como URL del receptor en su publicador de eventos. Introduzca también el nombre y la contraseña de un usuario que exista en los nodos.</translation>
+    </message>
+    <message>
+        <source>On every ESB node, replace this property in MessageFlowConfigurationPublisher.xml and MessageFlowStatisticsPublisher.xml. Both are in repository/deployment/server/eventpublishers. In both files, also enter a user who exists on the analytics nodes.</source>
+        <translation>En cada nodo del ESB, reemplace esta propiedad en MessageFlowConfigurationPublisher.xml y MessageFlowStatisticsPublisher.xml. Ambos están en repository/deployment/server/eventpublishers. Introduzca también en ambos archivos un usuario que exista en los nodos de analítica.</translation>
+    </message>
+    <message>
+        <source>On every Identity Server node, replace this property in IsAnalytics-Publisher-wso2event-AuthenticationData.xml and IsAnalytics-Publisher-wso2event-SessionData.xml. Both are in repository/deployment/server/eventpublishers. In both files, also enter a user who exists on the analytics nodes.</source>
+        <translation>En cada nodo de Identity Server, reemplace esta propiedad en IsAnalytics-Publisher-wso2event-AuthenticationData.xml e IsAnalytics-Publisher-wso2event-SessionData.xml. Ambos están en repository/deployment/server/eventpublishers. Introduzca también en ambos archivos un usuario que exista en los nodos de analítica.</translation>
+    </message>
+    <message>
+        <source>Keep all addresses in one pair of braces, because with two pairs every event is counted twice. Send events only to receivers. Other nodes acknowledge events too, but then discard them.</source>
+        <translation>Mantenga todas las direcciones en un solo par de llaves, porque con dos pares cada evento se cuenta dos veces. Envíe eventos solo a los receptores. Los demás nodos también confirman su recepción, pero luego los descartan.</translation>
+    </message>
+    <message>
+        <source>This publishes the dashboards, but not the management console. The dashboard nodes also connect to %1, so they must resolve that name to the load balancer and trust its certificate. Their management consoles redirect to port 443, so allow the IP addresses of your administrators where the comment in the configuration shows it.</source>
+        <translation>Esto publica los paneles, pero no la consola de administración. Los nodos de paneles también se conectan a %1, por lo que deben resolver ese nombre a la dirección del balanceador de carga y confiar en su certificado. Sus consolas de administración redirigen al puerto 443, así que permita las direcciones IP de sus administradores donde lo indica el comentario de la configuración.</translation>
+    </message>
+    <message>
+        <source>Alternative: load balance the dashboards with HAProxy</source>
+        <translation>Alternativa: balancear la carga de los paneles con HAProxy</translation>
+    </message>
+    <message>
+        <source>%1 or %2</source>
+        <extracomment>%1 is one or more allowed values, and %2 is the last one.</extracomment>
+        <translation>%1 o %2</translation>
+    </message>
+    <message>
+        <source>P&amp;ublic name</source>
+        <translation>&amp;Nombre público</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n region servers are running</source>
+        <translation>
+            <numerusform>Hay %n servidor de región en ejecución</numerusform>
+            <numerusform>Hay %n servidores de región en ejecución</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Not tested: the URL is missing or invalid</source>
+        <translation>Sin probar: la URL falta o no es válida</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n hints</source>
+        <translation>
+            <numerusform>%n sugerencia</numerusform>
+            <numerusform>%n sugerencias</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n databases</source>
+        <translation>
+            <numerusform>%n base de datos</numerusform>
+            <numerusform>%n bases de datos</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>An earlier deployment was interrupted. Restore it first: choose &quot;Into DAS_HOME folders&quot; on the other tab</source>
+        <translation>Se interrumpió un despliegue anterior. Restáurelo primero: elija &quot;En carpetas DAS_HOME&quot; en la otra pestaña</translation>
     </message>
 </context>
 <context>
@@ -9831,11 +9672,11 @@
     </message>
     <message>
         <source>No</source>
-        <translation type="unfinished"></translation>
+        <translation>No</translation>
     </message>
     <message>
         <source>Modified since</source>
-        <translation type="unfinished"></translation>
+        <translation>Modificado después</translation>
     </message>
 </context>
 <context>
@@ -9850,7 +9691,7 @@
     </message>
     <message>
         <source>Show &amp;changes</source>
-        <translation>Mostrar cam&amp;bios</translation>
+        <translation>Mostrar &amp;cambios</translation>
     </message>
     <message>
         <source>Reading the backups</source>
@@ -9862,11 +9703,11 @@
     </message>
     <message>
         <source>Select the nodes to restore</source>
-        <translation>Seleccione los nodos por restaurar</translation>
+        <translation>Seleccione los nodos que desea restaurar</translation>
     </message>
     <message>
         <source>Re&amp;fresh</source>
-        <translation>Act&amp;ualizar</translation>
+        <translation>&amp;Actualizar</translation>
     </message>
     <message>
         <source>DAS Setup creates a backup before each deployment.</source>
@@ -9874,19 +9715,19 @@
     </message>
     <message>
         <source>Over SSH, the servers are stopped first. To undo this, deploy again.</source>
-        <translation>Por SSH, primero se detienen los servidores. Para deshacerlo, despliegue de nuevo.</translation>
+        <translation>Por SSH, primero se detienen los servidores. Para deshacerlo, vuelva a desplegar.</translation>
     </message>
     <message>
         <source>%1 has edited files: %2. They are restored too; the edited versions are kept in das-setup-backup.</source>
-        <translation>%1 tiene archivos editados: %2. También se restauran; las versiones editadas se conservan en das-setup-backup.</translation>
+        <translation>%1 tiene archivos editados: %2. También se restauran; las versiones editadas se guardan en das-setup-backup.</translation>
     </message>
     <message>
         <source>&amp;Skip %1</source>
-        <translation>Om&amp;itir %1</translation>
+        <translation>Omi&amp;tir %1</translation>
     </message>
     <message>
         <source>&amp;Skip edited nodes</source>
-        <translation>Om&amp;itir nodos editados</translation>
+        <translation>Omi&amp;tir nodos editados</translation>
     </message>
     <message>
         <source>Files to restore: %1</source>
@@ -9895,74 +9736,74 @@
     <message numerus="yes">
         <source>%n nodes restored to the files before %1</source>
         <translation>
-            <numerusform>%n nodo restaurado a los archivos anteriores a %1</numerusform>
-            <numerusform>%n nodos restaurados a los archivos anteriores a %1</numerusform>
+            <numerusform>%n nodo restaurado con los archivos previos al despliegue (%1)</numerusform>
+            <numerusform>%n nodos restaurados con los archivos previos al despliegue (%1)</numerusform>
         </translation>
     </message>
     <message>
         <source>The nodes were not restored</source>
-        <translation>No se restauraron los nodos</translation>
+        <translation>Los nodos no se restauraron</translation>
     </message>
     <message>
         <source>Last deployment: %1</source>
-        <translation type="unfinished"></translation>
+        <translation>Último despliegue: %1</translation>
     </message>
     <message>
         <source>No deployment to undo</source>
-        <translation type="unfinished"></translation>
+        <translation>No hay ningún despliegue que deshacer</translation>
     </message>
     <message>
         <source>Undo the last deployment</source>
-        <translation type="unfinished"></translation>
+        <translation>Deshacer el último despliegue</translation>
     </message>
     <message>
         <source>The selected nodes get their previous files. Repeat this to undo earlier deployments.</source>
-        <translation type="unfinished"></translation>
+        <translation>Los nodos seleccionados recuperan sus archivos anteriores. Repita la operación para deshacer despliegues anteriores.</translation>
     </message>
     <message>
         <source>&amp;Restore nodes...</source>
-        <translation type="unfinished"></translation>
+        <translation>&amp;Restaurar nodos...</translation>
     </message>
     <message numerus="yes">
         <source>&amp;Restore %n nodes...</source>
-        <translation type="unfinished">
-            <numerusform></numerusform>
-            <numerusform></numerusform>
+        <translation>
+            <numerusform>&amp;Restaurar %n nodo...</numerusform>
+            <numerusform>&amp;Restaurar %n nodos...</numerusform>
         </translation>
     </message>
     <message numerus="yes">
         <source>Restoring %n nodes</source>
-        <translation type="unfinished">
-            <numerusform></numerusform>
-            <numerusform></numerusform>
+        <translation>
+            <numerusform>Restaurando %n nodo</numerusform>
+            <numerusform>Restaurando %n nodos</numerusform>
         </translation>
     </message>
     <message>
         <source>The nodes are restored in one step, which cannot be stopped.</source>
-        <translation type="unfinished"></translation>
+        <translation>Los nodos se restauran en un solo paso, que no se puede detener.</translation>
     </message>
     <message numerus="yes">
         <source>Restore %n nodes?</source>
-        <translation type="unfinished">
+        <translation>
             <numerusform>¿Restaurar %n nodo?</numerusform>
             <numerusform>¿Restaurar %n nodos?</numerusform>
         </translation>
     </message>
     <message>
         <source>The nodes get the files that they had before the last deployment (%1).</source>
-        <translation type="unfinished"></translation>
+        <translation>Los nodos recuperan los archivos que tenían antes del último despliegue (%1).</translation>
     </message>
     <message>
         <source>&amp;Restore</source>
-        <translation type="unfinished"></translation>
+        <translation>&amp;Restaurar</translation>
     </message>
     <message>
         <source>Cancel</source>
-        <translation type="unfinished">Cancelar</translation>
+        <translation>Cancelar</translation>
     </message>
     <message>
         <source>To apply the plan again, use the Deploy tab.</source>
-        <translation type="unfinished"></translation>
+        <translation>Para volver a aplicar el plan, use la pestaña Despliegue.</translation>
     </message>
 </context>
 <context>
@@ -9981,7 +9822,7 @@
     </message>
     <message>
         <source>Node bund&amp;les</source>
-        <translation>&amp;Paquetes de nodo</translation>
+        <translation>Pa&amp;quetes de nodo</translation>
     </message>
     <message>
         <source>Bundles contain passwords. Share them only over a secure channel.</source>
@@ -9997,13 +9838,13 @@
     </message>
     <message>
         <source>Each bundle contains the complete server, for hosts without a product pack.</source>
-        <translation>Cada paquete contiene entonces el servidor completo, listo para desempaquetarlo en un equipo vacío.</translation>
+        <translation>Cada paquete contiene el servidor completo, para hosts sin distribución del producto.</translation>
     </message>
     <message numerus="yes">
         <source>&amp;Create %n bundles</source>
         <translation>
-            <numerusform>Crear %n pa&amp;quete</numerusform>
-            <numerusform>Crear %n pa&amp;quetes</numerusform>
+            <numerusform>&amp;Crear %n paquete</numerusform>
+            <numerusform>&amp;Crear %n paquetes</numerusform>
         </translation>
     </message>
     <message numerus="yes">
@@ -10016,8 +9857,8 @@
     <message numerus="yes">
         <source>%n bundles and the cluster folder will be created</source>
         <translation>
-            <numerusform>Se crearán %n paquete y la carpeta cluster</numerusform>
-            <numerusform>Se crearán %n paquetes y la carpeta cluster</numerusform>
+            <numerusform>Se crearán %n paquete y la carpeta del clúster</numerusform>
+            <numerusform>Se crearán %n paquetes y la carpeta del clúster</numerusform>
         </translation>
     </message>
     <message numerus="yes">
@@ -10029,113 +9870,113 @@
     </message>
     <message>
         <source>Include the whole product (%1 each)</source>
-        <translation>Distribuciones completas (%1 cada una)</translation>
+        <translation>Incluir el producto completo (%1 cada uno)</translation>
     </message>
     <message>
         <source>Include the whole product (requires the pack&apos;s zip)</source>
-        <translation>Distribuciones completas: requiere el ZIP de la distribución</translation>
+        <translation>Incluir el producto completo (requiere el zip de la distribución)</translation>
     </message>
     <message>
         <source>new</source>
-        <translation type="unfinished">nuevo</translation>
+        <translation>nuevo</translation>
     </message>
     <message>
         <source>replaces the one from %1</source>
-        <translation type="unfinished">reemplaza el de %1</translation>
+        <translation>reemplaza el anterior (%1)</translation>
     </message>
     <message>
         <source>Creates one zip per node, for someone else to install.</source>
-        <translation type="unfinished"></translation>
+        <translation>Crea un zip por nodo para que lo instale otra persona.</translation>
     </message>
     <message>
         <source>Size</source>
-        <translation type="unfinished">Tamaño</translation>
+        <translation>Tamaño</translation>
     </message>
     <message>
         <source>Choose a product pack</source>
-        <translation type="unfinished">Elija una distribución del producto</translation>
+        <translation>Elija una distribución del producto</translation>
     </message>
     <message>
         <source>The bundles cannot be created yet</source>
-        <translation type="unfinished"></translation>
+        <translation>Aún no se pueden crear los paquetes</translation>
     </message>
     <message>
         <source>Choose a folder</source>
-        <translation type="unfinished">Elija una carpeta</translation>
+        <translation>Elija una carpeta</translation>
     </message>
     <message>
         <source>Enter the full path of the folder</source>
-        <translation type="unfinished">Escriba la ruta completa de la carpeta</translation>
+        <translation>Introduzca la ruta completa de la carpeta</translation>
     </message>
     <message>
         <source>Bundles are created from the original files.</source>
-        <translation type="unfinished"></translation>
+        <translation>Los paquetes se crean a partir de los archivos originales.</translation>
     </message>
     <message>
         <source>&amp;Show</source>
-        <translation type="unfinished">M&amp;ostrar</translation>
+        <translation>Mos&amp;trar</translation>
     </message>
     <message>
         <source>Cannot open the runbook</source>
-        <translation type="unfinished"></translation>
+        <translation>No se puede abrir el runbook</translation>
     </message>
     <message>
         <source>Runbook</source>
-        <translation type="unfinished">Runbook</translation>
+        <translation>Runbook</translation>
     </message>
     <message>
         <source>Replace files that this plan did not create?</source>
-        <translation type="unfinished"></translation>
+        <translation>¿Reemplazar archivos que este plan no creó?</translation>
     </message>
     <message>
         <source>%1 already contains such files. To keep them in place, choose another folder.</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 ya contiene archivos así. Para dejarlos donde están, elija otra carpeta.</translation>
     </message>
     <message>
         <source>Replaced files are kept, with ~ at the end of their names.</source>
-        <translation type="unfinished">Lo que tuvo que dejar sitio se conserva, con ~ al final del nombre.</translation>
+        <translation>Los archivos reemplazados se conservan, con ~ al final del nombre.</translation>
     </message>
     <message>
         <source>&amp;Replace files</source>
-        <translation type="unfinished"></translation>
+        <translation>&amp;Reemplazar archivos</translation>
     </message>
     <message>
         <source>Cancel</source>
-        <translation type="unfinished">Cancelar</translation>
+        <translation>Cancelar</translation>
     </message>
     <message>
         <source>The files are created here, on this computer. They are not copied to the nodes.</source>
-        <translation type="unfinished">Dónde se crean los archivos en este equipo. Nada llega a los nodos por sí solo.</translation>
+        <translation>Los archivos se crean aquí, en este equipo. No se copian a los nodos.</translation>
     </message>
     <message>
         <source>Choos&amp;e...</source>
-        <translation type="unfinished">E&amp;legir...</translation>
+        <translation>Eleg&amp;ir...</translation>
     </message>
     <message>
         <source>&amp;Folder</source>
-        <translation type="unfinished">Carpe&amp;ta</translation>
+        <translation>C&amp;arpeta</translation>
     </message>
     <message>
         <source>Stopped. Nothing was created</source>
-        <translation type="unfinished">Detenido. No se ha creado nada</translation>
+        <translation>Detenido. No se creó nada</translation>
     </message>
     <message>
         <source>The folder has not changed.</source>
-        <translation type="unfinished">La carpeta está como antes.</translation>
+        <translation>La carpeta no cambió.</translation>
     </message>
     <message>
         <source>The bundles (%1) contain passwords. Share them only over a secure channel.</source>
-        <translation type="unfinished"></translation>
+        <translation>Los paquetes (%1) contienen contraseñas. Compártalos solo por un canal seguro.</translation>
     </message>
     <message>
         <source>Open &amp;runbook</source>
-        <translation type="unfinished"></translation>
+        <translation>Abrir &amp;runbook</translation>
     </message>
     <message numerus="yes">
         <source>The nodes also need %n jars that the bundles lack.</source>
-        <translation type="unfinished">
-            <numerusform></numerusform>
-            <numerusform></numerusform>
+        <translation>
+            <numerusform>Los nodos también necesitan %n jar que falta en los paquetes.</numerusform>
+            <numerusform>Los nodos también necesitan %n jars que faltan en los paquetes.</numerusform>
         </translation>
     </message>
 </context>
@@ -10143,48 +9984,48 @@
     <name>das::ChangeSummary</name>
     <message>
         <source>Go to %1</source>
-        <translation type="unfinished">Ir a %1</translation>
+        <translation>Ir a %1</translation>
     </message>
     <message>
         <source>The changes cannot be computed yet</source>
-        <translation type="unfinished"></translation>
+        <translation>Aún no se pueden calcular los cambios</translation>
     </message>
     <message>
         <source>Comparing the files...</source>
-        <translation type="unfinished"></translation>
+        <translation>Comparando los archivos...</translation>
     </message>
     <message>
         <source>Keep old &amp;password</source>
-        <translation type="unfinished"></translation>
+        <translation>Mantener contraseña &amp;anterior</translation>
     </message>
     <message>
         <source>Change &amp;password...</source>
-        <translation type="unfinished"></translation>
+        <translation>&amp;Cambiar contraseña...</translation>
     </message>
     <message numerus="yes">
         <source>%n nodes were not compared, because the product pack is missing.</source>
-        <translation type="unfinished">
-            <numerusform></numerusform>
-            <numerusform></numerusform>
+        <translation>
+            <numerusform>No se comparó %n nodo porque falta la distribución del producto.</numerusform>
+            <numerusform>No se compararon %n nodos porque falta la distribución del producto.</numerusform>
         </translation>
     </message>
     <message>
         <source>The nodes get the new %1 password.</source>
-        <translation type="unfinished"></translation>
+        <translation>Los nodos reciben la nueva contraseña de %1.</translation>
     </message>
     <message>
         <source>The nodes have another %1 password than you entered.</source>
-        <translation type="unfinished"></translation>
+        <translation>Los nodos tienen una contraseña de %1 distinta de la que usted introdujo.</translation>
     </message>
     <message>
         <source>The nodes keep their passwords.</source>
-        <translation type="unfinished"></translation>
+        <translation>Los nodos conservan sus contraseñas.</translation>
     </message>
     <message numerus="yes">
         <source>Deploy asks for %n passwords.</source>
-        <translation type="unfinished">
-            <numerusform></numerusform>
-            <numerusform></numerusform>
+        <translation>
+            <numerusform>La página Despliegue pedirá %n contraseña.</numerusform>
+            <numerusform>La página Despliegue pedirá %n contraseñas.</numerusform>
         </translation>
     </message>
 </context>
@@ -10230,312 +10071,312 @@ antes: %2</translation>
     <name>das::ChangesView</name>
     <message>
         <source>Changes</source>
-        <translation type="unfinished">Cambios</translation>
+        <translation>Cambios</translation>
     </message>
     <message>
         <source>Find node, file, or value</source>
-        <translation type="unfinished">Buscar nodo, archivo o valor</translation>
+        <translation>Buscar nodo, archivo o valor</translation>
     </message>
     <message>
         <source>Filters the tree. Press Enter to go to the tree, or Escape to clear the filter.</source>
-        <translation type="unfinished">Deja en el árbol solo lo que contiene este texto. Intro lleva al árbol; Escape vuelve a mostrarlo todo.</translation>
+        <translation>Filtra el árbol. Pulse Intro para ir al árbol o Esc para borrar el filtro.</translation>
     </message>
     <message>
         <source>Group by</source>
-        <translation type="unfinished">Orden del árbol</translation>
+        <translation>Agrupar por</translation>
     </message>
     <message>
         <source>Groups the changes by node or by file.</source>
-        <translation type="unfinished">Agrupa los cambios por nodo o por archivo.</translation>
+        <translation>Agrupa los cambios por nodo o por archivo.</translation>
     </message>
     <message>
         <source>Group by node</source>
-        <translation type="unfinished">Por nodo</translation>
+        <translation>Agrupar por nodo</translation>
     </message>
     <message>
         <source>Group by file</source>
-        <translation type="unfinished">Por archivo</translation>
+        <translation>Agrupar por archivo</translation>
     </message>
     <message>
         <source>Show pass&amp;words</source>
-        <translation type="unfinished">Mostrar &amp;contraseñas</translation>
+        <translation>Most&amp;rar contraseñas</translation>
     </message>
     <message>
         <source>Passwords are hidden again when you leave the page.</source>
-        <translation type="unfinished">Al salir de la página se ocultan de nuevo.</translation>
+        <translation>Las contraseñas se vuelven a ocultar al salir de la página.</translation>
     </message>
     <message>
         <source>Previous change (Shift+F8)</source>
-        <translation type="unfinished">Cambio anterior (Mayús+F8)</translation>
+        <translation>Cambio anterior (Mayús+F8)</translation>
     </message>
     <message>
         <source>Next change (F8)</source>
-        <translation type="unfinished">Cambio siguiente (F8)</translation>
+        <translation>Cambio siguiente (F8)</translation>
     </message>
     <message>
         <source>Copy the changes in this file</source>
-        <translation type="unfinished">Copiar la diferencia de este archivo</translation>
+        <translation>Copiar los cambios de este archivo</translation>
     </message>
     <message>
         <source>Changes in the file</source>
-        <translation type="unfinished">Diferencia del archivo</translation>
+        <translation>Cambios en el archivo</translation>
     </message>
     <message numerus="yes">
         <source>%n lines</source>
-        <translation type="unfinished">
-            <numerusform></numerusform>
-            <numerusform></numerusform>
+        <translation>
+            <numerusform>%n línea</numerusform>
+            <numerusform>%n líneas</numerusform>
         </translation>
     </message>
     <message>
         <source>on %1</source>
-        <translation type="unfinished">en %1</translation>
+        <translation>en %1</translation>
     </message>
     <message>
         <source>This file is added. It is not text: %1.</source>
-        <translation type="unfinished">Este archivo se añade. No es texto: %1.</translation>
+        <translation>Este archivo se agrega. No es de texto: %1.</translation>
     </message>
     <message>
         <source>This file is replaced. It is not text.</source>
-        <translation type="unfinished">Este archivo se reemplaza. No es texto.</translation>
+        <translation>Este archivo se reemplaza. No es de texto.</translation>
     </message>
     <message>
         <source>Change %1 of %2</source>
-        <translation type="unfinished">Cambio %1 de %2</translation>
+        <translation>Cambio %1 de %2</translation>
     </message>
 </context>
 <context>
     <name>das::ClusterKeys</name>
     <message>
         <source>Preparing the key pair...</source>
-        <translation type="unfinished"></translation>
+        <translation>Preparando el par de claves...</translation>
     </message>
     <message>
         <source>The key pair is not created: %1</source>
-        <translation type="unfinished"></translation>
+        <translation>No se creó el par de claves: %1</translation>
     </message>
     <message>
         <source>Save the plan, so that its key pair can be created beside it</source>
-        <translation type="unfinished"></translation>
+        <translation>Guarde el plan para poder crear su par de claves junto a él</translation>
     </message>
     <message>
         <source>Complete the nodes, so that the key pair can be created</source>
-        <translation type="unfinished"></translation>
+        <translation>Complete los nodos para poder crear el par de claves</translation>
     </message>
     <message>
         <source>change of the keystore</source>
-        <translation type="unfinished"></translation>
+        <translation>cambio del keystore</translation>
     </message>
 </context>
 <context>
     <name>das::ClusterPage</name>
     <message>
         <source>The live state of the nodes.</source>
-        <translation type="unfinished"></translation>
+        <translation>El estado de los nodos en tiempo real.</translation>
     </message>
     <message>
         <source>Not checked</source>
-        <translation type="unfinished"></translation>
+        <translation>Sin comprobar</translation>
     </message>
     <message>
         <source>%1 of %2 running</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 de %2 en ejecución</translation>
     </message>
     <message>
         <source>%1 at %2</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 a las %2</translation>
     </message>
     <message>
         <source>While this page is open, DAS Setup asks each node for its state every few seconds. It uses the SSH settings of the Deploy page, and changes nothing. Select a node with the mouse or the arrow keys to see its issues, to read its log, or to start it. F8 selects the next node with an issue.</source>
-        <translation type="unfinished"></translation>
+        <translation>Mientras esta página está abierta, DAS Setup consulta el estado de cada nodo cada pocos segundos. Usa la configuración de SSH de la página Despliegue y no cambia nada. Seleccione un nodo con el ratón o las teclas de flecha para ver sus problemas, leer su log o iniciarlo. F8 selecciona el siguiente nodo con un problema.</translation>
     </message>
     <message>
         <source>Send test event sends one event to each receiver, and reads it back from the event store and the index. The arrows show how far it has come.</source>
-        <translation type="unfinished"></translation>
+        <translation>&quot;Enviar evento de prueba&quot; envía un evento a cada receptor y lo vuelve a leer del almacén de eventos y del índice. Las flechas muestran hasta dónde ha llegado.</translation>
     </message>
     <message>
         <source>Send &amp;test event</source>
-        <translation type="unfinished"></translation>
+        <translation>Enviar evento &amp;de prueba</translation>
     </message>
     <message>
         <source>Open &amp;dashboard</source>
-        <translation type="unfinished"></translation>
+        <translation>Abrir pane&amp;l</translation>
     </message>
     <message>
         <source>&amp;Open console</source>
-        <translation type="unfinished"></translation>
+        <translation>A&amp;brir consola</translation>
     </message>
     <message>
         <source>Checking connects over SSH and changes nothing.</source>
-        <translation type="unfinished"></translation>
+        <translation>La comprobación se conecta por SSH y no cambia nada.</translation>
     </message>
     <message>
         <source>Enter the address and folder of each node first.</source>
-        <translation type="unfinished"></translation>
+        <translation>Introduzca primero la dirección y la carpeta de cada nodo.</translation>
     </message>
     <message>
         <source>Observed at %1</source>
-        <translation type="unfinished"></translation>
+        <translation>Observado a las %1</translation>
     </message>
     <message>
         <source>Checking the nodes...</source>
-        <translation type="unfinished"></translation>
+        <translation>Comprobando los nodos...</translation>
     </message>
     <message>
         <source>Chec&amp;k again</source>
-        <translation type="unfinished">&amp;Volver a comprobar</translation>
+        <translation>&amp;Volver a comprobar</translation>
     </message>
     <message>
         <source>Chec&amp;k nodes</source>
-        <translation type="unfinished">Co&amp;mprobar nodos</translation>
+        <translation>Comprobar &amp;nodos</translation>
     </message>
     <message>
         <source>Starting</source>
-        <translation type="unfinished"></translation>
+        <translation>Iniciando</translation>
     </message>
     <message>
         <source>Restarting</source>
-        <translation type="unfinished"></translation>
+        <translation>Reiniciando</translation>
     </message>
     <message>
         <source>Restart %1?</source>
-        <translation type="unfinished"></translation>
+        <translation>¿Reiniciar %1?</translation>
     </message>
     <message>
         <source>The server stops, and does no work until it has started again. This can take several minutes.</source>
-        <translation type="unfinished"></translation>
+        <translation>El servidor se detiene y no trabaja hasta que vuelve a iniciarse. Puede tardar varios minutos.</translation>
     </message>
     <message>
         <source>&amp;Restart</source>
-        <translation type="unfinished"></translation>
+        <translation>R&amp;einiciar</translation>
     </message>
     <message>
         <source>Cancel</source>
-        <translation type="unfinished">Cancelar</translation>
+        <translation>Cancelar</translation>
     </message>
     <message>
         <source>End of the log of %1</source>
-        <translation type="unfinished"></translation>
+        <translation>Final del log de %1</translation>
     </message>
     <message>
         <source>The server has not written a log.</source>
-        <translation type="unfinished"></translation>
+        <translation>El servidor no ha escrito ningún log.</translation>
     </message>
     <message>
         <source>Nodes not checked yet</source>
-        <translation type="unfinished"></translation>
+        <translation>Nodos aún sin comprobar</translation>
     </message>
 </context>
 <context>
     <name>das::ClusterPanel</name>
     <message>
         <source>The state is not known</source>
-        <translation type="unfinished"></translation>
+        <translation>Se desconoce el estado</translation>
     </message>
     <message>
         <source>No issues were found</source>
-        <translation type="unfinished"></translation>
+        <translation>No se encontraron problemas</translation>
     </message>
     <message>
         <source>Details</source>
-        <translation type="unfinished"></translation>
+        <translation>Detalles</translation>
     </message>
     <message>
         <source>Dashboard: %1</source>
-        <translation type="unfinished"></translation>
+        <translation>Panel: %1</translation>
     </message>
     <message>
         <source>Management console: %1</source>
-        <translation type="unfinished"></translation>
+        <translation>Consola de administración: %1</translation>
     </message>
     <message>
         <source>The default user is admin, with the password admin.</source>
-        <translation type="unfinished"></translation>
+        <translation>El usuario predeterminado es admin, con la contraseña admin.</translation>
     </message>
     <message>
         <source>Copy settings for &amp;publishers</source>
-        <translation type="unfinished"></translation>
+        <translation>Copiar &amp;ajustes para publicadores</translation>
     </message>
     <message>
         <source>%1 (%2): %3</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 (%2): %3</translation>
     </message>
     <message>
         <source>&amp;Start</source>
-        <translation type="unfinished"></translation>
+        <translation>&amp;Iniciar</translation>
     </message>
     <message>
         <source>Re&amp;start...</source>
-        <translation type="unfinished"></translation>
+        <translation>&amp;Reiniciar...</translation>
     </message>
     <message>
         <source>Reading log...</source>
-        <translation type="unfinished"></translation>
+        <translation>Leyendo el log...</translation>
     </message>
     <message>
         <source>Show &amp;log</source>
-        <translation type="unfinished"></translation>
+        <translation>&amp;Mostrar log</translation>
     </message>
     <message>
         <source>Addresses</source>
-        <translation type="unfinished"></translation>
+        <translation>Direcciones</translation>
     </message>
     <message>
         <source>Sending a test event...</source>
-        <translation type="unfinished"></translation>
+        <translation>Enviando un evento de prueba...</translation>
     </message>
     <message>
         <source>Test event at %1: %2</source>
-        <translation type="unfinished"></translation>
+        <translation>Evento de prueba a las %1: %2</translation>
     </message>
     <message>
         <source>Sign in as the administrator, usually admin. The password is under Nodes, Security.</source>
-        <translation type="unfinished"></translation>
+        <translation>Inicie sesión como administrador, normalmente admin. La contraseña está en Nodos, Seguridad.</translation>
     </message>
     <message>
         <source>Copy password</source>
-        <translation type="unfinished"></translation>
+        <translation>Copiar contraseña</translation>
     </message>
     <message>
         <source>Copies the administrator&apos;s password to the clipboard.</source>
-        <translation type="unfinished"></translation>
+        <translation>Copia la contraseña del administrador al portapapeles.</translation>
     </message>
 </context>
 <context>
     <name>das::ClusterTasks</name>
     <message>
         <source>Compare the fingerprints with those of the hosts.</source>
-        <translation type="unfinished"></translation>
+        <translation>Compare las huellas digitales con las de los hosts.</translation>
     </message>
     <message numerus="yes">
         <source>Trust %n unknown host keys?</source>
-        <translation type="unfinished">
-            <numerusform></numerusform>
-            <numerusform></numerusform>
+        <translation>
+            <numerusform>¿Confiar en %n clave de host desconocida?</numerusform>
+            <numerusform>¿Confiar en %n claves de host desconocidas?</numerusform>
         </translation>
     </message>
     <message>
         <source>&amp;Trust</source>
-        <translation type="unfinished"></translation>
+        <translation>C&amp;onfiar</translation>
     </message>
     <message>
         <source>Cancel</source>
-        <translation type="unfinished">Cancelar</translation>
+        <translation>Cancelar</translation>
     </message>
     <message>
         <source>Password for SSH on %1</source>
-        <translation type="unfinished"></translation>
+        <translation>Contraseña de SSH en %1</translation>
     </message>
     <message>
         <source>Password for sudo on %1</source>
-        <translation type="unfinished">Contraseña de sudo en %1</translation>
+        <translation>Contraseña de sudo en %1</translation>
     </message>
 </context>
 <context>
     <name>das::ConnectionPanel</name>
     <message>
         <source>Test connect&amp;ion</source>
-        <translation>Probar conex&amp;ión</translation>
+        <translation>Probar cone&amp;xión</translation>
     </message>
     <message>
         <source>Ctrl+T</source>
@@ -10543,27 +10384,27 @@ antes: %2</translation>
     </message>
     <message>
         <source>Sto&amp;p test</source>
-        <translation>Dete&amp;ner prueba</translation>
+        <translation>Detener &amp;prueba</translation>
     </message>
     <message>
         <source>Test aga&amp;in</source>
-        <translation>Repet&amp;ir prueba</translation>
+        <translation>Repetir prue&amp;ba</translation>
     </message>
     <message>
         <source>Nothing to test</source>
-        <translation>Aún no hay nada que probar</translation>
+        <translation>Nada que probar</translation>
     </message>
     <message>
         <source>Enter the password to test the connection.</source>
-        <translation>Escriba la contraseña para probar la conexión.</translation>
+        <translation>Introduzca la contraseña para probar la conexión.</translation>
     </message>
     <message>
         <source>Not tested</source>
-        <translation>Aún sin probar</translation>
+        <translation>Sin probar</translation>
     </message>
     <message>
         <source>Passed with warnings.</source>
-        <translation>Superadas con advertencias.</translation>
+        <translation>Superada con advertencias.</translation>
     </message>
     <message>
         <source>Some tests were skipped.</source>
@@ -10571,7 +10412,7 @@ antes: %2</translation>
     </message>
     <message>
         <source>All tests passed.</source>
-        <translation>Todas las pruebas se han superado.</translation>
+        <translation>Se superaron todas las pruebas.</translation>
     </message>
     <message>
         <source>Copied: %1</source>
@@ -10579,7 +10420,7 @@ antes: %2</translation>
     </message>
     <message>
         <source>The test failed.</source>
-        <translation type="unfinished"></translation>
+        <translation>La prueba falló.</translation>
     </message>
 </context>
 <context>
@@ -10594,7 +10435,7 @@ antes: %2</translation>
     <name>das::DatabaseModel</name>
     <message>
         <source>change of a database name</source>
-        <translation>cambio de un nombre de base de datos</translation>
+        <translation>cambio del nombre de una base de datos</translation>
     </message>
     <message>
         <source>Database</source>
@@ -10610,7 +10451,7 @@ antes: %2</translation>
     </message>
     <message>
         <source>no setup needed</source>
-        <translation>nada que hacer</translation>
+        <translation>no requiere configuración</translation>
     </message>
     <message>
         <source>Purpose</source>
@@ -10622,7 +10463,7 @@ antes: %2</translation>
     </message>
     <message>
         <source>The server that hosts the database. Press Alt+Down to choose.</source>
-        <translation>El servidor en que está. Elija de la lista: Alt+Flecha abajo.</translation>
+        <translation>El servidor que aloja la base de datos. Pulse Alt+Abajo para elegir.</translation>
     </message>
     <message>
         <source>User</source>
@@ -10630,7 +10471,7 @@ antes: %2</translation>
     </message>
     <message>
         <source>The database user. In Oracle, this is the schema that contains the tables.</source>
-        <translation>El usuario de la base de datos. En Oracle es el esquema que contiene las tablas.</translation>
+        <translation>El usuario de la base de datos. En Oracle, es el esquema que contiene las tablas.</translation>
     </message>
     <message>
         <source>Password</source>
@@ -10638,7 +10479,7 @@ antes: %2</translation>
     </message>
     <message>
         <source>The password of this user. Leave it empty to use the one above. It is not saved in the plan.</source>
-        <translation>La de esa cuenta. Déjela vacía si es la de arriba. Se guarda en memoria, nunca en el plan.</translation>
+        <translation>La contraseña de este usuario. Déjela vacía para usar la de arriba. No se guarda en el plan.</translation>
     </message>
     <message>
         <source>State</source>
@@ -10650,7 +10491,7 @@ antes: %2</translation>
     </message>
     <message>
         <source>same as above</source>
-        <translation>como arriba</translation>
+        <translation>igual que arriba</translation>
     </message>
     <message>
         <source>Local registry (one per node)</source>
@@ -10658,7 +10499,7 @@ antes: %2</translation>
     </message>
     <message>
         <source>one per node</source>
-        <translation>una para cada nodo</translation>
+        <translation>una por nodo</translation>
     </message>
     <message>
         <source>move of a database</source>
@@ -10673,7 +10514,7 @@ antes: %2</translation>
     </message>
     <message>
         <source>Pass&amp;word</source>
-        <translation>Contra&amp;seña</translation>
+        <translation>Co&amp;ntraseña</translation>
     </message>
     <message numerus="yes">
         <source>Create %n databases on %1?</source>
@@ -10696,7 +10537,7 @@ antes: %2</translation>
     </message>
     <message>
         <source>Database servers and databases of the cluster.</source>
-        <translation>Servidores y bases de datos del clúster.</translation>
+        <translation>Servidores de base de datos y bases de datos del clúster.</translation>
     </message>
     <message>
         <source>Connections</source>
@@ -10715,23 +10556,23 @@ antes: %2</translation>
     </message>
     <message>
         <source>Re&amp;move connection</source>
-        <translation>&amp;Quitar esta</translation>
+        <translation>&amp;Quitar conexión</translation>
     </message>
     <message>
         <source>Its databases move to the first connection</source>
-        <translation>Lo que está en ella pasa a la primera de las demás</translation>
+        <translation>Sus bases de datos pasan a la primera conexión</translation>
     </message>
     <message>
         <source>&amp;Add connection</source>
-        <translation>Añadir cone&amp;xión</translation>
+        <translation>&amp;Agregar conexión</translation>
     </message>
     <message>
         <source>For databases on another server</source>
-        <translation>Con otro servidor, para algunas de las bases de datos</translation>
+        <translation>Para bases de datos de otro servidor</translation>
     </message>
     <message>
         <source>Separate user &amp;for each database</source>
-        <translation>Un usuario &amp;por base de datos</translation>
+        <translation>Un usuario por base &amp;de datos</translation>
     </message>
     <message>
         <source>Each database gets its own user. Rows without a password use the one above.</source>
@@ -10739,7 +10580,7 @@ antes: %2</translation>
     </message>
     <message>
         <source>separate database users</source>
-        <translation>usuarios de base de datos separados</translation>
+        <translation>un usuario por base de datos</translation>
     </message>
     <message>
         <source>one user for all databases</source>
@@ -10755,7 +10596,7 @@ antes: %2</translation>
     </message>
     <message>
         <source>Choose a connection for each database</source>
-        <translation>Cada una en la conexión que elija</translation>
+        <translation>Elija una conexión para cada base de datos</translation>
     </message>
     <message>
         <source>In Oracle, each database is a user (schema)</source>
@@ -10763,7 +10604,7 @@ antes: %2</translation>
     </message>
     <message>
         <source>new connection</source>
-        <translation>una conexión más</translation>
+        <translation>nueva conexión</translation>
     </message>
     <message>
         <source>removal of a connection</source>
@@ -10790,40 +10631,40 @@ antes: %2</translation>
     <message numerus="yes">
         <source>%n databases created.</source>
         <translation>
-            <numerusform>%n base de datos creada.</numerusform>
-            <numerusform>%n bases de datos creadas.</numerusform>
+            <numerusform>Se creó %n base de datos.</numerusform>
+            <numerusform>Se crearon %n bases de datos.</numerusform>
         </translation>
     </message>
     <message>
         <source>Most clusters need only one database server. Enter its host, user and password, then test the connection. The table lists the databases. &quot;Create&quot; adds the missing databases and their tables. If the databases are on several servers, add connections. Passwords are not saved in the plan, but you can save them in the keyring. Tests change nothing.</source>
-        <translation type="unfinished"></translation>
+        <translation>La mayoría de los clústeres solo necesita un servidor de base de datos. Introduzca su host, usuario y contraseña, y pruebe la conexión. La tabla enumera las bases de datos. &quot;Crear&quot; agrega las bases de datos que faltan y sus tablas. Si las bases de datos están en varios servidores, agregue conexiones. Las contraseñas no se guardan en el plan, pero puede guardarlas en el llavero. Las pruebas no cambian nada.</translation>
     </message>
     <message>
         <source>Each node has its own registry database, such as %1. Change the names on the Nodes page.</source>
-        <translation type="unfinished"></translation>
+        <translation>Cada nodo tiene su propia base de datos de registro, como %1. Cambie los nombres en la página Nodos.</translation>
     </message>
     <message>
         <source>%1. Empty databases get the tables from the product pack, if it has them. Nothing else changes on the server.</source>
-        <translation type="unfinished"></translation>
+        <translation>%1. Las bases de datos vacías reciben las tablas de la distribución del producto, si esta las incluye. No cambia nada más en el servidor.</translation>
     </message>
     <message>
         <source>Choose the product pack first. It contains the scripts that create the tables.</source>
-        <translation type="unfinished"></translation>
+        <translation>Elija primero la distribución del producto. Contiene los scripts que crean las tablas.</translation>
     </message>
     <message>
         <source>Create the tables?</source>
-        <translation type="unfinished"></translation>
+        <translation>¿Crear las tablas?</translation>
     </message>
     <message>
         <source>Missing databases are created, and empty databases get the tables from the product pack. Tables without a primary key get an invisible one. Nothing else changes on the server.</source>
-        <translation type="unfinished"></translation>
+        <translation>Se crean las bases de datos que faltan, y las vacías reciben las tablas de la distribución del producto. Las tablas sin clave primaria reciben una invisible. No cambia nada más en el servidor.</translation>
     </message>
 </context>
 <context>
     <name>das::DeployModel</name>
     <message>
         <source>waiting</source>
-        <translation>en espera</translation>
+        <translation>esperando</translation>
     </message>
     <message>
         <source>in progress</source>
@@ -10831,7 +10672,7 @@ antes: %2</translation>
     </message>
     <message>
         <source>done</source>
-        <translation>hecho</translation>
+        <translation>listo</translation>
     </message>
     <message>
         <source>skipped</source>
@@ -10846,11 +10687,11 @@ antes: %2</translation>
     <name>das::DeployPage</name>
     <message>
         <source>Deploy</source>
-        <translation>Desplegar</translation>
+        <translation>Despliegue</translation>
     </message>
     <message>
         <source>Deploy to the nodes, or create files for someone else to deploy.</source>
-        <translation>Despliegue en los nodos, o cree archivos para que otra persona los despliegue.</translation>
+        <translation>Despliegue en los nodos o cree archivos para que los despliegue otra persona.</translation>
     </message>
     <message>
         <source>%1 of %2</source>
@@ -10858,11 +10699,11 @@ antes: %2</translation>
     </message>
     <message>
         <source>%1, today %2</source>
-        <translation>%1, hoy, %2</translation>
+        <translation>%1, hoy %2</translation>
     </message>
     <message>
         <source>Failed</source>
-        <translation>Error</translation>
+        <translation>Falló</translation>
     </message>
     <message>
         <source>Deployment in progress</source>
@@ -10870,7 +10711,7 @@ antes: %2</translation>
     </message>
     <message>
         <source>Enter the %1 password</source>
-        <translation>Escriba la contraseña de %1</translation>
+        <translation>Introduzca la contraseña de %1</translation>
     </message>
     <message>
         <source>S&amp;ubversion password</source>
@@ -10878,7 +10719,7 @@ antes: %2</translation>
     </message>
     <message>
         <source>&amp;Show</source>
-        <translation>M&amp;ostrar</translation>
+        <translation>Mos&amp;trar</translation>
     </message>
     <message>
         <source>&amp;Next</source>
@@ -10897,7 +10738,7 @@ antes: %2</translation>
     </message>
     <message>
         <source>&amp;%1 password</source>
-        <translation>Contraseña de &amp;%1</translation>
+        <translation>C&amp;ontraseña de %1</translation>
     </message>
     <message numerus="yes">
         <source>Fix %n errors in the plan to deploy it</source>
@@ -10908,7 +10749,7 @@ antes: %2</translation>
     </message>
     <message>
         <source>View</source>
-        <translation>Qué muestra la página</translation>
+        <translation>Vista</translation>
     </message>
     <message>
         <source>Backups</source>
@@ -10916,43 +10757,43 @@ antes: %2</translation>
     </message>
     <message>
         <source>Up to date</source>
-        <translation>Al día</translation>
+        <translation>Actualizado</translation>
     </message>
     <message>
         <source>Over SSH, Ansible on this computer configures all nodes or none, then starts them in order. It signs in with your SSH key or password. You can stop and resume at any time.</source>
-        <translation type="unfinished"></translation>
+        <translation>Con &quot;Por SSH&quot;, Ansible configura desde este equipo todos los nodos o ninguno, y después los inicia en orden. Inicia sesión con su clave o contraseña de SSH. Puede detener y reanudar en cualquier momento.</translation>
     </message>
     <message>
         <source>No pending changes</source>
-        <translation type="unfinished"></translation>
+        <translation>Sin cambios pendientes</translation>
     </message>
     <message>
         <source>Comparing the files...</source>
-        <translation type="unfinished"></translation>
+        <translation>Comparando los archivos...</translation>
     </message>
     <message>
         <source>Into DAS_HOME folders, DAS Setup writes directly on this computer. Press Enter in a row to choose its folder. DAS Setup keeps a backup. Either all nodes change or none. A node bundle is a zip with the changed files, a script that deploys them, and one that restores the previous files. The cluster folder contains the runbook and the SQL. Bundles contain passwords, so only you can read them.</source>
-        <translation type="unfinished"></translation>
+        <translation>Con &quot;En carpetas DAS_HOME&quot;, DAS Setup escribe directamente en este equipo. Pulse Intro en una fila para elegir su carpeta. DAS Setup guarda una copia de seguridad. Cambian todos los nodos o ninguno. Un paquete de nodo es un zip con los archivos cambiados, un script que los despliega y otro que restaura los archivos anteriores. La carpeta del clúster contiene el runbook y el SQL. Los paquetes contienen contraseñas, por lo que solo usted puede leerlos.</translation>
     </message>
     <message>
         <source>Enter or generate the administrator password</source>
-        <translation type="unfinished"></translation>
+        <translation>Introduzca o genere la contraseña del administrador</translation>
     </message>
     <message>
         <source>Enter the keystore password</source>
-        <translation type="unfinished"></translation>
+        <translation>Introduzca la contraseña del keystore</translation>
     </message>
     <message>
         <source>The generated passwords are not saved, so nothing was deployed</source>
-        <translation type="unfinished"></translation>
+        <translation>Las contraseñas generadas no están guardadas, por lo que no se desplegó nada</translation>
     </message>
     <message>
         <source>Administrator password</source>
-        <translation type="unfinished"></translation>
+        <translation>Contraseña del administrador</translation>
     </message>
     <message>
         <source>Keystore password</source>
-        <translation type="unfinished"></translation>
+        <translation>Contraseña del keystore</translation>
     </message>
 </context>
 <context>
@@ -10963,7 +10804,7 @@ antes: %2</translation>
     </message>
     <message>
         <source>&amp;Stop</source>
-        <translation>&amp;Detener</translation>
+        <translation>De&amp;tener</translation>
     </message>
     <message>
         <source>Progress</source>
@@ -10974,7 +10815,7 @@ antes: %2</translation>
     <name>das::DeployTarget</name>
     <message>
         <source>If you stop, no incomplete files remain.</source>
-        <translation>Si detiene el proceso, no queda nada de lo empezado.</translation>
+        <translation>Si detiene el proceso, no quedan archivos incompletos.</translation>
     </message>
     <message>
         <source>Cancel</source>
@@ -10996,11 +10837,11 @@ antes: %2</translation>
     </message>
     <message>
         <source>The current step finishes by itself, which can take some minutes. Then deploy again to resume.</source>
-        <translation>El paso actual termina por sí solo, lo que puede tardar unos minutos. Después despliegue de nuevo para reanudar.</translation>
+        <translation>El paso actual termina por sí solo, lo que puede tardar unos minutos. Después, vuelva a desplegar para reanudar.</translation>
     </message>
     <message>
         <source>&amp;Open %1</source>
-        <translation>&amp;Abrir %1</translation>
+        <translation>A&amp;brir %1</translation>
     </message>
     <message>
         <source>&amp;Later</source>
@@ -11011,7 +10852,7 @@ antes: %2</translation>
     <name>das::DeploymentSyncPage</name>
     <message>
         <source>Keeps deployed artifacts in sync on all nodes, through a Subversion (SVN) repository.</source>
-        <translation>Lo que se despliega en un nodo llega a los demás por un repositorio de Subversion.</translation>
+        <translation>Mantiene sincronizados los artefactos desplegados en todos los nodos, mediante un repositorio de Subversion (SVN).</translation>
     </message>
     <message>
         <source>None</source>
@@ -11027,27 +10868,27 @@ antes: %2</translation>
     </message>
     <message>
         <source>Deploy your artifacts on one node. It commits them to Subversion, and the others check them out every minute. The password is not saved in the plan, but you can save it in the keyring.</source>
-        <translation>Un nodo hace commit de lo que se despliega en él y todos los demás hacen checkout cada minuto. Dos nodos que hicieran commit se estorbarían. La contraseña se guarda en memoria y, si lo pide, en el depósito de claves del escritorio.</translation>
+        <translation>Despliegue sus artefactos en un nodo. Este hace commit de ellos en Subversion y los demás hacen checkout cada minuto. La contraseña no se guarda en el plan, pero puede guardarla en el llavero.</translation>
     </message>
     <message>
         <source>&amp;Subversion</source>
-        <translation>&amp;Subversion</translation>
+        <translation>Subv&amp;ersion</translation>
     </message>
     <message>
         <source>One node commits, all others update every minute.</source>
-        <translation>Un nodo hace commit; los demás hacen checkout cada minuto.</translation>
+        <translation>Un nodo hace commit y todos los demás se actualizan cada minuto.</translation>
     </message>
     <message>
         <source>N&amp;one</source>
-        <translation>&amp;Ninguno</translation>
+        <translation>Ning&amp;uno</translation>
     </message>
     <message>
         <source>Pass&amp;word</source>
-        <translation>&amp;Contraseña</translation>
+        <translation>Co&amp;ntraseña</translation>
     </message>
     <message>
         <source>SVN client &amp;libraries</source>
-        <translation>Bibliotecas cliente S&amp;VN</translation>
+        <translation>&amp;Bibliotecas cliente de SVN</translation>
     </message>
     <message>
         <source>Deploy artifacts on this node. It is usually a receiver.</source>
@@ -11059,31 +10900,31 @@ antes: %2</translation>
     </message>
     <message>
         <source>change of the deployment synchronizer</source>
-        <translation>cambio del sincronizador de despliegue</translation>
+        <translation>cambio del sincronizador de despliegues</translation>
     </message>
     <message>
         <source>Choose an SVN client library</source>
-        <translation>Elegir una biblioteca cliente SVN</translation>
+        <translation>Elegir una biblioteca cliente de SVN</translation>
     </message>
     <message>
         <source>Java archives (*.jar)</source>
-        <translation>Archivos Java (*.jar)</translation>
+        <translation>Archivos de Java (*.jar)</translation>
     </message>
     <message>
         <source>new SVN client library</source>
-        <translation>nueva biblioteca cliente SVN</translation>
+        <translation>nueva biblioteca cliente de SVN</translation>
     </message>
     <message>
         <source>SVN client libraries</source>
-        <translation>Bibliotecas cliente SVN</translation>
+        <translation>Bibliotecas cliente de SVN</translation>
     </message>
     <message>
         <source>&amp;Choose...</source>
-        <translation>E&amp;legir...</translation>
+        <translation>Eleg&amp;ir...</translation>
     </message>
     <message>
         <source>Choose an SVN client library to add</source>
-        <translation>Elegir una biblioteca cliente SVN para añadir</translation>
+        <translation>Elija una biblioteca cliente de SVN para agregarla</translation>
     </message>
     <message>
         <source>SVNKit and Trilead (jar files). Product packs do not include them.</source>
@@ -11091,15 +10932,15 @@ antes: %2</translation>
     </message>
     <message>
         <source>removal of an SVN client library</source>
-        <translation>eliminación de una biblioteca cliente SVN</translation>
+        <translation>eliminación de una biblioteca cliente de SVN</translation>
     </message>
     <message>
         <source>Simplest option. You deploy each artifact on every node.</source>
-        <translation type="unfinished"></translation>
+        <translation>La opción más sencilla. Usted despliega cada artefacto en todos los nodos.</translation>
     </message>
     <message>
         <source>The Review page downloads them. Without a network, choose them here.</source>
-        <translation type="unfinished"></translation>
+        <translation>La página Revisión las descarga. Si no hay red, elíjalas aquí.</translation>
     </message>
 </context>
 <context>
@@ -11122,30 +10963,30 @@ antes: %2</translation>
     </message>
     <message>
         <source>&amp;SVG, for web pages and editors...</source>
-        <translation>&amp;SVG, para páginas web y editores...</translation>
+        <translation>SVG, para páginas web &amp;y editores...</translation>
     </message>
     <message>
         <source>&amp;PNG, for documents and mail...</source>
-        <translation>P&amp;NG, para documentos y correo...</translation>
+        <translation>PNG, para documentos y &amp;correo...</translation>
     </message>
     <message>
         <source>Includes all nodes and databases</source>
-        <translation>Con nodos y bases de datos, para entregar</translation>
+        <translation>Incluye todos los nodos y bases de datos</translation>
     </message>
     <message>
         <source>&amp;Report as HTML...</source>
-        <translation>Infor&amp;me en HTML...</translation>
+        <translation>Informe en &amp;HTML...</translation>
     </message>
 </context>
 <context>
     <name>das::DiagramView</name>
     <message>
         <source>Drawing of the cluster</source>
-        <translation>Dibujo del clúster</translation>
+        <translation>Diagrama del clúster</translation>
     </message>
     <message>
         <source>Use the arrow keys to select a node or a service.</source>
-        <translation type="unfinished"></translation>
+        <translation>Use las teclas de flecha para seleccionar un nodo o un servicio.</translation>
     </message>
 </context>
 <context>
@@ -11156,7 +10997,7 @@ antes: %2</translation>
     </message>
     <message>
         <source>&amp;Save</source>
-        <translation>&amp;Guardar</translation>
+        <translation>G&amp;uardar</translation>
     </message>
     <message>
         <source>&amp;Close without saving</source>
@@ -11164,7 +11005,7 @@ antes: %2</translation>
     </message>
     <message>
         <source>&amp;Keep editing</source>
-        <translation>&amp;Seguir editando</translation>
+        <translation>Seguir &amp;editando</translation>
     </message>
     <message>
         <source>User&apos;s guide</source>
@@ -11172,7 +11013,7 @@ antes: %2</translation>
     </message>
     <message>
         <source>&amp;Sign in</source>
-        <translation type="unfinished"></translation>
+        <translation>&amp;Iniciar sesión</translation>
     </message>
 </context>
 <context>
@@ -11186,7 +11027,7 @@ antes: %2</translation>
     <name>das::EventStorePage</name>
     <message>
         <source>Where the cluster stores events.</source>
-        <translation>Donde los receptores ponen los eventos que leen analizadores e indexadores.</translation>
+        <translation>Dónde almacena el clúster los eventos.</translation>
     </message>
     <message numerus="yes">
         <source>HBase, %n ZooKeepers</source>
@@ -11209,19 +11050,19 @@ antes: %2</translation>
     </message>
     <message>
         <source>Uses the server from the Databases page.</source>
-        <translation>Una base de datos más en el servidor de la página anterior.</translation>
+        <translation>Usa el servidor de la página Bases de datos.</translation>
     </message>
     <message>
         <source>&amp;ZooKeeper quorum</source>
-        <translation>Quórum de &amp;ZooKeeper</translation>
+        <translation>&amp;Cuórum de ZooKeeper</translation>
     </message>
     <message>
         <source>change of the ZooKeeper quorum</source>
-        <translation>cambio del quórum de ZooKeeper</translation>
+        <translation>cambio del cuórum de ZooKeeper</translation>
     </message>
     <message>
         <source>Nothing was changed.</source>
-        <translation>No se escribió nada.</translation>
+        <translation>No se cambió nada.</translation>
     </message>
     <message>
         <source>change of the event store</source>
@@ -11233,7 +11074,7 @@ antes: %2</translation>
     </message>
     <message>
         <source>Use HBase for large event volumes. It needs a running Hadoop cluster whose host names every node can resolve. %1 is sufficient for tests and few events.</source>
-        <translation>HBase es para grandes volúmenes de eventos y necesita un clúster de Hadoop en ejecución; sus hosts responden con nombres, que todos los nodos deben resolver. Para una prueba o para pocos eventos basta con %1.</translation>
+        <translation>Use HBase para grandes volúmenes de eventos. Necesita un clúster de Hadoop en ejecución cuyos nombres de host puedan resolver todos los nodos. %1 basta para pruebas y pocos eventos.</translation>
     </message>
     <message>
         <source>All nodes share it. The servers create its tables at the first start.</source>
@@ -11245,7 +11086,11 @@ antes: %2</translation>
     </message>
     <message>
         <source>Not set</source>
-        <translation type="unfinished"></translation>
+        <translation>Sin definir</translation>
+    </message>
+    <message>
+        <source>The servers permanently delete older events every night.</source>
+        <translation>Cada noche, los servidores eliminan definitivamente los eventos más antiguos.</translation>
     </message>
 </context>
 <context>
@@ -11259,7 +11104,7 @@ antes: %2</translation>
     <name>das::Form</name>
     <message>
         <source>Advanced</source>
-        <translation type="unfinished">Avanzado</translation>
+        <translation>Avanzado</translation>
     </message>
 </context>
 <context>
@@ -11273,27 +11118,27 @@ antes: %2</translation>
     <name>das::GeneratedPasswords</name>
     <message>
         <source>Save the plan first. Its passwords are saved when the plan is.</source>
-        <translation type="unfinished"></translation>
+        <translation>Guarde primero el plan. Sus contraseñas se guardan al guardarlo.</translation>
     </message>
     <message>
         <source>This password does not open the keystore, so it is not saved.</source>
-        <translation type="unfinished"></translation>
+        <translation>Esta contraseña no abre el keystore, por lo que no se guarda.</translation>
     </message>
     <message>
         <source>The password is saved in the keyring, not in the plan.</source>
-        <translation type="unfinished">La contraseña se guarda en el depósito de claves, no en el plan.</translation>
+        <translation>La contraseña está guardada en el llavero, no en el plan.</translation>
     </message>
     <message>
         <source>The password is saved in %1, which only you can read.</source>
-        <translation type="unfinished"></translation>
+        <translation>La contraseña está guardada en %1, que solo usted puede leer.</translation>
     </message>
     <message>
         <source>The password will be saved in the keyring, or else in a private file beside the plan.</source>
-        <translation type="unfinished"></translation>
+        <translation>La contraseña se guardará en el llavero o, si no es posible, en un archivo privado junto al plan.</translation>
     </message>
     <message>
         <source>No password is saved for this plan. Enter the one that the cluster has, or generate one for a new cluster.</source>
-        <translation type="unfinished"></translation>
+        <translation>No hay ninguna contraseña guardada para este plan. Introduzca la que tiene el clúster o genere una para un clúster nuevo.</translation>
     </message>
 </context>
 <context>
@@ -11304,7 +11149,7 @@ antes: %2</translation>
     </message>
     <message>
         <source>They may have both old and new files. Restore the previous files.</source>
-        <translation>Pueden tener archivos antiguos y nuevos a la vez. Restaure los archivos anteriores.</translation>
+        <translation>Puede haber una mezcla de archivos antiguos y nuevos. Restaure los archivos anteriores.</translation>
     </message>
     <message>
         <source>&amp;Restore</source>
@@ -11316,11 +11161,11 @@ antes: %2</translation>
     </message>
     <message>
         <source>The files were not restored</source>
-        <translation>No se restauraron los archivos</translation>
+        <translation>Los archivos no se restauraron</translation>
     </message>
     <message>
         <source>If you restore the previous files, the edited ones are kept in the backup.</source>
-        <translation>Si restaura los archivos anteriores, los editados se conservan en la copia de seguridad.</translation>
+        <translation>Si restaura los archivos anteriores, los editados se guardan en la copia de seguridad.</translation>
     </message>
     <message>
         <source>&amp;Restore anyway</source>
@@ -11333,15 +11178,15 @@ antes: %2</translation>
     <message numerus="yes">
         <source>The deployment to %n nodes was interrupted</source>
         <translation>
-            <numerusform>El despliegue en %n nodo se interrumpió</numerusform>
-            <numerusform>El despliegue en %n nodos se interrumpió</numerusform>
+            <numerusform>Se interrumpió el despliegue en %n nodo</numerusform>
+            <numerusform>Se interrumpió el despliegue en %n nodos</numerusform>
         </translation>
     </message>
     <message numerus="yes">
         <source>%n files were edited after the deployment</source>
         <translation>
-            <numerusform>%n archivo se modificó después de escribirse</numerusform>
-            <numerusform>%n archivos se modificaron después de escribirse</numerusform>
+            <numerusform>Se editó %n archivo después del despliegue</numerusform>
+            <numerusform>Se editaron %n archivos después del despliegue</numerusform>
         </translation>
     </message>
 </context>
@@ -11353,11 +11198,11 @@ antes: %2</translation>
     </message>
     <message>
         <source>up to date</source>
-        <translation>al día</translation>
+        <translation>actualizado</translation>
     </message>
     <message>
         <source>server is running (process %1)</source>
-        <translation>hay un servidor en ejecución: proceso %1</translation>
+        <translation>servidor en ejecución (proceso %1)</translation>
     </message>
     <message>
         <source>will be changed</source>
@@ -11373,7 +11218,7 @@ antes: %2</translation>
     </message>
     <message>
         <source>Reading the installation folders</source>
-        <translation>Leyendo las instalaciones</translation>
+        <translation>Leyendo las carpetas de instalación</translation>
     </message>
     <message>
         <source>Restoring the files</source>
@@ -11385,11 +11230,11 @@ antes: %2</translation>
     </message>
     <message>
         <source>An earlier deployment was interrupted</source>
-        <translation>Un despliegue anterior se interrumpió</translation>
+        <translation>Se interrumpió un despliegue anterior</translation>
     </message>
     <message>
         <source>&amp;Restore</source>
-        <translation>Re&amp;staurar</translation>
+        <translation>&amp;Restaurar</translation>
     </message>
     <message>
         <source>%1 cannot be changed</source>
@@ -11401,11 +11246,11 @@ antes: %2</translation>
     </message>
     <message>
         <source>A backup is kept in das-setup-backup of each installation folder.</source>
-        <translation>Se guarda una copia de seguridad en das-setup-backup de cada instalación.</translation>
+        <translation>Se guarda una copia de seguridad en das-setup-backup de cada carpeta de instalación.</translation>
     </message>
     <message>
         <source>&amp;Deploy</source>
-        <translation>D&amp;esplegar</translation>
+        <translation>&amp;Desplegar</translation>
     </message>
     <message>
         <source>%1, process %2</source>
@@ -11413,11 +11258,11 @@ antes: %2</translation>
     </message>
     <message>
         <source>%1. Stop them first: a running server would use old and new values at once.</source>
-        <translation>%1. Deténgalos primero: un servidor en marcha usaría a la vez valores antiguos y nuevos.</translation>
+        <translation>%1. Deténgalos primero: un servidor en ejecución usaría valores antiguos y nuevos a la vez.</translation>
     </message>
     <message>
         <source>&amp;Continue anyway</source>
-        <translation>Continuar d&amp;e todos modos</translation>
+        <translation>&amp;Continuar de todos modos</translation>
     </message>
     <message>
         <source>Preparing node %1 of %2: %3</source>
@@ -11425,11 +11270,11 @@ antes: %2</translation>
     </message>
     <message>
         <source>The deployment failed</source>
-        <translation>El despliegue ha fallado</translation>
+        <translation>El despliegue falló</translation>
     </message>
     <message>
         <source>&amp;Restore...</source>
-        <translation>Re&amp;staurar...</translation>
+        <translation>&amp;Restaurar...</translation>
     </message>
     <message numerus="yes">
         <source>%n nodes cannot be changed</source>
@@ -11441,8 +11286,8 @@ antes: %2</translation>
     <message numerus="yes">
         <source>%n nodes may have both old and new files. Restore the previous files first.</source>
         <translation>
-            <numerusform>%n nodo puede tener archivos antiguos y nuevos a la vez. Restaure primero los archivos anteriores.</numerusform>
-            <numerusform>%n nodos pueden tener archivos antiguos y nuevos a la vez. Restaure primero los archivos anteriores.</numerusform>
+            <numerusform>%n nodo puede tener archivos antiguos y nuevos. Restaure primero los archivos anteriores.</numerusform>
+            <numerusform>%n nodos pueden tener archivos antiguos y nuevos. Restaure primero los archivos anteriores.</numerusform>
         </translation>
     </message>
     <message numerus="yes">
@@ -11455,15 +11300,15 @@ antes: %2</translation>
     <message numerus="yes">
         <source>&amp;Deploy to %n nodes</source>
         <translation>
-            <numerusform>Desplegar e&amp;n %n nodo</numerusform>
-            <numerusform>Desplegar e&amp;n %n nodos</numerusform>
+            <numerusform>&amp;Desplegar en %n nodo</numerusform>
+            <numerusform>&amp;Desplegar en %n nodos</numerusform>
         </translation>
     </message>
     <message numerus="yes">
         <source>%n servers are running</source>
         <translation>
-            <numerusform>%n servidor está en marcha</numerusform>
-            <numerusform>%n servidores están en marcha</numerusform>
+            <numerusform>Hay %n servidor en ejecución</numerusform>
+            <numerusform>Hay %n servidores en ejecución</numerusform>
         </translation>
     </message>
     <message numerus="yes">
@@ -11475,147 +11320,147 @@ antes: %2</translation>
     </message>
     <message numerus="yes">
         <source>Restore %n nodes?</source>
-        <translation type="unfinished">
+        <translation>
             <numerusform>¿Restaurar %n nodo?</numerusform>
             <numerusform>¿Restaurar %n nodos?</numerusform>
         </translation>
     </message>
     <message>
         <source>The nodes get the files that they had before the interrupted deployment.</source>
-        <translation type="unfinished"></translation>
+        <translation>Los nodos recuperan los archivos que tenían antes del despliegue interrumpido.</translation>
     </message>
     <message>
         <source>Cancel</source>
-        <translation type="unfinished">Cancelar</translation>
+        <translation>Cancelar</translation>
     </message>
     <message>
         <source>Choose a folder that contains the configuration of this node</source>
-        <translation type="unfinished"></translation>
+        <translation>Elija una carpeta que contenga la configuración de este nodo</translation>
     </message>
     <message>
         <source>Choose the zip of the product pack, which is unpacked into this folder</source>
-        <translation type="unfinished"></translation>
+        <translation>Elija el zip de la distribución del producto, que se descomprimirá en esta carpeta</translation>
     </message>
     <message>
         <source>The folder has changed since the review</source>
-        <translation type="unfinished"></translation>
+        <translation>La carpeta cambió desde la revisión</translation>
     </message>
     <message>
         <source>no folder chosen</source>
-        <translation type="unfinished"></translation>
+        <translation>sin carpeta elegida</translation>
     </message>
     <message>
         <source>will be unpacked</source>
-        <translation type="unfinished"></translation>
+        <translation>se descomprimirá</translation>
     </message>
     <message>
         <source>Files</source>
-        <translation type="unfinished">Archivos</translation>
+        <translation>Archivos</translation>
     </message>
     <message>
         <source>Folder on this computer</source>
-        <translation type="unfinished"></translation>
+        <translation>Carpeta en este equipo</translation>
     </message>
     <message>
         <source>In&amp;to DAS_HOME folders</source>
-        <translation type="unfinished"></translation>
+        <translation>En carpetas DAS_H&amp;OME</translation>
     </message>
     <message>
         <source>Check the folders again</source>
-        <translation type="unfinished"></translation>
+        <translation>Vuelva a comprobar las carpetas</translation>
     </message>
     <message>
         <source>Choose the folders</source>
-        <translation type="unfinished"></translation>
+        <translation>Elija las carpetas</translation>
     </message>
     <message>
         <source>Choose a parent folder for all nodes, or a folder in each row. The paths on the hosts stay as they are in the plan.</source>
-        <translation type="unfinished"></translation>
+        <translation>Elija una carpeta superior para todos los nodos o una carpeta en cada fila. Las rutas en los hosts quedan como están en el plan.</translation>
     </message>
     <message numerus="yes">
         <source>The product pack is unpacked into %n folders first.</source>
-        <translation type="unfinished">
-            <numerusform></numerusform>
-            <numerusform></numerusform>
+        <translation>
+            <numerusform>Primero se descomprime la distribución del producto en %n carpeta.</numerusform>
+            <numerusform>Primero se descomprime la distribución del producto en %n carpetas.</numerusform>
         </translation>
     </message>
     <message>
         <source>The chosen folders match the plan.</source>
-        <translation type="unfinished"></translation>
+        <translation>Las carpetas elegidas coinciden con el plan.</translation>
     </message>
     <message numerus="yes">
         <source>%n nodes have no folder and are skipped.</source>
-        <translation type="unfinished">
-            <numerusform></numerusform>
-            <numerusform></numerusform>
+        <translation>
+            <numerusform>%n nodo no tiene carpeta y se omite.</numerusform>
+            <numerusform>%n nodos no tienen carpeta y se omiten.</numerusform>
         </translation>
     </message>
     <message>
         <source>No pending changes</source>
-        <translation type="unfinished"></translation>
+        <translation>Sin cambios pendientes</translation>
     </message>
     <message>
         <source>&amp;Review changes</source>
-        <translation type="unfinished"></translation>
+        <translation>&amp;Revisar cambios</translation>
     </message>
     <message>
         <source>Choose &amp;parent folder...</source>
-        <translation type="unfinished"></translation>
+        <translation>&amp;Elegir carpeta superior...</translation>
     </message>
     <message>
         <source>Each node uses the folder with its name in it. Missing folders are unpacked from the product pack.</source>
-        <translation type="unfinished"></translation>
+        <translation>Cada nodo usa la subcarpeta que lleva su nombre. Las carpetas que faltan se descomprimen desde la distribución del producto.</translation>
     </message>
     <message>
         <source>Choose...</source>
-        <translation type="unfinished"></translation>
+        <translation>Elegir...</translation>
     </message>
     <message>
         <source>Installation folder (DAS_HOME) of %1</source>
-        <translation type="unfinished"></translation>
+        <translation>Carpeta de instalación (DAS_HOME) de %1</translation>
     </message>
     <message>
         <source>change of %1</source>
-        <translation type="unfinished">cambio de %1</translation>
+        <translation>cambio de %1</translation>
     </message>
     <message>
         <source>Parent folder of the installation folders</source>
-        <translation type="unfinished"></translation>
+        <translation>Carpeta superior de las carpetas de instalación</translation>
     </message>
     <message>
         <source>change of the folders</source>
-        <translation type="unfinished"></translation>
+        <translation>cambio de las carpetas</translation>
     </message>
     <message numerus="yes">
         <source>%n files changed. You can undo this deployment on the Backups tab.</source>
-        <translation type="unfinished">
-            <numerusform></numerusform>
-            <numerusform></numerusform>
+        <translation>
+            <numerusform>Se cambió %n archivo. Puede deshacer este despliegue en la pestaña Copias de seguridad.</numerusform>
+            <numerusform>Se cambiaron %n archivos. Puede deshacer este despliegue en la pestaña Copias de seguridad.</numerusform>
         </translation>
     </message>
     <message>
         <source>Stopped. No node was configured</source>
-        <translation type="unfinished"></translation>
+        <translation>Detenido. No se configuró ningún nodo</translation>
     </message>
     <message>
         <source>All nodes still have their previous files. Folders that were already unpacked remain.</source>
-        <translation type="unfinished"></translation>
+        <translation>Todos los nodos conservan sus archivos anteriores. Las carpetas ya descomprimidas permanecen.</translation>
     </message>
     <message>
         <source>Stop the server in %1 before the node moves</source>
-        <translation type="unfinished"></translation>
+        <translation>Detenga el servidor de %1 antes de mover el nodo</translation>
     </message>
     <message>
         <source>moves from %1</source>
-        <translation type="unfinished"></translation>
+        <translation>se mueve desde %1</translation>
     </message>
     <message>
         <source>Changes installation folders on this computer.</source>
-        <translation type="unfinished"></translation>
+        <translation>Cambia carpetas de instalación de este equipo.</translation>
     </message>
     <message>
         <source>A node that moves takes its settings, node ID, index and applications along. Its old folder remains for undo.</source>
-        <translation type="unfinished"></translation>
+        <translation>Un nodo que se mueve lleva consigo su configuración, ID de nodo, índice y aplicaciones. Su carpeta anterior se conserva para poder deshacer.</translation>
     </message>
 </context>
 <context>
@@ -11657,11 +11502,11 @@ antes: %2</translation>
     </message>
     <message>
         <source>The host name that Hadoop uses. Every node gets it in its hosts file.</source>
-        <translation>El nombre que Hadoop da a un host. Va al archivo hosts de todos los paquetes; un nodo que no pueda resolverlo no llega al almacén de eventos.</translation>
+        <translation>El nombre de host que usa Hadoop. Se agrega al archivo hosts de cada nodo.</translation>
     </message>
     <message>
         <source>The host&apos;s IP address, as seen from the nodes.</source>
-        <translation>La dirección de ese host, tal como llegan a él los nodos.</translation>
+        <translation>La dirección IP del host, tal como se ve desde los nodos.</translation>
     </message>
 </context>
 <context>
@@ -11672,27 +11517,27 @@ antes: %2</translation>
     </message>
     <message>
         <source>No host names</source>
-        <translation>Aún no hay nombres de host</translation>
+        <translation>Sin nombres de host</translation>
     </message>
     <message>
         <source>Every node must resolve every Hadoop host, through DNS or its hosts file.</source>
-        <translation>Todos los nodos deben resolver todos los hosts de Hadoop, por DNS o por su archivo hosts.</translation>
+        <translation>Cada nodo debe resolver todos los hosts de Hadoop, mediante DNS o su archivo hosts.</translation>
     </message>
     <message>
         <source>Every node must resolve these names. The runbook lists them for its hosts file.</source>
-        <translation>Cada nodo debe resolver estos nombres. El runbook los indica para su archivo hosts.</translation>
+        <translation>Cada nodo debe resolver estos nombres. El runbook los enumera para su archivo hosts.</translation>
     </message>
     <message>
         <source>&amp;Add host</source>
-        <translation>&amp;Añadir host</translation>
+        <translation>&amp;Agregar host</translation>
     </message>
     <message>
         <source>Pas&amp;te</source>
-        <translation>&amp;Pegar</translation>
+        <translation>Pega&amp;r</translation>
     </message>
     <message>
         <source>Paste lines of a hosts file, or names and addresses from a spreadsheet</source>
-        <translation>Líneas de un archivo hosts, o nombres y direcciones de una hoja de cálculo</translation>
+        <translation>Pegue líneas de un archivo hosts, o nombres y direcciones de una hoja de cálculo</translation>
     </message>
     <message>
         <source>&amp;Remove</source>
@@ -11701,8 +11546,8 @@ antes: %2</translation>
     <message numerus="yes">
         <source>Add %n &amp;missing names</source>
         <translation>
-            <numerusform>Añadir %n nombre que &amp;falta</numerusform>
-            <numerusform>Añadir %n nombres que &amp;faltan</numerusform>
+            <numerusform>Agregar %n nombre que &amp;falta</numerusform>
+            <numerusform>Agregar %n nombres que &amp;faltan</numerusform>
         </translation>
     </message>
 </context>
@@ -11740,11 +11585,11 @@ antes: %2</translation>
     </message>
     <message>
         <source>%1. Check the plan, then save it.</source>
-        <translation>%1. Revise el plan y guárdelo.</translation>
+        <translation>%1. Compruebe el plan y después guárdelo.</translation>
     </message>
     <message>
         <source>DAS Setup does not manage these settings and never changes them.</source>
-        <translation>DAS Setup no gestiona estos ajustes y nunca los cambia.</translation>
+        <translation>DAS Setup no administra estos ajustes y nunca los cambia.</translation>
     </message>
     <message>
         <source>Setting</source>
@@ -11764,11 +11609,11 @@ antes: %2</translation>
     </message>
     <message>
         <source>Settings that are not managed</source>
-        <translation type="unfinished"></translation>
+        <translation>Ajustes no administrados</translation>
     </message>
     <message>
         <source>&amp;Review</source>
-        <translation type="unfinished"></translation>
+        <translation>&amp;Revisar</translation>
     </message>
 </context>
 <context>
@@ -11797,7 +11642,7 @@ antes: %2</translation>
     <message>
         <source>%1, the first of %2</source>
         <comment>file and line, number of times</comment>
-        <translation>%1, la primera de %2</translation>
+        <translation>%1, la primera de %2 veces</translation>
     </message>
     <message>
         <source>Issues</source>
@@ -11808,7 +11653,7 @@ antes: %2</translation>
     <name>das::JarButton</name>
     <message>
         <source>Save these jars in your Downloads folder</source>
-        <translation>Guarde estos jar en su carpeta Descargas</translation>
+        <translation>Guarde estos jars en su carpeta Descargas</translation>
     </message>
     <message>
         <source>&amp;Open in browser</source>
@@ -11820,132 +11665,132 @@ antes: %2</translation>
     </message>
     <message>
         <source>download of jars</source>
-        <translation>descarga de los jar</translation>
+        <translation>descarga de jars</translation>
     </message>
     <message>
         <source>Cancel (%1 of %2 done)</source>
-        <translation>Cancelar (%1 de %2)</translation>
+        <translation>Cancelar (%1 de %2 listos)</translation>
     </message>
     <message>
         <source>Downloads the missing JDBC drivers and SVN client libraries.</source>
-        <translation type="unfinished"></translation>
+        <translation>Descarga los controladores JDBC y las bibliotecas cliente de SVN que faltan.</translation>
     </message>
     <message>
         <source>Download</source>
-        <translation type="unfinished"></translation>
+        <translation>Descargar</translation>
     </message>
 </context>
 <context>
     <name>das::KeyPairRows</name>
     <message>
         <source>Give the cluster its own ke&amp;y pair</source>
-        <translation type="unfinished"></translation>
+        <translation>&amp;Dar al clúster su propio par de claves</translation>
     </message>
     <message>
         <source>Otherwise each node keeps the key that it has. Every product pack contains the same one.</source>
-        <translation type="unfinished"></translation>
+        <translation>De lo contrario, cada nodo conserva la clave que tiene. Todas las distribuciones del producto contienen la misma.</translation>
     </message>
     <message>
         <source>Optional: your own JKS or PKCS12 file</source>
-        <translation type="unfinished"></translation>
+        <translation>Opcional: su propio archivo JKS o PKCS12</translation>
     </message>
     <message>
         <source>Choose...</source>
-        <translation type="unfinished"></translation>
+        <translation>Elegir...</translation>
     </message>
     <message>
         <source>Uses a keystore that you already have.</source>
-        <translation type="unfinished"></translation>
+        <translation>Usa un keystore que usted ya tiene.</translation>
     </message>
     <message>
         <source>Choose a keystore</source>
-        <translation type="unfinished"></translation>
+        <translation>Elegir un keystore</translation>
     </message>
     <message>
         <source>Keystores (*.jks *.p12 *.pfx *.keystore);;All files (*)</source>
-        <translation type="unfinished"></translation>
+        <translation>Keystores (*.jks *.p12 *.pfx *.keystore);;Todos los archivos (*)</translation>
     </message>
     <message>
         <source>Renew certificate</source>
-        <translation type="unfinished"></translation>
+        <translation>Renovar certificado</translation>
     </message>
     <message>
         <source>Creates a new certificate for the same key, with the names of all nodes. The next deployment installs it.</source>
-        <translation type="unfinished"></translation>
+        <translation>Crea un nuevo certificado para la misma clave, con los nombres de todos los nodos. El próximo despliegue lo instala.</translation>
     </message>
     <message>
         <source>Certificate</source>
-        <translation type="unfinished">Certificado</translation>
+        <translation>Certificado</translation>
     </message>
     <message>
         <source>Writes the certificate file for publishers beside the keystore. A PKCS12 keystore is first copied into the JKS format.</source>
-        <translation type="unfinished"></translation>
+        <translation>Escribe junto al keystore el archivo de certificado para los publicadores. Un keystore PKCS12 se copia primero al formato JKS.</translation>
     </message>
     <message>
         <source>change of the keystore</source>
-        <translation type="unfinished"></translation>
+        <translation>cambio del keystore</translation>
     </message>
     <message>
         <source>Convert to JKS</source>
-        <translation type="unfinished"></translation>
+        <translation>Convertir a JKS</translation>
     </message>
     <message>
         <source>Export certificate</source>
-        <translation type="unfinished"></translation>
+        <translation>Exportar certificado</translation>
     </message>
     <message>
         <source>All nodes get this keystore. Keep it private, and back it up.</source>
-        <translation type="unfinished"></translation>
+        <translation>Todos los nodos reciben este keystore. Manténgalo en privado y haga una copia de seguridad.</translation>
     </message>
     <message>
         <source>Each node keeps the key that it has.</source>
-        <translation type="unfinished"></translation>
+        <translation>Cada nodo conserva la clave que tiene.</translation>
     </message>
     <message>
         <source>The key pair is created beside the plan when you reach the Review page.</source>
-        <translation type="unfinished"></translation>
+        <translation>El par de claves se crea junto al plan al llegar a la página Revisión.</translation>
     </message>
     <message>
         <source>It is valid until %1.</source>
-        <translation type="unfinished"></translation>
+        <translation>Es válido hasta el %1.</translation>
     </message>
     <message>
         <source>Copy %1 to each publisher, and import it there:</source>
-        <translation type="unfinished"></translation>
+        <translation>Copie %1 a cada publicador e impórtelo allí:</translation>
     </message>
 </context>
 <context>
     <name>das::LiveCluster</name>
     <message>
         <source>%1 was not started</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 no se inició</translation>
     </message>
     <message>
         <source>The log of %1 cannot be read</source>
-        <translation type="unfinished"></translation>
+        <translation>No se puede leer el log de %1</translation>
     </message>
     <message>
         <source>Password of the DAS user %1</source>
-        <translation type="unfinished"></translation>
+        <translation>Contraseña del usuario de DAS %1</translation>
     </message>
     <message>
         <source>Send a test event?</source>
-        <translation type="unfinished"></translation>
+        <translation>¿Enviar un evento de prueba?</translation>
     </message>
     <message>
         <source>&amp;Send test event</source>
-        <translation type="unfinished"></translation>
+        <translation>Enviar evento de &amp;prueba</translation>
     </message>
     <message>
         <source>Cancel</source>
-        <translation type="unfinished">Cancelar</translation>
+        <translation>Cancelar</translation>
     </message>
 </context>
 <context>
     <name>das::NodeActions</name>
     <message>
         <source>&amp;Add node</source>
-        <translation>&amp;Añadir nodo</translation>
+        <translation>Agregar &amp;nodo</translation>
     </message>
     <message>
         <source>Duplicate the selected nodes</source>
@@ -11965,7 +11810,7 @@ antes: %2</translation>
     </message>
     <message>
         <source>Fill series</source>
-        <translation>Rellenar hacia abajo, incrementando</translation>
+        <translation>Rellenar serie</translation>
     </message>
     <message>
         <source>Paste rows</source>
@@ -11977,7 +11822,7 @@ antes: %2</translation>
     </message>
     <message>
         <source>add node</source>
-        <translation>añadir nodo</translation>
+        <translation>agregar nodo</translation>
     </message>
     <message numerus="yes">
         <source>duplicate %n nodes</source>
@@ -12010,7 +11855,7 @@ antes: %2</translation>
     </message>
     <message>
         <source>fill series</source>
-        <translation>rellenar hacia abajo</translation>
+        <translation>rellenar serie</translation>
     </message>
     <message numerus="yes">
         <source>paste %n rows</source>
@@ -12032,7 +11877,7 @@ antes: %2</translation>
     </message>
     <message>
         <source>Clear the selected cells</source>
-        <translation type="unfinished"></translation>
+        <translation>Borrar las celdas seleccionadas</translation>
     </message>
 </context>
 <context>
@@ -12052,8 +11897,8 @@ antes: %2</translation>
     <message numerus="yes">
         <source>%n nodes cannot be reached</source>
         <translation>
-            <numerusform>No se puede llegar a %n nodo</numerusform>
-            <numerusform>No se puede llegar a %n nodos</numerusform>
+            <numerusform>No se puede acceder a %n nodo</numerusform>
+            <numerusform>No se puede acceder a %n nodos</numerusform>
         </translation>
     </message>
     <message numerus="yes">
@@ -12080,15 +11925,15 @@ antes: %2</translation>
     </message>
     <message>
         <source>Compare the fingerprints in the table with those of the hosts.</source>
-        <translation>Compare las huellas de la tabla con las de los hosts.</translation>
+        <translation>Compare las huellas digitales de la tabla con las de los hosts.</translation>
     </message>
     <message>
         <source>Tr&amp;ust</source>
-        <translation>Con&amp;fiar en ellos</translation>
+        <translation>Con&amp;fiar</translation>
     </message>
     <message>
         <source>Skip th&amp;ose nodes</source>
-        <translation>Om&amp;itir esos nodos</translation>
+        <translation>&amp;Omitir esos nodos</translation>
     </message>
     <message numerus="yes">
         <source>%n nodes have issues</source>
@@ -12099,7 +11944,7 @@ antes: %2</translation>
     </message>
     <message>
         <source>Select a node and press Enter for details.</source>
-        <translation>Seleccione un nodo y pulse Entrar para ver los detalles.</translation>
+        <translation>Seleccione un nodo y pulse Intro para ver los detalles.</translation>
     </message>
     <message numerus="yes">
         <source>%n nodes are ready</source>
@@ -12110,13 +11955,13 @@ antes: %2</translation>
     </message>
     <message>
         <source>Servers start in groups. Each group starts when the one before has joined.</source>
-        <translation>Los servidores arrancan grupo a grupo, cada uno cuando se ha unido el anterior.</translation>
+        <translation>Los servidores se inician por grupos. Cada grupo se inicia cuando el anterior se ha unido.</translation>
     </message>
     <message numerus="yes">
         <source>This takes about %n minutes.</source>
         <translation>
-            <numerusform>Eso tarda alrededor de %n minuto.</numerusform>
-            <numerusform>Eso tarda alrededor de %n minutos.</numerusform>
+            <numerusform>Tarda alrededor de %n minuto.</numerusform>
+            <numerusform>Tarda unos %n minutos.</numerusform>
         </translation>
     </message>
     <message>
@@ -12125,24 +11970,24 @@ antes: %2</translation>
     </message>
     <message>
         <source>Chec&amp;k nodes</source>
-        <translation>Co&amp;mprobar nodos</translation>
+        <translation>Comprobar &amp;nodos</translation>
     </message>
     <message>
         <source>Nodes not checked yet</source>
-        <translation type="unfinished"></translation>
+        <translation>Nodos aún sin comprobar</translation>
     </message>
     <message numerus="yes">
         <source>This affects %n nodes.</source>
-        <translation type="unfinished">
-            <numerusform></numerusform>
-            <numerusform></numerusform>
+        <translation>
+            <numerusform>Esto afecta a %n nodo.</numerusform>
+            <numerusform>Esto afecta a %n nodos.</numerusform>
         </translation>
     </message>
     <message numerus="yes">
         <source>Cannot sign in to %n nodes</source>
-        <translation type="unfinished">
-            <numerusform></numerusform>
-            <numerusform></numerusform>
+        <translation>
+            <numerusform>No se puede iniciar sesión en %n nodo</numerusform>
+            <numerusform>No se puede iniciar sesión en %n nodos</numerusform>
         </translation>
     </message>
 </context>
@@ -12172,7 +12017,7 @@ antes: %2</translation>
     <name>das::NodesPage</name>
     <message>
         <source>No nodes</source>
-        <translation>Aún no hay nodos</translation>
+        <translation>Sin nodos</translation>
     </message>
     <message numerus="yes">
         <source>%n nodes</source>
@@ -12183,7 +12028,7 @@ antes: %2</translation>
     </message>
     <message>
         <source>The table has one row per server. Enter addresses that all nodes can reach, not localhost. The cluster port is Hazelcast&apos;s; nodes on one host need different ones. The port offset is added to the server&apos;s ports, such as HTTPS 9443. The installation folder (DAS_HOME) contains the unpacked product pack. To change several nodes at once, select their rows and type. You can also paste rows from a spreadsheet.</source>
-        <translation>Una fila por cada servidor. La dirección va a la lista de miembros de todos los demás nodos, así que use una a la que lleguen todos, no localhost. El puerto del clúster es el de Hazelcast; dos nodos en una misma dirección necesitan puertos distintos. El desplazamiento se suma a los puertos del servidor, como HTTPS 9443. Instalación es la carpeta donde se desempaqueta el producto en ese nodo. Escriba en varias filas seleccionadas a la vez o pegue desde una hoja de cálculo.</translation>
+        <translation>La tabla tiene una fila por servidor. Introduzca direcciones a las que puedan acceder todos los nodos, no localhost. El puerto de clúster es el de Hazelcast; los nodos de un mismo host necesitan puertos distintos. El offset de puertos se suma a los puertos del servidor, como el 9443 de HTTPS. La carpeta de instalación (DAS_HOME) contiene la distribución del producto descomprimida. Para cambiar varios nodos a la vez, seleccione sus filas y escriba. También puede pegar filas de una hoja de cálculo.</translation>
     </message>
     <message>
         <source>Roles and ports</source>
@@ -12191,11 +12036,11 @@ antes: %2</translation>
     </message>
     <message>
         <source>Names and paths</source>
-        <translation>Nombres</translation>
+        <translation>Nombres y rutas</translation>
     </message>
     <message>
         <source>View</source>
-        <translation>Qué muestra la página</translation>
+        <translation>Vista</translation>
     </message>
     <message>
         <source>Advanced</source>
@@ -12210,51 +12055,51 @@ antes: %2</translation>
     </message>
     <message>
         <source>Nodes with the same domain form one cluster.</source>
-        <translation>Los nodos solo se unen a miembros de su mismo dominio.</translation>
+        <translation>Los nodos con el mismo dominio forman un clúster.</translation>
     </message>
     <message>
         <source>One master is active, the others are on standby. Use at most one per analyzer.</source>
-        <translation>Uno trabaja y el otro toma el relevo. Con más masters que analizadores, Spark no arrancaría.</translation>
+        <translation>Un maestro está activo y los demás, en espera. Use como máximo uno por analizador.</translation>
     </message>
     <message>
         <source>On every node, this link leads to the installation folder.</source>
-        <translation>La misma ruta en todos los nodos; en cada uno apunta a su propia instalación.</translation>
+        <translation>En cada nodo, este enlace apunta a la carpeta de instalación.</translation>
     </message>
     <message>
         <source>Receivers in HA mode resume their queries after a restart.</source>
-        <translation>En modo HA, los receptores reanudan sus consultas tras un reinicio.</translation>
+        <translation>Los receptores en modo HA reanudan sus consultas tras un reinicio.</translation>
     </message>
     <message>
         <source>Encrypts the passwords in configuration files. Each start requires the keystore password.</source>
-        <translation>Cifra las contraseñas de los archivos de configuración. Cada inicio requiere la contraseña del almacén de claves.</translation>
+        <translation>Cifra las contraseñas de los archivos de configuración. Cada inicio requiere la contraseña del keystore.</translation>
     </message>
     <message>
         <source>One row per node. A range such as 192.0.2.[21-27] in a cell fills the rows below it.</source>
-        <translation type="unfinished"></translation>
+        <translation>Una fila por nodo. Un rango como 192.0.2.[21-27] en una celda rellena las filas siguientes.</translation>
     </message>
     <message>
         <source>Add a node, or paste rows from a spreadsheet.</source>
-        <translation type="unfinished"></translation>
+        <translation>Agregue un nodo o pegue filas de una hoja de cálculo.</translation>
     </message>
     <message>
         <source>Security</source>
-        <translation type="unfinished"></translation>
+        <translation>Seguridad</translation>
     </message>
     <message>
         <source>No load balancer</source>
-        <translation type="unfinished"></translation>
+        <translation>Sin balanceador de carga</translation>
     </message>
     <message>
         <source>The host name of a load balancer in front of the dashboards.</source>
-        <translation type="unfinished"></translation>
+        <translation>El nombre de host de un balanceador de carga situado delante de los paneles.</translation>
     </message>
     <message>
         <source>seconds</source>
-        <translation type="unfinished"></translation>
+        <translation>segundos</translation>
     </message>
     <message>
         <source>If a host stops responding, the other nodes take over after this time.</source>
-        <translation type="unfinished"></translation>
+        <translation>Si un host deja de responder, los demás nodos lo relevan pasado este tiempo.</translation>
     </message>
 </context>
 <context>
@@ -12265,7 +12110,7 @@ antes: %2</translation>
     </message>
     <message>
         <source>Wrong pack version</source>
-        <translation>Distribución de otra versión</translation>
+        <translation>Versión de distribución incorrecta</translation>
     </message>
     <message>
         <source>Reading the product pack</source>
@@ -12273,11 +12118,11 @@ antes: %2</translation>
     </message>
     <message>
         <source>Choose a pack of the planned version</source>
-        <translation>Elija una distribución de la versión planificada</translation>
+        <translation>Elija una distribución de la versión del plan</translation>
     </message>
     <message>
         <source>The product pack as downloaded, in the version that runs on the nodes.</source>
-        <translation>La distribución del producto tal como se descargó, en la versión de los nodos.</translation>
+        <translation>La distribución del producto tal como se descargó, en la versión que se ejecuta en los nodos.</translation>
     </message>
     <message>
         <source>The zip or folder from WSO2</source>
@@ -12285,7 +12130,7 @@ antes: %2</translation>
     </message>
     <message>
         <source>Product &amp;pack</source>
-        <translation>Distri&amp;bución del producto</translation>
+        <translation>Distri&amp;bución</translation>
     </message>
     <message>
         <source>Choose &amp;zip...</source>
@@ -12313,7 +12158,7 @@ antes: %2</translation>
     </message>
     <message>
         <source>Detected pack</source>
-        <translation>Reconocida</translation>
+        <translation>Distribución detectada</translation>
     </message>
 </context>
 <context>
@@ -12324,7 +12169,7 @@ antes: %2</translation>
     </message>
     <message>
         <source>%1 detected</source>
-        <translation>%1 reconocido</translation>
+        <translation>Se detectó %1</translation>
     </message>
     <message>
         <source>The plan is for %1, but the pack is %2</source>
@@ -12332,7 +12177,7 @@ antes: %2</translation>
     </message>
     <message>
         <source>Choose another pack, or change the version in the plan.</source>
-        <translation>Elija otra distribución o cambie la versión del plan.</translation>
+        <translation>Elija otra distribución o cambie la versión en el plan.</translation>
     </message>
     <message>
         <source>&amp;Use %1</source>
@@ -12343,47 +12188,47 @@ antes: %2</translation>
     <name>das::PasswordChange</name>
     <message>
         <source>Test and use</source>
-        <translation type="unfinished"></translation>
+        <translation>Probar y usar</translation>
     </message>
     <message>
         <source>The service whose password has changed.</source>
-        <translation type="unfinished"></translation>
+        <translation>El servicio cuya contraseña cambió.</translation>
     </message>
     <message>
         <source>Service</source>
-        <translation type="unfinished"></translation>
+        <translation>Servicio</translation>
     </message>
     <message>
         <source>New password</source>
-        <translation type="unfinished"></translation>
+        <translation>Nueva contraseña</translation>
     </message>
     <message>
         <source>Cancel</source>
-        <translation type="unfinished">Cancelar</translation>
+        <translation>Cancelar</translation>
     </message>
     <message>
         <source>Change password</source>
-        <translation type="unfinished"></translation>
+        <translation>Cambiar contraseña</translation>
     </message>
     <message>
         <source>Enter the %1 password too. The test needs it.</source>
-        <translation type="unfinished"></translation>
+        <translation>Introduzca también la contraseña de %1. La prueba la necesita.</translation>
     </message>
     <message>
         <source>Testing the password...</source>
-        <translation type="unfinished"></translation>
+        <translation>Probando la contraseña...</translation>
     </message>
     <message>
         <source>Change the password on its server first. DAS Setup signs in with it, and the next deployment writes it to the nodes.</source>
-        <translation type="unfinished"></translation>
+        <translation>Cambie primero la contraseña en su servidor. DAS Setup inicia sesión con ella y el próximo despliegue la escribe en los nodos.</translation>
     </message>
     <message>
         <source>The test failed, so the nodes keep their password. %1</source>
-        <translation type="unfinished"></translation>
+        <translation>La prueba falló, por lo que los nodos conservan su contraseña. %1</translation>
     </message>
     <message>
         <source>This computer could not sign in, so the nodes keep their password.</source>
-        <translation type="unfinished"></translation>
+        <translation>Este equipo no pudo iniciar sesión, por lo que los nodos conservan su contraseña.</translation>
     </message>
 </context>
 <context>
@@ -12398,27 +12243,27 @@ antes: %2</translation>
     </message>
     <message>
         <source>The password in every datasource, or in Secure Vault. It is not saved in the plan. Press Ctrl+E to show it.</source>
-        <translation>La contraseña en cada fuente de datos o en Secure Vault. No se guarda en el plan. Ctrl+E la muestra.</translation>
+        <translation>La contraseña en cada fuente de datos o en Secure Vault. No se guarda en el plan. Pulse Ctrl+E para mostrarla.</translation>
     </message>
     <message>
         <source>Sets SvnPassword in carbon.xml or in Secure Vault. It is not saved in the plan. Press Ctrl+E to show it.</source>
-        <translation>Establece SvnPassword en carbon.xml o en Secure Vault. No se guarda en el plan. Ctrl+E la muestra.</translation>
+        <translation>Establece SvnPassword en carbon.xml o en Secure Vault. No se guarda en el plan. Pulse Ctrl+E para mostrarla.</translation>
     </message>
     <message>
         <source>Sets the password of AdminUser in user-mgt.xml. Press Ctrl+E to show it, or Ctrl+G in the empty field to generate one.</source>
-        <translation type="unfinished"></translation>
+        <translation>Establece la contraseña de AdminUser en user-mgt.xml. Pulse Ctrl+E para mostrarla, o Ctrl+G en el campo vacío para generar una.</translation>
     </message>
     <message>
         <source>The password of the keystore and of its key. It is not saved in the plan. Press Ctrl+E to show it.</source>
-        <translation type="unfinished"></translation>
+        <translation>La contraseña del keystore y de su clave. No se guarda en el plan. Pulse Ctrl+E para mostrarla.</translation>
     </message>
     <message>
         <source>Generate a password</source>
-        <translation type="unfinished"></translation>
+        <translation>Generar una contraseña</translation>
     </message>
     <message>
         <source>Enter it, or click + to generate one</source>
-        <translation type="unfinished"></translation>
+        <translation>Introdúzcala o haga clic en + para generar una</translation>
     </message>
 </context>
 <context>
@@ -12440,19 +12285,19 @@ antes: %2</translation>
     </message>
     <message>
         <source>The first row you copied names the columns. Nothing changes until you paste.</source>
-        <translation>La primera línea de lo copiado da nombre a las columnas. Nada cambia hasta que usted lo confirme.</translation>
+        <translation>La primera fila que copió da nombre a las columnas. Nada cambia hasta que pegue.</translation>
     </message>
     <message>
         <source>In the first row, choose what each column contains. Nothing changes until you paste.</source>
-        <translation>La primera fila indica adónde va cada columna. Nada cambia hasta que usted lo confirme.</translation>
+        <translation>En la primera fila, elija qué contiene cada columna. Nada cambia hasta que pegue.</translation>
     </message>
     <message>
         <source>Chan&amp;ge the node</source>
-        <translation>cam&amp;biar ese nodo</translation>
+        <translation>Cambiar &amp;el nodo</translation>
     </message>
     <message>
         <source>Add it under a new na&amp;me</source>
-        <translation>añadirlo con otro no&amp;mbre</translation>
+        <translation>Agregarlo con &amp;otro nombre</translation>
     </message>
     <message>
         <source>Values in italics were generated from the name and the other nodes.</source>
@@ -12472,11 +12317,11 @@ antes: %2</translation>
     </message>
     <message>
         <source>Generated</source>
-        <translation>derivado</translation>
+        <translation>Generado</translation>
     </message>
     <message>
         <source>Unchanged</source>
-        <translation>sin cambios</translation>
+        <translation>Sin cambios</translation>
     </message>
     <message>
         <source>Skip</source>
@@ -12484,15 +12329,15 @@ antes: %2</translation>
     </message>
     <message>
         <source>New</source>
-        <translation>nuevo</translation>
+        <translation>Nuevo</translation>
     </message>
     <message>
         <source>Changed</source>
-        <translation>cambiado</translation>
+        <translation>Cambiado</translation>
     </message>
     <message>
         <source>A&amp;dd %1, change %2</source>
-        <translation>Aña&amp;dir %1, cambiar %2</translation>
+        <translation>&amp;Agregar %1, cambiar %2</translation>
     </message>
     <message numerus="yes">
         <source>&amp;Change %n nodes</source>
@@ -12504,8 +12349,8 @@ antes: %2</translation>
     <message numerus="yes">
         <source>A&amp;dd %n nodes</source>
         <translation>
-            <numerusform>Aña&amp;dir %n nodo</numerusform>
-            <numerusform>Aña&amp;dir %n nodos</numerusform>
+            <numerusform>&amp;Agregar %n nodo</numerusform>
+            <numerusform>&amp;Agregar %n nodos</numerusform>
         </translation>
     </message>
     <message>
@@ -12514,7 +12359,7 @@ antes: %2</translation>
     </message>
     <message>
         <source>If a node exists:</source>
-        <translation>Donde ya hay un nodo:</translation>
+        <translation>Si un nodo ya existe:</translation>
     </message>
 </context>
 <context>
@@ -12528,77 +12373,77 @@ antes: %2</translation>
     <name>das::PlanDrawing</name>
     <message>
         <source>Nothing was changed.</source>
-        <translation type="unfinished">No se escribió nada.</translation>
+        <translation>No se cambió nada.</translation>
     </message>
     <message>
         <source>%1 to %2</source>
-        <translation type="unfinished">%1 a %2</translation>
+        <translation>%1 a %2</translation>
     </message>
     <message numerus="yes">
         <source>%n connections</source>
-        <translation type="unfinished">
+        <translation>
             <numerusform>%n conexión</numerusform>
             <numerusform>%n conexiones</numerusform>
         </translation>
     </message>
     <message numerus="yes">
         <source>%n services</source>
-        <translation type="unfinished">
+        <translation>
             <numerusform>%n servicio</numerusform>
             <numerusform>%n servicios</numerusform>
         </translation>
     </message>
     <message>
         <source>%1 Password missing: %2.</source>
-        <translation type="unfinished">%1 Sin su contraseña no se prueba: %2.</translation>
+        <translation>%1 Falta la contraseña: %2.</translation>
     </message>
     <message>
         <source>&amp;Go to node</source>
-        <translation type="unfinished">Ir al &amp;nodo</translation>
+        <translation>&amp;Ir al nodo</translation>
     </message>
     <message>
         <source>%1, used by all nodes.</source>
-        <translation type="unfinished"></translation>
+        <translation>%1, usado por todos los nodos.</translation>
     </message>
     <message>
         <source>&amp;Go to service</source>
-        <translation type="unfinished">Ir al &amp;servicio</translation>
+        <translation>&amp;Ir al servicio</translation>
     </message>
     <message>
         <source>Made by %1 %2, %3</source>
-        <translation type="unfinished">Creado por %1 %2, %3</translation>
+        <translation>Creado con %1 %2, %3</translation>
     </message>
     <message>
         <source>Export report</source>
-        <translation type="unfinished">Exportar informe</translation>
+        <translation>Exportar informe</translation>
     </message>
     <message>
         <source>Export drawing</source>
-        <translation type="unfinished">Exportar dibujo</translation>
+        <translation>Exportar diagrama</translation>
     </message>
     <message>
         <source>%1 file (*.%2)</source>
-        <translation type="unfinished">Archivo %1 (*.%2)</translation>
+        <translation>Archivo %1 (*.%2)</translation>
     </message>
     <message>
         <source>Exporting</source>
-        <translation type="unfinished">Exportando</translation>
+        <translation>Exportando</translation>
     </message>
     <message>
         <source>Exported as %1</source>
-        <translation type="unfinished">Exportado como %1</translation>
+        <translation>Exportado como %1</translation>
     </message>
     <message>
         <source>%1 cannot be written</source>
-        <translation type="unfinished">No se puede escribir %1</translation>
+        <translation>No se puede escribir %1</translation>
     </message>
     <message>
         <source>Load balancer</source>
-        <translation type="unfinished"></translation>
+        <translation>Balanceador de carga</translation>
     </message>
     <message>
         <source>Publishes the dashboards on port 443. DAS Setup does not test it.</source>
-        <translation type="unfinished"></translation>
+        <translation>Publica los paneles en el puerto 443. DAS Setup no lo prueba.</translation>
     </message>
 </context>
 <context>
@@ -12633,7 +12478,7 @@ antes: %2</translation>
     </message>
     <message>
         <source>DAS Setup closed before you saved them.</source>
-        <translation>El programa terminó antes de que se escribieran en un archivo.</translation>
+        <translation>DAS Setup se cerró antes de que usted los guardara.</translation>
     </message>
     <message>
         <source>&amp;Recover</source>
@@ -12641,19 +12486,15 @@ antes: %2</translation>
     </message>
     <message>
         <source>&amp;Discard</source>
-        <translation>&amp;Descartar</translation>
+        <translation>Descar&amp;tar</translation>
     </message>
     <message>
         <source>%1 has changed on disk</source>
-        <translation>%1 cambió en el disco después de abrirse</translation>
-    </message>
-    <message>
-        <source>Saving overwrites these changes. To keep both versions, use &quot;Save as&quot;.</source>
-        <translation>Al guardar se sobrescriben esos cambios. Para conservar ambas versiones, use «Guardar como».</translation>
+        <translation>%1 cambió en el disco</translation>
     </message>
     <message>
         <source>&amp;Overwrite</source>
-        <translation>Reem&amp;plazarlo</translation>
+        <translation>So&amp;brescribir</translation>
     </message>
     <message>
         <source>Cancel</source>
@@ -12661,26 +12502,30 @@ antes: %2</translation>
     </message>
     <message>
         <source>full path of the product pack</source>
-        <translation type="unfinished"></translation>
+        <translation>ruta completa de la distribución del producto</translation>
+    </message>
+    <message>
+        <source>Saving overwrites these changes. To keep both versions, use &quot;Save plan as&quot;.</source>
+        <translation>Al guardar se sobrescriben esos cambios. Para conservar ambas versiones, use &quot;Guardar plan como&quot;.</translation>
     </message>
 </context>
 <context>
     <name>das::PlanSession</name>
     <message>
         <source>New plan</source>
-        <translation>Plan nuevo</translation>
+        <translation>Nuevo plan</translation>
     </message>
     <message>
         <source>Unsaved changes</source>
-        <translation>Modificado, sin guardar</translation>
+        <translation>Cambios sin guardar</translation>
     </message>
     <message>
         <source>Saved %1</source>
-        <translation>Guardado %1</translation>
+        <translation>Guardado a las %1</translation>
     </message>
     <message>
         <source>Not saved</source>
-        <translation>Aún sin guardar</translation>
+        <translation>Sin guardar</translation>
     </message>
     <message>
         <source>Saved</source>
@@ -12692,30 +12537,30 @@ antes: %2</translation>
     </message>
     <message>
         <source>Click Download on the Review page</source>
-        <translation type="unfinished"></translation>
+        <translation>Haga clic en Descargar en la página Revisión</translation>
     </message>
     <message>
         <source>change of the cluster name</source>
-        <translation type="unfinished"></translation>
+        <translation>cambio del nombre del clúster</translation>
     </message>
     <message>
         <source>With the keystore in the plan, click Renew certificate on the Security tab of the Nodes page</source>
-        <translation type="unfinished"></translation>
+        <translation>Con el keystore en el plan, haga clic en Renovar certificado en la pestaña Seguridad de la página Nodos</translation>
     </message>
     <message>
         <source>With the keystore in the plan, click Convert to JKS on the Security tab of the Nodes page</source>
-        <translation type="unfinished"></translation>
+        <translation>Con el keystore en el plan, haga clic en Convertir a JKS en la pestaña Seguridad de la página Nodos</translation>
     </message>
     <message>
         <source>Give the cluster its own key pair</source>
-        <translation type="unfinished"></translation>
+        <translation>Dar al clúster su propio par de claves</translation>
     </message>
 </context>
 <context>
     <name>das::PlannedChanges</name>
     <message>
         <source>Choose a supported product</source>
-        <translation>Elija un producto compatible</translation>
+        <translation>Elija un producto admitido</translation>
     </message>
     <message>
         <source>Choose a product pack</source>
@@ -12723,7 +12568,7 @@ antes: %2</translation>
     </message>
     <message>
         <source>Add nodes to the plan</source>
-        <translation>Añada nodos al plan</translation>
+        <translation>Agregue nodos al plan</translation>
     </message>
 </context>
 <context>
@@ -12734,7 +12579,7 @@ antes: %2</translation>
     </message>
     <message>
         <source>Standalone analytics</source>
-        <translation>Analítica por sí sola</translation>
+        <translation>Analítica independiente</translation>
     </message>
     <message>
         <source>API Manager Analytics</source>
@@ -12762,7 +12607,7 @@ antes: %2</translation>
     </message>
     <message>
         <source>Pro&amp;duct</source>
-        <translation>Pro&amp;ducto</translation>
+        <translation>&amp;Producto</translation>
     </message>
     <message>
         <source>&amp;Version</source>
@@ -12770,11 +12615,11 @@ antes: %2</translation>
     </message>
     <message>
         <source>The product on the nodes. It determines which files change and which deployment patterns are available.</source>
-        <translation>Lo que se ejecuta en los nodos. Determina qué archivos se cambian y cómo pueden repartirse el trabajo los nodos.</translation>
+        <translation>El producto de los nodos. Determina qué archivos cambian y qué patrones de despliegue están disponibles.</translation>
     </message>
     <message>
         <source>The version that is installed on the nodes.</source>
-        <translation>La versión de los nodos.</translation>
+        <translation>La versión instalada en los nodos.</translation>
     </message>
     <message>
         <source>choice of the product</source>
@@ -12785,7 +12630,7 @@ antes: %2</translation>
     <name>das::ReadClusterPopover</name>
     <message>
         <source>Import existing cluster</source>
-        <translation>Importar un clúster existente</translation>
+        <translation>Importar clúster existente</translation>
     </message>
     <message>
         <source>Cancel</source>
@@ -12793,11 +12638,11 @@ antes: %2</translation>
     </message>
     <message>
         <source>Importing. You can keep working.</source>
-        <translation>Leyendo. Puede seguir trabajando.</translation>
+        <translation>Importando. Puede seguir trabajando.</translation>
     </message>
     <message>
         <source>The plan takes the value that most nodes have. Differences are listed for review.</source>
-        <translation>El plan toma el valor que tienen la mayoría de los nodos. Las diferencias se muestran para revisarlas.</translation>
+        <translation>El plan toma el valor que tiene la mayoría de los nodos. Las diferencias se enumeran para su revisión.</translation>
     </message>
     <message>
         <source>Import</source>
@@ -12816,7 +12661,7 @@ antes: %2</translation>
     </message>
     <message>
         <source>&amp;Add folder...</source>
-        <translation>&amp;Añadir carpeta...</translation>
+        <translation>Agregar carpe&amp;ta...</translation>
     </message>
     <message>
         <source>DAS Setup changes nothing on the nodes and does not import passwords.</source>
@@ -12824,11 +12669,11 @@ antes: %2</translation>
     </message>
     <message>
         <source>Or add the installation folder of each node. You can also drop folders or snapshots here.</source>
-        <translation>O añada la carpeta de instalación de cada nodo. También puede soltar aquí carpetas o instantáneas.</translation>
+        <translation>O agregue la carpeta de instalación de cada nodo. También puede soltar aquí carpetas o instantáneas.</translation>
     </message>
     <message>
         <source>The SSH user and the address of one node. DAS Setup finds the others. If its server is stopped, add the folder: admin@192.0.2.11:/opt/das</source>
-        <translation>El usuario de SSH y la dirección de un nodo. DAS Setup encuentra los demás. Si su servidor está detenido, añada la carpeta: admin@192.0.2.11:/opt/das</translation>
+        <translation>El usuario SSH y la dirección de un nodo. DAS Setup encuentra los demás. Si su servidor está detenido, agregue la carpeta: admin@192.0.2.11:/opt/das</translation>
     </message>
     <message>
         <source>Password for sudo</source>
@@ -12840,7 +12685,7 @@ antes: %2</translation>
     </message>
     <message>
         <source>One &amp;node, over SSH</source>
-        <translation>Un &amp;nodo, por SSH</translation>
+        <translation>&amp;Un nodo, por SSH</translation>
     </message>
     <message>
         <source>&amp;Skip</source>
@@ -12848,7 +12693,7 @@ antes: %2</translation>
     </message>
     <message>
         <source>Enter the password for sudo on %1.</source>
-        <translation>Indique la contraseña de sudo en %1.</translation>
+        <translation>Introduzca la contraseña de sudo en %1.</translation>
     </message>
     <message numerus="yes">
         <source>%n unknown host keys. Trust them?</source>
@@ -12866,7 +12711,7 @@ antes: %2</translation>
     </message>
     <message>
         <source>Enter USER@HOST, or add one installation folder per node.</source>
-        <translation>Indique USER@HOST o añada una carpeta de instalación por nodo.</translation>
+        <translation>Introduzca USER@HOST o agregue una carpeta de instalación por nodo.</translation>
     </message>
     <message>
         <source>Trust</source>
@@ -12878,22 +12723,22 @@ antes: %2</translation>
     </message>
     <message>
         <source>SSH password</source>
-        <translation type="unfinished"></translation>
+        <translation>Contraseña de SSH</translation>
     </message>
     <message>
         <source>The password of the SSH user. It is not saved.</source>
-        <translation type="unfinished"></translation>
+        <translation>La contraseña del usuario SSH. No se guarda.</translation>
     </message>
     <message>
         <source>Enter the SSH password for %1.</source>
-        <translation type="unfinished"></translation>
+        <translation>Introduzca la contraseña de SSH para %1.</translation>
     </message>
 </context>
 <context>
     <name>das::RememberCheck</name>
     <message>
         <source>Save in &amp;keyring</source>
-        <translation>Guar&amp;dar en el depósito de claves</translation>
+        <translation>Guardar &amp;en el llavero</translation>
     </message>
     <message>
         <source>Saved for this user and server.</source>
@@ -12901,56 +12746,56 @@ antes: %2</translation>
     </message>
     <message>
         <source>The keyring is locked or unavailable. The password was not saved.</source>
-        <translation>El depósito de claves está bloqueado o no disponible. La contraseña no se guardó.</translation>
+        <translation>El llavero está bloqueado o no está disponible. La contraseña no se guardó.</translation>
     </message>
     <message>
         <source>The password is saved in the keyring, not in the plan.</source>
-        <translation>La contraseña se guarda en el depósito de claves, no en el plan.</translation>
+        <translation>La contraseña está guardada en el llavero, no en el plan.</translation>
     </message>
     <message>
         <source>Passwords are not stored in the plan.</source>
-        <translation type="unfinished"></translation>
+        <translation>Las contraseñas no se guardan en el plan.</translation>
     </message>
 </context>
 <context>
     <name>das::ReviewPage</name>
     <message>
         <source>Check what the next deployment will change.</source>
-        <translation type="unfinished"></translation>
+        <translation>Compruebe qué cambiará el próximo despliegue.</translation>
     </message>
     <message>
         <source>Comparing</source>
-        <translation type="unfinished">Comparando</translation>
+        <translation>Comparando</translation>
     </message>
     <message numerus="yes">
         <source>%n files will change</source>
-        <translation type="unfinished">
-            <numerusform></numerusform>
-            <numerusform></numerusform>
+        <translation>
+            <numerusform>Cambiará %n archivo</numerusform>
+            <numerusform>Cambiarán %n archivos</numerusform>
         </translation>
     </message>
     <message>
         <source>The drawing shows the plan, and its arrows show the flow of events. Select a card with the mouse or the arrow keys to see its issues. To change its values, press Enter or double-click. Test all tests the connections to all services and changes nothing. Export creates an SVG or PNG picture, or an HTML report.</source>
-        <translation type="unfinished"></translation>
+        <translation>El diagrama muestra el plan, y sus flechas, el recorrido de los eventos. Seleccione una tarjeta con el ratón o las teclas de flecha para ver sus problemas. Para cambiar sus valores, pulse Intro o haga doble clic. &quot;Probar todo&quot; prueba las conexiones con todos los servicios y no cambia nada. &quot;Exportar&quot; crea una imagen SVG o PNG, o un informe HTML.</translation>
     </message>
     <message>
         <source>Show changes lists every line that will change, with the reason. Press F8 for the next change, Shift+F8 for the previous one, and Ctrl+F to search. Nodes keep their passwords unless you choose Change password.</source>
-        <translation type="unfinished"></translation>
+        <translation>&quot;Mostrar cambios&quot; enumera cada línea que cambiará, con el motivo. Pulse F8 para ir al cambio siguiente, Mayús+F8 para ir al anterior y Ctrl+F para buscar. Los nodos conservan sus contraseñas salvo que elija &quot;Cambiar contraseña&quot;.</translation>
     </message>
     <message numerus="yes">
         <source>Drivers: %n files are missing.</source>
-        <translation type="unfinished">
-            <numerusform></numerusform>
-            <numerusform></numerusform>
+        <translation>
+            <numerusform>Controladores: falta %n archivo.</numerusform>
+            <numerusform>Controladores: faltan %n archivos.</numerusform>
         </translation>
     </message>
     <message>
         <source>&amp;Show drawing</source>
-        <translation type="unfinished"></translation>
+        <translation>&amp;Mostrar diagrama</translation>
     </message>
     <message>
         <source>&amp;Show changes</source>
-        <translation type="unfinished"></translation>
+        <translation>&amp;Mostrar cambios</translation>
     </message>
 </context>
 <context>
@@ -12961,7 +12806,7 @@ antes: %2</translation>
     </message>
     <message>
         <source>failed</source>
-        <translation>fallido</translation>
+        <translation>falló</translation>
     </message>
     <message>
         <source>in progress</source>
@@ -12989,7 +12834,7 @@ antes: %2</translation>
     </message>
     <message>
         <source>Started</source>
-        <translation>Arrancado</translation>
+        <translation>Iniciado</translation>
     </message>
     <message>
         <source>Joined</source>
@@ -13005,11 +12850,11 @@ antes: %2</translation>
     </message>
     <message>
         <source>removed from the cluster</source>
-        <translation>ya no forma parte del clúster</translation>
+        <translation>quitado del clúster</translation>
     </message>
     <message>
         <source>waits for other nodes</source>
-        <translation type="unfinished"></translation>
+        <translation>espera a otros nodos</translation>
     </message>
 </context>
 <context>
@@ -13024,7 +12869,7 @@ antes: %2</translation>
     </message>
     <message>
         <source>Add nodes to the plan</source>
-        <translation>Añada nodos al plan</translation>
+        <translation>Agregue nodos al plan</translation>
     </message>
     <message>
         <source>Choose a product pack</source>
@@ -13053,8 +12898,8 @@ antes: %2</translation>
     <message numerus="yes">
         <source>%n nodes will be configured and started</source>
         <translation>
-            <numerusform>Se configurará y arrancará %n nodo</numerusform>
-            <numerusform>Se configurarán y arrancarán %n nodos</numerusform>
+            <numerusform>Se configurará e iniciará %n nodo</numerusform>
+            <numerusform>Se configurarán e iniciarán %n nodos</numerusform>
         </translation>
     </message>
     <message numerus="yes">
@@ -13066,7 +12911,7 @@ antes: %2</translation>
     </message>
     <message>
         <source>&amp;Restore</source>
-        <translation>Re&amp;staurar</translation>
+        <translation>&amp;Restaurar</translation>
     </message>
     <message>
         <source>Cancel</source>
@@ -13075,17 +12920,17 @@ antes: %2</translation>
     <message numerus="yes">
         <source>&amp;Deploy to %n nodes</source>
         <translation>
-            <numerusform>Desp&amp;legar en %n nodo</numerusform>
-            <numerusform>Desp&amp;legar en %n nodos</numerusform>
+            <numerusform>&amp;Desplegar en %n nodo</numerusform>
+            <numerusform>&amp;Desplegar en %n nodos</numerusform>
         </translation>
     </message>
     <message>
         <source>&amp;Resume from %1</source>
-        <translation>Se&amp;guir desde %1</translation>
+        <translation>&amp;Reanudar desde %1</translation>
     </message>
     <message>
         <source>Stopping after the current step</source>
-        <translation>Se detendrá tras el paso en curso</translation>
+        <translation>Se detendrá tras el paso actual</translation>
     </message>
     <message>
         <source>Stopping the servers and restoring the files</source>
@@ -13093,33 +12938,33 @@ antes: %2</translation>
     </message>
     <message>
         <source>Starting group %1 of %2</source>
-        <translation>Arrancando el grupo %1 de %2</translation>
+        <translation>Iniciando el grupo %1 de %2</translation>
     </message>
     <message>
         <source>Stops after the current step. Running servers keep running.</source>
-        <translation>Se detiene tras el paso actual. Los servidores en marcha siguen funcionando.</translation>
+        <translation>Se detiene tras el paso actual. Los servidores en ejecución siguen funcionando.</translation>
     </message>
     <message>
         <source>SSH us&amp;er</source>
-        <translation>Usuario d&amp;e SSH</translation>
+        <translation>Usuar&amp;io SSH</translation>
     </message>
     <message>
         <source>from your SSH configuration</source>
-        <translation>como está configurado SSH aquí</translation>
+        <translation>según su configuración de SSH</translation>
     </message>
     <message>
         <source>Run ser&amp;vers as</source>
-        <translation>E&amp;jecutar servidores como</translation>
+        <translation>E&amp;jecutar como</translation>
     </message>
     <message>
         <source>Deployment not started</source>
-        <translation>No se empezó nada</translation>
+        <translation>Despliegue no iniciado</translation>
     </message>
     <message numerus="yes">
         <source>%n nodes have joined the cluster</source>
         <translation>
-            <numerusform>%n nodo funciona como un solo clúster</numerusform>
-            <numerusform>%n nodos funcionan como un solo clúster</numerusform>
+            <numerusform>%n nodo se unió al clúster</numerusform>
+            <numerusform>%n nodos se unieron al clúster</numerusform>
         </translation>
     </message>
     <message>
@@ -13128,7 +12973,7 @@ antes: %2</translation>
     </message>
     <message>
         <source>Restore all no&amp;des...</source>
-        <translation>Rest&amp;aurar todo...</translation>
+        <translation>Restaurar to&amp;dos los nodos...</translation>
     </message>
     <message numerus="yes">
         <source>%n nodes restored</source>
@@ -13144,19 +12989,19 @@ antes: %2</translation>
     <message numerus="yes">
         <source>Stopped: %n nodes are running</source>
         <translation>
-            <numerusform>Detenido; %n nodo en ejecución</numerusform>
-            <numerusform>Detenido; %n nodos en ejecución</numerusform>
+            <numerusform>Detenido: hay %n nodo en ejecución</numerusform>
+            <numerusform>Detenido: hay %n nodos en ejecución</numerusform>
         </translation>
     </message>
     <message>
         <source>They keep running. You can resume the deployment at any time.</source>
-        <translation>Siguen funcionando. Puede reanudar el despliegue en cualquier momento.</translation>
+        <translation>Siguen en ejecución. Puede reanudar el despliegue en cualquier momento.</translation>
     </message>
     <message numerus="yes">
         <source>%n nodes keep running.</source>
         <translation>
-            <numerusform>%n nodo está en ejecución y queda como está.</numerusform>
-            <numerusform>%n nodos están en ejecución y quedan como están.</numerusform>
+            <numerusform>%n nodo sigue en ejecución.</numerusform>
+            <numerusform>%n nodos siguen en ejecución.</numerusform>
         </translation>
     </message>
     <message>
@@ -13172,21 +13017,21 @@ antes: %2</translation>
     </message>
     <message>
         <source>Servers may fail to start or to join.</source>
-        <translation>Puede que sus servidores no arranquen o no se encuentren entre sí.</translation>
+        <translation>Puede que los servidores no logren iniciarse o unirse.</translation>
     </message>
     <message>
         <source>&amp;Deploy</source>
-        <translation>Desp&amp;legar</translation>
+        <translation>&amp;Desplegar</translation>
     </message>
     <message>
         <source>Restores the previous files. Servers that ran before are restarted, the others are stopped. If a file was edited later, nothing changes.</source>
-        <translation>Todos los archivos sustituidos quedan como antes. Los servidores que se arrancaron se detienen y los que ya estaban en ejecución se reinician. Si alguien modificó un archivo después, no se cambia nada.</translation>
+        <translation>Restaura los archivos anteriores. Los servidores que antes estaban en ejecución se reinician; los demás se detienen. Si algún archivo se editó después, no cambia nada.</translation>
     </message>
     <message numerus="yes">
         <source>&amp;Change %n nodes</source>
         <translation>
-            <numerusform>Cam&amp;biar %n nodo</numerusform>
-            <numerusform>Cam&amp;biar %n nodos</numerusform>
+            <numerusform>&amp;Cambiar %n nodo</numerusform>
+            <numerusform>&amp;Cambiar %n nodos</numerusform>
         </translation>
     </message>
     <message>
@@ -13195,7 +13040,7 @@ antes: %2</translation>
     </message>
     <message>
         <source>Creates missing databases and tables before the first start. This computer must reach the database server.</source>
-        <translation>Crea las bases de datos y tablas que faltan antes del primer inicio. Este equipo debe llegar al servidor de bases de datos.</translation>
+        <translation>Crea las bases de datos y tablas que faltan antes del primer inicio. Este equipo debe poder acceder al servidor de base de datos.</translation>
     </message>
     <message numerus="yes">
         <source>%n nodes will change, one after another</source>
@@ -13210,229 +13055,229 @@ antes: %2</translation>
     </message>
     <message>
         <source>Servers that ran before are running again.</source>
-        <translation>Los que ya estaban en ejecución funcionan con sus archivos antiguos.</translation>
+        <translation>Los servidores que antes estaban en ejecución vuelven a estarlo.</translation>
     </message>
     <message>
         <source>The other nodes keep running.</source>
-        <translation>Los demás nodos están en ejecución y quedan como están.</translation>
+        <translation>Los demás nodos siguen en ejecución.</translation>
     </message>
     <message>
         <source>Another deployment has not finished: %1</source>
-        <translation>Otro despliegue no ha terminado: %1</translation>
+        <translation>Hay otro despliegue sin terminar: %1</translation>
     </message>
     <message>
         <source>Nothing was changed. If someone is deploying now, wait. Otherwise, this deployment can replace it.</source>
-        <translation>No se ha cambiado nada. Si alguien está desplegando ahora, espere. Si no, este despliegue puede reemplazarlo.</translation>
+        <translation>No se cambió nada. Si alguien está desplegando ahora, espere. Si no, este despliegue puede reemplazarlo.</translation>
     </message>
     <message numerus="yes">
         <source>About %n minutes left.</source>
         <translation>
             <numerusform>Queda alrededor de %n minuto.</numerusform>
-            <numerusform>Quedan alrededor de %n minutos.</numerusform>
+            <numerusform>Quedan unos %n minutos.</numerusform>
         </translation>
     </message>
     <message>
         <source>owner of the folder</source>
-        <translation type="unfinished"></translation>
+        <translation>propietario de la carpeta</translation>
     </message>
     <message>
         <source>The user who owns the installation folders and runs the servers. DAS Setup changes to this user with sudo. Leave it empty if the SSH user owns the folders or is root: each server then runs as the owner of its folder.</source>
-        <translation type="unfinished"></translation>
+        <translation>El usuario propietario de las carpetas de instalación, que ejecuta los servidores. DAS Setup cambia a este usuario con sudo. Déjelo vacío si el usuario SSH es el propietario de las carpetas o es root: cada servidor se ejecuta entonces como propietario de su carpeta.</translation>
     </message>
     <message>
         <source>Replace the unfinished deployment?</source>
-        <translation type="unfinished"></translation>
+        <translation>¿Reemplazar el despliegue sin terminar?</translation>
     </message>
     <message>
         <source>Continue only if nobody else is deploying to these nodes now.</source>
-        <translation type="unfinished"></translation>
+        <translation>Continúe solo si nadie más está desplegando ahora en estos nodos.</translation>
     </message>
     <message>
         <source>&amp;Replace deployment</source>
-        <translation type="unfinished"></translation>
+        <translation>&amp;Reemplazar despliegue</translation>
     </message>
     <message numerus="yes">
         <source>Remove %n nodes from the cluster?</source>
-        <translation type="unfinished">
-            <numerusform></numerusform>
-            <numerusform></numerusform>
+        <translation>
+            <numerusform>¿Quitar %n nodo del clúster?</numerusform>
+            <numerusform>¿Quitar %n nodos del clúster?</numerusform>
         </translation>
     </message>
     <message>
         <source>The servers of nodes that are not in the plan are stopped, and their original files are restored.</source>
-        <translation type="unfinished"></translation>
+        <translation>Los servidores de los nodos que no están en el plan se detienen y se restauran sus archivos originales.</translation>
     </message>
     <message>
         <source>&amp;Remove nodes</source>
-        <translation type="unfinished"></translation>
+        <translation>Quita&amp;r nodos</translation>
     </message>
     <message>
         <source>The user who signs in to the hosts. Leave it empty to use your SSH configuration.</source>
-        <translation type="unfinished"></translation>
+        <translation>El usuario que inicia sesión en los hosts. Déjelo vacío para usar su configuración de SSH.</translation>
     </message>
     <message>
         <source>Key &amp;file</source>
-        <translation type="unfinished"></translation>
+        <translation>&amp;Archivo de clave</translation>
     </message>
     <message>
         <source>The path of your private SSH key. It may be relative to the plan file. Leave it empty to use your SSH agent and configuration.</source>
-        <translation type="unfinished"></translation>
+        <translation>La ruta de su clave SSH privada. Puede ser relativa al archivo del plan. Déjela vacía para usar su agente y su configuración de SSH.</translation>
     </message>
     <message>
         <source>SSH pass&amp;word</source>
-        <translation type="unfinished"></translation>
+        <translation>Co&amp;ntraseña de SSH</translation>
     </message>
     <message>
         <source>if SSH or sudo needs one</source>
-        <translation type="unfinished"></translation>
+        <translation>si SSH o sudo la necesitan</translation>
     </message>
     <message>
         <source>The password of the SSH user, for signing in and for sudo. It is not saved.</source>
-        <translation type="unfinished"></translation>
+        <translation>La contraseña del usuario SSH, para iniciar sesión y para sudo. No se guarda.</translation>
     </message>
     <message>
         <source>&amp;Jump host</source>
-        <translation type="unfinished"></translation>
+        <translation>&amp;Host de salto</translation>
     </message>
     <message>
         <source>optional</source>
-        <translation type="unfinished"></translation>
+        <translation>opcional</translation>
     </message>
     <message>
         <source>The host through which this computer reaches the nodes, such as admin@gateway:2222. Leave it empty to use your SSH configuration.</source>
-        <translation type="unfinished"></translation>
+        <translation>El host a través del cual este equipo accede a los nodos, como admin@gateway:2222. Déjelo vacío para usar su configuración de SSH.</translation>
     </message>
     <message>
         <source>SS&amp;H port</source>
-        <translation type="unfinished"></translation>
+        <translation>&amp;Puerto SSH</translation>
     </message>
     <message>
         <source>The SSH port of the nodes&apos; hosts. Leave it empty to use your SSH configuration.</source>
-        <translation type="unfinished"></translation>
+        <translation>El puerto SSH de los hosts de los nodos. Déjelo vacío para usar su configuración de SSH.</translation>
     </message>
     <message>
         <source>Create d&amp;atabases and tables</source>
-        <translation type="unfinished"></translation>
+        <translation>Crear bases de datos &amp;y tablas</translation>
     </message>
     <message>
         <source>change of the SSH settings</source>
-        <translation type="unfinished"></translation>
+        <translation>cambio de la configuración de SSH</translation>
     </message>
     <message>
         <source>Some host keys are unknown</source>
-        <translation type="unfinished"></translation>
+        <translation>Algunas claves de host son desconocidas</translation>
     </message>
     <message>
         <source>Nothing was changed. Check the nodes to trust their keys.</source>
-        <translation type="unfinished"></translation>
+        <translation>No se cambió nada. Compruebe los nodos para confiar en sus claves.</translation>
     </message>
     <message>
         <source>Show lo&amp;g</source>
-        <translation type="unfinished"></translation>
+        <translation>Mostrar &amp;log</translation>
     </message>
     <message>
         <source>Files that were not in the review</source>
-        <translation type="unfinished"></translation>
+        <translation>Archivos que no estaban en la revisión</translation>
     </message>
     <message numerus="yes">
         <source>%n files that you have not reviewed would change</source>
-        <translation type="unfinished">
-            <numerusform></numerusform>
-            <numerusform></numerusform>
+        <translation>
+            <numerusform>Cambiaría %n archivo que usted no ha revisado</numerusform>
+            <numerusform>Cambiarían %n archivos que usted no ha revisado</numerusform>
         </translation>
     </message>
     <message>
         <source>Nothing was changed. The nodes have other files or passwords than this computer expected. If you continue, running servers restart as the table shows.</source>
-        <translation type="unfinished"></translation>
+        <translation>No se cambió nada. Los nodos tienen archivos o contraseñas distintos de los que esperaba este equipo. Si continúa, los servidores en ejecución se reinician como muestra la tabla.</translation>
     </message>
     <message>
         <source>Show f&amp;iles</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>C&amp;lose the event ports with a firewall rule while a receiver restarts</source>
-        <translation type="unfinished"></translation>
+        <translation>Mostrar arc&amp;hivos</translation>
     </message>
     <message>
         <source>A restarting receiver accepts events and loses them. This temporary rule keeps clients away until it stores events again. It needs root, and nft or iptables on the host.</source>
-        <translation type="unfinished"></translation>
+        <translation>Un receptor que se reinicia acepta eventos y los pierde. Esta regla temporal bloquea a los clientes hasta que vuelve a almacenar eventos. Requiere root y nft o iptables en el host.</translation>
     </message>
     <message>
         <source>Configures the nodes and starts their servers.</source>
-        <translation type="unfinished"></translation>
+        <translation>Configura los nodos e inicia sus servidores.</translation>
     </message>
     <message>
         <source>Events can be lost while a receiver restarts.</source>
-        <translation type="unfinished"></translation>
+        <translation>Pueden perderse eventos mientras un receptor se reinicia.</translation>
     </message>
     <message>
         <source>Starting the deployment</source>
-        <translation type="unfinished"></translation>
+        <translation>Iniciando el despliegue</translation>
     </message>
     <message>
         <source>Starting the servers</source>
-        <translation type="unfinished"></translation>
+        <translation>Iniciando los servidores</translation>
+    </message>
+    <message>
+        <source>Close the event &amp;ports with a firewall rule while a receiver restarts</source>
+        <translation>Cerrar los puertos de &amp;eventos con una regla de firewall al reiniciar un receptor</translation>
     </message>
 </context>
 <context>
     <name>das::SandboxBanner</name>
     <message>
         <source>Cancel</source>
-        <translation type="unfinished">Cancelar</translation>
+        <translation>Cancelar</translation>
     </message>
     <message>
         <source>Close</source>
-        <translation type="unfinished">Cerrar</translation>
+        <translation>Cerrar</translation>
     </message>
     <message>
         <source>The sandbox is ready.</source>
-        <translation type="unfinished"></translation>
+        <translation>El entorno de pruebas está listo.</translation>
     </message>
     <message>
         <source>Open the sandbox</source>
-        <translation type="unfinished"></translation>
+        <translation>Abrir el entorno de pruebas</translation>
     </message>
     <message>
         <source>This sandbox runs on this computer. Deploy the plan, then start the nodes on the last page.</source>
-        <translation type="unfinished"></translation>
+        <translation>Este entorno de pruebas se ejecuta en este equipo. Despliegue el plan y después inicie los nodos en la última página.</translation>
     </message>
     <message>
         <source>This sandbox runs MariaDB and Subversion on this computer. Its sample pack contains no server, so the nodes need no jars and cannot start.</source>
-        <translation type="unfinished"></translation>
+        <translation>Este entorno de pruebas ejecuta MariaDB y Subversion en este equipo. Su distribución de ejemplo no contiene ningún servidor, por lo que los nodos no necesitan jars y no pueden iniciarse.</translation>
     </message>
     <message>
         <source>Set up my own cluster</source>
-        <translation type="unfinished"></translation>
+        <translation>Configurar mi propio clúster</translation>
     </message>
 </context>
 <context>
     <name>das::SandboxRun</name>
     <message>
         <source>Starting the sandbox...</source>
-        <translation type="unfinished"></translation>
+        <translation>Iniciando el entorno de pruebas...</translation>
     </message>
 </context>
 <context>
     <name>das::SecurityForm</name>
     <message>
         <source>The servers take the password at the cluster&apos;s first start. After that, change it in the management console first, and then here.</source>
-        <translation type="unfinished"></translation>
+        <translation>Los servidores toman la contraseña en el primer inicio del clúster. A partir de entonces, cámbiela primero en la consola de administración y después aquí.</translation>
     </message>
     <message>
         <source>&amp;Password</source>
-        <translation type="unfinished"></translation>
+        <translation>Cont&amp;raseña</translation>
     </message>
     <message>
         <source>Keystore password</source>
-        <translation type="unfinished"></translation>
+        <translation>Contraseña del keystore</translation>
     </message>
     <message>
         <source>Copy</source>
-        <translation type="unfinished"></translation>
+        <translation>Copiar</translation>
     </message>
     <message>
         <source>Copies the password to the clipboard.</source>
-        <translation type="unfinished"></translation>
+        <translation>Copia la contraseña al portapapeles.</translation>
     </message>
 </context>
 <context>
@@ -13443,7 +13288,7 @@ antes: %2</translation>
     </message>
     <message>
         <source>{database} is replaced by each name in the table below.</source>
-        <translation>{database} representa el nombre de la tabla de abajo.</translation>
+        <translation>{database} se reemplaza por cada nombre de la tabla siguiente.</translation>
     </message>
     <message>
         <source>&lt;host&gt;</source>
@@ -13459,11 +13304,11 @@ antes: %2</translation>
     </message>
     <message>
         <source>Choose &amp;driver...</source>
-        <translation>Elegir contr&amp;olador...</translation>
+        <translation>&amp;Elegir controlador...</translation>
     </message>
     <message>
         <source>The JDBC driver (a jar file). Product packs do not include it.</source>
-        <translation>El jar del controlador JDBC, que ninguna distribución contiene. Va a todas las instalaciones.</translation>
+        <translation>El controlador JDBC (un archivo jar). Las distribuciones del producto no lo incluyen.</translation>
     </message>
     <message>
         <source>Use host and po&amp;rt</source>
@@ -13479,11 +13324,11 @@ antes: %2</translation>
     </message>
     <message>
         <source>Edit UR&amp;L</source>
-        <translation>Editar UR&amp;L</translation>
+        <translation>Editar &amp;URL</translation>
     </message>
     <message>
         <source>Add URL parameters, or paste a JDBC URL</source>
-        <translation>Para opciones del controlador o para pegar una URL</translation>
+        <translation>Agregue parámetros de URL o pegue una URL JDBC</translation>
     </message>
     <message>
         <source>change to host and port</source>
@@ -13491,27 +13336,27 @@ antes: %2</translation>
     </message>
     <message>
         <source>JDBC driver included in the pack</source>
-        <translation>controlador en la distribución</translation>
+        <translation>Controlador JDBC incluido en la distribución</translation>
     </message>
     <message>
         <source>Choose the JDBC driver</source>
-        <translation>Elegir el jar del controlador</translation>
+        <translation>Elegir el controlador JDBC</translation>
     </message>
     <message>
         <source>Java archives (*.jar)</source>
-        <translation>Archivos Java (*.jar)</translation>
+        <translation>Archivos de Java (*.jar)</translation>
     </message>
     <message>
         <source>change of the JDBC driver</source>
-        <translation>cambio del jar del controlador</translation>
+        <translation>cambio del controlador JDBC</translation>
     </message>
     <message>
         <source>Driver: %1</source>
-        <translation type="unfinished"></translation>
+        <translation>Controlador: %1</translation>
     </message>
     <message>
         <source>No JDBC driver yet</source>
-        <translation type="unfinished"></translation>
+        <translation>Aún sin controlador JDBC</translation>
     </message>
 </context>
 <context>
@@ -13530,11 +13375,11 @@ antes: %2</translation>
     </message>
     <message>
         <source>&amp;New plan</source>
-        <translation>&amp;Nuevo plan</translation>
+        <translation>Nue&amp;vo plan</translation>
     </message>
     <message>
         <source>&amp;Open plan...</source>
-        <translation>&amp;Abrir plan...</translation>
+        <translation>A&amp;brir plan...</translation>
     </message>
     <message>
         <source>Open &amp;recent plan</source>
@@ -13542,11 +13387,11 @@ antes: %2</translation>
     </message>
     <message>
         <source>&amp;Save plan</source>
-        <translation>&amp;Guardar plan</translation>
+        <translation>Guardar &amp;plan</translation>
     </message>
     <message>
         <source>Save plan &amp;as...</source>
-        <translation>Guardar plan c&amp;omo...</translation>
+        <translation>Guardar plan co&amp;mo...</translation>
     </message>
     <message>
         <source>&amp;Help</source>
@@ -13554,7 +13399,7 @@ antes: %2</translation>
     </message>
     <message>
         <source>A&amp;bout DAS Setup</source>
-        <translation>Acerca &amp;de DAS Setup</translation>
+        <translation>Acerca de DAS &amp;Setup</translation>
     </message>
     <message>
         <source>&amp;Close</source>
@@ -13562,7 +13407,7 @@ antes: %2</translation>
     </message>
     <message>
         <source>Same as &amp;system</source>
-        <translation>&amp;Igual que el sistema</translation>
+        <translation>Igual que &amp;el sistema</translation>
     </message>
     <message>
         <source>&amp;Language</source>
@@ -13570,15 +13415,15 @@ antes: %2</translation>
     </message>
     <message>
         <source>&amp;Light</source>
-        <translation>&amp;Claros</translation>
+        <translation>Clar&amp;o</translation>
     </message>
     <message>
         <source>Da&amp;rk</source>
-        <translation>&amp;Oscuros</translation>
+        <translation>Oscu&amp;ro</translation>
     </message>
     <message>
         <source>A&amp;ppearance</source>
-        <translation>A&amp;pariencia</translation>
+        <translation>&amp;Apariencia</translation>
     </message>
 </context>
 <context>
@@ -13596,27 +13441,27 @@ antes: %2</translation>
         <translation>Plan %1</translation>
     </message>
     <message>
-        <source>%1 errors, %2 warnings, %3 hints</source>
-        <translation>%1 errores, %2 advertencias, %3 sugerencias</translation>
-    </message>
-    <message>
         <source>All issues</source>
         <translation>Todos los problemas</translation>
     </message>
     <message>
         <source>Deployment synchronizer</source>
-        <translation>Sincronizador de despliegue</translation>
+        <translation>Sincronizador de despliegues</translation>
+    </message>
+    <message>
+        <source>errors: %1, warnings: %2, hints: %3</source>
+        <translation>errores: %1, advertencias: %2, sugerencias: %3</translation>
     </message>
 </context>
 <context>
     <name>das::SqlView</name>
     <message>
         <source>Cop&amp;y</source>
-        <translation>&amp;Copiar</translation>
+        <translation>Co&amp;piar</translation>
     </message>
     <message>
         <source>SQL that creates the databases</source>
-        <translation>Sentencias que crean las bases de datos</translation>
+        <translation>SQL que crea las bases de datos</translation>
     </message>
     <message>
         <source>Choose a product to see the SQL.</source>
@@ -13624,42 +13469,42 @@ antes: %2</translation>
     </message>
     <message>
         <source>Run it once, as a user who can create databases. It contains no password.</source>
-        <translation>Ejecútelo una vez como un usuario que pueda crear bases de datos. No contiene contraseñas.</translation>
+        <translation>Ejecútelo una vez, con un usuario que pueda crear bases de datos. No contiene ninguna contraseña.</translation>
     </message>
     <message>
         <source>Copied to the clipboard.</source>
-        <translation>Las sentencias están en el portapapeles.</translation>
+        <translation>Copiado al portapapeles.</translation>
     </message>
 </context>
 <context>
     <name>das::StartPage</name>
     <message>
         <source>&amp;Fully distributed</source>
-        <translation>&amp;Totalmente distribuido</translation>
+        <translation>Total&amp;mente distribuido</translation>
     </message>
     <message>
         <source>Separate nodes for receiving, analysis, indexing and dashboards.</source>
-        <translation>Receptores, analizadores, indexadores y un panel en nodos propios.</translation>
+        <translation>Nodos separados para recepción, análisis, indexación y paneles.</translation>
     </message>
     <message>
         <source>&amp;Minimum high availability</source>
-        <translation>Alta disponibilidad &amp;mínima</translation>
+        <translation>Alta &amp;disponibilidad mínima</translation>
     </message>
     <message>
         <source>Two identical nodes. If one fails, the other takes over.</source>
-        <translation>Dos nodos idénticos. Si uno falla, el otro toma el relevo.</translation>
+        <translation>Dos nodos idénticos. Si uno falla, el otro lo releva.</translation>
     </message>
     <message>
         <source>&amp;Custom</source>
-        <translation>&amp;Personalizado</translation>
+        <translation>Perso&amp;nalizado</translation>
     </message>
     <message>
         <source>Any number of nodes with any mix of roles.</source>
-        <translation>Cualquier número de nodos y cualquier combinación de roles.</translation>
+        <translation>Cualquier número de nodos con cualquier combinación de roles.</translation>
     </message>
     <message>
         <source>S&amp;how issues</source>
-        <translation>&amp;Mostrar problemas</translation>
+        <translation>Mostrar prob&amp;lemas</translation>
     </message>
     <message>
         <source>Recent plans</source>
@@ -13671,7 +13516,7 @@ antes: %2</translation>
     </message>
     <message>
         <source>&amp;Import existing cluster...</source>
-        <translation>Importar un c&amp;lúster existente...</translation>
+        <translation>&amp;Importar clúster existente...</translation>
     </message>
     <message>
         <source>choice of the pattern</source>
@@ -13679,18 +13524,18 @@ antes: %2</translation>
     </message>
     <message>
         <source>Add the installation folder of a node</source>
-        <translation>Añadir la carpeta de instalación de un nodo</translation>
+        <translation>Agregar la carpeta de instalación de un nodo</translation>
     </message>
     <message numerus="yes">
         <source>This plan was imported from %n installation folders: %1.</source>
         <translation>
-            <numerusform>Este plan se importó de %n instalación: %1.</numerusform>
-            <numerusform>Este plan se importó de %n instalaciones: %1.</numerusform>
+            <numerusform>Este plan se importó de %n carpeta de instalación: %1.</numerusform>
+            <numerusform>Este plan se importó de %n carpetas de instalación: %1.</numerusform>
         </translation>
     </message>
     <message>
         <source>Existing plan or cluster</source>
-        <translation>O empiece con un plan o clúster existente</translation>
+        <translation>Plan o clúster existente</translation>
     </message>
     <message>
         <source>%1 does not support this deployment pattern.</source>
@@ -13698,7 +13543,7 @@ antes: %2</translation>
     </message>
     <message>
         <source>Choose the product pack: the zip that you downloaded from WSO2, or the folder it was unpacked to. DAS Setup only reads it. The version in bin/version.txt determines which files change. Do not use a pack that has been started: all nodes would share its node ID. You can plan without a pack, but not create bundles.</source>
-        <translation>Introduzca el zip de la distribución tal como se descargó, o la carpeta donde se desempaquetó. Solo se lee, nunca se cambia. bin/version.txt dice qué producto es, y eso decide qué archivos cambian los paquetes. Una distribución que se ha arrancado contiene datos de esa ejecución, como un id de nodo que compartirían todos los nodos. Sin distribución puede planificar para una versión; los paquetes sí la necesitan.</translation>
+        <translation>Elija la distribución del producto: el zip que descargó de WSO2 o la carpeta donde se descomprimió. DAS Setup solo la lee. La versión de bin/version.txt determina qué archivos cambian. No use una distribución que ya se haya iniciado: todos los nodos compartirían su ID de nodo. Sin distribución puede planificar, pero no crear paquetes.</translation>
     </message>
     <message>
         <source>Recent plan</source>
@@ -13718,51 +13563,51 @@ antes: %2</translation>
     </message>
     <message>
         <source>Name the cluster and choose its product, or open an existing plan.</source>
-        <translation type="unfinished"></translation>
+        <translation>Dé nombre al clúster y elija su producto, o abra un plan existente.</translation>
     </message>
     <message>
         <source>Enter a name for the cluster</source>
-        <translation type="unfinished"></translation>
+        <translation>Introduzca un nombre para el clúster</translation>
     </message>
     <message>
         <source>Choose the product on the nodes and how the roles are spread over them. You can change everything later. A plan is one file without passwords. Open plan opens a saved plan. Import existing cluster creates a plan from installation folders that were configured by hand, and lists their differences. Another pattern does not overwrite the values that you have entered.</source>
-        <translation type="unfinished"></translation>
+        <translation>Elija el producto de los nodos y cómo se reparten los roles entre ellos. Puede cambiarlo todo más adelante. Un plan es un único archivo sin contraseñas. &quot;Abrir plan&quot; abre un plan guardado. &quot;Importar clúster existente&quot; crea un plan a partir de carpetas de instalación configuradas a mano y enumera sus diferencias. Cambiar de patrón no sobrescribe los valores que haya introducido.</translation>
     </message>
     <message>
         <source>such as Orders</source>
-        <translation type="unfinished"></translation>
+        <translation>por ejemplo, Pedidos</translation>
     </message>
     <message>
         <source>&amp;Try it on this computer</source>
-        <translation type="unfinished"></translation>
+        <translation>Probar en este e&amp;quipo</translation>
     </message>
     <message>
         <source>Starts MariaDB and Subversion on this computer, and opens a plan with two nodes in ~/das-setup. If you have chosen the zip from WSO2, the nodes can start too.</source>
-        <translation type="unfinished"></translation>
+        <translation>Inicia MariaDB y Subversion en este equipo y abre un plan con dos nodos en ~/das-setup. Si eligió el zip de WSO2, los nodos también pueden iniciarse.</translation>
     </message>
     <message>
         <source>Open e&amp;xample</source>
-        <translation type="unfinished"></translation>
+        <translation>Abrir &amp;ejemplo</translation>
     </message>
     <message>
         <source>Opens the plan of WSO2&apos;s guide, with seven nodes and HBase. Its hosts do not exist.</source>
-        <translation type="unfinished"></translation>
+        <translation>Abre el plan de la guía de WSO2, con siete nodos y HBase. Sus hosts no existen.</translation>
     </message>
     <message>
         <source>New to DAS Setup?</source>
-        <translation type="unfinished"></translation>
+        <translation>¿Primera vez con DAS Setup?</translation>
     </message>
     <message>
         <source>Cannot create the sample pack</source>
-        <translation type="unfinished">No se escribió la distribución de ejemplo</translation>
+        <translation>No se puede crear la distribución de ejemplo</translation>
     </message>
     <message>
         <source>Example</source>
-        <translation type="unfinished"></translation>
+        <translation>Ejemplo</translation>
     </message>
     <message>
         <source>Enter a name for the cluster. The plan then saves itself in the folder ~/das-setup.</source>
-        <translation type="unfinished"></translation>
+        <translation>Introduzca un nombre para el clúster. El plan se guardará automáticamente en la carpeta ~/das-setup.</translation>
     </message>
 </context>
 <context>
@@ -13791,11 +13636,11 @@ antes: %2</translation>
     </message>
     <message>
         <source>Deploy</source>
-        <translation>Desplegar</translation>
+        <translation>Despliegue</translation>
     </message>
     <message>
         <source>the %1 page</source>
-        <translation>página %1</translation>
+        <translation>la página %1</translation>
     </message>
     <message>
         <source>Review</source>
@@ -13803,19 +13648,19 @@ antes: %2</translation>
     </message>
     <message>
         <source>Product</source>
-        <translation type="unfinished">Producto</translation>
+        <translation>Producto</translation>
     </message>
     <message>
         <source>Nodes</source>
-        <translation type="unfinished">Nodos</translation>
+        <translation>Nodos</translation>
     </message>
     <message>
         <source>Synchronizer</source>
-        <translation type="unfinished"></translation>
+        <translation>Sincronizador</translation>
     </message>
     <message>
         <source>Cluster</source>
-        <translation type="unfinished">Clúster</translation>
+        <translation>Clúster</translation>
     </message>
 </context>
 <context>
@@ -13829,11 +13674,11 @@ antes: %2</translation>
     <name>das::WizardFooter</name>
     <message>
         <source>%1 (you can continue)</source>
-        <translation>%1; puede continuar</translation>
+        <translation>%1 (puede continuar)</translation>
     </message>
     <message>
         <source>&amp;Back</source>
-        <translation>At&amp;rás</translation>
+        <translation>Atrá&amp;s</translation>
     </message>
     <message>
         <source>&amp;Next</source>
@@ -13852,37 +13697,37 @@ antes: %2</translation>
     </message>
     <message>
         <source>Review pla&amp;n</source>
-        <translation>Revisar confi&amp;guración</translation>
+        <translation>Re&amp;visar plan</translation>
     </message>
 </context>
 <context>
     <name>das::WizardPages</name>
     <message>
         <source>Incomplete</source>
-        <translation type="unfinished"></translation>
+        <translation>Incompleto</translation>
     </message>
 </context>
 <context>
     <name>profile</name>
     <message>
         <source>0.0.0.0 would be announced to the other nodes</source>
-        <translation>0.0.0.0 se comunicaría tal cual a los demás nodos</translation>
+        <translation>Se anunciaría 0.0.0.0 a los demás nodos</translation>
     </message>
     <message>
         <source>A dashboard node runs no receivers, analyzers or indexers</source>
-        <translation>Un nodo de panel no ejecuta receptores, analizadores ni indexadores</translation>
+        <translation>Un nodo de paneles no ejecuta receptores, analizadores ni indexadores</translation>
     </message>
     <message>
         <source>SVN client library</source>
-        <translation>Una biblioteca del cliente Subversion</translation>
+        <translation>Biblioteca cliente de SVN</translation>
     </message>
     <message>
         <source>All nodes share one config registry</source>
-        <translation>Todos los nodos ven un mismo registro de configuración</translation>
+        <translation>Todos los nodos comparten un registro de configuración</translation>
     </message>
     <message>
         <source>All nodes share one governance registry</source>
-        <translation>Todos los nodos ven un mismo registro de gobierno</translation>
+        <translation>Todos los nodos comparten un registro de gobernanza</translation>
     </message>
     <message>
         <source>Binary events (TLS)</source>
@@ -13902,7 +13747,7 @@ antes: %2</translation>
     </message>
     <message>
         <source>Both nodes, as in WSO2&apos;s guide</source>
-        <translation>Los dos nodos, con la misma lista en cada uno, como en la guía</translation>
+        <translation>Ambos nodos, como en la guía de WSO2</translation>
     </message>
     <message>
         <source>Declares the prefix of the aliases</source>
@@ -13910,27 +13755,27 @@ antes: %2</translation>
     </message>
     <message>
         <source>EVENT_STORE is in HBase</source>
-        <translation>EVENT_STORE escribe en HBase</translation>
+        <translation>EVENT_STORE está en HBase</translation>
     </message>
     <message>
         <source>EVENT_STORE_WO is in HBase</source>
-        <translation>EVENT_STORE_WO escribe en HBase</translation>
+        <translation>EVENT_STORE_WO está en HBase</translation>
     </message>
     <message>
         <source>Separate folder for each tenant</source>
-        <translation>Cada tenant tiene su propia carpeta en el repositorio</translation>
+        <translation>Una carpeta para cada tenant</translation>
     </message>
     <message>
         <source>Embedded Kerberos, if enabled</source>
-        <translation>Kerberos integrado, si está activado</translation>
+        <translation>Kerberos integrado, si está habilitado</translation>
     </message>
     <message>
         <source>Embedded LDAP, if enabled</source>
-        <translation>LDAP integrado, si está activado</translation>
+        <translation>LDAP integrado, si está habilitado</translation>
     </message>
     <message>
         <source>Every node checks out the artifacts</source>
-        <translation>Todos los nodos reciben los commits</translation>
+        <translation>Todos los nodos hacen checkout de los artefactos</translation>
     </message>
     <message>
         <source>Every other node of the cluster</source>
@@ -13938,7 +13783,7 @@ antes: %2</translation>
     </message>
     <message>
         <source>Only one node commits</source>
-        <translation>Hace commit exactamente un nodo</translation>
+        <translation>Solo un nodo hace commit</translation>
     </message>
     <message>
         <source>HA event synchronisation</source>
@@ -13946,23 +13791,23 @@ antes: %2</translation>
     </message>
     <message>
         <source>HA management</source>
-        <translation>Gestión de HA</translation>
+        <translation>Administración de HA</translation>
     </message>
     <message>
         <source>HBase, through its ZooKeeper quorum</source>
-        <translation>HBase, que se encuentra por su quórum de ZooKeeper</translation>
+        <translation>HBase, mediante su cuórum de ZooKeeper</translation>
     </message>
     <message>
         <source>INDEX_STAGING_STORE is in HBase</source>
-        <translation>INDEX_STAGING_STORE escribe en HBase</translation>
+        <translation>INDEX_STAGING_STORE está en HBase</translation>
     </message>
     <message>
         <source>Requires a Storm cluster</source>
-        <translation>Necesita un clúster de Storm, y este no lo es</translation>
+        <translation>Requiere un clúster de Storm</translation>
     </message>
     <message>
         <source>The first enabled mode wins, and HA comes later</source>
-        <translation>Está antes de HA, y prevalece el primer modo activado</translation>
+        <translation>Prevalece el primer modo habilitado, y HA viene después</translation>
     </message>
     <message>
         <source>JMX registry</source>
@@ -13974,35 +13819,35 @@ antes: %2</translation>
     </message>
     <message>
         <source>Port offset, for several nodes on one host</source>
-        <translation>Desplaza los puertos de este nodo para que quepan varios en un equipo</translation>
+        <translation>Offset de puertos, para varios nodos en un mismo host</translation>
     </message>
     <message>
         <source>One receiver is active, the other is on standby</source>
-        <translation>De los dos receptores, uno está activo y el otro toma el relevo</translation>
+        <translation>Un receptor está activo y el otro, en espera</translation>
     </message>
     <message>
         <source>One mode must be enabled</source>
-        <translation>Debe haber un modo activado</translation>
+        <translation>Debe haber un modo habilitado</translation>
     </message>
     <message>
         <source>Same path to the installation folder on every node</source>
-        <translation>Una misma ruta a la instalación en todos los nodos</translation>
+        <translation>La misma ruta a la carpeta de instalación en todos los nodos</translation>
     </message>
     <message>
         <source>HA mode supports two receivers</source>
-        <translation>Solo dos receptores funcionan en modo HA</translation>
+        <translation>El modo HA admite dos receptores</translation>
     </message>
     <message>
         <source>Loads the HBase datasource</source>
-        <translation>Lee la fuente de datos de HBase</translation>
+        <translation>Carga la fuente de datos de HBase</translation>
     </message>
     <message>
         <source>Loads the HDFS datasource</source>
-        <translation>Lee la fuente de datos de HDFS</translation>
+        <translation>Carga la fuente de datos de HDFS</translation>
     </message>
     <message>
         <source>Spark application page</source>
-        <translation>Página de aplicación de Spark</translation>
+        <translation>Página de la aplicación de Spark</translation>
     </message>
     <message>
         <source>Spark blocks</source>
@@ -14022,7 +13867,7 @@ antes: %2</translation>
     </message>
     <message>
         <source>Spark executor</source>
-        <translation>Executor de Spark</translation>
+        <translation>Ejecutor de Spark</translation>
     </message>
     <message>
         <source>Spark files</source>
@@ -14030,51 +13875,51 @@ antes: %2</translation>
     </message>
     <message>
         <source>JDBC driver, through the symbolic link</source>
-        <translation>Spark encuentra el controlador JDBC bajo el enlace</translation>
+        <translation>Controlador JDBC, mediante el enlace simbólico</translation>
     </message>
     <message>
         <source>Added OSGi bundles, through the symbolic link</source>
-        <translation>Spark encuentra los bundles añadidos bajo el enlace</translation>
+        <translation>Bundles OSGi agregados, mediante el enlace simbólico</translation>
     </message>
     <message>
         <source>Data folder, through the symbolic link</source>
-        <translation>Spark encuentra la carpeta de datos bajo el enlace</translation>
+        <translation>Carpeta de datos, mediante el enlace simbólico</translation>
     </message>
     <message>
         <source>The server&apos;s OSGi bundles, through the symbolic link</source>
-        <translation>Spark encuentra los bundles del servidor bajo el enlace</translation>
+        <translation>Los bundles OSGi del servidor, mediante el enlace simbólico</translation>
     </message>
     <message>
         <source>The server&apos;s libraries, through the symbolic link</source>
-        <translation>Spark encuentra las bibliotecas del servidor bajo el enlace</translation>
+        <translation>Las bibliotecas del servidor, mediante el enlace simbólico</translation>
     </message>
     <message>
         <source>Spark history page</source>
-        <translation>Página de historial de Spark</translation>
+        <translation>Página del historial de Spark</translation>
     </message>
     <message>
         <source>Spark master (REST)</source>
-        <translation>Master de Spark (REST)</translation>
+        <translation>Maestro de Spark (REST)</translation>
     </message>
     <message>
         <source>Spark master page</source>
-        <translation>Página del master de Spark</translation>
+        <translation>Página del maestro de Spark</translation>
     </message>
     <message>
         <source>Spark master</source>
-        <translation>master de Spark</translation>
+        <translation>Maestro de Spark</translation>
     </message>
     <message>
         <source>Configuration, through the symbolic link</source>
-        <translation>Spark lee la configuración bajo el enlace</translation>
+        <translation>Configuración, mediante el enlace simbólico</translation>
     </message>
     <message>
         <source>Configuration, through the symbolic link. The launcher overrides load-spark-env-vars.sh</source>
-        <translation>Spark lee la configuración bajo el enlace; se establece aquí porque el lanzador la vuelve a establecer después de load-spark-env-vars.sh</translation>
+        <translation>Configuración, mediante el enlace simbólico. El lanzador prevalece sobre load-spark-env-vars.sh</translation>
     </message>
     <message>
         <source>Spark starts when this many masters are running</source>
-        <translation>Spark arranca cuando hay este número de masters</translation>
+        <translation>Spark se inicia cuando se ejecuta este número de maestros</translation>
     </message>
     <message>
         <source>Spark worker page</source>
@@ -14082,7 +13927,7 @@ antes: %2</translation>
     </message>
     <message>
         <source>Spark worker</source>
-        <translation>worker de Spark</translation>
+        <translation>Worker de Spark</translation>
     </message>
     <message>
         <source>The HBase datasource</source>
@@ -14094,7 +13939,7 @@ antes: %2</translation>
     </message>
     <message>
         <source>SVN client library (SVNKit)</source>
-        <translation>El cliente Subversion</translation>
+        <translation>Biblioteca cliente de SVN (SVNKit)</translation>
     </message>
     <message>
         <source>The Subversion password</source>
@@ -14102,19 +13947,19 @@ antes: %2</translation>
     </message>
     <message>
         <source>The Subversion password, before ciphertool.sh encrypts it</source>
-        <translation>La contraseña de Subversion, hasta que ciphertool.sh la cifre</translation>
+        <translation>La contraseña de Subversion, antes de que ciphertool.sh la cifre</translation>
     </message>
     <message>
         <source>The address that this node announces to the others</source>
-        <translation>La dirección que este nodo da a los demás para que lo encuentren</translation>
+        <translation>La dirección que este nodo anuncia a los demás</translation>
     </message>
     <message>
         <source>The password&apos;s alias in Secure Vault</source>
-        <translation>El alias con que Secure Vault guarda la contraseña</translation>
+        <translation>El alias de la contraseña en Secure Vault</translation>
     </message>
     <message>
         <source>The analyzers create their own Spark cluster</source>
-        <translation>Los analizadores forman su propio clúster de Spark, sobre Hazelcast</translation>
+        <translation>Los analizadores crean su propio clúster de Spark</translation>
     </message>
     <message>
         <source>Artifacts are in Subversion</source>
@@ -14126,55 +13971,55 @@ antes: %2</translation>
     </message>
     <message>
         <source>The index data in HDFS</source>
-        <translation>Los datos de índice en HDFS</translation>
+        <translation>Los datos del índice en HDFS</translation>
     </message>
     <message>
         <source>The index data&apos;s datasource</source>
-        <translation>La fuente de datos del índice</translation>
+        <translation>La fuente de datos para los datos del índice</translation>
     </message>
     <message>
         <source>The member list requires wka</source>
-        <translation>La lista de miembros de abajo solo cuenta con wka</translation>
+        <translation>La lista de miembros requiere wka</translation>
     </message>
     <message>
         <source>Host name of the management console</source>
-        <translation>El nombre de la consola de gestión de este nodo</translation>
+        <translation>Nombre de host de la consola de administración</translation>
     </message>
     <message>
         <source>Host name for users and clients</source>
-        <translation>El nombre con que usuarios y clientes llegan a este nodo</translation>
+        <translation>Nombre de host para usuarios y clientes</translation>
     </message>
     <message>
         <source>The alias that the server expects</source>
-        <translation>El único alias con que la busca el servidor</translation>
+        <translation>El alias que espera el servidor</translation>
     </message>
     <message>
         <source>Port for cluster members, without port offset</source>
-        <translation>El puerto de este nodo en el clúster; ningún desplazamiento lo cambia</translation>
+        <translation>Puerto para los miembros del clúster, sin offset de puertos</translation>
     </message>
     <message>
         <source>The shared registry</source>
-        <translation>El registro que montan todos los nodos</translation>
+        <translation>El registro compartido</translation>
     </message>
     <message>
         <source>The shared registry. Its cacheId is user@URL of the database</source>
-        <translation>El registro al que apuntan los montajes; su cacheId es usuario@URL de la base de datos</translation>
+        <translation>El registro compartido. Su cacheId es usuario@URL de la base de datos</translation>
     </message>
     <message>
         <source>The original 11000 is also the port of the Spark worker</source>
-        <translation>El 11000 original es también el puerto del worker de Spark</translation>
+        <translation>El 11000 original también es el puerto del worker de Spark</translation>
     </message>
     <message>
         <source>The original path does not exist</source>
-        <translation>La línea original tiene una ruta que no lleva a ninguna parte</translation>
+        <translation>La ruta original no existe</translation>
     </message>
     <message>
         <source>Shared users and roles</source>
-        <translation>Los usuarios y roles que comparten todos los nodos</translation>
+        <translation>Usuarios y roles compartidos</translation>
     </message>
     <message>
         <source>Thrift authentication, if enabled</source>
-        <translation>Autenticación Thrift, si está activada</translation>
+        <translation>Autenticación Thrift, si está habilitada</translation>
     </message>
     <message>
         <source>Thrift events (TLS)</source>
@@ -14194,11 +14039,11 @@ antes: %2</translation>
     </message>
     <message>
         <source>Turns clustering on</source>
-        <translation>Activa el clúster</translation>
+        <translation>Activa el modo clúster</translation>
     </message>
     <message>
         <source>Users and roles are in the shared database</source>
-        <translation>Los usuarios y roles vienen de la base de datos compartida</translation>
+        <translation>Los usuarios y roles están en la base de datos compartida</translation>
     </message>
     <message>
         <source>Web console and services (HTTP)</source>
@@ -14210,51 +14055,51 @@ antes: %2</translation>
     </message>
     <message>
         <source>The location of the password, for ciphertool.sh</source>
-        <translation>Donde ciphertool.sh encuentra el alias</translation>
+        <translation>La ubicación de la contraseña, para ciphertool.sh</translation>
     </message>
     <message>
         <source>Address for state requests of the other receiver</source>
-        <translation>Donde el otro receptor pide el estado</translation>
+        <translation>Dirección para las solicitudes de estado del otro receptor</translation>
     </message>
     <message>
         <source>Address for event sync with the other receiver</source>
-        <translation>Adonde el otro receptor envía eventos para mantenerse sincronizados</translation>
+        <translation>Dirección para sincronizar eventos con el otro receptor</translation>
     </message>
     <message>
         <source>Turns the deployment synchronizer on or off</source>
-        <translation>Si los nodos comparten sus artefactos por Subversion</translation>
+        <translation>Activa o desactiva el sincronizador de despliegues</translation>
     </message>
     <message>
         <source>Persists event-processing state</source>
-        <translation>Si el estado de las consultas en curso se guarda en disco</translation>
+        <translation>Conserva el estado del procesamiento de eventos</translation>
     </message>
     <message>
         <source>The server waits for this many nodes</source>
-        <translation>Con más de los nodos que hay, un arranque no terminaría nunca</translation>
+        <translation>El servidor espera a este número de nodos</translation>
     </message>
     <message>
         <source>EVENT_STORE is in a database</source>
-        <translation>EVENT_STORE escribe en una base de datos</translation>
+        <translation>EVENT_STORE está en una base de datos</translation>
     </message>
     <message>
         <source>EVENT_STORE_WO is in a database</source>
-        <translation>EVENT_STORE_WO escribe en una base de datos</translation>
+        <translation>EVENT_STORE_WO está en una base de datos</translation>
     </message>
     <message>
         <source>The ZooKeeper quorum of HBase</source>
-        <translation>HBase se encuentra por su quórum de ZooKeeper</translation>
+        <translation>El cuórum de ZooKeeper de HBase</translation>
     </message>
     <message>
         <source>INDEX_STAGING_STORE is in a database</source>
-        <translation>INDEX_STAGING_STORE escribe en una base de datos</translation>
+        <translation>INDEX_STAGING_STORE está en una base de datos</translation>
     </message>
     <message>
         <source>Consists of the database&apos;s user and URL</source>
-        <translation>Se deriva del usuario y la URL de la base de datos</translation>
+        <translation>Se compone del usuario y la URL de la base de datos</translation>
     </message>
     <message>
         <source>The HBase master</source>
-        <translation>El master de HBase</translation>
+        <translation>El maestro de HBase</translation>
     </message>
     <message>
         <source>The NameNode of HDFS</source>
@@ -14262,27 +14107,27 @@ antes: %2</translation>
     </message>
     <message>
         <source>The shared config registry</source>
-        <translation>El registro de configuración que montan todos los nodos</translation>
+        <translation>El registro de configuración compartido</translation>
     </message>
     <message>
         <source>The database of the config registry</source>
-        <translation>La base de datos donde está el registro de configuración</translation>
+        <translation>La base de datos del registro de configuración</translation>
     </message>
     <message>
         <source>The class of the JDBC driver</source>
-        <translation>La clase del controlador que corresponde a su jar</translation>
+        <translation>La clase del controlador JDBC</translation>
     </message>
     <message>
         <source>The JDBC driver</source>
-        <translation>El controlador de la base de datos</translation>
+        <translation>El controlador JDBC</translation>
     </message>
     <message>
         <source>The data folder</source>
-        <translation>La carpeta de los datos</translation>
+        <translation>La carpeta de datos</translation>
     </message>
     <message>
         <source>The index data is in a database</source>
-        <translation>Los datos de índice están en una base de datos</translation>
+        <translation>Los datos del índice están en una base de datos</translation>
     </message>
     <message>
         <source>The password of the database</source>
@@ -14290,11 +14135,11 @@ antes: %2</translation>
     </message>
     <message>
         <source>The password, before ciphertool.sh encrypts it</source>
-        <translation>La contraseña, hasta que ciphertool.sh la cifre</translation>
+        <translation>La contraseña, antes de que ciphertool.sh la cifre</translation>
     </message>
     <message>
         <source>The port of the ZooKeeper quorum</source>
-        <translation>El puerto del quórum</translation>
+        <translation>El puerto del cuórum de ZooKeeper</translation>
     </message>
     <message>
         <source>The user of the database</source>
@@ -14302,43 +14147,43 @@ antes: %2</translation>
     </message>
     <message>
         <source>How the local config registry is replaced</source>
-        <translation>Qué pasa con el registro de configuración propio del nodo</translation>
+        <translation>Cómo se reemplaza el registro de configuración local</translation>
     </message>
     <message>
         <source>How the local governance registry is replaced</source>
-        <translation>Qué pasa con el registro de gobierno propio del nodo</translation>
+        <translation>Cómo se reemplaza el registro de gobernanza local</translation>
     </message>
     <message>
         <source>Test query for this type of database</source>
-        <translation>Lo que este tipo de servidor responde sin dejar nada abierto</translation>
+        <translation>Consulta de prueba para este tipo de base de datos</translation>
     </message>
     <message>
         <source>HBase&apos;s znode in ZooKeeper</source>
-        <translation>Donde HBase guarda su estado en ZooKeeper</translation>
+        <translation>El znode de HBase en ZooKeeper</translation>
     </message>
     <message>
         <source>The path of the config registry</source>
-        <translation>Donde está en ella el registro de configuración</translation>
+        <translation>La ruta del registro de configuración</translation>
     </message>
     <message>
         <source>The JDBC URL</source>
-        <translation>Donde está la base de datos</translation>
+        <translation>La URL JDBC</translation>
     </message>
     <message>
         <source>SQL Server supports only one clustered index for each table</source>
-        <translation>SQL Server rechaza un segundo índice agrupado</translation>
+        <translation>SQL Server solo admite un índice agrupado por tabla</translation>
     </message>
     <message>
         <source>SQL Server supports only one clustered index for each table, also for Spark&apos;s tables</source>
-        <translation>SQL Server rechaza un segundo índice agrupado: los scripts de Spark no podrían crear sus tablas</translation>
+        <translation>SQL Server solo admite un índice agrupado por tabla, también en las tablas de Spark</translation>
     </message>
     <message>
         <source>SQL Server supports only one clustered index for each table. Events need it for their time</source>
-        <translation>SQL Server rechaza un segundo índice agrupado: los eventos no tendrían ninguno por tiempo</translation>
+        <translation>SQL Server solo admite un índice agrupado por tabla. Los eventos lo necesitan para su marca de tiempo</translation>
     </message>
     <message>
         <source>Faster updates from PostgreSQL 9.5 on</source>
-        <translation>Escribe de una vez los registros que ya existen, desde PostgreSQL 9.5</translation>
+        <translation>Actualizaciones más rápidas a partir de PostgreSQL 9.5</translation>
     </message>
     <message>
         <source>The most memory that the server may use</source>
@@ -14346,7 +14191,7 @@ antes: %2</translation>
     </message>
     <message>
         <source>the HBase master</source>
-        <translation>el master de HBase</translation>
+        <translation>el maestro de HBase</translation>
     </message>
     <message>
         <source>the HDFS address</source>
@@ -14374,7 +14219,7 @@ antes: %2</translation>
     </message>
     <message>
         <source>the ZooKeeper quorum</source>
-        <translation>el quórum de ZooKeeper</translation>
+        <translation>el cuórum de ZooKeeper</translation>
     </message>
     <message>
         <source>the administrator</source>
@@ -14386,7 +14231,7 @@ antes: %2</translation>
     </message>
     <message>
         <source>the keystore</source>
-        <translation>el almacén de claves</translation>
+        <translation>el keystore</translation>
     </message>
     <message>
         <source>the mail server</source>
@@ -14394,11 +14239,11 @@ antes: %2</translation>
     </message>
     <message>
         <source>the membership scheme</source>
-        <translation>el esquema de pertenencia</translation>
+        <translation>el esquema de membresía</translation>
     </message>
     <message>
         <source>the number of Spark masters</source>
-        <translation>el número de masters de Spark</translation>
+        <translation>el número de maestros de Spark</translation>
     </message>
     <message>
         <source>the persistence of HA mode</source>
@@ -14410,7 +14255,7 @@ antes: %2</translation>
     </message>
     <message>
         <source>the truststore</source>
-        <translation>el almacén de confianza</translation>
+        <translation>el truststore</translation>
     </message>
     <message>
         <source>the use of a folder for each tenant</source>
@@ -14442,67 +14287,67 @@ antes: %2</translation>
     </message>
     <message>
         <source>the use of the deployment synchronizer</source>
-        <translation>el uso del sincronizador de despliegue</translation>
+        <translation>el uso del sincronizador de despliegues</translation>
     </message>
     <message>
         <source>Clients stay with the other receiver while this one starts</source>
-        <translation type="unfinished"></translation>
+        <translation>Los clientes siguen con el otro receptor mientras este se inicia</translation>
     </message>
     <message>
         <source>Deletes old events at midnight</source>
-        <translation type="unfinished"></translation>
+        <translation>Elimina los eventos antiguos a medianoche</translation>
     </message>
     <message>
         <source>Deletes old events</source>
-        <translation type="unfinished"></translation>
+        <translation>Elimina los eventos antiguos</translation>
     </message>
     <message>
         <source>In the mode REMOTE, the data API signs in as the administrator</source>
-        <translation type="unfinished"></translation>
+        <translation>En el modo REMOTE, la API de datos inicia sesión como administrador</translation>
     </message>
     <message>
         <source>Links use the port of the load balancer</source>
-        <translation type="unfinished"></translation>
+        <translation>Los enlaces usan el puerto del balanceador de carga</translation>
     </message>
     <message>
         <source>Purges all tables</source>
-        <translation type="unfinished"></translation>
+        <translation>Purga todas las tablas</translation>
     </message>
     <message>
         <source>Purges only raw events, and keeps the summaries</source>
-        <translation type="unfinished"></translation>
+        <translation>Purga solo los eventos sin procesar y conserva los resúmenes</translation>
     </message>
     <message>
         <source>The administrator&apos;s password for the first start. After that, only the management console can change it</source>
-        <translation type="unfinished"></translation>
+        <translation>La contraseña del administrador para el primer inicio. Después, solo se puede cambiar en la consola de administración</translation>
     </message>
     <message>
         <source>The alias of the cluster&apos;s key</source>
-        <translation type="unfinished"></translation>
+        <translation>El alias de la clave del clúster</translation>
     </message>
     <message>
         <source>The cluster&apos;s keystore</source>
-        <translation type="unfinished"></translation>
+        <translation>El keystore del clúster</translation>
     </message>
     <message>
         <source>The number of days for which events are kept</source>
-        <translation type="unfinished"></translation>
+        <translation>El número de días que se conservan los eventos</translation>
     </message>
     <message>
         <source>The password of the cluster&apos;s keystore</source>
-        <translation type="unfinished"></translation>
+        <translation>La contraseña del keystore del clúster</translation>
     </message>
     <message>
         <source>The portal calls itself through the load balancer</source>
-        <translation type="unfinished"></translation>
+        <translation>El portal se llama a sí mismo a través del balanceador de carga</translation>
     </message>
     <message>
         <source>The store creates InnoDB tables</source>
-        <translation type="unfinished"></translation>
+        <translation>El almacén crea tablas InnoDB</translation>
     </message>
     <message>
         <source>the failover time</source>
-        <translation type="unfinished"></translation>
+        <translation>el tiempo de conmutación</translation>
     </message>
 </context>
 </TS>

@@ -5,7 +5,7 @@
     <name>das</name>
     <message>
         <source>the installation folder of %1 is missing; add its &quot;home&quot; to the plan, or create bundles</source>
-        <translation>%1 não tem “home” onde gravar; informe um ou crie bundles</translation>
+        <translation>falta a pasta de instalação de %1; adicione o &quot;home&quot; dele ao plano ou crie bundles</translation>
     </message>
     <message>
         <source>the plan has no nodes</source>
@@ -13,15 +13,15 @@
     </message>
     <message>
         <source>node &quot;%1&quot; is not in the plan</source>
-        <translation>não há nó “%1” no plano</translation>
+        <translation>o nó &quot;%1&quot; não está no plano</translation>
     </message>
     <message>
         <source>%1: restored after an interrupted deployment</source>
-        <translation>%1: uma aplicação interrompida foi desfeita</translation>
+        <translation>%1: restaurado após uma implantação interrompida</translation>
     </message>
     <message>
         <source>nothing was changed; stop the server, or use --yes</source>
-        <translation>nada foi gravado; pare o servidor ou use --yes</translation>
+        <translation>nada foi alterado; pare o servidor ou use --yes</translation>
     </message>
     <message>
         <source>backup: %1</source>
@@ -29,7 +29,7 @@
     </message>
     <message>
         <source>All nodes on this computer are up to date</source>
-        <translation>Todos os nós neste computador estão atualizados</translation>
+        <translation>Todos os nós deste computador estão atualizados</translation>
     </message>
     <message>
         <source>errors: %1, warnings: %2, hints: %3</source>
@@ -37,19 +37,19 @@
     </message>
     <message>
         <source>product: &quot;%1&quot; is not supported; see `das-setup products`</source>
-        <translation>product: “%1” não é compatível; `das-setup products` lista os compatíveis</translation>
+        <translation>product: não há suporte para &quot;%1&quot;; consulte `das-setup products`</translation>
     </message>
     <message>
         <source>source: enter the product pack: the zip from WSO2, or its unpacked folder</source>
-        <translation>source: nenhum pacote do produto foi indicado; indique o zip ou a pasta descompactada</translation>
+        <translation>source: informe o pacote do produto: o zip da WSO2 ou sua pasta descompactada</translation>
     </message>
     <message>
         <source>%1: not deployed to %2</source>
-        <translation>%1: nada foi gravado em %2</translation>
+        <translation>%1: não implantado em %2</translation>
     </message>
     <message>
         <source>--only: unknown test %1; use %2</source>
-        <translation>--only: não existe o teste %1; use %2</translation>
+        <translation>--only: teste desconhecido %1; use %2</translation>
     </message>
     <message numerus="yes">
         <source>%1  %2  %n files</source>
@@ -60,11 +60,11 @@
     </message>
     <message>
         <source>was edited after the last deployment</source>
-        <translation>foi editado depois de gravado</translation>
+        <translation>foi editado após a última implantação</translation>
     </message>
     <message>
         <source>nothing was changed; --force restores the files and keeps a backup of the edited ones</source>
-        <translation>nada foi alterado; --force restaura os arquivos antigos e guarda os editados no backup</translation>
+        <translation>nada foi alterado; --force restaura os arquivos e mantém um backup dos que foram editados</translation>
     </message>
     <message>
         <source>Nothing to restore</source>
@@ -72,27 +72,27 @@
     </message>
     <message>
         <source>--product: &quot;%1&quot; is not supported; see `das-setup products`</source>
-        <translation>--product: “%1” não é compatível; `das-setup products` lista os compatíveis</translation>
+        <translation>--product: não há suporte para &quot;%1&quot;; consulte `das-setup products`</translation>
     </message>
     <message>
         <source>--pattern: unknown pattern &quot;%1&quot;; use fully-distributed, minimum-ha or custom</source>
-        <translation>--pattern: “%1” não é conhecido; use fully-distributed, minimum-ha ou custom</translation>
+        <translation>--pattern: modelo desconhecido &quot;%1&quot;; use fully-distributed, minimum-ha ou custom</translation>
     </message>
     <message>
         <source>--pattern: %1 does not support %2; use %3</source>
-        <translation>--pattern: %1 não oferece %2; use %3</translation>
+        <translation>--pattern: %1 não oferece suporte a %2; use %3</translation>
     </message>
     <message>
         <source>--out: the sample pack is always %1; remove --product</source>
-        <translation>--out: o pacote de exemplo é um %1; omita --product</translation>
+        <translation>--out: o pacote de exemplo é sempre %1; remova --product</translation>
     </message>
     <message>
         <source>other users can access this file; run chmod 600 on it</source>
-        <translation>outros podem ler ou alterar este arquivo; execute chmod 600 nele</translation>
+        <translation>outros usuários podem acessar este arquivo; execute chmod 600 nele</translation>
     </message>
     <message>
         <source>must be a JSON object: {...}</source>
-        <translation>deve ser um objeto {...}</translation>
+        <translation>deve ser um objeto JSON: {...}</translation>
     </message>
     <message>
         <source>%1: must be text in quotes</source>
@@ -100,23 +100,23 @@
     </message>
     <message>
         <source>%1: duplicate key</source>
-        <translation>%1: aparece duas vezes</translation>
+        <translation>%1: chave duplicada</translation>
     </message>
     <message>
         <source>Waiting for the keyring. You may have to unlock it.</source>
-        <translation>Aguardando o chaveiro do ambiente gráfico, que talvez precise ser desbloqueado.</translation>
+        <translation>Aguardando o chaveiro. Talvez seja necessário desbloqueá-lo.</translation>
     </message>
     <message>
         <source>%1 is missing. Enter it when prompted, or use --secrets FILE or %2</source>
-        <translation>%1 é necessária: informe-a com --secrets FILE, em %2 ou no terminal, quando solicitada</translation>
+        <translation>Falta %1. Informe-a quando solicitado ou use --secrets FILE ou %2</translation>
     </message>
     <message>
         <source>--logs: &quot;%1&quot; is not valid; use NODE=FILE with a node of the plan</source>
-        <translation>--logs: “%1” não é NODE=FILE com um nó do plano</translation>
+        <translation>--logs: &quot;%1&quot; não é válido; use NODE=FILE com um nó do plano</translation>
     </message>
     <message>
         <source>--logs: the file is missing in &quot;%1&quot;</source>
-        <translation>--logs: “%1” não indica nenhum arquivo</translation>
+        <translation>--logs: falta o arquivo em &quot;%1&quot;</translation>
     </message>
     <message>
         <source>Sets up a cluster of WSO2 DAS or EI Analytics.</source>
@@ -128,95 +128,95 @@
     </message>
     <message>
         <source>Saves a picture of every page and exits.</source>
-        <translation>Grava uma imagem de cada página e sai.</translation>
+        <translation>Salva uma imagem de cada página e sai.</translation>
     </message>
     <message>
         <source>%1: the installation folder is missing; unpack the product pack there</source>
-        <translation>%1: essa pasta não existe; descompacte o pacote nela primeiro</translation>
+        <translation>%1: a pasta de instalação não existe; descompacte o pacote do produto nesse local</translation>
     </message>
     <message>
         <source>was edited after the changes were computed; review them again</source>
-        <translation>foi alterado depois que as alterações foram calculadas; revise-as novamente</translation>
+        <translation>foi editado depois que as alterações foram calculadas; revise-as novamente</translation>
     </message>
     <message>
         <source>%1 and %2 have the same installation folder; choose another one</source>
-        <translation>%1 e %2 gravariam ambos aqui; dê a cada um seu próprio diretório de instalação</translation>
+        <translation>%1 e %2 têm a mesma pasta de instalação; escolha outra</translation>
     </message>
     <message>
         <source>stopped; nothing was changed</source>
-        <translation>interrompido; nada foi gravado</translation>
+        <translation>interrompido; nada foi alterado</translation>
     </message>
     <message>
         <source>is not a file list of a das-setup backup</source>
-        <translation>não é uma lista do das-setup</translation>
+        <translation>não é uma lista de arquivos de um backup do das-setup</translation>
     </message>
     <message>
         <source>the file name contains a line break; rename it</source>
-        <translation>um nome de arquivo com quebra de linha não pode ser gravado; renomeie-o</translation>
+        <translation>o nome do arquivo contém uma quebra de linha; renomeie-o</translation>
     </message>
     <message>
         <source>cannot be removed</source>
-        <translation>não pode ser removido</translation>
+        <translation>não é possível remover</translation>
     </message>
     <message>
         <source>%1 must have the form FILE//XPATH,false; correct or remove the line</source>
-        <translation>%1 não está no formato FILE//XPATH,false; corrija a linha ou remova-a</translation>
+        <translation>%1 deve ter o formato FILE//XPATH,false; corrija ou remova a linha</translation>
     </message>
     <message>
         <source>%1 refers to %2, which is missing from the product pack; correct or remove the line. Otherwise ciphertool.sh fails</source>
-        <translation>%1 leva a %2, que não existe no pacote; ciphertool.sh pararia no meio. Corrija a linha ou remova-a</translation>
+        <translation>%1 se refere a %2, que não existe no pacote do produto; corrija ou remova a linha. Caso contrário, o ciphertool.sh falha</translation>
     </message>
     <message>
         <source>the XPath of %1 is not supported; use a plain path to the element</source>
-        <translation>o caminho de %1 não pode ser verificado; escreva um que desça passo a passo até o elemento</translation>
+        <translation>não há suporte para o XPath de %1; use um caminho simples até o elemento</translation>
     </message>
     <message>
         <source>the XPath of %1 matches nothing in %2; correct or remove the line. Otherwise ciphertool.sh fails</source>
-        <translation>o caminho de %1 não encontra nada em %2; ciphertool.sh pararia no meio. Corrija a linha ou remova-a</translation>
+        <translation>o XPath de %1 não corresponde a nada em %2; corrija ou remova a linha. Caso contrário, o ciphertool.sh falha</translation>
     </message>
     <message>
         <source>%1 is missing from cipher-text.properties; add it, or remove the alias. Otherwise the alias becomes the password</source>
-        <translation>%1 não tem linha em cipher-text.properties: o próprio alias se tornaria a senha. Adicione uma linha ou remova o alias</translation>
+        <translation>falta %1 em cipher-text.properties; adicione-o ou remova o alias. Caso contrário, o alias passa a ser a senha</translation>
     </message>
     <message>
         <source>%1 is missing from cipher-tool.properties; add it, or remove the password. Otherwise ciphertool.sh fails</source>
-        <translation>%1 não tem linha em cipher-tool.properties, e ciphertool.sh pararia aí. Adicione uma linha ou remova a senha</translation>
+        <translation>falta %1 em cipher-tool.properties; adicione-o ou remova a senha. Caso contrário, o ciphertool.sh falha</translation>
     </message>
     <message>
         <source>contains more than %1 aliases, which is not supported</source>
-        <translation>contém mais de %1 aliases, que não podem ser verificados</translation>
+        <translation>contém mais de %1 aliases, e não há suporte para isso</translation>
     </message>
     <message>
         <source>%1 is missing from the product pack; the start command replaces it</source>
-        <translation>%1 não está no pacote; a linha de inicialização cumpre a sua função</translation>
+        <translation>%1 não existe no pacote do produto; o comando de inicialização o substitui</translation>
     </message>
     <message>
         <source>%1 is missing from the product pack; set on the node: %2</source>
-        <translation>%1 não está no pacote; no nó, defina nele: %2</translation>
+        <translation>%1 não existe no pacote do produto; defina no nó: %2</translation>
     </message>
     <message>
         <source>%1 contains %2 encrypted passwords, which are not changed. To change one, run ciphertool.sh -Dchange</source>
-        <translation>%1 contém %2 senhas já criptografadas; elas foram mantidas como estão. Uma senha alterada é informada com ciphertool.sh -Dchange</translation>
+        <translation>%1 contém %2 senhas criptografadas, que não são alteradas. Para alterar uma, execute ciphertool.sh -Dchange</translation>
     </message>
     <message>
         <source>%1 contains ${, which the product replaces; choose another password</source>
-        <translation>%1 contém ${, que o produto substituiria; escolha uma senha sem isso</translation>
+        <translation>%1 contém ${, que o produto substitui; escolha outra senha</translation>
     </message>
     <message>
         <source>%1 contains a line break or another unsupported character; choose another password</source>
-        <translation>%1 contém uma quebra de linha ou outro caractere que os arquivos não comportam; escolha uma senha sem ele</translation>
+        <translation>%1 contém uma quebra de linha ou outro caractere sem suporte; escolha outra senha</translation>
     </message>
     <message>
         <source>enter a password for %1: Secure Vault does not support empty ones</source>
-        <translation>a senha de %1 está vazia, e o Secure Vault não guarda senhas vazias; escolha uma ou não use o Secure Vault</translation>
+        <translation>informe uma senha para %1: o Secure Vault não aceita senhas vazias</translation>
     </message>
     <message>
         <source>choose a password without ] for %1: Secure Vault does not support it</source>
-        <translation>a senha de %1 contém ], onde ciphertool.sh a cortaria; escolha uma sem esse caractere ou não use o Secure Vault</translation>
+        <translation>escolha uma senha sem ] para %1: o Secure Vault não aceita esse caractere</translation>
     </message>
     <message>
         <source>is too long; the limit is %1 MB</source>
-        <translation>tem mais de %1 MB; nenhum arquivo de configuração é tão grande</translation>
+        <translation>é grande demais; o limite é %1 MB</translation>
     </message>
     <message>
         <source>contains a NUL byte; it is not a text file</source>
@@ -224,15 +224,15 @@
     </message>
     <message>
         <source>duplicate key %1 on lines %2; keep one of them</source>
-        <translation>a chave %1 aparece várias vezes, nas linhas %2; deixe apenas uma</translation>
+        <translation>chave %1 duplicada nas linhas %2; mantenha apenas uma</translation>
     </message>
     <message>
         <source>a properties file supports only keys and values</source>
-        <translation>um arquivo de propriedades só tem chaves e valores</translation>
+        <translation>um arquivo de propriedades só aceita chaves e valores</translation>
     </message>
     <message>
         <source>the key is missing</source>
-        <translation>nenhuma chave foi indicada</translation>
+        <translation>falta a chave</translation>
     </message>
     <message>
         <source>the key %1 is missing</source>
@@ -240,43 +240,43 @@
     </message>
     <message>
         <source>duplicate %1 on lines %2; keep one of them</source>
-        <translation>%1 aparece várias vezes, nas linhas %2; deixe apenas uma</translation>
+        <translation>%1 duplicado nas linhas %2; mantenha apenas um</translation>
     </message>
     <message>
         <source>%1 is not a valid variable name</source>
-        <translation>%1 não é um nome de variável</translation>
+        <translation>%1 não é um nome de variável válido</translation>
     </message>
     <message>
         <source>the java command that starts %1 is missing</source>
-        <translation>não tem um comando java que inicie %1</translation>
+        <translation>falta o comando java que inicia %1</translation>
     </message>
     <message>
         <source>%1 is not a valid Java option; use the form -Dname</source>
-        <translation>%1 não é uma opção Java como -Dname</translation>
+        <translation>%1 não é uma opção válida do Java; use o formato -Dname</translation>
     </message>
     <message>
         <source>the line %1= is missing</source>
-        <translation>não tem linha que comece com %1=</translation>
+        <translation>falta a linha %1=</translation>
     </message>
     <message>
         <source>a shell script supports only variables and Java options</source>
-        <translation>um script de shell só tem variáveis e opções Java</translation>
+        <translation>um script shell só aceita variáveis e opções do Java</translation>
     </message>
     <message>
         <source>the quotes around %1 do not match</source>
-        <translation>as aspas em torno de %1 não deixam claro o que pertence ao valor</translation>
+        <translation>as aspas em torno de %1 não correspondem</translation>
     </message>
     <message>
         <source>the new value of %1 contains a line break</source>
-        <translation>o novo valor de %1 contém um fim de linha</translation>
+        <translation>o novo valor de %1 contém uma quebra de linha</translation>
     </message>
     <message>
         <source>the encoding %1 is not supported; save the file as UTF-8</source>
-        <translation>a codificação %1 não é compatível; salve o arquivo como UTF-8</translation>
+        <translation>não há suporte para a codificação %1; salve o arquivo como UTF-8</translation>
     </message>
     <message>
         <source>is not valid %1; correct the file or its declared encoding</source>
-        <translation>os bytes não são %1; corrija o arquivo ou a codificação declarada</translation>
+        <translation>não é %1 válido; corrija o arquivo ou a codificação declarada nele</translation>
     </message>
     <message>
         <source>two edits overlap, or one is outside the text</source>
@@ -284,79 +284,79 @@
     </message>
     <message>
         <source>the encoding %1 does not support a character of the new text</source>
-        <translation>falta na codificação %1 um caractere a gravar</translation>
+        <translation>a codificação %1 não aceita um caractere do novo texto</translation>
     </message>
     <message>
         <source>contains an internal DTD subset, which is not supported; remove it</source>
-        <translation>tem um tipo de documento com subconjunto interno, que não pode ser editado com segurança; remova-o</translation>
+        <translation>contém um subconjunto DTD interno, para o qual não há suporte; remova-o</translation>
     </message>
     <message>
         <source>contains a tag with more than %1 attributes, which is not supported</source>
-        <translation>tem uma tag com mais de %1 atributos</translation>
+        <translation>contém uma tag com mais de %1 atributos, e não há suporte para isso</translation>
     </message>
     <message>
         <source>%1 matches %2 elements, on lines %3; keep one of them</source>
-        <translation>%1 corresponde a %2 lugares, nas linhas %3; deixe apenas um</translation>
+        <translation>%1 corresponde a %2 elementos, nas linhas %3; mantenha apenas um</translation>
     </message>
     <message>
         <source>%1 is missing; %2 exists</source>
-        <translation>nada corresponde a %1; existe %2</translation>
+        <translation>falta %1; %2 existe</translation>
     </message>
     <message>
         <source>%1 is missing</source>
-        <translation>nada corresponde a %1</translation>
+        <translation>falta %1</translation>
     </message>
     <message>
         <source>%1 is not a sibling of %2</source>
-        <translation>%1 não está no mesmo nível que %2</translation>
+        <translation>%1 não é um elemento irmão de %2</translation>
     </message>
     <message>
         <source>the new element does not match %1</source>
-        <translation>o que deve ser gravado não corresponde a %1</translation>
+        <translation>o novo elemento não corresponde a %1</translation>
     </message>
     <message>
         <source>the path %1 must end with an element</source>
-        <translation>o caminho %1 deve indicar um elemento</translation>
+        <translation>o caminho %1 deve terminar com um elemento</translation>
     </message>
     <message>
         <source>an XML file does not support Java options</source>
-        <translation>um arquivo XML não tem opções Java</translation>
+        <translation>um arquivo XML não aceita opções do Java</translation>
     </message>
     <message>
         <source>the new value contains a character that XML does not support</source>
-        <translation>o novo valor contém um caractere que o XML não comporta</translation>
+        <translation>o novo valor contém um caractere que o XML não aceita</translation>
     </message>
     <message>
         <source>the new XML contains characters that the file&apos;s encoding does not support</source>
-        <translation>o XML a inserir contém, em um nome, comentário ou seção CDATA, caracteres que faltam na codificação do arquivo</translation>
+        <translation>o novo XML contém caracteres que a codificação do arquivo não aceita</translation>
     </message>
     <message>
         <source>the element %1 contains text; elements cannot be added</source>
-        <translation>o elemento %1 contém texto; portanto, nenhum elemento pode ser inserido nele</translation>
+        <translation>o elemento %1 contém texto; não é possível adicionar elementos</translation>
     </message>
     <message>
         <source>the new XML contains a NUL byte</source>
-        <translation>o XML a inserir contém um byte NUL</translation>
+        <translation>o novo XML contém um byte NUL</translation>
     </message>
     <message>
         <source>the new XML %1</source>
-        <translation>o XML a inserir %1</translation>
+        <translation>o novo XML %1</translation>
     </message>
     <message>
         <source>is not well-formed XML: %1</source>
-        <translation>não é XML bem-formado: %1</translation>
+        <translation>não é um XML bem formado: %1</translation>
     </message>
     <message>
         <source>is not well-formed XML: unknown entity. Write &amp; as &amp;amp;</source>
-        <translation>não é XML bem-formado: &amp; não inicia nenhuma entidade conhecida; em um texto, escreve-se &amp;amp;</translation>
+        <translation>não é um XML bem formado: entidade desconhecida. Escreva &amp; como &amp;amp;</translation>
     </message>
     <message>
         <source>contains more than %1 levels of elements, which is not supported</source>
-        <translation>tem mais de %1 níveis de elementos</translation>
+        <translation>contém mais de %1 níveis de elementos, e não há suporte para isso</translation>
     </message>
     <message>
         <source>contains default attributes, which are not supported</source>
-        <translation>tem atributos que não estão escritos na tag</translation>
+        <translation>contém atributos padrão, para os quais não há suporte</translation>
     </message>
     <message>
         <source>the end of the path</source>
@@ -380,35 +380,35 @@
     </message>
     <message>
         <source>the path %1 is not valid: expected %2 at column %3</source>
-        <translation>o caminho %1 está errado: esperado %2 na coluna %3</translation>
+        <translation>o caminho %1 não é válido: esperava-se %2 na coluna %3</translation>
     </message>
     <message>
         <source>the element %1 contains elements; its text cannot be set</source>
-        <translation>o elemento %1 contém elementos; portanto, não é possível definir texto</translation>
+        <translation>o elemento %1 contém elementos; não é possível definir seu texto</translation>
     </message>
     <message>
         <source>cluster/secureVault: playbooks do not support Secure Vault, which asks for the keystore password on each host; create bundles and follow the runbook, or turn Secure Vault off</source>
-        <translation>cluster/secureVault: com o Secure Vault, ciphertool.sh pede a senha da keystore em cada host, assim como cada inicialização, e os playbooks não podem responder; exporte os bundles e siga o runbook ou desative o Secure Vault</translation>
+        <translation>cluster/secureVault: os playbooks não oferecem suporte ao Secure Vault, que pede a senha do keystore em cada host; crie bundles e siga o runbook, ou desative o Secure Vault</translation>
     </message>
     <message>
         <source>&quot;%1&quot; is not a valid node name; use letters, digits and -</source>
-        <translation>o id de nó “%1” não pode ser nome de arquivo; use letras, algarismos e -</translation>
+        <translation>&quot;%1&quot; não é um nome de nó válido; use letras, dígitos e -</translation>
     </message>
     <message>
         <source>duplicate node name &quot;%1&quot;; rename one</source>
-        <translation>dois nós se chamam “%1”; dê a cada um seu próprio id</translation>
+        <translation>nome de nó duplicado &quot;%1&quot;; renomeie um deles</translation>
     </message>
     <message>
         <source>not enough disk space: %1 free, %3 needed for %2 whole packs; free some, or choose another folder</source>
-        <translation>há %1 livres aqui, mas pacotes completos para todos os nós (%2) precisam de %3; libere espaço ou escolha outra pasta</translation>
+        <translation>espaço em disco insuficiente: %1 livres, %3 necessários para %2 pacotes completos; libere espaço ou escolha outra pasta</translation>
     </message>
     <message>
         <source>cannot be created</source>
-        <translation>não pode ser criado</translation>
+        <translation>não é possível criar</translation>
     </message>
     <message>
         <source>cannot be written to: %1; choose another folder</source>
-        <translation>não aceita gravação: %1; escolha outra pasta</translation>
+        <translation>não é possível gravar: %1; escolha outra pasta</translation>
     </message>
     <message>
         <source>it cannot be created</source>
@@ -416,39 +416,39 @@
     </message>
     <message>
         <source>is not a folder; remove it, or choose another folder</source>
-        <translation>já existe e não é uma pasta; remova-o ou escolha outra pasta</translation>
+        <translation>não é uma pasta; remova-o ou escolha outra pasta</translation>
     </message>
     <message>
         <source>is not a file; remove it, or choose another folder</source>
-        <translation>já existe e não é um arquivo; remova-o ou escolha outra pasta</translation>
+        <translation>não é um arquivo; remova-o ou escolha outra pasta</translation>
     </message>
     <message>
         <source>cannot be written: %1</source>
-        <translation>não pode ser gravado: %1</translation>
+        <translation>não é possível gravar: %1</translation>
     </message>
     <message>
         <source>was changed while it was read; try again</source>
-        <translation>mudou depois de ter sido lido; comece de novo</translation>
+        <translation>foi alterado durante a leitura; tente novamente</translation>
     </message>
     <message>
         <source>is a folder, but whole packs need a zip; set &quot;source&quot; to the zip from WSO2, or create bundles of the changed files</source>
-        <translation>é uma pasta; pacotes completos são criados a partir de um zip: indique em “source” o zip do pacote como foi baixado ou grave bundles com os arquivos alterados</translation>
+        <translation>é uma pasta, mas pacotes completos requerem um zip; defina &quot;source&quot; como o zip da WSO2 ou crie bundles dos arquivos alterados</translation>
     </message>
     <message>
         <source>cannot be added to the zip: %1</source>
-        <translation>não pode ser colocado em um zip: %1</translation>
+        <translation>não é possível adicionar ao zip: %1</translation>
     </message>
     <message>
         <source>cannot be read</source>
-        <translation>não pode ser lido</translation>
+        <translation>não é possível ler</translation>
     </message>
     <message>
         <source>cannot be written</source>
-        <translation>não pode ser gravado</translation>
+        <translation>não é possível gravar</translation>
     </message>
     <message>
         <source>the URL parameters</source>
-        <translation>as opções da URL</translation>
+        <translation>os parâmetros da URL</translation>
     </message>
     <message>
         <source>the driver class</source>
@@ -460,7 +460,7 @@
     </message>
     <message>
         <source>%1 of %2</source>
-        <translation>%1 (%2)</translation>
+        <translation>%1 de %2</translation>
     </message>
     <message>
         <source>on %1</source>
@@ -472,23 +472,23 @@
     </message>
     <message>
         <source>%1: %2 is &quot;%3&quot;, but &quot;%4&quot; %5</source>
-        <translation>%1: %2 é “%3”, mas “%4” %5</translation>
+        <translation>%1: %2 é &quot;%3&quot;, mas &quot;%4&quot; %5</translation>
     </message>
     <message>
         <source>Set &quot;%1&quot; there, or this value on all others</source>
-        <translation>Escreva “%1” ali ou, em todos os outros, o que consta aqui</translation>
+        <translation>Defina &quot;%1&quot; nesse nó, ou este valor em todos os outros</translation>
     </message>
     <message>
         <source>A plan cannot contain the value &quot;%1&quot;</source>
-        <translation>“%1” não é um valor que um plano possa conter</translation>
+        <translation>Um plano não pode conter o valor &quot;%1&quot;</translation>
     </message>
     <message>
         <source>The product does not accept it either, or replaces it at the start.</source>
-        <translation>O produto também não o aceitaria ou o preenche ao iniciar.</translation>
+        <translation>O produto também não o aceita, ou o substitui na inicialização.</translation>
     </message>
     <message>
         <source>Correct it there, or enter it in the plan</source>
-        <translation>Corrija-o ali ou informe-o no plano</translation>
+        <translation>Corrija-o nesse local ou informe-o no plano</translation>
     </message>
     <message>
         <source>%1 does not list %2 (%3) as a member</source>
@@ -508,15 +508,15 @@
     </message>
     <message>
         <source>%1 has the member %2, which was not imported</source>
-        <translation>%1 lista o membro %2, que não é nenhum dos diretórios de instalação</translation>
+        <translation>%1 tem o membro %2, que não foi importado</translation>
     </message>
     <message>
         <source>Its installation folder is missing here, or the address is wrong.</source>
-        <translation>O diretório de instalação dele não foi indicado ou o endereço está errado.</translation>
+        <translation>A pasta de instalação dele não está aqui ou o endereço está errado.</translation>
     </message>
     <message>
         <source>Import its installation folder too, or remove the member</source>
-        <translation>Importe também o diretório de instalação dele ou remova o membro</translation>
+        <translation>Importe também a pasta de instalação dele ou remova o membro</translation>
     </message>
     <message>
         <source>%1 lists itself, %2, as a member</source>
@@ -524,47 +524,47 @@
     </message>
     <message>
         <source>It cannot find other nodes there.</source>
-        <translation>Nesse endereço nenhum outro nó é encontrado.</translation>
+        <translation>Ele não encontra outros nós nesse endereço.</translation>
     </message>
     <message>
         <source>List the other nodes instead</source>
-        <translation>Liste os outros nós em seu lugar</translation>
+        <translation>Em vez disso, liste os outros nós</translation>
     </message>
     <message>
         <source>%1 and %2 both commit</source>
-        <translation>%1 faz commit, e %2 também</translation>
+        <translation>Tanto %1 quanto %2 fazem commit</translation>
     </message>
     <message>
         <source>Two nodes that commit overwrite each other&apos;s artifacts.</source>
-        <translation>Dois que fazem commit sobrescrevem um ao outro.</translation>
+        <translation>Dois nós que fazem commit sobrescrevem os artefatos um do outro.</translation>
     </message>
     <message>
         <source>Set AutoCommit to false on all but one</source>
-        <translation>Defina AutoCommit como false em todos, menos um</translation>
+        <translation>Defina AutoCommit como false em todos, exceto um</translation>
     </message>
     <message>
         <source>%1: %2 is an H2 file on that node only</source>
-        <translation>%1: %2 é H2, um arquivo só desse nó</translation>
+        <translation>%1: %2 é um arquivo H2 que só existe nesse nó</translation>
     </message>
     <message>
         <source>Other nodes cannot read it.</source>
-        <translation>Nenhum outro nó vê o que ele contém.</translation>
+        <translation>Os outros nós não conseguem lê-lo.</translation>
     </message>
     <message>
         <source>%1: the URL of %2 still contains a placeholder from the guide</source>
-        <translation>%1: %2: a URL ainda contém um valor fictício do guia</translation>
+        <translation>%1: a URL de %2 ainda contém um placeholder do guia</translation>
     </message>
     <message>
         <source>%1: the URL of %2 does not have the form jdbc:mysql://HOST:PORT/DATABASE</source>
-        <translation>%1: %2: a URL não tem o formato jdbc:mysql://HOST:PORT/DATABASE</translation>
+        <translation>%1: a URL de %2 não tem o formato jdbc:mysql://HOST:PORT/DATABASE</translation>
     </message>
     <message>
         <source>A plan needs this form.</source>
-        <translation>Um plano só conhece um servidor MySQL.</translation>
+        <translation>Um plano requer este formato.</translation>
     </message>
     <message>
         <source>Replace the placeholder</source>
-        <translation>Escreva o valor real</translation>
+        <translation>Substitua o placeholder</translation>
     </message>
     <message>
         <source>Correct it, or enter the database in the plan</source>
@@ -572,67 +572,67 @@
     </message>
     <message>
         <source>%1: a URL or user of %2 is in Secure Vault</source>
-        <translation>%1: %2: uma URL ou um usuário está guardado no cofre</translation>
+        <translation>%1: uma URL ou um usuário de %2 está no Secure Vault</translation>
     </message>
     <message>
         <source>The file contains only its alias.</source>
-        <translation>No arquivo consta apenas o alias.</translation>
+        <translation>O arquivo contém apenas o alias.</translation>
     </message>
     <message>
         <source>Enter it in the plan</source>
-        <translation>Informe-o no plano</translation>
+        <translation>Informe o valor no plano</translation>
     </message>
     <message>
         <source>%1: the URL of %2 contains a password</source>
-        <translation>%1: %2: a URL contém uma senha</translation>
+        <translation>%1: a URL de %2 contém uma senha</translation>
     </message>
     <message>
         <source>The plan does not contain it.</source>
-        <translation>O plano a omite.</translation>
+        <translation>O plano não a contém.</translation>
     </message>
     <message>
         <source>Remove it from the URL. It has its own element</source>
-        <translation>Tire-a da URL; ela tem seu próprio lugar</translation>
+        <translation>Remova-a da URL. Ela tem seu próprio elemento</translation>
     </message>
     <message>
         <source>%1: %2 uses the datasource &quot;%3&quot;, which is missing</source>
-        <translation>%1: %2 usa a fonte de dados “%3”, que não existe</translation>
+        <translation>%1: %2 usa o datasource &quot;%3&quot;, que não existe</translation>
     </message>
     <message>
         <source>It may be in a comment, or have another name.</source>
-        <translation>Ela pode estar em um comentário ou ter outro nome.</translation>
+        <translation>Ele pode estar em um comentário ou ter outro nome.</translation>
     </message>
     <message>
         <source>Enter an existing datasource</source>
-        <translation>Indique uma fonte de dados que exista</translation>
+        <translation>Informe um datasource existente</translation>
     </message>
     <message>
         <source>%1: %2 has no datasource</source>
-        <translation>%1: %2 não indica nenhuma fonte de dados</translation>
+        <translation>%1: %2 não tem datasource</translation>
     </message>
     <message>
         <source>The element is missing or misspelled.</source>
-        <translation>O elemento não existe ou está escrito de outra forma.</translation>
+        <translation>O elemento não existe ou está escrito incorretamente.</translation>
     </message>
     <message>
         <source>Enter a datasource; `das-setup diff` shows where</source>
-        <translation>Indique uma fonte de dados; `das-setup diff` mostra onde</translation>
+        <translation>Informe um datasource; `das-setup diff` mostra onde</translation>
     </message>
     <message>
         <source>%1 keeps %2 in its own database</source>
-        <translation>%1 mantém %2 em seu próprio banco de dados</translation>
+        <translation>%1 mantém %2 no seu próprio banco de dados</translation>
     </message>
     <message>
         <source>&quot;%1&quot; is what this node&apos;s registry uses.</source>
-        <translation>“%1” é o que o registro deste nó usa.</translation>
+        <translation>&quot;%1&quot; é o que o registro deste nó usa.</translation>
     </message>
     <message>
         <source>Enter the datasource that all nodes share</source>
-        <translation>Indique a fonte de dados que todos os nós compartilham</translation>
+        <translation>Informe o datasource compartilhado por todos os nós</translation>
     </message>
     <message>
         <source>%1: no store uses the datasource %2</source>
-        <translation>%1: nenhum armazenamento usa a fonte de dados %2</translation>
+        <translation>%1: nenhum armazenamento usa o datasource %2</translation>
     </message>
     <message>
         <source>The events do not go to HBase.</source>
@@ -640,23 +640,23 @@
     </message>
     <message>
         <source>Enter it in analytics-config.xml, or remove it</source>
-        <translation>Indique-a em analytics-config.xml ou remova-a</translation>
+        <translation>Informe-o em analytics-config.xml ou remova-o</translation>
     </message>
     <message>
         <source>%1 runs in HA mode, but is not a receiver</source>
-        <translation>%1 executa o modo HA, mas não é receptor</translation>
+        <translation>%1 é executado no modo HA, mas não é um receptor</translation>
     </message>
     <message>
         <source>It may become active instead of a receiver.</source>
-        <translation>Ele pode tomar de um receptor a função ativa.</translation>
+        <translation>Ele pode se tornar ativo no lugar de um receptor.</translation>
     </message>
     <message>
         <source>Turn off HA mode there</source>
-        <translation>Desative o modo HA ali</translation>
+        <translation>Desative o modo HA nesse nó</translation>
     </message>
     <message>
         <source>%1 runs in HA mode, like two other receivers</source>
-        <translation>%1 executa o modo HA, assim como dois outros receptores</translation>
+        <translation>%1 é executado no modo HA, assim como outros dois receptores</translation>
     </message>
     <message>
         <source>It publishes each event again.</source>
@@ -664,19 +664,19 @@
     </message>
     <message>
         <source>%1 is a receiver without HA mode</source>
-        <translation>%1 é um receptor sem modo HA</translation>
+        <translation>%1 é um receptor sem o modo HA</translation>
     </message>
     <message>
         <source>No mode is enabled, so each receiver publishes every event.</source>
-        <translation>Nenhum modo está ativado. Cada receptor publica então todos os eventos.</translation>
+        <translation>Nenhum modo está ativado, por isso cada receptor publica todos os eventos.</translation>
     </message>
     <message>
         <source>The mode &quot;%1&quot; is enabled first, so each receiver publishes every event.</source>
-        <translation>O modo “%1” é o primeiro ativado, e só o primeiro vale. Cada receptor publica então todos os eventos.</translation>
+        <translation>O modo &quot;%1&quot; é o primeiro ativado, por isso cada receptor publica todos os eventos.</translation>
     </message>
     <message>
         <source>Enable the mode HA, and disable the modes before it</source>
-        <translation>Ative o modo HA e nenhum modo antes dele</translation>
+        <translation>Ative o modo HA e desative os modos que vêm antes dele</translation>
     </message>
     <message>
         <source>%1 has no %2</source>
@@ -684,7 +684,7 @@
     </message>
     <message>
         <source>Every pack of %1 contains it.</source>
-        <translation>Todo pacote de %1 o contém.</translation>
+        <translation>Todo pacote do %1 contém esse arquivo.</translation>
     </message>
     <message>
         <source>Copy it from the pack</source>
@@ -692,63 +692,63 @@
     </message>
     <message>
         <source>%1: %2 exists twice</source>
-        <translation>%1: %2 aparece ali duas vezes</translation>
+        <translation>%1: %2 aparece duas vezes</translation>
     </message>
     <message>
         <source>The product uses line %1.</source>
-        <translation>O produto lê o da linha %1.</translation>
+        <translation>O produto usa a linha %1.</translation>
     </message>
     <message>
         <source>Remove the other one</source>
-        <translation>Remova o outro</translation>
+        <translation>Remova a outra ocorrência</translation>
     </message>
     <message>
         <source>%1 defines the datasource %2 twice</source>
-        <translation>%1 define duas vezes a fonte de dados %2</translation>
+        <translation>%1 define o datasource %2 duas vezes</translation>
     </message>
     <message>
         <source>The first is in %1, line %2. The server then loads no further datasource.</source>
-        <translation>A primeira está em %1, linha %2. O servidor não carrega então mais nenhuma fonte de dados.</translation>
+        <translation>O primeiro está em %1, linha %2. Com isso, o servidor não carrega mais nenhum datasource.</translation>
     </message>
     <message>
         <source>Remove one of them</source>
-        <translation>Remova uma delas</translation>
+        <translation>Remova um deles</translation>
     </message>
     <message>
         <source>%1: %2 is not separated from its value</source>
-        <translation>%1: %2 não está separado do valor</translation>
+        <translation>%1: %2 não está separado do seu valor</translation>
     </message>
     <message>
         <source>The server ignores the line.</source>
-        <translation>A linha inteira é tomada como um nome que nada consulta.</translation>
+        <translation>O servidor ignora a linha.</translation>
     </message>
     <message>
         <source>Add a space after %1</source>
-        <translation>Ponha um espaço depois de %1</translation>
+        <translation>Adicione um espaço após %1</translation>
     </message>
     <message>
         <source>The roles of %1 are only in its start command. DAS Setup assumes %2</source>
-        <translation>O que %1 faz está na linha de inicialização, que não fica no diretório de instalação; supõe-se %2</translation>
+        <translation>As funções de %1 só constam no seu comando de inicialização. O DAS Setup presume %2</translation>
     </message>
     <message>
         <source>A node that starts without options has all roles.</source>
-        <translation>Um nó iniciado sem opção faz tudo.</translation>
+        <translation>Um nó iniciado sem opções tem todas as funções.</translation>
     </message>
     <message>
         <source>Correct the roles in the plan</source>
-        <translation>Corrija os papéis no plano</translation>
+        <translation>Corrija as funções no plano</translation>
     </message>
     <message>
         <source>%1 is an original %2</source>
-        <translation>%1 é %2 como foi descompactado</translation>
+        <translation>%1 é um %2 original</translation>
     </message>
     <message>
         <source>It is not configured for a cluster.</source>
-        <translation>Nada de um cluster está configurado nele.</translation>
+        <translation>Ele não está configurado para um cluster.</translation>
     </message>
     <message>
         <source>Configure it, or do not import it</source>
-        <translation>Configure-o ou deixe-o de fora</translation>
+        <translation>Configure-o ou não o importe</translation>
     </message>
     <message>
         <source>its own registry</source>
@@ -756,7 +756,7 @@
     </message>
     <message>
         <source>the user store</source>
-        <translation>o armazenamento de usuários</translation>
+        <translation>o repositório de usuários</translation>
     </message>
     <message>
         <source>the mounted registry</source>
@@ -772,15 +772,15 @@
     </message>
     <message>
         <source>is not a folder; choose the installation folder of a node</source>
-        <translation>não é uma pasta; indique o diretório de instalação de um nó</translation>
+        <translation>não é uma pasta; escolha a pasta de instalação de um nó</translation>
     </message>
     <message>
         <source>is %1, but the folders before it are %2. A cluster has one product</source>
-        <translation>é %1, mas os diretórios de instalação anteriores são %2; um cluster tem um só produto</translation>
+        <translation>é %1, mas as pastas anteriores são %2. Um cluster tem um único produto</translation>
     </message>
     <message>
         <source>is a duplicate</source>
-        <translation>foi indicado duas vezes</translation>
+        <translation>é uma duplicata</translation>
     </message>
     <message>
         <source>%1 does not mount %2</source>
@@ -788,63 +788,63 @@
     </message>
     <message>
         <source>It does not share that part of the registry.</source>
-        <translation>Ele mantém essa parte do registro só para si.</translation>
+        <translation>Ele não compartilha essa parte do registro.</translation>
     </message>
     <message>
         <source>Add the mount; `das-setup diff` shows it</source>
-        <translation>Adicione a montagem; `das-setup diff` a mostra</translation>
+        <translation>Adicione a montagem; `das-setup diff` mostra qual</translation>
     </message>
     <message>
         <source>%1: the mount of %2 has no database</source>
-        <translation>%1: a montagem de %2 não leva a nenhum banco de dados</translation>
+        <translation>%1: a montagem de %2 não tem banco de dados</translation>
     </message>
     <message>
         <source>Use the same name for both. Data in the local registry stays there</source>
-        <translation>Dê o mesmo nome a ambos. O que o nó gravou nesse meio-tempo em seu próprio registro fica lá</translation>
+        <translation>Use o mesmo nome para ambos. Os dados do registro local permanecem nele</translation>
     </message>
     <message>
         <source>The remoteInstance &quot;%1&quot; with a dbConfig is missing.</source>
-        <translation>Nenhum remoteInstance com dbConfig tem o id “%1”.</translation>
+        <translation>Falta o remoteInstance &quot;%1&quot; com um dbConfig.</translation>
     </message>
     <message>
         <source>The dbConfig &quot;%1&quot; with a dataSource is missing.</source>
-        <translation>Nenhum dbConfig com dataSource tem o nome “%1”.</translation>
+        <translation>Falta o dbConfig &quot;%1&quot; com um dataSource.</translation>
     </message>
     <message>
         <source>%1: the cacheId is not the user and URL of %2</source>
-        <translation>%1: o cacheId não é o usuário e a URL de %2</translation>
+        <translation>%1: o cacheId não corresponde ao usuário e à URL de %2</translation>
     </message>
     <message>
         <source>It has no effect together with a dbConfig.</source>
-        <translation>Ao lado de um dbConfig, não tem efeito.</translation>
+        <translation>Ele não tem efeito em conjunto com um dbConfig.</translation>
     </message>
     <message>
         <source>bin/version.txt is missing: choose the zip from WSO2, or the folder that contains bin</source>
-        <translation>não há bin/version.txt nele: escolha o zip do pacote ou a pasta que contém bin</translation>
+        <translation>falta bin/version.txt: escolha o zip da WSO2 ou a pasta que contém bin</translation>
     </message>
     <message>
         <source>%1, the successor of Data Analytics Server, is not supported</source>
-        <translation>%1 é o sucessor do Data Analytics Server e é configurado por outros arquivos</translation>
+        <translation>não há suporte para o %1, o sucessor do Data Analytics Server</translation>
     </message>
     <message>
         <source>this version of %1 is not supported</source>
-        <translation>a versão de %1 não é conhecida</translation>
+        <translation>não há suporte para esta versão do %1</translation>
     </message>
     <message>
         <source>%1 is not supported</source>
-        <translation>%1 não é compatível</translation>
+        <translation>não há suporte para %1</translation>
     </message>
     <message>
         <source>this pack of %1 does not contain the analytics server: %2 is missing</source>
-        <translation>%1 sem %2: este pacote não contém o servidor de analytics</translation>
+        <translation>este pacote do %1 não contém o servidor de analytics: falta %2</translation>
     </message>
     <message>
         <source>choose the top folder of the pack: this is only %2 of %1</source>
-        <translation>esta é a pasta de analytics de %1: escolha a pasta do próprio pacote, na qual ela é %2</translation>
+        <translation>escolha a pasta raiz do pacote: esta é apenas %2 do %1</translation>
     </message>
     <message>
         <source>this pack of %1 contains only the integrator: %2 is missing</source>
-        <translation>%1 sem %2: este pacote contém o integrador, mas não o servidor de analytics</translation>
+        <translation>este pacote do %1 contém apenas o integrador: falta %2</translation>
     </message>
     <message>
         <source>is missing: choose the folder that contains bin</source>
@@ -852,23 +852,23 @@
     </message>
     <message>
         <source>%1. Supported are: %2.</source>
-        <translation>%1. Compatíveis: %2.</translation>
+        <translation>%1. Há suporte para: %2.</translation>
     </message>
     <message>
         <source>is outside the product pack</source>
-        <translation>não é um caminho dentro do pacote</translation>
+        <translation>está fora do pacote do produto</translation>
     </message>
     <message>
         <source>is a symbolic link to outside the product pack; replace it with the file</source>
-        <translation>é alcançado por um link simbólico que sai do pacote; coloque ali o próprio arquivo</translation>
+        <translation>é um link simbólico para fora do pacote do produto; substitua-o pelo arquivo</translation>
     </message>
     <message>
         <source>is not a regular file; download the product pack again</source>
-        <translation>não é um arquivo; um pacote do produto tem um aqui</translation>
+        <translation>não é um arquivo comum; baixe o pacote do produto novamente</translation>
     </message>
     <message>
         <source>is too long (%1 bytes); the limit is %2</source>
-        <translation>tem %1 bytes; nenhum arquivo de configuração passa de %2</translation>
+        <translation>é grande demais (%1 bytes); o limite é %2</translation>
     </message>
     <message>
         <source>sample pack</source>
@@ -876,19 +876,19 @@
     </message>
     <message>
         <source>choose a product pack: the zip from WSO2, or its unpacked folder</source>
-        <translation>nenhum pacote do produto foi indicado: escolha o zip do pacote ou a pasta descompactada</translation>
+        <translation>escolha um pacote do produto: o zip da WSO2 ou sua pasta descompactada</translation>
     </message>
     <message>
         <source>does not exist: choose the zip from WSO2, or its unpacked folder</source>
-        <translation>não existe: escolha o zip do pacote do produto ou a pasta descompactada</translation>
+        <translation>não existe: escolha o zip da WSO2 ou sua pasta descompactada</translation>
     </message>
     <message>
         <source>is a pipe or a device: choose the zip from WSO2, or its unpacked folder</source>
-        <translation>é um pipe ou um dispositivo: escolha o zip do pacote do produto ou a pasta descompactada</translation>
+        <translation>é um pipe ou um dispositivo: escolha o zip da WSO2 ou sua pasta descompactada</translation>
     </message>
     <message>
         <source>cannot be read: %1</source>
-        <translation>não pode ser lido: %1</translation>
+        <translation>não é possível ler: %1</translation>
     </message>
     <message>
         <source>is damaged; download the pack again</source>
@@ -896,27 +896,27 @@
     </message>
     <message>
         <source>&quot;%1&quot; is both a file and a folder; download the pack again</source>
-        <translation>a entrada “%1” é arquivo e pasta ao mesmo tempo; baixe o pacote novamente</translation>
+        <translation>&quot;%1&quot; é ao mesmo tempo um arquivo e uma pasta; baixe o pacote novamente</translation>
     </message>
     <message>
         <source>&quot;%1&quot; is outside the zip&apos;s folder; download the pack again</source>
-        <translation>a entrada “%1” sai da pasta do próprio zip; baixe o pacote novamente</translation>
+        <translation>&quot;%1&quot; está fora da pasta do zip; baixe o pacote novamente</translation>
     </message>
     <message>
         <source>duplicate entry &quot;%1&quot;; download the pack again</source>
-        <translation>a entrada “%1” aparece duas vezes; baixe o pacote novamente</translation>
+        <translation>entrada duplicada &quot;%1&quot;; baixe o pacote novamente</translation>
     </message>
     <message>
         <source>cannot be opened as a zip: %1; choose the zip from WSO2, or its unpacked folder</source>
-        <translation>não pode ser aberto como zip: %1; escolha o zip do pacote ou a pasta descompactada</translation>
+        <translation>não é possível abrir como zip: %1; escolha o zip da WSO2 ou sua pasta descompactada</translation>
     </message>
     <message>
         <source>is encrypted; download the pack again</source>
-        <translation>está criptografado; use o pacote como foi baixado</translation>
+        <translation>está criptografado; baixe o pacote novamente</translation>
     </message>
     <message>
         <source>cannot be read: %1; download the pack again</source>
-        <translation>não pode ser lido: %1; baixe o pacote novamente</translation>
+        <translation>não é possível ler: %1; baixe o pacote novamente</translation>
     </message>
     <message>
         <source>Number too big</source>
@@ -928,7 +928,7 @@
     </message>
     <message>
         <source>is longer than %1 MB, the maximum for a plan</source>
-        <translation>tem mais de %1 MB; nenhum plano é tão grande</translation>
+        <translation>tem mais de %1 MB, o máximo para um plano</translation>
     </message>
     <message>
         <source>not valid JSON: %1</source>
@@ -956,7 +956,7 @@
     </message>
     <message>
         <source>&quot;%1&quot; is not valid; use %2</source>
-        <translation>“%1” não é conhecido; use %2</translation>
+        <translation>&quot;%1&quot; não é válido; use %2</translation>
     </message>
     <message>
         <source>must be a list [...]</source>
@@ -964,43 +964,43 @@
     </message>
     <message>
         <source>is missing</source>
-        <translation>está faltando</translation>
+        <translation>está ausente</translation>
     </message>
     <message>
         <source>duplicate key</source>
-        <translation>aparece duas vezes</translation>
+        <translation>chave duplicada</translation>
     </message>
     <message>
         <source>a plan cannot contain a password; use --secrets FILE or the environment</source>
-        <translation>um plano nunca contém senha; use --secrets FILE ou o ambiente</translation>
+        <translation>um plano não pode conter senha; use --secrets FILE ou o ambiente</translation>
     </message>
     <message>
         <source>a cluster can have at most %1 nodes</source>
-        <translation>um cluster com mais de %1 nós não é aceito</translation>
+        <translation>um cluster pode ter no máximo %1 nós</translation>
     </message>
     <message>
         <source>The clocks of %1 and this computer agree</source>
-        <translation>Os relógios de %1 e desta máquina coincidem</translation>
+        <translation>Os relógios de %1 e deste computador coincidem</translation>
     </message>
     <message>
         <source>The clock of %1 is %2 ahead of this computer&apos;s</source>
-        <translation>O relógio de %1 está %2 adiantado em relação ao desta máquina</translation>
+        <translation>O relógio de %1 está %2 adiantado em relação ao deste computador</translation>
     </message>
     <message>
         <source>The clock of %1 is %2 behind this computer&apos;s</source>
-        <translation>O relógio de %1 está %2 atrasado em relação ao desta máquina</translation>
+        <translation>O relógio de %1 está %2 atrasado em relação ao deste computador</translation>
     </message>
     <message>
         <source>Synchronize the clocks of all hosts (NTP)</source>
-        <translation>Use um único servidor de horário para acertar os relógios de todas as máquinas</translation>
+        <translation>Sincronize os relógios de todos os hosts (NTP)</translation>
     </message>
     <message>
         <source>Synchronize the clocks of all hosts (NTP) before the first start. Otherwise HBase rejects region servers, and events get wrong times</source>
-        <translation>Acerte os relógios antes da primeira inicialização: o HBase recusa region servers, e eventos caem no horário errado. Use um único servidor de horário para acertar os relógios de todas as máquinas</translation>
+        <translation>Sincronize os relógios de todos os hosts (NTP) antes da primeira inicialização. Caso contrário, o HBase rejeita region servers e os eventos ficam com horários errados</translation>
     </message>
     <message>
         <source>not a frame of Hadoop&apos;s RPC</source>
-        <translation>não é um quadro do RPC do Hadoop</translation>
+        <translation>não é um frame do RPC do Hadoop</translation>
     </message>
     <message>
         <source>not a response of Hadoop&apos;s RPC</source>
@@ -1008,7 +1008,7 @@
     </message>
     <message>
         <source>an incomplete response of Hadoop&apos;s RPC</source>
-        <translation>resposta truncada do RPC do Hadoop</translation>
+        <translation>uma resposta incompleta do RPC do Hadoop</translation>
     </message>
     <message>
         <source>%1 and %2 more</source>
@@ -1016,11 +1016,11 @@
     </message>
     <message>
         <source>HBase is older than 0.96, which DAS does not support</source>
-        <translation>O HBase é anterior ao 0.96: seus znodes não são os que o DAS sabe ler</translation>
+        <translation>O HBase é anterior à versão 0.96, e o DAS não oferece suporte a ele</translation>
     </message>
     <message>
         <source>DAS needs HBase 1.1.2 or later</source>
-        <translation>O DAS precisa do HBase 1.1.2 ou posterior</translation>
+        <translation>O DAS requer o HBase 1.1.2 ou posterior</translation>
     </message>
     <message>
         <source>HBase is too old</source>
@@ -1032,7 +1032,7 @@
     </message>
     <message>
         <source>The HBase version is unknown</source>
-        <translation>O HBase não informa a versão</translation>
+        <translation>A versão do HBase é desconhecida</translation>
     </message>
     <message>
         <source>HBase %1</source>
@@ -1040,15 +1040,15 @@
     </message>
     <message>
         <source>%1 is %2 on this computer, but %3 in the plan</source>
-        <translation>%1 é %2 aqui e %3 no plano</translation>
+        <translation>%1 é %2 neste computador, mas %3 no plano</translation>
     </message>
     <message>
         <source>HBase uses host names that this computer cannot resolve: %1</source>
-        <translation>O HBase encaminha seus clientes a nomes que não são resolvidos aqui: %1</translation>
+        <translation>O HBase usa nomes de host que este computador não consegue resolver: %1</translation>
     </message>
     <message>
         <source>The names do not resolve</source>
-        <translation>Os nomes não são resolvidos</translation>
+        <translation>Não é possível resolver os nomes</translation>
     </message>
     <message>
         <source>HBase has no active master</source>
@@ -1056,7 +1056,7 @@
     </message>
     <message>
         <source>Use %1</source>
-        <translation>Use %1</translation>
+        <translation>Usar %1</translation>
     </message>
     <message>
         <source>The active master is %1</source>
@@ -1064,15 +1064,15 @@
     </message>
     <message>
         <source>HBase has no region server</source>
-        <translation>O HBase não tem region server</translation>
+        <translation>O HBase não tem nenhum region server</translation>
     </message>
     <message>
         <source>The time was up</source>
-        <translation>Não houve tempo suficiente</translation>
+        <translation>O tempo se esgotou</translation>
     </message>
     <message>
         <source>ZooKeeper does not know the HBase servers</source>
-        <translation>O ZooKeeper não informa onde o HBase está em execução</translation>
+        <translation>Os servidores HBase não constam no ZooKeeper</translation>
     </message>
     <message>
         <source>Znodes</source>
@@ -1100,19 +1100,19 @@
     </message>
     <message>
         <source>Check the ZooKeeper logs</source>
-        <translation>Examine os logs do ZooKeeper</translation>
+        <translation>Verifique os logs do ZooKeeper</translation>
     </message>
     <message>
         <source>%1 is missing in ZooKeeper: HBase has never started with it</source>
-        <translation>O ZooKeeper não contém %1: o HBase nunca foi iniciado com ele</translation>
+        <translation>%1 não existe no ZooKeeper: o HBase nunca foi iniciado com ele</translation>
     </message>
     <message>
         <source>Start HBase with this quorum, or enter the quorum that it uses</source>
-        <translation>Inicie o HBase com este quórum ou indique o quórum que ele usa</translation>
+        <translation>Inicie o HBase com este quórum ou informe o quórum que ele usa</translation>
     </message>
     <message>
         <source>HBase uses %1 in ZooKeeper, but DAS expects %2</source>
-        <translation>O ZooKeeper contém %1, e não %2, onde o DAS procura o HBase</translation>
+        <translation>O HBase usa %1 no ZooKeeper, mas o DAS espera %2</translation>
     </message>
     <message>
         <source>%1 in ZooKeeper cannot be read: %2</source>
@@ -1120,7 +1120,7 @@
     </message>
     <message>
         <source>No ZooKeeper server of the quorum opens a session: %1</source>
-        <translation>Nenhum membro do quórum abre uma sessão: %1</translation>
+        <translation>Nenhum servidor ZooKeeper do quórum abre uma sessão: %1</translation>
     </message>
     <message>
         <source>The NameNode does not respond</source>
@@ -1128,11 +1128,11 @@
     </message>
     <message>
         <source>%1 is not a NameNode, but a web server</source>
-        <translation>%1 não é um NameNode: ele fala HTTP</translation>
+        <translation>%1 não é um NameNode, mas um servidor web</translation>
     </message>
     <message>
         <source>Enter the port of fs.defaultFS, usually 8020 or 9000, not the web port</source>
-        <translation>Informe a porta de fs.defaultFS, normalmente 8020 ou 9000, e não a das páginas web</translation>
+        <translation>Informe a porta de fs.defaultFS, geralmente 8020 ou 9000, não a porta web</translation>
     </message>
     <message>
         <source>%1 requires Kerberos</source>
@@ -1140,15 +1140,15 @@
     </message>
     <message>
         <source>DAS does not support it. Use a cluster whose hadoop.security.authentication is simple</source>
-        <translation>O DAS se autentica no HDFS sem ele: use um cluster cujo hadoop.security.authentication seja simple</translation>
+        <translation>O DAS não oferece suporte a isso. Use um cluster cujo hadoop.security.authentication seja simple</translation>
     </message>
     <message>
         <source>%1 is a Hadoop server, but not a NameNode</source>
-        <translation>%1 é um servidor do Hadoop, mas não um NameNode</translation>
+        <translation>%1 é um servidor Hadoop, mas não um NameNode</translation>
     </message>
     <message>
         <source>Enter the host and port of fs.defaultFS in core-site.xml</source>
-        <translation>Informe o host e a porta de fs.defaultFS em core-site.xml</translation>
+        <translation>Informe o host e a porta de fs.defaultFS do core-site.xml</translation>
     </message>
     <message>
         <source>%1 is still starting</source>
@@ -1156,7 +1156,7 @@
     </message>
     <message>
         <source>Test again in a minute</source>
-        <translation>Teste de novo em um minuto</translation>
+        <translation>Teste novamente em um minuto</translation>
     </message>
     <message>
         <source>%1 refuses the connection: %2</source>
@@ -1164,11 +1164,11 @@
     </message>
     <message>
         <source>Check the NameNode&apos;s log</source>
-        <translation>Examine o log do NameNode</translation>
+        <translation>Verifique o log do NameNode</translation>
     </message>
     <message>
         <source>A NameNode. Only its superuser can see the version</source>
-        <translation>Um NameNode; ele só informa a versão ao seu superusuário</translation>
+        <translation>Um NameNode. Somente o superusuário dele pode ver a versão</translation>
     </message>
     <message>
         <source>A NameNode of Hadoop %1</source>
@@ -1176,7 +1176,7 @@
     </message>
     <message>
         <source>DAS needs Hadoop 2.6.0 or later</source>
-        <translation>O DAS precisa do Hadoop 2.6.0 ou posterior</translation>
+        <translation>O DAS requer o Hadoop 2.6.0 ou posterior</translation>
     </message>
     <message>
         <source>It is the active NameNode</source>
@@ -1184,43 +1184,43 @@
     </message>
     <message>
         <source>The NameNode is in state %1 and does not serve files</source>
-        <translation>É um NameNode no estado %1: não serve arquivos</translation>
+        <translation>O NameNode está no estado %1 e não fornece arquivos</translation>
     </message>
     <message>
         <source>Enter the active NameNode in the plan</source>
-        <translation>Indique o NameNode ativo no plano</translation>
+        <translation>Informe o NameNode ativo no plano</translation>
     </message>
     <message>
         <source>Only the active NameNode provides this</source>
-        <translation>Só o NameNode ativo pode informar isso</translation>
+        <translation>Somente o NameNode ativo fornece esta informação</translation>
     </message>
     <message>
         <source>The NameNode does not provide this: %1</source>
-        <translation>O NameNode não informa: %1</translation>
+        <translation>O NameNode não fornece esta informação: %1</translation>
     </message>
     <message>
         <source>The NameNode is in safe mode, which is read-only</source>
-        <translation>O NameNode está em modo seguro: ninguém pode gravar agora</translation>
+        <translation>O NameNode está no modo de segurança, que é somente leitura</translation>
     </message>
     <message>
         <source>Safe mode is off</source>
-        <translation>O modo seguro está desativado</translation>
+        <translation>O modo de segurança está desativado</translation>
     </message>
     <message>
         <source>Start the nodes after it has left safe mode: hdfs dfsadmin -safemode wait</source>
-        <translation>Não inicie nenhum nó antes de ele sair do modo seguro: hdfs dfsadmin -safemode wait</translation>
+        <translation>Inicie os nós depois que ele sair do modo de segurança: hdfs dfsadmin -safemode wait</translation>
     </message>
     <message>
         <source>%1 blocks are missing, %2 are corrupt</source>
-        <translation>%1 blocos faltando, %2 corrompidos</translation>
+        <translation>Faltam %1 blocos, e %2 estão corrompidos</translation>
     </message>
     <message>
         <source>Start the missing DataNodes, then run hdfs fsck /</source>
-        <translation>Inicie os DataNodes parados e depois execute hdfs fsck /</translation>
+        <translation>Inicie os DataNodes que faltam e execute hdfs fsck /</translation>
     </message>
     <message>
         <source>Only %1 of %2 are free</source>
-        <translation>Apenas %1 de %2 livres</translation>
+        <translation>Apenas %1 de %2 estão livres</translation>
     </message>
     <message>
         <source>Add space to the DataNodes</source>
@@ -1228,15 +1228,15 @@
     </message>
     <message>
         <source>No DataNode has joined, so HDFS has no space</source>
-        <translation>Nenhum DataNode se conectou: não há espaço</translation>
+        <translation>Nenhum DataNode ingressou, por isso o HDFS não tem espaço</translation>
     </message>
     <message>
         <source>Start the DataNodes, and check their logs</source>
-        <translation>Inicie os DataNodes e examine seus logs</translation>
+        <translation>Inicie os DataNodes e verifique os logs deles</translation>
     </message>
     <message>
         <source>%1 of %2 are free</source>
-        <translation>%1 de %2 livres</translation>
+        <translation>%1 de %2 estão livres</translation>
     </message>
     <message>
         <source>The NameNode responds with an error: %1</source>
@@ -1252,7 +1252,7 @@
     </message>
     <message>
         <source>Safe mode</source>
-        <translation>Modo seguro</translation>
+        <translation>Modo de segurança</translation>
     </message>
     <message>
         <source>Capacity</source>
@@ -1264,7 +1264,7 @@
     </message>
     <message>
         <source>Check the port. It is in fs.defaultFS of the NameNode&apos;s core-site.xml, usually 8020 or 9000, not the web port</source>
-        <translation>Verifique a porta: é a de fs.defaultFS no core-site.xml do NameNode, normalmente 8020 ou 9000, e não a de suas páginas web</translation>
+        <translation>Verifique a porta. Ela consta em fs.defaultFS no core-site.xml do NameNode e geralmente é 8020 ou 9000, não a porta web</translation>
     </message>
     <message>
         <source>%1 is not a NameNode: %2</source>
@@ -1272,23 +1272,23 @@
     </message>
     <message>
         <source>it is an HBase server</source>
-        <translation>ele fala HBase</translation>
+        <translation>é um servidor HBase</translation>
     </message>
     <message>
         <source>%1 uses version %2 of Hadoop&apos;s IPC, so it is older than Hadoop 2.1</source>
-        <translation>%1 fala a versão %2 do IPC do Hadoop: é anterior ao Hadoop 2.1</translation>
+        <translation>%1 usa a versão %2 do IPC do Hadoop, portanto é anterior ao Hadoop 2.1</translation>
     </message>
     <message>
         <source>Check the port. ZooKeeper&apos;s clientPort is usually 2181</source>
-        <translation>Verifique a porta: os clientes do ZooKeeper se conectam ao clientPort dele, normalmente 2181</translation>
+        <translation>Verifique a porta. O clientPort do ZooKeeper geralmente é 2181</translation>
     </message>
     <message>
         <source>The ZooKeeper server %1 has no quorum, or is still starting</source>
-        <translation>%1 é um servidor ZooKeeper que não atende ninguém: não tem quórum ou ainda está iniciando</translation>
+        <translation>O servidor ZooKeeper %1 não tem quórum ou ainda está iniciando</translation>
     </message>
     <message>
         <source>Start the other ZooKeeper servers, and check the server lines in zoo.cfg</source>
-        <translation>Inicie os outros membros e verifique as linhas server do zoo.cfg dele</translation>
+        <translation>Inicie os outros servidores ZooKeeper e verifique as linhas server em zoo.cfg</translation>
     </message>
     <message>
         <source>not a response of ZooKeeper</source>
@@ -1296,19 +1296,19 @@
     </message>
     <message>
         <source>it does not respond to srvr</source>
-        <translation>ele não responde a srvr</translation>
+        <translation>não responde a srvr</translation>
     </message>
     <message>
         <source>%1 is not a ZooKeeper server: %2</source>
-        <translation>%1 não fala ZooKeeper: %2</translation>
+        <translation>%1 não é um servidor ZooKeeper: %2</translation>
     </message>
     <message>
         <source>It is the only server of the quorum</source>
-        <translation>É o único membro do quórum</translation>
+        <translation>É o único servidor do quórum</translation>
     </message>
     <message>
         <source>The quorum needs %1 of its %2 servers</source>
-        <translation>O quórum se mantém enquanto %1 de seus %2 membros estiverem em execução</translation>
+        <translation>O quórum precisa de %1 dos seus %2 servidores</translation>
     </message>
     <message>
         <source>A ZooKeeper server</source>
@@ -1320,15 +1320,15 @@
     </message>
     <message>
         <source>Check the log of that server</source>
-        <translation>Examine o log desse membro</translation>
+        <translation>Verifique o log desse servidor</translation>
     </message>
     <message>
         <source>No session</source>
-        <translation>Não há sessão</translation>
+        <translation>Sem sessão</translation>
     </message>
     <message>
         <source>Opens a session: the quorum is complete</source>
-        <translation>Abre uma sessão: o quórum se mantém</translation>
+        <translation>Abre uma sessão: o quórum está completo</translation>
     </message>
     <message>
         <source>Opens a session</source>
@@ -1336,15 +1336,15 @@
     </message>
     <message>
         <source>It does not respond to the command srvr</source>
-        <translation>Ele não responde ao comando srvr</translation>
+        <translation>Não responde ao comando srvr</translation>
     </message>
     <message>
         <source>It runs standalone, without the %1 other servers</source>
-        <translation>Ele roda sozinho e não conhece os outros %1 membros</translation>
+        <translation>Está em execução no modo autônomo, sem os outros %1 servidores</translation>
     </message>
     <message>
         <source>Add a server line for every server to each zoo.cfg, or enter only this server in the plan</source>
-        <translation>Ponha no zoo.cfg de cada membro uma linha server para cada membro ou indique no plano só este</translation>
+        <translation>Adicione a cada zoo.cfg uma linha server para cada servidor ou informe somente este servidor no plano</translation>
     </message>
     <message>
         <source>ZooKeeper %1, %2</source>
@@ -1356,7 +1356,7 @@
     </message>
     <message>
         <source>Role</source>
-        <translation>Papel</translation>
+        <translation>Função</translation>
     </message>
     <message>
         <source>ZooKeeper</source>
@@ -1364,35 +1364,35 @@
     </message>
     <message>
         <source>ZooKeeper did not respond for %1 within %2</source>
-        <translation>O ZooKeeper não respondeu sobre %1 em %2</translation>
+        <translation>O ZooKeeper não respondeu à consulta de %1 em %2</translation>
     </message>
     <message>
         <source>ZooKeeper denies access to %1</source>
-        <translation>O ZooKeeper não permite ler %1</translation>
+        <translation>O ZooKeeper nega o acesso a %1</translation>
     </message>
     <message>
         <source>ZooKeeper cannot read %1: %2</source>
-        <translation>O ZooKeeper não pode fornecer %1: %2</translation>
+        <translation>O ZooKeeper não consegue ler %1: %2</translation>
     </message>
     <message>
         <source>%1 is not a valid ZooKeeper address</source>
-        <translation>%1 não é um endereço para o ZooKeeper</translation>
+        <translation>%1 não é um endereço válido do ZooKeeper</translation>
     </message>
     <message>
         <source>%1 does not open a session within %2</source>
-        <translation>%1 não abre sessão em %2</translation>
+        <translation>%1 não abre uma sessão em %2</translation>
     </message>
     <message>
         <source>the name server did not respond for %1 within %2</source>
-        <translation>o resolvedor não respondeu sobre %1 em %2</translation>
+        <translation>o servidor de nomes não respondeu à consulta de %1 em %2</translation>
     </message>
     <message>
         <source>this computer cannot resolve %1</source>
-        <translation>%1 não é resolvido nesta máquina</translation>
+        <translation>este computador não consegue resolver %1</translation>
     </message>
     <message>
         <source>Stopped</source>
-        <translation>Interrompido</translation>
+        <translation>Parado</translation>
     </message>
     <message>
         <source>All %1 ports of %2 are free</source>
@@ -1400,19 +1400,19 @@
     </message>
     <message>
         <source>%1 is already running (process %2) and uses %3</source>
-        <translation>%1 já está em execução (processo %2): ocupadas %3</translation>
+        <translation>%1 já está em execução (processo %2) e usa %3</translation>
     </message>
     <message>
         <source>Stop it before its files are replaced</source>
-        <translation>Pare-o antes que seus arquivos sejam substituídos</translation>
+        <translation>Pare-o antes que os arquivos dele sejam substituídos</translation>
     </message>
     <message>
         <source>Another program on this computer uses ports of %1: %2</source>
-        <translation>Algo nesta máquina ocupa portas de %1: %2</translation>
+        <translation>Outro programa neste computador usa portas de %1: %2</translation>
     </message>
     <message>
         <source>Find it with “ss -ltnp” and stop it, or use another port or port offset for %1</source>
-        <translation>Veja quem é com “ss -ltnp”; pare-o ou dê a %1 outra porta ou outro offset de portas</translation>
+        <translation>Localize-o com “ss -ltnp” e pare-o, ou use outra porta ou outro offset de porta para %1</translation>
     </message>
     <message>
         <source>Free ports</source>
@@ -1428,19 +1428,19 @@
     </message>
     <message>
         <source>The URL parameters require encryption, which the server does not support</source>
-        <translation>As opções da URL exigem criptografia, que o servidor não oferece</translation>
+        <translation>Os parâmetros da URL exigem criptografia, à qual o servidor não oferece suporte</translation>
     </message>
     <message>
         <source>The plan has no driver class</source>
-        <translation>O plano não indica a classe do driver</translation>
+        <translation>O plano não tem classe de driver</translation>
     </message>
     <message>
         <source>Use com.mysql.jdbc.Driver, or %1 from Connector/J 8 on</source>
-        <translation>Use com.mysql.jdbc.Driver ou, a partir do Connector/J 8, %1</translation>
+        <translation>Use com.mysql.jdbc.Driver, ou %1 a partir do Connector/J 8</translation>
     </message>
     <message>
         <source>%1 does not contain the class %2</source>
-        <translation>%1 não tem a classe %2</translation>
+        <translation>%1 não contém a classe %2</translation>
     </message>
     <message>
         <source>%1 is too old for %2</source>
@@ -1452,31 +1452,31 @@
     </message>
     <message>
         <source>Access denied for %1 on %2: wrong user or password</source>
-        <translation>%2 não deixa %1 entrar: usuário ou senha errados</translation>
+        <translation>Acesso negado para %1 em %2: usuário ou senha incorretos</translation>
     </message>
     <message>
         <source>Check both, and whether this user can connect from this computer. Response: %3</source>
-        <translation>Verifique ambos e se esta conta pode entrar a partir desta máquina. O servidor diz: %3</translation>
+        <translation>Verifique ambos e se este usuário pode se conectar a partir deste computador. Resposta: %3</translation>
     </message>
     <message>
         <source>%1 cannot sign in to %2 with a password</source>
-        <translation>%1 não se autentica com senha em %2</translation>
+        <translation>%1 não pode fazer login em %2 com senha</translation>
     </message>
     <message>
         <source>This user exists only for local sign-in. Create a user with a password for the cluster</source>
-        <translation>A conta usa o login da própria máquina. Crie um usuário com senha para o cluster</translation>
+        <translation>Este usuário existe apenas para login local. Crie um usuário com senha para o cluster</translation>
     </message>
     <message>
         <source>%2 does not allow connections from this computer</source>
-        <translation>%2 não deixa ninguém entrar a partir desta máquina</translation>
+        <translation>%2 não permite conexões deste computador</translation>
     </message>
     <message>
         <source>Create the user for the addresses of all nodes and of this computer: CREATE USER &apos;name&apos;@&apos;address&apos;. Response: %3</source>
-        <translation>Crie a conta para os endereços de todos os nós e, para o teste, desta máquina: CREATE USER &apos;name&apos;@&apos;address&apos;. O servidor diz: %3</translation>
+        <translation>Crie o usuário para os endereços de todos os nós e deste computador: CREATE USER &apos;name&apos;@&apos;address&apos;. Resposta: %3</translation>
     </message>
     <message>
         <source>%2 blocks this computer after too many connection errors</source>
-        <translation>%2 bloqueia esta máquina após conexões interrompidas demais</translation>
+        <translation>%2 bloqueia este computador por excesso de erros de conexão</translation>
     </message>
     <message>
         <source>Run FLUSH HOSTS on the server, and increase max_connect_errors</source>
@@ -1484,23 +1484,23 @@
     </message>
     <message>
         <source>%2 has too many connections</source>
-        <translation>%2 não aceita mais conexões</translation>
+        <translation>%2 tem conexões demais</translation>
     </message>
     <message>
         <source>Increase max_connections, or the limit of the user. Response: %3</source>
-        <translation>Aumente max_connections ou o limite do usuário. O servidor diz: %3</translation>
+        <translation>Aumente max_connections ou o limite do usuário. Resposta: %3</translation>
     </message>
     <message>
         <source>%1 does not have the privileges on %2: %3</source>
-        <translation>%1 não pode fazer isso em %2: %3</translation>
+        <translation>%1 não tem os privilégios em %2: %3</translation>
     </message>
     <message>
         <source>Ask an administrator to run GRANT ALL PRIVILEGES ON database.* TO the user</source>
-        <translation>Peça a um administrador que conceda a permissão: GRANT ALL PRIVILEGES ON database.* TO o usuário</translation>
+        <translation>Peça a um administrador que execute GRANT ALL PRIVILEGES ON database.* TO para o usuário</translation>
     </message>
     <message>
         <source>The password of %1 has an old format that is no longer supported</source>
-        <translation>%1 tem uma senha no formato antigo, que nada mais aceita</translation>
+        <translation>A senha de %1 tem um formato antigo para o qual não há mais suporte</translation>
     </message>
     <message>
         <source>Set the password again with old_passwords=0</source>
@@ -1512,15 +1512,15 @@
     </message>
     <message>
         <source>Set a new password with ALTER USER, without expiry</source>
-        <translation>Defina uma nova com ALTER USER, sem expiração</translation>
+        <translation>Defina uma nova senha com ALTER USER, sem expiração</translation>
     </message>
     <message>
         <source>The user %1 is locked</source>
-        <translation>A conta %1 está bloqueada</translation>
+        <translation>O usuário %1 está bloqueado</translation>
     </message>
     <message>
         <source>Unlock it with ALTER USER ... ACCOUNT UNLOCK. Response: %3</source>
-        <translation>Desbloqueie-a com ALTER USER ... ACCOUNT UNLOCK. O servidor diz: %3</translation>
+        <translation>Desbloqueie-o com ALTER USER ... ACCOUNT UNLOCK. Resposta: %3</translation>
     </message>
     <message>
         <source>%2 accepts only encrypted connections</source>
@@ -1528,59 +1528,59 @@
     </message>
     <message>
         <source>Remove useSSL=false from the JDBC URL</source>
-        <translation>Remova useSSL=false das opções da URL</translation>
+        <translation>Remova useSSL=false da URL JDBC</translation>
     </message>
     <message>
         <source>%1 uses a sign-in method that is not available here: %3</source>
-        <translation>%1 se autentica por um método indisponível aqui: %3</translation>
+        <translation>%1 usa um método de login que não está disponível aqui: %3</translation>
     </message>
     <message>
         <source>%2 requires a sign-in method for %1 that is not secure, or not supported here</source>
-        <translation>%2 quer que %1 se autentique por um método que poderia revelar a senha ou que não é conhecido aqui</translation>
+        <translation>%2 exige para %1 um método de login que não é seguro ou não tem suporte aqui</translation>
     </message>
     <message>
         <source>Set the user&apos;s method to mysql_native_password or caching_sha2_password</source>
-        <translation>Dê à conta mysql_native_password ou caching_sha2_password</translation>
+        <translation>Defina o método do usuário como mysql_native_password ou caching_sha2_password</translation>
     </message>
     <message>
         <source>The sign-in of %1 was interrupted: %3</source>
-        <translation>A autenticação de %1 foi interrompida: %3</translation>
+        <translation>O login de %1 foi interrompido: %3</translation>
     </message>
     <message>
         <source>caching_sha2_password requires TLS, or an RSA key on the server and allowPublicKeyRetrieval=true in the JDBC URL. Or use mysql_native_password for this user</source>
-        <translation>Com caching_sha2_password, o servidor precisa de TLS ou de sua chave RSA; o Connector/J precisa então de allowPublicKeyRetrieval=true nas opções da URL. Ou dê à conta mysql_native_password</translation>
+        <translation>caching_sha2_password requer TLS, ou uma chave RSA no servidor e allowPublicKeyRetrieval=true na URL JDBC. Ou use mysql_native_password para este usuário</translation>
     </message>
     <message>
         <source>Cannot establish an encrypted connection to %2: %3</source>
-        <translation>Não foi possível criar uma conexão criptografada com %2: %3</translation>
+        <translation>Não é possível estabelecer uma conexão criptografada com %2: %3</translation>
     </message>
     <message>
         <source>Check the server&apos;s certificate and tls_version, or add useSSL=false to the JDBC URL</source>
-        <translation>Verifique o certificado e tls_version do servidor ou defina useSSL=false nas opções da URL</translation>
+        <translation>Verifique o certificado e o tls_version do servidor ou adicione useSSL=false à URL JDBC</translation>
     </message>
     <message>
         <source>%2 is currently not connected to its Galera cluster: %3</source>
-        <translation>%2 não faz parte de seu cluster Galera agora: %3</translation>
+        <translation>%2 não está conectado ao seu cluster Galera no momento: %3</translation>
     </message>
     <message>
         <source>Reconnect it, or enter another server of that cluster</source>
-        <translation>Reintegre-o ou indique outro nó desse cluster</translation>
+        <translation>Reconecte-o ou informe outro servidor desse cluster</translation>
     </message>
     <message>
         <source>%2 is shutting down</source>
-        <translation>%2 está sendo desligado</translation>
+        <translation>%2 está sendo encerrado</translation>
     </message>
     <message>
         <source>Start it, then test again</source>
-        <translation>Inicie-o e teste de novo</translation>
+        <translation>Inicie-o e teste novamente</translation>
     </message>
     <message>
         <source>%2 is read-only: %3</source>
-        <translation>%2 não aceita alterações: %3</translation>
+        <translation>%2 é somente leitura: %3</translation>
     </message>
     <message>
         <source>Enter the primary server, not a replica, or turn off read_only</source>
-        <translation>Indique o servidor primário, e não uma réplica, ou desative read_only</translation>
+        <translation>Informe o servidor primário, não uma réplica, ou desative read_only</translation>
     </message>
     <message>
         <source>%2 does not accept the name: %3</source>
@@ -1588,15 +1588,15 @@
     </message>
     <message>
         <source>Use at most 64 letters, digits and underscores</source>
-        <translation>Escolha letras, algarismos e sublinhados, no máximo 64</translation>
+        <translation>Use no máximo 64 letras, dígitos e sublinhados</translation>
     </message>
     <message>
         <source>%2 sends an invalid MySQL response: %3</source>
-        <translation>%2 viola o protocolo do MySQL: %3</translation>
+        <translation>%2 envia uma resposta MySQL inválida: %3</translation>
     </message>
     <message>
         <source>Check the port, and proxies or firewalls on the way</source>
-        <translation>Verifique a porta e o que há entre esta máquina e o servidor</translation>
+        <translation>Verifique a porta e os proxies ou firewalls no caminho</translation>
     </message>
     <message>
         <source>%2 closed the connection</source>
@@ -1604,11 +1604,11 @@
     </message>
     <message>
         <source>Check the error log of the server. Response: %3</source>
-        <translation>Examine o log de erros do servidor. Aqui ele diz: %3</translation>
+        <translation>Verifique o log de erros do servidor. Resposta: %3</translation>
     </message>
     <message>
         <source>%1 needs a password on %2</source>
-        <translation>%2 não deixa %1 entrar sem senha</translation>
+        <translation>%1 precisa de uma senha em %2</translation>
     </message>
     <message>
         <source>Enter the password</source>
@@ -1616,7 +1616,7 @@
     </message>
     <message>
         <source>Response of %2: %3</source>
-        <translation>%2 diz: %3</translation>
+        <translation>Resposta de %2: %3</translation>
     </message>
     <message>
         <source>Look up error %1 in the server&apos;s manual</source>
@@ -1628,7 +1628,7 @@
     </message>
     <message>
         <source>Sign-in</source>
-        <translation>Autenticação</translation>
+        <translation>Login</translation>
     </message>
     <message>
         <source>Databases</source>
@@ -1636,11 +1636,11 @@
     </message>
     <message>
         <source>Privileges</source>
-        <translation>Permissões</translation>
+        <translation>Privilégios</translation>
     </message>
     <message>
         <source>Character sets</source>
-        <translation>Conjuntos de caracteres</translation>
+        <translation>Charsets</translation>
     </message>
     <message>
         <source>Settings</source>
@@ -1660,43 +1660,43 @@
     </message>
     <message>
         <source>Turn on TLS on the server, or add useSSL=false to the JDBC URL</source>
-        <translation>Ative o TLS no servidor ou defina useSSL=false nas opções da URL</translation>
+        <translation>Ative o TLS no servidor ou adicione useSSL=false à URL JDBC</translation>
     </message>
     <message>
         <source>The connection is not encrypted: the server does not support it</source>
-        <translation>As opções da URL pedem criptografia, que o servidor não oferece: os dados trafegam abertos</translation>
+        <translation>A conexão não é criptografada: o servidor não oferece suporte a isso</translation>
     </message>
     <message>
         <source>The connection is not encrypted</source>
-        <translation>O servidor não oferece criptografia, e nenhuma é pedida</translation>
+        <translation>A conexão não é criptografada</translation>
     </message>
     <message>
         <source>The connection ended before this check</source>
-        <translation>A conexão não chegou a esse ponto</translation>
+        <translation>A conexão terminou antes desta verificação</translation>
     </message>
     <message>
         <source>The URL parameters turn off encryption, which the server supports</source>
-        <translation>O servidor oferece criptografia; as opções da URL a desativam</translation>
+        <translation>Os parâmetros da URL desativam a criptografia, à qual o servidor oferece suporte</translation>
     </message>
     <message>
         <source>Encrypted with %1; the driver also checks the certificate, which this test does not</source>
-        <translation>Criptografado com %1; o driver também verifica o certificado, o que este teste não faz</translation>
+        <translation>Criptografada com %1; o driver também verifica o certificado, o que este teste não faz</translation>
     </message>
     <message>
         <source>Import it into Java&apos;s truststore on each node, or add verifyServerCertificate=false to the JDBC URL</source>
-        <translation>Importe-o na truststore do Java em cada nó ou adicione verifyServerCertificate=false às opções da URL</translation>
+        <translation>Importe-o no truststore do Java em cada nó ou adicione verifyServerCertificate=false à URL JDBC</translation>
     </message>
     <message>
         <source>Encrypted with %1; the certificate is not checked</source>
-        <translation>Criptografado com %1; o certificado não é verificado</translation>
+        <translation>Criptografada com %1; o certificado não é verificado</translation>
     </message>
     <message>
         <source>%1 can sign in only over an encrypted connection</source>
-        <translation>%1 só pode se autenticar por uma conexão criptografada</translation>
+        <translation>%1 só pode fazer login por uma conexão criptografada</translation>
     </message>
     <message>
         <source>Requires the sign-in</source>
-        <translation>Requer a autenticação</translation>
+        <translation>Requer o login</translation>
     </message>
     <message>
         <source>Requires the encryption</source>
@@ -1716,27 +1716,27 @@
     </message>
     <message>
         <source>The server has %1. Names are case-sensitive. </source>
-        <translation>O servidor tem %1 e diferencia maiúsculas de minúsculas. </translation>
+        <translation>O servidor tem %1. Os nomes diferenciam maiúsculas de minúsculas. </translation>
     </message>
     <message>
         <source>%1 are the same database on this server</source>
-        <translation>%1 são um só banco de dados neste servidor</translation>
+        <translation>%1 são o mesmo banco de dados neste servidor</translation>
     </message>
     <message>
         <source>Names are not case-sensitive there (lower_case_table_names is %1). Use different names</source>
-        <translation>Ele não diferencia maiúsculas de minúsculas (lower_case_table_names é %1). Dê nomes que difiram de outra forma</translation>
+        <translation>Nele, os nomes não diferenciam maiúsculas de minúsculas (lower_case_table_names é %1). Use nomes diferentes</translation>
     </message>
     <message>
         <source>%1 of %2 databases are missing, or not visible to %3, who cannot create them: %4</source>
-        <translation>%1 de %2 bancos de dados não existem ou estão ocultos para %3, que não pode criá-los: %4</translation>
+        <translation>%1 de %2 bancos de dados não existem ou não estão visíveis para %3, que não pode criá-los: %4</translation>
     </message>
     <message>
         <source>Ask an administrator to run the SQL of das-setup databases, and then: GRANT ALL PRIVILEGES ON %1 TO %2</source>
-        <translation>Peça a um administrador que execute o SQL de das-setup databases e depois: GRANT ALL PRIVILEGES ON %1 TO %2</translation>
+        <translation>Peça a um administrador que execute o SQL obtido com das-setup databases e depois: GRANT ALL PRIVILEGES ON %1 TO %2</translation>
     </message>
     <message>
         <source>%1 of %2 databases are missing: %3</source>
-        <translation>%1 de %2 bancos de dados não existem: %3</translation>
+        <translation>Faltam %1 de %2 bancos de dados: %3</translation>
     </message>
     <message>
         <source>%1 can create them: das-setup databases PLAN --create</source>
@@ -1744,11 +1744,11 @@
     </message>
     <message>
         <source>%1 has all privileges on every database</source>
-        <translation>%1 pode criar e usar as tabelas de todos os bancos de dados</translation>
+        <translation>%1 tem todos os privilégios em todos os bancos de dados</translation>
     </message>
     <message>
         <source>%1 needs the privileges %2 on %3</source>
-        <translation>%1 não tem %2 em %3</translation>
+        <translation>%1 precisa dos privilégios %2 em %3</translation>
     </message>
     <message>
         <source>For each of them: GRANT ALL PRIVILEGES ON %1 TO %2</source>
@@ -1764,23 +1764,23 @@
     </message>
     <message>
         <source>Increase MAX_USER_CONNECTIONS of the user to %1</source>
-        <translation>Aumente MAX_USER_CONNECTIONS da conta para %1</translation>
+        <translation>Aumente o MAX_USER_CONNECTIONS do usuário para %1</translation>
     </message>
     <message>
         <source>Before it has tables: ALTER DATABASE %1 CHARACTER SET latin1</source>
-        <translation>Antes que tenha tabelas: ALTER DATABASE %1 CHARACTER SET latin1</translation>
+        <translation>Antes que ele tenha tabelas: ALTER DATABASE %1 CHARACTER SET latin1</translation>
     </message>
     <message>
         <source>%1 is %2, but the script of this version expects latin1</source>
-        <translation>%1 é %2; o script desta versão é feito para latin1</translation>
+        <translation>%1 usa %2, mas o script desta versão espera latin1</translation>
     </message>
     <message>
         <source>Use a server with a simple replica, or the same cluster member for all nodes</source>
-        <translation>Use um servidor com uma réplica simples ou faça todos os nós usarem um só membro</translation>
+        <translation>Use um servidor com uma réplica simples, ou o mesmo membro do cluster para todos os nós</translation>
     </message>
     <message>
         <source>MyISAM is disabled on the server, but the stores use it</source>
-        <translation>O servidor desativa o MyISAM, que os armazenamentos usam</translation>
+        <translation>O MyISAM está desativado no servidor, mas os armazenamentos o usam</translation>
     </message>
     <message>
         <source>The server is read-only</source>
@@ -1788,31 +1788,31 @@
     </message>
     <message>
         <source>The server&apos;s clock is %1 ahead of this computer&apos;s</source>
-        <translation>O relógio do servidor está %1 adiantado em relação ao desta máquina</translation>
+        <translation>O relógio do servidor está %1 adiantado em relação ao deste computador</translation>
     </message>
     <message>
         <source>The server&apos;s clock is %1 behind this computer&apos;s</source>
-        <translation>O relógio do servidor está %1 atrasado em relação ao desta máquina</translation>
+        <translation>O relógio do servidor está %1 atrasado em relação ao deste computador</translation>
     </message>
     <message>
         <source>sql_mode contains NO_ZERO_DATE, so dbscripts/mysql.sql and -Dsetup fail with error 1067</source>
-        <translation>sql_mode contém NO_ZERO_DATE: dbscripts/mysql.sql e, portanto, -Dsetup falham com o erro 1067</translation>
+        <translation>sql_mode contém NO_ZERO_DATE, por isso dbscripts/mysql.sql e -Dsetup falham com o erro 1067</translation>
     </message>
     <message>
         <source>Run %1 yourself before the first start, and do not use -Dsetup</source>
-        <translation>Execute %1 manualmente, antes da primeira inicialização e sem -Dsetup</translation>
+        <translation>Execute %1 manualmente antes da primeira inicialização e não use -Dsetup</translation>
     </message>
     <message>
         <source>Run %1 yourself before the first start, after SET SESSION sql_mode=&apos;&apos;. Or remove NO_ZERO_DATE from the server&apos;s sql_mode</source>
-        <translation>Execute %1 manualmente em uma sessão com SET SESSION sql_mode=&apos;&apos;, antes da primeira inicialização, ou remova NO_ZERO_DATE do sql_mode do servidor</translation>
+        <translation>Execute %1 manualmente antes da primeira inicialização, após SET SESSION sql_mode=&apos;&apos;. Ou remova NO_ZERO_DATE do sql_mode do servidor</translation>
     </message>
     <message>
         <source>The character sets are correct</source>
-        <translation>Os conjuntos de caracteres servem para os scripts e índices</translation>
+        <translation>Os charsets estão corretos</translation>
     </message>
     <message>
         <source>%1 or -Dsetup creates the tables</source>
-        <translation>As tabelas vêm de %1 ou de -Dsetup</translation>
+        <translation>%1 ou -Dsetup cria as tabelas</translation>
     </message>
     <message>
         <source>%1 is not a MySQL server: %2</source>
@@ -1824,7 +1824,7 @@
     </message>
     <message>
         <source>%1 is too slow: not finished within %2</source>
-        <translation>%1 responde devagar demais: não terminou em %2</translation>
+        <translation>%1 está lento demais: não terminou em %2</translation>
     </message>
     <message>
         <source>Check the load of the server, or allow more time for the test</source>
@@ -1848,15 +1848,15 @@
     </message>
     <message>
         <source>%1 cannot be reached: %2</source>
-        <translation>Não é possível alcançar %1: %2</translation>
+        <translation>Não é possível acessar %1: %2</translation>
     </message>
     <message>
         <source>%1 accepts the connection, but does not respond within %2</source>
-        <translation>%1 aceita a conexão e depois não diz nada por %2</translation>
+        <translation>%1 aceita a conexão, mas não responde em %2</translation>
     </message>
     <message>
         <source>%1 closes the connection before the %2 handshake</source>
-        <translation>%1 fecha a conexão antes de falar %2</translation>
+        <translation>%1 fecha a conexão antes do handshake do %2</translation>
     </message>
     <message>
         <source>%1: %2</source>
@@ -1868,7 +1868,7 @@
     </message>
     <message>
         <source>Check the address %1, the firewall, and whether the host is running</source>
-        <translation>Verifique o firewall, se a máquina está ligada e o endereço %1</translation>
+        <translation>Verifique o endereço %1, o firewall e se o host está ligado</translation>
     </message>
     <message>
         <source>Check the port and the load of the server, or allow more time for the test</source>
@@ -1876,7 +1876,7 @@
     </message>
     <message>
         <source>Check the port, and whether the server allows connections from this computer</source>
-        <translation>Verifique a porta e se o servidor permite o acesso desta máquina</translation>
+        <translation>Verifique a porta e se o servidor permite conexões deste computador</translation>
     </message>
     <message>
         <source>Check host and port</source>
@@ -1884,43 +1884,43 @@
     </message>
     <message>
         <source>it responds with %1</source>
-        <translation>ele fala %1</translation>
+        <translation>ele responde com %1</translation>
     </message>
     <message>
         <source>response: “%1”</source>
-        <translation>ele disse “%1”</translation>
+        <translation>resposta: “%1”</translation>
     </message>
     <message>
         <source>it uses another protocol</source>
-        <translation>ele enviou bytes de outro protocolo</translation>
+        <translation>ele usa outro protocolo</translation>
     </message>
     <message>
         <source>this computer does not trust its issuer</source>
-        <translation>foi emitido por alguém em quem esta máquina não confia</translation>
+        <translation>este computador não confia no emissor dele</translation>
     </message>
     <message>
         <source>it was issued for another host name</source>
-        <translation>foi emitido para outro nome de host</translation>
+        <translation>ele foi emitido para outro nome de host</translation>
     </message>
     <message>
         <source>it has expired</source>
-        <translation>expirou</translation>
+        <translation>ele expirou</translation>
     </message>
     <message>
         <source>it is not valid yet</source>
-        <translation>ainda não é válido</translation>
+        <translation>ele ainda não é válido</translation>
     </message>
     <message>
         <source>it cannot be verified</source>
-        <translation>não pode ser verificado</translation>
+        <translation>não é possível verificá-lo</translation>
     </message>
     <message>
         <source>Use http:// for this port, or enter the https port</source>
-        <translation>Use http:// para esta porta ou a porta que fala https</translation>
+        <translation>Use http:// para esta porta ou informe a porta https</translation>
     </message>
     <message>
         <source>Use http:// for this port, or enter the port of svnserve, usually 3690</source>
-        <translation>Use http:// para esta porta ou a porta do svnserve, normalmente 3690</translation>
+        <translation>Use http:// para esta porta ou informe a porta do svnserve, geralmente 3690</translation>
     </message>
     <message>
         <source>Use svn:// for this port</source>
@@ -1928,11 +1928,11 @@
     </message>
     <message>
         <source>Check scheme and port. svnserve usually has port 3690, web servers 80 or 443</source>
-        <translation>Verifique o esquema e a porta: o svnserve normalmente escuta na 3690; servidores web, na 80 e na 443</translation>
+        <translation>Verifique o esquema e a porta. O svnserve geralmente usa a porta 3690; servidores web, a 80 ou a 443</translation>
     </message>
     <message>
         <source>%1 does not use %2: %3</source>
-        <translation>%1 não fala %2: %3</translation>
+        <translation>%1 não usa %2: %3</translation>
     </message>
     <message>
         <source>Repository</source>
@@ -1956,11 +1956,11 @@
     </message>
     <message>
         <source>The user can commit. The test committed nothing</source>
-        <translation>O usuário pode fazer commit; o teste não fez nenhum</translation>
+        <translation>O usuário pode fazer commit. O teste não fez nenhum commit</translation>
     </message>
     <message>
         <source>Not tested: the time was up</source>
-        <translation>Não testado: não há mais tempo</translation>
+        <translation>Não testado: o tempo se esgotou</translation>
     </message>
     <message>
         <source>Not tested: no Subversion server responded</source>
@@ -1972,15 +1972,15 @@
     </message>
     <message>
         <source>Not tested: the server is not trusted</source>
-        <translation>Não testado: nada é dito a um servidor não confiável</translation>
+        <translation>Não testado: o servidor não é confiável</translation>
     </message>
     <message>
         <source>Not tested: not signed in</source>
-        <translation>Não testado: não autenticado</translation>
+        <translation>Não testado: sem login</translation>
     </message>
     <message>
         <source>Not visible</source>
-        <translation>Não visto: o servidor não mostra nada</translation>
+        <translation>Não visível</translation>
     </message>
     <message>
         <source>Not tested: cannot read</source>
@@ -1988,15 +1988,15 @@
     </message>
     <message>
         <source>Not tested: the repository is missing</source>
-        <translation>Não testado: não há repositório</translation>
+        <translation>Não testado: o repositório não existe</translation>
     </message>
     <message>
         <source>Committing requires a user</source>
-        <translation>Ninguém pode fazer commit sem se autenticar</translation>
+        <translation>O commit requer um usuário</translation>
     </message>
     <message>
         <source>Reading requires a user</source>
-        <translation>Ninguém pode ler sem se autenticar</translation>
+        <translation>A leitura requer um usuário</translation>
     </message>
     <message>
         <source>Enter a user of the repository and the password</source>
@@ -2004,27 +2004,27 @@
     </message>
     <message>
         <source>%1 can sign in, but not commit</source>
-        <translation>%1 se autentica, mas não pode fazer commit</translation>
+        <translation>%1 pode fazer login, mas não commit</translation>
     </message>
     <message>
         <source>%1 can sign in, but not read</source>
-        <translation>%1 se autentica, mas não pode ler</translation>
+        <translation>%1 pode fazer login, mas não ler</translation>
     </message>
     <message>
         <source>Grant %1 read and write access (rw) to the repository&apos;s folder</source>
-        <translation>Dê a %1 acesso de leitura e gravação (rw) à pasta do repositório</translation>
+        <translation>Conceda a %1 acesso de leitura e gravação (rw) à pasta do repositório</translation>
     </message>
     <message>
         <source>No repository at %1</source>
-        <translation>Nenhum repositório em %1</translation>
+        <translation>Não há repositório em %1</translation>
     </message>
     <message>
         <source>Check the path of the URL. It starts with the name of the repository</source>
-        <translation>Verifique o caminho da URL: ele começa com o nome do repositório</translation>
+        <translation>Verifique o caminho da URL. Ele começa com o nome do repositório</translation>
     </message>
     <message>
         <source>A web server, but without Subversion at this URL: %1</source>
-        <translation>É um servidor web, e não há Subversion nesta URL: %1</translation>
+        <translation>Um servidor web, mas sem Subversion nesta URL: %1</translation>
     </message>
     <message>
         <source>Check host, port and path</source>
@@ -2036,7 +2036,7 @@
     </message>
     <message>
         <source>Check the log of the Subversion server</source>
-        <translation>Examine o log do servidor Subversion</translation>
+        <translation>Verifique o log do servidor Subversion</translation>
     </message>
     <message>
         <source>Access denied for %1: wrong user or password</source>
@@ -2044,7 +2044,7 @@
     </message>
     <message>
         <source>Check user and password. Both are case-sensitive</source>
-        <translation>Verifique o usuário e a senha; ambos diferenciam maiúsculas de minúsculas</translation>
+        <translation>Verifique o usuário e a senha. Ambos diferenciam maiúsculas de minúsculas</translation>
     </message>
     <message>
         <source>The server redirects to %1</source>
@@ -2064,11 +2064,11 @@
     </message>
     <message>
         <source>Signed in as %1</source>
-        <translation>Autenticado como %1</translation>
+        <translation>Login feito como %1</translation>
     </message>
     <message>
         <source>The server does not require a user so far</source>
-        <translation>O servidor não pede usuário até aqui</translation>
+        <translation>Até aqui, o servidor não exige usuário</translation>
     </message>
     <message>
         <source>A repository at revision %1</source>
@@ -2076,7 +2076,7 @@
     </message>
     <message>
         <source>The version of the server is unknown</source>
-        <translation>O servidor não informa a versão</translation>
+        <translation>A versão do servidor é desconhecida</translation>
     </message>
     <message>
         <source>Subversion %1 or later</source>
@@ -2092,11 +2092,7 @@
     </message>
     <message>
         <source>The time of the server is unknown</source>
-        <translation>O servidor não informa a hora</translation>
-    </message>
-    <message>
-        <source>Not tested: the URL is missing</source>
-        <translation>Não testado: não há URL para testar</translation>
+        <translation>A hora do servidor é desconhecida</translation>
     </message>
     <message>
         <source>Subversion</source>
@@ -2104,19 +2100,19 @@
     </message>
     <message>
         <source>svn+ssh is not supported. The servers support http, https and svn</source>
-        <translation>svn+ssh não funciona: o cliente Subversion dos servidores fala http, https e svn</translation>
+        <translation>Não há suporte para svn+ssh. Os servidores aceitam http, https e svn</translation>
     </message>
     <message>
         <source>Enter an https URL of the repository</source>
-        <translation>Ofereça o repositório por https e informe essa URL</translation>
+        <translation>Informe uma URL https do repositório</translation>
     </message>
     <message>
         <source>file:// is a folder on one host. Each node would have its own</source>
-        <translation>file:// indica uma pasta de uma só máquina: cada nó teria a sua</translation>
+        <translation>file:// é uma pasta em um único host. Cada nó teria a sua</translation>
     </message>
     <message>
         <source>Enter an https or svn URL of the repository</source>
-        <translation>Ofereça o repositório por https ou svn e informe essa URL</translation>
+        <translation>Informe uma URL https ou svn do repositório</translation>
     </message>
     <message>
         <source>The repository URL has no scheme</source>
@@ -2124,7 +2120,7 @@
     </message>
     <message>
         <source>Subversion does not support %1://</source>
-        <translation>O Subversion não conhece %1://</translation>
+        <translation>O Subversion não oferece suporte a %1://</translation>
     </message>
     <message>
         <source>Enter a URL that starts with http://, https:// or svn://</source>
@@ -2132,7 +2128,7 @@
     </message>
     <message>
         <source>The URL is not valid</source>
-        <translation>Isto não é uma URL</translation>
+        <translation>A URL não é válida</translation>
     </message>
     <message>
         <source>Enter the URL of your repository</source>
@@ -2140,11 +2136,11 @@
     </message>
     <message>
         <source>The repository URL has no host</source>
-        <translation>A URL do repositório não indica um host</translation>
+        <translation>A URL do repositório não tem host</translation>
     </message>
     <message>
         <source>This is the example URL of the product pack</source>
-        <translation>Esta é a URL do carbon.xml original, que não leva a lugar nenhum</translation>
+        <translation>Esta é a URL de exemplo do pacote do produto</translation>
     </message>
     <message>
         <source>The repository URL has the port 0</source>
@@ -2156,7 +2152,7 @@
     </message>
     <message>
         <source>Remove it. User and password have their own fields</source>
-        <translation>Remova-o: usuário e senha têm seus próprios lugares</translation>
+        <translation>Remova-o. O usuário e a senha têm campos próprios</translation>
     </message>
     <message>
         <source>Cluster membership (Hazelcast)</source>
@@ -2164,11 +2160,11 @@
     </message>
     <message>
         <source>is not a regular file</source>
-        <translation>não é um arquivo, e sim uma pasta, um pipe ou um dispositivo</translation>
+        <translation>não é um arquivo comum</translation>
     </message>
     <message>
         <source>cannot be replaced</source>
-        <translation>não pode ser colocado no lugar</translation>
+        <translation>não é possível substituir</translation>
     </message>
     <message>
         <source>fully distributed</source>
@@ -2181,38 +2177,6 @@
     <message>
         <source>custom</source>
         <translation>personalizado</translation>
-    </message>
-    <message>
-        <source>1 node</source>
-        <translation>1 nó</translation>
-    </message>
-    <message>
-        <source>%1 nodes</source>
-        <translation>%1 nós</translation>
-    </message>
-    <message>
-        <source>1 error</source>
-        <translation>1 erro</translation>
-    </message>
-    <message>
-        <source>%1 errors</source>
-        <translation>%1 erros</translation>
-    </message>
-    <message>
-        <source>1 warning</source>
-        <translation>1 aviso</translation>
-    </message>
-    <message>
-        <source>%1 warnings</source>
-        <translation>%1 avisos</translation>
-    </message>
-    <message>
-        <source>1 hint</source>
-        <translation>1 dica</translation>
-    </message>
-    <message>
-        <source>%1 hints</source>
-        <translation>%1 dicas</translation>
     </message>
     <message>
         <source>Receiver</source>
@@ -2244,11 +2208,11 @@
     </message>
     <message>
         <source>All roles</source>
-        <translation>Todos os papéis</translation>
+        <translation>Todas as funções</translation>
     </message>
     <message>
         <source>No role</source>
-        <translation>Sem papel</translation>
+        <translation>Sem função</translation>
     </message>
     <message>
         <source>Cluster</source>
@@ -2260,7 +2224,7 @@
     </message>
     <message>
         <source>HA sync</source>
-        <translation>Sincr. HA</translation>
+        <translation>Sinc. HA</translation>
     </message>
     <message>
         <source>management</source>
@@ -2268,15 +2232,7 @@
     </message>
     <message>
         <source>Spark web UI</source>
-        <translation>Páginas do Spark</translation>
-    </message>
-    <message>
-        <source>1 database</source>
-        <translation>1 banco de dados</translation>
-    </message>
-    <message>
-        <source>%1 databases</source>
-        <translation>%1 bancos de dados</translation>
+        <translation>UI web do Spark</translation>
     </message>
     <message>
         <source>warning</source>
@@ -2292,27 +2248,27 @@
     </message>
     <message>
         <source>Switch to Custom</source>
-        <translation>Use o padrão personalizado</translation>
+        <translation>Mudar para Personalizado</translation>
     </message>
     <message>
         <source>&quot;%1&quot; is not supported</source>
-        <translation>“%1” não é compatível</translation>
+        <translation>Não há suporte para &quot;%1&quot;</translation>
     </message>
     <message>
         <source>DAS Setup does not support this product.</source>
-        <translation>O DAS Setup não é compatível com este produto.</translation>
+        <translation>O DAS Setup não oferece suporte a este produto.</translation>
     </message>
     <message>
         <source>%1 does not support the pattern %2</source>
-        <translation>%1 não oferece o padrão %2</translation>
+        <translation>%1 não oferece suporte ao modelo %2</translation>
     </message>
     <message>
         <source>Its guides describe other patterns.</source>
-        <translation>Seus guias descrevem outros padrões.</translation>
+        <translation>Os guias dele descrevem outros modelos.</translation>
     </message>
     <message>
         <source>Switch to %1</source>
-        <translation>Use o padrão %1</translation>
+        <translation>Mudar para %1</translation>
     </message>
     <message>
         <source>The product pack is missing</source>
@@ -2324,7 +2280,7 @@
     </message>
     <message>
         <source>Choose the zip or folder of the product pack</source>
-        <translation>Indique a pasta ou o zip do pacote</translation>
+        <translation>Escolha o zip ou a pasta do pacote do produto</translation>
     </message>
     <message>
         <source>The cluster has no nodes</source>
@@ -2332,15 +2288,15 @@
     </message>
     <message>
         <source>Add the nodes of the cluster</source>
-        <translation>Adicione os nós</translation>
+        <translation>Adicione os nós do cluster</translation>
     </message>
     <message>
         <source>%1 is the only well-known member</source>
-        <translation>%1 é o único membro conhecido</translation>
+        <translation>%1 é o único membro conhecido (WKA)</translation>
     </message>
     <message>
         <source>If it is down, no node can join.</source>
-        <translation>Enquanto ele estiver parado, nenhum nó pode entrar.</translation>
+        <translation>Se ele estiver fora do ar, nenhum nó consegue ingressar.</translation>
     </message>
     <message>
         <source>Add a second node</source>
@@ -2348,87 +2304,87 @@
     </message>
     <message>
         <source>If all of them are down, no node can join.</source>
-        <translation>Enquanto nenhum deles estiver ativo, nenhum nó pode entrar.</translation>
+        <translation>Se todos estiverem fora do ar, nenhum nó consegue ingressar.</translation>
     </message>
     <message>
         <source>Let each node list all others</source>
-        <translation>Faça cada nó listar todos os outros</translation>
+        <translation>Fazer cada nó listar todos os outros</translation>
     </message>
     <message>
         <source>In %1, Spark cannot read encrypted passwords.</source>
-        <translation>Os executores Spark de %1 leem esse arquivo sem o Secure Vault.</translation>
+        <translation>No %1, o Spark não consegue ler senhas criptografadas.</translation>
     </message>
     <message>
         <source>Allow only the server&apos;s user to read that file</source>
-        <translation>Permita que só a conta do servidor leia esse arquivo</translation>
+        <translation>Permita que somente o usuário do servidor leia esse arquivo</translation>
     </message>
     <message>
         <source>Each of %1 nodes has all others as well-known members</source>
-        <translation>Cada um dos %1 nós lista todos os outros</translation>
+        <translation>Cada um dos %1 nós tem todos os outros como membros conhecidos (WKA)</translation>
     </message>
     <message>
         <source>Each new node changes a file on all others. Receivers start first, so they can be the only well-known members.</source>
-        <translation>Cada novo nó altera um arquivo em todos eles. Os receptores, que iniciam primeiro, podem ser os únicos membros conhecidos: os outros ficam conhecidos por meio deles, desde que um receptor esteja ativo quando um nó inicia.</translation>
+        <translation>Cada novo nó altera um arquivo em todos os outros. Os receptores iniciam primeiro, por isso podem ser os únicos membros conhecidos.</translation>
     </message>
     <message>
         <source>List only the receivers</source>
-        <translation>Liste apenas os receptores</translation>
+        <translation>Listar somente os receptores</translation>
     </message>
     <message>
         <source>The cluster needs every role at least once.</source>
-        <translation>O cluster precisa de cada papel pelo menos uma vez.</translation>
+        <translation>O cluster precisa de cada função pelo menos uma vez.</translation>
     </message>
     <message>
         <source>Give a node the role %1</source>
-        <translation>Dê a um nó o papel %1</translation>
+        <translation>Atribua a função %1 a um nó</translation>
     </message>
     <message>
         <source>%1 has no role</source>
-        <translation>%1 não tem papel</translation>
+        <translation>%1 não tem função</translation>
     </message>
     <message>
         <source>It would do nothing.</source>
-        <translation>Ele iniciaria e não faria nada.</translation>
+        <translation>Ele não faria nada.</translation>
     </message>
     <message>
         <source>Choose a role</source>
-        <translation>Escolha o que ele faz</translation>
+        <translation>Escolha uma função</translation>
     </message>
     <message>
         <source>%1 has several roles</source>
-        <translation>%1 tem vários papéis</translation>
+        <translation>%1 tem várias funções</translation>
     </message>
     <message>
         <source>In a fully distributed cluster, each node has one role.</source>
-        <translation>Totalmente distribuído significa um papel por nó.</translation>
+        <translation>Em um cluster totalmente distribuído, cada nó tem uma única função.</translation>
     </message>
     <message>
         <source>If it fails, no other node takes over.</source>
-        <translation>Enquanto ele estiver parado, ninguém faz seu trabalho.</translation>
+        <translation>Se ele falhar, nenhum outro nó assume.</translation>
     </message>
     <message>
         <source>Only one receiver node</source>
-        <translation>Só um nó receptor</translation>
+        <translation>Apenas um nó receptor</translation>
     </message>
     <message>
         <source>If it fails, events are lost.</source>
-        <translation>Se ele falhar, eventos são perdidos.</translation>
+        <translation>Se ele falhar, haverá perda de eventos.</translation>
     </message>
     <message>
         <source>Add a second receiver node</source>
-        <translation>Adicione um segundo receptor</translation>
+        <translation>Adicione um segundo nó receptor</translation>
     </message>
     <message>
         <source>HA mode supports two receivers; this plan has %1</source>
-        <translation>%1 receptores; o modo HA conhece dois</translation>
+        <translation>O modo HA aceita dois receptores; este plano tem %1</translation>
     </message>
     <message>
         <source>%1 and %2 process events in HA mode. The other receivers publish each event again.</source>
-        <translation>%1 e %2 executam o processador de eventos em modo HA. Nos outros ele fica em modo single; por isso, planos de tempo real publicam ali cada evento outra vez.</translation>
+        <translation>%1 e %2 processam eventos no modo HA. Os outros receptores publicam cada evento mais uma vez.</translation>
     </message>
     <message>
         <source>Use two receivers, or do not deploy real-time plans</source>
-        <translation>Mantenha dois receptores ou não implante planos de tempo real</translation>
+        <translation>Use dois receptores ou não implante planos de tempo real</translation>
     </message>
     <message>
         <source>%1 indexers for %2 shards</source>
@@ -2436,35 +2392,35 @@
     </message>
     <message>
         <source>Indexers without a shard are idle. The number of shards cannot change after the first start.</source>
-        <translation>Um indexador sem shard não tem nada a fazer. O número de shards não pode mudar após a primeira inicialização.</translation>
+        <translation>Indexadores sem shard ficam ociosos. O número de shards não pode mudar após a primeira inicialização.</translation>
     </message>
     <message>
         <source>Use %1 indexers, or increase shardCount in analytics-config.xml of the product pack</source>
-        <translation>Mantenha %1 indexadores ou aumente shardCount no analytics-config.xml do pacote do produto</translation>
+        <translation>Use %1 indexadores ou aumente shardCount no analytics-config.xml do pacote do produto</translation>
     </message>
     <message>
         <source>Minimum high availability needs exactly two nodes; this plan has %1</source>
-        <translation>A HA mínima tem dois nós; este plano, %1</translation>
+        <translation>A alta disponibilidade mínima requer exatamente dois nós; este plano tem %1</translation>
     </message>
     <message>
         <source>%1 does not have all four roles</source>
-        <translation>%1 não tem todos os quatro papéis</translation>
+        <translation>%1 não tem todas as quatro funções</translation>
     </message>
     <message>
         <source>In minimum high availability, each node has all roles.</source>
-        <translation>Na HA mínima, cada nó faz tudo.</translation>
+        <translation>Na alta disponibilidade mínima, cada nó tem todas as funções.</translation>
     </message>
     <message>
         <source>Give it all four roles</source>
-        <translation>Dê a ele todos os quatro papéis</translation>
+        <translation>Atribuir as quatro funções a ele</translation>
     </message>
     <message>
         <source>Two nodes risk a split brain</source>
-        <translation>Dois nós correm risco de split-brain</translation>
+        <translation>Com dois nós, há risco de split brain</translation>
     </message>
     <message>
         <source>If the network between them fails, both become active and publish each event twice.</source>
-        <translation>Quando a rede entre eles falha, ambos ficam ativos e publicam cada evento duas vezes.</translation>
+        <translation>Se a rede entre eles falhar, ambos ficam ativos e publicam cada evento duas vezes.</translation>
     </message>
     <message>
         <source>Restart one of them after a network failure</source>
@@ -2472,147 +2428,147 @@
     </message>
     <message>
         <source>%1 uses the ports of the integrator</source>
-        <translation>%1 tem as portas do integrador</translation>
+        <translation>%1 usa as portas do integrador</translation>
     </message>
     <message>
         <source>The product pack has port offset %1, so that both servers can run on one host.</source>
-        <translation>O pacote tem offset %1, para que seus dois servidores possam rodar em uma só máquina.</translation>
+        <translation>O pacote do produto tem offset de porta %1, para que os dois servidores possam ser executados no mesmo host.</translation>
     </message>
     <message>
         <source>Use port offset %1</source>
-        <translation>Use o offset %1</translation>
+        <translation>Usar o offset de porta %1</translation>
     </message>
     <message>
         <source>The cluster domain is missing</source>
-        <translation>O cluster não tem domínio</translation>
+        <translation>Falta o domínio do cluster</translation>
     </message>
     <message>
         <source>Nodes with the same domain form a cluster.</source>
-        <translation>Os nós se encontram pelo nome dele.</translation>
+        <translation>Nós com o mesmo domínio formam um cluster.</translation>
     </message>
     <message>
         <source>Use wso2.das.domain</source>
-        <translation>Use wso2.das.domain</translation>
+        <translation>Usar wso2.das.domain</translation>
     </message>
     <message>
         <source>The domain &quot;%1&quot; contains spaces</source>
-        <translation>O domínio “%1” contém espaços</translation>
+        <translation>O domínio &quot;%1&quot; contém espaços</translation>
     </message>
     <message>
         <source>It must be identical on every node.</source>
-        <translation>É um nome de grupo e deve ser igual, espaço por espaço, em todos os nós.</translation>
+        <translation>Ele deve ser idêntico em todos os nós.</translation>
     </message>
     <message>
         <source>Remove the spaces</source>
-        <translation>Remova os espaços</translation>
+        <translation>Remover os espaços</translation>
     </message>
     <message>
         <source>The name of the database &quot;%1&quot; is missing</source>
-        <translation>O banco de dados “%1” não tem nome</translation>
+        <translation>Falta o nome do banco de dados &quot;%1&quot;</translation>
     </message>
     <message>
         <source>The database of the event store is missing</source>
-        <translation>O armazenamento de eventos não tem banco de dados</translation>
+        <translation>Falta o banco de dados do armazenamento de eventos</translation>
     </message>
     <message>
         <source>By default, it is a file on each node that other nodes cannot read.</source>
-        <translation>O original é um arquivo em cada nó, que os outros não veem.</translation>
+        <translation>Por padrão, ele é um arquivo em cada nó, que os outros nós não conseguem ler.</translation>
     </message>
     <message>
         <source>&quot;%1&quot; is not a valid database name</source>
-        <translation>“%1” não pode ser nome de banco de dados</translation>
+        <translation>&quot;%1&quot; não é um nome de banco de dados válido</translation>
     </message>
     <message>
         <source>Use at most 64 letters, digits, underscores, hyphens and $.</source>
-        <translation>Letras, algarismos, sublinhado, hífen e $, no máximo 64, dispensam aspas.</translation>
+        <translation>Use no máximo 64 letras, dígitos, sublinhados, hifens e $.</translation>
     </message>
     <message>
         <source>%1 and %2 use the same database, %3</source>
-        <translation>%1 e %2 são um só banco de dados, %3</translation>
+        <translation>%1 e %2 usam o mesmo banco de dados, %3</translation>
     </message>
     <message>
         <source>You cannot back up or move them separately.</source>
-        <translation>Funciona, mas não será mais possível fazer backup, mover ou esvaziar cada um separadamente.</translation>
+        <translation>Não é possível fazer backup deles nem movê-los separadamente.</translation>
     </message>
     <message>
         <source>Enter the host name or address of the database server</source>
-        <translation>Informe seu endereço ou nome de host</translation>
+        <translation>Informe o nome de host ou o endereço do servidor de banco de dados</translation>
     </message>
     <message>
         <source>Enter only the host</source>
-        <translation>Informe apenas o host</translation>
+        <translation>Informe somente o host</translation>
     </message>
     <message>
         <source>&quot;%1&quot; is not a valid host</source>
-        <translation>“%1” não é um host</translation>
+        <translation>&quot;%1&quot; não é um host válido</translation>
     </message>
     <message>
         <source>Enter a host name or an IP address, without a port.</source>
-        <translation>Digite um nome de host ou um endereço IP, sem porta.</translation>
+        <translation>Informe um nome de host ou um endereço IP, sem porta.</translation>
     </message>
     <message>
         <source>%1 is a different host on each node</source>
-        <translation>%1 é outra máquina em cada nó</translation>
+        <translation>%1 é um host diferente em cada nó</translation>
     </message>
     <message>
         <source>Enter the server&apos;s address, as seen from the nodes</source>
-        <translation>Informe o endereço do servidor como os nós o veem</translation>
+        <translation>Informe o endereço do servidor, tal como os nós o veem</translation>
     </message>
     <message>
         <source>%1 is not a valid port</source>
-        <translation>%1 não é uma porta</translation>
+        <translation>%1 não é uma porta válida</translation>
     </message>
     <message>
         <source>Enter a port from 1 to 65535.</source>
-        <translation>As portas vão de 1 a 65535.</translation>
+        <translation>Informe uma porta de 1 a 65535.</translation>
     </message>
     <message>
         <source>All datasources sign in as this user.</source>
-        <translation>Toda fonte de dados se autentica com ele.</translation>
+        <translation>Todos os datasources fazem login com este usuário.</translation>
     </message>
     <message>
         <source>The URL parameters contain a password</source>
-        <translation>As opções da URL contêm uma senha</translation>
+        <translation>Os parâmetros da URL contêm uma senha</translation>
     </message>
     <message>
         <source>It would be visible in the plan and in logs.</source>
-        <translation>Ela ficaria no plano, em cada diff e nos logs dos servidores.</translation>
+        <translation>Ela ficaria visível no plano e nos logs.</translation>
     </message>
     <message>
         <source>Remove it</source>
-        <translation>Remova-a</translation>
+        <translation>Remover</translation>
     </message>
     <message>
         <source>The URL parameters start with &quot;%1&quot;</source>
-        <translation>As opções da URL começam com “%1”</translation>
+        <translation>Os parâmetros da URL começam com &quot;%1&quot;</translation>
     </message>
     <message>
         <source>DAS Setup adds the &quot;?&quot; itself.</source>
-        <translation>O “?” da URL é adicionado automaticamente.</translation>
+        <translation>O próprio DAS Setup adiciona o &quot;?&quot;.</translation>
     </message>
     <message>
         <source>The URL parameters contain &quot;&amp;amp;&quot;</source>
-        <translation>As opções da URL contêm “&amp;amp;”</translation>
+        <translation>Os parâmetros da URL contêm &quot;&amp;amp;&quot;</translation>
     </message>
     <message>
         <source>DAS Setup escapes values itself.</source>
-        <translation>Os valores são escapados ao gravar; este seria escapado duas vezes.</translation>
+        <translation>O próprio DAS Setup faz o escape dos valores.</translation>
     </message>
     <message>
         <source>Use a plain &amp;</source>
-        <translation>Use um &amp; simples</translation>
+        <translation>Usar apenas &amp;</translation>
     </message>
     <message>
         <source>&quot;%1&quot; is not a URL parameter</source>
-        <translation>“%1” não é uma opção de URL</translation>
+        <translation>&quot;%1&quot; não é um parâmetro de URL</translation>
     </message>
     <message>
         <source>Write parameters as key=value, separated by &amp;.</source>
-        <translation>As opções são key=value, unidas por &amp;.</translation>
+        <translation>Escreva os parâmetros como chave=valor, separados por &amp;.</translation>
     </message>
     <message>
         <source>Correct or remove it</source>
-        <translation>Corrija-a ou remova-a</translation>
+        <translation>Corrija-o ou remova-o</translation>
     </message>
     <message>
         <source>%1 is not a class of Connector/J</source>
@@ -2620,35 +2576,35 @@
     </message>
     <message>
         <source>Use %1, or %2 from Connector/J 8 on.</source>
-        <translation>Ela é %1 e, a partir do Connector/J 8, %2.</translation>
+        <translation>Use %1, ou %2 a partir do Connector/J 8.</translation>
     </message>
     <message>
         <source>Use %1. The old name still works, but logs a warning.</source>
-        <translation>Ela é %1. O nome antigo ainda funciona e registra um aviso no log.</translation>
+        <translation>Use %1. O nome antigo ainda funciona, mas gera um aviso no log.</translation>
     </message>
     <message>
         <source>No datasource could connect.</source>
-        <translation>Nenhuma fonte de dados abriria.</translation>
+        <translation>Nenhum datasource conseguiria se conectar.</translation>
     </message>
     <message>
         <source>&quot;%1&quot; is not a jar file</source>
-        <translation>“%1” não é um jar</translation>
+        <translation>&quot;%1&quot; não é um arquivo jar</translation>
     </message>
     <message>
         <source>Connector/J is often downloaded as an archive that contains the jar file.</source>
-        <translation>O Connector/J costuma ser baixado em um arquivo compactado que contém o jar.</translation>
+        <translation>O Connector/J costuma ser baixado como um arquivo compactado que contém o arquivo jar.</translation>
     </message>
     <message>
         <source>Choose the jar file itself</source>
-        <translation>Indique o próprio jar</translation>
+        <translation>Escolha o próprio arquivo jar</translation>
     </message>
     <message>
         <source>The name of %1 is missing</source>
-        <translation>%1 não tem id</translation>
+        <translation>Falta o nome de %1</translation>
     </message>
     <message>
         <source>&quot;%1&quot; is not a valid node name</source>
-        <translation>“%1” não pode ser um id</translation>
+        <translation>&quot;%1&quot; não é um nome de nó válido</translation>
     </message>
     <message>
         <source>Use at most 64 letters, digits, dots, underscores and hyphens. Start with a letter or digit.</source>
@@ -2656,27 +2612,27 @@
     </message>
     <message>
         <source>Rename it to %1</source>
-        <translation>Chame-o de %1</translation>
+        <translation>Renomear para %1</translation>
     </message>
     <message>
         <source>Two nodes have the name %1</source>
-        <translation>Dois nós se chamam %1</translation>
+        <translation>Dois nós têm o nome %1</translation>
     </message>
     <message>
         <source>Their bundles would have the same name.</source>
-        <translation>Os bundles teriam o mesmo nome.</translation>
+        <translation>Os bundles deles teriam o mesmo nome.</translation>
     </message>
     <message>
         <source>Rename the second one to %1</source>
-        <translation>Chame o segundo de %1</translation>
+        <translation>Renomear o segundo para %1</translation>
     </message>
     <message>
         <source>The address of %1 is missing</source>
-        <translation>%1 não tem endereço</translation>
+        <translation>Falta o endereço de %1</translation>
     </message>
     <message>
         <source>The other nodes connect to this address.</source>
-        <translation>O Hazelcast o passa aos outros nós como caminho para este.</translation>
+        <translation>Os outros nós se conectam a este endereço.</translation>
     </message>
     <message>
         <source>Enter the IPv4 address of the node</source>
@@ -2688,19 +2644,19 @@
     </message>
     <message>
         <source>Other nodes cannot reach it there.</source>
-        <translation>Todo outro nó que recebe este endereço chama a si mesmo.</translation>
+        <translation>Os outros nós não conseguem acessá-lo nesse endereço.</translation>
     </message>
     <message>
         <source>Enter an address that the other nodes can reach</source>
-        <translation>Informe o endereço pelo qual os outros nós o alcançam</translation>
+        <translation>Informe um endereço que os outros nós consigam acessar</translation>
     </message>
     <message>
         <source>%1 is not the address of a single node</source>
-        <translation>%1 não é o endereço de um nó</translation>
+        <translation>%1 não é o endereço de um único nó</translation>
     </message>
     <message>
         <source>Other nodes cannot connect to it.</source>
-        <translation>Ele é passado aos outros nós como está e não leva a lugar nenhum.</translation>
+        <translation>Os outros nós não conseguem se conectar a ele.</translation>
     </message>
     <message>
         <source>Enter the node&apos;s own address</source>
@@ -2708,39 +2664,39 @@
     </message>
     <message>
         <source>&quot;%1&quot; is not an IP address</source>
-        <translation>“%1” não é um endereço IP</translation>
+        <translation>&quot;%1&quot; não é um endereço IP</translation>
     </message>
     <message>
         <source>The host name of %1 is missing</source>
-        <translation>%1 não tem nome de host</translation>
+        <translation>Falta o nome de host de %1</translation>
     </message>
     <message>
         <source>Users and clients reach the node by this name.</source>
-        <translation>carbon.xml pede o nome pelo qual pessoas e clientes alcançam o nó.</translation>
+        <translation>Usuários e clientes acessam o nó por este nome.</translation>
     </message>
     <message>
         <source>Use its address</source>
-        <translation>Use o endereço dele</translation>
+        <translation>Usar o endereço dele</translation>
     </message>
     <message>
         <source>The management host name of %1 is missing</source>
-        <translation>%1 não tem nome de host de gerenciamento</translation>
+        <translation>Falta o nome de host de gerenciamento de %1</translation>
     </message>
     <message>
         <source>It is the host name of the management console.</source>
-        <translation>É o nome do console de gerenciamento dele.</translation>
+        <translation>É o nome de host do console de gerenciamento.</translation>
     </message>
     <message>
         <source>Use its host name</source>
-        <translation>Use o nome de host dele</translation>
+        <translation>Usar o nome de host dele</translation>
     </message>
     <message>
         <source>&quot;%1&quot; is not a valid host name</source>
-        <translation>“%1” não é um nome de host</translation>
+        <translation>&quot;%1&quot; não é um nome de host válido</translation>
     </message>
     <message>
         <source>Use only letters, digits, hyphens and dots.</source>
-        <translation>Um nome de host tem letras, algarismos, hifens e pontos; sem esquema, porta ou sublinhado.</translation>
+        <translation>Use apenas letras, dígitos, hifens e pontos.</translation>
     </message>
     <message>
         <source>Enter a host name</source>
@@ -2748,19 +2704,19 @@
     </message>
     <message>
         <source>%1 and %2 have the same host name, %3</source>
-        <translation>%1 e %2 têm o nome de host %3</translation>
+        <translation>%1 e %2 têm o mesmo nome de host, %3</translation>
     </message>
     <message>
         <source>The installation folder of %1 is missing</source>
-        <translation>%1 não tem diretório de instalação</translation>
+        <translation>Falta a pasta de instalação de %1</translation>
     </message>
     <message>
         <source>Enter the folder that contains its product pack</source>
-        <translation>Informe a pasta do pacote dele</translation>
+        <translation>Informe a pasta que contém o pacote do produto dele</translation>
     </message>
     <message>
         <source>The installation folder &quot;%1&quot; is not a full path</source>
-        <translation>O diretório de instalação “%1” não é um caminho absoluto</translation>
+        <translation>A pasta de instalação &quot;%1&quot; não é um caminho completo</translation>
     </message>
     <message>
         <source>Scripts and the symbolic link need the full path.</source>
@@ -2768,23 +2724,23 @@
     </message>
     <message>
         <source>%1 and %2 have the same installation folder on %3</source>
-        <translation>%1 e %2 têm o mesmo diretório de instalação em %3</translation>
+        <translation>%1 e %2 têm a mesma pasta de instalação em %3</translation>
     </message>
     <message>
         <source>Each node needs its own installation folder.</source>
-        <translation>Cada nó precisa de seu próprio pacote.</translation>
+        <translation>Cada nó precisa da sua própria pasta de instalação.</translation>
     </message>
     <message>
         <source>Enter a different folder for each node</source>
-        <translation>Dê a cada nó sua própria pasta</translation>
+        <translation>Informe uma pasta diferente para cada nó</translation>
     </message>
     <message>
         <source>The database of %1 is missing</source>
-        <translation>%1 não tem banco de dados</translation>
+        <translation>Falta o banco de dados de %1</translation>
     </message>
     <message>
         <source>Each node needs its own database for the local registry.</source>
-        <translation>Seu registro local, WSO2_CARBON_DB, precisa de um próprio.</translation>
+        <translation>Cada nó precisa do seu próprio banco de dados para o registro local.</translation>
     </message>
     <message>
         <source>%1 and %2 share the database %3</source>
@@ -2792,11 +2748,11 @@
     </message>
     <message>
         <source>%1 uses the shared database %2 for its local registry</source>
-        <translation>%1 usa como próprio o banco de dados compartilhado %2</translation>
+        <translation>%1 usa o banco de dados compartilhado %2 para seu registro local</translation>
     </message>
     <message>
         <source>Its data would mix with the data that all nodes share.</source>
-        <translation>Seu registro local se misturaria com o que todos os nós compartilham.</translation>
+        <translation>Os dados dele se misturariam aos dados compartilhados por todos os nós.</translation>
     </message>
     <message>
         <source>The product pack</source>
@@ -2804,11 +2760,11 @@
     </message>
     <message>
         <source>The installation folder of %1</source>
-        <translation>O diretório de instalação de %1</translation>
+        <translation>A pasta de instalação de %1</translation>
     </message>
     <message>
         <source>The product pack cannot be used</source>
-        <translation>O pacote do produto não pode ser usado</translation>
+        <translation>Não é possível usar o pacote do produto</translation>
     </message>
     <message>
         <source>The product pack is %1, but the plan is for %2</source>
@@ -2816,11 +2772,11 @@
     </message>
     <message>
         <source>The files differ between versions.</source>
-        <translation>Os arquivos de uma versão diferem dos das outras.</translation>
+        <translation>Os arquivos diferem entre as versões.</translation>
     </message>
     <message>
         <source>Change the plan to %1</source>
-        <translation>Planeje para %1</translation>
+        <translation>Mudar o plano para %1</translation>
     </message>
     <message>
         <source>%1 is missing in the product pack</source>
@@ -2828,35 +2784,35 @@
     </message>
     <message>
         <source>The nodes need this file.</source>
-        <translation>Os nós precisam dele alterado.</translation>
+        <translation>Os nós precisam deste arquivo.</translation>
     </message>
     <message>
         <source>Use the original pack, as downloaded</source>
-        <translation>Use o pacote como foi baixado</translation>
+        <translation>Use o pacote original, tal como foi baixado</translation>
     </message>
     <message>
         <source>It contains %1.</source>
-        <translation>Ele contém %1.</translation>
+        <translation>Contém %1.</translation>
     </message>
     <message>
         <source>%1 is missing.</source>
-        <translation>Falta nele %1.</translation>
+        <translation>Falta %1.</translation>
     </message>
     <message>
         <source>The installation folder of %1 does not contain %2</source>
-        <translation>O diretório de instalação de %1 não é um pacote de %2</translation>
+        <translation>A pasta de instalação de %1 não contém %2</translation>
     </message>
     <message>
         <source>Unpack the product pack there</source>
-        <translation>Descompacte o pacote do produto ali</translation>
+        <translation>Descompacte o pacote do produto nesse local</translation>
     </message>
     <message>
         <source>Use a pack that was never started, or delete the file</source>
-        <translation>Use um pacote que nunca foi executado ou exclua o arquivo</translation>
+        <translation>Use um pacote que nunca foi iniciado ou exclua o arquivo</translation>
     </message>
     <message>
         <source>%1 and %2 have the same node ID</source>
-        <translation>%1 e %2 têm o mesmo id de nó</translation>
+        <translation>%1 e %2 têm o mesmo ID de nó</translation>
     </message>
     <message>
         <source>%1 has a running server: process %2</source>
@@ -2864,15 +2820,15 @@
     </message>
     <message>
         <source>A server reads its files only when it starts.</source>
-        <translation>Um servidor só lê seus arquivos na inicialização.</translation>
+        <translation>Um servidor só lê seus arquivos ao iniciar.</translation>
     </message>
     <message>
         <source>Stop it before its files change</source>
-        <translation>Pare-o antes que seus arquivos mudem</translation>
+        <translation>Pare-o antes que os arquivos dele sejam alterados</translation>
     </message>
     <message>
         <source>%1 has been started: it contains a wso2carbon.pid</source>
-        <translation>%1 já foi iniciado: contém um wso2carbon.pid</translation>
+        <translation>%1 já teve o servidor iniciado: contém um wso2carbon.pid</translation>
     </message>
     <message>
         <source>It may contain data of that run.</source>
@@ -2880,7 +2836,7 @@
     </message>
     <message>
         <source>Use a pack that was never started</source>
-        <translation>Use um pacote que nunca foi executado</translation>
+        <translation>Use um pacote que nunca foi iniciado</translation>
     </message>
     <message>
         <source>%1 has a hazelcast.xml, which overrides the members of this plan</source>
@@ -2888,7 +2844,7 @@
     </message>
     <message>
         <source>The server then ignores the network settings in axis2.xml.</source>
-        <translation>O servidor o lê em vez das configurações de rede de axis2.xml.</translation>
+        <translation>Com isso, o servidor ignora as configurações de rede em axis2.xml.</translation>
     </message>
     <message>
         <source>Remove %1</source>
@@ -2896,23 +2852,23 @@
     </message>
     <message>
         <source>%1: the server also loads %2, which is not valid XML</source>
-        <translation>%1: %2 também é carregado e não é XML</translation>
+        <translation>%1: o servidor também carrega %2, que não é um XML válido</translation>
     </message>
     <message>
         <source>%1: the server also loads %2, which defines %3 again</source>
-        <translation>%1: %2 também é carregado e define %3 outra vez</translation>
+        <translation>%1: o servidor também carrega %2, que define %3 novamente</translation>
     </message>
     <message>
         <source>The server loads every *-datasources.xml in that folder, and no further datasource after such an error.</source>
-        <translation>O servidor lê todos os *-datasources.xml dessa pasta e, após um erro desses, mais nenhuma fonte de dados.</translation>
+        <translation>O servidor carrega todos os *-datasources.xml dessa pasta e, após um erro como esse, não carrega mais nenhum datasource.</translation>
     </message>
     <message>
         <source>Remove it, or rename it so that it does not end in -datasources.xml</source>
-        <translation>Remova-o ou renomeie-o de modo que não termine em -datasources.xml</translation>
+        <translation>Remova-o ou renomeie-o para que não termine em -datasources.xml</translation>
     </message>
     <message>
         <source>it contains a das-setup folder</source>
-        <translation>contém uma pasta das-setup</translation>
+        <translation>ele contém uma pasta das-setup</translation>
     </message>
     <message>
         <source>The product pack was configured before: %1</source>
@@ -2924,7 +2880,7 @@
     </message>
     <message>
         <source>Without them, nothing is synchronized.</source>
-        <translation>Sem ele o servidor inicia, registra um erro no log e não sincroniza nada.</translation>
+        <translation>Sem elas, nada é sincronizado.</translation>
     </message>
     <message>
         <source>Choose a free port</source>
@@ -2932,35 +2888,35 @@
     </message>
     <message>
         <source>Use port %1 for %2</source>
-        <translation>Use a porta %1 para %2</translation>
+        <translation>Usar a porta %1 para %2</translation>
     </message>
     <message>
         <source>Move the nodes to different hosts</source>
-        <translation>Coloque os nós em máquinas diferentes</translation>
+        <translation>Mova os nós para hosts diferentes</translation>
     </message>
     <message>
         <source>Use port offset %1 for %2</source>
-        <translation>Use o offset %1 para %2</translation>
+        <translation>Usar o offset de porta %1 para %2</translation>
     </message>
     <message>
         <source>%1 and %2 have the same address and port, %3:%4</source>
-        <translation>%1 e %2 compartilham %3:%4</translation>
+        <translation>%1 e %2 têm o mesmo endereço e a mesma porta, %3:%4</translation>
     </message>
     <message>
         <source>Hazelcast would move one of them to another port, where other nodes cannot find it.</source>
-        <translation>O Hazelcast moveria um deles para a próxima porta livre, onde os outros nós não o procuram.</translation>
+        <translation>O Hazelcast moveria um deles para outra porta, onde os outros nós não o encontrariam.</translation>
     </message>
     <message>
         <source>Port offset %1 is not valid</source>
-        <translation>O offset de portas %1 não é válido</translation>
+        <translation>O offset de porta %1 não é válido</translation>
     </message>
     <message>
         <source>The port offset must be 0 or more.</source>
-        <translation>Um offset é 0 ou maior.</translation>
+        <translation>O offset de porta deve ser 0 ou maior.</translation>
     </message>
     <message>
         <source>A port would become %1. The highest port is 65535.</source>
-        <translation>Ele moveria uma porta para %1; a última é 65535.</translation>
+        <translation>Uma porta passaria a ser %1. A porta mais alta é 65535.</translation>
     </message>
     <message>
         <source>%1 opens %2 twice</source>
@@ -2968,19 +2924,19 @@
     </message>
     <message>
         <source>Two of its services use this port.</source>
-        <translation>Dois de seus serviços querem essa porta.</translation>
+        <translation>Dois dos serviços dele usam esta porta.</translation>
     </message>
     <message>
         <source>%1 and %2 both open %3</source>
-        <translation>%1 e %2 abrem ambos %3</translation>
+        <translation>Tanto %1 quanto %2 abrem %3</translation>
     </message>
     <message>
         <source>No other service on the host may use the cluster port. The port offset does not change it.</source>
-        <translation>A porta do cluster precisa de um número que nenhum outro serviço da máquina tenha; o offset não a move.</translation>
+        <translation>Nenhum outro serviço no host pode usar a porta do cluster. O offset de porta não a altera.</translation>
     </message>
     <message>
         <source>Both run on %1. The second one would fail to start. Nodes on one host need different port offsets.</source>
-        <translation>Eles se encontram em %1. O segundo a iniciar falha. Nós em uma mesma máquina precisam de offsets diferentes.</translation>
+        <translation>Ambos são executados em %1. O segundo falharia ao iniciar. Nós no mesmo host precisam de offsets de porta diferentes.</translation>
     </message>
     <message>
         <source>node %1</source>
@@ -2988,7 +2944,7 @@
     </message>
     <message>
         <source>Spark waits for all its masters, so it would never start.</source>
-        <translation>O Spark espera por todos os seus masters; assim, nunca iniciaria.</translation>
+        <translation>O Spark aguarda todos os seus masters, por isso nunca iniciaria.</translation>
     </message>
     <message>
         <source>Spark needs at least one master</source>
@@ -2996,47 +2952,47 @@
     </message>
     <message>
         <source>No standby Spark master</source>
-        <translation>Nenhum master do Spark em espera</translation>
+        <translation>Nenhum master do Spark em standby</translation>
     </message>
     <message>
         <source>There are enough analyzers for two masters.</source>
-        <translation>Há analisadores suficientes para dois.</translation>
+        <translation>Há analisadores suficientes para dois masters.</translation>
     </message>
     <message>
         <source>&quot;%1&quot; is not a full path</source>
-        <translation>“%1” não é um caminho absoluto</translation>
+        <translation>&quot;%1&quot; não é um caminho completo</translation>
     </message>
     <message>
         <source>The link must have the same path on every analyzer.</source>
-        <translation>O link deve estar no mesmo lugar em todos os analisadores.</translation>
+        <translation>O link deve ter o mesmo caminho em todos os analisadores.</translation>
     </message>
     <message>
         <source>The installation folders of the analyzers differ</source>
-        <translation>Os diretórios de instalação dos analisadores diferem</translation>
+        <translation>As pastas de instalação dos analisadores são diferentes</translation>
     </message>
     <message>
         <source>Spark needs one path for all of them: a symbolic link.</source>
-        <translation>O Spark roda com um só caminho em toda parte: um link simbólico para cada diretório de instalação.</translation>
+        <translation>O Spark precisa de um único caminho para todas elas: um link simbólico.</translation>
     </message>
     <message>
         <source>%1 is an installation folder</source>
-        <translation>%1 é um diretório de instalação</translation>
+        <translation>%1 é uma pasta de instalação</translation>
     </message>
     <message>
         <source>The link cannot have the path of its target.</source>
-        <translation>Um link não pode ficar onde está seu destino.</translation>
+        <translation>O link não pode ter o mesmo caminho do seu destino.</translation>
     </message>
     <message>
         <source>%1 and %2 use the same link on %3</source>
-        <translation>%1 e %2 compartilham um link em %3</translation>
+        <translation>%1 e %2 usam o mesmo link em %3</translation>
     </message>
     <message>
         <source>It can point to only one installation folder.</source>
-        <translation>Ele aponta só para um diretório de instalação; os executores dos dois nós rodam a partir dele.</translation>
+        <translation>Ele só pode apontar para uma pasta de instalação.</translation>
     </message>
     <message>
         <source>Move the analyzers to different hosts</source>
-        <translation>Coloque os analisadores em máquinas diferentes</translation>
+        <translation>Mova os analisadores para hosts diferentes</translation>
     </message>
     <message>
         <source>The ZooKeeper quorum is empty</source>
@@ -3044,7 +3000,7 @@
     </message>
     <message>
         <source>The nodes find HBase through ZooKeeper.</source>
-        <translation>O HBase é encontrado por meio dele; sem ele, cada nó pergunta a si mesmo.</translation>
+        <translation>Os nós encontram o HBase pelo ZooKeeper.</translation>
     </message>
     <message>
         <source>Enter the ZooKeeper hosts</source>
@@ -3052,71 +3008,71 @@
     </message>
     <message>
         <source>Enter host names only</source>
-        <translation>Informe apenas nomes de host</translation>
+        <translation>Informe somente nomes de host</translation>
     </message>
     <message>
         <source>Enter only the hosts. The port has its own field.</source>
-        <translation>O quórum lista hosts; a porta deles é um valor à parte.</translation>
+        <translation>Informe somente os hosts. A porta tem um campo próprio.</translation>
     </message>
     <message>
         <source>The quorum contains a host twice</source>
-        <translation>O quórum indica um host duas vezes</translation>
+        <translation>O quórum contém um host repetido</translation>
     </message>
     <message>
         <source>Remove the duplicate</source>
-        <translation>Indique-o uma vez</translation>
+        <translation>Remover a duplicata</translation>
     </message>
     <message>
         <source>The quorum has an even number of hosts: %1</source>
-        <translation>Um quórum de %1 é par</translation>
+        <translation>O quórum tem um número par de hosts: %1</translation>
     </message>
     <message>
         <source>It survives no more failures than a quorum of %1.</source>
-        <translation>Ele não suporta mais falhas do que um de %1.</translation>
+        <translation>Ele não tolera mais falhas do que um quórum de %1.</translation>
     </message>
     <message>
         <source>Check whether a host is missing</source>
-        <translation>Verifique se falta um host</translation>
+        <translation>Verifique se falta algum host</translation>
     </message>
     <message>
         <source>Use 2181</source>
-        <translation>Use 2181</translation>
+        <translation>Usar 2181</translation>
     </message>
     <message>
         <source>Enter host:port</source>
-        <translation>Informe host:port</translation>
+        <translation>Informe host:porta</translation>
     </message>
     <message>
         <source>Use %1:60000</source>
-        <translation>Use %1:60000</translation>
+        <translation>Usar %1:60000</translation>
     </message>
     <message>
         <source>&quot;%1&quot; does not have the form host:port</source>
-        <translation>“%1” não é host:port</translation>
+        <translation>&quot;%1&quot; não tem o formato host:porta</translation>
     </message>
     <message>
         <source>Enter hdfs://host:port of the NameNode</source>
-        <translation>Informe hdfs://host:port do NameNode</translation>
+        <translation>Informe hdfs://host:porta do NameNode</translation>
     </message>
     <message>
         <source>The HDFS address is missing</source>
-        <translation>O HDFS não tem endereço</translation>
+        <translation>Falta o endereço do HDFS</translation>
     </message>
     <message>
         <source>%1 stores its index files there.</source>
-        <translation>%1 mantém ali seus dados de índice.</translation>
+        <translation>O %1 armazena nele seus arquivos de índice.</translation>
     </message>
     <message>
         <source>Enter hdfs://host:port</source>
-        <translation>Informe hdfs://host:port</translation>
+        <translation>Informe hdfs://host:porta</translation>
     </message>
     <message>
         <source>Use hdfs://%1</source>
-        <translation>Use hdfs://%1</translation>
+        <translation>Usar hdfs://%1</translation>
     </message>
     <message>
         <source>&quot;%1&quot; does not have the form hdfs://host:port</source>
-        <translation>“%1” não é hdfs://host:port</translation>
+        <translation>&quot;%1&quot; não tem o formato hdfs://host:porta</translation>
     </message>
     <message>
         <source>HDFS is not used</source>
@@ -3124,39 +3080,39 @@
     </message>
     <message>
         <source>%1 stores its index files on the nodes.</source>
-        <translation>%1 mantém os dados de índice em seus próprios discos.</translation>
+        <translation>O %1 armazena seus arquivos de índice nos nós.</translation>
     </message>
     <message>
         <source>Remove the value</source>
-        <translation>Deixe-o de fora</translation>
+        <translation>Remover o valor</translation>
     </message>
     <message>
         <source>Every node must resolve every Hadoop host, through DNS or its hosts file.</source>
-        <translation>Todos os nós devem resolver todos os hosts do Hadoop, por DNS ou pelo arquivo hosts.</translation>
+        <translation>Cada nó deve resolver todos os hosts do Hadoop, pelo DNS ou pelo seu arquivo hosts.</translation>
     </message>
     <message>
         <source>It would make the hosts file invalid.</source>
-        <translation>Ela quebraria o arquivo hosts.</translation>
+        <translation>Ela tornaria o arquivo hosts inválido.</translation>
     </message>
     <message>
         <source>Remove the line</source>
-        <translation>Remova a linha</translation>
+        <translation>Remover a linha</translation>
     </message>
     <message>
         <source>Only the first line would be used.</source>
-        <translation>A primeira linha prevaleceria.</translation>
+        <translation>Somente a primeira linha seria usada.</translation>
     </message>
     <message>
         <source>Remove the second line</source>
-        <translation>Remova a segunda linha</translation>
+        <translation>Remover a segunda linha</translation>
     </message>
     <message>
         <source>&quot;%1&quot; is not a valid IPv4 address</source>
-        <translation>“%1” não é um endereço IPv4</translation>
+        <translation>&quot;%1&quot; não é um endereço IPv4 válido</translation>
     </message>
     <message>
         <source>It is the address of %1.</source>
-        <translation>Consta como endereço de %1.</translation>
+        <translation>É o endereço de %1.</translation>
     </message>
     <message>
         <source>Enter the host&apos;s address</source>
@@ -3164,27 +3120,27 @@
     </message>
     <message>
         <source>On each node, this address is the node itself.</source>
-        <translation>Cada nó que consultasse o nome perguntaria a si mesmo.</translation>
+        <translation>Em cada nó, este endereço é o próprio nó.</translation>
     </message>
     <message>
         <source>Enter the address, as seen from the nodes</source>
-        <translation>Informe o endereço como os nós o veem</translation>
+        <translation>Informe o endereço, tal como os nós o veem</translation>
     </message>
     <message>
         <source>The nodes are not synchronized</source>
-        <translation>Nada sincroniza os nós</translation>
+        <translation>Os nós não são sincronizados</translation>
     </message>
     <message>
         <source>Artifacts that you deploy on one node are missing on the others.</source>
-        <translation>O que você implanta em um nó não chega aos outros.</translation>
+        <translation>Os artefatos que você implanta em um nó ficam faltando nos outros.</translation>
     </message>
     <message>
         <source>Deploy every artifact on every node, or use Subversion</source>
-        <translation>Implante cada aplicação em todos os nós ou use o Subversion</translation>
+        <translation>Implante cada artefato em todos os nós ou use o Subversion</translation>
     </message>
     <message>
         <source>The repository URL is missing</source>
-        <translation>O repositório não tem URL</translation>
+        <translation>Falta a URL do repositório</translation>
     </message>
     <message>
         <source>Enter the URL of a Subversion repository</source>
@@ -3192,35 +3148,35 @@
     </message>
     <message>
         <source>It must start with http://, https:// or svn://.</source>
-        <translation>Ela começa com http://, https:// ou svn://.</translation>
+        <translation>Ela deve começar com http://, https:// ou svn://.</translation>
     </message>
     <message>
         <source>Add http://</source>
-        <translation>Ponha http:// antes dela</translation>
+        <translation>Adicionar http://</translation>
     </message>
     <message>
         <source>svn+ssh is not supported</source>
-        <translation>svn+ssh não funciona aqui</translation>
+        <translation>Não há suporte para svn+ssh</translation>
     </message>
     <message>
         <source>The servers support http, https and svn.</source>
-        <translation>O cliente Subversion dos servidores fala http, https e svn.</translation>
+        <translation>Os servidores aceitam http, https e svn.</translation>
     </message>
     <message>
         <source>The repository URL is a placeholder</source>
-        <translation>A URL do repositório é um valor fictício</translation>
+        <translation>A URL do repositório é um placeholder</translation>
     </message>
     <message>
         <source>It is an example from a guide or from the product pack.</source>
-        <translation>Ela vem de um guia ou do pacote do produto e não leva a lugar nenhum.</translation>
+        <translation>É um exemplo de um guia ou do pacote do produto.</translation>
     </message>
     <message>
         <source>It would be visible in logs. User and password have their own fields.</source>
-        <translation>Usuário e senha têm seus próprios lugares; aqui apareceriam em logs e diffs.</translation>
+        <translation>Isso ficaria visível nos logs. O usuário e a senha têm campos próprios.</translation>
     </message>
     <message>
         <source>The repository user is missing</source>
-        <translation>O repositório não tem usuário</translation>
+        <translation>Falta o usuário do repositório</translation>
     </message>
     <message>
         <source>No node commits</source>
@@ -3228,31 +3184,31 @@
     </message>
     <message>
         <source>Exactly one node must commit. It is usually a receiver.</source>
-        <translation>Exatamente um nó faz commit. O usual é escolher um receptor.</translation>
+        <translation>Exatamente um nó deve fazer commit. Geralmente é um receptor.</translation>
     </message>
     <message>
         <source>The node %1 does not exist</source>
-        <translation>Nenhum nó se chama %1</translation>
+        <translation>O nó %1 não existe</translation>
     </message>
     <message>
         <source>No node would commit.</source>
-        <translation>Assim, nenhum faria commit.</translation>
+        <translation>Nenhum nó faria commit.</translation>
     </message>
     <message>
         <source>%1 commits and is not a receiver</source>
-        <translation>%1 faz commit e não é receptor</translation>
+        <translation>%1 faz commit e não é um receptor</translation>
     </message>
     <message>
         <source>Receivers start first, so use one of them.</source>
-        <translation>Os receptores iniciam primeiro; por isso, é melhor que o nó que faz commit seja um deles.</translation>
+        <translation>Os receptores iniciam primeiro, portanto use um deles.</translation>
     </message>
     <message>
         <source>The SVN client libraries are missing</source>
-        <translation>Nenhum cliente Subversion foi indicado</translation>
+        <translation>Faltam as bibliotecas cliente do SVN</translation>
     </message>
     <message>
         <source>&quot;%1&quot; contains ${</source>
-        <translation>“%1” contém ${</translation>
+        <translation>&quot;%1&quot; contém ${</translation>
     </message>
     <message>
         <source>The server replaces ${name} with a system property.</source>
@@ -3264,11 +3220,11 @@
     </message>
     <message>
         <source>&quot;%1&quot; contains @das-setup:</source>
-        <translation>“%1” contém @das-setup:</translation>
+        <translation>&quot;%1&quot; contém @das-setup:</translation>
     </message>
     <message>
         <source>Ansible replaces it with a password.</source>
-        <translation>A distribuição com o Ansible põe senhas onde isso aparece.</translation>
+        <translation>O Ansible substitui isso por uma senha.</translation>
     </message>
     <message>
         <source>Enter another value</source>
@@ -3276,23 +3232,23 @@
     </message>
     <message>
         <source>A value contains a line break, control character or direction mark</source>
-        <translation>Um valor contém quebra de linha, caractere de controle ou marca de direção</translation>
+        <translation>Um valor contém uma quebra de linha, um caractere de controle ou uma marca de direção</translation>
     </message>
     <message>
         <source>It could break a file, or change how the value is displayed.</source>
-        <translation>Ele não pode ser gravado em uma só linha de um arquivo ou apareceria como outra coisa.</translation>
+        <translation>Isso poderia corromper um arquivo ou mudar a forma como o valor é exibido.</translation>
     </message>
     <message>
         <source>&quot;%1&quot; starts or ends with a space</source>
-        <translation>“%1” tem espaços em volta</translation>
+        <translation>&quot;%1&quot; começa ou termina com um espaço</translation>
     </message>
     <message>
         <source>The servers treat spaces as part of the value.</source>
-        <translation>Os servidores os tomam como parte do valor.</translation>
+        <translation>Os servidores tratam os espaços como parte do valor.</translation>
     </message>
     <message>
         <source>Remove them</source>
-        <translation>Remova-os</translation>
+        <translation>Removê-los</translation>
     </message>
     <message>
         <source>Read the log from this line</source>
@@ -3308,39 +3264,39 @@
     </message>
     <message>
         <source>Spark master</source>
-        <translation>master do Spark</translation>
+        <translation>Master do Spark</translation>
     </message>
     <message>
         <source>An index is too long for the database&apos;s character set</source>
-        <translation>O conjunto de caracteres do banco de dados ocupa mais bytes do que um índice pode ter</translation>
+        <translation>Um índice é longo demais para o charset do banco de dados</translation>
     </message>
     <message>
         <source>Drop the database, create it with CHARACTER SET latin1, and run the pack&apos;s script again</source>
-        <translation>Exclua-o, crie-o com CHARACTER SET latin1 e execute novamente o script do pacote</translation>
+        <translation>Exclua o banco de dados, crie-o com CHARACTER SET latin1 e execute o script do pacote novamente</translation>
     </message>
     <message>
         <source>The script for MySQL 5.6 does not work on this server</source>
-        <translation>O script para MySQL 5.6 foi executado em um servidor mais novo</translation>
+        <translation>O script para o MySQL 5.6 não funciona neste servidor</translation>
     </message>
     <message>
         <source>Drop the database and create it as described in the runbook, without -Dsetup</source>
-        <translation>Exclua o banco de dados, crie-o novamente e execute o script como diz o runbook, sem -Dsetup</translation>
+        <translation>Exclua o banco de dados e crie-o conforme descrito no runbook, sem -Dsetup</translation>
     </message>
     <message>
         <source>Increase max_connections. Each node uses about 50 for each database</source>
-        <translation>Aumente max_connections: cada nó abre cerca de 50 para cada banco de dados</translation>
+        <translation>Aumente max_connections. Cada nó usa cerca de 50 por banco de dados</translation>
     </message>
     <message>
         <source>The JDBC URL is not valid: the &quot;?&quot; before the URL parameters is missing</source>
-        <translation>Uma opção da URL JDBC foi tomada como nome do banco de dados: falta o “?”</translation>
+        <translation>A URL JDBC não é válida: falta o &quot;?&quot; antes dos parâmetros da URL</translation>
     </message>
     <message>
         <source>A database is missing</source>
-        <translation>Um banco de dados não existe</translation>
+        <translation>Falta um banco de dados</translation>
     </message>
     <message>
         <source>Create it: das-setup databases</source>
-        <translation>Crie-o: das-setup databases mostra o SQL</translation>
+        <translation>Crie-o: das-setup databases</translation>
     </message>
     <message>
         <source>A statement of a database script failed</source>
@@ -3348,7 +3304,7 @@
     </message>
     <message>
         <source>Read the cause below this line. Empty the database before you run the script again</source>
-        <translation>Leia a causa logo abaixo; um script interrompido precisa de um banco de dados vazio</translation>
+        <translation>Leia a causa abaixo desta linha. Esvazie o banco de dados antes de executar o script novamente</translation>
     </message>
     <message>
         <source>The tables of a database could not be created</source>
@@ -3356,87 +3312,87 @@
     </message>
     <message>
         <source>Run the pack&apos;s script on an empty database, as described in the runbook</source>
-        <translation>Execute o script do pacote manualmente em um banco de dados vazio, como diz o runbook</translation>
+        <translation>Execute o script do pacote em um banco de dados vazio, conforme descrito no runbook</translation>
     </message>
     <message>
         <source>The provider of a datasource is disabled</source>
-        <translation>O provedor de uma fonte de dados não está ativado</translation>
+        <translation>O provedor de um datasource está desativado</translation>
     </message>
     <message>
         <source>Uncomment the provider in analytics-datasources.xml</source>
-        <translation>Tire do comentário a linha do provedor em analytics-datasources.xml</translation>
+        <translation>Descomente o provedor em analytics-datasources.xml</translation>
     </message>
     <message>
         <source>A datasource file is not well-formed XML</source>
-        <translation>Um arquivo de fontes de dados não é bem-formado, muitas vezes por um &amp; sem escape em uma URL; nenhuma de suas fontes de dados está disponível</translation>
+        <translation>Um arquivo de datasources não é um XML bem formado</translation>
     </message>
     <message>
         <source>In the file named in this line, write &amp;amp; instead of &amp;</source>
-        <translation>Escreva &amp;amp; no arquivo que a linha indica</translation>
+        <translation>No arquivo indicado nesta linha, escreva &amp;amp; em vez de &amp;</translation>
     </message>
     <message>
         <source>Duplicate datasource name</source>
-        <translation>Duas fontes de dados têm o mesmo nome</translation>
+        <translation>Nome de datasource duplicado</translation>
     </message>
     <message>
         <source>Remove the second datasource, or the copy of a *-datasources.xml</source>
-        <translation>Remova a segunda, que costuma ser uma cópia de um *-datasources.xml ao lado do original</translation>
+        <translation>Remova o segundo datasource ou a cópia de um *-datasources.xml</translation>
     </message>
     <message>
         <source>The provider of a datasource could not be loaded</source>
-        <translation>Não foi possível carregar o provedor de uma fonte de dados</translation>
+        <translation>Não foi possível carregar o provedor de um datasource</translation>
     </message>
     <message>
         <source>Compare the provider&apos;s class with the original file</source>
-        <translation>Compare a classe do provedor no arquivo com a do arquivo original</translation>
+        <translation>Compare a classe do provedor com o arquivo original</translation>
     </message>
     <message>
         <source>The datasources of a file could not be loaded</source>
-        <translation>Não foi possível configurar as fontes de dados de um arquivo</translation>
+        <translation>Não foi possível carregar os datasources de um arquivo</translation>
     </message>
     <message>
         <source>Read the reason at the end of this line</source>
-        <translation>Leia o motivo no fim da linha</translation>
+        <translation>Leia o motivo no final desta linha</translation>
     </message>
     <message>
         <source>HDFS was in safe mode when the node started</source>
-        <translation>O HDFS estava em modo seguro quando o nó iniciou</translation>
+        <translation>O HDFS estava no modo de segurança quando o nó iniciou</translation>
     </message>
     <message>
         <source>Wait until the NameNode has left safe mode, then restart the node</source>
-        <translation>Espere até que o NameNode saia dele e inicie o nó novamente</translation>
+        <translation>Aguarde até que o NameNode saia do modo de segurança e reinicie o nó</translation>
     </message>
     <message>
         <source>The event store does not support this JDBC driver</source>
-        <translation>O banco de dados se identifica com um nome que o armazenamento não conhece</translation>
+        <translation>O armazenamento de eventos não oferece suporte a este driver JDBC</translation>
     </message>
     <message>
         <source>Use MySQL Connector/J instead of MariaDB Connector/J</source>
-        <translation>Use o MySQL Connector/J: o do MariaDB informa outro nome de produto</translation>
+        <translation>Use o MySQL Connector/J em vez do MariaDB Connector/J</translation>
     </message>
     <message>
         <source>The database of a store cannot be reached</source>
-        <translation>Não foi possível conectar ao banco de dados de um armazenamento</translation>
+        <translation>O banco de dados de um armazenamento está inacessível</translation>
     </message>
     <message>
         <source>The HBase datasource is not valid</source>
-        <translation>A fonte de dados do HBase não está definida como o armazenamento espera</translation>
+        <translation>O datasource do HBase não é válido</translation>
     </message>
     <message>
         <source>Compare it with the plan: das-setup diff</source>
-        <translation>Compare-a com o plano: das-setup diff</translation>
+        <translation>Compare com o plano: das-setup diff</translation>
     </message>
     <message>
         <source>HBase cannot be reached</source>
-        <translation>Não é possível alcançar o HBase</translation>
+        <translation>O HBase está inacessível</translation>
     </message>
     <message>
         <source>The HDFS datasource is not valid</source>
-        <translation>A fonte de dados do HDFS não está definida como o sistema de arquivos espera</translation>
+        <translation>O datasource do HDFS não é válido</translation>
     </message>
     <message>
         <source>HDFS cannot be reached</source>
-        <translation>Não é possível alcançar o HDFS</translation>
+        <translation>O HDFS está inacessível</translation>
     </message>
     <message>
         <source>A record store could not be created</source>
@@ -3444,15 +3400,15 @@
     </message>
     <message>
         <source>Compare analytics-config.xml with the plan: das-setup diff</source>
-        <translation>Compare analytics-config.xml com o plano: das-setup diff</translation>
+        <translation>Compare o analytics-config.xml com o plano: das-setup diff</translation>
     </message>
     <message>
         <source>The primary store in analytics-config.xml does not exist</source>
-        <translation>analytics-config.xml indica um armazenamento primário que não existe</translation>
+        <translation>O armazenamento primário em analytics-config.xml não existe</translation>
     </message>
     <message>
         <source>The datasource of a record store is missing</source>
-        <translation>Um armazenamento de registros indica uma fonte de dados que não existe</translation>
+        <translation>Falta o datasource de um armazenamento de registros</translation>
     </message>
     <message>
         <source>Compare the names in analytics-config.xml and analytics-datasources.xml</source>
@@ -3460,63 +3416,63 @@
     </message>
     <message>
         <source>The event stores failed to start</source>
-        <translation>Os armazenamentos não estão ativos; o servidor inicia mesmo assim, sem eles</translation>
+        <translation>Os armazenamentos de eventos falharam ao iniciar</translation>
     </message>
     <message>
         <source>Read the reason at the end of this line, then restart the node</source>
-        <translation>Leia o motivo no fim da linha e inicie o nó novamente</translation>
+        <translation>Leia o motivo no final desta linha e reinicie o nó</translation>
     </message>
     <message>
         <source>The datasource in registry.xml does not exist</source>
-        <translation>registry.xml indica uma fonte de dados que não existe</translation>
+        <translation>O datasource em registry.xml não existe</translation>
     </message>
     <message>
         <source>Compare registry.xml with master-datasources.xml</source>
-        <translation>Compare registry.xml com master-datasources.xml</translation>
+        <translation>Compare o registry.xml com o master-datasources.xml</translation>
     </message>
     <message>
         <source>The JNDI name in registry.xml does not belong to a datasource</source>
-        <translation>Nenhuma fonte de dados tem o nome JNDI que registry.xml pede</translation>
+        <translation>O nome JNDI em registry.xml não pertence a nenhum datasource</translation>
     </message>
     <message>
         <source>Duplicate mount in registry.xml</source>
-        <translation>registry.xml monta uma instância duas vezes</translation>
+        <translation>Montagem duplicada em registry.xml</translation>
     </message>
     <message>
         <source>Remove the second mount</source>
-        <translation>Remova a segunda</translation>
+        <translation>Remova a segunda montagem</translation>
     </message>
     <message>
         <source>The path of a mount already exists in the local registry</source>
-        <translation>Uma montagem de uma inicialização anterior, ou um recurso, causa conflito no banco de dados do próprio nó</translation>
+        <translation>O caminho de uma montagem já existe no registro local</translation>
     </message>
     <message>
         <source>Delete that path from the local registry, or use an empty database</source>
-        <translation>Remova o que está nesse caminho no banco de dados do próprio nó ou comece com um vazio</translation>
+        <translation>Exclua esse caminho do registro local ou use um banco de dados vazio</translation>
     </message>
     <message>
         <source>A mount has no registry instance and is ignored</source>
-        <translation>Uma montagem não indica nenhuma instância e é ignorada</translation>
+        <translation>Uma montagem não tem instância de registro e é ignorada</translation>
     </message>
     <message>
         <source>Compare registry.xml with the plan: das-setup diff</source>
-        <translation>Compare registry.xml com o plano: das-setup diff</translation>
+        <translation>Compare o registry.xml com o plano: das-setup diff</translation>
     </message>
     <message>
         <source>The user store failed to start</source>
-        <translation>O armazenamento de usuários não está ativo, e muita coisa não inicia sem ele</translation>
+        <translation>O repositório de usuários falhou ao iniciar</translation>
     </message>
     <message>
         <source>Check the user database, its user, tables and driver</source>
-        <translation>Verifique o banco de dados de usuários, sua conta, suas tabelas e o driver</translation>
+        <translation>Verifique o banco de dados de usuários, bem como o usuário, as tabelas e o driver dele</translation>
     </message>
     <message>
         <source>This node announces itself to the others as 127.0.0.1</source>
-        <translation>Os outros nós recebem 127.0.0.1 como endereço deste</translation>
+        <translation>Este nó se anuncia aos outros como 127.0.0.1</translation>
     </message>
     <message>
         <source>The membership scheme in axis2.xml is not valid</source>
-        <translation>axis2.xml indica um esquema de associação que não existe</translation>
+        <translation>O esquema de associação em axis2.xml não é válido</translation>
     </message>
     <message>
         <source>Set membershipScheme to wka</source>
@@ -3524,15 +3480,15 @@
     </message>
     <message>
         <source>Clustering failed to start</source>
-        <translation>Não foi possível configurar o clustering</translation>
+        <translation>O clustering falhou ao iniciar</translation>
     </message>
     <message>
         <source>Read the cause below this line</source>
-        <translation>Leia a causa logo abaixo</translation>
+        <translation>Leia a causa abaixo desta linha</translation>
     </message>
     <message>
         <source>The node stopped, because too few nodes were running</source>
-        <translation>Restaram poucos nós; por isso, o nó se desligou</translation>
+        <translation>O nó parou, porque não havia nós suficientes em execução</translation>
     </message>
     <message>
         <source>Start the missing nodes, or reduce the static quorum</source>
@@ -3540,15 +3496,15 @@
     </message>
     <message>
         <source>The server failed to start completely</source>
-        <translation>Não foi possível concluir a inicialização</translation>
+        <translation>O servidor não iniciou por completo</translation>
     </message>
     <message>
         <source>The server failed to start</source>
-        <translation>O servidor não subiu</translation>
+        <translation>O servidor falhou ao iniciar</translation>
     </message>
     <message>
         <source>Harmless in DAS 3.0.1 at a start with -Dsetup</source>
-        <translation>O DAS 3.0.1 registra isto ao iniciar com -Dsetup; não causa dano</translation>
+        <translation>Inofensivo no DAS 3.0.1 em uma inicialização com -Dsetup</translation>
     </message>
     <message>
         <source>Nothing to do</source>
@@ -3556,23 +3512,23 @@
     </message>
     <message>
         <source>Stop the program that uses it, or choose another port offset</source>
-        <translation>Pare o que a ocupa ou dê ao nó outro offset de portas</translation>
+        <translation>Pare o programa que a usa ou escolha outro offset de porta</translation>
     </message>
     <message>
         <source>The JMX port is in use</source>
-        <translation>A porta JMX está ocupada</translation>
+        <translation>A porta JMX está em uso</translation>
     </message>
     <message>
         <source>The port for Thrift events is in use</source>
-        <translation>A porta de eventos Thrift está ocupada</translation>
+        <translation>A porta de eventos Thrift está em uso</translation>
     </message>
     <message>
         <source>The port for binary events is in use</source>
-        <translation>A porta de eventos binários está ocupada</translation>
+        <translation>A porta de eventos binários está em uso</translation>
     </message>
     <message>
         <source>The event sync port is in use, or its address is wrong</source>
-        <translation>A porta de sincronização de eventos está ocupada ou seu endereço não é deste nó</translation>
+        <translation>A porta de sincronização de eventos está em uso ou seu endereço está errado</translation>
     </message>
     <message>
         <source>Compare eventSync in event-processor.xml with the node&apos;s address</source>
@@ -3580,7 +3536,7 @@
     </message>
     <message>
         <source>The HA management port is in use, or its address is wrong</source>
-        <translation>A porta de gerenciamento de HA está ocupada ou seu endereço não é deste nó</translation>
+        <translation>A porta de gerenciamento de HA está em uso ou seu endereço está errado</translation>
     </message>
     <message>
         <source>Compare management in event-processor.xml with the node&apos;s address</source>
@@ -3588,15 +3544,15 @@
     </message>
     <message>
         <source>A port is in use</source>
-        <translation>Uma porta está ocupada</translation>
+        <translation>Uma porta está em uso</translation>
     </message>
     <message>
         <source>All modes in event-processor.xml are disabled</source>
-        <translation>event-processor.xml não ativa nenhum modo</translation>
+        <translation>Todos os modos em event-processor.xml estão desativados</translation>
     </message>
     <message>
         <source>An address in event-processor.xml is wrong</source>
-        <translation>event-processor.xml dá ao outro nó um endereço que não leva a lugar nenhum</translation>
+        <translation>Um endereço em event-processor.xml está errado</translation>
     </message>
     <message>
         <source>Set the host names of eventSync, management and presentation to the node&apos;s address</source>
@@ -3604,31 +3560,31 @@
     </message>
     <message>
         <source>The passive node could not copy the state of the active one</source>
-        <translation>O nó passivo não recebeu o estado do ativo</translation>
+        <translation>O nó passivo não conseguiu copiar o estado do nó ativo</translation>
     </message>
     <message>
         <source>Open the HA management port between them, then restart the passive node</source>
-        <translation>Abra a porta de gerenciamento de HA entre os dois e inicie o nó passivo novamente</translation>
+        <translation>Abra a porta de gerenciamento de HA entre eles e reinicie o nó passivo</translation>
     </message>
     <message>
         <source>The other node does not respond on its event sync port</source>
-        <translation>A porta de sincronização de eventos do outro nó não respondeu; esperado enquanto esse nó está parado</translation>
+        <translation>O outro nó não responde na sua porta de sincronização de eventos</translation>
     </message>
     <message>
         <source>Start that node, or open the port between them</source>
-        <translation>Se ele está ativo, abra a porta entre os dois</translation>
+        <translation>Inicie esse nó ou abra a porta entre eles</translation>
     </message>
     <message>
         <source>The value of carbon.spark.master is not valid in this version</source>
-        <translation>Esta versão não conhece o valor de carbon.spark.master</translation>
+        <translation>O valor de carbon.spark.master não é válido nesta versão</translation>
     </message>
     <message>
         <source>Set it to local in DAS 3.0.x, to carbon in later versions</source>
-        <translation>Defina-o como local no DAS 3.0.x e como carbon em versões posteriores</translation>
+        <translation>Defina-o como local no DAS 3.0.x e como carbon nas versões posteriores</translation>
     </message>
     <message>
         <source>Spark requires clustering, which is off</source>
-        <translation>O Spark deve usar o clustering, que está desativado</translation>
+        <translation>O Spark requer o clustering, que está desativado</translation>
     </message>
     <message>
         <source>Turn clustering on in axis2.xml</source>
@@ -3636,35 +3592,35 @@
     </message>
     <message>
         <source>Spark&apos;s symbolic link is missing</source>
-        <translation>O link simbólico indicado ao Spark não existe</translation>
+        <translation>Falta o link simbólico do Spark</translation>
     </message>
     <message>
         <source>Create the link to the installation folder, with the same path on every node</source>
-        <translation>Crie o link para o diretório de instalação em todos os nós, no mesmo caminho</translation>
+        <translation>Crie o link para a pasta de instalação, com o mesmo caminho em todos os nós</translation>
     </message>
     <message>
         <source>No Spark master is running</source>
-        <translation>Nenhum analisador executa um master do Spark</translation>
+        <translation>Nenhum master do Spark está em execução</translation>
     </message>
     <message>
         <source>Restart the analyzers</source>
-        <translation>Inicie os analisadores novamente</translation>
+        <translation>Reinicie os analisadores</translation>
     </message>
     <message>
         <source>Spark failed to start</source>
-        <translation>O Spark não subiu</translation>
+        <translation>O Spark falhou ao iniciar</translation>
     </message>
     <message>
         <source>A script was started on a node that is not an analyzer</source>
-        <translation>Um script deveria ser executado em um nó que não é analisador</translation>
+        <translation>Um script foi iniciado em um nó que não é analisador</translation>
     </message>
     <message>
         <source>Run it on an analyzer. Compare this node&apos;s start command with the runbook</source>
-        <translation>Execute-o em um analisador; compare a linha de inicialização deste nó com o runbook</translation>
+        <translation>Execute-o em um analisador. Compare o comando de inicialização deste nó com o runbook</translation>
     </message>
     <message>
         <source>This version requires &quot;local&quot; to create a Spark cluster</source>
-        <translation>Esta versão só forma seu próprio cluster Spark com “local”</translation>
+        <translation>Esta versão requer &quot;local&quot; para criar um cluster Spark</translation>
     </message>
     <message>
         <source>Set carbon.spark.master to local</source>
@@ -3672,7 +3628,7 @@
     </message>
     <message>
         <source>&quot;local&quot; is deprecated; use &quot;carbon&quot;</source>
-        <translation>“local” ainda funciona nesta versão, mas o pretendido é “carbon”</translation>
+        <translation>&quot;local&quot; está obsoleto; use &quot;carbon&quot;</translation>
     </message>
     <message>
         <source>Set carbon.spark.master to carbon</source>
@@ -3680,31 +3636,31 @@
     </message>
     <message>
         <source>A script was started before the Spark cluster was ready</source>
-        <translation>Um script tentou ser executado antes de o cluster Spark estar ativo</translation>
+        <translation>Um script foi iniciado antes de o cluster Spark estar pronto</translation>
     </message>
     <message>
         <source>If this continues, start at least as many analyzers as carbon.spark.master.count</source>
-        <translation>Se continuar assim: inicie tantos analisadores quantos carbon.spark.master.count indica</translation>
+        <translation>Se isso persistir, inicie pelo menos o número de analisadores definido em carbon.spark.master.count</translation>
     </message>
     <message>
         <source>A Spark worker stopped responding</source>
-        <translation>Um worker do Spark foi perdido</translation>
+        <translation>Um worker do Spark parou de responder</translation>
     </message>
     <message>
         <source>Check that the analyzer runs and has enough memory</source>
-        <translation>Verifique se esse analisador está em execução e a memória dele</translation>
+        <translation>Verifique se o analisador está em execução e tem memória suficiente</translation>
     </message>
     <message>
         <source>An indexer cannot be reached</source>
-        <translation>Não foi possível alcançar um indexador</translation>
+        <translation>Um indexador está inacessível</translation>
     </message>
     <message>
         <source>Start all indexers, and check that they have joined the cluster</source>
-        <translation>Verifique se todos os indexadores estão em execução e no cluster</translation>
+        <translation>Inicie todos os indexadores e verifique se eles ingressaram no cluster</translation>
     </message>
     <message>
         <source>More than one node commits</source>
-        <translation>Outro nó também faz commit</translation>
+        <translation>Mais de um nó faz commit</translation>
     </message>
     <message>
         <source>Set AutoCommit to true on one node only</source>
@@ -3712,11 +3668,11 @@
     </message>
     <message>
         <source>Add the SVNKit and Trilead jars, then restart the server</source>
-        <translation>Coloque os jars SVNKit e Trilead no lugar e inicie novamente</translation>
+        <translation>Adicione os jars do SVNKit e do Trilead e reinicie o servidor</translation>
     </message>
     <message>
         <source>The URL of the deployment synchronizer is not valid</source>
-        <translation>O sincronizador de implantação não tem uma URL utilizável</translation>
+        <translation>A URL do sincronizador de implantação não é válida</translation>
     </message>
     <message>
         <source>Compare DeploymentSynchronizer in carbon.xml with the plan: das-setup diff</source>
@@ -3728,15 +3684,15 @@
     </message>
     <message>
         <source>Artifacts could not be checked out from Subversion</source>
-        <translation>Não foi possível obter artefatos do Subversion</translation>
+        <translation>Não foi possível fazer checkout dos artefatos do Subversion</translation>
     </message>
     <message>
         <source>Artifacts could not be committed to Subversion</source>
-        <translation>Não foi possível fazer commit de artefatos no Subversion</translation>
+        <translation>Não foi possível fazer commit dos artefatos no Subversion</translation>
     </message>
     <message>
         <source>The deployment synchronizer failed to start</source>
-        <translation>O sincronizador de implantação não iniciou</translation>
+        <translation>O sincronizador de implantação falhou ao iniciar</translation>
     </message>
     <message>
         <source>A run of the deployment synchronizer failed</source>
@@ -3744,43 +3700,43 @@
     </message>
     <message>
         <source>Unversioned files block the checkout from Subversion</source>
-        <translation>Arquivos que o Subversion não conhece causam conflito</translation>
+        <translation>Arquivos não versionados bloqueiam o checkout do Subversion</translation>
     </message>
     <message>
         <source>If this continues, move deployment/server away and restart the server</source>
-        <translation>Se persistir: mova deployment/server para outro lugar e inicie novamente</translation>
+        <translation>Se isso persistir, mova deployment/server para outro local e reinicie o servidor</translation>
     </message>
     <message>
         <source>the log cannot be read: %1</source>
-        <translation>o log não pode ser lido: %1</translation>
+        <translation>não é possível ler o log: %1</translation>
     </message>
     <message>
         <source>the log is a pipe or a device, not a file</source>
-        <translation>o log não é um arquivo: é um pipe ou um dispositivo</translation>
+        <translation>o log é um pipe ou um dispositivo, não um arquivo</translation>
     </message>
     <message>
         <source>Log missing: %1</source>
-        <translation>Sem log: %1</translation>
+        <translation>Log ausente: %1</translation>
     </message>
     <message>
         <source>The log contains no server messages</source>
-        <translation>O log não contém nenhuma linha de um servidor</translation>
+        <translation>O log não contém mensagens do servidor</translation>
     </message>
     <message>
         <source>Start the node, or choose its wso2carbon.log with --logs %1=FILE</source>
-        <translation>Inicie o nó ou indique seu wso2carbon.log com --logs %1=FILE</translation>
+        <translation>Inicie o nó ou escolha o wso2carbon.log dele com --logs %1=FILE</translation>
     </message>
     <message>
         <source>Copy the older wso2carbon.log.YYYY-MM-DD to the same folder</source>
-        <translation>Mantenha ao lado dele o wso2carbon.log.YYYY-MM-DD anterior</translation>
+        <translation>Copie o wso2carbon.log.YYYY-MM-DD mais antigo para a mesma pasta</translation>
     </message>
     <message>
         <source>The server waits for %1 servers of task type %2</source>
-        <translation>A inicialização espera por %1 servidores do tipo de tarefa %2</translation>
+        <translation>O servidor aguarda %1 servidores do tipo de tarefa %2</translation>
     </message>
     <message>
         <source>The server waits for %1</source>
-        <translation>A inicialização espera por %1</translation>
+        <translation>O servidor aguarda %1</translation>
     </message>
     <message>
         <source>Find the first error above this line</source>
@@ -3788,11 +3744,11 @@
     </message>
     <message>
         <source>The server is still starting</source>
-        <translation>A inicialização não terminou</translation>
+        <translation>O servidor ainda está iniciando</translation>
     </message>
     <message>
         <source>The server is stopped</source>
-        <translation>O servidor foi parado</translation>
+        <translation>O servidor está parado</translation>
     </message>
     <message>
         <source>Clustering is off</source>
@@ -3800,7 +3756,7 @@
     </message>
     <message>
         <source>Hazelcast uses %1 instead of axis2.xml</source>
-        <translation>O Hazelcast é configurado por %1; por isso, axis2.xml não vale</translation>
+        <translation>O Hazelcast usa %1 em vez de axis2.xml</translation>
     </message>
     <message>
         <source>Remove hazelcast.xml or -Dhazelcast.config</source>
@@ -3808,55 +3764,55 @@
     </message>
     <message>
         <source>The membership scheme is %1 instead of wka</source>
-        <translation>O esquema de associação é %1, e não wka: a lista de membros não é usada</translation>
+        <translation>O esquema de associação é %1 em vez de wka</translation>
     </message>
     <message>
         <source>The cluster domain is %1 instead of %2</source>
-        <translation>O domínio do cluster é %1, e não %2: é um cluster à parte</translation>
+        <translation>O domínio do cluster é %1 em vez de %2</translation>
     </message>
     <message>
         <source>Hazelcast uses port %1 instead of %2</source>
-        <translation>O Hazelcast escuta na porta %1, e não na %2, onde os outros o procuram</translation>
+        <translation>O Hazelcast usa a porta %1 em vez de %2</translation>
     </message>
     <message>
         <source>Free port %1, compare axis2.xml with das-setup diff, then restart the node</source>
-        <translation>A porta %1 estava ocupada ou axis2.xml difere: libere a porta, compare com das-setup diff e inicie novamente</translation>
+        <translation>Libere a porta %1, compare o axis2.xml usando das-setup diff e reinicie o nó</translation>
     </message>
     <message>
         <source>Hazelcast announces this node at %1 instead of %2</source>
-        <translation>O Hazelcast diz aos outros que encontrem este nó em %1, e não em %2</translation>
+        <translation>O Hazelcast anuncia este nó em %1 em vez de %2</translation>
     </message>
     <message>
         <source>Open the cluster port in both directions, then restart one of them</source>
-        <translation>Se ambos estão em execução, a rede entre eles caiu: abra a porta do cluster nos dois sentidos e inicie um deles novamente</translation>
+        <translation>Abra a porta do cluster nos dois sentidos e reinicie um deles</translation>
     </message>
     <message>
         <source>Not in one cluster with %1</source>
-        <translation>Nenhum log o mostra no mesmo cluster que %1</translation>
+        <translation>Não está no mesmo cluster que %1</translation>
     </message>
     <message>
         <source>Compare domain, addresses and members (das-setup diff). Open the cluster port in both directions</source>
-        <translation>Compare domínio, endereços e membros (das-setup diff) e abra a porta do cluster nos dois sentidos</translation>
+        <translation>Compare o domínio, os endereços e os membros (das-setup diff). Abra a porta do cluster nos dois sentidos</translation>
     </message>
     <message>
         <source>%1 is in the cluster, but not in the plan</source>
-        <translation>%1 está no cluster, mas não é um nó do plano</translation>
+        <translation>%1 está no cluster, mas não no plano</translation>
     </message>
     <message>
         <source>Add it to the plan, correct its address, or give it another domain</source>
-        <translation>Adicione-o ao plano ou dê a ele outro domínio; um nó do plano pode ter um endereço diferente do planejado</translation>
+        <translation>Adicione-o ao plano, corrija o endereço dele ou atribua-lhe outro domínio</translation>
     </message>
     <message>
         <source>Split brain: %1 is also coordinator</source>
-        <translation>É coordenador, e %1 também: há mais de um cluster</translation>
+        <translation>Split brain: %1 também é coordenador</translation>
     </message>
     <message>
         <source>Compare domain and members, and open the cluster port in both directions. Then restart the smaller cluster</source>
-        <translation>Compare domínio e membros, abra a porta do cluster nos dois sentidos e inicie novamente o cluster menor</translation>
+        <translation>Compare o domínio e os membros e abra a porta do cluster nos dois sentidos. Depois, reinicie o cluster menor</translation>
     </message>
     <message>
         <source>Split brain: its leader is %1, unlike that of %2</source>
-        <translation>Indica %1 como líder do grupo do serviço de dados, diferente de %2: há mais de um cluster</translation>
+        <translation>Split brain: seu líder é %1, diferente do de %2</translation>
     </message>
     <message>
         <source>Compare the node&apos;s files with the plan: das-setup diff</source>
@@ -3868,79 +3824,79 @@
     </message>
     <message>
         <source>Spark runs only on this node</source>
-        <translation>O Spark roda isolado neste nó</translation>
+        <translation>O Spark é executado somente neste nó</translation>
     </message>
     <message>
         <source>Spark did not start</source>
-        <translation>Um analisador em que o Spark não iniciou</translation>
+        <translation>O Spark não iniciou</translation>
     </message>
     <message>
         <source>Compare its start command with the runbook, and find errors above this line</source>
-        <translation>Compare a linha de inicialização dele com o runbook e procure erros acima</translation>
+        <translation>Compare o comando de inicialização dele com o runbook e procure erros acima desta linha</translation>
     </message>
     <message>
         <source>Spark cannot run scripts; %1 of %2 masters are running</source>
-        <translation>O Spark não é utilizável: nenhum analisador iniciou um cliente; %1 de %2 masters ativos</translation>
+        <translation>O Spark não consegue executar scripts; %1 de %2 masters estão em execução</translation>
     </message>
     <message>
         <source>Start at least as many analyzers as carbon.spark.master.count</source>
-        <translation>Inicie tantos analisadores quantos carbon.spark.master.count indica, em um só cluster</translation>
+        <translation>Inicie pelo menos o número de analisadores definido em carbon.spark.master.count</translation>
     </message>
     <message>
         <source>A Spark master runs, but the node is not an analyzer</source>
-        <translation>Um master do Spark está em execução em um nó que não é analisador</translation>
+        <translation>Um master do Spark está em execução, mas o nó não é um analisador</translation>
     </message>
     <message>
         <source>Restart it with the start command from the runbook</source>
-        <translation>Inicie-o com a linha de inicialização do runbook</translation>
+        <translation>Reinicie-o com o comando de inicialização do runbook</translation>
     </message>
     <message>
         <source>It indexes, but is not an indexer</source>
-        <translation>Ele indexa, mas não é indexador</translation>
+        <translation>Ele indexa, mas não é um indexador</translation>
     </message>
     <message>
         <source>The indexer does not index</source>
-        <translation>Um indexador que não indexa</translation>
+        <translation>O indexador não indexa</translation>
     </message>
     <message>
         <source>Event processing is not in HA mode: every result is published twice</source>
-        <translation>Os eventos são processados em modo single: cada receptor publica todos os resultados</translation>
+        <translation>O processamento de eventos não está no modo HA: cada resultado é publicado duas vezes</translation>
     </message>
     <message>
         <source>Event processing did not start in HA mode</source>
-        <translation>Não se tornou membro ativo nem passivo do processamento de eventos em modo HA</translation>
+        <translation>O processamento de eventos não iniciou no modo HA</translation>
     </message>
     <message>
         <source>Compare event-processor.xml with the plan (das-setup diff), and find errors above this line</source>
-        <translation>Compare event-processor.xml com o plano (das-setup diff) e procure erros acima</translation>
+        <translation>Compare o event-processor.xml com o plano (das-setup diff) e procure erros acima desta linha</translation>
     </message>
     <message>
         <source>%1 is also active: every result is published twice</source>
-        <translation>É o membro ativo, e %1 também: os resultados são publicados duas vezes</translation>
+        <translation>%1 também está ativo: cada resultado é publicado duas vezes</translation>
     </message>
     <message>
         <source>Compare domain and members, then restart one of them</source>
-        <translation>Reúna os dois em um só cluster e inicie um deles novamente</translation>
+        <translation>Compare o domínio e os membros e reinicie um dos nós</translation>
     </message>
     <message>
         <source>The stores may not be running</source>
-        <translation>Nenhuma linha mostra que os armazenamentos estão ativos</translation>
+        <translation>Os armazenamentos podem não estar em execução</translation>
     </message>
     <message>
         <source>Find errors above this line</source>
-        <translation>Procure erros acima; um armazenamento com falha não impede a inicialização</translation>
+        <translation>Procure erros acima desta linha</translation>
     </message>
     <message>
         <source>The shared registry is not mounted</source>
-        <translation>Nenhum registro compartilhado está montado</translation>
+        <translation>O registro compartilhado não está montado</translation>
     </message>
     <message>
         <source>It commits artifacts, but only %1 may</source>
-        <translation>Faz commit de artefatos, o que só cabe a %1</translation>
+        <translation>Ele faz commit de artefatos, mas somente %1 pode fazer isso</translation>
     </message>
     <message>
         <source>the node that commits</source>
-        <translation>um nó com AutoCommit</translation>
+        <translation>o nó de commit</translation>
     </message>
     <message numerus="yes">
         <source> (%n times)</source>
@@ -3951,7 +3907,7 @@
     </message>
     <message>
         <source>HBase master</source>
-        <translation>HBase master</translation>
+        <translation>Master do HBase</translation>
     </message>
     <message>
         <source>NameNode</source>
@@ -3963,23 +3919,23 @@
     </message>
     <message>
         <source>Creates Ansible playbooks that deploy the bundles</source>
-        <translation>Grava inventário, variáveis e playbooks que distribuem os bundles; não pede senha</translation>
+        <translation>Cria playbooks do Ansible que implantam os bundles</translation>
     </message>
     <message>
         <source>README.md in the folder lists what to enter and what to run. No password is needed.</source>
-        <translation>O README.md na pasta diz o que preencher e o que executar.</translation>
+        <translation>O README.md na pasta lista o que informar e o que executar. Nenhuma senha é necessária.</translation>
     </message>
     <message>
         <source>The output folder. It is created if it is missing</source>
-        <translation>A pasta onde gravar; é criada se não existir</translation>
+        <translation>A pasta de saída. É criada se não existir</translation>
     </message>
     <message>
         <source>Deploys the plan to the installation folders on this computer</source>
-        <translation>Grava nos diretórios de instalação do plano: em todos ou em nenhum</translation>
+        <translation>Implanta o plano nas pastas de instalação deste computador</translation>
     </message>
     <message>
         <source>It changes all of them or none, and keeps a backup. A plan with errors is rejected: see `das-setup check`.</source>
-        <translation>O que havia é guardado em das-setup-backup de cada diretório de instalação. Um plano em que `das-setup check` encontra um erro é recusado.</translation>
+        <translation>Altera todas ou nenhuma e mantém um backup. Um plano com erros é rejeitado: consulte `das-setup check`.</translation>
     </message>
     <message>
         <source>Only this node</source>
@@ -3987,35 +3943,35 @@
     </message>
     <message>
         <source>Deploys even if a server is running</source>
-        <translation>Grava mesmo que haja um servidor em execução em um diretório de instalação</translation>
+        <translation>Implanta mesmo que um servidor esteja em execução</translation>
     </message>
     <message>
         <source>Creates a zip for each node, and a folder for the whole cluster</source>
-        <translation>Grava um zip para cada nó e uma pasta para todo o cluster</translation>
+        <translation>Cria um zip para cada nó e uma pasta para todo o cluster</translation>
     </message>
     <message>
         <source>The zips contain passwords. Share them only over a secure channel. Continue with cluster/RUNBOOK.md.</source>
-        <translation>Os zips contêm senhas; por isso, só você pode lê-los. Em cada um, das-setup/README.md diz ao administrador do nó o que fazer, e cluster/RUNBOOK.md diz como colocar o cluster em operação.</translation>
+        <translation>Os zips contêm senhas. Compartilhe-os somente por um canal seguro. Continue com cluster/RUNBOOK.md.</translation>
     </message>
     <message>
         <source>Includes the whole product pack, which must be a zip</source>
-        <translation>Põe o pacote completo em cada zip; “source” do plano deve ser um zip</translation>
+        <translation>Inclui o pacote completo do produto, que deve ser um zip</translation>
     </message>
     <message>
         <source>Prints one line for each issue: severity, rule, key, message, fix. Exit code 1: an error was found.</source>
-        <translation>Uma linha para cada problema: gravidade, regra, lugar no plano, o que está errado, o que fazer. Código de saída 1: há um erro.</translation>
+        <translation>Exibe uma linha por problema: gravidade, regra, chave, mensagem, correção. Código de saída 1: foi encontrado um erro.</translation>
     </message>
     <message>
         <source>unknown argument: %1</source>
-        <translation>não reconhecido aqui: %1</translation>
+        <translation>argumento desconhecido: %1</translation>
     </message>
     <message>
         <source>%1 takes one value</source>
-        <translation>%1 recebe um só valor</translation>
+        <translation>%1 aceita um único valor</translation>
     </message>
     <message>
         <source>See `%1`.</source>
-        <translation>Veja `%1`.</translation>
+        <translation>Consulte `%1`.</translation>
     </message>
     <message>
         <source>The plan file</source>
@@ -4023,27 +3979,27 @@
     </message>
     <message>
         <source>JSON file with the passwords, readable only by you</source>
-        <translation>Arquivo JSON com as senhas; só o dono dele pode ter permissão de leitura</translation>
+        <translation>Arquivo JSON com as senhas, que só você pode ler</translation>
     </message>
     <message>
         <source>Prints the SQL that creates the databases, or creates them</source>
-        <translation>Imprime o SQL que cria os bancos de dados ou cria os que faltam</translation>
+        <translation>Exibe o SQL que cria os bancos de dados ou os cria</translation>
     </message>
     <message>
         <source>Draws the cluster as an SVG file</source>
-        <translation>Desenha o cluster como arquivo SVG</translation>
+        <translation>Desenha o cluster em um arquivo SVG</translation>
     </message>
     <message>
         <source>The SVG file to create</source>
-        <translation>O arquivo SVG a gravar</translation>
+        <translation>O arquivo SVG a ser criado</translation>
     </message>
     <message>
         <source>Shows every line that will change, as a unified diff</source>
-        <translation>Mostra o que mudaria, como diff unificado</translation>
+        <translation>Mostra cada linha que será alterada, como diff unificado</translation>
     </message>
     <message>
         <source>Shows what the last deployment changed, and what was edited since</source>
-        <translation>Do que apply gravou: o original comparado ao gravado, e o gravado ao que há agora; código de saída 1 se um arquivo foi editado depois</translation>
+        <translation>Mostra o que a última implantação alterou e o que foi editado desde então</translation>
     </message>
     <message>
         <source>%1 (default: %2)</source>
@@ -4051,7 +4007,7 @@
     </message>
     <message>
         <source>Prints this help</source>
-        <translation>Imprime esta ajuda</translation>
+        <translation>Exibe esta ajuda</translation>
     </message>
     <message>
         <source>Usage: %1</source>
@@ -4059,39 +4015,31 @@
     </message>
     <message>
         <source>Examples:</source>
-        <translation>Por exemplo:</translation>
+        <translation>Exemplos:</translation>
     </message>
     <message>
         <source>First steps:</source>
-        <translation>A ordem habitual:</translation>
+        <translation>Primeiros passos:</translation>
     </message>
     <message>
         <source>creates a sample plan to edit</source>
-        <translation>um plano inicial; edite-o</translation>
+        <translation>cria um plano de exemplo para editar</translation>
     </message>
     <message>
         <source>lists its issues</source>
-        <translation>o que há de errado nele</translation>
+        <translation>lista os problemas dele</translation>
     </message>
     <message>
         <source>tests the connections</source>
-        <translation>se os serviços respondem</translation>
+        <translation>testa as conexões</translation>
     </message>
     <message>
         <source>shows every line that will change</source>
-        <translation>cada linha que mudaria</translation>
-    </message>
-    <message>
-        <source>creates a zip for each node</source>
-        <translation>um zip para cada nó</translation>
-    </message>
-    <message>
-        <source>verifies the running cluster</source>
-        <translation>se eles formam um só cluster</translation>
+        <translation>mostra cada linha que será alterada</translation>
     </message>
     <message>
         <source>The password of the %1 user</source>
-        <translation>A senha da conta %1</translation>
+        <translation>A senha do usuário do %1</translation>
     </message>
     <message>
         <source>Environment:</source>
@@ -4099,7 +4047,7 @@
     </message>
     <message>
         <source>Passwords are read from the --secrets file, the environment or the keyring. If one is missing, the terminal asks for it.</source>
-        <translation>As senhas são obtidas do arquivo de --secrets, do ambiente ou do chaveiro do ambiente gráfico; em um terminal, elas são solicitadas.</translation>
+        <translation>As senhas são lidas do arquivo de --secrets, do ambiente ou do chaveiro. Se faltar alguma, ela é solicitada no terminal.</translation>
     </message>
     <message>
         <source>Exit codes:</source>
@@ -4107,23 +4055,23 @@
     </message>
     <message>
         <source>successful</source>
-        <translation>concluído; nada encontrado</translation>
+        <translation>sucesso</translation>
     </message>
     <message>
         <source>errors or differences were found, or a test failed</source>
-        <translation>a resposta é não: um erro encontrado, um teste que falhou, uma diferença</translation>
+        <translation>foram encontrados erros ou diferenças, ou um teste falhou</translation>
     </message>
     <message>
         <source>the command or the plan is not valid; nothing was changed</source>
-        <translation>a chamada ou o plano está errado; nada foi tocado</translation>
+        <translation>o comando ou o plano não é válido; nada foi alterado</translation>
     </message>
     <message>
         <source>reading or writing failed; existing files are unchanged</source>
-        <translation>a leitura ou a gravação falhou; o que havia continua lá</translation>
+        <translation>falha na leitura ou gravação; os arquivos existentes não foram alterados</translation>
     </message>
     <message>
         <source>Sets up a cluster of WSO2 DAS or other WSO2 analytics from one plan file.</source>
-        <translation>Configura um cluster do WSO2 DAS ou do EI Analytics a partir de um só arquivo de plano: verifica-o, mostra cada linha que vai mudar e grava um bundle para cada nó.</translation>
+        <translation>Configura um cluster do WSO2 DAS ou de outro produto de analytics da WSO2 a partir de um único arquivo de plano.</translation>
     </message>
     <message>
         <source>Options:</source>
@@ -4131,11 +4079,11 @@
     </message>
     <message>
         <source>Prints the version</source>
-        <translation>Imprime a versão</translation>
+        <translation>Exibe a versão</translation>
     </message>
     <message>
         <source>More: %1</source>
-        <translation>Mais: %1</translation>
+        <translation>Mais informações: %1</translation>
     </message>
     <message>
         <source>Arguments:</source>
@@ -4143,31 +4091,31 @@
     </message>
     <message>
         <source>Imports an existing cluster into a plan, and lists its issues</source>
-        <translation>Lê diretórios de instalação configurados de volta para um plano e diz onde eles divergem</translation>
+        <translation>Importa um cluster existente para um plano e lista seus problemas</translation>
     </message>
     <message>
         <source>The plan takes the value that most nodes have. Passwords are not imported. Exit code 1: an error was found.</source>
-        <translation>O que a maioria dos diretórios de instalação diz vai para o plano. Nenhuma senha é lida. Código de saída 1: há um erro.</translation>
+        <translation>O plano adota o valor da maioria dos nós. As senhas não são importadas. Código de saída 1: foi encontrado um erro.</translation>
     </message>
     <message>
         <source>The plan file to create</source>
-        <translation>Grava o plano neste arquivo</translation>
+        <translation>O arquivo de plano a ser criado</translation>
     </message>
     <message>
         <source>Timeout for each target, in seconds</source>
-        <translation>Segundos que cada destino pode levar</translation>
+        <translation>Tempo limite para cada destino, em segundos</translation>
     </message>
     <message>
         <source>Lists the supported products</source>
-        <translation>Lista os produtos compatíveis</translation>
+        <translation>Lista os produtos com suporte</translation>
     </message>
     <message>
         <source>Prints the id for the plan file, and the title.</source>
-        <translation>Uma linha para cada um: o id que um plano indica como produto e o título.</translation>
+        <translation>Exibe o ID para o arquivo do plano e o título.</translation>
     </message>
     <message>
         <source>Checks the product profiles for mistakes</source>
-        <translation>Comprova todos os perfis: fatos conhecidos, caminhos válidos, ids únicos</translation>
+        <translation>Verifica se há erros nos perfis de produto</translation>
     </message>
     <message>
         <source>Restores the files as they were before the last deployment</source>
@@ -4175,39 +4123,39 @@
     </message>
     <message>
         <source>If files were edited since, it prints the differences and changes nothing. Exit code 1: files were edited.</source>
-        <translation>Código de saída 1: um arquivo foi editado depois; a diferença é impressa e nada foi alterado.</translation>
+        <translation>Se arquivos foram editados desde então, exibe as diferenças e não altera nada. Código de saída 1: arquivos foram editados.</translation>
     </message>
     <message>
         <source>The installation folders</source>
-        <translation>Os diretórios de instalação</translation>
+        <translation>As pastas de instalação</translation>
     </message>
     <message>
         <source>Lists the backups only</source>
-        <translation>Apenas lista os backups dos diretórios de instalação</translation>
+        <translation>Apenas lista os backups</translation>
     </message>
     <message>
         <source>Also replaces files that were edited since. A backup of them is kept</source>
-        <translation>Substitui arquivos que foram editados depois; eles são guardados no backup</translation>
+        <translation>Substitui também os arquivos editados desde então. É mantido um backup deles</translation>
     </message>
     <message>
         <source>Prints a complete sample plan</source>
-        <translation>Imprime um plano completo como ponto de partida</translation>
+        <translation>Exibe um plano de exemplo completo</translation>
     </message>
     <message>
         <source>Replace its hosts, addresses and names with your own.</source>
-        <translation>Depois ponha nele seus próprios hosts, endereços e nomes.</translation>
+        <translation>Substitua os hosts, endereços e nomes dele pelos seus.</translation>
     </message>
     <message>
         <source>fully-distributed, minimum-ha or custom. Default: depends on the product</source>
-        <translation>fully-distributed, minimum-ha ou custom; por padrão, o primeiro do produto</translation>
+        <translation>fully-distributed, minimum-ha ou custom. Padrão: depende do produto</translation>
     </message>
     <message>
         <source>A product id. See `das-setup products`</source>
-        <translation>Um id listado por `das-setup products`</translation>
+        <translation>Um ID de produto. Consulte `das-setup products`</translation>
     </message>
     <message>
         <source>Creates the plan and a small sample pack in this folder</source>
-        <translation>Grava nesta pasta o plano e um pequeno pacote de exemplo com que ele funciona</translation>
+        <translation>Cria o plano e um pequeno pacote de exemplo nesta pasta</translation>
     </message>
     <message>
         <source>Cannot create the folder %1.</source>
@@ -4223,135 +4171,71 @@
     </message>
     <message>
         <source>Unknown page %1. Pages: %2.</source>
-        <translation>Não existe a página %1. Páginas: %2.</translation>
+        <translation>Página desconhecida: %1. Páginas: %2.</translation>
     </message>
     <message>
         <source>the output is incomplete: writing failed</source>
-        <translation>não foi possível gravar a saída até o fim</translation>
+        <translation>a saída está incompleta: falha na gravação</translation>
     </message>
     <message>
         <source>%1: backup of the previous file</source>
-        <translation>%1: o que havia antes está guardado aqui</translation>
+        <translation>%1: backup do arquivo anterior</translation>
     </message>
     <message>
         <source>Choose the product: --product %1</source>
-        <translation>Indique qual é: --product %1</translation>
+        <translation>Escolha o produto: --product %1</translation>
     </message>
     <message>
         <source>The product, if it is not detected. For ids, see `das-setup products`</source>
-        <translation>O produto, se os diretórios de instalação não o indicarem; um id de `das-setup products`</translation>
+        <translation>O produto, se não for detectado. Para ver os IDs, consulte `das-setup products`</translation>
     </message>
     <message>
         <source>unknown key; use %1 and %2</source>
-        <translation>uma chave não é conhecida; use %1 e %2</translation>
+        <translation>chave desconhecida; use %1 e %2</translation>
     </message>
     <message>
         <source>is damaged: the list of saved files is empty</source>
-        <translation>está danificado: não indica nenhum dos arquivos que foram guardados</translation>
+        <translation>está danificado: a lista de arquivos salvos está vazia</translation>
     </message>
     <message>
         <source>permission denied; run this as its owner or as root</source>
-        <translation>não pode ser lido; execute isto como o dono dele ou como root</translation>
+        <translation>permissão negada; execute como o proprietário ou como root</translation>
     </message>
     <message>
         <source>another das-setup is deploying here (process %1 on %2); try again later. If that process has ended, remove %3</source>
-        <translation>outro das-setup, processo %1 em %2, está gravando neste diretório de instalação; tente novamente quando ele terminar. Se esse processo não existir, remova %3</translation>
+        <translation>outro das-setup está implantando aqui (processo %1 em %2); tente novamente mais tarde. Se esse processo já terminou, remova %3</translation>
     </message>
     <message>
         <source>is damaged; nothing was changed</source>
-        <translation>está danificado; nada foi colocado no lugar</translation>
+        <translation>está danificado; nada foi alterado</translation>
     </message>
     <message>
         <source>MySQL 5.7 or newer</source>
-        <translation>MySQL 5.7 ou mais novo</translation>
+        <translation>MySQL 5.7 ou posterior</translation>
     </message>
     <message>
         <source>MySQL 5.6</source>
         <translation>MySQL 5.6</translation>
     </message>
     <message>
-        <source>Install the bundles</source>
-        <translation>Colocar cada bundle no seu nó</translation>
-    </message>
-    <message>
-        <source>Encrypt the passwords</source>
-        <translation>Criptografar as senhas</translation>
-    </message>
-    <message>
-        <source>Start the receiver</source>
-        <translation>Iniciar o receptor</translation>
-    </message>
-    <message>
-        <source>Start the receivers</source>
-        <translation>Iniciar os receptores</translation>
-    </message>
-    <message>
-        <source>Start the analyzer</source>
-        <translation>Iniciar o analisador</translation>
-    </message>
-    <message>
-        <source>Start the analyzers</source>
-        <translation>Iniciar os analisadores</translation>
-    </message>
-    <message>
-        <source>Start the indexer</source>
-        <translation>Iniciar o indexador</translation>
-    </message>
-    <message>
         <source>Start the indexers</source>
         <translation>Iniciar os indexadores</translation>
     </message>
     <message>
-        <source>Start the dashboard</source>
-        <translation>Iniciar o dashboard</translation>
-    </message>
-    <message>
-        <source>Start the dashboards</source>
-        <translation>Iniciar os dashboards</translation>
-    </message>
-    <message>
-        <source>Start %1</source>
-        <translation>Iniciar %1</translation>
-    </message>
-    <message>
-        <source>Start the nodes, %1 first</source>
-        <translation>Iniciar %1 e os nós do mesmo tipo</translation>
-    </message>
-    <message>
-        <source>First wait until all earlier nodes log &quot;WSO2 Carbon started in&quot;.</source>
-        <translation>Quando todos os anteriores registrarem “WSO2 Carbon started in” no log.</translation>
-    </message>
-    <message>
-        <source>Start %1 first: it creates the folder in Subversion.</source>
-        <translation>%1 primeiro: ele cria a pasta no Subversion.</translation>
-    </message>
-    <message>
-        <source>Start these nodes together.</source>
-        <translation>Não espere entre um e outro.</translation>
-    </message>
-    <message>
-        <source>Create the databases</source>
-        <translation>Criar os bancos de dados</translation>
-    </message>
-    <message>
-        <source>Add the host names</source>
-        <translation>Adicionar os nomes de host</translation>
-    </message>
-    <message>
         <source>is %1, not %2</source>
-        <translation>é %1, e não %2</translation>
+        <translation>é %1, não %2</translation>
     </message>
     <message>
         <source>%1 is not supported: from version %2 on, it is based on Stream Processor</source>
-        <translation>%1 é baseado no Stream Processor: a partir da versão %2, seu analytics não tem nenhum dos arquivos do Data Analytics Server</translation>
+        <translation>não há suporte para o %1: a partir da versão %2, ele é baseado no Stream Processor</translation>
     </message>
     <message>
         <source>&quot;%1&quot; does not contain Data Analytics Server</source>
-        <translation>“%1” não é o Data Analytics Server nem um produto que o contenha</translation>
+        <translation>&quot;%1&quot; não contém o Data Analytics Server</translation>
     </message>
     <message>
         <source>the version of this pack is unknown; it may be %1</source>
-        <translation>este pacote não informa a sua versão; pode ser %1</translation>
+        <translation>a versão deste pacote é desconhecida; pode ser %1</translation>
     </message>
     <message>
         <source>Users and permissions</source>
@@ -4387,27 +4271,27 @@
     </message>
     <message>
         <source>%1 is not an HBase server: %2</source>
-        <translation>%1 não fala HBase: %2</translation>
+        <translation>%1 não é um servidor HBase: %2</translation>
     </message>
     <message>
         <source>Check the HBase logs</source>
-        <translation>Examine os logs do HBase</translation>
+        <translation>Verifique os logs do HBase</translation>
     </message>
     <message>
         <source>DAS does not support Kerberos for HBase</source>
-        <translation>O DAS se autentica no HBase sem ele</translation>
+        <translation>O DAS não oferece suporte a Kerberos para o HBase</translation>
     </message>
     <message>
         <source>%1 is not ready yet: %2</source>
-        <translation>%1 ainda não atende: %2</translation>
+        <translation>%1 ainda não está pronto: %2</translation>
     </message>
     <message>
         <source>Check its log. HBase waits while HDFS is in safe mode</source>
-        <translation>Examine o log dele: o HBase espera enquanto o HDFS está em modo seguro</translation>
+        <translation>Verifique o log dele. O HBase aguarda enquanto o HDFS está no modo de segurança</translation>
     </message>
     <message>
         <source>The host names of the HBase servers resolve: %1</source>
-        <translation>Os servidores do HBase são conhecidos pelo nome: %1</translation>
+        <translation>Os nomes de host dos servidores HBase são resolvidos: %1</translation>
     </message>
     <message>
         <source>Start it: bin/hbase-daemon.sh start master</source>
@@ -4415,11 +4299,11 @@
     </message>
     <message>
         <source>The plan has %1. DAS finds the master through ZooKeeper, so this is only a difference in the documents</source>
-        <translation>O plano diz %1. O DAS encontra o master pelo ZooKeeper; só ports.csv e a fonte de dados indicam o do plano</translation>
+        <translation>O plano indica %1. O DAS encontra o master pelo ZooKeeper, por isso a diferença só afeta os documentos</translation>
     </message>
     <message>
         <source>Check the master&apos;s log. It waits while HDFS is in safe mode</source>
-        <translation>Examine o log do master: ele espera enquanto o HDFS está em modo seguro</translation>
+        <translation>Verifique o log do master. Ele aguarda enquanto o HDFS está no modo de segurança</translation>
     </message>
     <message>
         <source>Start them. If they run: </source>
@@ -4427,15 +4311,7 @@
     </message>
     <message>
         <source>HBase is still starting: its catalog is not available yet</source>
-        <translation>O HBase ainda está iniciando: ninguém serve o catálogo dele</translation>
-    </message>
-    <message>
-        <source>1 region server is running</source>
-        <translation>1 region server atende</translation>
-    </message>
-    <message>
-        <source>%1 region servers are running</source>
-        <translation>%1 region servers atendem</translation>
+        <translation>O HBase ainda está iniciando: seu catálogo ainda não está disponível</translation>
     </message>
     <message>
         <source>HBase requires Kerberos</source>
@@ -4443,11 +4319,11 @@
     </message>
     <message>
         <source>DAS does not support it. Use an HBase whose hbase.security.authentication is simple</source>
-        <translation>O DAS se autentica no HBase sem ele: use um HBase cujo hbase.security.authentication seja simple</translation>
+        <translation>O DAS não oferece suporte a isso. Use um HBase cujo hbase.security.authentication seja simple</translation>
     </message>
     <message>
         <source>Add the property zookeeper.znode.parent to the datasource WSO2_ANALYTICS_RS_DB_HBASE of the product pack</source>
-        <translation>Adicione a propriedade zookeeper.znode.parent à fonte de dados WSO2_ANALYTICS_RS_DB_HBASE do pacote do produto; o HBase fica como está</translation>
+        <translation>Adicione a propriedade zookeeper.znode.parent ao datasource WSO2_ANALYTICS_RS_DB_HBASE do pacote do produto</translation>
     </message>
     <message>
         <source>not the address of a server of HBase</source>
@@ -4455,11 +4331,11 @@
     </message>
     <message>
         <source>For an HA nameservice, enter the active NameNode as host:port. DAS does not follow a failover</source>
-        <translation>Se for um nameservice de HA, indique o NameNode ativo como host:port; o DAS para em um failover</translation>
+        <translation>Para um nameservice HA, informe o NameNode ativo como host:porta. O DAS não acompanha um failover</translation>
     </message>
     <message>
         <source>The NameNode does not show the permissions</source>
-        <translation>O NameNode não informa quem pode gravar</translation>
+        <translation>O NameNode não mostra as permissões</translation>
     </message>
     <message>
         <source>%1 can write to %2</source>
@@ -4467,19 +4343,19 @@
     </message>
     <message>
         <source>Only %1 can write to %2, where DAS stores its indexes</source>
-        <translation>Só %1 pode gravar em %2, onde o DAS mantém seus índices</translation>
+        <translation>Somente %1 pode gravar em %2, onde o DAS armazena seus índices</translation>
     </message>
     <message>
         <source>Run DAS as %1 on every node, or with HADOOP_USER_NAME=%1</source>
-        <translation>Execute o DAS como %1 em todos os nós ou com HADOOP_USER_NAME=%1</translation>
+        <translation>Execute o DAS como %1 em todos os nós, ou com HADOOP_USER_NAME=%1</translation>
     </message>
     <message>
         <source>As %1, with the user who runs DAS on every node: hdfs dfs -mkdir /_data; hdfs dfs -chown USER /_data</source>
-        <translation>Como %1, sendo ACCOUNT a conta do DAS em todos os nós: hdfs dfs -mkdir /_data; hdfs dfs -chown ACCOUNT /_data</translation>
+        <translation>Como %1, indicando o usuário que executa o DAS em todos os nós: hdfs dfs -mkdir /_data; hdfs dfs -chown USER /_data</translation>
     </message>
     <message>
         <source>Not tested: the NameNode&apos;s web pages do not list them</source>
-        <translation>Não testado: as páginas web do NameNode não os indicam</translation>
+        <translation>Não testado: as páginas web do NameNode não os listam</translation>
     </message>
     <message>
         <source>Accept connections: %1</source>
@@ -4487,7 +4363,7 @@
     </message>
     <message>
         <source>Open the firewall. If a DataNode joined as 127.0.0.1, correct its hosts file and restart it</source>
-        <translation>Abra o firewall. Um DataNode que se conectou como 127.0.0.1 tem o próprio nome ao lado desse endereço no arquivo hosts: corrija o arquivo e inicie o DataNode novamente</translation>
+        <translation>Libere o acesso no firewall. Se um DataNode ingressou como 127.0.0.1, corrija o arquivo hosts dele e reinicie-o</translation>
     </message>
     <message>
         <source>Writing</source>
@@ -4499,15 +4375,15 @@
     </message>
     <message>
         <source>Use MySQL Connector/J 5.1.49, which also supports MariaDB</source>
-        <translation>Use o MySQL Connector/J 5.1.49, que também serve para o MariaDB</translation>
+        <translation>Use o MySQL Connector/J 5.1.49, que também é compatível com o MariaDB</translation>
     </message>
     <message>
         <source>MariaDB Connector/J requires URL parameters</source>
-        <translation>O MariaDB Connector/J exige parâmetros de URL</translation>
+        <translation>O MariaDB Connector/J requer parâmetros de URL</translation>
     </message>
     <message>
         <source>Add %1 to the JDBC URL, or use MySQL Connector/J 5.1.49</source>
-        <translation>Adicione %1 às opções da URL ou use o MySQL Connector/J 5.1.49</translation>
+        <translation>Adicione %1 à URL JDBC ou use o MySQL Connector/J 5.1.49</translation>
     </message>
     <message>
         <source>MariaDB Connector/J works</source>
@@ -4515,43 +4391,43 @@
     </message>
     <message>
         <source>Use Connector/J %1 or newer</source>
-        <translation>Use o Connector/J %1 ou mais novo</translation>
+        <translation>Use o Connector/J %1 ou posterior</translation>
     </message>
     <message>
         <source>Add useSSL=false to the JDBC URL, or use Connector/J %1 or newer</source>
-        <translation>Adicione useSSL=false às opções da URL ou use o Connector/J %1 ou mais novo</translation>
+        <translation>Adicione useSSL=false à URL JDBC ou use o Connector/J %1 ou posterior</translation>
     </message>
     <message>
         <source>Not every Connector/J can connect to %1</source>
-        <translation>%1 não abre com todas as versões do Connector/J</translation>
+        <translation>Nem todo Connector/J consegue se conectar a %1</translation>
     </message>
     <message>
         <source>%1 supports no TLS version that Java accepts since 8u291</source>
-        <translation>%1 não oferece nenhuma versão de TLS que o Java aceite desde a 8u291</translation>
+        <translation>%1 não oferece nenhuma versão de TLS que o Java aceite desde o 8u291</translation>
     </message>
     <message>
         <source>The driver rejects %1 without encryption until another client has signed in</source>
-        <translation>O driver recusa %1 sem criptografia até que alguém tenha se autenticado</translation>
+        <translation>O driver rejeita %1 sem criptografia até que outro cliente tenha feito login</translation>
     </message>
     <message>
         <source>Add allowPublicKeyRetrieval=true to the JDBC URL</source>
-        <translation>Adicione allowPublicKeyRetrieval=true às opções da URL</translation>
+        <translation>Adicione allowPublicKeyRetrieval=true à URL JDBC</translation>
     </message>
     <message>
         <source>Connector/J 5.1 encrypts the connection only if the JDBC URL requires it</source>
-        <translation>O servidor oferece criptografia; o Connector/J 5.1 só a usa se as opções da URL pedirem</translation>
+        <translation>O Connector/J 5.1 só criptografa a conexão se a URL JDBC exigir</translation>
     </message>
     <message>
         <source>Use Connector/J 5.1.49, and replace useSSL=false in the JDBC URL with useSSL=true&amp;verifyServerCertificate=false&amp;enabledTLSProtocols=TLSv1.2</source>
-        <translation>Use o Connector/J 5.1.49 e, nas opções da URL, useSSL=true&amp;verifyServerCertificate=false&amp;enabledTLSProtocols=TLSv1.2 em vez de useSSL=false</translation>
+        <translation>Use o Connector/J 5.1.49 e substitua useSSL=false na URL JDBC por useSSL=true&amp;verifyServerCertificate=false&amp;enabledTLSProtocols=TLSv1.2</translation>
     </message>
     <message>
         <source>%1 is %2: its tables would fail with error %3</source>
-        <translation>%1 está em %2, que é largo demais: suas tabelas falham com o erro %3</translation>
+        <translation>%1 usa %2: a criação das tabelas falharia com o erro %3</translation>
     </message>
     <message>
         <source>%1 contains only some of its tables: a script or -Dsetup was interrupted</source>
-        <translation>%1 contém só uma parte de suas tabelas: um script ou -Dsetup foi interrompido</translation>
+        <translation>%1 contém apenas parte das tabelas: um script ou o -Dsetup foi interrompido</translation>
     </message>
     <message>
         <source>Drop %1 and create it again before you run its script</source>
@@ -4559,19 +4435,19 @@
     </message>
     <message>
         <source>User names can contain only Latin letters. To change this before it has tables: ALTER DATABASE %1 CHARACTER SET utf8</source>
-        <translation>Os nomes de usuário só mantêm letras latinas. Para outras, antes que o banco de dados tenha tabelas: ALTER DATABASE %1 CHARACTER SET utf8</translation>
+        <translation>Os nomes de usuário só podem conter letras latinas. Para mudar isso antes que o banco tenha tabelas: ALTER DATABASE %1 CHARACTER SET utf8</translation>
     </message>
     <message>
         <source>User names can contain only Latin letters. To change this, add characterEncoding=UTF-8 to the JDBC URL</source>
-        <translation>Os nomes de usuário só mantêm letras latinas: adicione characterEncoding=UTF-8 às opções da URL</translation>
+        <translation>Os nomes de usuário só podem conter letras latinas. Para mudar isso, adicione characterEncoding=UTF-8 à URL JDBC</translation>
     </message>
     <message>
         <source>The databases are missing. das-setup creates them with the correct character set</source>
-        <translation>Ainda não há nenhum banco de dados; os criados pelo das-setup recebem o conjunto de caracteres adequado</translation>
+        <translation>Os bancos de dados não existem. O das-setup os cria com o charset correto</translation>
     </message>
     <message>
         <source>The repository already contains files. They replace folders of the same names on a new node</source>
-        <translation>O repositório já contém arquivos: um novo nó perde suas próprias pastas de mesmo nome</translation>
+        <translation>O repositório já contém arquivos. Eles substituem as pastas de mesmo nome em um novo nó</translation>
     </message>
     <message>
         <source>Use an empty folder for a new cluster</source>
@@ -4579,35 +4455,35 @@
     </message>
     <message>
         <source>, or create the missing folder: svn mkdir --parents %1</source>
-        <translation>, ou crie para ele a que falta: svn mkdir --parents %1</translation>
+        <translation>, ou crie a pasta que falta: svn mkdir --parents %1</translation>
     </message>
     <message>
         <source>The nodes accept it, but this test does not. Add its issuer to the trusted certificates of this computer to test the rest</source>
-        <translation>Os nós o aceitam mesmo assim; este teste, não. Para testar o resto, faça esta máquina confiar no emissor dele</translation>
+        <translation>Os nós o aceitam, mas este teste não. Adicione o emissor dele aos certificados confiáveis deste computador para testar o restante</translation>
     </message>
     <message>
         <source>%1 is too old: 1.7 or newer is required</source>
-        <translation>%1: o cliente dos produtos requer a 1.7 ou mais nova</translation>
+        <translation>%1 é antigo demais: é necessária a versão 1.7 ou posterior</translation>
     </message>
     <message>
         <source>All nodes share it, so it must be on %1.</source>
-        <translation>Todos os nós o compartilham; por isso, ele deve estar no %1.</translation>
+        <translation>Ele é compartilhado por todos os nós, por isso deve ficar no %1.</translation>
     </message>
     <message>
         <source>%1 is not a MySQL driver</source>
-        <translation>%1 não contém driver do MySQL</translation>
+        <translation>%1 não é um driver MySQL</translation>
     </message>
     <message>
         <source>It contains another library.</source>
-        <translation>O manifesto dele indica outra biblioteca.</translation>
+        <translation>Ele contém outra biblioteca.</translation>
     </message>
     <message>
         <source>%1 is not an OSGi bundle, so the servers ignore it</source>
-        <translation>%1 não é um bundle OSGi: os servidores o ignoram</translation>
+        <translation>%1 não é um bundle OSGi, por isso os servidores o ignoram</translation>
     </message>
     <message>
         <source>With %1 large events are lost</source>
-        <translation>Com %1, eventos grandes se perdem</translation>
+        <translation>Com %1, eventos grandes são perdidos</translation>
     </message>
     <message>
         <source>With %1 no event can be stored</source>
@@ -4615,95 +4491,95 @@
     </message>
     <message>
         <source>Connector/J 5.1 then fails to store events.</source>
-        <translation>O Connector/J 5.1 falha quando o analytics grava seus registros; o 8, não.</translation>
+        <translation>Nesse caso, o Connector/J 5.1 não consegue armazenar eventos.</translation>
     </message>
     <message>
         <source>Remove the parameter</source>
-        <translation>Remova a opção</translation>
+        <translation>Remover o parâmetro</translation>
     </message>
     <message>
         <source>It requires Java 17. These servers run on Java 7 or 8.</source>
-        <translation>Ele precisa do Java 17, e estes servidores rodam no 7 ou no 8.</translation>
+        <translation>Ele requer o Java 17. Estes servidores são executados no Java 7 ou 8.</translation>
     </message>
     <message>
         <source>Analytics does not recognize the database through this driver.</source>
-        <translation>O analytics não encontra configurações para o banco de dados que este driver informa.</translation>
+        <translation>O Analytics não reconhece o banco de dados por meio deste driver.</translation>
     </message>
     <message>
         <source>Use MySQL Connector/J, which also supports MariaDB</source>
-        <translation>Use o MySQL Connector/J, que também serve para o MariaDB</translation>
+        <translation>Use o MySQL Connector/J, que também é compatível com o MariaDB</translation>
     </message>
     <message>
         <source>Without them, analytics does not recognize the database. MySQL Connector/J also supports MariaDB.</source>
-        <translation>O analytics não encontra configurações para o banco de dados que este driver informa por si só. O MySQL Connector/J também serve para o MariaDB.</translation>
+        <translation>Sem eles, o Analytics não reconhece o banco de dados. O MySQL Connector/J também é compatível com o MariaDB.</translation>
     </message>
     <message>
         <source>Add %1</source>
-        <translation>Adicione %1</translation>
+        <translation>Adicionar %1</translation>
     </message>
     <message>
         <source>The driver class has another name from Connector/J 8 on</source>
-        <translation>A partir do Connector/J 8, a classe do driver tem outro nome</translation>
+        <translation>A classe do driver tem outro nome a partir do Connector/J 8</translation>
     </message>
     <message>
         <source>The installation folder of %1 has a space in its path</source>
-        <translation>O caminho do diretório de instalação de %1 contém um espaço</translation>
+        <translation>A pasta de instalação de %1 tem um espaço no caminho</translation>
     </message>
     <message>
         <source>The server does not start from such a folder.</source>
-        <translation>O script de inicialização do servidor não inicia nada ali e não avisa.</translation>
+        <translation>O servidor não inicia a partir de uma pasta assim.</translation>
     </message>
     <message>
         <source>Unpack the product pack in a folder without spaces</source>
-        <translation>Descompacte o pacote em uma pasta sem espaços</translation>
+        <translation>Descompacte o pacote do produto em uma pasta sem espaços</translation>
     </message>
     <message>
         <source>Indexers treat nodes with the same ID as one node.</source>
-        <translation>Os indexadores tratam nós com o mesmo ID como um só.</translation>
+        <translation>Os indexadores tratam nós com o mesmo ID como um único nó.</translation>
     </message>
     <message>
         <source>The product pack has been started: every node would get its node ID, %1</source>
-        <translation>O pacote do produto já foi iniciado: seu id de nó, %1, seria o de todos os nós</translation>
+        <translation>O pacote do produto já foi iniciado: todos os nós receberiam o ID de nó dele, %1</translation>
     </message>
     <message>
         <source>Delete %1 in the installation folder of %2 before it starts</source>
-        <translation>Exclua %1 no diretório de instalação de %2 antes que ele inicie</translation>
+        <translation>Exclua %1 na pasta de instalação de %2 antes de iniciá-lo</translation>
     </message>
     <message>
         <source>%1 has no %2 driver</source>
-        <translation>%1 não tem driver do %2</translation>
+        <translation>%1 não tem o driver do %2</translation>
     </message>
     <message>
         <source>This version loads the %1 driver from %2. Without it, no datasource connects.</source>
-        <translation>Não há jar %1 em %2, onde esta versão procura. Sem ele nenhuma fonte de dados abre.</translation>
+        <translation>Esta versão carrega o driver %1 de %2. Sem ele, nenhum datasource se conecta.</translation>
     </message>
     <message>
         <source>The events are stored in %1.</source>
-        <translation>Os eventos estão no %1.</translation>
+        <translation>Os eventos são armazenados no %1.</translation>
     </message>
     <message>
         <source>the log contains several containers, such as %1; save each in a separate file</source>
-        <translation>o log é de vários contêineres, entre eles %1: salve o de cada um separadamente</translation>
+        <translation>o log contém vários contêineres, como %1; salve cada um em um arquivo separado</translation>
     </message>
     <message>
         <source>Spark uses the address %1 instead of %2</source>
-        <translation>O Spark escuta em %1, um endereço da máquina diferente de %2</translation>
+        <translation>O Spark usa o endereço %1 em vez de %2</translation>
     </message>
     <message>
         <source>Restart the node with SPARK_LOCAL_IP=%1 before the start command</source>
-        <translation>Inicie o nó com SPARK_LOCAL_IP=%1 antes da linha de inicialização</translation>
+        <translation>Reinicie o nó com SPARK_LOCAL_IP=%1 antes do comando de inicialização</translation>
     </message>
     <message>
         <source>Remove the network interface that was added last, such as docker0</source>
-        <translation>Esta versão usa a interface de rede criada por último, como docker0: remova-a</translation>
+        <translation>Remova a última interface de rede adicionada, como docker0</translation>
     </message>
     <message>
         <source>the pack is %1, but the plan is for %2; choose another pack or product</source>
-        <translation>este pacote é %1, mas o plano é para %2; escolha o outro pacote ou o outro produto</translation>
+        <translation>o pacote é %1, mas o plano é para %2; escolha outro pacote ou produto</translation>
     </message>
     <message>
         <source>&quot;%1&quot; is damaged: %2; download the pack again</source>
-        <translation>a entrada “%1” está danificada: %2; baixe o pacote novamente</translation>
+        <translation>&quot;%1&quot; está danificado: %2; baixe o pacote novamente</translation>
     </message>
     <message>
         <source>A disk of the node is full</source>
@@ -4711,35 +4587,35 @@
     </message>
     <message>
         <source>An index is locked by a server that was killed</source>
-        <translation>Um servidor encerrado à força deixou seu bloqueio em um índice, que não é mais gravado desde então</translation>
+        <translation>Um índice está bloqueado por um servidor que foi encerrado à força</translation>
     </message>
     <message>
         <source>A table is missing</source>
-        <translation>Uma tabela não existe: o script do banco de dados não foi executado</translation>
+        <translation>Falta uma tabela</translation>
     </message>
     <message>
         <source>Add the URL parameter allowPublicKeyRetrieval=true</source>
-        <translation>Adicione allowPublicKeyRetrieval=true às opções da URL JDBC</translation>
+        <translation>Adicione o parâmetro de URL allowPublicKeyRetrieval=true</translation>
     </message>
     <message>
         <source>All connections of a datasource are in use</source>
-        <translation>Todas as conexões do pool de uma fonte de dados estão em uso</translation>
+        <translation>Todas as conexões de um datasource estão em uso</translation>
     </message>
     <message>
         <source>Harmless at a start with -Dsetup</source>
-        <translation>Ao iniciar com -Dsetup, isto é registrado antes da criação das tabelas; não causa dano</translation>
+        <translation>Inofensivo em uma inicialização com -Dsetup</translation>
     </message>
     <message>
         <source>Start the DataNodes, check their addresses, and open their port</source>
-        <translation>Verifique se os DataNodes estão em execução, se foram registrados com endereços que os outros alcançam e se a porta deles está aberta</translation>
+        <translation>Inicie os DataNodes, verifique seus endereços e abra a porta deles</translation>
     </message>
     <message>
         <source>Compare rdbms-config.xml with the original file. It may be from an older version</source>
-        <translation>Compare rdbms-config.xml com o do pacote: uma cópia mais antiga foi colocada em um pacote mais novo</translation>
+        <translation>Compare o rdbms-config.xml com o arquivo original. Ele pode ser de uma versão mais antiga</translation>
     </message>
     <message>
         <source>Correct the name in the hosts file. From DAS 3.1.0 on, you can also put SPARK_LOCAL_IP=ADDRESS before the start command</source>
-        <translation>Corrija esse nome no arquivo hosts; o DAS 3.1.0 e versões posteriores também aceitam SPARK_LOCAL_IP=ADDRESS antes da linha de inicialização</translation>
+        <translation>Corrija o nome no arquivo hosts. A partir do DAS 3.1.0, você também pode colocar SPARK_LOCAL_IP=ADDRESS antes do comando de inicialização</translation>
     </message>
     <message>
         <source>Drop the database and create it with CHARACTER SET latin1</source>
@@ -4751,83 +4627,83 @@
     </message>
     <message>
         <source>Permission denied by HDFS for the server&apos;s user</source>
-        <translation>O HDFS não deixa a conta deste servidor gravar</translation>
+        <translation>Permissão negada pelo HDFS ao usuário do servidor</translation>
     </message>
     <message>
         <source>Free disk space, then restart the server</source>
-        <translation>Libere espaço e inicie o servidor novamente</translation>
+        <translation>Libere espaço em disco e reinicie o servidor</translation>
     </message>
     <message>
         <source>Create the folder /_data with that user as owner. Use the same user on all nodes</source>
-        <translation>Crie a pasta /_data e atribua-a a essa conta; todos os nós rodam com uma só conta ou com um só HADOOP_USER_NAME</translation>
+        <translation>Crie a pasta /_data com esse usuário como proprietário. Use o mesmo usuário em todos os nós</translation>
     </message>
     <message>
         <source>The JDBC driver may not retrieve the server&apos;s public key</source>
-        <translation>O MySQL 8 autentica uma conta com uma chave que o driver não tem permissão de pedir</translation>
+        <translation>O driver JDBC não tem permissão para obter a chave pública do servidor</translation>
     </message>
     <message>
         <source>Enter the active NameNode in the plan, then deploy again</source>
-        <translation>Indique o NameNode ativo no plano, grave os arquivos novamente e reinicie o nó</translation>
+        <translation>Informe o NameNode ativo no plano e implante novamente</translation>
     </message>
     <message>
         <source>This node cannot reach any HDFS DataNode</source>
-        <translation>Não é possível alcançar nenhum DataNode do HDFS a partir deste nó</translation>
+        <translation>Este nó não consegue acessar nenhum DataNode do HDFS</translation>
     </message>
     <message>
         <source>Nothing to do, unless it is repeated</source>
-        <translation>Nada a fazer, a menos que continue</translation>
+        <translation>Nada a fazer, a menos que se repita</translation>
     </message>
     <message>
         <source>Increase maxActive of the datasource and max_connections of the database</source>
-        <translation>Aumente maxActive da fonte de dados e, com ele, max_connections do banco de dados</translation>
+        <translation>Aumente o maxActive do datasource e o max_connections do banco de dados</translation>
     </message>
     <message>
         <source>Increase the user&apos;s limit (nofile), then restart the server</source>
-        <translation>Aumente o limite (nofile) desta conta e inicie o servidor novamente</translation>
+        <translation>Aumente o limite do usuário (nofile) e reinicie o servidor</translation>
     </message>
     <message>
         <source>Run the pack&apos;s script on that database, as described in the runbook</source>
-        <translation>Execute o script do pacote nesse banco de dados, como diz o runbook</translation>
+        <translation>Execute o script do pacote nesse banco de dados, conforme descrito no runbook</translation>
     </message>
     <message>
         <source>recordMergeQuery and recordInsertQuery are missing in rdbms-config.xml</source>
-        <translation>O Spark não consegue gravar sua própria tabela: faltam recordMergeQuery e recordInsertQuery na seção de rdbms-config.xml em vigor</translation>
+        <translation>Faltam recordMergeQuery e recordInsertQuery em rdbms-config.xml</translation>
     </message>
     <message>
         <source>The host name leads to an address that this host does not have</source>
-        <translation>O Spark usa o endereço a que leva o nome da máquina, e a máquina não o tem</translation>
+        <translation>O nome de host aponta para um endereço que este host não tem</translation>
     </message>
     <message>
         <source>Stop the node, delete the write.lock named in this line, then start the node</source>
-        <translation>Pare o nó, exclua o write.lock que a linha indica e inicie-o novamente</translation>
+        <translation>Pare o nó, exclua o write.lock indicado nesta linha e inicie o nó</translation>
     </message>
     <message>
         <source>The NameNode in the plan is on standby</source>
-        <translation>O NameNode do plano não é o ativo</translation>
+        <translation>O NameNode do plano está em standby</translation>
     </message>
     <message>
         <source>The server&apos;s user has reached the limit of open files</source>
-        <translation>A conta do servidor não pode abrir tantos arquivos quanto precisa</translation>
+        <translation>O usuário do servidor atingiu o limite de arquivos abertos</translation>
     </message>
     <message>
         <source>The server ran out of memory</source>
-        <translation>O servidor ficou sem memória, e parte dele pode ter parado</translation>
+        <translation>O servidor ficou sem memória</translation>
     </message>
     <message>
         <source>The event store does not support the character sets utf8 and utf8mb4</source>
-        <translation>As tabelas dos armazenamentos não cabem em um banco de dados em utf8 ou utf8mb4</translation>
+        <translation>O armazenamento de eventos não oferece suporte aos charsets utf8 e utf8mb4</translation>
     </message>
     <message>
         <source>This node still uses a member that has left the cluster</source>
-        <translation>Este nó ainda conta com um membro que já saiu; por isso, seus scripts falham</translation>
+        <translation>Este nó ainda usa um membro que saiu do cluster</translation>
     </message>
     <message>
         <source>Wait until HBase is ready and HDFS is out of safe mode, then restart the node</source>
-        <translation>Espere até que ele sirva as tabelas, o que não faz enquanto o HDFS está em modo seguro; depois inicie o nó novamente</translation>
+        <translation>Aguarde até que o HBase esteja pronto e o HDFS saia do modo de segurança e reinicie o nó</translation>
     </message>
     <message>
         <source>%1 is missing. Enter it when prompted, or use --secrets FILE</source>
-        <translation>%1 é necessária: informe-a com --secrets FILE ou no terminal, quando solicitada</translation>
+        <translation>Falta %1. Informe-a quando solicitado ou use --secrets FILE</translation>
     </message>
     <message>
         <source>the external Spark master</source>
@@ -4835,15 +4711,15 @@
     </message>
     <message>
         <source>%1. Without this change, the node keeps working as now.</source>
-        <translation>%1. Se ficar como está, o diretório de instalação continua como agora.</translation>
+        <translation>%1. Sem esta alteração, o nó continua funcionando como agora.</translation>
     </message>
     <message>
         <source>Deploy the plan, or leave the node unchanged</source>
-        <translation>Aplique o plano ou deixe o diretório de instalação como está</translation>
+        <translation>Implante o plano ou deixe o nó como está</translation>
     </message>
     <message>
         <source>all %1</source>
-        <translation>todos (%1)</translation>
+        <translation>todos os %1</translation>
     </message>
     <message>
         <source>the kind of database server</source>
@@ -4859,7 +4735,7 @@
     </message>
     <message>
         <source>The other nodes use a server. It works, but is lost with the node.</source>
-        <translation>Nos outros nós, fica em um servidor. Funciona, mas se perde junto com o nó.</translation>
+        <translation>Os outros nós usam um servidor. Funciona, mas se perde junto com o nó.</translation>
     </message>
     <message>
         <source>Use a database on the server</source>
@@ -4871,7 +4747,7 @@
     </message>
     <message>
         <source>The first is in line %1. The registry then does not start.</source>
-        <translation>A primeira montagem está na linha %1. O registro não inicia então.</translation>
+        <translation>A primeira está na linha %1. Com isso, o registro não inicia.</translation>
     </message>
     <message>
         <source>Remove one of the two</source>
@@ -4887,59 +4763,59 @@
     </message>
     <message>
         <source>must contain at least one</source>
-        <translation>deve indicar pelo menos um</translation>
+        <translation>deve conter pelo menos um</translation>
     </message>
     <message>
         <source>use only letters, digits, - and _, not &quot;%1&quot;</source>
-        <translation>“%1” não é um nome válido; use letras, algarismos, - e _</translation>
+        <translation>use apenas letras, dígitos, - e _, não &quot;%1&quot;</translation>
     </message>
     <message>
         <source>%1 is not supported; this program supports versions up to %2</source>
-        <translation>%1 não é conhecida; este programa lê versões até a %2</translation>
+        <translation>não há suporte para %1; este programa aceita versões até %2</translation>
     </message>
     <message>
         <source>The database &quot;%1&quot; is a separate file on each node</source>
-        <translation>O banco de dados “%1” é um arquivo de cada nó</translation>
+        <translation>O banco de dados &quot;%1&quot; é um arquivo separado em cada nó</translation>
     </message>
     <message>
         <source>Move it to the database server</source>
-        <translation>Coloque-o no servidor</translation>
+        <translation>Mover para o servidor de banco de dados</translation>
     </message>
     <message>
         <source>The %1 host is missing</source>
-        <translation>O servidor %1 não tem host</translation>
+        <translation>Falta o host do %1</translation>
     </message>
     <message>
         <source>The nodes run on several hosts and share one %1 server.</source>
-        <translation>Os nós estão em várias máquinas e compartilham um só servidor %1.</translation>
+        <translation>Os nós são executados em vários hosts e compartilham um servidor %1.</translation>
     </message>
     <message>
         <source>The %1 user is missing</source>
-        <translation>O servidor %1 não tem usuário</translation>
+        <translation>Falta o usuário do %1</translation>
     </message>
     <message>
         <source>The %1 driver is missing</source>
-        <translation>Nenhum jar do %1 foi indicado</translation>
+        <translation>Falta o driver do %1</translation>
     </message>
     <message>
         <source>Product packs do not include the %1 driver. Without it, no datasource connects.</source>
-        <translation>Os pacotes não contêm driver do %1. Sem ele nenhuma fonte de dados abre.</translation>
+        <translation>Os pacotes do produto não incluem o driver do %1. Sem ele, nenhum datasource se conecta.</translation>
     </message>
     <message>
         <source>The %1 service name is missing</source>
-        <translation>O servidor %1 não tem serviço</translation>
+        <translation>Falta o nome do serviço do %1</translation>
     </message>
     <message>
         <source>The JDBC URL needs a service name or a SID.</source>
-        <translation>Uma URL indica um serviço ou um SID.</translation>
+        <translation>A URL JDBC precisa de um nome de serviço ou de um SID.</translation>
     </message>
     <message>
         <source>Enter the service name or SID</source>
-        <translation>Digite o nome do serviço ou o SID</translation>
+        <translation>Informe o nome do serviço ou o SID</translation>
     </message>
     <message>
         <source>Use IP addresses for all nodes, or DNS names for all.</source>
-        <translation>Use endereços IP para todos os nós, ou nomes DNS para todos.</translation>
+        <translation>Use endereços IP para todos os nós ou nomes DNS para todos.</translation>
     </message>
     <message>
         <source>the service</source>
@@ -4947,79 +4823,63 @@
     </message>
     <message>
         <source>Deploy anyway?</source>
-        <translation>Gravar mesmo assim?</translation>
+        <translation>Implantar mesmo assim?</translation>
     </message>
     <message>
         <source>Tests the connections to databases, ZooKeeper, HBase, HDFS, Subversion and hosts</source>
-        <translation>Conecta-se aos bancos de dados, ZooKeeper/HBase, HDFS, SVN e aos hosts indicados; não altera nada</translation>
+        <translation>Testa as conexões com bancos de dados, ZooKeeper, HBase, HDFS, Subversion e hosts</translation>
     </message>
     <message>
         <source>Only these services: databases, zookeeper, hbase, hdfs, svn, hosts</source>
-        <translation>Só estes, separados por vírgulas: databases, zookeeper, hbase, hdfs, svn, hosts</translation>
+        <translation>Somente estes serviços: databases, zookeeper, hbase, hdfs, svn, hosts</translation>
     </message>
     <message>
         <source>nothing was changed; use --yes to confirm</source>
-        <translation>nada foi alterado; --yes responde à pergunta</translation>
+        <translation>nada foi alterado; use --yes para confirmar</translation>
     </message>
     <message>
         <source>%1 (press Enter to keep the current one)</source>
-        <translation>%1 (Enter: como está lá)</translation>
-    </message>
-    <message>
-        <source>Set the mail server for alerts</source>
-        <translation>Indicar o servidor de e-mail dos alertas</translation>
-    </message>
-    <message>
-        <source>To send alerts by e-mail, set the same values on every receiver, in %1.</source>
-        <translation>Em cada receptor, em %1, se os alertas devem sair por e-mail: o mesmo em todos, pois qualquer um pode passar a ser o que os envia.</translation>
+        <translation>%1 (pressione Enter para manter a atual)</translation>
     </message>
     <message>
         <source>Send events from API Manager</source>
-        <translation>Fazer o API Manager enviar seus eventos</translation>
+        <translation>Enviar eventos do API Manager</translation>
     </message>
     <message>
         <source>On every API Manager node, replace these elements of &lt;Analytics&gt; in repository/conf/api-manager.xml. API Manager&apos;s administrator must exist on the analytics nodes, with the same password.</source>
-        <translation>Em cada nó do API Manager, em repository/conf/api-manager.xml: em &lt;Analytics&gt;, no lugar dos elementos com estes nomes. A conta é o administrador do próprio API Manager, que os nós de analytics devem conhecer com a mesma senha.</translation>
+        <translation>Em cada nó do API Manager, substitua estes elementos de &lt;Analytics&gt; em repository/conf/api-manager.xml. O administrador do API Manager deve existir nos nós de analytics, com a mesma senha.</translation>
     </message>
     <message>
         <source>Show statistics in API Manager</source>
-        <translation>Fazer o API Manager ler as estatísticas</translation>
+        <translation>Mostrar estatísticas no API Manager</translation>
     </message>
     <message>
         <source>On every API Manager node, replace this datasource in repository/conf/datasources/master-datasources.xml. Enter the database password, then restart API Manager.</source>
-        <translation>Em cada nó do API Manager, em repository/conf/datasources/master-datasources.xml: no lugar da fonte de dados com esse nome, com a senha do banco de dados. Depois, inicie o API Manager novamente.</translation>
+        <translation>Em cada nó do API Manager, substitua este datasource em repository/conf/datasources/master-datasources.xml. Informe a senha do banco de dados e reinicie o API Manager.</translation>
     </message>
     <message>
         <source>Send events from Identity Server</source>
-        <translation>Fazer o Identity Server enviar seus eventos</translation>
-    </message>
-    <message>
-        <source>On every Identity Server node, replace this property in IsAnalytics-Publisher-wso2event-AuthenticationData.xml and IsAnalytics-Publisher-wso2event-SessionData.xml. Both are in repository/deployment/server/eventpublishers. Enter a user of the analytics nodes there.</source>
-        <translation>Em cada nó do Identity Server, em repository/deployment/server/eventpublishers: em IsAnalytics-Publisher-wso2event-AuthenticationData.xml e IsAnalytics-Publisher-wso2event-SessionData.xml, no lugar da propriedade com esse nome. O usuário e a senha neles são os de uma conta dos nós de analytics, admin de fábrica.</translation>
+        <translation>Enviar eventos do Identity Server</translation>
     </message>
     <message>
         <source>Publish sign-ins and sessions from Identity Server</source>
-        <translation>Fazer o Identity Server informar logins e sessões</translation>
+        <translation>Publicar logins e sessões do Identity Server</translation>
     </message>
     <message>
         <source>On every Identity Server node, replace these listeners in repository/conf/identity/identity.xml. Then restart Identity Server.</source>
-        <translation>Em cada nó do Identity Server, em repository/conf/identity/identity.xml: no lugar dos listeners com estes nomes. Depois, inicie o Identity Server novamente.</translation>
+        <translation>Em cada nó do Identity Server, substitua estes listeners em repository/conf/identity/identity.xml. Depois, reinicie o Identity Server.</translation>
     </message>
     <message>
         <source>Send events from the ESB</source>
-        <translation>Fazer o ESB enviar seus eventos</translation>
-    </message>
-    <message>
-        <source>On every ESB node, replace this property in MessageFlowConfigurationPublisher.xml and MessageFlowStatisticsPublisher.xml. Both are in repository/deployment/server/eventpublishers. Enter a user of the analytics nodes there.</source>
-        <translation>Em cada nó do ESB, em repository/deployment/server/eventpublishers: em MessageFlowConfigurationPublisher.xml e MessageFlowStatisticsPublisher.xml, no lugar da propriedade com esse nome. O usuário e a senha neles são os de uma conta dos nós de analytics, admin de fábrica.</translation>
+        <translation>Enviar eventos do ESB</translation>
     </message>
     <message>
         <source>Collect statistics in the ESB</source>
-        <translation>Fazer o ESB coletar estatísticas</translation>
+        <translation>Coletar estatísticas no ESB</translation>
     </message>
     <message>
         <source>On every ESB node, replace this line in repository/conf/synapse.properties. Then restart the ESB.</source>
-        <translation>Em cada nó do ESB, em repository/conf/synapse.properties: no lugar da linha com esse nome. Depois, inicie o ESB novamente.</translation>
+        <translation>Em cada nó do ESB, substitua esta linha em repository/conf/synapse.properties. Depois, reinicie o ESB.</translation>
     </message>
     <message>
         <source>Statistics of API Manager</source>
@@ -5031,11 +4891,11 @@
     </message>
     <message>
         <source>Locations of IP addresses</source>
-        <translation>Locais de endereços IP</translation>
+        <translation>Localizações de endereços IP</translation>
     </message>
     <message>
         <source>the locations of IP addresses</source>
-        <translation>os locais de endereços IP</translation>
+        <translation>as localizações de endereços IP</translation>
     </message>
     <message>
         <source>%1 was interrupted: %2</source>
@@ -5043,7 +4903,7 @@
     </message>
     <message>
         <source>The plan has no %1 server</source>
-        <translation>O plano não indica nenhum servidor %1</translation>
+        <translation>O plano não tem servidor %1</translation>
     </message>
     <message>
         <source>tables: %1</source>
@@ -5051,7 +4911,7 @@
     </message>
     <message>
         <source>all empty</source>
-        <translation>estão vazios</translation>
+        <translation>todos vazios</translation>
     </message>
     <message>
         <source>%1 of %2 databases are missing, and %3 cannot create them: %4</source>
@@ -5059,11 +4919,11 @@
     </message>
     <message>
         <source>User and databases were not tested</source>
-        <translation>A conta e os bancos de dados não foram testados</translation>
+        <translation>O usuário e os bancos de dados não foram testados</translation>
     </message>
     <message>
         <source>Install Java on this computer, and choose the JDBC driver in the plan</source>
-        <translation>Instale o Java aqui e escolha o jar do driver no plano</translation>
+        <translation>Instale o Java neste computador e escolha o driver JDBC no plano</translation>
     </message>
     <message>
         <source>%1 accepts connections</source>
@@ -5071,55 +4931,55 @@
     </message>
     <message>
         <source>%1 needs a newer Java than this computer has</source>
-        <translation>%1 precisa de um Java mais novo que o desta máquina</translation>
+        <translation>%1 requer um Java mais recente que o deste computador</translation>
     </message>
     <message>
         <source>Choose a driver for the Java version of the nodes</source>
-        <translation>Escolha um driver para o Java dos nós</translation>
+        <translation>Escolha um driver para a versão do Java dos nós</translation>
     </message>
     <message>
         <source>%1 cannot connect to %2 as %3: %4</source>
-        <translation>%1 não abre %2 como %3: %4</translation>
+        <translation>%1 não consegue se conectar a %2 como %3: %4</translation>
     </message>
     <message>
         <source>The servers will use the same driver, URL and user: %1</source>
-        <translation>Os servidores usarão o mesmo driver, a mesma URL e a mesma conta: %1</translation>
+        <translation>Os servidores usarão o mesmo driver, a mesma URL e o mesmo usuário: %1</translation>
     </message>
     <message>
         <source>%1 cannot connect to %2 within %3</source>
-        <translation>%1 não abre %2 em %3</translation>
+        <translation>%1 não consegue se conectar a %2 em %3</translation>
     </message>
     <message>
         <source>%1 connects to every datasource: %2 %3</source>
-        <translation>%1 abre todas as fontes de dados: %2 %3</translation>
+        <translation>%1 se conecta a todos os datasources: %2 %3</translation>
     </message>
     <message>
         <source>The URL parameters turn off encryption</source>
-        <translation>As opções da URL desativam a criptografia</translation>
+        <translation>Os parâmetros da URL desativam a criptografia</translation>
     </message>
     <message>
         <source>Add sslrootcert with the CA certificate to the JDBC URL, or set sslmode=require</source>
-        <translation>Indique o certificado da autoridade dele com sslrootcert nas opções da URL ou defina sslmode=require</translation>
+        <translation>Adicione sslrootcert com o certificado da CA à URL JDBC ou defina sslmode=require</translation>
     </message>
     <message>
         <source>%1 signed in</source>
-        <translation>%1 pode entrar</translation>
+        <translation>%1 fez login</translation>
     </message>
     <message>
         <source>%1 did not finish the sign-in of %2 within %3</source>
-        <translation>%1 começou a autenticação de %2 e depois parou de responder: não terminou em %3</translation>
+        <translation>%1 não concluiu o login de %2 em %3</translation>
     </message>
     <message>
         <source>Check the load of the server, and proxies or firewalls on the way. Or allow more time for the test</source>
-        <translation>Verifique a carga do servidor e o que há entre esta máquina e o servidor ou dê mais tempo ao teste</translation>
+        <translation>Verifique a carga do servidor e os proxies ou firewalls no caminho. Ou dê mais tempo ao teste</translation>
     </message>
     <message>
         <source>similar problems with %1</source>
-        <translation>o mesmo ou pior com %1</translation>
+        <translation>problemas semelhantes com %1</translation>
     </message>
     <message>
         <source>As the owner of the database %1: </source>
-        <translation>No banco de dados %1, como dono dele: </translation>
+        <translation>Como proprietário do banco de dados %1: </translation>
     </message>
     <message>
         <source>%1 has no schema %2 for %3</source>
@@ -5131,39 +4991,39 @@
     </message>
     <message>
         <source>%1 cannot read and write %2 of the %3 tables in %4</source>
-        <translation>%1 não pode ler nem gravar %2 das %3 tabelas de %4</translation>
+        <translation>%1 não tem acesso de leitura e gravação a %2 das %3 tabelas em %4</translation>
     </message>
     <message>
         <source>Ask an administrator to run the SQL of das-setup databases, or ALTER ROLE %1 CREATEDB</source>
-        <translation>Peça a um administrador que execute o SQL de das-setup databases ou ALTER ROLE %1 CREATEDB</translation>
+        <translation>Peça a um administrador que execute o SQL obtido com das-setup databases, ou ALTER ROLE %1 CREATEDB</translation>
     </message>
     <message>
         <source>%1 cannot store all letters of user names</source>
-        <translation>Nomes de usuários perdem letras em %1</translation>
+        <translation>%1 não consegue armazenar todas as letras dos nomes de usuário</translation>
     </message>
     <message>
         <source>Create the databases again with ENCODING &apos;UTF8&apos; TEMPLATE template0</source>
-        <translation>Antes que tenham tabelas, crie-os novamente com ENCODING &apos;UTF8&apos; TEMPLATE template0</translation>
+        <translation>Crie os bancos de dados novamente com ENCODING &apos;UTF8&apos; TEMPLATE template0</translation>
     </message>
     <message>
         <source>The databases are missing</source>
-        <translation>Ainda não existe nenhum banco de dados</translation>
+        <translation>Os bancos de dados não existem</translation>
     </message>
     <message>
         <source>Enter the primary server, not a standby. Or add targetServerType=primary to the JDBC URL</source>
-        <translation>Indique o servidor primário, não um em espera; ou adicione targetServerType=primary às opções da URL, e o driver o encontra</translation>
+        <translation>Informe o servidor primário, não um standby. Ou adicione targetServerType=primary à URL JDBC</translation>
     </message>
     <message>
         <source>PostgreSQL %1 does not support ON CONFLICT, which Spark and the event store use</source>
-        <translation>O PostgreSQL %1 não conhece ON CONFLICT, com que o Spark e o armazenamento de eventos atualizam tabelas</translation>
+        <translation>O PostgreSQL %1 não oferece suporte a ON CONFLICT, usado pelo Spark e pelo armazenamento de eventos</translation>
     </message>
     <message>
         <source>Use PostgreSQL 9.5 or newer</source>
-        <translation>Use o PostgreSQL 9.5 ou mais novo</translation>
+        <translation>Use o PostgreSQL 9.5 ou posterior</translation>
     </message>
     <message>
         <source>A standby, which the driver skips</source>
-        <translation>Um servidor em espera, que o driver ignora</translation>
+        <translation>Um standby, que o driver ignora</translation>
     </message>
     <message>
         <source>Set max_connections to %1 in postgresql.conf and restart the server</source>
@@ -5171,71 +5031,71 @@
     </message>
     <message>
         <source>Use PostgreSQL JDBC 42.2.29 with Java 8 on the nodes. For Java 7, SET password_encryption = &apos;md5&apos;, set the user&apos;s password again, and use md5 in pg_hba.conf</source>
-        <translation>Use o PostgreSQL JDBC 42.2.29 com Java 8 nos nós. Com Java 7, nenhum driver serve: nesse caso, SET password_encryption = &apos;md5&apos;, dê à conta a senha dela novamente e ponha md5 em pg_hba.conf</translation>
+        <translation>Use o PostgreSQL JDBC 42.2.29 com o Java 8 nos nós. Para o Java 7, execute SET password_encryption = &apos;md5&apos;, defina a senha do usuário novamente e use md5 em pg_hba.conf</translation>
     </message>
     <message>
         <source>All drivers can sign in</source>
-        <translation>Qualquer driver se autentica aqui</translation>
+        <translation>Todos os drivers conseguem fazer login</translation>
     </message>
     <message>
         <source>The user has a SCRAM password, which not every driver supports</source>
-        <translation>A conta tem uma senha SCRAM, que nem todo driver conhece</translation>
+        <translation>O usuário tem uma senha SCRAM, que nem todo driver aceita</translation>
     </message>
     <message>
         <source>%1 does not support SCRAM passwords, which the user has</source>
-        <translation>%1 não conhece senhas SCRAM, e a conta tem uma</translation>
+        <translation>%1 não oferece suporte a senhas SCRAM, como a do usuário</translation>
     </message>
     <message>
         <source>%1 supports the user&apos;s SCRAM password</source>
-        <translation>%1 se autentica com a senha SCRAM da conta</translation>
+        <translation>%1 oferece suporte à senha SCRAM do usuário</translation>
     </message>
     <message>
         <source>It requires Java 8 on the nodes</source>
-        <translation>Precisa de Java 8 nos nós</translation>
+        <translation>Ele requer o Java 8 nos nós</translation>
     </message>
     <message>
         <source>The role %1 cannot sign in</source>
-        <translation>%1 é um papel que não se autentica</translation>
+        <translation>A role %1 não pode fazer login</translation>
     </message>
     <message>
         <source>Ask an administrator to run ALTER ROLE ... LOGIN for it</source>
-        <translation>Peça a um administrador que execute ALTER ROLE ... LOGIN para ele</translation>
+        <translation>Peça a um administrador que execute ALTER ROLE ... LOGIN para ela</translation>
     </message>
     <message>
         <source>%2 does not allow %1 to connect from this computer</source>
-        <translation>%2 não deixa %1 entrar a partir desta máquina</translation>
+        <translation>%2 não permite que %1 se conecte a partir deste computador</translation>
     </message>
     <message>
         <source>Add the addresses of all nodes and of this computer to pg_hba.conf, and reload the server. Response: %3</source>
-        <translation>Adicione a pg_hba.conf os endereços de todos os nós e, para o teste, o desta máquina, e recarregue o servidor. O servidor diz: %3</translation>
+        <translation>Adicione os endereços de todos os nós e deste computador ao pg_hba.conf e recarregue o servidor. Resposta: %3</translation>
     </message>
     <message>
         <source>Increase max_connections, or the limit of the user or database. Response: %3</source>
-        <translation>Aumente max_connections ou o limite da conta ou do banco de dados. O servidor diz: %3</translation>
+        <translation>Aumente max_connections ou o limite do usuário ou do banco de dados. Resposta: %3</translation>
     </message>
     <message>
         <source>%2 does not accept connections now: %3</source>
-        <translation>%2 não aceita ninguém agora: %3</translation>
+        <translation>%2 não aceita conexões no momento: %3</translation>
     </message>
     <message>
         <source>Wait until it has started, then test again</source>
-        <translation>Espere até que tenha iniciado e teste de novo</translation>
+        <translation>Aguarde até que ele tenha iniciado e teste novamente</translation>
     </message>
     <message>
         <source>Ask an administrator to do it, or to grant the privileges</source>
-        <translation>Peça a um administrador que o faça ou que conceda a permissão</translation>
+        <translation>Peça a um administrador que faça isso ou conceda os privilégios</translation>
     </message>
     <message>
         <source>Enter the primary server, not a standby</source>
-        <translation>Indique o servidor primário, não um em espera</translation>
+        <translation>Informe o servidor primário, não um standby</translation>
     </message>
     <message>
         <source>The user does not exist on %2: %3</source>
-        <translation>%2 não conhece a conta: %3</translation>
+        <translation>O usuário não existe em %2: %3</translation>
     </message>
     <message>
         <source>Ask an administrator to create it first: CREATE ROLE ... LOGIN PASSWORD ...</source>
-        <translation>Peça a um administrador que a crie primeiro: CREATE ROLE ... LOGIN PASSWORD ...</translation>
+        <translation>Peça a um administrador que o crie primeiro: CREATE ROLE ... LOGIN PASSWORD ...</translation>
     </message>
     <message>
         <source>%1 is not a PostgreSQL server: %2</source>
@@ -5247,213 +5107,189 @@
     </message>
     <message>
         <source>Turn on ssl on the server, or set sslmode=prefer in the JDBC URL</source>
-        <translation>Ative ssl no servidor ou defina sslmode=prefer nas opções da URL</translation>
+        <translation>Ative o ssl no servidor ou defina sslmode=prefer na URL JDBC</translation>
     </message>
     <message>
         <source>Cannot establish an encrypted connection to %1: %2</source>
-        <translation>Não foi possível criar uma conexão criptografada com %1: %2</translation>
+        <translation>Não é possível estabelecer uma conexão criptografada com %1: %2</translation>
     </message>
     <message>
         <source>Check the server&apos;s certificate and ssl_min_protocol_version</source>
-        <translation>Verifique o certificado do servidor e ssl_min_protocol_version</translation>
+        <translation>Verifique o certificado e o ssl_min_protocol_version do servidor</translation>
     </message>
     <message>
         <source>%1 requests the password of %2 unencrypted. It was not sent</source>
-        <translation>%1 quer a senha de %2 legível para qualquer um no caminho; ela não foi enviada</translation>
+        <translation>%1 solicita a senha de %2 sem criptografia. Ela não foi enviada</translation>
     </message>
     <message>
         <source>Use scram-sha-256 or md5 instead of password in pg_hba.conf, or turn on ssl on the server</source>
-        <translation>Ponha scram-sha-256 ou md5 no lugar de password em pg_hba.conf ou ative ssl no servidor</translation>
+        <translation>Use scram-sha-256 ou md5 em vez de password em pg_hba.conf, ou ative o ssl no servidor</translation>
     </message>
     <message>
         <source>Check the error log of the server</source>
-        <translation>Consulte o log de erros do servidor</translation>
+        <translation>Verifique o log de erros do servidor</translation>
     </message>
     <message>
         <source>Check both, and whether the server allows SQL Server authentication</source>
-        <translation>Verifique ambos e se o servidor aceita logins próprios além dos do Windows</translation>
+        <translation>Verifique ambos e se o servidor permite a autenticação do SQL Server</translation>
     </message>
     <message>
         <source>Add this user to db_owner there</source>
-        <translation>Torne-a membro de db_owner nele</translation>
+        <translation>Adicione este usuário a db_owner nesse banco</translation>
     </message>
     <message>
         <source>Ask an administrator to run the SQL of das-setup databases</source>
-        <translation>Peça a um administrador que execute o SQL de das-setup databases</translation>
+        <translation>Peça a um administrador que execute o SQL obtido com das-setup databases</translation>
     </message>
     <message>
         <source>The users can create tables in every database</source>
-        <translation>As contas podem criar tabelas em todos os bancos de dados</translation>
+        <translation>Os usuários podem criar tabelas em todos os bancos de dados</translation>
     </message>
     <message>
         <source>Requires Java, and the JDBC driver in the plan</source>
-        <translation>Precisa do Java, e do jar do driver no plano</translation>
+        <translation>Requer o Java e o driver JDBC no plano</translation>
     </message>
     <message>
         <source>Ansible ended without a message</source>
-        <translation>O Ansible terminou sem dizer nada</translation>
+        <translation>O Ansible terminou sem mensagem</translation>
     </message>
     <message>
         <source>On %1, the passwords in %2 are not encrypted</source>
-        <translation>Em %1, as senhas em %2 ficam em texto simples</translation>
+        <translation>Em %1, as senhas em %2 não são criptografadas</translation>
     </message>
     <message>
         <source>API Manager and all nodes share it, so it must be on %1.</source>
-        <translation>O API Manager e todos os nós o compartilham; por isso, ele deve estar no %1.</translation>
+        <translation>Ele é compartilhado pelo API Manager e por todos os nós, por isso deve ficar no %1.</translation>
     </message>
     <message>
         <source>The config registry of the nodes is mounted at /_system/config</source>
-        <translation>O registro de configuração dos nós vai para /_system/config</translation>
+        <translation>O registro de configuração dos nós está montado em /_system/config</translation>
     </message>
     <message>
         <source>The product that sends the events uses the same path. They would overwrite each other&apos;s data.</source>
-        <translation>O produto cujos eventos chegam aqui mantém ali o seu: em um mesmo banco de dados, cada um alteraria o do outro.</translation>
+        <translation>O produto que envia os eventos usa o mesmo caminho. Um sobrescreveria os dados do outro.</translation>
     </message>
     <message>
         <source>%1 and %2 have different mail settings</source>
-        <translation>%1 e %2 enviariam e-mails de maneiras diferentes</translation>
+        <translation>%1 e %2 têm configurações de e-mail diferentes</translation>
     </message>
     <message>
         <source>Either of them may send the alerts.</source>
-        <translation>O receptor ativo envia os alertas, e qualquer um pode passar a ser esse.</translation>
+        <translation>Qualquer um deles pode enviar os alertas.</translation>
     </message>
     <message>
         <source>Enter the same mail server in output-event-adapters.xml of both</source>
-        <translation>Escreva o mesmo servidor de e-mail no output-event-adapters.xml de ambos</translation>
+        <translation>Informe o mesmo servidor de e-mail no output-event-adapters.xml de ambos</translation>
     </message>
     <message>
         <source>Drop the database and create it with CHARACTER SET latin1. Its tables appear after some minutes</source>
-        <translation>Exclua-o e crie-o com CHARACTER SET latin1: as tabelas dele aparecem minutos depois</translation>
+        <translation>Exclua o banco de dados e crie-o com CHARACTER SET latin1. As tabelas aparecem após alguns minutos</translation>
     </message>
     <message>
         <source>Find datasource errors above this line. Compare stats-datasources.xml with the plan: das-setup diff</source>
-        <translation>Procure acima um erro das fontes de dados e compare stats-datasources.xml com o plano: das-setup diff</translation>
+        <translation>Procure erros de datasource acima desta linha. Compare o stats-datasources.xml com o plano: das-setup diff</translation>
     </message>
     <message>
         <source>The statistics database of API Manager must use the character set latin1</source>
-        <translation>O banco de dados das estatísticas do API Manager não está em latin1; por isso, as tabelas dele não podem ser criadas</translation>
+        <translation>O banco de dados de estatísticas do API Manager deve usar o charset latin1</translation>
     </message>
     <message>
         <source>API Manager&apos;s statistics database is not available to Spark</source>
-        <translation>Os scripts do Spark não encontram banco de dados para as estatísticas do API Manager</translation>
+        <translation>O banco de dados de estatísticas do API Manager não está disponível para o Spark</translation>
     </message>
     <message>
         <source>%1 is missing (the password of %2). Enter it on the Databases page, or use --secrets FILE</source>
-        <translation>%1 é necessária, pois %2 se autentica com ela: informe-a na página Bancos de dados ou com --secrets FILE</translation>
+        <translation>Falta %1 (a senha de %2). Informe-a na página Bancos de dados ou use --secrets FILE</translation>
     </message>
     <message>
         <source>With --create: also creates the tables</source>
-        <translation>Com --create: executar também os scripts do pacote nos bancos de dados sem tabelas</translation>
+        <translation>Com --create: também cria as tabelas</translation>
     </message>
     <message>
         <source>Creates a report about the cluster</source>
-        <translation>Grava uma página sobre o cluster, para entregar</translation>
+        <translation>Cria um relatório sobre o cluster</translation>
     </message>
     <message>
         <source>It contains the topology, nodes, databases, services and past deployments, but no passwords.</source>
-        <translation>Contém o desenho, os nós com endereços e portas, os bancos de dados e os serviços, e o que foi gravado nos diretórios de instalação desta máquina e quando. Não contém nenhuma senha.</translation>
+        <translation>Ele contém a topologia, os nós, os bancos de dados, os serviços e as implantações anteriores, mas nenhuma senha.</translation>
     </message>
     <message>
         <source>The HTML file to create</source>
-        <translation>O arquivo HTML a gravar</translation>
+        <translation>O arquivo HTML a ser criado</translation>
     </message>
     <message numerus="yes">
         <source>%n unknown host keys. Trust them?</source>
         <translation>
-            <numerusform>O SSH ainda não conhece %n host. Confiar nele?</numerusform>
-            <numerusform>O SSH ainda não conhece %n hosts. Confiar neles?</numerusform>
+            <numerusform>%n chave de host desconhecida. Confiar nela?</numerusform>
+            <numerusform>%n chaves de host desconhecidas. Confiar nelas?</numerusform>
         </translation>
     </message>
     <message>
         <source>Restore the files as they were before the last deployment? Servers that it started stop; all others restart.</source>
-        <translation>Restaurar o que a última distribuição alterou? Os servidores que ela iniciou param, e os que já estavam em execução reiniciam com os arquivos antigos.</translation>
+        <translation>Restaurar os arquivos como estavam antes da última implantação? Os servidores que ela iniciou serão parados; todos os outros serão reiniciados.</translation>
     </message>
     <message>
         <source>nothing was changed; use --new-keys to trust unknown host keys</source>
-        <translation>nada foi alterado; --new-keys confia nos hosts novos</translation>
+        <translation>nada foi alterado; use --new-keys para confiar em chaves de host desconhecidas</translation>
     </message>
     <message>
         <source>Shows what would be done on each node, and changes nothing</source>
-        <translation>Só verificar os nós e dizer o que seria feito em cada um, nesta ordem</translation>
+        <translation>Mostra o que seria feito em cada nó, sem alterar nada</translation>
     </message>
     <message>
         <source>Checks the nodes only: Java, disk space, clock, host names, ports, limits and connections</source>
-        <translation>Só verificar a partir de cada nó se ele está pronto: Java, espaço, relógio, nomes, portas, limites, e se alcança os outros e todos os serviços</translation>
+        <translation>Apenas verifica os nós: Java, espaço em disco, relógio, nomes de host, portas, limites e conexões</translation>
     </message>
     <message>
         <source>Does not create databases and tables</source>
-        <translation>Os bancos de dados e as tabelas já existem: não criá-los antes da primeira inicialização</translation>
+        <translation>Não cria bancos de dados nem tabelas</translation>
     </message>
     <message>
         <source>Trusts unknown host keys. A changed host key is always rejected</source>
-        <translation>Confiar, sem perguntar, nos hosts que o SSH ainda não conhece; uma chave alterada é sempre recusada</translation>
-    </message>
-    <message>
-        <source>Run once, in the cluster folder. The host needs the %1 client and an installation folder.</source>
-        <translation>Uma vez, na pasta cluster, onde estiverem o cliente do %1 e algum diretório de instalação. Também cria as tabelas e pede a senha uma só vez.</translation>
-    </message>
-    <message>
-        <source>Each server becomes a systemd service. Use systemctl to start and stop it.</source>
-        <translation>Isto torna cada servidor um serviço do systemd. A partir da próxima inicialização, systemctl o inicia e o para.</translation>
-    </message>
-    <message>
-        <source>Save the keystore password in the file password-persist.</source>
-        <translation>Nesse momento não há ninguém para informar a senha da keystore: guarde-a em um arquivo password-persist.</translation>
-    </message>
-    <message>
-        <source>Start the servers at boot</source>
-        <translation>Fazer os servidores voltarem após uma reinicialização da máquina</translation>
+        <translation>Confia em chaves de host desconhecidas. Uma chave de host alterada é sempre rejeitada</translation>
     </message>
     <message>
         <source>Load balancing: to all receivers in turn</source>
-        <translation>A cada receptor, um por vez</translation>
+        <translation>Balanceamento de carga: para todos os receptores, em rodízio</translation>
     </message>
     <message>
         <source>Failover: to the first receiver that responds</source>
-        <translation>Ao primeiro que responder</translation>
+        <translation>Failover: para o primeiro receptor que responder</translation>
     </message>
     <message>
         <source>Send events</source>
         <translation>Enviar eventos</translation>
     </message>
     <message>
-        <source>Enter one of these URLs as the receiver URL in your event publisher. Add a user and password that exist on the nodes.</source>
-        <translation>A URL de receptor de um publicador de eventos, ou do DataPublisher de um programa próprio, conforme o protocolo. Uma conta dos nós a acompanha.</translation>
-    </message>
-    <message>
         <source>Load balance the dashboards with nginx</source>
-        <translation>Colocar o nginx na frente dos dashboards</translation>
-    </message>
-    <message>
-        <source>Or with HAProxy</source>
-        <translation>Ou o HAProxy</translation>
+        <translation>Balancear a carga dos dashboards com o nginx</translation>
     </message>
     <message>
         <source>Another program is creating its tables. Try again later</source>
-        <translation>Outra pessoa está criando as tabelas dele; tente de novo quando isso terminar</translation>
+        <translation>Outro programa está criando as tabelas dele. Tente novamente mais tarde</translation>
     </message>
     <message>
         <source>It may contain only some of its tables. Drop it to create it again</source>
-        <translation>Ele pode conter só parte das tabelas: exclua-o, e ele será criado novamente</translation>
+        <translation>Ele pode conter apenas parte das tabelas. Exclua-o para criá-lo novamente</translation>
     </message>
     <message>
         <source>%1 has no schema there for the tables</source>
-        <translation>%1 não tem ali um esquema que aceite as suas tabelas</translation>
+        <translation>%1 não tem nesse banco um esquema para as tabelas</translation>
     </message>
     <message numerus="yes">
         <source>created the tables of %n databases</source>
         <translation>
-            <numerusform>foram criadas as tabelas de %n banco de dados</numerusform>
-            <numerusform>foram criadas as tabelas de %n bancos de dados</numerusform>
+            <numerusform>tabelas de %n banco de dados criadas</numerusform>
+            <numerusform>tabelas de %n bancos de dados criadas</numerusform>
         </translation>
     </message>
     <message>
         <source>creating databases and tables</source>
-        <translation>os bancos de dados e as tabelas estão sendo criados</translation>
+        <translation>criando bancos de dados e tabelas</translation>
     </message>
     <message>
         <source>%1 would leave the cluster, because its domain or membership settings change. Stop all servers, then deploy again</source>
-        <translation>%1 sairia do cluster: muda o nome do cluster, ou a forma como os membros se encontram, e os servidores do antigo e do novo nunca se encontram. Pare todos os servidores e distribua novamente</translation>
+        <translation>%1 sairia do cluster, porque seu domínio ou suas configurações de associação mudam. Pare todos os servidores e implante novamente</translation>
     </message>
     <message>
         <source>starts</source>
@@ -5461,15 +5297,15 @@
     </message>
     <message>
         <source>%1: its server stops, and its original files are restored</source>
-        <translation>%1: o servidor dele para, e os arquivos voltam a ser os do pacote</translation>
+        <translation>%1: seu servidor é parado, e seus arquivos originais são restaurados</translation>
     </message>
     <message>
         <source>restarts with its previous files</source>
-        <translation>reinicia com os arquivos antigos</translation>
+        <translation>reinicia com os arquivos anteriores</translation>
     </message>
     <message>
         <source>restarts, because its start command changes</source>
-        <translation>reinicia, pois é iniciado de outra forma</translation>
+        <translation>reinicia, porque seu comando de inicialização muda</translation>
     </message>
     <message>
         <source>restarts: %1</source>
@@ -5477,11 +5313,11 @@
     </message>
     <message>
         <source>%1; no other node takes over meanwhile</source>
-        <translation>%1; enquanto isso, nenhum outro nó faz o trabalho dele</translation>
+        <translation>%1; nenhum outro nó assume enquanto isso</translation>
     </message>
     <message>
         <source>keeps running unchanged</source>
-        <translation>continua em execução como está</translation>
+        <translation>continua em execução sem alterações</translation>
     </message>
     <message>
         <source>keeps running, and reads %1 at its next start</source>
@@ -5497,31 +5333,31 @@
     </message>
     <message>
         <source>does not change</source>
-        <translation>fica como está</translation>
+        <translation>não muda</translation>
     </message>
     <message>
         <source>It is running again with its previous files</source>
-        <translation>Ele está de novo em execução com os arquivos antigos</translation>
+        <translation>Está novamente em execução com os arquivos anteriores</translation>
     </message>
     <message>
         <source>%1 cannot be read</source>
-        <translation>%1 não pode ser lido</translation>
+        <translation>Não é possível ler %1</translation>
     </message>
     <message>
         <source>The file is missing, or not a jar file.</source>
-        <translation>Ele não existe ou não é um jar.</translation>
+        <translation>O arquivo não existe ou não é um arquivo jar.</translation>
     </message>
     <message>
         <source>DAS Setup can create a bundle for it, but cannot deploy to it.</source>
-        <translation>Ele pode ter um bundle, mas nada pode ser gravado nele daqui.</translation>
+        <translation>O DAS Setup pode criar um bundle para ele, mas não pode implantar nele.</translation>
     </message>
     <message>
         <source>The installation folders of %1</source>
-        <translation>Os diretórios de instalação de %1</translation>
+        <translation>As pastas de instalação de %1</translation>
     </message>
     <message>
         <source>%1 have no %2 driver</source>
-        <translation>%1 não têm driver do %2</translation>
+        <translation>%1 não têm o driver do %2</translation>
     </message>
     <message>
         <source>Enter the full path</source>
@@ -5529,75 +5365,55 @@
     </message>
     <message>
         <source>Only the file permissions protect the key.</source>
-        <translation>Todos a conhecem: só as permissões do arquivo protegem a chave.</translation>
+        <translation>Somente as permissões do arquivo protegem a chave.</translation>
     </message>
     <message>
         <source>Choose a supported product</source>
-        <translation>Escolha um produto compatível</translation>
+        <translation>Escolha um produto com suporte</translation>
     </message>
     <message>
         <source>Choose the pack of a supported product</source>
-        <translation>Escolha o pacote de um produto compatível</translation>
-    </message>
-    <message>
-        <source>Create the index folder in HDFS</source>
-        <translation>Criar a pasta dos índices no HDFS</translation>
-    </message>
-    <message>
-        <source>Run once, as HDFS superuser. Replace ACCOUNT with the servers&apos; user, which must be the same on every node.</source>
-        <translation>Uma vez, como superusuário do HDFS, para a conta que executa os servidores. Ela deve ser a mesma em todos os nós, ou HADOOP_USER_NAME deve estar definido para todos.</translation>
+        <translation>Escolha o pacote de um produto com suporte</translation>
     </message>
     <message>
         <source>%1: renamed, because it is no longer in the plan</source>
-        <translation>%1: renomeado, pois o plano não tem mais nada com esse nome</translation>
+        <translation>%1: renomeado, porque não está mais no plano</translation>
     </message>
     <message>
         <source>%1 on %2: the administrator must save the SQL below as %3 and run: %4</source>
-        <translation>%1 em %2 fica a cargo do administrador, que salva o SQL abaixo como %3 e executa: %4</translation>
+        <translation>%1 em %2: o administrador deve salvar o SQL abaixo como %3 e executar: %4</translation>
     </message>
     <message>
         <source>To create the tables as well, run %1 of `das-setup bundle`</source>
-        <translation>%1 de `das-setup bundle` também faz isso e cria as tabelas</translation>
+        <translation>Para criar também as tabelas, execute %1 de `das-setup bundle`</translation>
     </message>
     <message>
         <source>Creates what is missing on the server. For Oracle and SQL Server, it prints the SQL instead</source>
-        <translation>Criar o que falta no servidor; nada mais é alterado nele. Para Oracle e SQL Server, mostra o que os administradores executam</translation>
+        <translation>Cria o que falta no servidor. Para Oracle e SQL Server, apenas exibe o SQL</translation>
     </message>
     <message>
         <source>%1: only its symbolic link changed</source>
-        <translation>%1: só o link simbólico para ele mudou</translation>
+        <translation>%1: somente seu link simbólico mudou</translation>
     </message>
     <message>
         <source>cannot create a symbolic link to %1</source>
-        <translation>não pode haver um link simbólico para %1</translation>
-    </message>
-    <message>
-        <source>JDK 7 or 8, and JAVA_HOME for the server&apos;s user</source>
-        <translation>JDK 7 ou 8, e JAVA_HOME para a conta que executa o servidor</translation>
-    </message>
-    <message>
-        <source>%1, unpacked and never started</source>
-        <translation>%1, descompactado e nunca iniciado</translation>
+        <translation>não é possível criar um link simbólico para %1</translation>
     </message>
     <message>
         <source>%1 in %2</source>
         <translation>%1 em %2</translation>
     </message>
     <message>
-        <source>Prepare each node</source>
-        <translation>Preparar cada nó</translation>
-    </message>
-    <message>
         <source>If these are copies, enter the installation folders in the plan. Otherwise use a symbolic link</source>
-        <translation>Se forem cópias, informe no plano onde ficam os diretórios de instalação; senão, use um link simbólico</translation>
+        <translation>Se forem cópias, informe as pastas de instalação no plano. Caso contrário, use um link simbólico</translation>
     </message>
     <message>
         <source>An administrator must create the databases of %1, with %2 from the bundles. Then deploy again without creating databases</source>
-        <translation>Os bancos de dados de %1 são criados pelo administrador, com %2 dos bundles. Quando existirem, distribua de novo sem criar bancos de dados</translation>
+        <translation>Um administrador deve criar os bancos de dados de %1, com %2 dos bundles. Depois, implante novamente sem criar bancos de dados</translation>
     </message>
     <message>
         <source>was removed by the last deployment and stays stopped: deploy a plan that contains it to add it again</source>
-        <translation>foi retirado na última distribuição e continua parado: distribua um plano que o contenha para trazê-lo de volta</translation>
+        <translation>foi removido pela última implantação e permanece parado: para adicioná-lo novamente, implante um plano que o contenha</translation>
     </message>
     <message>
         <source>%1 cannot use Secure Vault</source>
@@ -5605,15 +5421,15 @@
     </message>
     <message>
         <source>Its ciphertool.sh requires %1, which is missing in wso2/analytics/conf.</source>
-        <translation>O ciphertool.sh dele precisa de %1, que falta em wso2/analytics/conf.</translation>
+        <translation>O ciphertool.sh dele requer %1, que não existe em wso2/analytics/conf.</translation>
     </message>
     <message>
         <source>Turn off Secure Vault</source>
-        <translation>Não usar o Secure Vault</translation>
+        <translation>Desativar o Secure Vault</translation>
     </message>
     <message>
         <source>More Spark masters than analyzers: %1 for %2</source>
-        <translation>Mais masters do Spark que analisadores: %1 para %2</translation>
+        <translation>Mais masters do Spark do que analisadores: %1 para %2</translation>
     </message>
     <message>
         <source>%1 of %2 others</source>
@@ -5621,54 +5437,46 @@
     </message>
     <message>
         <source>Unknown rule %1. `das-setup explain` lists all rules.</source>
-        <translation>Não existe a regra %1. `das-setup explain` lista todas as regras.</translation>
+        <translation>Regra desconhecida: %1. `das-setup explain` lista todas as regras.</translation>
     </message>
     <message>
         <source>Explains a rule, or lists all rules</source>
-        <translation>Explica uma regra de check ou lista todas as regras</translation>
+        <translation>Explica uma regra ou lista todas as regras</translation>
     </message>
     <message>
         <source>Shows the fact behind the rule, and its source.</source>
-        <translation>Mostra como se comporta o produto, o banco de dados ou o cliente por trás da regra e como se sabe disso.</translation>
+        <translation>Mostra o fato em que a regra se baseia e sua fonte.</translation>
     </message>
     <message>
         <source>The rule&apos;s id, from the output of check</source>
-        <translation>O id de uma regra, como check o exibe</translation>
+        <translation>O ID da regra, conforme a saída de check</translation>
     </message>
     <message numerus="yes">
         <source>%n nodes are not in the plan. Stop their servers and restore the original files?</source>
         <translation>
-            <numerusform>%n nó não está no plano. Parar o servidor dele e restaurar os arquivos originais?</numerusform>
-            <numerusform>%n nós não estão no plano. Parar os servidores deles e restaurar os arquivos originais?</numerusform>
+            <numerusform>%n nó não está no plano. Parar seu servidor e restaurar os arquivos originais?</numerusform>
+            <numerusform>%n nós não estão no plano. Parar seus servidores e restaurar os arquivos originais?</numerusform>
         </translation>
     </message>
     <message>
         <source>It checks all nodes first, and configures all of them or none. Missing databases and tables are created. Running servers restart one after another, and only if their files changed. Ctrl-C stops after the current step; the same command resumes from there. Exit code 1: a node failed.</source>
-        <translation>Todos os nós são verificados antes que algum seja alterado. O pacote é descompactado onde falta um diretório de instalação. Todos os nós são configurados, ou nenhum; os bancos de dados e as tabelas que faltam são criados; depois, os nós iniciam em sua ordem. Onde há servidores em execução, informa o que muda em cada nó e reinicia, um após o outro, os que precisam; um que não entra no cluster recebe de volta os arquivos antigos. Os nós que não estão mais no plano são parados depois que você concordar. Ctrl-C para após a etapa em andamento, e a mesma chamada continua dali. Código de saída 1: um nó não chegou ao fim; a linha dele diz por quê.</translation>
+        <translation>Primeiro verifica todos os nós e depois configura todos ou nenhum. Os bancos de dados e as tabelas que faltam são criados. Os servidores em execução são reiniciados um após o outro, e somente se seus arquivos mudaram. Ctrl-C interrompe após a etapa atual; o mesmo comando retoma desse ponto. Código de saída 1: um nó falhou.</translation>
     </message>
     <message>
         <source>must not be a symbolic link; remove it</source>
-        <translation>é um link simbólico, que o das-setup nunca cria ali; remova-o</translation>
+        <translation>não pode ser um link simbólico; remova-o</translation>
     </message>
     <message>
         <source>belongs to another user; deploy this node separately, as that user or as root</source>
-        <translation>pertence a outro usuário; grave-o separadamente, como esse usuário ou como root</translation>
+        <translation>pertence a outro usuário; implante este nó separadamente, como esse usuário ou como root</translation>
     </message>
     <message>
         <source>the XPath of %1 matches different passwords in %2; use a separate alias and path for each</source>
-        <translation>o caminho de %1 encontra senhas diferentes em %2, e ciphertool.sh manteria só uma. Escreva um caminho para cada uma</translation>
+        <translation>o XPath de %1 corresponde a senhas diferentes em %2; use um alias e um caminho separados para cada uma</translation>
     </message>
     <message>
         <source>These secrets are not in Secure Vault and stay plain text: %1</source>
-        <translation>O Secure Vault não contém estes segredos. Eles ficam em texto simples: %1</translation>
-    </message>
-    <message>
-        <source>%1 is in Secure Vault as %2. Turn Secure Vault on, run `das-setup restore --force`, or remove svns:secretAlias</source>
-        <translation>%1 está no Secure Vault como %2, onde o servidor continuaria a procurar. Ative o Secure Vault, volte atrás com `das-setup restore --force` ou remova svns:secretAlias</translation>
-    </message>
-    <message>
-        <source>At the very first start, start %1 alone. Start the others when it logs &quot;Cluster initialization completed&quot;.</source>
-        <translation>Antes da primeiríssima inicialização dos outros, espere até que %1 registre “Cluster initialization completed” no log.</translation>
+        <translation>Estes segredos não estão no Secure Vault e permanecem em texto simples: %1</translation>
     </message>
     <message>
         <source>contains the files of another plan, %1; choose another folder</source>
@@ -5676,35 +5484,35 @@
     </message>
     <message>
         <source>%1 has only an IPv6 address, but the servers support only IPv4</source>
-        <translation>%1 só tem um endereço IPv6, e os servidores rodam com IPv4</translation>
+        <translation>%1 tem apenas um endereço IPv6, mas os servidores só aceitam IPv4</translation>
     </message>
     <message>
         <source>the server no longer offers it</source>
-        <translation>a criptografia era oferecida no início e agora não é</translation>
+        <translation>o servidor não a oferece mais</translation>
     </message>
     <message>
         <source>%2 now requests the password of %1 with a weaker method. It was not sent</source>
-        <translation>%2 agora pede a senha de %1 de uma forma menos segura que no início; ela não foi enviada</translation>
+        <translation>%2 agora solicita a senha de %1 com um método mais fraco. Ela não foi enviada</translation>
     </message>
     <message>
         <source>Make sure that this is your server. Use one method for all databases in pg_hba.conf</source>
-        <translation>Confirme que este é o seu servidor. Ponha em pg_hba.conf um só método para todos os bancos de dados</translation>
+        <translation>Confirme que este é o seu servidor. Use um único método para todos os bancos de dados em pg_hba.conf</translation>
     </message>
     <message>
         <source>%1 requests an unencrypted password. It was not sent</source>
-        <translation>%1 pede uma senha que qualquer um no caminho pode ler; ela não foi enviada</translation>
+        <translation>%1 solicita uma senha sem criptografia. Ela não foi enviada</translation>
     </message>
     <message>
         <source>Turn on CRAM-MD5 or DIGEST-MD5 in svnserve, or use https</source>
-        <translation>Faça o svnserve oferecer CRAM-MD5 ou DIGEST-MD5 ou use https</translation>
+        <translation>Ative CRAM-MD5 ou DIGEST-MD5 no svnserve ou use https</translation>
     </message>
     <message>
         <source>keeps running with its previous files</source>
-        <translation>continua em execução, com os arquivos antigos</translation>
+        <translation>continua em execução com os arquivos anteriores</translation>
     </message>
     <message>
         <source>%1 is an IPv6 address, but the servers support only IPv4</source>
-        <translation>%1 é um endereço IPv6; os servidores rodam apenas com IPv4</translation>
+        <translation>%1 é um endereço IPv6, mas os servidores só aceitam IPv4</translation>
     </message>
     <message>
         <source>Their start script sets -Djava.net.preferIPv4Stack=true.</source>
@@ -5716,23 +5524,23 @@
     </message>
     <message>
         <source>Another server created the users at the same time</source>
-        <translation>Outro servidor preencheu ao mesmo tempo o banco de dados de usuários vazio</translation>
+        <translation>Outro servidor criou os usuários ao mesmo tempo</translation>
     </message>
     <message>
         <source>Restart this server</source>
-        <translation>Inicie este servidor novamente</translation>
+        <translation>Reinicie este servidor</translation>
     </message>
     <message>
         <source>Stop the program that uses it, or choose another port offset. Then restart the server</source>
-        <translation>Pare o que a ocupa e inicie o servidor novamente, ou dê ao nó outro offset de portas</translation>
+        <translation>Pare o programa que a usa ou escolha outro offset de porta. Depois, reinicie o servidor</translation>
     </message>
     <message>
         <source>The port of the web console is in use</source>
-        <translation>A porta web está ocupada, e por isso ninguém chega ao console deste servidor</translation>
+        <translation>A porta do console web está em uso</translation>
     </message>
     <message>
         <source>Removes restored backups, which still contain passwords</source>
-        <translation>Remover os backups que foram restaurados; eles ainda contêm senhas</translation>
+        <translation>Remove os backups restaurados, que ainda contêm senhas</translation>
     </message>
     <message>
         <source>the schema</source>
@@ -5740,19 +5548,19 @@
     </message>
     <message>
         <source>%1 is the driver class of %2, not of %3</source>
-        <translation>%1 é a classe do driver de %2, não de %3</translation>
+        <translation>%1 é a classe de driver do %2, não do %3</translation>
     </message>
     <message>
         <source>Enter the database user</source>
-        <translation>Digite o usuário do banco de dados</translation>
+        <translation>Informe o usuário do banco de dados</translation>
     </message>
     <message>
         <source>Enter the repository user</source>
-        <translation>Digite o usuário do repositório</translation>
+        <translation>Informe o usuário do repositório</translation>
     </message>
     <message>
         <source>Another deployment has not finished (%1). Continue anyway?</source>
-        <translation>Outra implantação não terminou (%1). Continuar mesmo assim?</translation>
+        <translation>Outra implantação não foi concluída (%1). Continuar mesmo assim?</translation>
     </message>
     <message>
         <source>its files change</source>
@@ -5768,7 +5576,7 @@
     </message>
     <message>
         <source>stops, and its previous files are restored</source>
-        <translation>para, e seus arquivos anteriores são restaurados</translation>
+        <translation>é parado, e seus arquivos anteriores são restaurados</translation>
     </message>
     <message>
         <source>%1 has &quot;%2&quot;, but needs &quot;%3&quot;</source>
@@ -5776,7 +5584,7 @@
     </message>
     <message>
         <source>Set &quot;%1&quot; there</source>
-        <translation>Defina &quot;%1&quot; ali</translation>
+        <translation>Defina &quot;%1&quot; nesse local</translation>
     </message>
     <message>
         <source>%1. Download it from %2, and enter it in the plan</source>
@@ -5788,7 +5596,7 @@
     </message>
     <message>
         <source>On every ESB node, replace this line in conf/synapse.properties. Then restart the ESB.</source>
-        <translation>Em cada nó do ESB, substitua esta linha em conf/synapse.properties. Depois reinicie o ESB.</translation>
+        <translation>Em cada nó do ESB, substitua esta linha em conf/synapse.properties. Depois, reinicie o ESB.</translation>
     </message>
     <message>
         <source>%1 is a standalone server</source>
@@ -5800,7 +5608,7 @@
     </message>
     <message>
         <source>%1 only counts for the quorum</source>
-        <translation>%1 só conta para o quórum</translation>
+        <translation>%1 conta apenas para o quórum</translation>
     </message>
     <message>
         <source>DAS Setup does not change this server or the member lists.</source>
@@ -5820,7 +5628,7 @@
     </message>
     <message>
         <source>The download has a wrong checksum</source>
-        <translation>O download tem uma soma de verificação incorreta</translation>
+        <translation>O checksum do download está incorreto</translation>
     </message>
     <message>
         <source>Maven failed. To see why, run: %1</source>
@@ -5832,11 +5640,11 @@
     </message>
     <message>
         <source>Dashboard users</source>
-        <translation>Usuários de painéis</translation>
+        <translation>Usuários do dashboard</translation>
     </message>
     <message>
         <source>Use separate databases only for a new cluster</source>
-        <translation>Use bancos de dados separados apenas em um cluster novo</translation>
+        <translation>Use bancos de dados separados somente em um novo cluster</translation>
     </message>
     <message>
         <source>DAS Setup does not manage %1 databases</source>
@@ -5860,7 +5668,7 @@
     </message>
     <message>
         <source>The plan keeps those of each node. A new node would not join.</source>
-        <translation>O plano mantém as de cada nó. Um nó novo não entraria no cluster.</translation>
+        <translation>O plano mantém as de cada nó. Um novo nó não ingressaria.</translation>
     </message>
     <message>
         <source>A table name is too long for this version of Oracle</source>
@@ -5868,15 +5676,15 @@
     </message>
     <message>
         <source>Access denied by the database server: wrong user, password or host, or a missing Secure Vault entry</source>
-        <translation>Acesso negado pelo servidor de banco de dados: usuário, senha ou host errados, ou falta uma entrada do Secure Vault</translation>
+        <translation>Acesso negado pelo servidor de banco de dados: usuário, senha ou host incorretos, ou falta uma entrada no Secure Vault</translation>
     </message>
     <message>
         <source>Add the driver&apos;s jar, as described in the bundle&apos;s README, then restart the server</source>
-        <translation>Adicione o jar do driver conforme o README do pacote e reinicie o servidor</translation>
+        <translation>Adicione o jar do driver, conforme descrito no README do bundle, e reinicie o servidor</translation>
     </message>
     <message>
         <source>Compare KeyAlias in carbon.xml with keytool -list</source>
-        <translation>Compare KeyAlias no carbon.xml com keytool -list</translation>
+        <translation>Compare KeyAlias em carbon.xml com keytool -list</translation>
     </message>
     <message>
         <source>Harmless while the passive node starts</source>
@@ -5896,7 +5704,7 @@
     </message>
     <message>
         <source>Spark has stopped, for example after a database outage</source>
-        <translation>O Spark parou, por exemplo após uma queda do banco de dados</translation>
+        <translation>O Spark parou, por exemplo, após uma indisponibilidade do banco de dados</translation>
     </message>
     <message>
         <source>The JDBC driver is missing</source>
@@ -5904,7 +5712,7 @@
     </message>
     <message>
         <source>The database server cannot be reached from the node</source>
-        <translation>Não é possível alcançar o servidor de banco de dados a partir do nó</translation>
+        <translation>O servidor de banco de dados está inacessível a partir do nó</translation>
     </message>
     <message>
         <source>The database server has too many connections</source>
@@ -5912,11 +5720,11 @@
     </message>
     <message>
         <source>The key alias in carbon.xml may be missing in the keystore</source>
-        <translation>O alias de chave do carbon.xml pode estar faltando no keystore</translation>
+        <translation>O alias de chave em carbon.xml pode não existir no keystore</translation>
     </message>
     <message>
         <source>The service name or SID does not exist on the Oracle server</source>
-        <translation>O nome do serviço ou SID não existe no servidor Oracle</translation>
+        <translation>O nome do serviço ou o SID não existe no servidor Oracle</translation>
     </message>
     <message>
         <source>Use Oracle 12.2 or later</source>
@@ -5924,7 +5732,7 @@
     </message>
     <message>
         <source>This node waited for an indexer that had left</source>
-        <translation>Este nó esperou por um indexador que havia saído</translation>
+        <translation>Este nó aguardou um indexador que já havia saído</translation>
     </message>
     <message>
         <source>Skipped; %1 answers the question: %2</source>
@@ -5933,8 +5741,8 @@
     <message numerus="yes">
         <source>Sign in to %n more hosts of the cluster?</source>
         <translation>
-            <numerusform>Autenticar-se em mais %n host do cluster?</numerusform>
-            <numerusform>Autenticar-se em mais %n hosts do cluster?</numerusform>
+            <numerusform>Fazer login em mais %n host do cluster?</numerusform>
+            <numerusform>Fazer login em mais %n hosts do cluster?</numerusform>
         </translation>
     </message>
     <message>
@@ -5943,23 +5751,23 @@
     </message>
     <message>
         <source>Skipped: %1 needs a password for sudo, or another SSH user</source>
-        <translation>Ignorado: %1 precisa de uma senha do sudo ou de outro usuário SSH</translation>
+        <translation>Ignorado: %1 precisa de uma senha para o sudo ou de outro usuário SSH</translation>
     </message>
     <message>
         <source>Signs in to the other members without asking</source>
-        <translation>Autentica-se nos outros membros sem perguntar</translation>
+        <translation>Faz login nos outros membros sem perguntar</translation>
     </message>
     <message>
         <source>Prints a script that takes a snapshot on a node</source>
-        <translation>Imprime um script que cria um snapshot em um nó</translation>
+        <translation>Exibe um script que cria um snapshot em um nó</translation>
     </message>
     <message>
         <source>A snapshot contains the configuration without passwords. `das-setup import` reads it.</source>
-        <translation>Um snapshot contém a configuração sem as senhas. `das-setup import` o lê.</translation>
+        <translation>Um snapshot contém a configuração sem as senhas. Ele é lido por `das-setup import`.</translation>
     </message>
     <message>
         <source>%1 takes the settings of %2, whose files are not on this computer; deploy over SSH, or enter a snapshot of %2</source>
-        <translation>%1 usa as configurações de %2, cujos arquivos não estão nesta máquina; implante por SSH ou informe um snapshot de %2</translation>
+        <translation>%1 recebe as configurações de %2, cujos arquivos não estão neste computador; implante via SSH ou informe um snapshot de %2</translation>
     </message>
     <message>
         <source>As on %1</source>
@@ -5967,11 +5775,11 @@
     </message>
     <message>
         <source>%1 is not copied, because %2 has other roles</source>
-        <translation>%1 não é copiado porque %2 tem outros papéis</translation>
+        <translation>%1 não é copiado, porque %2 tem outras funções</translation>
     </message>
     <message>
         <source>%1 is installed already; create bundles without the whole product</source>
-        <translation>%1 já está instalado; crie bundles sem o pacote completo</translation>
+        <translation>%1 já está instalado; crie bundles sem o produto completo</translation>
     </message>
     <message>
         <source>%1 is not running</source>
@@ -5987,15 +5795,15 @@
     </message>
     <message>
         <source>contains several servers; give snapshot.sh the folder of one</source>
-        <translation>contém vários servidores; informe ao snapshot.sh o diretório de um deles</translation>
+        <translation>contém vários servidores; passe ao snapshot.sh a pasta de um deles</translation>
     </message>
     <message>
         <source>%1 has lost its configuration; choose the node whose settings it takes (&quot;like&quot;)</source>
-        <translation>%1 perdeu a configuração; escolha o nó cujas configurações ele usará (&quot;like&quot;)</translation>
+        <translation>%1 perdeu sua configuração; escolha o nó do qual ele recebe as configurações (&quot;like&quot;)</translation>
     </message>
     <message>
         <source>%1 is a new node; choose a product pack</source>
-        <translation>%1 é um nó novo; escolha um pacote do produto</translation>
+        <translation>%1 é um novo nó; escolha um pacote do produto</translation>
     </message>
     <message>
         <source>The member %1 was not imported</source>
@@ -6019,7 +5827,7 @@
     </message>
     <message>
         <source>%1 takes the settings of %2, which is not another node</source>
-        <translation>%1 usa as configurações de %2, que não é outro nó</translation>
+        <translation>%1 recebe as configurações de %2, que não é outro nó</translation>
     </message>
     <message>
         <source>%1 would start from the original files</source>
@@ -6027,7 +5835,7 @@
     </message>
     <message>
         <source>It would lack the keystores, user stores and jars of the others.</source>
-        <translation>Ele ficaria sem as keystores, os armazenamentos de usuários e os jars dos outros.</translation>
+        <translation>Ele ficaria sem os keystores, os repositórios de usuários e os jars dos outros.</translation>
     </message>
     <message>
         <source>Take the settings of %1</source>
@@ -6035,11 +5843,11 @@
     </message>
     <message>
         <source>Let each new node take the settings of a running node (&quot;like&quot;)</source>
-        <translation>Faça cada nó novo usar as configurações de um nó em execução (&quot;like&quot;)</translation>
+        <translation>Faça cada novo nó receber as configurações de um nó em execução (&quot;like&quot;)</translation>
     </message>
     <message>
         <source>%1 cannot be skipped: a new node takes its settings</source>
-        <translation>%1 não pode ser ignorado: um nó novo usa as configurações dele</translation>
+        <translation>%1 não pode ser ignorado: um novo nó recebe as configurações dele</translation>
     </message>
     <message>
         <source>stops</source>
@@ -6047,31 +5855,27 @@
     </message>
     <message>
         <source>restarts together with all others, because the database password changes</source>
-        <translation>reinicia junto com todos os outros porque a senha do banco de dados muda</translation>
+        <translation>reinicia junto com todos os outros, porque a senha do banco de dados muda</translation>
     </message>
     <message>
         <source>%1 is on another host, %2; deploy over SSH, or create bundles</source>
-        <translation>%1 está em outro host, %2; implante por SSH ou crie bundles</translation>
+        <translation>%1 está em outro host, %2; implante via SSH ou crie bundles</translation>
     </message>
     <message>
         <source>Enter a heap size such as 4g or 2048m</source>
-        <translation>Informe um tamanho de heap como 4g ou 2048m</translation>
+        <translation>Informe um tamanho de heap, como 4g ou 2048m</translation>
     </message>
     <message>
         <source>Java does not start with less than %1; enter a larger heap size</source>
         <translation>O Java não inicia com menos de %1; informe um tamanho de heap maior</translation>
     </message>
     <message>
-        <source>SVN client libraries, as README.md of each bundle describes</source>
-        <translation>Bibliotecas cliente do SVN, como descrito no README.md de cada bundle</translation>
-    </message>
-    <message>
         <source>&amp;Server</source>
-        <translation>S&amp;ervidor</translation>
+        <translation>Serv&amp;idor</translation>
     </message>
     <message>
         <source>The type of database server. It determines the JDBC URL, the driver and the SQL.</source>
-        <translation>Onde ficam os bancos de dados. A URL, o driver, os nomes e as instruções dependem disso.</translation>
+        <translation>O tipo de servidor de banco de dados. Determina a URL JDBC, o driver e o SQL.</translation>
     </message>
     <message>
         <source>&amp;Host</source>
@@ -6079,15 +5883,15 @@
     </message>
     <message>
         <source>The host of the database server in every JDBC URL. All nodes must reach it, so do not enter localhost. Separate several fail-over hosts with commas.</source>
-        <translation>A máquina do servidor de banco de dados, na URL de cada fonte de dados. Todos os nós devem alcançá-la com este nome: com localhost, cada um procuraria um servidor próprio. Se houver vários para failover, ficam um após o outro, separados por vírgulas.</translation>
+        <translation>O host do servidor de banco de dados em todas as URLs JDBC. Todos os nós devem acessá-lo, portanto não informe localhost. Separe vários hosts de failover com vírgulas.</translation>
     </message>
     <message>
         <source>P&amp;ort</source>
-        <translation>&amp;Porta</translation>
+        <translation>Po&amp;rta</translation>
     </message>
     <message>
         <source>The port of the database server in every JDBC URL.</source>
-        <translation>A porta do servidor de banco de dados, nas mesmas URLs.</translation>
+        <translation>A porta do servidor de banco de dados em todas as URLs JDBC.</translation>
     </message>
     <message>
         <source>&amp;User</source>
@@ -6095,31 +5899,31 @@
     </message>
     <message>
         <source>Needs all privileges on these databases, from every node.</source>
-        <translation>Precisa de todos os privilégios nestes bancos de dados, a partir de cada nó.</translation>
+        <translation>Precisa de todos os privilégios nestes bancos de dados, a partir de todos os nós.</translation>
     </message>
     <message>
         <source>Ser&amp;vice</source>
-        <translation>Serv&amp;iço</translation>
+        <translation>&amp;Serviço</translation>
     </message>
     <message>
         <source>The Oracle service name in every JDBC URL. Enter a SID as :SID.</source>
-        <translation>O serviço que o listener do servidor conhece, em cada URL. Um SID é escrito como :SID.</translation>
+        <translation>O nome do serviço Oracle em todas as URLs JDBC. Informe um SID como :SID.</translation>
     </message>
     <message>
         <source>Ins&amp;tance</source>
-        <translation>Instâ&amp;ncia</translation>
+        <translation>&amp;Instância</translation>
     </message>
     <message>
         <source>A named instance of SQL Server. Leave it empty to connect to the port.</source>
-        <translation>Uma instância nomeada do SQL Server, em cada URL no lugar da porta. Deixe-a vazia para a que está nessa porta.</translation>
+        <translation>Uma instância nomeada do SQL Server. Deixe em branco para conectar pela porta.</translation>
     </message>
     <message>
         <source>UR&amp;L</source>
-        <translation>UR&amp;L</translation>
+        <translation>&amp;URL</translation>
     </message>
     <message>
         <source>The JDBC URL of every datasource, with its URL parameters. Do not enter a password in it.</source>
-        <translation>A URL JDBC de cada fonte de dados, com as opções do driver. Nenhuma senha deve estar nela.</translation>
+        <translation>A URL JDBC de todos os datasources, com seus parâmetros. Não inclua senha nela.</translation>
     </message>
     <message>
         <source>Data&amp;base</source>
@@ -6127,63 +5931,63 @@
     </message>
     <message>
         <source>The database of the datasource WSO2_ANALYTICS_EVENT_STORE_DB in analytics-datasources.xml.</source>
-        <translation>O banco de dados dos eventos, na URL de WSO2_ANALYTICS_EVENT_STORE_DB em analytics-datasources.xml.</translation>
+        <translation>O banco de dados do datasource WSO2_ANALYTICS_EVENT_STORE_DB em analytics-datasources.xml.</translation>
     </message>
     <message>
         <source>HBase ma&amp;ster</source>
-        <translation>HBase ma&amp;ster</translation>
+        <translation>&amp;Master do HBase</translation>
     </message>
     <message>
         <source>Sets hbase.master in analytics-datasources.xml: host and port of the master.</source>
-        <translation>O nome e a porta do master: hbase.master em analytics-datasources.xml.</translation>
+        <translation>Define hbase.master em analytics-datasources.xml: host e porta do master.</translation>
     </message>
     <message>
         <source>The port on all of these hosts, usually 2181. Sets hbase.zookeeper.property.clientPort in analytics-datasources.xml.</source>
-        <translation>A porta em todos estes hosts, normalmente 2181. Define hbase.zookeeper.property.clientPort em analytics-datasources.xml.</translation>
+        <translation>A porta em todos estes hosts, geralmente 2181. Define hbase.zookeeper.property.clientPort em analytics-datasources.xml.</translation>
     </message>
     <message>
         <source>HDFS NameNod&amp;e</source>
-        <translation>NameNod&amp;e do HDFS</translation>
+        <translation>Nam&amp;eNode do HDFS</translation>
     </message>
     <message>
         <source>Sets fs.default.name in analytics-datasources.xml: hdfs://, host and port of the NameNode.</source>
-        <translation>hdfs://, nome e porta do NameNode: fs.default.name em analytics-datasources.xml.</translation>
+        <translation>Define fs.default.name em analytics-datasources.xml: hdfs://, host e porta do NameNode.</translation>
     </message>
     <message>
         <source>&amp;Data folder</source>
-        <translation>Pasta de &amp;dados</translation>
+        <translation>&amp;Pasta de dados</translation>
     </message>
     <message>
         <source>Sets dfs.data.dir in analytics-datasources.xml. Use the value from Hadoop&apos;s own configuration.</source>
-        <translation>dfs.data.dir em analytics-datasources.xml: onde as máquinas do Hadoop guardam sua parte do HDFS, conforme a configuração delas.</translation>
+        <translation>Define dfs.data.dir em analytics-datasources.xml. Use o valor da configuração do próprio Hadoop.</translation>
     </message>
     <message>
         <source>Repository &amp;URL</source>
-        <translation>&amp;URL do repositório</translation>
+        <translation>URL d&amp;o repositório</translation>
     </message>
     <message>
         <source>Sets SvnUrl in carbon.xml. All nodes must reach this URL.</source>
-        <translation>SvnUrl no carbon.xml de cada nó. Um nó que não a alcança não recebe nada do que é implantado.</translation>
+        <translation>Define SvnUrl em carbon.xml. Todos os nós devem acessar esta URL.</translation>
     </message>
     <message>
         <source>Use&amp;r</source>
-        <translation>Usuár&amp;io</translation>
+        <translation>Usuá&amp;rio</translation>
     </message>
     <message>
         <source>Sets SvnUser in carbon.xml. This user needs write access to the repository.</source>
-        <translation>SvnUser no carbon.xml de cada nó. Sem permissão de gravação, não é feito nenhum commit.</translation>
+        <translation>Define SvnUser em carbon.xml. Este usuário precisa de acesso de gravação ao repositório.</translation>
     </message>
     <message>
         <source>Append the &amp;tenant ID to the URL</source>
-        <translation>Acrescentar o id do &amp;tenant à URL</translation>
+        <translation>Acrescentar o &amp;ID do tenant à URL</translation>
     </message>
     <message>
         <source>Sets SvnUrlAppendTenantId in carbon.xml. Otherwise all tenants share one folder.</source>
-        <translation>SvnUrlAppendTenantId no carbon.xml de cada nó. Sem isso, todos os tenants compartilham uma só pasta e seus artefatos se misturam.</translation>
+        <translation>Define SvnUrlAppendTenantId em carbon.xml. Caso contrário, todos os tenants compartilham uma pasta.</translation>
     </message>
     <message>
         <source>Turns on AutoCommit in carbon.xml of this node only. Deploy artifacts here; other nodes do not commit them.</source>
-        <translation>AutoCommit em carbon.xml: ativado neste nó, desativado em todos os outros. Implante somente aqui; o que é implantado em outro nó fica lá.</translation>
+        <translation>Ativa AutoCommit somente no carbon.xml deste nó. Implante os artefatos aqui; os outros nós não fazem commit deles.</translation>
     </message>
     <message>
         <source>Cluster &amp;domain</source>
@@ -6191,15 +5995,15 @@
     </message>
     <message>
         <source>Sets the cluster domain in axis2.xml. Nodes with another domain do not join.</source>
-        <translation>O domínio do cluster no axis2.xml de cada nó. Um nó com outro domínio inicia, mas nunca se une ao cluster.</translation>
+        <translation>Define o domínio do cluster em axis2.xml. Nós com outro domínio não ingressam.</translation>
     </message>
     <message>
         <source>Encrypt passwords (Secure &amp;Vault)</source>
-        <translation>Manter senhas no S&amp;ecure Vault</translation>
+        <translation>&amp;Criptografar senhas (Secure Vault)</translation>
     </message>
     <message>
         <source>Configuration files then contain aliases instead of passwords. Run ciphertool.sh on each node before its first start.</source>
-        <translation>Os arquivos de configuração recebem aliases em vez de senhas. Até que ciphertool.sh seja executado em um nó, o servidor dele não consegue lê-las.</translation>
+        <translation>Os arquivos de configuração passam a conter aliases em vez de senhas. Execute o ciphertool.sh em cada nó antes da primeira inicialização.</translation>
     </message>
     <message>
         <source>Spark &amp;masters</source>
@@ -6207,7 +6011,7 @@
     </message>
     <message>
         <source>Sets carbon.spark.master.count in spark-defaults.conf. Spark starts only when that many analyzers run.</source>
-        <translation>carbon.spark.master.count no spark-defaults.conf dos analisadores. O Spark espera até que esse número de analisadores esteja em execução: com um número alto demais, nunca inicia.</translation>
+        <translation>Define carbon.spark.master.count em spark-defaults.conf. O Spark só inicia quando esse número de analisadores está em execução.</translation>
     </message>
     <message>
         <source>Symbolic &amp;link</source>
@@ -6215,15 +6019,15 @@
     </message>
     <message>
         <source>Sets carbon.das.symbolic.link in spark-defaults.conf. Spark finds the server&apos;s libraries through this link. Leave it empty if all installation folders have the same path.</source>
-        <translation>carbon.das.symbolic.link no spark-defaults.conf dos analisadores. Onde o link falta ou leva a outro lugar, o Spark não encontra as bibliotecas do servidor. Deixe vazio se todos os diretórios de instalação têm o mesmo caminho.</translation>
+        <translation>Define carbon.das.symbolic.link em spark-defaults.conf. O Spark encontra as bibliotecas do servidor por este link. Deixe em branco se todas as pastas de instalação tiverem o mesmo caminho.</translation>
     </message>
     <message>
         <source>Persist event-processing stat&amp;e</source>
-        <translation>Persistir o estado do pro&amp;cessamento de eventos</translation>
+        <translation>Persistir o &amp;estado do processamento de eventos</translation>
     </message>
     <message>
         <source>Sets persistence in event-processor.xml of the receivers. The server never deletes its files in cep_persistence.</source>
-        <translation>Define a persistência em event-processor.xml dos receptores. O servidor nunca apaga seus arquivos em cep_persistence.</translation>
+        <translation>Define a persistência no event-processor.xml dos receptores. O servidor nunca exclui seus arquivos em cep_persistence.</translation>
     </message>
     <message>
         <source>Node</source>
@@ -6231,7 +6035,7 @@
     </message>
     <message>
         <source>A short name, such as receiver1. Its bundle has the same name.</source>
-        <translation>Um nome curto, como receiver1. Identifica o bundle e o nó em todas as listas; nenhum arquivo do produto o contém.</translation>
+        <translation>Um nome curto, como receiver1. O bundle do nó tem o mesmo nome.</translation>
     </message>
     <message>
         <source>Address</source>
@@ -6239,7 +6043,7 @@
     </message>
     <message>
         <source>Sets localMemberHost in axis2.xml. All other nodes must reach this address, so do not enter localhost.</source>
-        <translation>localMemberHost em axis2.xml e uma linha da lista de membros de todos os outros nós. Com localhost, ou com um endereço que os outros não alcançam, o nó fica sozinho.</translation>
+        <translation>Define localMemberHost em axis2.xml. Todos os outros nós devem acessar este endereço, portanto não informe localhost.</translation>
     </message>
     <message>
         <source>Cluster port</source>
@@ -6247,23 +6051,23 @@
     </message>
     <message>
         <source>Sets localMemberPort in axis2.xml, without the port offset. Open this port between all nodes. Nodes on one host need different ports.</source>
-        <translation>localMemberPort em axis2.xml; o offset não a desloca. Deve estar aberta entre todos os nós, e dois nós em um mesmo endereço precisam de portas diferentes.</translation>
+        <translation>Define localMemberPort em axis2.xml, sem o offset de porta. Abra esta porta entre todos os nós. Nós no mesmo host precisam de portas diferentes.</translation>
     </message>
     <message>
         <source>Port offset</source>
-        <translation>Offset de portas</translation>
+        <translation>Offset de porta</translation>
     </message>
     <message>
         <source>Sets Offset in carbon.xml, which is added to the server&apos;s ports. Nodes on one host need different offsets.</source>
-        <translation>Offset em carbon.xml, somado às portas do servidor. Nós em uma mesma máquina precisam de offsets com que nenhuma porta coincida; caso contrário, o segundo não inicia.</translation>
+        <translation>Define Offset em carbon.xml, que é somado às portas do servidor. Nós no mesmo host precisam de offsets diferentes.</translation>
     </message>
     <message>
         <source>Heap size</source>
-        <translation>Tamanho do heap</translation>
+        <translation>Heap</translation>
     </message>
     <message>
         <source>Sets -Xmx in wso2server.sh, such as 4g or 2048m. Leave it empty to keep the size that is there.</source>
-        <translation>Define -Xmx em wso2server.sh, como 4g ou 2048m. Deixe vazio para manter o tamanho atual.</translation>
+        <translation>Define -Xmx em wso2server.sh, como 4g ou 2048m. Deixe em branco para manter o tamanho atual.</translation>
     </message>
     <message>
         <source>Host name</source>
@@ -6271,15 +6075,15 @@
     </message>
     <message>
         <source>Sets HostName in carbon.xml, which appears in links. Users and clients must resolve it.</source>
-        <translation>HostName em carbon.xml: o nome nos links que pessoas e clientes recebem. Onde ele não é resolvido, os links não levam a lugar nenhum.</translation>
+        <translation>Define HostName em carbon.xml, que aparece nos links. Usuários e clientes devem conseguir resolvê-lo.</translation>
     </message>
     <message>
         <source>Management host name</source>
-        <translation>Nome de host de gerenciamento</translation>
+        <translation>Host de gerenciamento</translation>
     </message>
     <message>
         <source>Sets MgtHostName in carbon.xml: the host name of the management console.</source>
-        <translation>MgtHostName em carbon.xml: o nome do console de gerenciamento.</translation>
+        <translation>Define MgtHostName em carbon.xml: o nome de host do console de gerenciamento.</translation>
     </message>
     <message>
         <source>Database</source>
@@ -6287,11 +6091,11 @@
     </message>
     <message>
         <source>The local registry: WSO2_CARBON_DB in master-datasources.xml. Each node needs its own database. Not used if the Databases page keeps local registries in H2 files.</source>
-        <translation>O próprio registro do nó: WSO2_CARBON_DB em master-datasources.xml. Dois nós com o mesmo banco de dados estragam o registro um do outro. Não é usado enquanto a página “Bancos de dados” mantiver cada registro no seu diretório de instalação.</translation>
+        <translation>O registro local: WSO2_CARBON_DB em master-datasources.xml. Cada nó precisa do seu próprio banco de dados. Não é usado se a página Bancos de dados mantém os registros locais em arquivos H2.</translation>
     </message>
     <message>
         <source>Installation folder</source>
-        <translation>Diretório de instalação</translation>
+        <translation>Pasta de instalação</translation>
     </message>
     <message>
         <source>The folder on the node that contains the unpacked product pack (DAS_HOME).</source>
@@ -6303,7 +6107,7 @@
     </message>
     <message>
         <source>For a new or lost node: the node whose configuration, keystores and jars it gets.</source>
-        <translation>Para um nó novo ou perdido: o nó do qual ele recebe a configuração, as keystores e os jars.</translation>
+        <translation>Para um nó novo ou perdido: o nó do qual ele recebe a configuração, os keystores e os jars.</translation>
     </message>
     <message>
         <source>Use the SVN client libraries in %1</source>
@@ -6327,19 +6131,19 @@
     </message>
     <message>
         <source>Receives and stores events. Starts with -receiverNode.</source>
-        <translation>Recebe eventos e os armazena; iniciado com -receiverNode.</translation>
+        <translation>Recebe e armazena eventos. Inicia com -receiverNode.</translation>
     </message>
     <message>
         <source>Indexes stored events for search. Starts with -indexerNode.</source>
-        <translation>Torna pesquisáveis os eventos armazenados; iniciado com -indexerNode.</translation>
+        <translation>Indexa os eventos armazenados para pesquisa. Inicia com -indexerNode.</translation>
     </message>
     <message>
         <source>Runs the Spark scripts. Starts with -analyzerNode.</source>
-        <translation>Executa os scripts do Spark; iniciado com -analyzerNode.</translation>
+        <translation>Executa os scripts Spark. Inicia com -analyzerNode.</translation>
     </message>
     <message>
         <source>Shows the results in dashboards.</source>
-        <translation>Mostra os resultados às pessoas.</translation>
+        <translation>Mostra os resultados em dashboards.</translation>
     </message>
     <message>
         <source>HTTPS</source>
@@ -6347,23 +6151,23 @@
     </message>
     <message>
         <source>The port of the management console, computed from the port offset.</source>
-        <translation>A porta do console de gerenciamento, calculada a partir do offset.</translation>
+        <translation>A porta do console de gerenciamento, calculada a partir do offset de porta.</translation>
     </message>
     <message>
         <source>&quot;%1&quot; is not a number</source>
-        <translation>“%1” não é um número</translation>
+        <translation>&quot;%1&quot; não é um número</translation>
     </message>
     <message>
         <source>%1 is computed and cannot be changed</source>
-        <translation>%1 é calculado</translation>
+        <translation>%1 é calculado e não pode ser alterado</translation>
     </message>
     <message>
         <source>Enter yes or no, not &quot;%1&quot;</source>
-        <translation>“%1” não é sim nem não</translation>
+        <translation>Informe yes (sim) ou no (não) em vez de &quot;%1&quot;</translation>
     </message>
     <message>
         <source>Create the folder .subversion there, and make this user its owner</source>
-        <translation>Crie lá a pasta .subversion e torne este usuário o proprietário dela</translation>
+        <translation>Crie a pasta .subversion nesse local e torne este usuário o proprietário dela</translation>
     </message>
     <message>
         <source>Increase the heap size of this node in the plan, then deploy</source>
@@ -6371,7 +6175,7 @@
     </message>
     <message>
         <source>The SVN client cannot write to the home directory of the server&apos;s user</source>
-        <translation>O cliente do SVN não consegue gravar na pasta pessoal do usuário do servidor</translation>
+        <translation>O cliente SVN não consegue gravar no diretório home do usuário do servidor</translation>
     </message>
     <message>
         <source>restarts together with all others; the database must accept the previous password</source>
@@ -6379,15 +6183,11 @@
     </message>
     <message>
         <source>%1 would not join: the plan keeps the membership settings of axis2.xml, which the original file lacks. Choose the node whose settings it takes (&quot;like&quot;)</source>
-        <translation>%1 não ingressaria: o plano mantém as configurações de associação do axis2.xml, que faltam no arquivo original. Escolha o nó cujas configurações ele usa (&quot;like&quot;)</translation>
+        <translation>%1 não ingressaria: o plano mantém as configurações de associação do axis2.xml, que não existem no arquivo original. Escolha o nó do qual ele recebe as configurações (&quot;like&quot;)</translation>
     </message>
     <message>
         <source>The datasource %1 in %2 is not changed; enter a new address or password there too</source>
-        <translation>A fonte de dados %1 em %2 não é alterada; informe lá também o novo endereço ou a nova senha</translation>
-    </message>
-    <message>
-        <source>JDK 8, and JAVA_HOME for the server&apos;s user</source>
-        <translation>JDK 8, e JAVA_HOME para a conta que executa o servidor</translation>
+        <translation>O datasource %1 em %2 não é alterado; informe também nele um novo endereço ou senha</translation>
     </message>
     <message>
         <source>Also in %1, line %2</source>
@@ -6395,7 +6195,7 @@
     </message>
     <message>
         <source>%1 announces %2, but is listed as %3</source>
-        <translation>%1 se anuncia como %2, mas está listado como %3</translation>
+        <translation>%1 anuncia %2, mas está listado como %3</translation>
     </message>
     <message>
         <source>Correct this line, or the member lists</source>
@@ -6403,15 +6203,15 @@
     </message>
     <message>
         <source>%1 contains Data Analytics Server, but is not supported yet</source>
-        <translation>%1 contém o Data Analytics Server, mas ainda não tem suporte</translation>
+        <translation>o %1 contém o Data Analytics Server, mas ainda não há suporte para ele</translation>
     </message>
     <message>
         <source>For a new node, create its tables and add the driver by hand</source>
-        <translation>Para um nó novo, crie suas tabelas e adicione o driver manualmente</translation>
+        <translation>Para um novo nó, crie as tabelas e adicione o driver manualmente</translation>
     </message>
     <message>
         <source>%1 lacks the cluster&apos;s membership settings in axis2.xml</source>
-        <translation>%1: faltam no axis2.xml as configurações de associação do cluster</translation>
+        <translation>%1 não tem as configurações de associação do cluster em axis2.xml</translation>
     </message>
     <message>
         <source>The server that counts for the quorum is not in the plan</source>
@@ -6419,7 +6219,7 @@
     </message>
     <message>
         <source>If you change the domain or an address, change it there too</source>
-        <translation>Se alterar o domínio ou um endereço, altere lá também</translation>
+        <translation>Se você alterar o domínio ou um endereço, altere-o também nesse servidor</translation>
     </message>
     <message>
         <source>Nodes that have run keep their config registry in the old database</source>
@@ -6427,11 +6227,11 @@
     </message>
     <message>
         <source>The local registry remembers the mount.</source>
-        <translation>O registro local guarda a montagem.</translation>
+        <translation>A montagem fica gravada no registro local.</translation>
     </message>
     <message>
         <source>Use the original pack. For installed nodes, import their snapshots</source>
-        <translation>Use o pacote original. Para nós instalados, importe os snapshots deles</translation>
+        <translation>Use o pacote original. Para nós já instalados, importe os snapshots deles</translation>
     </message>
     <message>
         <source>A certificate has expired</source>
@@ -6451,7 +6251,7 @@
     </message>
     <message>
         <source>Connect with the name in the certificate, or replace the certificate</source>
-        <translation>Conecte-se com o nome do certificado, ou substitua o certificado</translation>
+        <translation>Conecte-se usando o nome que consta no certificado ou substitua o certificado</translation>
     </message>
     <message>
         <source>Create the database with a page size of 32 K</source>
@@ -6463,11 +6263,11 @@
     </message>
     <message>
         <source>Deploy the stream of that table, or remove the script</source>
-        <translation>Implante o fluxo dessa tabela, ou remova o script</translation>
+        <translation>Implante o stream dessa tabela ou remova o script</translation>
     </message>
     <message>
         <source>Read the cause below this line, or turn off JDBC reporting in metrics.xml</source>
-        <translation>Leia a causa abaixo desta linha, ou desative o relatório JDBC no metrics.xml</translation>
+        <translation>Leia a causa abaixo desta linha ou desative os relatórios JDBC em metrics.xml</translation>
     </message>
     <message>
         <source>Replace it in the keystore and in the clients&apos; truststores</source>
@@ -6483,7 +6283,7 @@
     </message>
     <message>
         <source>The passive node lacks execution plans of the active one</source>
-        <translation>Faltam ao nó passivo planos de execução do ativo</translation>
+        <translation>Faltam no nó passivo planos de execução do nó ativo</translation>
     </message>
     <message>
         <source>The password of a keystore is wrong</source>
@@ -6495,15 +6295,15 @@
     </message>
     <message>
         <source>%1 is missing; use --secrets FILE</source>
-        <translation>Falta %1; use --secrets FILE</translation>
+        <translation>falta %1; use --secrets FILE</translation>
     </message>
     <message>
         <source>Start the other nodes of this role. If they run, restart this one</source>
-        <translation>Inicie os outros nós deste papel. Se já estiverem em execução, reinicie este</translation>
+        <translation>Inicie os outros nós desta função. Se já estiverem em execução, reinicie este</translation>
     </message>
     <message>
         <source>today %1</source>
-        <translation>hoje %1</translation>
+        <translation>hoje às %1</translation>
     </message>
     <message>
         <source>yesterday</source>
@@ -6515,18 +6315,18 @@
     </message>
     <message>
         <source>empty</source>
-        <translation>está vazio</translation>
+        <translation>vazio</translation>
     </message>
     <message numerus="yes">
         <source>%n tables</source>
         <translation>
-            <numerusform>tem %n tabela</numerusform>
-            <numerusform>tem %n tabelas</numerusform>
+            <numerusform>%n tabela</numerusform>
+            <numerusform>%n tabelas</numerusform>
         </translation>
     </message>
     <message>
         <source>test outdated</source>
-        <translation>alterado depois</translation>
+        <translation>teste desatualizado</translation>
     </message>
     <message>
         <source>testing</source>
@@ -6534,11 +6334,11 @@
     </message>
     <message>
         <source>missing</source>
-        <translation>ainda não existe</translation>
+        <translation>ausente</translation>
     </message>
     <message>
         <source>%1 of %2 missing</source>
-        <translation>%1 de %2 ainda não existem</translation>
+        <translation>ausentes: %1 de %2</translation>
     </message>
     <message>
         <source>all exist</source>
@@ -6560,7 +6360,7 @@
     </message>
     <message>
         <source>complete</source>
-        <translation>completo</translation>
+        <translation>concluída</translation>
     </message>
     <message>
         <source>running</source>
@@ -6568,15 +6368,15 @@
     </message>
     <message>
         <source>locked</source>
-        <translation>bloqueado</translation>
+        <translation>bloqueada</translation>
     </message>
     <message>
         <source>not needed</source>
-        <translation>desnecessário</translation>
+        <translation>desnecessária</translation>
     </message>
     <message>
         <source>not visited</source>
-        <translation>não visitado</translation>
+        <translation>não visitada</translation>
     </message>
     <message>
         <source>today, %1</source>
@@ -6587,12 +6387,8 @@
         <translation>ontem, %1</translation>
     </message>
     <message>
-        <source>An earlier deployment was interrupted. Restore it first: choose &quot;On this computer&quot; on the other tab</source>
-        <translation>Uma implantação anterior foi interrompida. Restaure-a primeiro: escolha &quot;Neste computador&quot; na outra aba</translation>
-    </message>
-    <message>
         <source>%1 (custom URL)</source>
-        <translation>%1 pela URL</translation>
+        <translation>%1 (URL personalizada)</translation>
     </message>
     <message>
         <source>%1 on %2</source>
@@ -6600,27 +6396,27 @@
     </message>
     <message>
         <source>Testing %1 of %2. You can keep working.</source>
-        <translation>Testando, %1 de %2. Você pode continuar trabalhando.</translation>
+        <translation>Testando %1 de %2. Você pode continuar trabalhando.</translation>
     </message>
     <message>
         <source>Changed since the test at %1</source>
-        <translation>Alterado desde o teste (%1)</translation>
+        <translation>Alterado desde o teste das %1</translation>
     </message>
     <message>
         <source>Stopped at %1. %2</source>
-        <translation>Interrompido (%1). %2</translation>
+        <translation>Interrompido às %1. %2</translation>
     </message>
     <message>
         <source>Duplicate name: %1</source>
-        <translation>%1 aparece duas vezes</translation>
+        <translation>Nome duplicado: %1</translation>
     </message>
     <message>
         <source>&quot;%1&quot; is not a role</source>
-        <translation>“%1” não é um papel</translation>
+        <translation>&quot;%1&quot; não é uma função</translation>
     </message>
     <message>
         <source>Roles</source>
-        <translation>Papéis</translation>
+        <translation>Funções</translation>
     </message>
     <message>
         <source>Skip</source>
@@ -6654,8 +6450,8 @@
     <message numerus="yes">
         <source>Create %n databases...</source>
         <translation>
-            <numerusform>Criar %n banco de dados...</numerusform>
-            <numerusform>Criar %n bancos de dados...</numerusform>
+            <numerusform>Criar %n banco...</numerusform>
+            <numerusform>Criar %n bancos...</numerusform>
         </translation>
     </message>
     <message>
@@ -6668,11 +6464,11 @@
     </message>
     <message>
         <source>%1 similar</source>
-        <translation>mais %1 como este</translation>
+        <translation>%1 do mesmo tipo</translation>
     </message>
     <message>
         <source>%1 is not a valid product pack</source>
-        <translation>%1 não pode ser usado como pacote do produto</translation>
+        <translation>%1 não é um pacote do produto válido</translation>
     </message>
     <message>
         <source>Choose the zip or folder of the product pack. You can continue without it.</source>
@@ -6680,7 +6476,7 @@
     </message>
     <message>
         <source>Detected from bin/version.txt. %1.</source>
-        <translation>Reconhecido por bin/version.txt. %1.</translation>
+        <translation>Detectado em bin/version.txt. %1.</translation>
     </message>
     <message>
         <source>Which version is this pack?</source>
@@ -6688,11 +6484,11 @@
     </message>
     <message>
         <source>Its files match several versions.</source>
-        <translation>Seus arquivos correspondem a várias versões.</translation>
+        <translation>Os arquivos dele correspondem a várias versões.</translation>
     </message>
     <message>
         <source>The range has more than %1 nodes</source>
-        <translation>Isto representa mais de %1 nós</translation>
+        <translation>O intervalo tem mais de %1 nós</translation>
     </message>
     <message>
         <source>A number is missing</source>
@@ -6700,7 +6496,7 @@
     </message>
     <message>
         <source>The end of the range is missing</source>
-        <translation>O intervalo não tem fim</translation>
+        <translation>Falta o fim do intervalo</translation>
     </message>
     <message>
         <source>The range ends before it begins: %1 is less than %2</source>
@@ -6708,11 +6504,11 @@
     </message>
     <message>
         <source>The bracket &quot;[&quot; is missing</source>
-        <translation>O colchete “]” não foi aberto</translation>
+        <translation>Falta o colchete &quot;[&quot;</translation>
     </message>
     <message>
         <source>The bracket &quot;]&quot; is missing</source>
-        <translation>O colchete “[” não foi fechado</translation>
+        <translation>Falta o colchete &quot;]&quot;</translation>
     </message>
     <message>
         <source>Started</source>
@@ -6720,15 +6516,15 @@
     </message>
     <message>
         <source>%1 and %2 share the datasource %3; give both the same database and user</source>
-        <translation>%1 e %2 compartilham a fonte de dados %3; dê a ambos o mesmo banco de dados e usuário</translation>
+        <translation>%1 e %2 compartilham o datasource %3; use o mesmo banco de dados e o mesmo usuário para ambos</translation>
     </message>
     <message>
         <source>The user store in %1 is not changed; enter a new address or password there too</source>
-        <translation>O armazenamento de usuários em %1 não é alterado; informe o novo endereço ou senha lá também</translation>
+        <translation>O repositório de usuários em %1 não é alterado; informe também nele um novo endereço ou senha</translation>
     </message>
     <message>
         <source>The password of %1 stays in %2; set a new one there</source>
-        <translation>A senha de %1 continua em %2; defina uma nova lá</translation>
+        <translation>A senha de %1 permanece em %2; defina uma nova nesse local</translation>
     </message>
     <message>
         <source>%1 still contains the old address %2; change it there if it means this node</source>
@@ -6736,7 +6532,7 @@
     </message>
     <message>
         <source>The keystore %1 is not copied; copy it from %2</source>
-        <translation>A keystore %1 não é copiada; copie-a de %2</translation>
+        <translation>O keystore %1 não é copiado; copie-o de %2</translation>
     </message>
     <message>
         <source>The host %1 is not used</source>
@@ -6756,11 +6552,11 @@
     </message>
     <message>
         <source>This is not a text file. It is replaced completely.</source>
-        <translation>Este arquivo não é texto: é substituído por inteiro.</translation>
+        <translation>Este não é um arquivo de texto. Ele é substituído por inteiro.</translation>
     </message>
     <message>
         <source>Changes in the file</source>
-        <translation>Diferença do arquivo</translation>
+        <translation>Alterações no arquivo</translation>
     </message>
     <message>
         <source>Files</source>
@@ -6768,7 +6564,7 @@
     </message>
     <message>
         <source>Cannot read the pack</source>
-        <translation>Pacote ilegível</translation>
+        <translation>Não é possível ler o pacote</translation>
     </message>
     <message>
         <source>Choose another pack</source>
@@ -6776,11 +6572,11 @@
     </message>
     <message>
         <source>Pack not supported</source>
-        <translation>Pacote não compatível</translation>
+        <translation>Pacote sem suporte</translation>
     </message>
     <message>
         <source>Choose a supported pack</source>
-        <translation>Escolha um pacote compatível</translation>
+        <translation>Escolha um pacote com suporte</translation>
     </message>
     <message>
         <source>Unknown pack version</source>
@@ -6796,7 +6592,7 @@
     </message>
     <message>
         <source>The product pack does not contain %1, which creates the tables. Choose the original pack, as downloaded</source>
-        <translation>O pacote não tem %1, que cria as tabelas: indique em “source” o pacote inteiro como foi baixado</translation>
+        <translation>O pacote do produto não contém %1, que cria as tabelas. Escolha o pacote original, tal como foi baixado</translation>
     </message>
     <message>
         <source>%1, at character %2</source>
@@ -6804,7 +6600,7 @@
     </message>
     <message>
         <source>is missing; copy it from the original product pack</source>
-        <translation>está ausente; copie-o do pacote original do produto</translation>
+        <translation>não existe; copie-o do pacote original do produto</translation>
     </message>
     <message>
         <source>is not a regular file; replace it with the original file</source>
@@ -6812,2988 +6608,3033 @@
     </message>
     <message>
         <source>Prints a JSON array of objects with these keys: %1</source>
-        <translation type="unfinished"></translation>
+        <translation>Exibe um array JSON de objetos com estas chaves: %1</translation>
     </message>
     <message>
         <source>The password of the first database connection, whatever its type</source>
-        <translation type="unfinished"></translation>
+        <translation>A senha da primeira conexão de banco de dados, qualquer que seja o tipo</translation>
     </message>
     <message>
         <source>Prints the issues instead of the plan, as a JSON array of objects with these keys: %1</source>
-        <translation type="unfinished"></translation>
+        <translation>Exibe os problemas em vez do plano, como um array JSON de objetos com estas chaves: %1</translation>
     </message>
     <message>
         <source>With --list: prints a JSON array of objects with these keys: %1</source>
-        <translation type="unfinished"></translation>
+        <translation>Com --list: exibe um array JSON de objetos com estas chaves: %1</translation>
     </message>
     <message>
         <source>The user that owns the installation folders and runs the servers. Requires sudo. Default: the owner of each folder, who must be the SSH user unless that is root</source>
-        <translation type="unfinished"></translation>
+        <translation>O usuário que é proprietário das pastas de instalação e executa os servidores. Requer sudo. Padrão: o proprietário de cada pasta, que deve ser o usuário SSH, a menos que este seja root</translation>
     </message>
     <message>
         <source>root cannot switch to the owner of this folder; run das-setup as that user</source>
-        <translation type="unfinished"></translation>
+        <translation>o root não consegue alternar para o proprietário desta pasta; execute o das-setup como esse usuário</translation>
     </message>
     <message>
         <source>was deployed to or restored in the meantime; nothing was changed</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Create the symbolic links</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Each start needs the file password-tmp. See section 5 of the runbook.</source>
-        <translation type="unfinished">Cada inicialização precisa de um arquivo password-tmp: seção 4 do runbook. {5 ?}</translation>
+        <translation>recebeu uma implantação ou restauração nesse meio-tempo; nada foi alterado</translation>
     </message>
     <message>
         <source>not all nodes returned a snapshot</source>
-        <translation type="unfinished"></translation>
+        <translation>nem todos os nós retornaram um snapshot</translation>
     </message>
     <message>
         <source>The snapshots of the plan were not updated (%1). Import the cluster again to update them.</source>
-        <translation type="unfinished"></translation>
+        <translation>Os snapshots do plano não foram atualizados (%1). Importe o cluster novamente para atualizá-los.</translation>
     </message>
     <message>
         <source>%1 needs %2 as a link to its installation folder</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 precisa de %2 como link para sua pasta de instalação</translation>
     </message>
     <message>
         <source>To avoid them, give all analyzers the same installation folder</source>
-        <translation type="unfinished"></translation>
+        <translation>Para evitá-los, use a mesma pasta de instalação em todos os analisadores</translation>
     </message>
     <message>
         <source>Using these downloaded jars from %1: %2</source>
-        <translation type="unfinished"></translation>
+        <translation>Usando estes jars baixados, de %1: %2</translation>
     </message>
     <message>
         <source>Stopping after the current step. Running servers keep running. Press Ctrl-C again to stop at once</source>
-        <translation type="unfinished"></translation>
+        <translation>Parando após a etapa atual. Os servidores em execução continuam em execução. Pressione Ctrl-C novamente para parar imediatamente</translation>
     </message>
     <message>
         <source>Password for SSH on %1</source>
-        <translation type="unfinished"></translation>
+        <translation>Senha do SSH em %1</translation>
     </message>
     <message>
         <source>nothing was changed, because another deployment has not finished (%1). If it is no longer running, use --take-over</source>
-        <translation type="unfinished"></translation>
+        <translation>nada foi alterado, porque outra implantação não foi concluída (%1). Se ela não estiver mais em execução, use --take-over</translation>
     </message>
     <message>
         <source>%1 cannot be used with %2</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 não pode ser usado com %2</translation>
     </message>
     <message>
         <source>--node can only be used with --local</source>
-        <translation type="unfinished"></translation>
+        <translation>--node só pode ser usado com --local</translation>
     </message>
     <message>
         <source>Uses the installation folders on this computer instead of SSH</source>
-        <translation type="unfinished"></translation>
+        <translation>Usa as pastas de instalação deste computador em vez de SSH</translation>
     </message>
     <message>
         <source>Takes over the nodes from another deployment that has not finished</source>
-        <translation type="unfinished"></translation>
+        <translation>Assume os nós de outra implantação que não foi concluída</translation>
     </message>
     <message>
         <source>The SSH user. Default: from the plan, or from your SSH configuration</source>
-        <translation type="unfinished"></translation>
+        <translation>O usuário SSH. Padrão: o do plano ou o da sua configuração SSH</translation>
     </message>
     <message>
         <source>Settings for the hosts, as in settings.yml of `das-setup ansible`</source>
-        <translation type="unfinished"></translation>
+        <translation>Configurações dos hosts, como no settings.yml de `das-setup ansible`</translation>
     </message>
     <message>
         <source>With --local: only this node</source>
-        <translation type="unfinished"></translation>
+        <translation>Com --local: somente este nó</translation>
     </message>
     <message>
         <source>Removes nodes without asking. With --local: deploys even if a server runs</source>
-        <translation type="unfinished"></translation>
+        <translation>Remove nós sem perguntar. Com --local: implanta mesmo que um servidor esteja em execução</translation>
     </message>
     <message>
         <source>Deploys the plan over SSH, or to folders on this computer</source>
-        <translation type="unfinished"></translation>
+        <translation>Implanta o plano via SSH ou em pastas deste computador</translation>
     </message>
     <message>
         <source>The plan file, or installation folders on this computer</source>
-        <translation type="unfinished"></translation>
+        <translation>O arquivo do plano ou pastas de instalação deste computador</translation>
     </message>
     <message>
         <source>Does not ask for confirmation</source>
-        <translation type="unfinished"></translation>
+        <translation>Não pede confirmação</translation>
     </message>
     <message>
         <source>Undoes the last deployment</source>
-        <translation type="unfinished"></translation>
+        <translation>Desfaz a última implantação</translation>
     </message>
     <message>
         <source>Run it again to undo the deployment before. If files were edited since, it changes nothing. The options --list, --force and --remove-restored are for folders on this computer. Exit code 1: a node failed, or files were edited.</source>
-        <translation type="unfinished"></translation>
+        <translation>Execute-o novamente para desfazer a implantação anterior. Se arquivos foram editados desde então, nada é alterado. As opções --list, --force e --remove-restored são para pastas deste computador. Código de saída 1: um nó falhou ou arquivos foram editados.</translation>
     </message>
     <message>
         <source>Downloading the missing jars with Maven. This can take a few minutes.</source>
-        <translation type="unfinished"></translation>
+        <translation>Baixando com o Maven os jars que faltam. Isso pode levar alguns minutos.</translation>
     </message>
     <message>
         <source>Skipped: %1 needs an SSH password, or a key that you have copied to it with ssh-copy-id</source>
-        <translation type="unfinished"></translation>
+        <translation>Ignorado: %1 precisa de uma senha SSH ou de uma chave que você tenha copiado para ele com ssh-copy-id</translation>
     </message>
     <message>
         <source>--timeout: %1 is not valid; enter more than 0 and at most 3600 seconds</source>
-        <translation type="unfinished"></translation>
+        <translation>--timeout: %1 não é válido; informe mais de 0 e no máximo 3600 segundos</translation>
     </message>
     <message>
         <source>is a symbolic link that leads out of the installation folder; replace it with its target</source>
-        <translation type="unfinished"></translation>
+        <translation>é um link simbólico que aponta para fora da pasta de instalação; substitua-o pelo seu destino</translation>
     </message>
     <message>
         <source>; fix the cause, then run das-setup undo again</source>
-        <translation type="unfinished"></translation>
+        <translation>; corrija a causa e execute das-setup undo novamente</translation>
     </message>
     <message>
         <source>was edited after an interrupted deployment; run das-setup undo here to see the differences</source>
-        <translation type="unfinished"></translation>
+        <translation>foi editado após uma implantação interrompida; execute das-setup undo aqui para ver as diferenças</translation>
     </message>
     <message>
         <source>an earlier deployment was interrupted; run das-setup undo first</source>
-        <translation type="unfinished"></translation>
+        <translation>uma implantação anterior foi interrompida; execute das-setup undo primeiro</translation>
     </message>
     <message>
         <source>; not all files were restored (%1): fix the cause, then run das-setup undo</source>
-        <translation type="unfinished"></translation>
+        <translation>; nem todos os arquivos foram restaurados (%1): corrija a causa e execute das-setup undo</translation>
     </message>
     <message>
         <source>%1: %2 needs passwords that its snapshot lacks; run `das-setup deploy --local` on the node</source>
-        <translation type="unfinished"></translation>
+        <translation>%1: %2 precisa de senhas que não estão no seu snapshot; execute `das-setup deploy --local` no nó</translation>
     </message>
     <message>
         <source>%1 needs the passwords and keystores of %2; deploy over SSH, or create its snapshot with the option --with-secrets</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 precisa das senhas e dos keystores de %2; implante via SSH ou crie o snapshot dele com a opção --with-secrets</translation>
     </message>
     <message>
         <source>%1 (and %2 more)</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 (e mais %2)</translation>
     </message>
     <message>
         <source>node.sh has ended unexpectedly, with exit code %1</source>
-        <translation type="unfinished"></translation>
+        <translation>O node.sh terminou inesperadamente, com o código de saída %1</translation>
     </message>
     <message>
         <source>The status of the node is incomplete</source>
-        <translation type="unfinished"></translation>
+        <translation>O status do nó está incompleto</translation>
     </message>
     <message>
         <source>Try again</source>
-        <translation type="unfinished"></translation>
+        <translation>Tente novamente</translation>
     </message>
     <message>
         <source>correct this setting: %1</source>
-        <translation type="unfinished"></translation>
+        <translation>corrija esta configuração: %1</translation>
     </message>
     <message>
         <source>Its step was not awaited, and may still be running</source>
-        <translation type="unfinished"></translation>
+        <translation>O fim da etapa dele não foi aguardado, e ela ainda pode estar em execução</translation>
     </message>
     <message>
         <source>Run the same command again to continue</source>
-        <translation type="unfinished"></translation>
+        <translation>Execute o mesmo comando novamente para continuar</translation>
     </message>
     <message>
         <source>Its deployment history in das-setup-backup is damaged, so it is unknown what to undo</source>
-        <translation type="unfinished"></translation>
+        <translation>Seu histórico de implantações em das-setup-backup está danificado, por isso não se sabe o que desfazer</translation>
     </message>
     <message>
         <source>Run &quot;node.sh undo&quot; on each node, or deploy the previous plan</source>
-        <translation type="unfinished"></translation>
+        <translation>Execute &quot;node.sh undo&quot; em cada nó ou implante o plano anterior</translation>
     </message>
     <message>
         <source>%1 does not contain the product</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 não contém o produto</translation>
     </message>
     <message>
         <source>Unpack the product pack there, or choose its zip</source>
-        <translation type="unfinished"></translation>
+        <translation>Descompacte o pacote do produto nesse local ou escolha o zip dele</translation>
     </message>
     <message>
         <source>Its JDBC driver is missing: %1</source>
-        <translation type="unfinished"></translation>
+        <translation>Falta o driver JDBC dele: %1</translation>
     </message>
     <message>
         <source>Add the driver&apos;s jar to the plan, or download it with --fetch-jars</source>
-        <translation type="unfinished"></translation>
+        <translation>Adicione o jar do driver ao plano ou baixe-o com --fetch-jars</translation>
     </message>
     <message>
         <source>%1 GB free</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 GB livres</translation>
     </message>
     <message>
         <source>Its server is not running</source>
-        <translation type="unfinished"></translation>
+        <translation>Seu servidor não está em execução</translation>
     </message>
     <message>
         <source>runs, but the logs do not show whether it has joined</source>
-        <translation type="unfinished"></translation>
+        <translation>está em execução, mas os logs não mostram se ingressou</translation>
     </message>
     <message>
         <source>password (%1)</source>
-        <translation type="unfinished"></translation>
+        <translation>senha (%1)</translation>
     </message>
     <message>
         <source>restarts, because its files have changed since it started</source>
-        <translation type="unfinished"></translation>
+        <translation>reinicia, porque seus arquivos mudaram desde que foi iniciado</translation>
     </message>
     <message>
         <source>is no longer in the plan, but cannot be reached. If its server still runs, stop it there</source>
-        <translation type="unfinished"></translation>
+        <translation>não está mais no plano, mas está inacessível. Se o servidor dele ainda estiver em execução, pare-o no próprio host</translation>
     </message>
     <message>
         <source>is not part of this cluster, and stays as it is</source>
-        <translation type="unfinished"></translation>
+        <translation>não faz parte deste cluster e permanece como está</translation>
     </message>
     <message>
         <source>The host finishes a step that it has begun. Run the same command again when it responds</source>
-        <translation type="unfinished"></translation>
+        <translation>O host conclui a etapa que já começou. Execute o mesmo comando novamente quando ele responder</translation>
     </message>
     <message>
         <source>Its server is still running</source>
-        <translation type="unfinished"></translation>
+        <translation>Seu servidor ainda está em execução</translation>
     </message>
     <message>
         <source>its folder is now %1: delete it once nobody needs it</source>
-        <translation type="unfinished"></translation>
+        <translation>sua pasta agora é %1: exclua-a quando ninguém mais precisar dela</translation>
     </message>
     <message>
         <source>It was not restarted, because %1 is not running and has to take over in the meantime</source>
-        <translation type="unfinished"></translation>
+        <translation>Não foi reiniciado, porque %1 não está em execução e precisa assumir enquanto isso</translation>
     </message>
     <message>
         <source>Run the same command again to start that node first</source>
-        <translation type="unfinished"></translation>
+        <translation>Execute o mesmo comando novamente para iniciar esse nó primeiro</translation>
     </message>
     <message>
         <source>joins the cluster</source>
-        <translation type="unfinished"></translation>
+        <translation>ingressa no cluster</translation>
     </message>
     <message>
         <source>Its server has ended while other nodes were joining</source>
-        <translation type="unfinished"></translation>
+        <translation>Seu servidor foi encerrado enquanto outros nós ingressavam</translation>
     </message>
     <message>
         <source>It runs, but is not in one cluster with %1</source>
-        <translation type="unfinished"></translation>
+        <translation>Está em execução, mas não está no mesmo cluster que %1</translation>
     </message>
     <message>
         <source>Let each node reach the other&apos;s cluster port, and stop servers that were started with older files</source>
-        <translation type="unfinished"></translation>
+        <translation>Permita que cada nó acesse a porta do cluster do outro e pare os servidores iniciados com arquivos mais antigos</translation>
     </message>
     <message>
         <source>%1 is a standalone server without an address; create a bundle, or run `das-setup deploy --local` on its host</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>To see what is missing, unzip the bundle on the node and run &quot;node.sh check&quot;.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Copy each zip to its node, then run this there. It keeps a backup.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Only needed if node.sh has no permission to create them. Run as root.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Add them to /etc/hosts on every node, or to DNS. If a host cannot resolve its own name, &quot;node.sh check&quot; prints one more line.</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 é um servidor autônomo sem endereço; crie um bundle ou execute `das-setup deploy --local` no host dele</translation>
     </message>
     <message>
         <source>%1: `das-setup deploy --local` would write &quot;%2&quot;</source>
-        <translation type="unfinished"></translation>
+        <translation>%1: `das-setup deploy --local` gravaria &quot;%2&quot;</translation>
     </message>
     <message>
         <source>%1: `das-setup deploy --local` would change &quot;%2&quot; to &quot;%3&quot;</source>
-        <translation type="unfinished"></translation>
+        <translation>%1: `das-setup deploy --local` alteraria &quot;%2&quot; para &quot;%3&quot;</translation>
     </message>
     <message>
         <source>An import signs in to at most %1 members</source>
-        <translation type="unfinished"></translation>
+        <translation>Uma importação faz login em no máximo %1 membros</translation>
     </message>
     <message>
         <source>Write the settings as a YAML mapping of Ansible variables</source>
-        <translation type="unfinished"></translation>
+        <translation>Escreva as configurações como um mapeamento YAML de variáveis do Ansible</translation>
     </message>
     <message>
         <source>Give %1 a plain value. DAS Setup cannot evaluate templates or encrypted values in connection settings</source>
-        <translation type="unfinished"></translation>
+        <translation>Atribua um valor simples a %1. O DAS Setup não consegue avaliar templates nem valores criptografados nas configurações de conexão</translation>
     </message>
     <message>
         <source>Set ansible_port to a number from 1 to 65535</source>
-        <translation type="unfinished"></translation>
+        <translation>Defina ansible_port como um número de 1 a 65535</translation>
     </message>
     <message>
         <source>The host allows sudo only in a terminal</source>
-        <translation type="unfinished"></translation>
+        <translation>O host só permite o sudo em um terminal</translation>
     </message>
     <message>
         <source>Remove the option requiretty from the host&apos;s sudoers file</source>
-        <translation type="unfinished"></translation>
+        <translation>Remova a opção requiretty do arquivo sudoers do host</translation>
     </message>
     <message>
         <source>The host has no sudo</source>
-        <translation type="unfinished"></translation>
+        <translation>O host não tem sudo</translation>
     </message>
     <message>
         <source>Install sudo, or sign in as root or as the owner of the installation folder</source>
-        <translation type="unfinished"></translation>
+        <translation>Instale o sudo ou faça login como root ou como proprietário da pasta de instalação</translation>
     </message>
     <message>
         <source>The host does not allow %1 to use sudo</source>
-        <translation type="unfinished"></translation>
+        <translation>O host não permite que %1 use o sudo</translation>
     </message>
     <message>
         <source>Add the user to the sudoers file, or sign in as root or as the owner of the installation folder</source>
-        <translation type="unfinished"></translation>
+        <translation>Adicione o usuário ao arquivo sudoers ou faça login como root ou como proprietário da pasta de instalação</translation>
     </message>
     <message>
         <source>The host&apos;s sudo does not allow %1 to become root</source>
-        <translation type="unfinished"></translation>
+        <translation>O sudo do host não permite que %1 se torne root</translation>
     </message>
     <message>
         <source>Allow the user to run commands as root, or sign in as the owner of the installation folder</source>
-        <translation type="unfinished"></translation>
+        <translation>Permita que o usuário execute comandos como root ou faça login como proprietário da pasta de instalação</translation>
     </message>
     <message>
         <source>The password for sudo is wrong</source>
-        <translation type="unfinished"></translation>
+        <translation>A senha do sudo está incorreta</translation>
     </message>
     <message>
         <source>Try again, and enter the password of %1</source>
-        <translation type="unfinished"></translation>
+        <translation>Tente novamente e informe a senha de %1</translation>
     </message>
     <message>
         <source>The host requires a password for sudo</source>
-        <translation type="unfinished"></translation>
+        <translation>O host exige uma senha para o sudo</translation>
     </message>
     <message>
         <source>Enter the password, or set ansible_become_password in the settings file</source>
-        <translation type="unfinished"></translation>
+        <translation>Informe a senha ou defina ansible_become_password no arquivo de configurações</translation>
     </message>
     <message>
         <source>Access denied for %1</source>
-        <translation type="unfinished"></translation>
+        <translation>Acesso negado para %1</translation>
     </message>
     <message>
         <source>The host key has changed</source>
-        <translation type="unfinished"></translation>
+        <translation>A chave do host mudou</translation>
     </message>
     <message>
         <source>If the host was reinstalled, remove the old key with ssh-keygen -R. Otherwise, someone may be intercepting the connection</source>
-        <translation type="unfinished"></translation>
+        <translation>Se o host foi reinstalado, remova a chave antiga com ssh-keygen -R. Caso contrário, alguém pode estar interceptando a conexão</translation>
     </message>
     <message>
         <source>The temporary folder on this computer does not allow programs to run</source>
-        <translation type="unfinished"></translation>
+        <translation>A pasta temporária deste computador não permite a execução de programas</translation>
     </message>
     <message>
         <source>Set TMPDIR to a folder that is not mounted with noexec</source>
-        <translation type="unfinished"></translation>
+        <translation>Defina TMPDIR como uma pasta que não esteja montada com noexec</translation>
     </message>
     <message>
         <source>The host key is not trusted yet</source>
-        <translation type="unfinished"></translation>
+        <translation>A chave do host ainda não é confiável</translation>
     </message>
     <message>
         <source>Trust the host key, or run ssh once to add it to the known hosts</source>
-        <translation type="unfinished"></translation>
+        <translation>Confie na chave do host ou execute o ssh uma vez para adicioná-la aos hosts conhecidos</translation>
     </message>
     <message>
         <source>The host offers only old SSH algorithms</source>
-        <translation type="unfinished"></translation>
+        <translation>O host oferece apenas algoritmos SSH antigos</translation>
     </message>
     <message>
         <source>Update its SSH server, or allow the algorithms in your SSH configuration, for example with &quot;HostKeyAlgorithms +ssh-rsa&quot; and &quot;PubkeyAcceptedAlgorithms +ssh-rsa&quot;</source>
-        <translation type="unfinished"></translation>
+        <translation>Atualize o servidor SSH dele ou permita os algoritmos na sua configuração SSH, por exemplo, com &quot;HostKeyAlgorithms +ssh-rsa&quot; e &quot;PubkeyAcceptedAlgorithms +ssh-rsa&quot;</translation>
     </message>
     <message>
         <source>Enter the correct SSH password, choose a key file, load a key with ssh-add, or copy your key to the host with ssh-copy-id</source>
-        <translation type="unfinished"></translation>
+        <translation>Informe a senha SSH correta, escolha um arquivo de chave, carregue uma chave com ssh-add ou copie sua chave para o host com ssh-copy-id</translation>
     </message>
     <message>
         <source>Choose a key file, load a key with ssh-add, or copy your key to the host with ssh-copy-id</source>
-        <translation type="unfinished"></translation>
+        <translation>Escolha um arquivo de chave, carregue uma chave com ssh-add ou copie sua chave para o host com ssh-copy-id</translation>
     </message>
     <message>
         <source>Check the address, and make sure that the host is running and that no firewall blocks SSH</source>
-        <translation type="unfinished"></translation>
+        <translation>Verifique o endereço e confirme que o host está ligado e que nenhum firewall bloqueia o SSH</translation>
     </message>
     <message>
         <source>The host name is unknown</source>
-        <translation type="unfinished"></translation>
+        <translation>O nome de host é desconhecido</translation>
     </message>
     <message>
         <source>Correct the name, or use the IP address</source>
-        <translation type="unfinished"></translation>
+        <translation>Corrija o nome ou use o endereço IP</translation>
     </message>
     <message>
         <source>The host refused the connection to the SSH port</source>
-        <translation type="unfinished"></translation>
+        <translation>O host recusou a conexão com a porta SSH</translation>
     </message>
     <message>
         <source>Start its SSH server, or set the port as ssh.port in the plan or in your SSH configuration</source>
-        <translation type="unfinished"></translation>
+        <translation>Inicie o servidor SSH dele ou defina a porta como ssh.port no plano ou na sua configuração SSH</translation>
     </message>
     <message>
         <source>The connection to the host timed out</source>
-        <translation type="unfinished"></translation>
+        <translation>O tempo limite da conexão com o host se esgotou</translation>
     </message>
     <message>
         <source>The network has no route to the host</source>
-        <translation type="unfinished"></translation>
+        <translation>A rede não tem rota para o host</translation>
     </message>
     <message>
         <source>The host closed the connection before the sign-in</source>
-        <translation type="unfinished"></translation>
+        <translation>O host fechou a conexão antes do login</translation>
     </message>
     <message>
         <source>The connection to the host was lost</source>
-        <translation type="unfinished"></translation>
+        <translation>A conexão com o host foi perdida</translation>
     </message>
     <message>
         <source>the SSH user</source>
-        <translation type="unfinished"></translation>
+        <translation>o usuário SSH</translation>
     </message>
     <message>
         <source>The SSH connection failed without a message</source>
-        <translation type="unfinished"></translation>
+        <translation>A conexão SSH falhou sem mensagem</translation>
     </message>
     <message>
         <source>The program ssh is not installed on this computer</source>
-        <translation type="unfinished"></translation>
+        <translation>O programa ssh não está instalado neste computador</translation>
     </message>
     <message>
         <source>Install the OpenSSH client</source>
-        <translation type="unfinished"></translation>
+        <translation>Instale o cliente OpenSSH</translation>
     </message>
     <message>
         <source>The program ssh failed to start: %1</source>
-        <translation type="unfinished"></translation>
+        <translation>O programa ssh falhou ao iniciar: %1</translation>
     </message>
     <message>
         <source>The host did not finish the command within %1 s</source>
-        <translation type="unfinished"></translation>
+        <translation>O host não concluiu o comando em %1 s</translation>
     </message>
     <message>
         <source>The host sent too much output</source>
-        <translation type="unfinished"></translation>
+        <translation>O host enviou uma saída grande demais</translation>
     </message>
     <message>
         <source>The command was cancelled</source>
-        <translation type="unfinished"></translation>
+        <translation>O comando foi cancelado</translation>
     </message>
     <message>
         <source>Spark uses the leading analyzer&apos;s folder on all analyzers. A deployment over SSH and the bundles create such links.</source>
-        <translation type="unfinished"></translation>
+        <translation>O Spark usa a pasta do analisador líder em todos os analisadores. A implantação via SSH e os bundles criam esses links.</translation>
     </message>
     <message>
         <source>%1 is not a valid SSH port</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 não é uma porta SSH válida</translation>
     </message>
     <message>
         <source>A port is a number from 1 to 65535.</source>
-        <translation type="unfinished"></translation>
+        <translation>Uma porta é um número de 1 a 65535.</translation>
     </message>
     <message>
         <source>Use the port from your SSH configuration</source>
-        <translation type="unfinished"></translation>
+        <translation>Usar a porta da sua configuração SSH</translation>
     </message>
     <message>
         <source>&quot;%1&quot; is not a valid name for SSH</source>
-        <translation type="unfinished"></translation>
+        <translation>&quot;%1&quot; não é um nome válido para SSH</translation>
     </message>
     <message>
         <source>It could be mistaken for an option or an Ansible template.</source>
-        <translation type="unfinished"></translation>
+        <translation>Ele poderia ser confundido com uma opção ou um template do Ansible.</translation>
     </message>
     <message>
         <source>Enter a name without spaces, braces or a leading hyphen</source>
-        <translation type="unfinished"></translation>
+        <translation>Informe um nome sem espaços, chaves ou hífen inicial</translation>
     </message>
     <message>
         <source>&quot;%1&quot; contains a placeholder of a snapshot</source>
-        <translation type="unfinished"></translation>
+        <translation>&quot;%1&quot; contém um placeholder de um snapshot</translation>
     </message>
     <message>
         <source>This part stayed on the node, because it could be a secret.</source>
-        <translation type="unfinished"></translation>
+        <translation>Esta parte permaneceu no nó, porque poderia ser um segredo.</translation>
     </message>
     <message>
         <source>Set AutoCommit to false on this node: das-setup deploy --local</source>
-        <translation type="unfinished"></translation>
+        <translation>Defina AutoCommit como false neste nó: das-setup deploy --local</translation>
     </message>
     <message>
         <source>Add the names of all HBase and ZooKeeper hosts to DNS or the hosts file. Run das-setup test on this node</source>
-        <translation type="unfinished"></translation>
+        <translation>Adicione os nomes de todos os hosts do HBase e do ZooKeeper ao DNS ou ao arquivo hosts. Execute das-setup test neste nó</translation>
     </message>
     <message>
         <source>Check address, port and firewall. Run das-setup test on this node</source>
-        <translation type="unfinished"></translation>
+        <translation>Verifique o endereço, a porta e o firewall. Execute das-setup test neste nó</translation>
     </message>
     <message>
         <source>Check the NameNode&apos;s name and port. Run das-setup test on this node</source>
-        <translation type="unfinished"></translation>
+        <translation>Verifique o nome e a porta do NameNode. Execute das-setup test neste nó</translation>
     </message>
     <message>
         <source>Check the user&apos;s permission to commit with das-setup test</source>
-        <translation type="unfinished"></translation>
+        <translation>Verifique a permissão de commit do usuário com das-setup test</translation>
     </message>
     <message>
         <source>Deploy the plan again: das-setup deploy --local</source>
-        <translation type="unfinished"></translation>
+        <translation>Implante o plano novamente: das-setup deploy --local</translation>
     </message>
     <message>
         <source>Read the SQL message in this line. Run das-setup test on this node</source>
-        <translation type="unfinished"></translation>
+        <translation>Leia a mensagem SQL nesta linha. Execute das-setup test neste nó</translation>
     </message>
     <message>
         <source>Set localMemberHost to the node&apos;s address: das-setup deploy --local</source>
-        <translation type="unfinished"></translation>
+        <translation>Defina localMemberHost como o endereço do nó: das-setup deploy --local</translation>
     </message>
     <message>
         <source>Test the connection with das-setup test. Compare the datasource with cipher-text.properties</source>
-        <translation type="unfinished"></translation>
+        <translation>Teste a conexão com das-setup test. Compare o datasource com cipher-text.properties</translation>
     </message>
     <message>
         <source>Test the user with das-setup test. After a conflict, empty deployment/server and restart the server</source>
-        <translation type="unfinished"></translation>
+        <translation>Teste o usuário com das-setup test. Após um conflito, esvazie deployment/server e reinicie o servidor</translation>
     </message>
     <message>
         <source>The bundles are ready. Continue with %1</source>
-        <translation type="unfinished"></translation>
+        <translation>Os bundles estão prontos. Continue com %1</translation>
     </message>
     <message>
         <source>The product pack %1 does not exist, so its files and jars are not checked</source>
-        <translation type="unfinished"></translation>
+        <translation>O pacote do produto %1 não existe, por isso seus arquivos e jars não são verificados</translation>
     </message>
     <message>
         <source>Enter the path of the zip from WSO2</source>
-        <translation type="unfinished"></translation>
+        <translation>Informe o caminho do zip da WSO2</translation>
     </message>
     <message>
         <source>Did you mean &quot;%1&quot;?</source>
-        <translation type="unfinished"></translation>
+        <translation>Você quis dizer &quot;%1&quot;?</translation>
     </message>
     <message>
         <source>unknown option: %1</source>
-        <translation type="unfinished"></translation>
+        <translation>opção desconhecida: %1</translation>
     </message>
     <message>
         <source>unknown command: %1</source>
-        <translation type="unfinished"></translation>
+        <translation>comando desconhecido: %1</translation>
     </message>
     <message>
         <source>Next: %1</source>
-        <translation type="unfinished"></translation>
+        <translation>Próximo passo: %1</translation>
     </message>
     <message>
         <source>Management console: %1</source>
-        <translation type="unfinished"></translation>
+        <translation>Console de gerenciamento: %1</translation>
     </message>
     <message>
         <source>Dashboards: %1</source>
-        <translation type="unfinished"></translation>
+        <translation>Dashboards: %1</translation>
     </message>
     <message>
         <source>To check that events arrive, run the command &quot;status&quot; with --event.</source>
-        <translation type="unfinished"></translation>
+        <translation>Para verificar se os eventos chegam, execute o comando &quot;status&quot; com --event.</translation>
     </message>
     <message>
         <source>files to change: %1</source>
-        <translation type="unfinished"></translation>
+        <translation>arquivos a alterar: %1</translation>
     </message>
     <message>
         <source>Compares the plan with the snapshots, the installation folders on this computer, the last deployment over SSH from this computer, or the original files. Exit code 1: there are differences.</source>
-        <translation type="unfinished"></translation>
+        <translation>Compara o plano com os snapshots, as pastas de instalação deste computador, a última implantação via SSH feita deste computador ou os arquivos originais. Código de saída 1: há diferenças.</translation>
     </message>
     <message>
         <source>Downloaded %1 of %2</source>
-        <translation type="unfinished"></translation>
+        <translation>Baixados: %1 de %2</translation>
     </message>
     <message>
         <source>tries it on this computer</source>
-        <translation type="unfinished"></translation>
+        <translation>experimenta neste computador</translation>
     </message>
     <message>
         <source>Commands:</source>
-        <translation type="unfinished"></translation>
+        <translation>Comandos:</translation>
     </message>
     <message>
         <source>imported nodes: %1, issues: %2</source>
-        <translation type="unfinished"></translation>
+        <translation>nós importados: %1, problemas: %2</translation>
     </message>
     <message>
         <source>USER@HOST of a node, the installation folders or snapshots of all nodes, or their parent folder</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>%1 targets</source>
-        <translation type="unfinished"></translation>
+        <translation>USER@HOST de um nó, as pastas de instalação ou os snapshots de todos os nós, ou a pasta pai deles</translation>
     </message>
     <message>
         <source>failed: %1, warnings: %2, skipped: %3, passed: %4</source>
-        <translation type="unfinished"></translation>
+        <translation>falhas: %1, avisos: %2, ignorados: %3, aprovados: %4</translation>
     </message>
     <message>
         <source>Prints one line for the passed checks of each service, and one for each other check: status, service, target, result, fix. Exit code 1: a test failed.</source>
-        <translation type="unfinished"></translation>
+        <translation>Exibe uma linha para as verificações aprovadas de cada serviço e uma para cada uma das demais: status, serviço, destino, resultado, correção. Código de saída 1: um teste falhou.</translation>
     </message>
     <message>
         <source>%1 has failed</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 falhou</translation>
     </message>
     <message>
         <source>The connection tests have passed, and the plan is deployed.</source>
-        <translation type="unfinished"></translation>
+        <translation>Os testes de conexão foram aprovados, e o plano foi implantado.</translation>
     </message>
     <message>
         <source>Plan</source>
-        <translation type="unfinished">Planejar</translation>
+        <translation>Plano</translation>
     </message>
     <message>
         <source>Passwords</source>
-        <translation type="unfinished"></translation>
+        <translation>Senhas</translation>
     </message>
     <message>
         <source>This pack contains no server, so no jars were downloaded and the nodes cannot start. To start them, use --pack with the zip from WSO2.</source>
-        <translation type="unfinished"></translation>
+        <translation>Este pacote não contém um servidor, por isso nenhum jar foi baixado e os nós não podem ser iniciados. Para iniciá-los, use --pack com o zip da WSO2.</translation>
     </message>
     <message>
         <source>The sandbox runs until you press Ctrl-C. In another terminal, try:</source>
-        <translation type="unfinished"></translation>
+        <translation>A sandbox fica em execução até você pressionar Ctrl-C. Em outro terminal, experimente:</translation>
     </message>
     <message>
         <source>Testing the connections...</source>
-        <translation type="unfinished"></translation>
+        <translation>Testando as conexões...</translation>
     </message>
     <message>
         <source>Stopping the sandbox...</source>
-        <translation type="unfinished"></translation>
+        <translation>Parando a sandbox...</translation>
     </message>
     <message>
         <source>Runs a small cluster on this computer, to try DAS Setup</source>
-        <translation type="unfinished"></translation>
+        <translation>Executa um pequeno cluster neste computador, para experimentar o DAS Setup</translation>
     </message>
     <message>
         <source>It starts MariaDB and Subversion on 127.0.0.1, writes DIR/sandbox.dasplan and DIR/secrets.json, creates the databases, and deploys two nodes into DIR. All servers stop with Ctrl-C. The same command starts them again.</source>
-        <translation type="unfinished"></translation>
+        <translation>Inicia o MariaDB e o Subversion em 127.0.0.1, grava DIR/sandbox.dasplan e DIR/secrets.json, cria os bancos de dados e implanta dois nós em DIR. Ctrl-C encerra todos os servidores. O mesmo comando os inicia novamente.</translation>
     </message>
     <message>
         <source>A new folder, or the folder of an earlier sandbox</source>
-        <translation type="unfinished"></translation>
+        <translation>Uma nova pasta ou a pasta de uma sandbox anterior</translation>
     </message>
     <message>
         <source>The zip from WSO2. With it, the nodes start too, which needs Maven and Java 8. Default: a sample pack without a server</source>
-        <translation type="unfinished"></translation>
+        <translation>O zip da WSO2. Com ele, os nós também são iniciados, o que requer o Maven e o Java 8. Padrão: um pacote de exemplo sem servidor</translation>
     </message>
     <message>
         <source>Stops the servers as soon as the sandbox is complete</source>
-        <translation type="unfinished"></translation>
+        <translation>Encerra os servidores assim que a sandbox estiver pronta</translation>
     </message>
     <message>
         <source>Reads copied logs instead of asking the nodes</source>
-        <translation type="unfinished"></translation>
+        <translation>Lê logs copiados em vez de consultar os nós</translation>
     </message>
     <message>
         <source>Keeps asking the nodes, and prints each change until you press Ctrl-C</source>
-        <translation type="unfinished"></translation>
+        <translation>Consulta os nós continuamente e exibe cada mudança até você pressionar Ctrl-C</translation>
     </message>
     <message>
         <source>Also sends a test event to each receiver, and reads it back</source>
-        <translation type="unfinished"></translation>
+        <translation>Também envia um evento de teste a cada receptor e o lê de volta</translation>
     </message>
     <message>
         <source>With --event: deploys the test stream without asking</source>
-        <translation type="unfinished"></translation>
+        <translation>Com --event: implanta o stream de teste sem perguntar</translation>
     </message>
     <message>
         <source>Shows whether the cluster is working, and if not, why not</source>
-        <translation type="unfinished"></translation>
+        <translation>Mostra se o cluster está funcionando e, se não estiver, o motivo</translation>
     </message>
     <message>
         <source>It asks each node over SSH, or directly if all installation folders are on this computer and no SSH user is given. Exit code 1: a node is not running, there is an error, or the test event has not passed. With --logs, only an error in the logs counts.</source>
-        <translation type="unfinished"></translation>
+        <translation>Consulta cada nó via SSH, ou diretamente se todas as pastas de instalação estiverem neste computador e nenhum usuário SSH for informado. Código de saída 1: um nó não está em execução, há um erro ou o evento de teste não passou. Com --logs, só contam os erros nos logs.</translation>
     </message>
     <message>
         <source>No event was sent. Use --yes to deploy the test stream</source>
-        <translation type="unfinished"></translation>
+        <translation>Nenhum evento foi enviado. Use --yes para implantar o stream de teste</translation>
     </message>
     <message>
         <source>Waiting for the servers to deploy the test stream, and later to remove it. Each can take a minute</source>
-        <translation type="unfinished"></translation>
+        <translation>Aguardando os servidores implantarem o stream de teste e, depois, o removerem. Cada operação pode levar um minuto</translation>
     </message>
     <message>
         <source>Password of the administrator %1</source>
-        <translation type="unfinished"></translation>
+        <translation>Senha do administrador %1</translation>
     </message>
     <message>
         <source>the log ends at %1</source>
-        <translation type="unfinished"></translation>
+        <translation>o log termina em %1</translation>
     </message>
     <message>
         <source>sees %1 of %2 peers</source>
-        <translation type="unfinished"></translation>
+        <translation>vê %1 de %2 outros nós</translation>
     </message>
     <message>
         <source>, not seen: %1</source>
-        <translation type="unfinished"></translation>
+        <translation>, não vistos: %1</translation>
     </message>
     <message>
         <source>Starts the sandbox in this folder, and opens its plan.</source>
-        <translation type="unfinished"></translation>
+        <translation>Inicia a sandbox nesta pasta e abre o plano dela.</translation>
     </message>
     <message>
         <source>wso2carbon.log has no line of the running server</source>
-        <translation type="unfinished"></translation>
+        <translation>O wso2carbon.log não tem nenhuma linha do servidor em execução</translation>
     </message>
     <message>
         <source>active receiver since %1</source>
-        <translation type="unfinished"></translation>
+        <translation>receptor ativo desde %1</translation>
     </message>
     <message>
         <source>standby receiver since %1</source>
-        <translation type="unfinished"></translation>
+        <translation>receptor em standby desde %1</translation>
     </message>
     <message>
         <source>Spark leader since %1</source>
-        <translation type="unfinished"></translation>
+        <translation>líder do Spark desde %1</translation>
     </message>
     <message>
         <source>standby Spark master since %1</source>
-        <translation type="unfinished"></translation>
+        <translation>master do Spark em standby desde %1</translation>
     </message>
     <message>
         <source>%1 of %2 index shards as of %3</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 de %2 shards do índice em %3</translation>
     </message>
     <message>
         <source>Deploy the plan</source>
-        <translation type="unfinished"></translation>
+        <translation>Implante o plano</translation>
     </message>
     <message>
         <source>It is unknown whether the nodes are running.</source>
-        <translation type="unfinished"></translation>
+        <translation>Não se sabe se os nós estão em execução.</translation>
     </message>
     <message>
         <source>Both nodes are running.</source>
-        <translation type="unfinished"></translation>
+        <translation>Os dois nós estão em execução.</translation>
     </message>
     <message numerus="yes">
         <source>All %n nodes are running.</source>
-        <translation type="unfinished">
-            <numerusform></numerusform>
-            <numerusform></numerusform>
+        <translation>
+            <numerusform>%n nó está em execução.</numerusform>
+            <numerusform>Todos os %n nós estão em execução.</numerusform>
         </translation>
     </message>
     <message>
         <source>No node is running.</source>
-        <translation type="unfinished"></translation>
+        <translation>Nenhum nó está em execução.</translation>
     </message>
     <message numerus="yes">
         <source>%n of %1 nodes are running.</source>
-        <translation type="unfinished">
-            <numerusform></numerusform>
-            <numerusform></numerusform>
+        <translation>
+            <numerusform>%n de %1 nós está em execução.</numerusform>
+            <numerusform>%n de %1 nós estão em execução.</numerusform>
         </translation>
     </message>
     <message numerus="yes">
         <source>There are %n errors.</source>
-        <translation type="unfinished">
-            <numerusform></numerusform>
-            <numerusform></numerusform>
+        <translation>
+            <numerusform>Há %n erro.</numerusform>
+            <numerusform>Há %n erros.</numerusform>
         </translation>
     </message>
     <message numerus="yes">
         <source>There are %n warnings.</source>
-        <translation type="unfinished">
-            <numerusform></numerusform>
-            <numerusform></numerusform>
+        <translation>
+            <numerusform>Há %n aviso.</numerusform>
+            <numerusform>Há %n avisos.</numerusform>
         </translation>
     </message>
     <message>
         <source>it was not read</source>
-        <translation type="unfinished"></translation>
+        <translation>não foi lido</translation>
     </message>
     <message>
         <source>Active</source>
-        <translation type="unfinished"></translation>
+        <translation>Ativo</translation>
     </message>
     <message>
         <source>Standby</source>
-        <translation type="unfinished"></translation>
+        <translation>Standby</translation>
     </message>
     <message>
         <source>Spark standby</source>
-        <translation type="unfinished"></translation>
+        <translation>Standby do Spark</translation>
     </message>
     <message>
         <source>Running</source>
-        <translation type="unfinished"></translation>
+        <translation>Em execução</translation>
     </message>
     <message numerus="yes">
         <source>Running, %n errors</source>
-        <translation type="unfinished">
-            <numerusform></numerusform>
-            <numerusform></numerusform>
+        <translation>
+            <numerusform>Em execução, %n erro</numerusform>
+            <numerusform>Em execução, %n erros</numerusform>
         </translation>
     </message>
     <message numerus="yes">
         <source>Running, %n warnings</source>
-        <translation type="unfinished">
-            <numerusform></numerusform>
-            <numerusform></numerusform>
+        <translation>
+            <numerusform>Em execução, %n aviso</numerusform>
+            <numerusform>Em execução, %n avisos</numerusform>
         </translation>
     </message>
     <message>
         <source>Unknown</source>
-        <translation type="unfinished"></translation>
+        <translation>Desconhecido</translation>
     </message>
     <message>
         <source>Unreachable</source>
-        <translation type="unfinished"></translation>
+        <translation>Inacessível</translation>
     </message>
     <message>
         <source>Starting</source>
-        <translation type="unfinished"></translation>
+        <translation>Iniciando</translation>
     </message>
     <message>
         <source>Test event stored</source>
-        <translation type="unfinished"></translation>
+        <translation>Evento de teste salvo</translation>
     </message>
     <message>
         <source>The password is no longer accepted</source>
-        <translation type="unfinished"></translation>
+        <translation>A senha não é mais aceita</translation>
     </message>
     <message>
         <source>Send the test event again</source>
-        <translation type="unfinished"></translation>
+        <translation>Envie o evento de teste novamente</translation>
     </message>
     <message>
         <source>%1 has refused the event: %2</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 recusou o evento: %2</translation>
     </message>
     <message>
         <source>Read the server&apos;s log</source>
-        <translation type="unfinished"></translation>
+        <translation>Leia o log do servidor</translation>
     </message>
     <message>
         <source>%1 could not check the password: %2</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 não conseguiu verificar a senha: %2</translation>
     </message>
     <message>
         <source>Read the server&apos;s log, and test its connection to the user store</source>
-        <translation type="unfinished"></translation>
+        <translation>Leia o log do servidor e teste a conexão dele com o repositório de usuários</translation>
     </message>
     <message>
         <source>The REST API at %1 reports an error (HTTP status %2): %3</source>
-        <translation type="unfinished"></translation>
+        <translation>A API REST em %1 informa um erro (status HTTP %2): %3</translation>
     </message>
     <message>
         <source>The REST API at %1 does not respond as expected (HTTP status %2)</source>
-        <translation type="unfinished"></translation>
+        <translation>A API REST em %1 não responde como esperado (status HTTP %2)</translation>
     </message>
     <message>
         <source>Check that the server has deployed analytics.war and accepts the administrator&apos;s password, or open the table %1 in the console&apos;s Data Explorer</source>
-        <translation type="unfinished"></translation>
+        <translation>Verifique se o servidor implantou o analytics.war e aceita a senha do administrador, ou abra a tabela %1 no Data Explorer do console</translation>
     </message>
     <message>
         <source>The test event could not be read back at the step &quot;%1&quot; on %2</source>
-        <translation type="unfinished"></translation>
+        <translation>Não foi possível ler de volta o evento de teste na etapa &quot;%1&quot; em %2</translation>
     </message>
     <message>
         <source>The test is incomplete, because the step &quot;%1&quot; on %2 was skipped</source>
-        <translation type="unfinished"></translation>
+        <translation>O teste está incompleto, porque a etapa &quot;%1&quot; em %2 foi ignorada</translation>
     </message>
     <message>
         <source>The test stream could not be removed from %1</source>
-        <translation type="unfinished"></translation>
+        <translation>Não foi possível remover o stream de teste de %1</translation>
     </message>
     <message>
         <source>The test event stopped at the step &quot;%1&quot; on %2</source>
-        <translation type="unfinished"></translation>
+        <translation>O evento de teste parou na etapa &quot;%1&quot; em %2</translation>
     </message>
     <message>
         <source>Sign in</source>
-        <translation type="unfinished">Autenticar-se</translation>
+        <translation>Entrar</translation>
     </message>
     <message>
         <source>Deploy stream</source>
-        <translation type="unfinished"></translation>
+        <translation>Implantar stream</translation>
     </message>
     <message>
         <source>Send</source>
-        <translation type="unfinished"></translation>
+        <translation>Enviar</translation>
     </message>
     <message>
         <source>Store</source>
-        <translation type="unfinished"></translation>
+        <translation>Armazenar</translation>
     </message>
     <message>
         <source>Index</source>
-        <translation type="unfinished"></translation>
+        <translation>Indexar</translation>
     </message>
     <message>
         <source>Clean up</source>
-        <translation type="unfinished"></translation>
+        <translation>Limpar</translation>
     </message>
     <message>
         <source>The test was cancelled</source>
-        <translation type="unfinished"></translation>
+        <translation>O teste foi cancelado</translation>
     </message>
     <message>
         <source>No test event was sent, because no node is a receiver</source>
-        <translation type="unfinished"></translation>
+        <translation>Nenhum evento de teste foi enviado, porque nenhum nó é receptor</translation>
     </message>
     <message>
         <source>The test event of each receiver was stored and indexed</source>
-        <translation type="unfinished"></translation>
+        <translation>O evento de teste de cada receptor foi armazenado e indexado</translation>
     </message>
     <message>
         <source>The test event of each receiver was stored</source>
-        <translation type="unfinished"></translation>
+        <translation>O evento de teste de cada receptor foi armazenado</translation>
     </message>
     <message>
         <source>The server runs, but does not listen on these ports: %1</source>
-        <translation type="unfinished"></translation>
+        <translation>O servidor está em execução, mas não escuta nestas portas: %1</translation>
     </message>
     <message>
         <source>Find errors in the log, then restart the server</source>
-        <translation type="unfinished"></translation>
+        <translation>Procure erros no log e depois reinicie o servidor</translation>
     </message>
     <message>
         <source>Spark&apos;s executors keep ending, so scripts fail or hang</source>
-        <translation type="unfinished"></translation>
+        <translation>Os executores do Spark são encerrados repetidamente, por isso os scripts falham ou travam</translation>
     </message>
     <message>
         <source>Deploy the plan again, which links the other analyzers&apos; installation folders to this one</source>
-        <translation type="unfinished"></translation>
+        <translation>Implante o plano novamente, o que cria links das pastas de instalação dos outros analisadores para esta</translation>
     </message>
     <message>
         <source>Read the executor&apos;s log</source>
-        <translation type="unfinished"></translation>
+        <translation>Leia o log do executor</translation>
     </message>
     <message>
         <source>The disk has only %1 MB free</source>
-        <translation type="unfinished"></translation>
+        <translation>O disco tem apenas %1 MB livres</translation>
     </message>
     <message>
         <source>Free at least 2 GB for logs, indexes and Spark</source>
-        <translation type="unfinished"></translation>
+        <translation>Libere pelo menos 2 GB para logs, índices e o Spark</translation>
     </message>
     <message>
         <source>The server&apos;s certificate expired on %1</source>
-        <translation type="unfinished"></translation>
+        <translation>O certificado do servidor expirou em %1</translation>
     </message>
     <message>
         <source>The server&apos;s certificate expires on %1</source>
-        <translation type="unfinished"></translation>
+        <translation>O certificado do servidor expira em %1</translation>
     </message>
     <message>
         <source>These files have changed since the last deployment: %1</source>
-        <translation type="unfinished"></translation>
+        <translation>Estes arquivos mudaram desde a última implantação: %1</translation>
     </message>
     <message>
         <source>If the changes are intended, make sure that the plan agrees with them</source>
-        <translation type="unfinished"></translation>
+        <translation>Se as alterações forem intencionais, confirme que o plano está de acordo com elas</translation>
     </message>
     <message>
         <source>The server&apos;s process is suspended</source>
-        <translation type="unfinished"></translation>
+        <translation>O processo do servidor está suspenso</translation>
     </message>
     <message>
         <source>Resume it with kill -CONT, or restart the server</source>
-        <translation type="unfinished"></translation>
+        <translation>Retome-o com kill -CONT ou reinicie o servidor</translation>
     </message>
     <message>
         <source>A deployment to this node has not finished (%1). Wait until it ends, or deploy again</source>
-        <translation type="unfinished"></translation>
+        <translation>Uma implantação neste nó não foi concluída (%1). Aguarde até que ela termine ou implante novamente</translation>
     </message>
     <message>
         <source>Check that the server has finished starting, that its port offset is the one in the plan, and that no firewall rejects the port</source>
-        <translation type="unfinished"></translation>
+        <translation>Verifique se o servidor terminou de iniciar, se o offset de porta dele é o do plano e se nenhum firewall rejeita a porta</translation>
     </message>
     <message>
         <source>This computer cannot connect to %1: %2</source>
-        <translation type="unfinished"></translation>
+        <translation>Este computador não consegue se conectar a %1: %2</translation>
     </message>
     <message>
         <source>no response</source>
-        <translation type="unfinished"></translation>
+        <translation>sem resposta</translation>
     </message>
     <message>
         <source>Open port %1 for this computer in the firewall, or send the test event from a computer in the network of the nodes. The event does not use the SSH jump host</source>
-        <translation type="unfinished"></translation>
+        <translation>Abra a porta %1 no firewall para este computador ou envie o evento de teste de um computador na rede dos nós. O evento não usa o jump host do SSH</translation>
     </message>
     <message>
         <source>The TLS handshake with %1 has failed: %2</source>
-        <translation type="unfinished"></translation>
+        <translation>O handshake TLS com %1 falhou: %2</translation>
     </message>
     <message>
         <source>Check that the server listens on this port, and that it offers TLS 1.2</source>
-        <translation type="unfinished"></translation>
+        <translation>Verifique se o servidor escuta nesta porta e se oferece TLS 1.2</translation>
     </message>
     <message>
         <source>The password was not sent to %1, because this computer does not trust its certificate (SHA-256 %2), and the node&apos;s keystore could not be read</source>
-        <translation type="unfinished"></translation>
+        <translation>A senha não foi enviada a %1, porque este computador não confia no certificado dele (SHA-256 %2) e não foi possível ler o keystore do nó</translation>
     </message>
     <message>
         <source>Use a keystore in the JKS format, or a certificate that this computer trusts for the node&apos;s address or host name</source>
-        <translation type="unfinished"></translation>
+        <translation>Use um keystore no formato JKS ou um certificado em que este computador confie para o endereço ou o nome de host do nó</translation>
     </message>
     <message>
         <source>The password was not sent to %1, because its certificate (SHA-256 %2) is not the one in the node&apos;s keystore, and this computer does not trust it</source>
-        <translation type="unfinished"></translation>
+        <translation>A senha não foi enviada a %1, porque o certificado dele (SHA-256 %2) não é o do keystore do nó e este computador não confia nele</translation>
     </message>
     <message>
         <source>If the keystore was replaced, restart the server. Otherwise check which program responds on this port</source>
-        <translation type="unfinished"></translation>
+        <translation>Se o keystore foi substituído, reinicie o servidor. Caso contrário, verifique qual programa responde nesta porta</translation>
     </message>
     <message>
         <source>%1 does not respond in the expected protocol</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 não responde no protocolo esperado</translation>
     </message>
     <message>
         <source>Check the node&apos;s port offset, and which program listens on this port</source>
-        <translation type="unfinished"></translation>
+        <translation>Verifique o offset de porta do nó e qual programa escuta nesta porta</translation>
     </message>
     <message>
         <source>%1 has closed the connection without a response</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 fechou a conexão sem responder</translation>
     </message>
     <message>
         <source>%1 has not responded within %2 s</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 não respondeu em %2 s</translation>
     </message>
     <message>
         <source>Read the server&apos;s log, and check the load of its host</source>
-        <translation type="unfinished"></translation>
+        <translation>Leia o log do servidor e verifique a carga do host dele</translation>
     </message>
     <message>
         <source>The node could not be inspected, so its certificate is unknown</source>
-        <translation type="unfinished"></translation>
+        <translation>Não foi possível inspecionar o nó, por isso seu certificado é desconhecido</translation>
     </message>
     <message>
         <source>Start it</source>
-        <translation type="unfinished"></translation>
+        <translation>Inicie-o</translation>
     </message>
     <message>
         <source>Signing in as %1</source>
-        <translation type="unfinished"></translation>
+        <translation>Fazendo login como %1</translation>
     </message>
     <message>
         <source>Access denied for %1 with the default password</source>
-        <translation type="unfinished"></translation>
+        <translation>Acesso negado para %1 com a senha padrão</translation>
     </message>
     <message>
         <source>Enter the administrator&apos;s password (%1)</source>
-        <translation type="unfinished"></translation>
+        <translation>Informe a senha do administrador (%1)</translation>
     </message>
     <message>
         <source>Sending the event</source>
-        <translation type="unfinished"></translation>
+        <translation>Enviando o evento</translation>
     </message>
     <message>
         <source>The server has acknowledged the event</source>
-        <translation type="unfinished"></translation>
+        <translation>O servidor confirmou o recebimento do evento</translation>
     </message>
     <message>
         <source>Reading the event of %1 from the event store</source>
-        <translation type="unfinished"></translation>
+        <translation>Lendo o evento de %1 do armazenamento de eventos</translation>
     </message>
     <message>
         <source>The event store has the event of %1</source>
-        <translation type="unfinished"></translation>
+        <translation>O armazenamento de eventos contém o evento de %1</translation>
     </message>
     <message>
         <source>%1 has acknowledged the event, but the event store does not have it after %2 s</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 confirmou o recebimento do evento, mas ele não está no armazenamento de eventos após %2 s</translation>
     </message>
     <message>
         <source>Read the logs of the receivers, test their connection to the event store, and check that %1 uses the same event store</source>
-        <translation type="unfinished"></translation>
+        <translation>Leia os logs dos receptores, teste a conexão deles com o armazenamento de eventos e verifique se %1 usa o mesmo armazenamento de eventos</translation>
     </message>
     <message>
         <source>Searching for the event of %1</source>
-        <translation type="unfinished"></translation>
+        <translation>Pesquisando o evento de %1</translation>
     </message>
     <message>
         <source>Start the indexers. All of them are stopped</source>
-        <translation type="unfinished"></translation>
+        <translation>Inicie os indexadores. Todos estão parados</translation>
     </message>
     <message>
         <source>A search finds the event of %1</source>
-        <translation type="unfinished"></translation>
+        <translation>Uma pesquisa encontra o evento de %1</translation>
     </message>
     <message>
         <source>The event of %1 is stored, but a search does not find it</source>
-        <translation type="unfinished"></translation>
+        <translation>O evento de %1 está armazenado, mas uma pesquisa não o encontra</translation>
     </message>
     <message>
         <source>Restart an indexer that has dropped out of its group. If the indexers have a backlog, test again later</source>
-        <translation type="unfinished"></translation>
+        <translation>Reinicie o indexador que tiver saído do grupo. Se os indexadores tiverem trabalho acumulado, teste novamente mais tarde</translation>
     </message>
     <message>
         <source>No event is sent while the state of a receiver is unknown, because each running receiver needs the test stream</source>
-        <translation type="unfinished"></translation>
+        <translation>Nenhum evento é enviado enquanto o estado de um receptor for desconhecido, porque cada receptor em execução precisa do stream de teste</translation>
     </message>
     <message>
         <source>This node commits the artifacts to Subversion, and was not seen running</source>
-        <translation type="unfinished"></translation>
+        <translation>Este nó faz commit dos artefatos no Subversion e não foi visto em execução</translation>
     </message>
     <message>
         <source>Start it, because only this node can deploy the test stream</source>
-        <translation type="unfinished"></translation>
+        <translation>Inicie-o, porque somente este nó pode implantar o stream de teste</translation>
     </message>
     <message>
         <source>The test needs the stream %1. Its three files are written to %2 and removed afterwards. No server restarts. The table %1 stays in the event store, with one record for each receiver. Deploy the test stream?</source>
-        <translation type="unfinished"></translation>
+        <translation>O teste precisa do stream %1. Os três arquivos dele são gravados em %2 e removidos depois. Nenhum servidor é reiniciado. A tabela %1 permanece no armazenamento de eventos, com um registro para cada receptor. Implantar o stream de teste?</translation>
     </message>
     <message>
         <source>Deploying the test stream was not confirmed</source>
-        <translation type="unfinished"></translation>
+        <translation>A implantação do stream de teste não foi confirmada</translation>
     </message>
     <message>
         <source>Waiting for the test stream</source>
-        <translation type="unfinished"></translation>
+        <translation>Aguardando o stream de teste</translation>
     </message>
     <message>
         <source>The test stream could not be written to %1</source>
-        <translation type="unfinished"></translation>
+        <translation>Não foi possível gravar o stream de teste em %1</translation>
     </message>
     <message>
         <source>The server has deployed the stream %1</source>
-        <translation type="unfinished"></translation>
+        <translation>O servidor implantou o stream %1</translation>
     </message>
     <message>
         <source>The log does not show within %1 s that the test stream is deployed</source>
-        <translation type="unfinished"></translation>
+        <translation>Após %1 s, o log não mostra que o stream de teste foi implantado</translation>
     </message>
     <message>
         <source>Read the log at this line: %1</source>
-        <translation type="unfinished"></translation>
+        <translation>Leia o log nesta linha: %1</translation>
     </message>
     <message>
         <source>Check that %1 commits to Subversion, and that %2 updates from it</source>
-        <translation type="unfinished"></translation>
+        <translation>Verifique se %1 faz commit no Subversion e se %2 se atualiza a partir dele</translation>
     </message>
     <message>
         <source>Check that the server has finished starting, and that it logs messages of the level INFO</source>
-        <translation type="unfinished"></translation>
+        <translation>Verifique se o servidor terminou de iniciar e se registra mensagens de nível INFO</translation>
     </message>
     <message>
         <source>Removing the test stream</source>
-        <translation type="unfinished"></translation>
+        <translation>Removendo o stream de teste</translation>
     </message>
     <message>
         <source>Delete the three files named %1 below repository/deployment/server on this node</source>
-        <translation type="unfinished"></translation>
+        <translation>Exclua os três arquivos chamados %1 em repository/deployment/server neste nó</translation>
     </message>
     <message>
         <source>The files of the test stream are removed</source>
-        <translation type="unfinished"></translation>
+        <translation>Os arquivos do stream de teste foram removidos</translation>
     </message>
     <message>
         <source>Checking...</source>
-        <translation type="unfinished"></translation>
+        <translation>Verificando...</translation>
     </message>
     <message>
         <source>Reached</source>
-        <translation type="unfinished">Alcançado</translation>
+        <translation>Acessado</translation>
     </message>
     <message>
         <source>Configured</source>
-        <translation type="unfinished">Configurado</translation>
+        <translation>Configurado</translation>
     </message>
     <message>
         <source>Joined</source>
-        <translation type="unfinished">Entrou</translation>
+        <translation>Ingressou</translation>
     </message>
     <message>
         <source>Restored</source>
-        <translation type="unfinished"></translation>
+        <translation>Restaurado</translation>
     </message>
     <message>
         <source>Removed</source>
-        <translation type="unfinished"></translation>
+        <translation>Removido</translation>
     </message>
     <message>
         <source>Waiting</source>
-        <translation type="unfinished"></translation>
+        <translation>Aguardando</translation>
     </message>
     <message>
         <source>Failed</source>
-        <translation type="unfinished">Falhou</translation>
+        <translation>Falhou</translation>
     </message>
     <message>
         <source>In progress</source>
-        <translation type="unfinished"></translation>
+        <translation>Em andamento</translation>
     </message>
     <message>
         <source>restarts to join the other indexers</source>
-        <translation type="unfinished"></translation>
+        <translation>reinicia para se juntar aos outros indexadores</translation>
     </message>
     <message>
         <source>It is still not in the group of indexers after two restarts, so searches may miss events</source>
-        <translation type="unfinished"></translation>
+        <translation>Continua fora do grupo de indexadores após duas reinicializações, por isso as pesquisas podem omitir eventos</translation>
     </message>
     <message>
         <source>Stop all nodes, then run the same command again</source>
-        <translation type="unfinished"></translation>
+        <translation>Pare todos os nós e execute o mesmo comando novamente</translation>
     </message>
     <message>
         <source>restarted, because it had dropped out of the group of indexers</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Keep all addresses in one pair of braces. With two pairs, every event counts twice. Send events only to receivers: other nodes acknowledge them too, but discard them.</source>
-        <translation type="unfinished"></translation>
+        <translation>reiniciado, porque havia saído do grupo de indexadores</translation>
     </message>
     <message>
         <source>All nodes must use the same value.</source>
-        <translation type="unfinished"></translation>
+        <translation>Todos os nós devem usar o mesmo valor.</translation>
     </message>
     <message>
         <source>maxActive (%1)</source>
-        <translation type="unfinished"></translation>
+        <translation>maxActive (%1)</translation>
     </message>
     <message>
         <source>Maven cannot reach its repository; check the network</source>
-        <translation type="unfinished"></translation>
+        <translation>O Maven não consegue acessar seu repositório; verifique a rede</translation>
     </message>
     <message>
         <source>Unpacking was cancelled</source>
-        <translation type="unfinished"></translation>
+        <translation>A descompactação foi cancelada</translation>
     </message>
     <message>
         <source>unknown key. Did you mean &quot;%1&quot;?</source>
-        <translation type="unfinished"></translation>
+        <translation>chave desconhecida. Você quis dizer &quot;%1&quot;?</translation>
     </message>
     <message>
         <source>Cluster n&amp;ame</source>
-        <translation type="unfinished"></translation>
+        <translation>&amp;Nome do cluster</translation>
     </message>
     <message>
         <source>Names the plan file, the folder of the bundles and the cluster domain.</source>
-        <translation type="unfinished"></translation>
+        <translation>Dá nome ao arquivo do plano, à pasta dos bundles e ao domínio do cluster.</translation>
     </message>
     <message>
         <source>Committing no&amp;de</source>
-        <translation type="unfinished"></translation>
+        <translation>Nó &amp;de commit</translation>
     </message>
     <message>
         <source>The cluster needs up to %2 connections; the server allows %1, of which other clients use %3</source>
-        <translation type="unfinished"></translation>
+        <translation>O cluster precisa de até %2 conexões; o servidor permite %1, das quais outros clientes usam %3</translation>
     </message>
     <message>
         <source>The cluster needs up to %2 connections; the server allows %1</source>
-        <translation type="unfinished"></translation>
+        <translation>O cluster precisa de até %2 conexões; o servidor permite %1</translation>
     </message>
     <message>
         <source>Read access is OK</source>
-        <translation type="unfinished"></translation>
+        <translation>O acesso de leitura está OK</translation>
     </message>
     <message>
         <source>Read access is OK. The committing node will create the folder %1</source>
-        <translation type="unfinished"></translation>
+        <translation>O acesso de leitura está OK. O nó de commit criará a pasta %1</translation>
     </message>
     <message>
         <source>%1 has failed: %2</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 falhou: %2</translation>
     </message>
     <message>
         <source>%1 does not respond</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 não responde</translation>
     </message>
     <message>
         <source>%1 has ended: %2</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 foi encerrado: %2</translation>
     </message>
     <message>
         <source>is a folder; choose the zip from WSO2</source>
-        <translation type="unfinished"></translation>
+        <translation>é uma pasta; escolha o zip da WSO2</translation>
     </message>
     <message>
         <source>Starting %1...</source>
-        <translation type="unfinished"></translation>
+        <translation>Iniciando %1...</translation>
     </message>
     <message>
         <source>is not empty; choose a new folder for the sandbox</source>
-        <translation type="unfinished"></translation>
+        <translation>não está vazia; escolha uma nova pasta para a sandbox</translation>
     </message>
     <message>
         <source>this sandbox is already running; stop it, or choose another folder</source>
-        <translation type="unfinished"></translation>
+        <translation>esta sandbox já está em execução; pare-a ou escolha outra pasta</translation>
     </message>
     <message>
         <source>this sandbox was created for another pack; choose a new folder</source>
-        <translation type="unfinished"></translation>
+        <translation>esta sandbox foi criada para outro pacote; escolha uma nova pasta</translation>
     </message>
     <message>
         <source>this plan uses servers or folders outside the sandbox; move it to another folder</source>
-        <translation type="unfinished"></translation>
+        <translation>este plano usa servidores ou pastas fora da sandbox; mova-o para outra pasta</translation>
     </message>
     <message>
         <source>Downloading the JDBC driver and the SVN client libraries...</source>
-        <translation type="unfinished"></translation>
+        <translation>Baixando o driver JDBC e as bibliotecas cliente do SVN...</translation>
     </message>
     <message>
         <source>Starting MariaDB and Subversion...</source>
-        <translation type="unfinished"></translation>
+        <translation>Iniciando o MariaDB e o Subversion...</translation>
     </message>
     <message>
         <source>Creating the databases...</source>
-        <translation type="unfinished"></translation>
+        <translation>Criando os bancos de dados...</translation>
     </message>
     <message>
         <source>Unpacking the product pack for %1...</source>
-        <translation type="unfinished"></translation>
+        <translation>Descompactando o pacote do produto para %1...</translation>
     </message>
     <message>
         <source>The sandbox needs these programs: %1. On Debian, install them with: %2</source>
-        <translation type="unfinished"></translation>
+        <translation>A sandbox precisa destes programas: %1. No Debian, instale-os com: %2</translation>
     </message>
     <message>
         <source>Test passed</source>
-        <translation type="unfinished"></translation>
+        <translation>Teste aprovado</translation>
     </message>
     <message>
         <source>Warning</source>
-        <translation type="unfinished"></translation>
+        <translation>Aviso</translation>
     </message>
     <message>
         <source>Error</source>
-        <translation type="unfinished"></translation>
+        <translation>Erro</translation>
     </message>
     <message>
         <source>No response</source>
-        <translation type="unfinished"></translation>
+        <translation>Sem resposta</translation>
     </message>
     <message>
         <source>If the active node fails, the standby node takes over.</source>
-        <translation type="unfinished"></translation>
+        <translation>Se o nó ativo falhar, o nó em standby assume.</translation>
     </message>
     <message>
         <source>No address</source>
-        <translation type="unfinished"></translation>
+        <translation>Sem endereço</translation>
     </message>
     <message>
         <source>(no name)</source>
-        <translation type="unfinished"></translation>
+        <translation>(sem nome)</translation>
     </message>
     <message>
         <source>High-availability pair</source>
-        <translation type="unfinished"></translation>
+        <translation>Par de alta disponibilidade</translation>
     </message>
     <message>
         <source>Both nodes have all roles</source>
-        <translation type="unfinished"></translation>
+        <translation>Os dois nós têm todas as funções</translation>
     </message>
     <message>
         <source>ZooKeeper: %1 of %2 responded</source>
-        <translation type="unfinished"></translation>
+        <translation>ZooKeeper: %1 de %2 responderam</translation>
     </message>
     <message>
         <source>Event store</source>
-        <translation type="unfinished">Armazenamento de eventos</translation>
+        <translation>Armazenamento</translation>
     </message>
     <message>
         <source>Used by all nodes</source>
-        <translation type="unfinished"></translation>
+        <translation>Usado por todos os nós</translation>
     </message>
     <message>
         <source>%1 commits</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 faz commit</translation>
     </message>
     <message>
         <source>Download %1 (%2) with --fetch-jars</source>
-        <translation type="unfinished"></translation>
+        <translation>Baixe %1 (%2) com --fetch-jars</translation>
     </message>
     <message>
         <source>Download them with --fetch-jars</source>
-        <translation type="unfinished"></translation>
+        <translation>Baixe os arquivos com --fetch-jars</translation>
     </message>
     <message>
         <source>Enter the IP address of %1</source>
-        <translation type="unfinished"></translation>
+        <translation>Informe o endereço IP de %1</translation>
     </message>
     <message>
         <source>Add it under Host names, or to DNS</source>
-        <translation type="unfinished"></translation>
+        <translation>Adicione-o em Nomes de host ou ao DNS</translation>
     </message>
     <message>
         <source>The unknown key &quot;%1&quot; is ignored</source>
-        <translation type="unfinished"></translation>
+        <translation>A chave desconhecida &quot;%1&quot; é ignorada</translation>
     </message>
     <message>
         <source>Correct it in the plan file.</source>
-        <translation type="unfinished"></translation>
+        <translation>Corrija-a no arquivo do plano.</translation>
     </message>
     <message>
         <source>The indexer runs, but has dropped out of the group of indexers (as of %1)</source>
-        <translation type="unfinished"></translation>
+        <translation>O indexador está em execução, mas saiu do grupo de indexadores (situação em %1)</translation>
     </message>
     <message>
         <source>Restart this indexer</source>
-        <translation type="unfinished"></translation>
+        <translation>Reinicie este indexador</translation>
     </message>
     <message>
         <source>No indexer is running, so every search finds nothing</source>
-        <translation type="unfinished"></translation>
+        <translation>Nenhum indexador está em execução, por isso as pesquisas não encontram nada</translation>
     </message>
     <message>
         <source>Searches miss events. Index shards without a running owner: %1 of %2 (as of %3)</source>
-        <translation type="unfinished"></translation>
+        <translation>As pesquisas omitem eventos. Shards do índice sem proprietário em execução: %1 de %2 (situação em %3)</translation>
     </message>
     <message>
         <source>Start or restart the indexers, one after another</source>
-        <translation type="unfinished"></translation>
+        <translation>Inicie ou reinicie os indexadores, um após o outro</translation>
     </message>
     <message>
         <source>Copies of the index belong to a node ID that no node has: %1</source>
-        <translation type="unfinished"></translation>
+        <translation>Há cópias do índice que pertencem a um ID de nó que nenhum nó tem: %1</translation>
     </message>
     <message>
         <source>Give this ID to the indexer that has replaced the former one</source>
-        <translation type="unfinished"></translation>
+        <translation>Atribua este ID ao indexador que substituiu o anterior</translation>
     </message>
     <message>
         <source>&quot;%1&quot;, logged at %2</source>
-        <translation type="unfinished"></translation>
+        <translation>&quot;%1&quot;, registrado em %2</translation>
     </message>
     <message>
         <source>&quot;%1&quot;, logged first at %2 and last at %3</source>
-        <translation type="unfinished"></translation>
+        <translation>&quot;%1&quot;, registrado pela primeira vez em %2 e pela última em %3</translation>
     </message>
     <message>
         <source>The log has an error that DAS Setup does not know</source>
-        <translation type="unfinished"></translation>
+        <translation>O log tem um erro que o DAS Setup não reconhece</translation>
     </message>
     <message>
         <source>Earlier: %1</source>
-        <translation type="unfinished"></translation>
+        <translation>Anteriormente: %1</translation>
     </message>
     <message>
         <source>The other nodes lost this server at %1, although it kept running</source>
-        <translation type="unfinished"></translation>
+        <translation>Os outros nós perderam o contato com este servidor em %1, embora ele tenha continuado em execução</translation>
     </message>
     <message>
         <source>Open the cluster port in both directions, then restart this node</source>
-        <translation type="unfinished"></translation>
+        <translation>Abra a porta do cluster nos dois sentidos e reinicie este nó</translation>
     </message>
     <message>
         <source>The server is down: the other nodes lost it at %1</source>
-        <translation type="unfinished"></translation>
+        <translation>O servidor está fora do ar: os outros nós perderam o contato com ele em %1</translation>
     </message>
     <message>
         <source>Check its host, then start the server</source>
-        <translation type="unfinished"></translation>
+        <translation>Verifique o host dele e inicie o servidor</translation>
     </message>
     <message>
         <source>It lost the connection to %1 at %2</source>
-        <translation type="unfinished"></translation>
+        <translation>Perdeu a conexão com %1 em %2</translation>
     </message>
     <message>
         <source>Events are not stored, because no running receiver is the active one</source>
-        <translation type="unfinished"></translation>
+        <translation>Os eventos não são armazenados, porque nenhum receptor em execução é o ativo</translation>
     </message>
     <message>
         <source>Compare domain and members, then restart this receiver</source>
-        <translation type="unfinished"></translation>
+        <translation>Compare o domínio e os membros e reinicie este receptor</translation>
     </message>
     <message>
         <source>Check where log4j.properties sends the log</source>
-        <translation type="unfinished"></translation>
+        <translation>Verifique para onde o log4j.properties envia o log</translation>
     </message>
     <message>
         <source>Choose its log with --logs %1=FILE</source>
-        <translation type="unfinished"></translation>
+        <translation>Escolha o log dele com --logs %1=FILE</translation>
     </message>
     <message>
         <source>Cluster members and roles are not verified, because the log does not reach back to the start of the server</source>
-        <translation type="unfinished"></translation>
+        <translation>Os membros do cluster e as funções não são verificados, porque o log não abrange a inicialização do servidor</translation>
     </message>
     <message>
         <source>Send a test event to check that the cluster works</source>
-        <translation type="unfinished"></translation>
+        <translation>Envie um evento de teste para verificar se o cluster funciona</translation>
     </message>
     <message>
         <source>The server is shutting down</source>
-        <translation type="unfinished"></translation>
+        <translation>O servidor está sendo encerrado</translation>
     </message>
     <message>
         <source>Wait until it has stopped, then start it</source>
-        <translation type="unfinished"></translation>
+        <translation>Aguarde até que ele pare e depois inicie-o</translation>
     </message>
     <message>
         <source>The server has ended without shutting down. Its log ends at %1</source>
-        <translation type="unfinished"></translation>
+        <translation>O servidor terminou sem um encerramento normal. O log dele termina em %1</translation>
     </message>
     <message>
         <source>Check whether the host has restarted or run out of memory, then start the server</source>
-        <translation type="unfinished"></translation>
+        <translation>Verifique se o host foi reiniciado ou ficou sem memória e inicie o servidor</translation>
     </message>
     <message>
         <source>The start is stuck, because the cluster has lost the flag for which every starting node waits</source>
-        <translation type="unfinished"></translation>
+        <translation>A inicialização está travada, porque o cluster perdeu o sinalizador que todo nó aguarda ao iniciar</translation>
     </message>
     <message>
         <source>Stop all nodes, then start them. Restarting only this node does not help</source>
-        <translation type="unfinished"></translation>
+        <translation>Pare todos os nós e depois inicie-os. Reiniciar somente este nó não resolve</translation>
     </message>
     <message>
         <source>The start that began at %1 is stuck</source>
-        <translation type="unfinished"></translation>
+        <translation>A inicialização que começou em %1 está travada</translation>
     </message>
     <message>
         <source>Read the end of the log, then restart the server</source>
-        <translation type="unfinished"></translation>
+        <translation>Leia o final do log e reinicie o servidor</translation>
     </message>
     <message>
         <source>Wait a few minutes, then check again</source>
-        <translation type="unfinished"></translation>
+        <translation>Aguarde alguns minutos e verifique novamente</translation>
     </message>
     <message>
         <source>Testing</source>
-        <translation type="unfinished"></translation>
+        <translation>Testando</translation>
     </message>
     <message>
         <source>Test outdated</source>
-        <translation type="unfinished"></translation>
+        <translation>Teste desatualizado</translation>
     </message>
     <message>
         <source>Tested at %1. %2</source>
-        <translation type="unfinished"></translation>
+        <translation>Testado às %1. %2</translation>
     </message>
     <message>
         <source>%1 → %2</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 → %2</translation>
     </message>
     <message>
         <source>Compared with the installation folders on this computer.</source>
-        <translation type="unfinished"></translation>
+        <translation>Comparado com as pastas de instalação deste computador.</translation>
     </message>
     <message>
         <source>Compared with the files that were last read from the nodes.</source>
-        <translation type="unfinished"></translation>
+        <translation>Comparado com os últimos arquivos lidos dos nós.</translation>
     </message>
     <message>
         <source>Compared with the last deployment from this computer.</source>
-        <translation type="unfinished"></translation>
+        <translation>Comparado com a última implantação feita deste computador.</translation>
     </message>
     <message>
         <source>Compared with the original files of the product pack.</source>
-        <translation type="unfinished"></translation>
+        <translation>Comparado com os arquivos originais do pacote do produto.</translation>
     </message>
     <message>
         <source>JDBC URL</source>
-        <translation type="unfinished"></translation>
+        <translation>URL JDBC</translation>
     </message>
     <message>
         <source>No pending changes</source>
-        <translation type="unfinished"></translation>
+        <translation>Sem alterações pendentes</translation>
     </message>
     <message>
         <source>%1 on %2 will change</source>
         <comment>28 files, 7 nodes</comment>
-        <translation type="unfinished"></translation>
+        <translation>%1 a alterar em %2</translation>
     </message>
     <message numerus="yes">
         <source>%n files</source>
-        <translation type="unfinished">
+        <translation>
             <numerusform>%n arquivo</numerusform>
             <numerusform>%n arquivos</numerusform>
         </translation>
     </message>
     <message numerus="yes">
         <source>%n nodes</source>
-        <translation type="unfinished">
+        <translation>
             <numerusform>%n nó</numerusform>
             <numerusform>%n nós</numerusform>
         </translation>
     </message>
     <message>
         <source>Complete cluster configuration</source>
-        <translation type="unfinished"></translation>
+        <translation>Configuração completa do cluster</translation>
     </message>
     <message>
         <source>%1 (%2)</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 (%2)</translation>
     </message>
     <message numerus="yes">
         <source>%n more changes</source>
-        <translation type="unfinished">
-            <numerusform></numerusform>
-            <numerusform></numerusform>
+        <translation>
+            <numerusform>mais %n alteração</numerusform>
+            <numerusform>mais %n alterações</numerusform>
         </translation>
     </message>
     <message>
         <source>Running servers must restart, and servers with the old and the new values do not form one cluster.</source>
-        <translation type="unfinished"></translation>
+        <translation>Os servidores em execução devem ser reiniciados, e servidores com os valores antigos e com os novos não formam um mesmo cluster.</translation>
     </message>
     <message>
         <source>Running servers must restart to use the new values.</source>
-        <translation type="unfinished"></translation>
+        <translation>Os servidores em execução devem ser reiniciados para usar os novos valores.</translation>
     </message>
     <message>
         <source>Running servers need no restart.</source>
-        <translation type="unfinished"></translation>
+        <translation>Os servidores em execução não precisam ser reiniciados.</translation>
     </message>
     <message>
         <source>Copied</source>
-        <translation type="unfinished">Copiado</translation>
+        <translation>Copiado</translation>
     </message>
     <message>
         <source>A Carbon application failed to deploy, and the server has removed its artifacts again</source>
-        <translation type="unfinished"></translation>
+        <translation>A implantação de uma aplicação Carbon falhou, e o servidor removeu os artefatos dela</translation>
     </message>
     <message>
         <source>A publisher is refused because of its password, so its events are lost</source>
-        <translation type="unfinished"></translation>
+        <translation>Um publicador é recusado por causa da senha, por isso seus eventos são perdidos</translation>
     </message>
     <message>
         <source>A stream was removed before its event receiver</source>
-        <translation type="unfinished"></translation>
+        <translation>Um stream foi removido antes do seu receptor de eventos</translation>
     </message>
     <message>
         <source>Accepted events were not stored, or not indexed</source>
-        <translation type="unfinished"></translation>
+        <translation>Eventos aceitos não foram armazenados ou não foram indexados</translation>
     </message>
     <message>
         <source>Add that name to the certificate, or set the hostname in portal/configs/designer.json to a name that it has</source>
-        <translation type="unfinished"></translation>
+        <translation>Adicione esse nome ao certificado ou defina o hostname em portal/configs/designer.json como um nome que conste nele</translation>
     </message>
     <message>
         <source>Check that all indexers and the event store run, and read the cause below this line</source>
-        <translation type="unfinished"></translation>
+        <translation>Verifique se todos os indexadores e o armazenamento de eventos estão em execução e leia a causa abaixo desta linha</translation>
     </message>
     <message>
         <source>Check that receiver&apos;s address, certificate and password in the file in deployment/server/eventpublishers</source>
-        <translation type="unfinished"></translation>
+        <translation>Verifique o endereço, o certificado e a senha desse receptor no arquivo em deployment/server/eventpublishers</translation>
     </message>
     <message>
         <source>Compare the stream&apos;s definition on this node with that of the publisher</source>
-        <translation type="unfinished"></translation>
+        <translation>Compare a definição do stream neste nó com a do publicador</translation>
     </message>
     <message>
         <source>Correct the password where the publisher keeps it: in api-manager.xml, in its files in deployment/server/eventpublishers, or in its own settings</source>
-        <translation type="unfinished"></translation>
+        <translation>Corrija a senha onde o publicador a guarda: em api-manager.xml, nos arquivos dele em deployment/server/eventpublishers ou nas configurações dele</translation>
     </message>
     <message>
         <source>Dashboards stay empty, because the certificate lacks the host name that the portal uses</source>
-        <translation type="unfinished"></translation>
+        <translation>Os dashboards ficam vazios, porque falta no certificado o nome de host que o portal usa</translation>
     </message>
     <message>
         <source>Deploy the stream on this node, in the version that the publisher sends</source>
-        <translation type="unfinished"></translation>
+        <translation>Implante o stream neste nó, na versão que o publicador envia</translation>
     </message>
     <message>
         <source>Events are dropped, because their stream is not deployed on this node</source>
-        <translation type="unfinished"></translation>
+        <translation>Os eventos são descartados, porque o stream deles não está implantado neste nó</translation>
     </message>
     <message>
         <source>Events are dropped, because they do not match their stream</source>
-        <translation type="unfinished"></translation>
+        <translation>Os eventos são descartados, porque não correspondem ao seu stream</translation>
     </message>
     <message>
         <source>Events are dropped, because this node cannot pass them on to the address in this line</source>
-        <translation type="unfinished"></translation>
+        <translation>Os eventos são descartados, porque este nó não consegue repassá-los ao endereço desta linha</translation>
     </message>
     <message>
         <source>If this continues although all nodes run, restart this node</source>
-        <translation type="unfinished"></translation>
+        <translation>Se isso persistir mesmo com todos os nós em execução, reinicie este nó</translation>
     </message>
     <message>
         <source>If you have removed both, or have cancelled a test event, nothing needs to be done</source>
-        <translation type="unfinished"></translation>
+        <translation>Se você removeu ambos ou cancelou um evento de teste, não é preciso fazer nada</translation>
     </message>
     <message>
         <source>Install Java 8, set JAVA_HOME to it, and start the server again</source>
-        <translation type="unfinished"></translation>
+        <translation>Instale o Java 8, aponte JAVA_HOME para ele e inicie o servidor novamente</translation>
     </message>
     <message>
         <source>Read the cause below this line, and deploy the file in deployment/server/eventsink again</source>
-        <translation type="unfinished"></translation>
+        <translation>Leia a causa abaixo desta linha e implante novamente o arquivo em deployment/server/eventsink</translation>
     </message>
     <message>
         <source>Read the error above this line, correct the application, and deploy it again</source>
-        <translation type="unfinished"></translation>
+        <translation>Leia o erro acima desta linha, corrija a aplicação e implante-a novamente</translation>
     </message>
     <message>
         <source>Reduce the heap size of this node in the plan, or add memory</source>
-        <translation type="unfinished"></translation>
+        <translation>Reduza o tamanho do heap deste nó no plano ou adicione memória</translation>
     </message>
     <message>
         <source>Run das-setup test, which checks the privileges and the server&apos;s settings. If it passes, compare rdbms-config.xml with the original file</source>
-        <translation type="unfinished"></translation>
+        <translation>Execute das-setup test, que verifica os privilégios e as configurações do servidor. Se o teste for aprovado, compare o rdbms-config.xml com o arquivo original</translation>
     </message>
     <message>
         <source>Run the script again. If this repeats, let each Spark worker run only one executor</source>
-        <translation type="unfinished"></translation>
+        <translation>Execute o script novamente. Se isso se repetir, limite cada worker do Spark a um executor</translation>
     </message>
     <message>
         <source>Spark has lost the connection to another analyzer</source>
-        <translation type="unfinished"></translation>
+        <translation>O Spark perdeu a conexão com outro analisador</translation>
     </message>
     <message>
         <source>Start all indexers. While it waits, this node may log new members late: check the status again in two minutes</source>
-        <translation type="unfinished"></translation>
+        <translation>Inicie todos os indexadores. Enquanto aguarda, este nó pode demorar a registrar novos membros no log: verifique o status novamente em dois minutos</translation>
     </message>
     <message>
         <source>Start that analyzer, and open Spark&apos;s ports between the analyzers</source>
-        <translation type="unfinished"></translation>
+        <translation>Inicie esse analisador e abra as portas do Spark entre os analisadores</translation>
     </message>
     <message>
         <source>Start the receiver at that address, and let this node reach it</source>
-        <translation type="unfinished"></translation>
+        <translation>Inicie o receptor nesse endereço e permita que este nó o acesse</translation>
     </message>
     <message>
         <source>Stop the server, delete repository/deployment/server/.svn, and start the server</source>
-        <translation type="unfinished"></translation>
+        <translation>Pare o servidor, exclua repository/deployment/server/.svn e inicie o servidor</translation>
     </message>
     <message>
         <source>The database has cancelled a write because of a deadlock, so a script has failed</source>
-        <translation type="unfinished"></translation>
+        <translation>O banco de dados cancelou uma gravação por causa de um deadlock, por isso um script falhou</translation>
     </message>
     <message>
         <source>The database refused a write, and the record store does not log the reason</source>
-        <translation type="unfinished"></translation>
+        <translation>O banco de dados recusou uma gravação, e o armazenamento de registros não informa o motivo no log</translation>
     </message>
     <message>
         <source>The events of a stream are not stored, because its event store could not be deployed</source>
-        <translation type="unfinished"></translation>
+        <translation>Os eventos de um stream não são armazenados, porque não foi possível implantar o armazenamento de eventos dele</translation>
     </message>
     <message>
         <source>The host has too little memory for the server&apos;s heap</source>
-        <translation type="unfinished"></translation>
+        <translation>O host não tem memória suficiente para o heap do servidor</translation>
     </message>
     <message>
         <source>The synchronizer fails at every run, probably because its first checkout was interrupted</source>
-        <translation type="unfinished"></translation>
+        <translation>O sincronizador falha em todas as execuções, provavelmente porque seu primeiro checkout foi interrompido</translation>
     </message>
     <message>
         <source>This Java is too new for the server</source>
-        <translation type="unfinished"></translation>
+        <translation>Este Java é recente demais para o servidor</translation>
     </message>
     <message>
         <source>This node cannot sign in at the receiver in this line, so its events do not arrive there</source>
-        <translation type="unfinished"></translation>
+        <translation>Este nó não consegue fazer login no receptor desta linha, por isso seus eventos não chegam lá</translation>
     </message>
     <message>
         <source>This is the former name of the command status. Exit code 1: a node has an error or no log. Exit code 3: a log cannot be read, or all logs are missing.</source>
-        <translation type="unfinished"></translation>
+        <translation>Este é o antigo nome do comando status. Código de saída 1: um nó tem um erro ou não tem log. Código de saída 3: não é possível ler um log ou faltam todos os logs.</translation>
     </message>
     <message>
         <source>Only one indexer node</source>
-        <translation type="unfinished"></translation>
+        <translation>Apenas um nó indexador</translation>
     </message>
     <message>
         <source>Add a second indexer node</source>
-        <translation type="unfinished"></translation>
+        <translation>Adicione um segundo nó indexador</translation>
     </message>
     <message>
         <source>Only one analyzer node</source>
-        <translation type="unfinished"></translation>
+        <translation>Apenas um nó analisador</translation>
     </message>
     <message>
         <source>Add a second analyzer node</source>
-        <translation type="unfinished"></translation>
+        <translation>Adicione um segundo nó analisador</translation>
     </message>
     <message>
         <source>Only one dashboard node</source>
-        <translation type="unfinished"></translation>
+        <translation>Apenas um nó de dashboard</translation>
     </message>
     <message>
         <source>Add a second dashboard node</source>
-        <translation type="unfinished"></translation>
+        <translation>Adicione um segundo nó de dashboard</translation>
     </message>
     <message>
         <source>%1: the product pack was unpacked in %2</source>
-        <translation type="unfinished"></translation>
+        <translation>%1: o pacote do produto foi descompactado em %2</translation>
     </message>
     <message>
         <source>%1: has moved to %2 with its settings, node ID, index and applications. %3 remains for undo; do not start its server</source>
-        <translation type="unfinished"></translation>
+        <translation>%1: foi movido para %2 com suas configurações, ID do nó, índice e aplicações. %3 é mantida para desfazer; não inicie o servidor dela</translation>
     </message>
     <message>
         <source>Checks the plan, the product pack, the keystore and the installation folders</source>
-        <translation type="unfinished"></translation>
+        <translation>Verifica o plano, o pacote do produto, o keystore e as pastas de instalação</translation>
     </message>
     <message>
         <source>A restarting receiver loses events. Close its event ports with a temporary firewall rule until it stores events again?</source>
-        <translation type="unfinished"></translation>
+        <translation>Um receptor perde eventos enquanto reinicia. Fechar suas portas de eventos com uma regra de firewall temporária até que ele volte a armazenar eventos?</translation>
     </message>
     <message>
         <source>The event ports stay open during restarts. To close them, use --close-event-ports.</source>
-        <translation type="unfinished"></translation>
+        <translation>As portas de eventos ficam abertas durante as reinicializações. Para fechá-las, use --close-event-ports.</translation>
     </message>
     <message>
         <source>Move these nodes to their new installation folders: %1?</source>
-        <translation type="unfinished"></translation>
+        <translation>Mover estes nós para suas novas pastas de instalação: %1?</translation>
     </message>
     <message>
         <source>Keeps clients away from each restarting receiver with a temporary firewall rule. This needs root on the hosts</source>
-        <translation type="unfinished"></translation>
+        <translation>Bloqueia o acesso dos clientes a cada receptor em reinicialização com uma regra de firewall temporária. Requer root nos hosts</translation>
     </message>
     <message>
         <source>The password of the product&apos;s administrator</source>
-        <translation type="unfinished"></translation>
+        <translation>A senha do administrador do produto</translation>
     </message>
     <message>
         <source>The password of the cluster&apos;s keystore</source>
-        <translation type="unfinished"></translation>
+        <translation>A senha do keystore do cluster</translation>
     </message>
     <message>
         <source>The plan has no keystore to renew. Run `das-setup keys` without --renew, or enter the nodes&apos; keystore as security/keystore</source>
-        <translation type="unfinished"></translation>
+        <translation>O plano não tem keystore para renovar. Execute `das-setup keys` sem --renew ou informe o keystore dos nós em security/keystore</translation>
     </message>
     <message>
         <source>The plan&apos;s keystore does not exist. Restore it, or remove security/keystore from the plan to create a new key pair</source>
-        <translation type="unfinished"></translation>
+        <translation>O keystore do plano não existe. Restaure-o ou remova security/keystore do plano para criar um novo par de chaves</translation>
     </message>
     <message>
         <source>Created a key pair, and entered its keystore in the plan. Keep the keystore private, and back it up.</source>
-        <translation type="unfinished"></translation>
+        <translation>Um par de chaves foi criado, e seu keystore foi incluído no plano. Mantenha o keystore em sigilo e faça backup dele.</translation>
     </message>
     <message>
         <source>Copied the keystore into the JKS format, and entered the copy in the plan.</source>
-        <translation type="unfinished"></translation>
+        <translation>O keystore foi copiado para o formato JKS, e a cópia foi incluída no plano.</translation>
     </message>
     <message>
         <source>The plan already has a keystore, which is not changed. To renew its certificate, use --renew.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Renewed the certificate. The key is the same, so Secure Vault and WSO2&apos;s publishers keep working.</source>
-        <translation type="unfinished"></translation>
+        <translation>O plano já tem um keystore, que não é alterado. Para renovar o certificado dele, use --renew.</translation>
     </message>
     <message>
         <source>Keystore: %1</source>
-        <translation type="unfinished"></translation>
+        <translation>Keystore: %1</translation>
     </message>
     <message>
         <source>Certificate: %1</source>
-        <translation type="unfinished"></translation>
+        <translation>Certificado: %1</translation>
     </message>
     <message>
         <source>Names: %1</source>
-        <translation type="unfinished"></translation>
+        <translation>Nomes: %1</translation>
     </message>
     <message>
         <source>Valid until: %1</source>
-        <translation type="unfinished"></translation>
+        <translation>Válido até: %1</translation>
     </message>
     <message>
         <source>Copy the certificate to each publisher, and import it there:</source>
-        <translation type="unfinished"></translation>
+        <translation>Copie o certificado para cada publicador e importe-o lá:</translation>
     </message>
     <message>
         <source>The certificate cannot contain %1, because a name in it may only have letters, digits, hyphens and dots.</source>
-        <translation type="unfinished"></translation>
+        <translation>O certificado não pode conter %1, porque os nomes nele só podem ter letras, dígitos, hifens e pontos.</translation>
     </message>
     <message>
         <source>Creates the cluster&apos;s key pair, or renews its certificate</source>
-        <translation type="unfinished"></translation>
+        <translation>Cria o par de chaves do cluster ou renova seu certificado</translation>
     </message>
     <message>
         <source>Creates a keystore and its certificate file beside the plan, and enters the keystore in the plan. Without a password for it, one is generated. If the plan has a keystore, its key is never replaced, but a PKCS12 file is copied into the JKS format. This command needs Java&apos;s keytool.</source>
-        <translation type="unfinished"></translation>
+        <translation>Cria um keystore e seu arquivo de certificado junto ao plano e inclui o keystore no plano. Se não houver senha para ele, uma é gerada. Se o plano já tiver um keystore, a chave nunca é substituída, mas um arquivo PKCS12 é copiado para o formato JKS. Este comando requer o keytool do Java.</translation>
     </message>
     <message>
         <source>Creates a new certificate for the same key, with the names of all nodes</source>
-        <translation type="unfinished"></translation>
+        <translation>Cria um novo certificado para a mesma chave, com os nomes de todos os nós</translation>
     </message>
     <message>
         <source>The node has returned from %1 to %2. Enter that folder in the plan</source>
-        <translation type="unfinished"></translation>
+        <translation>O nó voltou de %1 para %2. Informe essa pasta no plano</translation>
     </message>
     <message>
         <source>The nodes have started, and listen on all network interfaces. Sign in as admin, with admin.password from the file above.</source>
-        <translation type="unfinished"></translation>
+        <translation>Os nós foram iniciados e escutam em todas as interfaces de rede. Faça login como admin, com a admin.password do arquivo acima.</translation>
     </message>
     <message>
         <source>%1 was generated and saved in %2. Keep this file private, and back it up</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 foi gerada e salva em %2. Mantenha este arquivo em sigilo e faça backup dele</translation>
     </message>
     <message>
         <source>%1 is missing, and the cluster has one already. Restore %2, or use --secrets FILE or %3</source>
-        <translation type="unfinished"></translation>
+        <translation>Falta %1, e o cluster já tem uma. Restaure %2 ou use --secrets FILE ou %3</translation>
     </message>
     <message>
         <source>%1 must have 5 to 30 characters and no spaces; the server refuses to sign in with any other password</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 deve ter de 5 a 30 caracteres, sem espaços; o servidor recusa o login com qualquer outra senha</translation>
     </message>
     <message>
         <source>After the cluster&apos;s first start, the administrator&apos;s password in user-mgt.xml has no effect. Change it in the management console too, under Configure, Users and Roles, Change My Password</source>
-        <translation type="unfinished"></translation>
+        <translation>Após a primeira inicialização do cluster, a senha do administrador em user-mgt.xml não tem efeito. Altere-a também no console de gerenciamento, em Configure, Users and Roles, Change My Password</translation>
     </message>
     <message>
         <source>The truststore %1 is not changed, because it has its own password, format or folder; import the cluster&apos;s certificate there with keytool -importcert</source>
-        <translation type="unfinished"></translation>
+        <translation>O truststore %1 não é alterado, porque tem senha, formato ou pasta próprios; importe nele o certificado do cluster com keytool -importcert</translation>
     </message>
     <message>
         <source>Trusts the cluster&apos;s certificate instead of WSO2&apos;s default one</source>
-        <translation type="unfinished"></translation>
+        <translation>Confia no certificado do cluster em vez do certificado padrão da WSO2</translation>
     </message>
     <message>
         <source>Secure Vault has encrypted these passwords with the node&apos;s current key, and a different key cannot decrypt them. Enter them here as plain text in square brackets, with the new keystore password. Then deploy, and encrypt them again</source>
-        <translation type="unfinished"></translation>
+        <translation>O Secure Vault criptografou estas senhas com a chave atual do nó, e outra chave não consegue descriptografá-las. Informe-as aqui em texto simples entre colchetes, com a nova senha do keystore. Depois, implante e criptografe-as novamente</translation>
     </message>
     <message>
         <source>A keystore in the PKCS12 format cannot be read without its password; convert it with `das-setup keys`</source>
-        <translation type="unfinished"></translation>
+        <translation>Um keystore no formato PKCS12 não pode ser lido sem a senha; converta-o com `das-setup keys`</translation>
     </message>
     <message>
         <source>The keystore password is in Secure Vault, and is not changed; make sure that it is the new keystore&apos;s</source>
-        <translation type="unfinished"></translation>
+        <translation>A senha do keystore está no Secure Vault e não é alterada; confirme que ela é a do novo keystore</translation>
     </message>
     <message>
         <source>The cluster&apos;s key pair</source>
-        <translation type="unfinished"></translation>
+        <translation>O par de chaves do cluster</translation>
     </message>
     <message>
         <source>The cluster&apos;s key pair is not created yet</source>
-        <translation type="unfinished"></translation>
+        <translation>O par de chaves do cluster ainda não foi criado</translation>
     </message>
     <message>
         <source>proxyPort in catalina-server.xml and the host in the portal&apos;s designer.json are not changed; reset them if the node is no longer behind a load balancer</source>
-        <translation type="unfinished"></translation>
+        <translation>O proxyPort em catalina-server.xml e o host no designer.json do portal não são alterados; redefina-os se o nó não estiver mais atrás de um balanceador de carga</translation>
     </message>
     <message>
         <source>analytics-config.xml has its own list of tables to purge, which is not changed</source>
-        <translation type="unfinished"></translation>
+        <translation>O analytics-config.xml tem sua própria lista de tabelas a expurgar, que não é alterada</translation>
     </message>
     <message>
         <source>Purging stays on and deletes old events; to stop it, set purging-enable to false in analytics-config.xml of all nodes</source>
-        <translation type="unfinished"></translation>
+        <translation>O expurgo continua ativado e exclui eventos antigos; para desativá-lo, defina purging-enable como false no analytics-config.xml de todos os nós</translation>
     </message>
     <message>
         <source>The applications in %1 are not copied, because the snapshot of %2 does not list them; create it again</source>
-        <translation type="unfinished"></translation>
+        <translation>As aplicações em %1 não são copiadas, porque o snapshot de %2 não as lista; crie-o novamente</translation>
     </message>
     <message>
         <source>The web application %1 is not copied; copy it from %2</source>
-        <translation type="unfinished"></translation>
+        <translation>A aplicação web %1 não é copiada; copie-a de %2</translation>
     </message>
     <message>
         <source>The node is in %1, but the plan has %2</source>
-        <translation type="unfinished"></translation>
+        <translation>O nó está em %1, mas o plano indica %2</translation>
     </message>
     <message>
         <source>Deploy the plan to move the node, or enter its current installation folder in the plan</source>
-        <translation type="unfinished"></translation>
+        <translation>Implante o plano para mover o nó ou informe no plano a pasta de instalação atual dele</translation>
     </message>
     <message>
         <source>Check the administrator&apos;s password (%1), and that this user has the permission to publish events. After the cluster&apos;s first start, only the management console can change the password</source>
-        <translation type="unfinished"></translation>
+        <translation>Verifique a senha do administrador (%1) e se este usuário tem permissão para publicar eventos. Após a primeira inicialização do cluster, a senha só pode ser alterada no console de gerenciamento</translation>
     </message>
     <message>
         <source>The program ansible-playbook is not installed on this computer. Install the package ansible-core, or run `pipx install ansible-core`</source>
-        <translation type="unfinished"></translation>
+        <translation>O programa ansible-playbook não está instalado neste computador. Instale o pacote ansible-core ou execute `pipx install ansible-core`</translation>
     </message>
     <message>
         <source>A temporary firewall rule keeps Thrift and binary clients away from each restarting receiver. Events can still be lost if a client&apos;s queue fills up, or if they arrive in another way.</source>
-        <translation type="unfinished"></translation>
+        <translation>Uma regra de firewall temporária bloqueia o acesso de clientes Thrift e binários a cada receptor em reinicialização. Ainda pode haver perda de eventos se a fila de um cliente encher ou se eles chegarem por outro meio.</translation>
     </message>
     <message>
         <source>While a receiver restarts, the events of up to a minute can be lost without an error. Closing the event ports prevents most of that.</source>
-        <translation type="unfinished"></translation>
+        <translation>Enquanto um receptor reinicia, até um minuto de eventos pode ser perdido sem nenhum erro. Fechar as portas de eventos evita a maior parte dessa perda.</translation>
     </message>
     <message>
         <source>Events can be lost until the receivers run again. Stop the clients first if every event counts.</source>
-        <translation type="unfinished"></translation>
+        <translation>Pode haver perda de eventos até os receptores voltarem a funcionar. Pare os clientes antes se nenhum evento puder ser perdido.</translation>
     </message>
     <message>
         <source>Searches can miss events for a while, and a running Spark script can fail.</source>
-        <translation type="unfinished"></translation>
+        <translation>As pesquisas podem omitir eventos por algum tempo, e um script Spark em execução pode falhar.</translation>
     </message>
     <message>
         <source>Inspecting the nodes</source>
-        <translation type="unfinished"></translation>
+        <translation>Inspecionando os nós</translation>
     </message>
     <message>
         <source>Comparing the files</source>
-        <translation type="unfinished"></translation>
+        <translation>Comparando os arquivos</translation>
     </message>
     <message>
         <source>Checking the hosts</source>
-        <translation type="unfinished"></translation>
+        <translation>Verificando os hosts</translation>
     </message>
     <message>
         <source>Reviewing the changes</source>
-        <translation type="unfinished"></translation>
+        <translation>Revisando as alterações</translation>
     </message>
     <message>
         <source>Checking the running servers</source>
-        <translation type="unfinished"></translation>
+        <translation>Verificando os servidores em execução</translation>
     </message>
     <message>
         <source>Preparing the databases</source>
-        <translation type="unfinished"></translation>
+        <translation>Preparando os bancos de dados</translation>
     </message>
     <message>
         <source>Configuring the nodes</source>
-        <translation type="unfinished">Configurando os nós</translation>
+        <translation>Configurando os nós</translation>
     </message>
     <message>
         <source>Checking the cluster</source>
-        <translation type="unfinished"></translation>
+        <translation>Verificando o cluster</translation>
     </message>
     <message>
         <source>Recording the deployment</source>
-        <translation type="unfinished"></translation>
+        <translation>Registrando a implantação</translation>
     </message>
     <message>
         <source>Updating the snapshots</source>
-        <translation type="unfinished"></translation>
+        <translation>Atualizando os snapshots</translation>
     </message>
     <message>
         <source>%1 cannot return with its old index node ID, which %2 uses now. Move its installation folder away, then deploy again</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 não pode voltar com seu antigo ID de nó do índice, que agora é usado por %2. Mova a pasta de instalação dele para outro local e implante novamente</translation>
     </message>
     <message>
         <source>%1: unpack the product pack there, or choose its zip</source>
-        <translation type="unfinished"></translation>
+        <translation>%1: descompacte o pacote do produto nesse local ou escolha o zip dele</translation>
     </message>
     <message>
         <source>stop the server of %1 first: it runs in %2, and moves to %3</source>
-        <translation type="unfinished"></translation>
+        <translation>pare primeiro o servidor de %1: ele está em execução em %2 e será movido para %3</translation>
     </message>
     <message>
         <source>cannot be given to the owner of %1; deploy as that user</source>
-        <translation type="unfinished"></translation>
+        <translation>não é possível atribuir ao proprietário de %1; implante como esse usuário</translation>
     </message>
     <message>
         <source>the node has moved here from %1; undo that over SSH, or run &quot;sh das-setup/node.sh undo&quot; in this folder</source>
-        <translation type="unfinished"></translation>
+        <translation>o nó foi movido de %1 para cá; desfaça isso via SSH ou execute &quot;sh das-setup/node.sh undo&quot; nesta pasta</translation>
     </message>
     <message>
         <source>the node has moved to %1; use that folder instead</source>
-        <translation type="unfinished"></translation>
+        <translation>o nó foi movido para %1; use essa pasta</translation>
     </message>
     <message>
         <source>%1: it hands its index shards to the other indexers and stops, and its original files are restored</source>
-        <translation type="unfinished"></translation>
+        <translation>%1: transfere seus shards do índice aos outros indexadores e é parado, e seus arquivos originais são restaurados</translation>
     </message>
     <message>
         <source>%1; these files also change: %2</source>
-        <translation type="unfinished"></translation>
+        <translation>%1; estes arquivos também mudam: %2</translation>
     </message>
     <message>
         <source>starts, and rebuilds the index shards of its predecessor</source>
-        <translation type="unfinished"></translation>
+        <translation>inicia e reconstrói os shards do índice do seu antecessor</translation>
     </message>
     <message>
         <source>%1 cannot move to %2 while the database password changes. Deploy the new password first, with the previous installation folders</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 não pode ser movido para %2 enquanto a senha do banco de dados muda. Implante primeiro a nova senha, com as pastas de instalação anteriores</translation>
     </message>
     <message>
         <source>returns to %1 with its previous settings and its current index and applications; enter that folder in the plan afterwards</source>
-        <translation type="unfinished"></translation>
+        <translation>volta para %1 com as configurações anteriores e com o índice e as aplicações atuais; depois, informe essa pasta no plano</translation>
     </message>
     <message>
         <source>its server did not start to hand its index shards back: the next indexer that you add takes them over</source>
-        <translation type="unfinished"></translation>
+        <translation>seu servidor não iniciou para devolver os shards do índice: o próximo indexador que você adicionar os assumirá</translation>
     </message>
     <message>
         <source>a JSON file supports only setting a value</source>
-        <translation type="unfinished"></translation>
+        <translation>um arquivo JSON só permite definir um valor</translation>
     </message>
     <message>
         <source>Trust the cluster&apos;s certificate</source>
-        <translation type="unfinished"></translation>
+        <translation>Confiar no certificado do cluster</translation>
     </message>
     <message>
         <source>Publishers sign in over TLS, so they send no events until they trust this certificate. Copy %1 to each publisher, run this command in the folder of its truststore, and restart it. In WSO2&apos;s products, the folder is repository/resources/security, and the password is originally wso2carbon.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>This publishes the dashboards, but not the management console. The dashboard nodes also connect to %1, so they must resolve that name to the load balancer and trust its certificate. Their consoles redirect to port 443, so allow the addresses of your administrators where the comment says so.</source>
-        <translation type="unfinished"></translation>
+        <translation>Os publicadores fazem login via TLS, por isso não enviam eventos enquanto não confiarem neste certificado. Copie %1 para cada publicador, execute este comando na pasta do truststore dele e reinicie-o. Nos produtos da WSO2, a pasta é repository/resources/security, e a senha original é wso2carbon.</translation>
     </message>
     <message>
         <source>The certificate file must also contain the private key.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Install the bundles with the cluster&apos;s key pair first. The command asks for the keystore password.</source>
-        <translation type="unfinished"></translation>
+        <translation>O arquivo do certificado também deve conter a chave privada.</translation>
     </message>
     <message>
         <source>moves from %1 to %2 with its settings, node ID, index and applications; the old folder remains for undo</source>
-        <translation type="unfinished"></translation>
+        <translation>é movido de %1 para %2 com suas configurações, ID do nó, índice e aplicações; a pasta antiga é mantida para desfazer</translation>
     </message>
     <message>
         <source>Some files differ between the node and the new pack. Read %1</source>
-        <translation type="unfinished"></translation>
+        <translation>Alguns arquivos diferem entre o nó e o novo pacote. Leia %1</translation>
     </message>
     <message>
         <source>No synchronizer copies applications between these nodes. A receiver drops the events of a stream that it lacks.</source>
-        <translation type="unfinished"></translation>
+        <translation>Nenhum sincronizador copia aplicações entre estes nós. Um receptor descarta os eventos de um stream que ele não tem.</translation>
     </message>
     <message>
         <source>%1 lacks applications that %2 has: %3</source>
-        <translation type="unfinished"></translation>
+        <translation>Faltam em %1 aplicações que %2 tem: %3</translation>
     </message>
     <message>
         <source>Copy them from %1, unless the difference is intended</source>
-        <translation type="unfinished"></translation>
+        <translation>Copie-as de %1, a menos que a diferença seja intencional</translation>
     </message>
     <message>
         <source>%1 and %2 have different versions of applications: %3</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 e %2 têm versões diferentes de aplicações: %3</translation>
     </message>
     <message>
         <source>Compare them with those of %1, and keep the right version on both</source>
-        <translation type="unfinished"></translation>
+        <translation>Compare-as com as de %1 e mantenha a versão correta em ambos</translation>
     </message>
     <message>
         <source>The links of %1 do not use port 443 of the load balancer</source>
-        <translation type="unfinished"></translation>
+        <translation>Os links de %1 não usam a porta 443 do balanceador de carga</translation>
     </message>
     <message>
         <source>DAS Setup keeps this setting, but its links and examples use port 443.</source>
-        <translation type="unfinished"></translation>
+        <translation>O DAS Setup mantém esta configuração, mas seus links e exemplos usam a porta 443.</translation>
     </message>
     <message>
         <source>If the load balancer listens on port 443, set proxyPort=&quot;443&quot; there, and enter its name in the portal&apos;s designer.json</source>
-        <translation type="unfinished"></translation>
+        <translation>Se o balanceador de carga escuta na porta 443, defina proxyPort=&quot;443&quot; nesse local e informe o nome dele no designer.json do portal</translation>
     </message>
     <message>
         <source>The portal of %1 fetches its gadgets from %2, port %3</source>
-        <translation type="unfinished"></translation>
+        <translation>O portal de %1 busca seus gadgets em %2, porta %3</translation>
     </message>
     <message>
         <source>Unless the load balancer runs on that host, dashboards stay empty.</source>
-        <translation type="unfinished"></translation>
+        <translation>A menos que o balanceador de carga seja executado nesse host, os dashboards ficam vazios.</translation>
     </message>
     <message>
         <source>Enter the name of the load balancer there</source>
-        <translation type="unfinished"></translation>
+        <translation>Informe nesse local o nome do balanceador de carga</translation>
     </message>
     <message>
         <source>the public name</source>
-        <translation type="unfinished"></translation>
+        <translation>o nome público</translation>
     </message>
     <message>
         <source>the port of the load balancer</source>
-        <translation type="unfinished">a porta do balanceador de carga</translation>
+        <translation>a porta do balanceador de carga</translation>
     </message>
     <message>
         <source>the host name of the portal</source>
-        <translation type="unfinished"></translation>
+        <translation>o nome de host do portal</translation>
     </message>
     <message>
         <source>Enter %1 there. The datasource %2 is defined but not used. Users who exist only in the node&apos;s own database must be created again</source>
-        <translation type="unfinished"></translation>
+        <translation>Informe %1 nesse local. O datasource %2 está definido, mas não é usado. Os usuários que só existem no banco de dados do próprio nó devem ser criados novamente</translation>
     </message>
     <message>
         <source>Purging is on at %1, but names no table</source>
-        <translation type="unfinished"></translation>
+        <translation>O expurgo está ativado em %1, mas não indica nenhuma tabela</translation>
     </message>
     <message>
         <source>The server reads only the tables in purge-include-tables, so it deletes nothing.</source>
-        <translation type="unfinished"></translation>
+        <translation>O servidor só lê as tabelas em purge-include-tables, por isso não exclui nada.</translation>
     </message>
     <message>
         <source>List the tables in purge-include-tables, or set eventStore.keepDays in the plan</source>
-        <translation type="unfinished"></translation>
+        <translation>Liste as tabelas em purge-include-tables ou defina eventStore.keepDays no plano</translation>
     </message>
     <message>
         <source>%1 purges all tables, including the summaries</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 expurga todas as tabelas, inclusive os resumos</translation>
     </message>
     <message>
         <source>The dashboards lose their history together with the raw events.</source>
-        <translation type="unfinished"></translation>
+        <translation>Os dashboards perdem o histórico junto com os eventos brutos.</translation>
     </message>
     <message>
         <source>Set eventStore.keepDays in the plan, which purges only the tables of raw events</source>
-        <translation type="unfinished"></translation>
+        <translation>Defina eventStore.keepDays no plano, o que expurga apenas as tabelas de eventos brutos</translation>
     </message>
     <message>
         <source>the use of purging</source>
-        <translation type="unfinished"></translation>
+        <translation>o uso do expurgo</translation>
     </message>
     <message>
         <source>the number of days to keep events</source>
-        <translation type="unfinished"></translation>
+        <translation>o número de dias de retenção dos eventos</translation>
     </message>
     <message>
         <source>%1: more settings differ from those of %2</source>
-        <translation type="unfinished"></translation>
+        <translation>%1: outras configurações diferem das de %2</translation>
     </message>
     <message>
         <source>Compare the file with %1</source>
-        <translation type="unfinished"></translation>
+        <translation>Compare o arquivo com %1</translation>
     </message>
     <message>
         <source>Nodes with the same role usually need the same settings.</source>
-        <translation type="unfinished"></translation>
+        <translation>Nós com a mesma função geralmente precisam das mesmas configurações.</translation>
     </message>
     <message>
         <source>Unless this is intended, make it the same as in %1</source>
-        <translation type="unfinished"></translation>
+        <translation>A menos que seja intencional, use o mesmo que em %1</translation>
     </message>
     <message>
         <source>%1: a setting differs from that of %2</source>
-        <translation type="unfinished"></translation>
+        <translation>%1: uma configuração difere da de %2</translation>
     </message>
     <message>
         <source>%1: %2 is missing, but %3 has it</source>
-        <translation type="unfinished"></translation>
+        <translation>%1: falta %2, que existe em %3</translation>
     </message>
     <message>
         <source>%1: %2 is set, but is missing on %3</source>
-        <translation type="unfinished"></translation>
+        <translation>%1: %2 está definido, mas falta em %3</translation>
     </message>
     <message>
         <source>%1: %2 is &quot;%3&quot;, but &quot;%4&quot; on %5</source>
-        <translation type="unfinished"></translation>
+        <translation>%1: %2 é &quot;%3&quot;, mas &quot;%4&quot; em %5</translation>
     </message>
     <message>
         <source>%1: %2 has another value than on %3</source>
-        <translation type="unfinished"></translation>
+        <translation>%1: %2 tem um valor diferente do de %3</translation>
     </message>
     <message>
         <source>Copy it from %1, or remove it there</source>
-        <translation type="unfinished"></translation>
+        <translation>Copie de %1 ou remova de lá</translation>
     </message>
     <message>
         <source>%1: a deployment would change %2</source>
-        <translation type="unfinished"></translation>
+        <translation>%1: uma implantação alteraria %2</translation>
     </message>
     <message>
         <source>Review the change with `das-setup diff`</source>
-        <translation type="unfinished"></translation>
+        <translation>Revise a alteração com `das-setup diff`</translation>
     </message>
     <message>
         <source>The program mvn (Maven) is not installed on this computer</source>
-        <translation type="unfinished"></translation>
+        <translation>O programa mvn (Maven) não está instalado neste computador</translation>
     </message>
     <message>
         <source>The file is damaged, or its format is neither JKS nor PKCS12</source>
-        <translation type="unfinished"></translation>
+        <translation>O arquivo está danificado ou seu formato não é JKS nem PKCS12</translation>
     </message>
     <message>
         <source>The certificate of the key %1 is damaged</source>
-        <translation type="unfinished"></translation>
+        <translation>O certificado da chave %1 está danificado</translation>
     </message>
     <message>
         <source>The keystore cannot be read: %1</source>
-        <translation type="unfinished"></translation>
+        <translation>Não é possível ler o keystore: %1</translation>
     </message>
     <message>
         <source>A server does not start without its keystore.</source>
-        <translation type="unfinished"></translation>
+        <translation>Um servidor não inicia sem seu keystore.</translation>
     </message>
     <message>
         <source>Check the file and the keystore password</source>
-        <translation type="unfinished"></translation>
+        <translation>Verifique o arquivo e a senha do keystore</translation>
     </message>
     <message>
         <source>The keystore contains no private key</source>
-        <translation type="unfinished"></translation>
+        <translation>O keystore não contém chave privada</translation>
     </message>
     <message>
         <source>A server needs the private key of its certificate.</source>
-        <translation type="unfinished"></translation>
+        <translation>Um servidor precisa da chave privada do seu certificado.</translation>
     </message>
     <message>
         <source>Use the keystore with which the certificate was requested</source>
-        <translation type="unfinished"></translation>
+        <translation>Use o keystore com o qual o certificado foi solicitado</translation>
     </message>
     <message>
         <source>The keystore has no key with the alias %1</source>
-        <translation type="unfinished"></translation>
+        <translation>O keystore não tem chave com o alias %1</translation>
     </message>
     <message>
         <source>Spark and other parts of the server fail to start.</source>
-        <translation type="unfinished"></translation>
+        <translation>O Spark e outras partes do servidor falham ao iniciar.</translation>
     </message>
     <message>
         <source>Set KeyAlias in carbon.xml to one of these: %1</source>
-        <translation type="unfinished"></translation>
+        <translation>Defina KeyAlias em carbon.xml como um destes: %1</translation>
     </message>
     <message>
         <source>The keystore contains several private keys: %1</source>
-        <translation type="unfinished"></translation>
+        <translation>O keystore contém várias chaves privadas: %1</translation>
     </message>
     <message>
         <source>The receivers ignore the alias, and may present any of the certificates.</source>
-        <translation type="unfinished"></translation>
+        <translation>Os receptores ignoram o alias e podem apresentar qualquer um dos certificados.</translation>
     </message>
     <message>
         <source>Remove all keys but one with keytool -delete</source>
-        <translation type="unfinished"></translation>
+        <translation>Remova todas as chaves, exceto uma, com keytool -delete</translation>
     </message>
     <message>
         <source>The key password differs from the keystore password</source>
-        <translation type="unfinished"></translation>
+        <translation>A senha da chave é diferente da senha do keystore</translation>
     </message>
     <message>
         <source>The Thrift receiver has one setting for both, and fails to start with &quot;Cannot recover key&quot;.</source>
-        <translation type="unfinished"></translation>
+        <translation>O receptor Thrift tem uma única configuração para ambas e falha ao iniciar com &quot;Cannot recover key&quot;.</translation>
     </message>
     <message>
         <source>Give the key the password of the keystore with keytool -keypasswd</source>
-        <translation type="unfinished"></translation>
+        <translation>Atribua à chave a senha do keystore com keytool -keypasswd</translation>
     </message>
     <message>
         <source>Secure Vault needs an RSA key, and the keystore has none</source>
-        <translation type="unfinished"></translation>
+        <translation>O Secure Vault precisa de uma chave RSA, e o keystore não tem nenhuma</translation>
     </message>
     <message>
         <source>EC and DSA keys cannot encrypt, so ciphertool.sh fails.</source>
-        <translation type="unfinished"></translation>
+        <translation>Chaves EC e DSA não podem criptografar, por isso o ciphertool.sh falha.</translation>
     </message>
     <message>
         <source>Use a keystore with an RSA key, or turn Secure Vault off</source>
-        <translation type="unfinished"></translation>
+        <translation>Use um keystore com uma chave RSA ou desative o Secure Vault</translation>
     </message>
     <message>
         <source>The key usage of the certificate does not let Secure Vault encrypt</source>
-        <translation type="unfinished"></translation>
+        <translation>O uso de chave do certificado não permite que o Secure Vault criptografe</translation>
     </message>
     <message>
         <source>ciphertool.sh fails with &quot;Wrong key usage&quot;.</source>
-        <translation type="unfinished"></translation>
+        <translation>O ciphertool.sh falha com &quot;Wrong key usage&quot;.</translation>
     </message>
     <message>
         <source>Request a certificate whose key usage includes dataEncipherment. Otherwise turn Secure Vault off, or set it up by hand with a separate key</source>
-        <translation type="unfinished"></translation>
+        <translation>Solicite um certificado cujo uso de chave inclua dataEncipherment. Caso contrário, desative o Secure Vault ou configure-o manualmente com uma chave separada</translation>
     </message>
     <message>
         <source>Cannot create a temporary folder for keytool: %1</source>
-        <translation type="unfinished"></translation>
+        <translation>Não é possível criar uma pasta temporária para o keytool: %1</translation>
     </message>
     <message>
         <source>%1 did not finish: %2</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 não terminou: %2</translation>
     </message>
     <message>
         <source>keytool has failed: %1</source>
-        <translation type="unfinished"></translation>
+        <translation>O keytool falhou: %1</translation>
     </message>
     <message>
         <source>Java&apos;s keytool is missing on this computer. Install Java, for example the package default-jre-headless</source>
-        <translation type="unfinished"></translation>
+        <translation>Falta o keytool do Java neste computador. Instale o Java, por exemplo, o pacote default-jre-headless</translation>
     </message>
     <message>
         <source>The password is wrong, or the file is damaged</source>
-        <translation type="unfinished"></translation>
+        <translation>A senha está incorreta ou o arquivo está danificado</translation>
     </message>
     <message>
         <source>is not a regular file, so %1 cannot be saved beside it</source>
-        <translation type="unfinished"></translation>
+        <translation>não é um arquivo comum, por isso não é possível salvar %1 junto a ele</translation>
     </message>
     <message>
         <source>Days to &amp;keep events</source>
-        <translation type="unfinished"></translation>
+        <translation>&amp;Dias de retenção</translation>
     </message>
     <message>
         <source>Turns on purging in analytics-config.xml, which deletes older events every night. If it is not set, the nodes keep the purging settings that they have.</source>
-        <translation type="unfinished"></translation>
+        <translation>Ativa o expurgo em analytics-config.xml, que exclui os eventos mais antigos todas as noites. Se não for definido, os nós mantêm suas configurações de expurgo atuais.</translation>
     </message>
     <message>
         <source>&amp;Use InnoDB instead of MyISAM</source>
-        <translation type="unfinished"></translation>
+        <translation>&amp;Usar InnoDB em vez de MyISAM</translation>
     </message>
     <message>
         <source>Sets the category of the stores in analytics-config.xml. Group replication and many managed MySQL services refuse MyISAM. Existing tables stay unchanged.</source>
-        <translation type="unfinished"></translation>
+        <translation>Define a categoria dos armazenamentos em analytics-config.xml. A replicação em grupo e muitos serviços gerenciados de MySQL recusam o MyISAM. As tabelas existentes não são alteradas.</translation>
     </message>
     <message>
         <source>&amp;Failover time</source>
-        <translation type="unfinished"></translation>
+        <translation>&amp;Tempo de failover</translation>
     </message>
     <message>
         <source>Sets the heartbeat timeout in hazelcast.properties, in seconds. Choose more than the longest pause of Java. With 0, DAS Setup sets no time.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Pu&amp;blic name</source>
-        <translation type="unfinished"></translation>
+        <translation>Define o tempo limite do heartbeat em hazelcast.properties, em segundos. Escolha um valor maior que a pausa mais longa do Java. Com 0, o DAS Setup não define nenhum tempo.</translation>
     </message>
     <message>
         <source>The host name of a load balancer in front of the dashboards. Leave it empty if dashboard users connect to the nodes directly.</source>
-        <translation type="unfinished"></translation>
+        <translation>O nome de host de um balanceador de carga à frente dos dashboards. Deixe em branco se os usuários dos dashboards se conectam diretamente aos nós.</translation>
     </message>
     <message>
         <source>Set the administrator&apos;s pass&amp;word</source>
-        <translation type="unfinished"></translation>
+        <translation>Definir a &amp;senha do administrador</translation>
     </message>
     <message>
         <source>Otherwise new nodes have the password of the product pack, which is admin.</source>
-        <translation type="unfinished"></translation>
+        <translation>Caso contrário, os novos nós ficam com a senha do pacote do produto, que é admin.</translation>
     </message>
     <message>
         <source>&amp;Keystore</source>
-        <translation type="unfinished"></translation>
+        <translation>&amp;Keystore</translation>
     </message>
     <message>
         <source>The file with the cluster&apos;s private key. It replaces wso2carbon.jks on all nodes.</source>
-        <translation type="unfinished"></translation>
+        <translation>O arquivo com a chave privada do cluster. Substitui o wso2carbon.jks em todos os nós.</translation>
     </message>
     <message>
         <source>Both databases of the plan exist</source>
-        <translation type="unfinished"></translation>
+        <translation>Os dois bancos de dados do plano existem</translation>
     </message>
     <message numerus="yes">
         <source>All %n databases of the plan exist</source>
-        <translation type="unfinished">
-            <numerusform></numerusform>
-            <numerusform></numerusform>
+        <translation>
+            <numerusform>%n banco de dados do plano existe</numerusform>
+            <numerusform>Todos os %n bancos de dados do plano existem</numerusform>
         </translation>
     </message>
     <message>
         <source>The cluster needs up to %3 connections; %1 is limited to %2</source>
-        <translation type="unfinished"></translation>
+        <translation>O cluster precisa de até %3 conexões; %1 está limitado a %2</translation>
     </message>
     <message>
         <source>Use InnoDB</source>
-        <translation type="unfinished"></translation>
+        <translation>Usar InnoDB</translation>
     </message>
     <message>
         <source>Add prepareThreshold=0</source>
-        <translation type="unfinished"></translation>
+        <translation>Adicionar prepareThreshold=0</translation>
     </message>
     <message>
         <source>Enter their IP addresses under Host names (plan key &quot;hosts&quot;)</source>
-        <translation type="unfinished"></translation>
+        <translation>Informe os endereços IP deles em Nomes de host (chave &quot;hosts&quot; do plano)</translation>
     </message>
     <message>
         <source>Correct the address under Host names, or in /etc/hosts on this computer</source>
-        <translation type="unfinished"></translation>
+        <translation>Corrija o endereço em Nomes de host ou no /etc/hosts deste computador</translation>
     </message>
     <message>
         <source>Add ignore_startup_parameters = extra_float_digits to pgbouncer.ini</source>
-        <translation type="unfinished"></translation>
+        <translation>Adicione ignore_startup_parameters = extra_float_digits ao pgbouncer.ini</translation>
     </message>
     <message>
         <source>The server settings are correct, and a test write succeeded</source>
-        <translation type="unfinished"></translation>
+        <translation>As configurações do servidor estão corretas, e uma gravação de teste foi bem-sucedida</translation>
     </message>
     <message>
         <source>The server settings are correct, but no write was tested</source>
-        <translation type="unfinished"></translation>
+        <translation>As configurações do servidor estão corretas, mas nenhuma gravação foi testada</translation>
     </message>
     <message>
         <source>Set the user&apos;s method to mysql_native_password or caching_sha2_password. The latter requires the plugins of MariaDB Connector/C on this computer (on Debian: libmariadb3)</source>
-        <translation type="unfinished"></translation>
+        <translation>Defina o método do usuário como mysql_native_password ou caching_sha2_password. O segundo requer os plugins do MariaDB Connector/C neste computador (no Debian: libmariadb3)</translation>
     </message>
     <message>
         <source>The sign-in was not tested, because a plugin is missing on this computer</source>
-        <translation type="unfinished"></translation>
+        <translation>O login não foi testado, porque falta um plugin neste computador</translation>
     </message>
     <message>
         <source>Reinstall MariaDB Connector/C, or the portable download of DAS Setup. Details: %1</source>
-        <translation type="unfinished"></translation>
+        <translation>Reinstale o MariaDB Connector/C ou a versão portátil do DAS Setup. Detalhes: %1</translation>
     </message>
     <message>
         <source>Let the stores use InnoDB: set eventStore/innoDb to true in the plan</source>
-        <translation type="unfinished"></translation>
+        <translation>Faça os armazenamentos usarem InnoDB: defina eventStore/innoDb como true no plano</translation>
     </message>
     <message>
         <source>Group replication refuses writes to the MyISAM tables of the stores</source>
-        <translation type="unfinished"></translation>
+        <translation>A replicação em grupo recusa gravações nas tabelas MyISAM dos armazenamentos</translation>
     </message>
     <message>
         <source>Galera does not replicate the MyISAM tables of the stores</source>
-        <translation type="unfinished"></translation>
+        <translation>O Galera não replica as tabelas MyISAM dos armazenamentos</translation>
     </message>
     <message>
         <source>Group replication refuses writes to these MyISAM tables: %1</source>
-        <translation type="unfinished"></translation>
+        <translation>A replicação em grupo recusa gravações nestas tabelas MyISAM: %1</translation>
     </message>
     <message>
         <source>Run this for each of these tables: %1</source>
-        <translation type="unfinished"></translation>
+        <translation>Execute isto para cada uma destas tabelas: %1</translation>
     </message>
     <message>
         <source>Group replication refuses writes to these tables without a primary key: %1</source>
-        <translation type="unfinished"></translation>
+        <translation>A replicação em grupo recusa gravações nestas tabelas sem chave primária: %1</translation>
     </message>
     <message>
         <source>Use a server that accepts such tables, or MySQL 8.0.23 or newer</source>
-        <translation type="unfinished"></translation>
+        <translation>Use um servidor que aceite essas tabelas, ou o MySQL 8.0.23 ou posterior</translation>
     </message>
     <message>
         <source>Group replication refuses writes to tables without a primary key, which the product&apos;s script would create in %1</source>
-        <translation type="unfinished"></translation>
+        <translation>A replicação em grupo recusa gravações em tabelas sem chave primária, que o script do produto criaria em %1</translation>
     </message>
     <message>
         <source>The server refuses tables without a primary key, which the product&apos;s script would create in %1</source>
-        <translation type="unfinished"></translation>
+        <translation>O servidor recusa tabelas sem chave primária, que o script do produto criaria em %1</translation>
     </message>
     <message>
         <source>Let DAS Setup create the tables with invisible keys: das-setup databases PLAN --create --tables</source>
-        <translation type="unfinished"></translation>
+        <translation>Deixe o DAS Setup criar as tabelas com chaves invisíveis: das-setup databases PLAN --create --tables</translation>
     </message>
     <message>
         <source>binlog_format is STATEMENT, so the server refuses writes at the isolation level READ COMMITTED, and the nodes cannot start</source>
-        <translation type="unfinished"></translation>
+        <translation>binlog_format é STATEMENT, por isso o servidor recusa gravações no nível de isolamento READ COMMITTED e os nós não conseguem iniciar</translation>
     </message>
     <message>
         <source>Set binlog_format to ROW or MIXED in my.cnf, and restart the server</source>
-        <translation type="unfinished"></translation>
+        <translation>Defina binlog_format como ROW ou MIXED em my.cnf e reinicie o servidor</translation>
     </message>
     <message>
         <source>A test write failed: %1</source>
-        <translation type="unfinished"></translation>
+        <translation>Uma gravação de teste falhou: %1</translation>
     </message>
     <message>
         <source>The server belongs to a Galera cluster, but some tables have no primary key</source>
-        <translation type="unfinished"></translation>
+        <translation>O servidor pertence a um cluster Galera, mas algumas tabelas não têm chave primária</translation>
     </message>
     <message>
         <source>Install the Qt SQL driver QPSQL (on Debian: libqt6sql6-psql), and try again</source>
-        <translation type="unfinished"></translation>
+        <translation>Instale o driver Qt SQL QPSQL (no Debian: libqt6sql6-psql) e tente novamente</translation>
     </message>
     <message>
         <source>PostgreSQL %1 is supported, and a test write succeeded</source>
-        <translation type="unfinished"></translation>
+        <translation>O PostgreSQL %1 é compatível, e uma gravação de teste foi bem-sucedida</translation>
     </message>
     <message>
         <source>PostgreSQL %1 is supported, but no write was tested</source>
-        <translation type="unfinished"></translation>
+        <translation>O PostgreSQL %1 é compatível, mas nenhuma gravação foi testada</translation>
     </message>
     <message>
         <source>If the database has a publication, create the tables first. Then run ALTER TABLE ... REPLICA IDENTITY FULL for each table without a primary key</source>
-        <translation type="unfinished"></translation>
+        <translation>Se o banco de dados tiver uma publicação, crie as tabelas primeiro. Depois, execute ALTER TABLE ... REPLICA IDENTITY FULL para cada tabela sem chave primária</translation>
     </message>
     <message>
         <source>The pooler %2 has no entry for the database: %3</source>
-        <translation type="unfinished"></translation>
+        <translation>O pooler %2 não tem entrada para o banco de dados: %3</translation>
     </message>
     <message>
         <source>Add the databases of the plan to pgbouncer.ini</source>
-        <translation type="unfinished"></translation>
+        <translation>Adicione os bancos de dados do plano ao pgbouncer.ini</translation>
     </message>
     <message>
         <source>A pooler such as PgBouncer shares each server connection and its prepared statements among clients, so the nodes would lose events</source>
-        <translation type="unfinished"></translation>
+        <translation>Um pooler como o PgBouncer compartilha entre os clientes cada conexão com o servidor e seus prepared statements, por isso os nós perderiam eventos</translation>
     </message>
     <message>
         <source>Add prepareThreshold=0 to the URL parameters, or set pool_mode to session</source>
-        <translation type="unfinished"></translation>
+        <translation>Adicione prepareThreshold=0 aos parâmetros da URL ou defina pool_mode como session</translation>
     </message>
     <message>
         <source>The test transactions did not finish in time</source>
-        <translation type="unfinished"></translation>
+        <translation>As transações de teste não terminaram a tempo</translation>
     </message>
     <message>
         <source>A test transaction in %1 failed: %2</source>
-        <translation type="unfinished"></translation>
+        <translation>Uma transação de teste em %1 falhou: %2</translation>
     </message>
     <message>
         <source>The pooler refuses connections whose JDBC URL contains currentSchema</source>
-        <translation type="unfinished"></translation>
+        <translation>O pooler recusa conexões cuja URL JDBC contém currentSchema</translation>
     </message>
     <message>
         <source>Remove the schema from the plan, and make it the default instead: ALTER ROLE ... IN DATABASE ... SET search_path = ...</source>
-        <translation type="unfinished"></translation>
+        <translation>Remova o esquema do plano e, em vez disso, defina-o como padrão: ALTER ROLE ... IN DATABASE ... SET search_path = ...</translation>
     </message>
     <message>
         <source>The pooler refuses the parameter extra_float_digits, which drivers before 42.7.5 send when they connect</source>
-        <translation type="unfinished"></translation>
+        <translation>O pooler recusa o parâmetro extra_float_digits, que os drivers anteriores ao 42.7.5 enviam ao se conectar</translation>
     </message>
     <message>
         <source>Check the spelling, or enter its IP address under Host names (plan key &quot;hosts&quot;)</source>
-        <translation type="unfinished"></translation>
+        <translation>Verifique a grafia ou informe o endereço IP dele em Nomes de host (chave &quot;hosts&quot; do plano)</translation>
     </message>
     <message>
         <source>Install FreeTDS and the Qt SQL driver QODBC (on Debian: tdsodbc and libqt6sql6-odbc). The portable download cannot use them, and signs in only with Java and the JDBC driver of the plan</source>
-        <translation type="unfinished"></translation>
+        <translation>Instale o FreeTDS e o driver Qt SQL QODBC (no Debian: tdsodbc e libqt6sql6-odbc). A versão portátil não pode usá-los e só faz login com o Java e o driver JDBC do plano</translation>
     </message>
     <message>
         <source>Load balancer</source>
-        <translation type="unfinished"></translation>
+        <translation>Balanceador</translation>
     </message>
     <message>
         <source>Fewer than two nodes with the role %1 are well-known members</source>
-        <translation type="unfinished"></translation>
+        <translation>Menos de dois nós com a função %1 são membros conhecidos (WKA)</translation>
     </message>
     <message>
         <source>No node has the role %1</source>
-        <translation type="unfinished"></translation>
+        <translation>Nenhum nó tem a função %1</translation>
     </message>
     <message>
         <source>Enter the host name of the load balancer</source>
-        <translation type="unfinished"></translation>
+        <translation>Informe o nome de host do balanceador de carga</translation>
     </message>
     <message>
         <source>&quot;%1&quot; is not a valid public name</source>
-        <translation type="unfinished"></translation>
+        <translation>&quot;%1&quot; não é um nome público válido</translation>
     </message>
     <message>
         <source>It is the name that dashboard users enter, without https:// and without a port. The load balancer must listen on port 443.</source>
-        <translation type="unfinished"></translation>
+        <translation>É o nome que os usuários dos dashboards digitam, sem https:// e sem porta. O balanceador de carga deve escutar na porta 443.</translation>
     </message>
     <message>
         <source>The public name %1 leads to the node %2</source>
-        <translation type="unfinished"></translation>
+        <translation>O nome público %1 aponta para o nó %2</translation>
     </message>
     <message>
         <source>This works only if the load balancer runs on the host of that node.</source>
-        <translation type="unfinished"></translation>
+        <translation>Isso só funciona se o balanceador de carga for executado no host desse nó.</translation>
     </message>
     <message>
         <source>Use the name and address of the load balancer</source>
-        <translation type="unfinished"></translation>
+        <translation>Use o nome e o endereço do balanceador de carga</translation>
     </message>
     <message>
         <source>Fail over after %1 seconds</source>
-        <translation type="unfinished"></translation>
+        <translation>Fazer failover após %1 segundos</translation>
     </message>
     <message>
         <source>The failover time is not a number of seconds</source>
-        <translation type="unfinished"></translation>
+        <translation>O tempo de failover não é um número de segundos</translation>
     </message>
     <message>
         <source>No failover time is set, and the default is ten minutes</source>
-        <translation type="unfinished"></translation>
+        <translation>Nenhum tempo de failover foi definido, e o padrão é dez minutos</translation>
     </message>
     <message>
         <source>A failover takes ten minutes or more</source>
-        <translation type="unfinished"></translation>
+        <translation>Um failover leva dez minutos ou mais</translation>
     </message>
     <message>
         <source>If the host of the active receiver fails, no events are stored for that long.</source>
-        <translation type="unfinished"></translation>
+        <translation>Se o host do receptor ativo falhar, nenhum evento será armazenado durante esse tempo.</translation>
     </message>
     <message>
         <source>The failover time is very short</source>
-        <translation type="unfinished"></translation>
+        <translation>O tempo de failover é muito curto</translation>
     </message>
     <message>
         <source>A pause of Java that is longer than this time splits the cluster.</source>
-        <translation type="unfinished"></translation>
+        <translation>Uma pausa do Java mais longa que esse tempo divide o cluster.</translation>
     </message>
     <message>
         <source>%1. Then run `das-setup keys`</source>
-        <translation type="unfinished"></translation>
+        <translation>%1. Depois, execute `das-setup keys`</translation>
     </message>
     <message>
         <source>Run `das-setup keys` to create a key pair for this cluster</source>
-        <translation type="unfinished"></translation>
+        <translation>Execute `das-setup keys` para criar um par de chaves para este cluster</translation>
     </message>
     <message>
         <source>Anyone with a product pack could decrypt the traffic or impersonate a server.</source>
-        <translation type="unfinished"></translation>
+        <translation>Qualquer pessoa com um pacote do produto poderia descriptografar o tráfego ou se passar por um servidor.</translation>
     </message>
     <message>
         <source>The keystore is in the PKCS12 format, which older versions of Java reject</source>
-        <translation type="unfinished"></translation>
+        <translation>O keystore está no formato PKCS12, que versões mais antigas do Java rejeitam</translation>
     </message>
     <message>
         <source>Java 8u192 reports &quot;Invalid keystore format&quot; for the files of current tools. DAS Setup also cannot read the certificate of a running node.</source>
-        <translation type="unfinished"></translation>
+        <translation>O Java 8u192 informa &quot;Invalid keystore format&quot; para os arquivos das ferramentas atuais. Além disso, o DAS Setup não consegue ler o certificado de um nó em execução.</translation>
     </message>
     <message>
         <source>With this keystore in the plan, run `das-setup keys` to convert it to JKS</source>
-        <translation type="unfinished"></translation>
+        <translation>Com este keystore no plano, execute `das-setup keys` para convertê-lo em JKS</translation>
     </message>
     <message>
         <source>The certificate has expired on %1</source>
-        <translation type="unfinished"></translation>
+        <translation>O certificado expirou em %1</translation>
     </message>
     <message>
         <source>The certificate expires on %1</source>
-        <translation type="unfinished"></translation>
+        <translation>O certificado expira em %1</translation>
     </message>
     <message>
         <source>Browsers warn about an expired certificate, and clients that trust only its issuer cannot send events.</source>
-        <translation type="unfinished"></translation>
+        <translation>Os navegadores alertam sobre um certificado expirado, e os clientes que confiam apenas no emissor dele não conseguem enviar eventos.</translation>
     </message>
     <message>
         <source>The certificate lacks these names: %1</source>
-        <translation type="unfinished"></translation>
+        <translation>Faltam estes nomes no certificado: %1</translation>
     </message>
     <message>
         <source>HTTPS clients refuse a server whose certificate lacks its name. Dashboards stay empty without the name by which the server calls itself.</source>
-        <translation type="unfinished"></translation>
+        <translation>Os clientes HTTPS recusam um servidor cujo nome não consta no certificado. Sem o nome pelo qual o servidor chama a si mesmo, os dashboards ficam vazios.</translation>
     </message>
     <message>
         <source>The password of the key is not tested</source>
-        <translation type="unfinished"></translation>
+        <translation>A senha da chave não é testada</translation>
     </message>
     <message>
         <source>The contents of the keystore are not checked</source>
-        <translation type="unfinished"></translation>
+        <translation>O conteúdo do keystore não é verificado</translation>
     </message>
     <message>
         <source>This needs the keystore password and Java&apos;s keytool.</source>
-        <translation type="unfinished"></translation>
+        <translation>Isso requer a senha do keystore e o keytool do Java.</translation>
     </message>
     <message>
         <source>Enter the keystore password, which is called %1 in a secrets file</source>
-        <translation type="unfinished"></translation>
+        <translation>Informe a senha do keystore, chamada %1 em um arquivo de segredos</translation>
     </message>
     <message>
         <source>%1 (on %2)</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 (em %2)</translation>
     </message>
     <message>
         <source>Its password is in Secure Vault, or has stayed on the node.</source>
-        <translation type="unfinished"></translation>
+        <translation>A senha dele está no Secure Vault ou permaneceu no nó.</translation>
     </message>
     <message>
         <source>Read its expiry date on the node with keytool -list -v</source>
-        <translation type="unfinished"></translation>
+        <translation>Consulte a data de expiração no nó com keytool -list -v</translation>
     </message>
     <message>
         <source>These files name another keystore than carbon.xml: %1</source>
-        <translation type="unfinished"></translation>
+        <translation>Estes arquivos indicam um keystore diferente do de carbon.xml: %1</translation>
     </message>
     <message>
         <source>HTTPS or the receivers present the certificate of that keystore, which may be WSO2&apos;s default one.</source>
-        <translation type="unfinished"></translation>
+        <translation>O HTTPS ou os receptores apresentam o certificado desse keystore, que pode ser o padrão da WSO2.</translation>
     </message>
     <message>
         <source>Enter your keystore in the plan, so that all files name it</source>
-        <translation type="unfinished"></translation>
+        <translation>Informe seu keystore no plano, para que todos os arquivos o indiquem</translation>
     </message>
     <message>
         <source>The truststore lacks the server&apos;s own certificate</source>
-        <translation type="unfinished"></translation>
+        <translation>Falta no truststore o certificado do próprio servidor</translation>
     </message>
     <message>
         <source>The server refuses TLS connections to itself and to the other nodes.</source>
-        <translation type="unfinished"></translation>
+        <translation>O servidor recusa conexões TLS consigo mesmo e com os outros nós.</translation>
     </message>
     <message>
         <source>Enter your keystore in the plan, or import its certificate with keytool -importcert</source>
-        <translation type="unfinished"></translation>
+        <translation>Informe seu keystore no plano ou importe o certificado dele com keytool -importcert</translation>
     </message>
     <message>
         <source>The nodes will have WSO2&apos;s default private key</source>
-        <translation type="unfinished"></translation>
+        <translation>Os nós terão a chave privada padrão da WSO2</translation>
     </message>
     <message>
         <source>Remove this keystore from the plan, and create a key pair</source>
-        <translation type="unfinished"></translation>
+        <translation>Remova este keystore do plano e crie um par de chaves</translation>
     </message>
     <message>
         <source>The server still has WSO2&apos;s default private key</source>
-        <translation type="unfinished"></translation>
+        <translation>O servidor ainda tem a chave privada padrão da WSO2</translation>
     </message>
     <message>
         <source>The keystore still has the default password, wso2carbon</source>
-        <translation type="unfinished"></translation>
+        <translation>O keystore ainda tem a senha padrão, wso2carbon</translation>
     </message>
     <message>
         <source>Use %1 as the public name of a load balancer</source>
-        <translation type="unfinished"></translation>
+        <translation>Usar %1 como nome público de um balanceador de carga</translation>
     </message>
     <message>
         <source>DAS Setup leaves this name out of the hosts files.</source>
-        <translation type="unfinished"></translation>
+        <translation>O DAS Setup não inclui este nome nos arquivos hosts.</translation>
     </message>
     <message>
         <source>Keep it if it is the name of a load balancer. Otherwise enter the node&apos;s own name</source>
-        <translation type="unfinished"></translation>
+        <translation>Mantenha-o se for o nome de um balanceador de carga. Caso contrário, informe o nome do próprio nó</translation>
     </message>
     <message>
         <source>Purging is off, so the event store grows without limit</source>
-        <translation type="unfinished"></translation>
+        <translation>O expurgo está desativado, por isso o armazenamento de eventos cresce sem limite</translation>
     </message>
     <message>
         <source>Turn it on early, because purging a very large table can hang.</source>
-        <translation type="unfinished"></translation>
+        <translation>Ative-o logo, porque o expurgo de uma tabela muito grande pode travar.</translation>
     </message>
     <message>
         <source>Enter the number of days to keep events</source>
-        <translation type="unfinished"></translation>
+        <translation>Informe o número de dias de retenção dos eventos</translation>
     </message>
     <message>
         <source>Without them, nothing is synchronized. These files are missing: %1.</source>
-        <translation type="unfinished"></translation>
+        <translation>Sem elas, nada é sincronizado. Faltam estes arquivos: %1.</translation>
     </message>
     <message numerus="yes">
         <source>%1 and %2 both open %3 and %n more ports</source>
-        <translation type="unfinished">
-            <numerusform></numerusform>
-            <numerusform></numerusform>
+        <translation>
+            <numerusform>Tanto %1 quanto %2 abrem %3 e mais %n porta</numerusform>
+            <numerusform>Tanto %1 quanto %2 abrem %3 e mais %n portas</numerusform>
         </translation>
     </message>
     <message>
         <source>Set security/ownAdminLogin, so that a password is generated</source>
-        <translation type="unfinished"></translation>
+        <translation>Defina security/ownAdminLogin para que uma senha seja gerada</translation>
     </message>
     <message>
         <source>The plan keeps the default administrator password, admin</source>
-        <translation type="unfinished"></translation>
+        <translation>O plano mantém a senha padrão do administrador, admin</translation>
     </message>
     <message>
         <source>Anyone can sign in to the management console, unless you supply admin.password with every deployment.</source>
-        <translation type="unfinished"></translation>
+        <translation>Qualquer pessoa pode fazer login no console de gerenciamento, a menos que você forneça admin.password a cada implantação.</translation>
     </message>
     <message>
         <source>user-mgt.xml contains the default administrator password, admin, on %1</source>
-        <translation type="unfinished"></translation>
+        <translation>O user-mgt.xml contém a senha padrão do administrador, admin, em %1</translation>
     </message>
     <message>
         <source>Anyone can sign in with it, unless it was changed after the first start.</source>
-        <translation type="unfinished"></translation>
+        <translation>Qualquer pessoa pode fazer login com ela, a menos que tenha sido alterada após a primeira inicialização.</translation>
     </message>
     <message>
         <source>Change it in the management console, under Configure, Users and Roles, Change My Password</source>
-        <translation type="unfinished"></translation>
+        <translation>Altere-a no console de gerenciamento, em Configure, Users and Roles, Change My Password</translation>
     </message>
     <message>
         <source>Add it under Host names. For an HA nameservice, enter the active NameNode as hdfs://host:port</source>
-        <translation type="unfinished"></translation>
+        <translation>Adicione-o em Nomes de host. Para um nameservice HA, informe o NameNode ativo como hdfs://host:porta</translation>
     </message>
     <message>
         <source>A line under Host names has no name</source>
-        <translation type="unfinished"></translation>
+        <translation>Uma linha em Nomes de host não tem nome</translation>
     </message>
     <message>
         <source>%1 is listed twice under Host names</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 aparece duas vezes em Nomes de host</translation>
     </message>
     <message>
         <source>%1 is not a valid number of days</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 não é um número de dias válido</translation>
     </message>
     <message>
         <source>The servers would delete all events.</source>
-        <translation type="unfinished"></translation>
+        <translation>Os servidores excluiriam todos os eventos.</translation>
     </message>
     <message>
         <source>Events may be deleted before they are summarized</source>
-        <translation type="unfinished"></translation>
+        <translation>Os eventos podem ser excluídos antes de serem resumidos</translation>
     </message>
     <message>
         <source>With one day, the purge at midnight deletes all events of the day that has just ended.</source>
-        <translation type="unfinished"></translation>
+        <translation>Com um dia, o expurgo da meia-noite exclui todos os eventos do dia que acabou de terminar.</translation>
     </message>
     <message>
         <source>Keep events for two days</source>
-        <translation type="unfinished"></translation>
+        <translation>Manter os eventos por dois dias</translation>
     </message>
     <message>
         <source>Purging also deletes the old results of your Spark scripts</source>
-        <translation type="unfinished"></translation>
+        <translation>O expurgo também exclui os resultados antigos dos seus scripts Spark</translation>
     </message>
     <message>
         <source>It applies to all tables, unless analytics-config.xml lists others.</source>
-        <translation type="unfinished"></translation>
+        <translation>Ele se aplica a todas as tabelas, a menos que o analytics-config.xml liste outras.</translation>
     </message>
     <message>
         <source>To keep the results, list only the tables of events under purge-include-tables in analytics-config.xml</source>
-        <translation type="unfinished"></translation>
+        <translation>Para manter os resultados, liste somente as tabelas de eventos em purge-include-tables no analytics-config.xml</translation>
     </message>
     <message>
         <source>The committing node needs a user with write access.</source>
-        <translation type="unfinished"></translation>
+        <translation>O nó de commit precisa de um usuário com acesso de gravação.</translation>
     </message>
     <message>
         <source>Choose the committing node</source>
-        <translation type="unfinished"></translation>
+        <translation>Escolha o nó de commit</translation>
     </message>
     <message>
         <source>Make %1 the committing node</source>
-        <translation type="unfinished"></translation>
+        <translation>Tornar %1 o nó de commit</translation>
     </message>
     <message>
         <source>This receiver no longer passes its events to %1. While it is the standby, those events are lost</source>
-        <translation type="unfinished"></translation>
+        <translation>Este receptor não repassa mais seus eventos a %1. Enquanto ele estiver em standby, esses eventos são perdidos</translation>
     </message>
     <message>
         <source>Start or restart any node. The receivers connect again when a node joins the cluster</source>
-        <translation type="unfinished"></translation>
+        <translation>Inicie ou reinicie qualquer nó. Os receptores se reconectam quando um nó ingressa no cluster</translation>
     </message>
     <message>
         <source>%1 would lack the user stores of %2 (%3). Choose the node whose settings it takes (&quot;like&quot;)</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 ficaria sem os repositórios de usuários de %2 (%3). Escolha o nó do qual ele recebe as configurações (&quot;like&quot;)</translation>
     </message>
     <message>
         <source>An authority has issued this certificate. Request a new one for the same key with keytool -certreq, and import it with keytool -importcert</source>
-        <translation type="unfinished"></translation>
+        <translation>Este certificado foi emitido por uma autoridade certificadora. Solicite um novo para a mesma chave com keytool -certreq e importe-o com keytool -importcert</translation>
     </message>
     <message>
         <source>Renew it with the same key: with the keystore in the plan, run `das-setup keys --renew` and deploy</source>
-        <translation type="unfinished"></translation>
+        <translation>Renove-o com a mesma chave: com o keystore no plano, execute `das-setup keys --renew` e implante</translation>
     </message>
     <message>
         <source>Request a new certificate with the same key, using keytool -certreq</source>
-        <translation type="unfinished"></translation>
+        <translation>Solicite um novo certificado com a mesma chave, usando keytool -certreq</translation>
     </message>
     <message>
         <source>Create tables...</source>
-        <translation type="unfinished"></translation>
+        <translation>Criar tabelas...</translation>
     </message>
     <message>
         <source>administrator</source>
-        <translation type="unfinished"></translation>
+        <translation>administrador</translation>
     </message>
     <message numerus="yes">
         <source>%n nodes will move to new folders</source>
-        <translation type="unfinished">
-            <numerusform></numerusform>
-            <numerusform></numerusform>
+        <translation>
+            <numerusform>%n nó será movido para uma nova pasta</numerusform>
+            <numerusform>%n nós serão movidos para novas pastas</numerusform>
         </translation>
     </message>
     <message>
         <source>The server of a node stops while it moves, one node at a time.</source>
-        <translation type="unfinished"></translation>
+        <translation>O servidor de um nó é parado enquanto ele é movido, um nó de cada vez.</translation>
     </message>
     <message>
         <source>A pooler such as PgBouncer shares prepared statements among clients, so events are lost</source>
-        <translation type="unfinished"></translation>
+        <translation>Um pooler como o PgBouncer compartilha prepared statements entre os clientes, por isso há perda de eventos</translation>
     </message>
     <message>
         <source>Add the URL parameter prepareThreshold=0, then deploy</source>
-        <translation type="unfinished"></translation>
+        <translation>Adicione o parâmetro de URL prepareThreshold=0 e implante</translation>
     </message>
     <message>
         <source>Drop the database, then run das-setup databases --create --tables, which adds the keys</source>
-        <translation type="unfinished"></translation>
+        <translation>Exclua o banco de dados e execute das-setup databases --create --tables, que adiciona as chaves</translation>
     </message>
     <message>
         <source>MySQL refuses the server&apos;s writes, because its binlog_format is STATEMENT</source>
-        <translation type="unfinished"></translation>
+        <translation>O MySQL recusa as gravações do servidor, porque seu binlog_format é STATEMENT</translation>
     </message>
     <message>
         <source>MySQL&apos;s group replication refuses writes to MyISAM tables and to tables without a primary key</source>
-        <translation type="unfinished"></translation>
+        <translation>A replicação em grupo do MySQL recusa gravações em tabelas MyISAM e em tabelas sem chave primária</translation>
     </message>
     <message>
         <source>PgBouncer refuses a parameter that the JDBC driver sends when it connects</source>
-        <translation type="unfinished"></translation>
+        <translation>O PgBouncer recusa um parâmetro que o driver JDBC envia ao se conectar</translation>
     </message>
     <message>
         <source>Run das-setup test, which names the setting that is needed</source>
-        <translation type="unfinished"></translation>
+        <translation>Execute das-setup test, que indica a configuração necessária</translation>
     </message>
     <message>
         <source>Run das-setup test, which names the tables and the statement that corrects them</source>
-        <translation type="unfinished"></translation>
+        <translation>Execute das-setup test, que indica as tabelas e a instrução que as corrige</translation>
     </message>
     <message>
         <source>Set binlog_format to ROW or MIXED in my.cnf. Restart MySQL, then the server</source>
-        <translation type="unfinished"></translation>
+        <translation>Defina binlog_format como ROW ou MIXED em my.cnf. Reinicie o MySQL e depois o servidor</translation>
     </message>
     <message>
         <source>Set eventStore/innoDb to true in the plan, then deploy</source>
-        <translation type="unfinished"></translation>
+        <translation>Defina eventStore/innoDb como true no plano e implante</translation>
     </message>
     <message>
         <source>The database server refuses tables without a primary key</source>
-        <translation type="unfinished"></translation>
+        <translation>O servidor de banco de dados recusa tabelas sem chave primária</translation>
     </message>
     <message>
         <source>The database server refuses the MyISAM tables of a record store</source>
-        <translation type="unfinished"></translation>
+        <translation>O servidor de banco de dados recusa as tabelas MyISAM de um armazenamento de registros</translation>
+    </message>
+    <message>
+        <source>deploys over SSH and starts the nodes</source>
+        <translation>implanta via SSH e inicia os nós</translation>
+    </message>
+    <message>
+        <source>shows whether the cluster works</source>
+        <translation>mostra se o cluster funciona</translation>
+    </message>
+    <message>
+        <source>Renewed the certificate. The key is the same, so Secure Vault keeps working.</source>
+        <translation>O certificado foi renovado. A chave é a mesma, por isso o Secure Vault continua funcionando.</translation>
+    </message>
+    <message>
+        <source>WSO2&apos;s publishers that trust the previous certificate also accept this one.</source>
+        <translation>Os publicadores da WSO2 que confiam no certificado anterior também aceitam este.</translation>
+    </message>
+    <message>
+        <source>Publishers must import the new certificate before you deploy it.</source>
+        <translation>Os publicadores devem importar o novo certificado antes que você o implante.</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n targets</source>
+        <translation>
+            <numerusform>%n destino</numerusform>
+            <numerusform>%n destinos</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>%1 is in Secure Vault as %2. Turn Secure Vault on, run `das-setup undo --force`, or remove svns:secretAlias</source>
+        <translation>%1 está no Secure Vault como %2. Ative o Secure Vault, execute `das-setup undo --force` ou remova svns:secretAlias</translation>
+    </message>
+    <message>
+        <source>Enter one of these URLs as the receiver URL in your event publisher. Also enter the name and password of a user who exists on the nodes.</source>
+        <translation>Informe uma destas URLs como URL do receptor no seu publicador de eventos. Informe também o nome e a senha de um usuário que exista nos nós.</translation>
+    </message>
+    <message>
+        <source>On every ESB node, replace this property in MessageFlowConfigurationPublisher.xml and MessageFlowStatisticsPublisher.xml. Both are in repository/deployment/server/eventpublishers. In both files, also enter a user who exists on the analytics nodes.</source>
+        <translation>Em cada nó do ESB, substitua esta propriedade em MessageFlowConfigurationPublisher.xml e MessageFlowStatisticsPublisher.xml. Ambos ficam em repository/deployment/server/eventpublishers. Nos dois arquivos, informe também um usuário que exista nos nós de analytics.</translation>
+    </message>
+    <message>
+        <source>On every Identity Server node, replace this property in IsAnalytics-Publisher-wso2event-AuthenticationData.xml and IsAnalytics-Publisher-wso2event-SessionData.xml. Both are in repository/deployment/server/eventpublishers. In both files, also enter a user who exists on the analytics nodes.</source>
+        <translation>Em cada nó do Identity Server, substitua esta propriedade em IsAnalytics-Publisher-wso2event-AuthenticationData.xml e IsAnalytics-Publisher-wso2event-SessionData.xml. Ambos ficam em repository/deployment/server/eventpublishers. Nos dois arquivos, informe também um usuário que exista nos nós de analytics.</translation>
+    </message>
+    <message>
+        <source>Keep all addresses in one pair of braces, because with two pairs every event is counted twice. Send events only to receivers. Other nodes acknowledge events too, but then discard them.</source>
+        <translation>Mantenha todos os endereços em um único par de chaves { }, porque com dois pares cada evento é contado duas vezes. Envie eventos somente para receptores. Os outros nós também confirmam o recebimento dos eventos, mas depois os descartam.</translation>
+    </message>
+    <message>
+        <source>This publishes the dashboards, but not the management console. The dashboard nodes also connect to %1, so they must resolve that name to the load balancer and trust its certificate. Their management consoles redirect to port 443, so allow the IP addresses of your administrators where the comment in the configuration shows it.</source>
+        <translation>Isso publica os dashboards, mas não o console de gerenciamento. Os nós de dashboard também se conectam a %1, por isso devem resolver esse nome para o balanceador de carga e confiar no certificado dele. Os consoles de gerenciamento desses nós redirecionam para a porta 443; portanto, libere os endereços IP dos seus administradores no ponto indicado pelo comentário na configuração.</translation>
+    </message>
+    <message>
+        <source>Alternative: load balance the dashboards with HAProxy</source>
+        <translation>Alternativa: balancear a carga dos dashboards com o HAProxy</translation>
+    </message>
+    <message>
+        <source>%1 or %2</source>
+        <extracomment>%1 is one or more allowed values, and %2 is the last one.</extracomment>
+        <translation>%1 ou %2</translation>
+    </message>
+    <message>
+        <source>P&amp;ublic name</source>
+        <translation>&amp;Nome público</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n region servers are running</source>
+        <translation>
+            <numerusform>%n region server está em execução</numerusform>
+            <numerusform>%n region servers estão em execução</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Not tested: the URL is missing or invalid</source>
+        <translation>Não testado: a URL está ausente ou é inválida</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n hints</source>
+        <translation>
+            <numerusform>%n dica</numerusform>
+            <numerusform>%n dicas</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n databases</source>
+        <translation>
+            <numerusform>%n banco de dados</numerusform>
+            <numerusform>%n bancos de dados</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>An earlier deployment was interrupted. Restore it first: choose &quot;Into DAS_HOME folders&quot; on the other tab</source>
+        <translation>Uma implantação anterior foi interrompida. Restaure-a primeiro: escolha &quot;Em pastas DAS_HOME&quot; na outra aba</translation>
     </message>
 </context>
 <context>
@@ -9831,11 +9672,11 @@
     </message>
     <message>
         <source>No</source>
-        <translation type="unfinished"></translation>
+        <translation>Não</translation>
     </message>
     <message>
         <source>Modified since</source>
-        <translation type="unfinished"></translation>
+        <translation>Modificado depois</translation>
     </message>
 </context>
 <context>
@@ -9850,7 +9691,7 @@
     </message>
     <message>
         <source>Show &amp;changes</source>
-        <translation>Mostrar alteraçõe&amp;s</translation>
+        <translation>Mostrar a&amp;lterações</translation>
     </message>
     <message>
         <source>Reading the backups</source>
@@ -9866,7 +9707,7 @@
     </message>
     <message>
         <source>Re&amp;fresh</source>
-        <translation>At&amp;ualizar</translation>
+        <translation>Atuali&amp;zar</translation>
     </message>
     <message>
         <source>DAS Setup creates a backup before each deployment.</source>
@@ -9874,19 +9715,19 @@
     </message>
     <message>
         <source>Over SSH, the servers are stopped first. To undo this, deploy again.</source>
-        <translation>Por SSH, os servidores são parados primeiro. Para desfazer isso, implante de novo.</translation>
+        <translation>Via SSH, os servidores são parados primeiro. Para desfazer isso, implante novamente.</translation>
     </message>
     <message>
         <source>%1 has edited files: %2. They are restored too; the edited versions are kept in das-setup-backup.</source>
-        <translation>%1 tem arquivos editados: %2. Eles também são restaurados; as versões editadas ficam em das-setup-backup.</translation>
+        <translation>%1 tem arquivos editados: %2. Eles também são restaurados; as versões editadas são mantidas em das-setup-backup.</translation>
     </message>
     <message>
         <source>&amp;Skip %1</source>
-        <translation>&amp;Ignorar %1</translation>
+        <translation>Igno&amp;rar %1</translation>
     </message>
     <message>
         <source>&amp;Skip edited nodes</source>
-        <translation>&amp;Ignorar nós editados</translation>
+        <translation>Igno&amp;rar nós editados</translation>
     </message>
     <message>
         <source>Files to restore: %1</source>
@@ -9895,8 +9736,8 @@
     <message numerus="yes">
         <source>%n nodes restored to the files before %1</source>
         <translation>
-            <numerusform>%n nó restaurado para os arquivos anteriores a %1</numerusform>
-            <numerusform>%n nós restaurados para os arquivos anteriores a %1</numerusform>
+            <numerusform>%n nó restaurado com os arquivos de antes de %1</numerusform>
+            <numerusform>%n nós restaurados com os arquivos de antes de %1</numerusform>
         </translation>
     </message>
     <message>
@@ -9905,64 +9746,64 @@
     </message>
     <message>
         <source>Last deployment: %1</source>
-        <translation type="unfinished"></translation>
+        <translation>Última implantação: %1</translation>
     </message>
     <message>
         <source>No deployment to undo</source>
-        <translation type="unfinished"></translation>
+        <translation>Nenhuma implantação a desfazer</translation>
     </message>
     <message>
         <source>Undo the last deployment</source>
-        <translation type="unfinished"></translation>
+        <translation>Desfazer a última implantação</translation>
     </message>
     <message>
         <source>The selected nodes get their previous files. Repeat this to undo earlier deployments.</source>
-        <translation type="unfinished"></translation>
+        <translation>Os nós selecionados recebem seus arquivos anteriores. Repita para desfazer implantações mais antigas.</translation>
     </message>
     <message>
         <source>&amp;Restore nodes...</source>
-        <translation type="unfinished"></translation>
+        <translation>R&amp;estaurar nós...</translation>
     </message>
     <message numerus="yes">
         <source>&amp;Restore %n nodes...</source>
-        <translation type="unfinished">
-            <numerusform></numerusform>
-            <numerusform></numerusform>
+        <translation>
+            <numerusform>R&amp;estaurar %n nó...</numerusform>
+            <numerusform>R&amp;estaurar %n nós...</numerusform>
         </translation>
     </message>
     <message numerus="yes">
         <source>Restoring %n nodes</source>
-        <translation type="unfinished">
-            <numerusform></numerusform>
-            <numerusform></numerusform>
+        <translation>
+            <numerusform>Restaurando %n nó</numerusform>
+            <numerusform>Restaurando %n nós</numerusform>
         </translation>
     </message>
     <message>
         <source>The nodes are restored in one step, which cannot be stopped.</source>
-        <translation type="unfinished"></translation>
+        <translation>Os nós são restaurados em uma única etapa, que não pode ser interrompida.</translation>
     </message>
     <message numerus="yes">
         <source>Restore %n nodes?</source>
-        <translation type="unfinished">
+        <translation>
             <numerusform>Restaurar %n nó?</numerusform>
             <numerusform>Restaurar %n nós?</numerusform>
         </translation>
     </message>
     <message>
         <source>The nodes get the files that they had before the last deployment (%1).</source>
-        <translation type="unfinished"></translation>
+        <translation>Os nós recebem os arquivos que tinham antes da última implantação (%1).</translation>
     </message>
     <message>
         <source>&amp;Restore</source>
-        <translation type="unfinished">&amp;Restaurar</translation>
+        <translation>Resta&amp;urar</translation>
     </message>
     <message>
         <source>Cancel</source>
-        <translation type="unfinished">Cancelar</translation>
+        <translation>Cancelar</translation>
     </message>
     <message>
         <source>To apply the plan again, use the Deploy tab.</source>
-        <translation type="unfinished"></translation>
+        <translation>Para aplicar o plano novamente, use a aba Implantação.</translation>
     </message>
 </context>
 <context>
@@ -9977,11 +9818,11 @@
     </message>
     <message>
         <source>Folder for the bundles</source>
-        <translation>Pasta dos bundles</translation>
+        <translation>Pasta para os bundles</translation>
     </message>
     <message>
         <source>Node bund&amp;les</source>
-        <translation>&amp;Bundles de nó</translation>
+        <translation>&amp;Bundles dos nós</translation>
     </message>
     <message>
         <source>Bundles contain passwords. Share them only over a secure channel.</source>
@@ -9993,11 +9834,11 @@
     </message>
     <message>
         <source>Creating bundle %1 of %2: %3</source>
-        <translation>Criando bundle %1 de %2: %3</translation>
+        <translation>Criando o bundle %1 de %2: %3</translation>
     </message>
     <message>
         <source>Each bundle contains the complete server, for hosts without a product pack.</source>
-        <translation>Cada bundle contém então o servidor inteiro, pronto para ser descompactado em uma máquina vazia.</translation>
+        <translation>Cada bundle contém o servidor completo, para hosts sem o pacote do produto.</translation>
     </message>
     <message numerus="yes">
         <source>&amp;Create %n bundles</source>
@@ -10016,8 +9857,8 @@
     <message numerus="yes">
         <source>%n bundles and the cluster folder will be created</source>
         <translation>
-            <numerusform>Serão criados %n bundle e a pasta do cluster</numerusform>
-            <numerusform>Serão criados %n bundles e a pasta do cluster</numerusform>
+            <numerusform>%n bundle e a pasta do cluster serão criados</numerusform>
+            <numerusform>%n bundles e a pasta do cluster serão criados</numerusform>
         </translation>
     </message>
     <message numerus="yes">
@@ -10029,113 +9870,113 @@
     </message>
     <message>
         <source>Include the whole product (%1 each)</source>
-        <translation>Pacotes completos (%1 cada)</translation>
+        <translation>Incluir o produto completo (%1 cada)</translation>
     </message>
     <message>
         <source>Include the whole product (requires the pack&apos;s zip)</source>
-        <translation>Pacotes completos: precisa do ZIP do pacote</translation>
+        <translation>Incluir o produto completo (requer o zip do pacote)</translation>
     </message>
     <message>
         <source>new</source>
-        <translation type="unfinished">novo</translation>
+        <translation>novo</translation>
     </message>
     <message>
         <source>replaces the one from %1</source>
-        <translation type="unfinished">substitui o de %1</translation>
+        <translation>substitui o de %1</translation>
     </message>
     <message>
         <source>Creates one zip per node, for someone else to install.</source>
-        <translation type="unfinished"></translation>
+        <translation>Cria um zip por nó, para outra pessoa instalar.</translation>
     </message>
     <message>
         <source>Size</source>
-        <translation type="unfinished">Tamanho</translation>
+        <translation>Tamanho</translation>
     </message>
     <message>
         <source>Choose a product pack</source>
-        <translation type="unfinished">Escolha um pacote do produto</translation>
+        <translation>Escolha um pacote do produto</translation>
     </message>
     <message>
         <source>The bundles cannot be created yet</source>
-        <translation type="unfinished"></translation>
+        <translation>Ainda não é possível criar os bundles</translation>
     </message>
     <message>
         <source>Choose a folder</source>
-        <translation type="unfinished">Escolha uma pasta</translation>
+        <translation>Escolha uma pasta</translation>
     </message>
     <message>
         <source>Enter the full path of the folder</source>
-        <translation type="unfinished">Digite o caminho completo da pasta</translation>
+        <translation>Informe o caminho completo da pasta</translation>
     </message>
     <message>
         <source>Bundles are created from the original files.</source>
-        <translation type="unfinished"></translation>
+        <translation>Os bundles são criados a partir dos arquivos originais.</translation>
     </message>
     <message>
         <source>&amp;Show</source>
-        <translation type="unfinished">Mos&amp;trar</translation>
+        <translation>Most&amp;rar</translation>
     </message>
     <message>
         <source>Cannot open the runbook</source>
-        <translation type="unfinished"></translation>
+        <translation>Não é possível abrir o runbook</translation>
     </message>
     <message>
         <source>Runbook</source>
-        <translation type="unfinished">Runbook</translation>
+        <translation>Runbook</translation>
     </message>
     <message>
         <source>Replace files that this plan did not create?</source>
-        <translation type="unfinished"></translation>
+        <translation>Substituir arquivos que este plano não criou?</translation>
     </message>
     <message>
         <source>%1 already contains such files. To keep them in place, choose another folder.</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 já contém arquivos assim. Para mantê-los onde estão, escolha outra pasta.</translation>
     </message>
     <message>
         <source>Replaced files are kept, with ~ at the end of their names.</source>
-        <translation type="unfinished">O que teve de dar lugar é mantido, com ~ no fim do nome.</translation>
+        <translation>Os arquivos substituídos são mantidos, com ~ no final do nome.</translation>
     </message>
     <message>
         <source>&amp;Replace files</source>
-        <translation type="unfinished"></translation>
+        <translation>S&amp;ubstituir arquivos</translation>
     </message>
     <message>
         <source>Cancel</source>
-        <translation type="unfinished">Cancelar</translation>
+        <translation>Cancelar</translation>
     </message>
     <message>
         <source>The files are created here, on this computer. They are not copied to the nodes.</source>
-        <translation type="unfinished">Onde os arquivos são criados nesta máquina. Nada chega aos nós por si só.</translation>
+        <translation>Os arquivos são criados aqui, neste computador. Eles não são copiados para os nós.</translation>
     </message>
     <message>
         <source>Choos&amp;e...</source>
-        <translation type="unfinished">Escolhe&amp;r...</translation>
+        <translation>E&amp;scolher...</translation>
     </message>
     <message>
         <source>&amp;Folder</source>
-        <translation type="unfinished">&amp;Pasta</translation>
+        <translation>&amp;Pasta</translation>
     </message>
     <message>
         <source>Stopped. Nothing was created</source>
-        <translation type="unfinished">Parado. Nada foi criado</translation>
+        <translation>Interrompido. Nada foi criado</translation>
     </message>
     <message>
         <source>The folder has not changed.</source>
-        <translation type="unfinished">A pasta está como antes.</translation>
+        <translation>A pasta não foi alterada.</translation>
     </message>
     <message>
         <source>The bundles (%1) contain passwords. Share them only over a secure channel.</source>
-        <translation type="unfinished"></translation>
+        <translation>Os bundles (%1) contêm senhas. Compartilhe-os somente por um canal seguro.</translation>
     </message>
     <message>
         <source>Open &amp;runbook</source>
-        <translation type="unfinished"></translation>
+        <translation>Abrir runboo&amp;k</translation>
     </message>
     <message numerus="yes">
         <source>The nodes also need %n jars that the bundles lack.</source>
-        <translation type="unfinished">
-            <numerusform></numerusform>
-            <numerusform></numerusform>
+        <translation>
+            <numerusform>Os nós também precisam de %n jar que não está nos bundles.</numerusform>
+            <numerusform>Os nós também precisam de %n jars que não estão nos bundles.</numerusform>
         </translation>
     </message>
 </context>
@@ -10143,48 +9984,48 @@
     <name>das::ChangeSummary</name>
     <message>
         <source>Go to %1</source>
-        <translation type="unfinished">Ir para %1</translation>
+        <translation>Ir para %1</translation>
     </message>
     <message>
         <source>The changes cannot be computed yet</source>
-        <translation type="unfinished"></translation>
+        <translation>Ainda não é possível calcular as alterações</translation>
     </message>
     <message>
         <source>Comparing the files...</source>
-        <translation type="unfinished"></translation>
+        <translation>Comparando os arquivos...</translation>
     </message>
     <message>
         <source>Keep old &amp;password</source>
-        <translation type="unfinished"></translation>
+        <translation>&amp;Manter senha antiga</translation>
     </message>
     <message>
         <source>Change &amp;password...</source>
-        <translation type="unfinished"></translation>
+        <translation>Alterar &amp;senha...</translation>
     </message>
     <message numerus="yes">
         <source>%n nodes were not compared, because the product pack is missing.</source>
-        <translation type="unfinished">
-            <numerusform></numerusform>
-            <numerusform></numerusform>
+        <translation>
+            <numerusform>%n nó não foi comparado, porque falta o pacote do produto.</numerusform>
+            <numerusform>%n nós não foram comparados, porque falta o pacote do produto.</numerusform>
         </translation>
     </message>
     <message>
         <source>The nodes get the new %1 password.</source>
-        <translation type="unfinished"></translation>
+        <translation>Os nós recebem a nova senha do %1.</translation>
     </message>
     <message>
         <source>The nodes have another %1 password than you entered.</source>
-        <translation type="unfinished"></translation>
+        <translation>Os nós têm uma senha do %1 diferente da que você informou.</translation>
     </message>
     <message>
         <source>The nodes keep their passwords.</source>
-        <translation type="unfinished"></translation>
+        <translation>Os nós mantêm suas senhas.</translation>
     </message>
     <message numerus="yes">
         <source>Deploy asks for %n passwords.</source>
-        <translation type="unfinished">
-            <numerusform></numerusform>
-            <numerusform></numerusform>
+        <translation>
+            <numerusform>A página Implantação pedirá %n senha.</numerusform>
+            <numerusform>A página Implantação pedirá %n senhas.</numerusform>
         </translation>
     </message>
 </context>
@@ -10230,312 +10071,312 @@ antes: %2</translation>
     <name>das::ChangesView</name>
     <message>
         <source>Changes</source>
-        <translation type="unfinished">Alterações</translation>
+        <translation>Alterações</translation>
     </message>
     <message>
         <source>Find node, file, or value</source>
-        <translation type="unfinished">Procurar nó, arquivo ou valor</translation>
+        <translation>Buscar nó, arquivo ou valor</translation>
     </message>
     <message>
         <source>Filters the tree. Press Enter to go to the tree, or Escape to clear the filter.</source>
-        <translation type="unfinished">Deixa na árvore só o que contém este texto. Enter vai para a árvore, Esc mostra tudo novamente.</translation>
+        <translation>Filtra a árvore. Pressione Enter para ir para a árvore ou Esc para limpar o filtro.</translation>
     </message>
     <message>
         <source>Group by</source>
-        <translation type="unfinished">Ordem da árvore</translation>
+        <translation>Agrupar por</translation>
     </message>
     <message>
         <source>Groups the changes by node or by file.</source>
-        <translation type="unfinished">Agrupa as alterações por nó ou por arquivo.</translation>
+        <translation>Agrupa as alterações por nó ou por arquivo.</translation>
     </message>
     <message>
         <source>Group by node</source>
-        <translation type="unfinished">Por nó</translation>
+        <translation>Agrupar por nó</translation>
     </message>
     <message>
         <source>Group by file</source>
-        <translation type="unfinished">Por arquivo</translation>
+        <translation>Agrupar por arquivo</translation>
     </message>
     <message>
         <source>Show pass&amp;words</source>
-        <translation type="unfinished">Mostrar &amp;senhas</translation>
+        <translation>Most&amp;rar senhas</translation>
     </message>
     <message>
         <source>Passwords are hidden again when you leave the page.</source>
-        <translation type="unfinished">Ao sair da página, elas são ocultadas novamente.</translation>
+        <translation>As senhas voltam a ser ocultadas quando você sai da página.</translation>
     </message>
     <message>
         <source>Previous change (Shift+F8)</source>
-        <translation type="unfinished">Alteração anterior (Shift+F8)</translation>
+        <translation>Alteração anterior (Shift+F8)</translation>
     </message>
     <message>
         <source>Next change (F8)</source>
-        <translation type="unfinished">Próxima alteração (F8)</translation>
+        <translation>Próxima alteração (F8)</translation>
     </message>
     <message>
         <source>Copy the changes in this file</source>
-        <translation type="unfinished">Copiar a diferença deste arquivo</translation>
+        <translation>Copiar as alterações deste arquivo</translation>
     </message>
     <message>
         <source>Changes in the file</source>
-        <translation type="unfinished">Diferença do arquivo</translation>
+        <translation>Alterações no arquivo</translation>
     </message>
     <message numerus="yes">
         <source>%n lines</source>
-        <translation type="unfinished">
-            <numerusform></numerusform>
-            <numerusform></numerusform>
+        <translation>
+            <numerusform>%n linha</numerusform>
+            <numerusform>%n linhas</numerusform>
         </translation>
     </message>
     <message>
         <source>on %1</source>
-        <translation type="unfinished">em %1</translation>
+        <translation>em %1</translation>
     </message>
     <message>
         <source>This file is added. It is not text: %1.</source>
-        <translation type="unfinished">Este arquivo é adicionado. Não é texto: %1.</translation>
+        <translation>Este arquivo é adicionado. Não é texto: %1.</translation>
     </message>
     <message>
         <source>This file is replaced. It is not text.</source>
-        <translation type="unfinished">Este arquivo é substituído. Não é texto.</translation>
+        <translation>Este arquivo é substituído. Não é texto.</translation>
     </message>
     <message>
         <source>Change %1 of %2</source>
-        <translation type="unfinished">Alteração %1 de %2</translation>
+        <translation>Alteração %1 de %2</translation>
     </message>
 </context>
 <context>
     <name>das::ClusterKeys</name>
     <message>
         <source>Preparing the key pair...</source>
-        <translation type="unfinished"></translation>
+        <translation>Preparando o par de chaves...</translation>
     </message>
     <message>
         <source>The key pair is not created: %1</source>
-        <translation type="unfinished"></translation>
+        <translation>O par de chaves não foi criado: %1</translation>
     </message>
     <message>
         <source>Save the plan, so that its key pair can be created beside it</source>
-        <translation type="unfinished"></translation>
+        <translation>Salve o plano para que o par de chaves possa ser criado junto a ele</translation>
     </message>
     <message>
         <source>Complete the nodes, so that the key pair can be created</source>
-        <translation type="unfinished"></translation>
+        <translation>Complete os dados dos nós para que o par de chaves possa ser criado</translation>
     </message>
     <message>
         <source>change of the keystore</source>
-        <translation type="unfinished"></translation>
+        <translation>alteração do keystore</translation>
     </message>
 </context>
 <context>
     <name>das::ClusterPage</name>
     <message>
         <source>The live state of the nodes.</source>
-        <translation type="unfinished"></translation>
+        <translation>O estado dos nós em tempo real.</translation>
     </message>
     <message>
         <source>Not checked</source>
-        <translation type="unfinished"></translation>
+        <translation>Não verificado</translation>
     </message>
     <message>
         <source>%1 of %2 running</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 de %2 em execução</translation>
     </message>
     <message>
         <source>%1 at %2</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 às %2</translation>
     </message>
     <message>
         <source>While this page is open, DAS Setup asks each node for its state every few seconds. It uses the SSH settings of the Deploy page, and changes nothing. Select a node with the mouse or the arrow keys to see its issues, to read its log, or to start it. F8 selects the next node with an issue.</source>
-        <translation type="unfinished"></translation>
+        <translation>Enquanto esta página está aberta, o DAS Setup consulta o estado de cada nó a cada poucos segundos. Ele usa as configurações SSH da página Implantação e não altera nada. Selecione um nó com o mouse ou as teclas de seta para ver seus problemas, ler seu log ou iniciá-lo. F8 seleciona o próximo nó com problema.</translation>
     </message>
     <message>
         <source>Send test event sends one event to each receiver, and reads it back from the event store and the index. The arrows show how far it has come.</source>
-        <translation type="unfinished"></translation>
+        <translation>Enviar evento de teste envia um evento a cada receptor e o lê de volta do armazenamento de eventos e do índice. As setas mostram até onde ele chegou.</translation>
     </message>
     <message>
         <source>Send &amp;test event</source>
-        <translation type="unfinished"></translation>
+        <translation>Enviar evento de &amp;teste</translation>
     </message>
     <message>
         <source>Open &amp;dashboard</source>
-        <translation type="unfinished"></translation>
+        <translation>Abrir &amp;dashboard</translation>
     </message>
     <message>
         <source>&amp;Open console</source>
-        <translation type="unfinished"></translation>
+        <translation>A&amp;brir console</translation>
     </message>
     <message>
         <source>Checking connects over SSH and changes nothing.</source>
-        <translation type="unfinished"></translation>
+        <translation>A verificação se conecta via SSH e não altera nada.</translation>
     </message>
     <message>
         <source>Enter the address and folder of each node first.</source>
-        <translation type="unfinished"></translation>
+        <translation>Informe primeiro o endereço e a pasta de cada nó.</translation>
     </message>
     <message>
         <source>Observed at %1</source>
-        <translation type="unfinished"></translation>
+        <translation>Observado às %1</translation>
     </message>
     <message>
         <source>Checking the nodes...</source>
-        <translation type="unfinished"></translation>
+        <translation>Verificando os nós...</translation>
     </message>
     <message>
         <source>Chec&amp;k again</source>
-        <translation type="unfinished">Verificar &amp;de novo</translation>
+        <translation>Verificar de &amp;novo</translation>
     </message>
     <message>
         <source>Chec&amp;k nodes</source>
-        <translation type="unfinished">Veri&amp;ficar nós</translation>
+        <translation>Verificar &amp;nós</translation>
     </message>
     <message>
         <source>Starting</source>
-        <translation type="unfinished"></translation>
+        <translation>Iniciando</translation>
     </message>
     <message>
         <source>Restarting</source>
-        <translation type="unfinished"></translation>
+        <translation>Reiniciando</translation>
     </message>
     <message>
         <source>Restart %1?</source>
-        <translation type="unfinished"></translation>
+        <translation>Reiniciar %1?</translation>
     </message>
     <message>
         <source>The server stops, and does no work until it has started again. This can take several minutes.</source>
-        <translation type="unfinished"></translation>
+        <translation>O servidor é parado e não processa nada até iniciar novamente. Isso pode levar vários minutos.</translation>
     </message>
     <message>
         <source>&amp;Restart</source>
-        <translation type="unfinished"></translation>
+        <translation>R&amp;einiciar</translation>
     </message>
     <message>
         <source>Cancel</source>
-        <translation type="unfinished">Cancelar</translation>
+        <translation>Cancelar</translation>
     </message>
     <message>
         <source>End of the log of %1</source>
-        <translation type="unfinished"></translation>
+        <translation>Final do log de %1</translation>
     </message>
     <message>
         <source>The server has not written a log.</source>
-        <translation type="unfinished"></translation>
+        <translation>O servidor não gravou nenhum log.</translation>
     </message>
     <message>
         <source>Nodes not checked yet</source>
-        <translation type="unfinished"></translation>
+        <translation>Nós ainda não verificados</translation>
     </message>
 </context>
 <context>
     <name>das::ClusterPanel</name>
     <message>
         <source>The state is not known</source>
-        <translation type="unfinished"></translation>
+        <translation>O estado é desconhecido</translation>
     </message>
     <message>
         <source>No issues were found</source>
-        <translation type="unfinished"></translation>
+        <translation>Nenhum problema encontrado</translation>
     </message>
     <message>
         <source>Details</source>
-        <translation type="unfinished"></translation>
+        <translation>Detalhes</translation>
     </message>
     <message>
         <source>Dashboard: %1</source>
-        <translation type="unfinished"></translation>
+        <translation>Dashboard: %1</translation>
     </message>
     <message>
         <source>Management console: %1</source>
-        <translation type="unfinished"></translation>
+        <translation>Console de gerenciamento: %1</translation>
     </message>
     <message>
         <source>The default user is admin, with the password admin.</source>
-        <translation type="unfinished"></translation>
+        <translation>O usuário padrão é admin, com a senha admin.</translation>
     </message>
     <message>
         <source>Copy settings for &amp;publishers</source>
-        <translation type="unfinished"></translation>
+        <translation>Copiar config. dos &amp;publicadores</translation>
     </message>
     <message>
         <source>%1 (%2): %3</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 (%2): %3</translation>
     </message>
     <message>
         <source>&amp;Start</source>
-        <translation type="unfinished"></translation>
+        <translation>&amp;Iniciar</translation>
     </message>
     <message>
         <source>Re&amp;start...</source>
-        <translation type="unfinished"></translation>
+        <translation>&amp;Reiniciar...</translation>
     </message>
     <message>
         <source>Reading log...</source>
-        <translation type="unfinished"></translation>
+        <translation>Lendo o log...</translation>
     </message>
     <message>
         <source>Show &amp;log</source>
-        <translation type="unfinished"></translation>
+        <translation>&amp;Mostrar log</translation>
     </message>
     <message>
         <source>Addresses</source>
-        <translation type="unfinished"></translation>
+        <translation>Endereços</translation>
     </message>
     <message>
         <source>Sending a test event...</source>
-        <translation type="unfinished"></translation>
+        <translation>Enviando um evento de teste...</translation>
     </message>
     <message>
         <source>Test event at %1: %2</source>
-        <translation type="unfinished"></translation>
+        <translation>Evento de teste às %1: %2</translation>
     </message>
     <message>
         <source>Sign in as the administrator, usually admin. The password is under Nodes, Security.</source>
-        <translation type="unfinished"></translation>
+        <translation>Faça login como administrador, geralmente admin. A senha está em Nós, Segurança.</translation>
     </message>
     <message>
         <source>Copy password</source>
-        <translation type="unfinished"></translation>
+        <translation>Copiar senha</translation>
     </message>
     <message>
         <source>Copies the administrator&apos;s password to the clipboard.</source>
-        <translation type="unfinished"></translation>
+        <translation>Copia a senha do administrador para a área de transferência.</translation>
     </message>
 </context>
 <context>
     <name>das::ClusterTasks</name>
     <message>
         <source>Compare the fingerprints with those of the hosts.</source>
-        <translation type="unfinished"></translation>
+        <translation>Compare as impressões digitais com as dos hosts.</translation>
     </message>
     <message numerus="yes">
         <source>Trust %n unknown host keys?</source>
-        <translation type="unfinished">
-            <numerusform></numerusform>
-            <numerusform></numerusform>
+        <translation>
+            <numerusform>Confiar em %n chave de host desconhecida?</numerusform>
+            <numerusform>Confiar em %n chaves de host desconhecidas?</numerusform>
         </translation>
     </message>
     <message>
         <source>&amp;Trust</source>
-        <translation type="unfinished"></translation>
+        <translation>&amp;Confiar</translation>
     </message>
     <message>
         <source>Cancel</source>
-        <translation type="unfinished">Cancelar</translation>
+        <translation>Cancelar</translation>
     </message>
     <message>
         <source>Password for SSH on %1</source>
-        <translation type="unfinished"></translation>
+        <translation>Senha do SSH em %1</translation>
     </message>
     <message>
         <source>Password for sudo on %1</source>
-        <translation type="unfinished">Senha do sudo em %1</translation>
+        <translation>Senha do sudo em %1</translation>
     </message>
 </context>
 <context>
     <name>das::ConnectionPanel</name>
     <message>
         <source>Test connect&amp;ion</source>
-        <translation>Testar cone&amp;xão</translation>
+        <translation>&amp;Testar conexão</translation>
     </message>
     <message>
         <source>Ctrl+T</source>
@@ -10547,23 +10388,23 @@ antes: %2</translation>
     </message>
     <message>
         <source>Test aga&amp;in</source>
-        <translation>&amp;Testar novamente</translation>
+        <translation>&amp;Testar de novo</translation>
     </message>
     <message>
         <source>Nothing to test</source>
-        <translation>Ainda não há o que testar</translation>
+        <translation>Nada a testar</translation>
     </message>
     <message>
         <source>Enter the password to test the connection.</source>
-        <translation>Digite a senha para testar a conexão.</translation>
+        <translation>Informe a senha para testar a conexão.</translation>
     </message>
     <message>
         <source>Not tested</source>
-        <translation>Ainda não testado</translation>
+        <translation>Não testado</translation>
     </message>
     <message>
         <source>Passed with warnings.</source>
-        <translation>Passou com avisos.</translation>
+        <translation>Aprovado com avisos.</translation>
     </message>
     <message>
         <source>Some tests were skipped.</source>
@@ -10571,7 +10412,7 @@ antes: %2</translation>
     </message>
     <message>
         <source>All tests passed.</source>
-        <translation>Todos os testes passaram.</translation>
+        <translation>Todos os testes foram aprovados.</translation>
     </message>
     <message>
         <source>Copied: %1</source>
@@ -10579,7 +10420,7 @@ antes: %2</translation>
     </message>
     <message>
         <source>The test failed.</source>
-        <translation type="unfinished"></translation>
+        <translation>O teste falhou.</translation>
     </message>
 </context>
 <context>
@@ -10610,7 +10451,7 @@ antes: %2</translation>
     </message>
     <message>
         <source>no setup needed</source>
-        <translation>nada a fazer</translation>
+        <translation>dispensa configuração</translation>
     </message>
     <message>
         <source>Purpose</source>
@@ -10622,7 +10463,7 @@ antes: %2</translation>
     </message>
     <message>
         <source>The server that hosts the database. Press Alt+Down to choose.</source>
-        <translation>O servidor em que ele fica. Escolha na lista: Alt+Seta para baixo.</translation>
+        <translation>O servidor que hospeda o banco de dados. Pressione Alt+Seta para baixo para escolher.</translation>
     </message>
     <message>
         <source>User</source>
@@ -10638,7 +10479,7 @@ antes: %2</translation>
     </message>
     <message>
         <source>The password of this user. Leave it empty to use the one above. It is not saved in the plan.</source>
-        <translation>A dessa conta. Deixe-a vazia se for a de cima. É mantida na memória, nunca no plano.</translation>
+        <translation>A senha deste usuário. Deixe em branco para usar a senha acima. Ela não é salva no plano.</translation>
     </message>
     <message>
         <source>State</source>
@@ -10646,11 +10487,11 @@ antes: %2</translation>
     </message>
     <message>
         <source>change of a database user</source>
-        <translation>alteração de um usuário do banco de dados</translation>
+        <translation>alteração de um usuário de banco de dados</translation>
     </message>
     <message>
         <source>same as above</source>
-        <translation>como acima</translation>
+        <translation>a mesma acima</translation>
     </message>
     <message>
         <source>Local registry (one per node)</source>
@@ -10658,11 +10499,11 @@ antes: %2</translation>
     </message>
     <message>
         <source>one per node</source>
-        <translation>um para cada nó</translation>
+        <translation>um por nó</translation>
     </message>
     <message>
         <source>move of a database</source>
-        <translation>mudança de um banco de dados</translation>
+        <translation>movimentação de um banco de dados</translation>
     </message>
 </context>
 <context>
@@ -10715,27 +10556,27 @@ antes: %2</translation>
     </message>
     <message>
         <source>Re&amp;move connection</source>
-        <translation>Re&amp;mover esta</translation>
+        <translation>Remover cone&amp;xão</translation>
     </message>
     <message>
         <source>Its databases move to the first connection</source>
-        <translation>O que está nela vai para a primeira das outras</translation>
+        <translation>Seus bancos de dados passam para a primeira conexão</translation>
     </message>
     <message>
         <source>&amp;Add connection</source>
-        <translation>&amp;Adicionar conexão</translation>
+        <translation>Adicio&amp;nar conexão</translation>
     </message>
     <message>
         <source>For databases on another server</source>
-        <translation>Com outro servidor, para alguns dos bancos de dados</translation>
+        <translation>Para bancos de dados em outro servidor</translation>
     </message>
     <message>
         <source>Separate user &amp;for each database</source>
-        <translation>Um usuário para cada &amp;banco de dados</translation>
+        <translation>Um usuário por &amp;banco de dados</translation>
     </message>
     <message>
         <source>Each database gets its own user. Rows without a password use the one above.</source>
-        <translation>Cada banco de dados tem seu próprio usuário. Linhas sem senha usam a de cima.</translation>
+        <translation>Cada banco de dados recebe seu próprio usuário. As linhas sem senha usam a senha acima.</translation>
     </message>
     <message>
         <source>separate database users</source>
@@ -10743,11 +10584,11 @@ antes: %2</translation>
     </message>
     <message>
         <source>one user for all databases</source>
-        <translation>um usuário para todos os bancos de dados</translation>
+        <translation>usuário único para todos os bancos de dados</translation>
     </message>
     <message>
         <source>Show S&amp;QL</source>
-        <translation>Mostrar S&amp;QL</translation>
+        <translation>&amp;Mostrar SQL</translation>
     </message>
     <message>
         <source>SQL that creates the databases</source>
@@ -10755,7 +10596,7 @@ antes: %2</translation>
     </message>
     <message>
         <source>Choose a connection for each database</source>
-        <translation>Cada um na conexão que você escolher</translation>
+        <translation>Escolha uma conexão para cada banco de dados</translation>
     </message>
     <message>
         <source>In Oracle, each database is a user (schema)</source>
@@ -10763,7 +10604,7 @@ antes: %2</translation>
     </message>
     <message>
         <source>new connection</source>
-        <translation>mais uma conexão</translation>
+        <translation>nova conexão</translation>
     </message>
     <message>
         <source>removal of a connection</source>
@@ -10779,8 +10620,8 @@ antes: %2</translation>
     <message numerus="yes">
         <source>&amp;Create %n databases...</source>
         <translation>
-            <numerusform>&amp;Criar %n banco de dados...</numerusform>
-            <numerusform>&amp;Criar %n bancos de dados...</numerusform>
+            <numerusform>&amp;Criar %n banco...</numerusform>
+            <numerusform>&amp;Criar %n bancos...</numerusform>
         </translation>
     </message>
     <message>
@@ -10796,27 +10637,27 @@ antes: %2</translation>
     </message>
     <message>
         <source>Most clusters need only one database server. Enter its host, user and password, then test the connection. The table lists the databases. &quot;Create&quot; adds the missing databases and their tables. If the databases are on several servers, add connections. Passwords are not saved in the plan, but you can save them in the keyring. Tests change nothing.</source>
-        <translation type="unfinished"></translation>
+        <translation>A maioria dos clusters precisa de apenas um servidor de banco de dados. Informe o host, o usuário e a senha e teste a conexão. A tabela lista os bancos de dados. &quot;Criar&quot; adiciona os bancos de dados que faltam e suas tabelas. Se os bancos de dados estiverem em vários servidores, adicione conexões. As senhas não são salvas no plano, mas você pode salvá-las no chaveiro. Os testes não alteram nada.</translation>
     </message>
     <message>
         <source>Each node has its own registry database, such as %1. Change the names on the Nodes page.</source>
-        <translation type="unfinished"></translation>
+        <translation>Cada nó tem seu próprio banco de dados de registro, como %1. Altere os nomes na página Nós.</translation>
     </message>
     <message>
         <source>%1. Empty databases get the tables from the product pack, if it has them. Nothing else changes on the server.</source>
-        <translation type="unfinished"></translation>
+        <translation>%1. Os bancos de dados vazios recebem as tabelas do pacote do produto, se ele as tiver. Nada mais é alterado no servidor.</translation>
     </message>
     <message>
         <source>Choose the product pack first. It contains the scripts that create the tables.</source>
-        <translation type="unfinished"></translation>
+        <translation>Escolha primeiro o pacote do produto. Ele contém os scripts que criam as tabelas.</translation>
     </message>
     <message>
         <source>Create the tables?</source>
-        <translation type="unfinished"></translation>
+        <translation>Criar as tabelas?</translation>
     </message>
     <message>
         <source>Missing databases are created, and empty databases get the tables from the product pack. Tables without a primary key get an invisible one. Nothing else changes on the server.</source>
-        <translation type="unfinished"></translation>
+        <translation>Os bancos de dados que faltam são criados, e os vazios recebem as tabelas do pacote do produto. As tabelas sem chave primária recebem uma chave invisível. Nada mais é alterado no servidor.</translation>
     </message>
 </context>
 <context>
@@ -10846,11 +10687,11 @@ antes: %2</translation>
     <name>das::DeployPage</name>
     <message>
         <source>Deploy</source>
-        <translation>Implantar</translation>
+        <translation>Implantação</translation>
     </message>
     <message>
         <source>Deploy to the nodes, or create files for someone else to deploy.</source>
-        <translation>Implante nos nós, ou crie arquivos para outra pessoa implantar.</translation>
+        <translation>Implante nos nós ou crie arquivos para outra pessoa implantar.</translation>
     </message>
     <message>
         <source>%1 of %2</source>
@@ -10858,7 +10699,7 @@ antes: %2</translation>
     </message>
     <message>
         <source>%1, today %2</source>
-        <translation>%1, hoje %2</translation>
+        <translation>%1, hoje às %2</translation>
     </message>
     <message>
         <source>Failed</source>
@@ -10870,23 +10711,23 @@ antes: %2</translation>
     </message>
     <message>
         <source>Enter the %1 password</source>
-        <translation>Digite a senha de %1</translation>
+        <translation>Informe a senha do %1</translation>
     </message>
     <message>
         <source>S&amp;ubversion password</source>
-        <translation>Senha do S&amp;ubversion</translation>
+        <translation>Senha d&amp;o Subversion</translation>
     </message>
     <message>
         <source>&amp;Show</source>
-        <translation>Mos&amp;trar</translation>
+        <translation>Most&amp;rar</translation>
     </message>
     <message>
         <source>&amp;Next</source>
-        <translation>A&amp;vançar</translation>
+        <translation>&amp;Avançar</translation>
     </message>
     <message>
         <source>&amp;Close</source>
-        <translation>&amp;Fechar</translation>
+        <translation>Fe&amp;char</translation>
     </message>
     <message numerus="yes">
         <source>Fix %n errors in the plan</source>
@@ -10908,7 +10749,7 @@ antes: %2</translation>
     </message>
     <message>
         <source>View</source>
-        <translation>O que a página mostra</translation>
+        <translation>Exibição</translation>
     </message>
     <message>
         <source>Backups</source>
@@ -10920,50 +10761,50 @@ antes: %2</translation>
     </message>
     <message>
         <source>Over SSH, Ansible on this computer configures all nodes or none, then starts them in order. It signs in with your SSH key or password. You can stop and resume at any time.</source>
-        <translation type="unfinished"></translation>
+        <translation>Via SSH, o Ansible deste computador configura todos os nós ou nenhum e depois os inicia em ordem. Ele faz login com sua chave ou senha SSH. Você pode parar e retomar a qualquer momento.</translation>
     </message>
     <message>
         <source>No pending changes</source>
-        <translation type="unfinished"></translation>
+        <translation>Sem alterações pendentes</translation>
     </message>
     <message>
         <source>Comparing the files...</source>
-        <translation type="unfinished"></translation>
+        <translation>Comparando os arquivos...</translation>
     </message>
     <message>
         <source>Into DAS_HOME folders, DAS Setup writes directly on this computer. Press Enter in a row to choose its folder. DAS Setup keeps a backup. Either all nodes change or none. A node bundle is a zip with the changed files, a script that deploys them, and one that restores the previous files. The cluster folder contains the runbook and the SQL. Bundles contain passwords, so only you can read them.</source>
-        <translation type="unfinished"></translation>
+        <translation>Em pastas DAS_HOME, o DAS Setup grava diretamente neste computador. Pressione Enter em uma linha para escolher a pasta dela. O DAS Setup mantém um backup. Ou todos os nós são alterados, ou nenhum. Um bundle de nó é um zip com os arquivos alterados, um script que os implanta e outro que restaura os arquivos anteriores. A pasta do cluster contém o runbook e o SQL. Os bundles contêm senhas, por isso só você pode lê-los.</translation>
     </message>
     <message>
         <source>Enter or generate the administrator password</source>
-        <translation type="unfinished"></translation>
+        <translation>Informe ou gere a senha do administrador</translation>
     </message>
     <message>
         <source>Enter the keystore password</source>
-        <translation type="unfinished"></translation>
+        <translation>Informe a senha do keystore</translation>
     </message>
     <message>
         <source>The generated passwords are not saved, so nothing was deployed</source>
-        <translation type="unfinished"></translation>
+        <translation>As senhas geradas não estão salvas, por isso nada foi implantado</translation>
     </message>
     <message>
         <source>Administrator password</source>
-        <translation type="unfinished"></translation>
+        <translation>Senha do administrador</translation>
     </message>
     <message>
         <source>Keystore password</source>
-        <translation type="unfinished"></translation>
+        <translation>Senha do keystore</translation>
     </message>
 </context>
 <context>
     <name>das::DeployPanel</name>
     <message>
         <source>&amp;Open folder</source>
-        <translation>Abrir pa&amp;sta</translation>
+        <translation>Abr&amp;ir pasta</translation>
     </message>
     <message>
         <source>&amp;Stop</source>
-        <translation>&amp;Parar</translation>
+        <translation>Pa&amp;rar</translation>
     </message>
     <message>
         <source>Progress</source>
@@ -10974,7 +10815,7 @@ antes: %2</translation>
     <name>das::DeployTarget</name>
     <message>
         <source>If you stop, no incomplete files remain.</source>
-        <translation>Se você parar, nada do que foi iniciado permanece.</translation>
+        <translation>Se você parar, não restarão arquivos incompletos.</translation>
     </message>
     <message>
         <source>Cancel</source>
@@ -10992,26 +10833,26 @@ antes: %2</translation>
     <name>das::DeploymentState</name>
     <message>
         <source>DAS Setup closed during a deployment</source>
-        <translation>O DAS Setup fechou durante uma implantação</translation>
+        <translation>O DAS Setup foi fechado durante uma implantação</translation>
     </message>
     <message>
         <source>The current step finishes by itself, which can take some minutes. Then deploy again to resume.</source>
-        <translation>A etapa atual termina sozinha, o que pode levar alguns minutos. Depois implante de novo para retomar.</translation>
+        <translation>A etapa atual termina sozinha, o que pode levar alguns minutos. Depois, implante novamente para retomar.</translation>
     </message>
     <message>
         <source>&amp;Open %1</source>
-        <translation>&amp;Abrir %1</translation>
+        <translation>Abr&amp;ir %1</translation>
     </message>
     <message>
         <source>&amp;Later</source>
-        <translation>&amp;Depois</translation>
+        <translation>&amp;Mais tarde</translation>
     </message>
 </context>
 <context>
     <name>das::DeploymentSyncPage</name>
     <message>
         <source>Keeps deployed artifacts in sync on all nodes, through a Subversion (SVN) repository.</source>
-        <translation>O que é implantado em um nó chega aos outros por um repositório Subversion.</translation>
+        <translation>Mantém os artefatos implantados sincronizados em todos os nós, por meio de um repositório Subversion (SVN).</translation>
     </message>
     <message>
         <source>None</source>
@@ -11027,7 +10868,7 @@ antes: %2</translation>
     </message>
     <message>
         <source>Deploy your artifacts on one node. It commits them to Subversion, and the others check them out every minute. The password is not saved in the plan, but you can save it in the keyring.</source>
-        <translation>Um nó faz commit do que você implanta nele; todos os outros fazem checkout a cada minuto. Dois nós fazendo commit atrapalhariam um ao outro. A senha é mantida na memória e, se você pedir, no chaveiro do ambiente gráfico.</translation>
+        <translation>Implante seus artefatos em um único nó. Ele faz commit deles no Subversion, e os outros fazem checkout a cada minuto. A senha não é salva no plano, mas você pode salvá-la no chaveiro.</translation>
     </message>
     <message>
         <source>&amp;Subversion</source>
@@ -11035,7 +10876,7 @@ antes: %2</translation>
     </message>
     <message>
         <source>One node commits, all others update every minute.</source>
-        <translation>Um nó faz commit, todos os outros fazem checkout a cada minuto.</translation>
+        <translation>Um nó faz commit; todos os outros se atualizam a cada minuto.</translation>
     </message>
     <message>
         <source>N&amp;one</source>
@@ -11047,11 +10888,11 @@ antes: %2</translation>
     </message>
     <message>
         <source>SVN client &amp;libraries</source>
-        <translation>Bib&amp;liotecas do cliente SVN</translation>
+        <translation>&amp;Bibliotecas do SVN</translation>
     </message>
     <message>
         <source>Deploy artifacts on this node. It is usually a receiver.</source>
-        <translation>Implante os artefatos neste nó. Normalmente é um receptor.</translation>
+        <translation>Implante os artefatos neste nó. Geralmente é um receptor.</translation>
     </message>
     <message>
         <source>Nothing was committed.</source>
@@ -11063,7 +10904,7 @@ antes: %2</translation>
     </message>
     <message>
         <source>Choose an SVN client library</source>
-        <translation>Escolher uma biblioteca do cliente SVN</translation>
+        <translation>Escolher uma biblioteca cliente do SVN</translation>
     </message>
     <message>
         <source>Java archives (*.jar)</source>
@@ -11071,19 +10912,19 @@ antes: %2</translation>
     </message>
     <message>
         <source>new SVN client library</source>
-        <translation>nova biblioteca do cliente SVN</translation>
+        <translation>nova biblioteca cliente do SVN</translation>
     </message>
     <message>
         <source>SVN client libraries</source>
-        <translation>Bibliotecas do cliente SVN</translation>
+        <translation>Bibliotecas do SVN</translation>
     </message>
     <message>
         <source>&amp;Choose...</source>
-        <translation>Escolhe&amp;r...</translation>
+        <translation>&amp;Escolher...</translation>
     </message>
     <message>
         <source>Choose an SVN client library to add</source>
-        <translation>Escolher uma biblioteca do cliente SVN para adicionar</translation>
+        <translation>Escolha uma biblioteca cliente do SVN para adicionar</translation>
     </message>
     <message>
         <source>SVNKit and Trilead (jar files). Product packs do not include them.</source>
@@ -11091,22 +10932,22 @@ antes: %2</translation>
     </message>
     <message>
         <source>removal of an SVN client library</source>
-        <translation>remoção de uma biblioteca do cliente SVN</translation>
+        <translation>remoção de uma biblioteca cliente do SVN</translation>
     </message>
     <message>
         <source>Simplest option. You deploy each artifact on every node.</source>
-        <translation type="unfinished"></translation>
+        <translation>A opção mais simples. Você implanta cada artefato em todos os nós.</translation>
     </message>
     <message>
         <source>The Review page downloads them. Without a network, choose them here.</source>
-        <translation type="unfinished"></translation>
+        <translation>A página Revisão faz o download delas. Sem rede, escolha-as aqui.</translation>
     </message>
 </context>
 <context>
     <name>das::DiagramToolBar</name>
     <message>
         <source>S&amp;top test</source>
-        <translation>&amp;Parar teste</translation>
+        <translation>Parar &amp;teste</translation>
     </message>
     <message>
         <source>&amp;Test all</source>
@@ -11126,11 +10967,11 @@ antes: %2</translation>
     </message>
     <message>
         <source>&amp;PNG, for documents and mail...</source>
-        <translation>P&amp;NG, para documentos e e-mail...</translation>
+        <translation>&amp;PNG, para documentos e e-mail...</translation>
     </message>
     <message>
         <source>Includes all nodes and databases</source>
-        <translation>Com nós e bancos de dados, para entregar</translation>
+        <translation>Inclui todos os nós e bancos de dados</translation>
     </message>
     <message>
         <source>&amp;Report as HTML...</source>
@@ -11141,11 +10982,11 @@ antes: %2</translation>
     <name>das::DiagramView</name>
     <message>
         <source>Drawing of the cluster</source>
-        <translation>Desenho do cluster</translation>
+        <translation>Diagrama do cluster</translation>
     </message>
     <message>
         <source>Use the arrow keys to select a node or a service.</source>
-        <translation type="unfinished"></translation>
+        <translation>Use as teclas de seta para selecionar um nó ou um serviço.</translation>
     </message>
 </context>
 <context>
@@ -11172,7 +11013,7 @@ antes: %2</translation>
     </message>
     <message>
         <source>&amp;Sign in</source>
-        <translation type="unfinished"></translation>
+        <translation>&amp;Entrar</translation>
     </message>
 </context>
 <context>
@@ -11186,7 +11027,7 @@ antes: %2</translation>
     <name>das::EventStorePage</name>
     <message>
         <source>Where the cluster stores events.</source>
-        <translation>Onde os receptores põem os eventos que analisadores e indexadores leem.</translation>
+        <translation>Onde o cluster armazena os eventos.</translation>
     </message>
     <message numerus="yes">
         <source>HBase, %n ZooKeepers</source>
@@ -11205,15 +11046,15 @@ antes: %2</translation>
     </message>
     <message>
         <source>For large event volumes. Needs a running Hadoop cluster.</source>
-        <translation>Para grandes volumes de eventos. Precisa de um cluster Hadoop em execução.</translation>
+        <translation>Para grandes volumes de eventos. Requer um cluster Hadoop em execução.</translation>
     </message>
     <message>
         <source>Uses the server from the Databases page.</source>
-        <translation>Mais um banco de dados no servidor da página anterior.</translation>
+        <translation>Usa o servidor da página Bancos de dados.</translation>
     </message>
     <message>
         <source>&amp;ZooKeeper quorum</source>
-        <translation>Quórum do &amp;ZooKeeper</translation>
+        <translation>&amp;Quórum do ZooKeeper</translation>
     </message>
     <message>
         <source>change of the ZooKeeper quorum</source>
@@ -11221,7 +11062,7 @@ antes: %2</translation>
     </message>
     <message>
         <source>Nothing was changed.</source>
-        <translation>Nada foi gravado.</translation>
+        <translation>Nada foi alterado.</translation>
     </message>
     <message>
         <source>change of the event store</source>
@@ -11233,19 +11074,23 @@ antes: %2</translation>
     </message>
     <message>
         <source>Use HBase for large event volumes. It needs a running Hadoop cluster whose host names every node can resolve. %1 is sufficient for tests and few events.</source>
-        <translation>O HBase é para grandes volumes de eventos e precisa de um cluster Hadoop em execução; seus hosts respondem com nomes, que todos os nós devem resolver. O %1 basta para um teste ou para poucos eventos.</translation>
+        <translation>Use o HBase para grandes volumes de eventos. Ele requer um cluster Hadoop em execução, cujos nomes de host todos os nós consigam resolver. %1 é suficiente para testes e poucos eventos.</translation>
     </message>
     <message>
         <source>All nodes share it. The servers create its tables at the first start.</source>
-        <translation>Todos os nós o compartilham. Os servidores criam suas tabelas no primeiro início.</translation>
+        <translation>É compartilhado por todos os nós. Os servidores criam as tabelas dele na primeira inicialização.</translation>
     </message>
     <message>
         <source>The folder where the Hadoop hosts keep HDFS data.</source>
-        <translation>A pasta onde os hosts do Hadoop guardam os dados do HDFS.</translation>
+        <translation>A pasta em que os hosts do Hadoop guardam os dados do HDFS.</translation>
     </message>
     <message>
         <source>Not set</source>
-        <translation type="unfinished"></translation>
+        <translation>Não definido</translation>
+    </message>
+    <message>
+        <source>The servers permanently delete older events every night.</source>
+        <translation>Os servidores excluem permanentemente os eventos mais antigos todas as noites.</translation>
     </message>
 </context>
 <context>
@@ -11259,7 +11104,7 @@ antes: %2</translation>
     <name>das::Form</name>
     <message>
         <source>Advanced</source>
-        <translation type="unfinished">Avançado</translation>
+        <translation>Avançado</translation>
     </message>
 </context>
 <context>
@@ -11273,27 +11118,27 @@ antes: %2</translation>
     <name>das::GeneratedPasswords</name>
     <message>
         <source>Save the plan first. Its passwords are saved when the plan is.</source>
-        <translation type="unfinished"></translation>
+        <translation>Salve o plano primeiro. As senhas dele são salvas quando ele é salvo.</translation>
     </message>
     <message>
         <source>This password does not open the keystore, so it is not saved.</source>
-        <translation type="unfinished"></translation>
+        <translation>Esta senha não abre o keystore, por isso não é salva.</translation>
     </message>
     <message>
         <source>The password is saved in the keyring, not in the plan.</source>
-        <translation type="unfinished">A senha é salva no chaveiro, não no plano.</translation>
+        <translation>A senha está salva no chaveiro, não no plano.</translation>
     </message>
     <message>
         <source>The password is saved in %1, which only you can read.</source>
-        <translation type="unfinished"></translation>
+        <translation>A senha está salva em %1, que só você pode ler.</translation>
     </message>
     <message>
         <source>The password will be saved in the keyring, or else in a private file beside the plan.</source>
-        <translation type="unfinished"></translation>
+        <translation>A senha será salva no chaveiro ou, se não for possível, em um arquivo privado junto ao plano.</translation>
     </message>
     <message>
         <source>No password is saved for this plan. Enter the one that the cluster has, or generate one for a new cluster.</source>
-        <translation type="unfinished"></translation>
+        <translation>Não há senha salva para este plano. Informe a que o cluster usa ou gere uma para um novo cluster.</translation>
     </message>
 </context>
 <context>
@@ -11304,15 +11149,15 @@ antes: %2</translation>
     </message>
     <message>
         <source>They may have both old and new files. Restore the previous files.</source>
-        <translation>Eles podem ter arquivos antigos e novos ao mesmo tempo. Restaure os arquivos anteriores.</translation>
+        <translation>Os nós podem ter uma mistura de arquivos antigos e novos. Restaure os arquivos anteriores.</translation>
     </message>
     <message>
         <source>&amp;Restore</source>
-        <translation>&amp;Restaurar</translation>
+        <translation>Resta&amp;urar</translation>
     </message>
     <message>
         <source>&amp;Later</source>
-        <translation>&amp;Depois</translation>
+        <translation>&amp;Mais tarde</translation>
     </message>
     <message>
         <source>The files were not restored</source>
@@ -11320,11 +11165,11 @@ antes: %2</translation>
     </message>
     <message>
         <source>If you restore the previous files, the edited ones are kept in the backup.</source>
-        <translation>Se você restaurar os arquivos anteriores, os editados ficam no backup.</translation>
+        <translation>Se você restaurar os arquivos anteriores, os editados serão mantidos no backup.</translation>
     </message>
     <message>
         <source>&amp;Restore anyway</source>
-        <translation>&amp;Restaurar mesmo assim</translation>
+        <translation>R&amp;estaurar mesmo assim</translation>
     </message>
     <message>
         <source>Cancel</source>
@@ -11340,8 +11185,8 @@ antes: %2</translation>
     <message numerus="yes">
         <source>%n files were edited after the deployment</source>
         <translation>
-            <numerusform>%n arquivo foi editado depois de gravado</numerusform>
-            <numerusform>%n arquivos foram editados depois de gravados</numerusform>
+            <numerusform>%n arquivo foi editado após a implantação</numerusform>
+            <numerusform>%n arquivos foram editados após a implantação</numerusform>
         </translation>
     </message>
 </context>
@@ -11357,7 +11202,7 @@ antes: %2</translation>
     </message>
     <message>
         <source>server is running (process %1)</source>
-        <translation>há um servidor em execução: processo %1</translation>
+        <translation>servidor em execução (processo %1)</translation>
     </message>
     <message>
         <source>will be changed</source>
@@ -11373,7 +11218,7 @@ antes: %2</translation>
     </message>
     <message>
         <source>Reading the installation folders</source>
-        <translation>Lendo os diretórios de instalação</translation>
+        <translation>Lendo as pastas de instalação</translation>
     </message>
     <message>
         <source>Restoring the files</source>
@@ -11389,23 +11234,23 @@ antes: %2</translation>
     </message>
     <message>
         <source>&amp;Restore</source>
-        <translation>&amp;Restaurar</translation>
+        <translation>Resta&amp;urar</translation>
     </message>
     <message>
         <source>%1 cannot be changed</source>
-        <translation>%1 não pode ser alterado</translation>
+        <translation>Não é possível alterar %1</translation>
     </message>
     <message>
         <source>Chec&amp;k again</source>
-        <translation>Verificar &amp;de novo</translation>
+        <translation>Veri&amp;ficar de novo</translation>
     </message>
     <message>
         <source>A backup is kept in das-setup-backup of each installation folder.</source>
-        <translation>Um backup fica em das-setup-backup de cada diretório de instalação.</translation>
+        <translation>Um backup é mantido em das-setup-backup, em cada pasta de instalação.</translation>
     </message>
     <message>
         <source>&amp;Deploy</source>
-        <translation>&amp;Implantar</translation>
+        <translation>Implan&amp;tar</translation>
     </message>
     <message>
         <source>%1, process %2</source>
@@ -11429,20 +11274,20 @@ antes: %2</translation>
     </message>
     <message>
         <source>&amp;Restore...</source>
-        <translation>&amp;Restaurar...</translation>
+        <translation>R&amp;estaurar...</translation>
     </message>
     <message numerus="yes">
         <source>%n nodes cannot be changed</source>
         <translation>
-            <numerusform>%n nó não pode ser alterado</numerusform>
-            <numerusform>%n nós não podem ser alterados</numerusform>
+            <numerusform>Não é possível alterar %n nó</numerusform>
+            <numerusform>Não é possível alterar %n nós</numerusform>
         </translation>
     </message>
     <message numerus="yes">
         <source>%n nodes may have both old and new files. Restore the previous files first.</source>
         <translation>
-            <numerusform>%n nó pode ter arquivos antigos e novos ao mesmo tempo. Restaure primeiro os arquivos anteriores.</numerusform>
-            <numerusform>%n nós podem ter arquivos antigos e novos ao mesmo tempo. Restaure primeiro os arquivos anteriores.</numerusform>
+            <numerusform>%n nó pode ter uma mistura de arquivos antigos e novos. Restaure primeiro os arquivos anteriores.</numerusform>
+            <numerusform>%n nós podem ter uma mistura de arquivos antigos e novos. Restaure primeiro os arquivos anteriores.</numerusform>
         </translation>
     </message>
     <message numerus="yes">
@@ -11455,8 +11300,8 @@ antes: %2</translation>
     <message numerus="yes">
         <source>&amp;Deploy to %n nodes</source>
         <translation>
-            <numerusform>&amp;Implantar em %n nó</numerusform>
-            <numerusform>&amp;Implantar em %n nós</numerusform>
+            <numerusform>Implan&amp;tar em %n nó</numerusform>
+            <numerusform>Implan&amp;tar em %n nós</numerusform>
         </translation>
     </message>
     <message numerus="yes">
@@ -11475,147 +11320,147 @@ antes: %2</translation>
     </message>
     <message numerus="yes">
         <source>Restore %n nodes?</source>
-        <translation type="unfinished">
+        <translation>
             <numerusform>Restaurar %n nó?</numerusform>
             <numerusform>Restaurar %n nós?</numerusform>
         </translation>
     </message>
     <message>
         <source>The nodes get the files that they had before the interrupted deployment.</source>
-        <translation type="unfinished"></translation>
+        <translation>Os nós recebem os arquivos que tinham antes da implantação interrompida.</translation>
     </message>
     <message>
         <source>Cancel</source>
-        <translation type="unfinished">Cancelar</translation>
+        <translation>Cancelar</translation>
     </message>
     <message>
         <source>Choose a folder that contains the configuration of this node</source>
-        <translation type="unfinished"></translation>
+        <translation>Escolha uma pasta que contenha a configuração deste nó</translation>
     </message>
     <message>
         <source>Choose the zip of the product pack, which is unpacked into this folder</source>
-        <translation type="unfinished"></translation>
+        <translation>Escolha o zip do pacote do produto, que será descompactado nesta pasta</translation>
     </message>
     <message>
         <source>The folder has changed since the review</source>
-        <translation type="unfinished"></translation>
+        <translation>A pasta mudou desde a revisão</translation>
     </message>
     <message>
         <source>no folder chosen</source>
-        <translation type="unfinished"></translation>
+        <translation>nenhuma pasta escolhida</translation>
     </message>
     <message>
         <source>will be unpacked</source>
-        <translation type="unfinished"></translation>
+        <translation>será descompactado</translation>
     </message>
     <message>
         <source>Files</source>
-        <translation type="unfinished">Arquivos</translation>
+        <translation>Arquivos</translation>
     </message>
     <message>
         <source>Folder on this computer</source>
-        <translation type="unfinished"></translation>
+        <translation>Pasta neste computador</translation>
     </message>
     <message>
         <source>In&amp;to DAS_HOME folders</source>
-        <translation type="unfinished"></translation>
+        <translation>Em pastas &amp;DAS_HOME</translation>
     </message>
     <message>
         <source>Check the folders again</source>
-        <translation type="unfinished"></translation>
+        <translation>Verifique as pastas novamente</translation>
     </message>
     <message>
         <source>Choose the folders</source>
-        <translation type="unfinished"></translation>
+        <translation>Escolha as pastas</translation>
     </message>
     <message>
         <source>Choose a parent folder for all nodes, or a folder in each row. The paths on the hosts stay as they are in the plan.</source>
-        <translation type="unfinished"></translation>
+        <translation>Escolha uma pasta pai para todos os nós ou uma pasta em cada linha. Os caminhos nos hosts permanecem como estão no plano.</translation>
     </message>
     <message numerus="yes">
         <source>The product pack is unpacked into %n folders first.</source>
-        <translation type="unfinished">
-            <numerusform></numerusform>
-            <numerusform></numerusform>
+        <translation>
+            <numerusform>Primeiro, o pacote do produto é descompactado em %n pasta.</numerusform>
+            <numerusform>Primeiro, o pacote do produto é descompactado em %n pastas.</numerusform>
         </translation>
     </message>
     <message>
         <source>The chosen folders match the plan.</source>
-        <translation type="unfinished"></translation>
+        <translation>As pastas escolhidas correspondem ao plano.</translation>
     </message>
     <message numerus="yes">
         <source>%n nodes have no folder and are skipped.</source>
-        <translation type="unfinished">
-            <numerusform></numerusform>
-            <numerusform></numerusform>
+        <translation>
+            <numerusform>%n nó não tem pasta e é ignorado.</numerusform>
+            <numerusform>%n nós não têm pasta e são ignorados.</numerusform>
         </translation>
     </message>
     <message>
         <source>No pending changes</source>
-        <translation type="unfinished"></translation>
+        <translation>Sem alterações pendentes</translation>
     </message>
     <message>
         <source>&amp;Review changes</source>
-        <translation type="unfinished"></translation>
+        <translation>R&amp;evisar alterações</translation>
     </message>
     <message>
         <source>Choose &amp;parent folder...</source>
-        <translation type="unfinished"></translation>
+        <translation>Escol&amp;her pasta pai...</translation>
     </message>
     <message>
         <source>Each node uses the folder with its name in it. Missing folders are unpacked from the product pack.</source>
-        <translation type="unfinished"></translation>
+        <translation>Cada nó usa a subpasta que tem o seu nome. As pastas que faltam são descompactadas do pacote do produto.</translation>
     </message>
     <message>
         <source>Choose...</source>
-        <translation type="unfinished"></translation>
+        <translation>Escolher...</translation>
     </message>
     <message>
         <source>Installation folder (DAS_HOME) of %1</source>
-        <translation type="unfinished"></translation>
+        <translation>Pasta de instalação (DAS_HOME) de %1</translation>
     </message>
     <message>
         <source>change of %1</source>
-        <translation type="unfinished">alteração de %1</translation>
+        <translation>alteração de %1</translation>
     </message>
     <message>
         <source>Parent folder of the installation folders</source>
-        <translation type="unfinished"></translation>
+        <translation>Pasta pai das pastas de instalação</translation>
     </message>
     <message>
         <source>change of the folders</source>
-        <translation type="unfinished"></translation>
+        <translation>alteração das pastas</translation>
     </message>
     <message numerus="yes">
         <source>%n files changed. You can undo this deployment on the Backups tab.</source>
-        <translation type="unfinished">
-            <numerusform></numerusform>
-            <numerusform></numerusform>
+        <translation>
+            <numerusform>%n arquivo alterado. Você pode desfazer esta implantação na aba Backups.</numerusform>
+            <numerusform>%n arquivos alterados. Você pode desfazer esta implantação na aba Backups.</numerusform>
         </translation>
     </message>
     <message>
         <source>Stopped. No node was configured</source>
-        <translation type="unfinished"></translation>
+        <translation>Interrompido. Nenhum nó foi configurado</translation>
     </message>
     <message>
         <source>All nodes still have their previous files. Folders that were already unpacked remain.</source>
-        <translation type="unfinished"></translation>
+        <translation>Todos os nós ainda têm seus arquivos anteriores. As pastas já descompactadas permanecem.</translation>
     </message>
     <message>
         <source>Stop the server in %1 before the node moves</source>
-        <translation type="unfinished"></translation>
+        <translation>Pare o servidor em %1 antes que o nó seja movido</translation>
     </message>
     <message>
         <source>moves from %1</source>
-        <translation type="unfinished"></translation>
+        <translation>será movido de %1</translation>
     </message>
     <message>
         <source>Changes installation folders on this computer.</source>
-        <translation type="unfinished"></translation>
+        <translation>Altera pastas de instalação deste computador.</translation>
     </message>
     <message>
         <source>A node that moves takes its settings, node ID, index and applications along. Its old folder remains for undo.</source>
-        <translation type="unfinished"></translation>
+        <translation>Um nó que é movido leva consigo suas configurações, ID do nó, índice e aplicações. A pasta antiga é mantida para desfazer.</translation>
     </message>
 </context>
 <context>
@@ -11633,7 +11478,7 @@ antes: %2</translation>
     </message>
     <message>
         <source>pasted hosts</source>
-        <translation>hosts colados</translation>
+        <translation>colagem de hosts</translation>
     </message>
     <message>
         <source>removal of a host</source>
@@ -11657,11 +11502,11 @@ antes: %2</translation>
     </message>
     <message>
         <source>The host name that Hadoop uses. Every node gets it in its hosts file.</source>
-        <translation>O nome que o Hadoop dá a um host. Vai para o arquivo hosts de cada bundle; um nó que não consegue resolvê-lo não alcança o armazenamento de eventos.</translation>
+        <translation>O nome de host que o Hadoop usa. Ele é incluído no arquivo hosts de cada nó.</translation>
     </message>
     <message>
         <source>The host&apos;s IP address, as seen from the nodes.</source>
-        <translation>O endereço desse host, tal como os nós o alcançam.</translation>
+        <translation>O endereço IP do host, tal como os nós o veem.</translation>
     </message>
 </context>
 <context>
@@ -11672,19 +11517,19 @@ antes: %2</translation>
     </message>
     <message>
         <source>No host names</source>
-        <translation>Ainda não há nomes de host</translation>
+        <translation>Nenhum nome de host</translation>
     </message>
     <message>
         <source>Every node must resolve every Hadoop host, through DNS or its hosts file.</source>
-        <translation>Todos os nós devem resolver todos os hosts do Hadoop, por DNS ou pelo arquivo hosts.</translation>
+        <translation>Cada nó deve resolver todos os hosts do Hadoop, pelo DNS ou pelo seu arquivo hosts.</translation>
     </message>
     <message>
         <source>Every node must resolve these names. The runbook lists them for its hosts file.</source>
-        <translation>Cada nó precisa resolver estes nomes. O runbook os lista para o arquivo hosts.</translation>
+        <translation>Cada nó deve resolver estes nomes. O runbook os lista para o arquivo hosts do nó.</translation>
     </message>
     <message>
         <source>&amp;Add host</source>
-        <translation>&amp;Adicionar host</translation>
+        <translation>Adicionar ho&amp;st</translation>
     </message>
     <message>
         <source>Pas&amp;te</source>
@@ -11692,17 +11537,17 @@ antes: %2</translation>
     </message>
     <message>
         <source>Paste lines of a hosts file, or names and addresses from a spreadsheet</source>
-        <translation>Linhas de um arquivo hosts ou nomes e endereços de uma planilha</translation>
+        <translation>Cole linhas de um arquivo hosts, ou nomes e endereços de uma planilha</translation>
     </message>
     <message>
         <source>&amp;Remove</source>
-        <translation>&amp;Remover</translation>
+        <translation>Rem&amp;over</translation>
     </message>
     <message numerus="yes">
         <source>Add %n &amp;missing names</source>
         <translation>
-            <numerusform>Adicionar %n &amp;nome que falta</numerusform>
-            <numerusform>Adicionar %n &amp;nomes que faltam</numerusform>
+            <numerusform>Adicionar %n &amp;nome ausente</numerusform>
+            <numerusform>Adicionar %n &amp;nomes ausentes</numerusform>
         </translation>
     </message>
 </context>
@@ -11717,7 +11562,7 @@ antes: %2</translation>
     </message>
     <message>
         <source>no issues</source>
-        <translation>nenhum problema</translation>
+        <translation>sem problemas</translation>
     </message>
     <message>
         <source>Import results</source>
@@ -11725,7 +11570,7 @@ antes: %2</translation>
     </message>
     <message>
         <source>C&amp;opy all</source>
-        <translation>Cop&amp;iar tudo</translation>
+        <translation>&amp;Copiar tudo</translation>
     </message>
     <message>
         <source>Close</source>
@@ -11740,7 +11585,7 @@ antes: %2</translation>
     </message>
     <message>
         <source>%1. Check the plan, then save it.</source>
-        <translation>%1. Verifique o plano e salve-o.</translation>
+        <translation>%1. Confira o plano e depois salve-o.</translation>
     </message>
     <message>
         <source>DAS Setup does not manage these settings and never changes them.</source>
@@ -11764,11 +11609,11 @@ antes: %2</translation>
     </message>
     <message>
         <source>Settings that are not managed</source>
-        <translation type="unfinished"></translation>
+        <translation>Configurações não gerenciadas</translation>
     </message>
     <message>
         <source>&amp;Review</source>
-        <translation type="unfinished"></translation>
+        <translation>R&amp;evisar</translation>
     </message>
 </context>
 <context>
@@ -11797,7 +11642,7 @@ antes: %2</translation>
     <message>
         <source>%1, the first of %2</source>
         <comment>file and line, number of times</comment>
-        <translation>%1, a primeira de %2</translation>
+        <translation>%1, a primeira de %2 ocorrências</translation>
     </message>
     <message>
         <source>Issues</source>
@@ -11812,7 +11657,7 @@ antes: %2</translation>
     </message>
     <message>
         <source>&amp;Open in browser</source>
-        <translation>&amp;Abrir no navegador</translation>
+        <translation>Abrir no nave&amp;gador</translation>
     </message>
     <message>
         <source>Cancel</source>
@@ -11820,7 +11665,7 @@ antes: %2</translation>
     </message>
     <message>
         <source>download of jars</source>
-        <translation>download dos jars</translation>
+        <translation>download de jars</translation>
     </message>
     <message>
         <source>Cancel (%1 of %2 done)</source>
@@ -11828,124 +11673,124 @@ antes: %2</translation>
     </message>
     <message>
         <source>Downloads the missing JDBC drivers and SVN client libraries.</source>
-        <translation type="unfinished"></translation>
+        <translation>Baixa os drivers JDBC e as bibliotecas cliente do SVN que faltam.</translation>
     </message>
     <message>
         <source>Download</source>
-        <translation type="unfinished"></translation>
+        <translation>Baixar</translation>
     </message>
 </context>
 <context>
     <name>das::KeyPairRows</name>
     <message>
         <source>Give the cluster its own ke&amp;y pair</source>
-        <translation type="unfinished"></translation>
+        <translation>&amp;Usar um par de chaves próprio do cluster</translation>
     </message>
     <message>
         <source>Otherwise each node keeps the key that it has. Every product pack contains the same one.</source>
-        <translation type="unfinished"></translation>
+        <translation>Caso contrário, cada nó mantém a chave que já tem. Todos os pacotes do produto contêm a mesma.</translation>
     </message>
     <message>
         <source>Optional: your own JKS or PKCS12 file</source>
-        <translation type="unfinished"></translation>
+        <translation>Opcional: seu próprio arquivo JKS ou PKCS12</translation>
     </message>
     <message>
         <source>Choose...</source>
-        <translation type="unfinished"></translation>
+        <translation>Escolher...</translation>
     </message>
     <message>
         <source>Uses a keystore that you already have.</source>
-        <translation type="unfinished"></translation>
+        <translation>Usa um keystore que você já tem.</translation>
     </message>
     <message>
         <source>Choose a keystore</source>
-        <translation type="unfinished"></translation>
+        <translation>Escolher um keystore</translation>
     </message>
     <message>
         <source>Keystores (*.jks *.p12 *.pfx *.keystore);;All files (*)</source>
-        <translation type="unfinished"></translation>
+        <translation>Keystores (*.jks *.p12 *.pfx *.keystore);;Todos os arquivos (*)</translation>
     </message>
     <message>
         <source>Renew certificate</source>
-        <translation type="unfinished"></translation>
+        <translation>Renovar certificado</translation>
     </message>
     <message>
         <source>Creates a new certificate for the same key, with the names of all nodes. The next deployment installs it.</source>
-        <translation type="unfinished"></translation>
+        <translation>Cria um novo certificado para a mesma chave, com os nomes de todos os nós. A próxima implantação o instala.</translation>
     </message>
     <message>
         <source>Certificate</source>
-        <translation type="unfinished">Certificado</translation>
+        <translation>Certificado</translation>
     </message>
     <message>
         <source>Writes the certificate file for publishers beside the keystore. A PKCS12 keystore is first copied into the JKS format.</source>
-        <translation type="unfinished"></translation>
+        <translation>Grava junto ao keystore o arquivo de certificado para os publicadores. Um keystore PKCS12 é antes copiado para o formato JKS.</translation>
     </message>
     <message>
         <source>change of the keystore</source>
-        <translation type="unfinished"></translation>
+        <translation>alteração do keystore</translation>
     </message>
     <message>
         <source>Convert to JKS</source>
-        <translation type="unfinished"></translation>
+        <translation>Converter em JKS</translation>
     </message>
     <message>
         <source>Export certificate</source>
-        <translation type="unfinished"></translation>
+        <translation>Exportar certificado</translation>
     </message>
     <message>
         <source>All nodes get this keystore. Keep it private, and back it up.</source>
-        <translation type="unfinished"></translation>
+        <translation>Todos os nós recebem este keystore. Mantenha-o em sigilo e faça backup dele.</translation>
     </message>
     <message>
         <source>Each node keeps the key that it has.</source>
-        <translation type="unfinished"></translation>
+        <translation>Cada nó mantém a chave que já tem.</translation>
     </message>
     <message>
         <source>The key pair is created beside the plan when you reach the Review page.</source>
-        <translation type="unfinished"></translation>
+        <translation>O par de chaves é criado junto ao plano quando você chega à página Revisão.</translation>
     </message>
     <message>
         <source>It is valid until %1.</source>
-        <translation type="unfinished"></translation>
+        <translation>É válido até %1.</translation>
     </message>
     <message>
         <source>Copy %1 to each publisher, and import it there:</source>
-        <translation type="unfinished"></translation>
+        <translation>Copie %1 para cada publicador e importe-o lá:</translation>
     </message>
 </context>
 <context>
     <name>das::LiveCluster</name>
     <message>
         <source>%1 was not started</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 não foi iniciado</translation>
     </message>
     <message>
         <source>The log of %1 cannot be read</source>
-        <translation type="unfinished"></translation>
+        <translation>Não é possível ler o log de %1</translation>
     </message>
     <message>
         <source>Password of the DAS user %1</source>
-        <translation type="unfinished"></translation>
+        <translation>Senha do usuário %1 do DAS</translation>
     </message>
     <message>
         <source>Send a test event?</source>
-        <translation type="unfinished"></translation>
+        <translation>Enviar um evento de teste?</translation>
     </message>
     <message>
         <source>&amp;Send test event</source>
-        <translation type="unfinished"></translation>
+        <translation>Enviar event&amp;o de teste</translation>
     </message>
     <message>
         <source>Cancel</source>
-        <translation type="unfinished">Cancelar</translation>
+        <translation>Cancelar</translation>
     </message>
 </context>
 <context>
     <name>das::NodeActions</name>
     <message>
         <source>&amp;Add node</source>
-        <translation>&amp;Adicionar nó</translation>
+        <translation>Adicionar &amp;nó</translation>
     </message>
     <message>
         <source>Duplicate the selected nodes</source>
@@ -11965,7 +11810,7 @@ antes: %2</translation>
     </message>
     <message>
         <source>Fill series</source>
-        <translation>Preencher para baixo, em sequência</translation>
+        <translation>Preencher série</translation>
     </message>
     <message>
         <source>Paste rows</source>
@@ -11977,46 +11822,46 @@ antes: %2</translation>
     </message>
     <message>
         <source>add node</source>
-        <translation>adicionar nó</translation>
+        <translation>adição de nó</translation>
     </message>
     <message numerus="yes">
         <source>duplicate %n nodes</source>
         <translation>
-            <numerusform>duplicar %n nó</numerusform>
-            <numerusform>duplicar %n nós</numerusform>
+            <numerusform>duplicação de %n nó</numerusform>
+            <numerusform>duplicação de %n nós</numerusform>
         </translation>
     </message>
     <message>
         <source>remove %1</source>
-        <translation>remover %1</translation>
+        <translation>remoção de %1</translation>
     </message>
     <message numerus="yes">
         <source>remove %n nodes</source>
         <translation>
-            <numerusform>remover %n nó</numerusform>
-            <numerusform>remover %n nós</numerusform>
+            <numerusform>remoção de %n nó</numerusform>
+            <numerusform>remoção de %n nós</numerusform>
         </translation>
     </message>
     <message>
         <source>move %1</source>
-        <translation>mover %1</translation>
+        <translation>movimentação de %1</translation>
     </message>
     <message numerus="yes">
         <source>move %n nodes</source>
         <translation>
-            <numerusform>mover %n nó</numerusform>
-            <numerusform>mover %n nós</numerusform>
+            <numerusform>movimentação de %n nó</numerusform>
+            <numerusform>movimentação de %n nós</numerusform>
         </translation>
     </message>
     <message>
         <source>fill series</source>
-        <translation>preencher para baixo</translation>
+        <translation>preenchimento de série</translation>
     </message>
     <message numerus="yes">
         <source>paste %n rows</source>
         <translation>
-            <numerusform>colar %n linha</numerusform>
-            <numerusform>colar %n linhas</numerusform>
+            <numerusform>colagem de %n linha</numerusform>
+            <numerusform>colagem de %n linhas</numerusform>
         </translation>
     </message>
     <message>
@@ -12032,7 +11877,7 @@ antes: %2</translation>
     </message>
     <message>
         <source>Clear the selected cells</source>
-        <translation type="unfinished"></translation>
+        <translation>Limpar as células selecionadas</translation>
     </message>
 </context>
 <context>
@@ -12052,8 +11897,8 @@ antes: %2</translation>
     <message numerus="yes">
         <source>%n nodes cannot be reached</source>
         <translation>
-            <numerusform>%n nó não pode ser alcançado</numerusform>
-            <numerusform>%n nós não podem ser alcançados</numerusform>
+            <numerusform>%n nó está inacessível</numerusform>
+            <numerusform>%n nós estão inacessíveis</numerusform>
         </translation>
     </message>
     <message numerus="yes">
@@ -12069,7 +11914,7 @@ antes: %2</translation>
     </message>
     <message>
         <source>Chec&amp;k again</source>
-        <translation>Verificar &amp;de novo</translation>
+        <translation>Veri&amp;ficar de novo</translation>
     </message>
     <message numerus="yes">
         <source>%n unknown host keys</source>
@@ -12084,11 +11929,11 @@ antes: %2</translation>
     </message>
     <message>
         <source>Tr&amp;ust</source>
-        <translation>Conf&amp;iar neles</translation>
+        <translation>C&amp;onfiar</translation>
     </message>
     <message>
         <source>Skip th&amp;ose nodes</source>
-        <translation>Ignorar e&amp;sses nós</translation>
+        <translation>&amp;Ignorar esses nós</translation>
     </message>
     <message numerus="yes">
         <source>%n nodes have issues</source>
@@ -12110,7 +11955,7 @@ antes: %2</translation>
     </message>
     <message>
         <source>Servers start in groups. Each group starts when the one before has joined.</source>
-        <translation>Os servidores iniciam grupo a grupo, cada um quando o anterior tiver entrado.</translation>
+        <translation>Os servidores iniciam em grupos. Cada grupo inicia depois que o anterior ingressa.</translation>
     </message>
     <message numerus="yes">
         <source>This takes about %n minutes.</source>
@@ -12129,20 +11974,20 @@ antes: %2</translation>
     </message>
     <message>
         <source>Nodes not checked yet</source>
-        <translation type="unfinished"></translation>
+        <translation>Nós ainda não verificados</translation>
     </message>
     <message numerus="yes">
         <source>This affects %n nodes.</source>
-        <translation type="unfinished">
-            <numerusform></numerusform>
-            <numerusform></numerusform>
+        <translation>
+            <numerusform>Isso afeta %n nó.</numerusform>
+            <numerusform>Isso afeta %n nós.</numerusform>
         </translation>
     </message>
     <message numerus="yes">
         <source>Cannot sign in to %n nodes</source>
-        <translation type="unfinished">
-            <numerusform></numerusform>
-            <numerusform></numerusform>
+        <translation>
+            <numerusform>Não é possível fazer login em %n nó</numerusform>
+            <numerusform>Não é possível fazer login em %n nós</numerusform>
         </translation>
     </message>
 </context>
@@ -12172,7 +12017,7 @@ antes: %2</translation>
     <name>das::NodesPage</name>
     <message>
         <source>No nodes</source>
-        <translation>Ainda não há nós</translation>
+        <translation>Nenhum nó</translation>
     </message>
     <message numerus="yes">
         <source>%n nodes</source>
@@ -12183,19 +12028,19 @@ antes: %2</translation>
     </message>
     <message>
         <source>The table has one row per server. Enter addresses that all nodes can reach, not localhost. The cluster port is Hazelcast&apos;s; nodes on one host need different ones. The port offset is added to the server&apos;s ports, such as HTTPS 9443. The installation folder (DAS_HOME) contains the unpacked product pack. To change several nodes at once, select their rows and type. You can also paste rows from a spreadsheet.</source>
-        <translation>Uma linha para cada servidor. O endereço vai para a lista de membros de todos os outros nós; por isso, use um que todos alcancem, e não localhost. A porta do cluster é a do Hazelcast; dois nós em um mesmo endereço precisam de portas diferentes. O offset é somado às portas do servidor, como HTTPS 9443. O diretório de instalação é a pasta em que o produto é descompactado nesse nó. Digite em várias linhas selecionadas de uma vez ou cole de uma planilha.</translation>
+        <translation>A tabela tem uma linha por servidor. Informe endereços que todos os nós consigam acessar, não localhost. A porta do cluster é a do Hazelcast; nós no mesmo host precisam de portas diferentes. O offset de porta é somado às portas do servidor, como a 9443 do HTTPS. A pasta de instalação (DAS_HOME) contém o pacote do produto descompactado. Para alterar vários nós de uma vez, selecione as linhas deles e digite. Você também pode colar linhas de uma planilha.</translation>
     </message>
     <message>
         <source>Roles and ports</source>
-        <translation>Papéis e portas</translation>
+        <translation>Funções e portas</translation>
     </message>
     <message>
         <source>Names and paths</source>
-        <translation>Nomes</translation>
+        <translation>Nomes e caminhos</translation>
     </message>
     <message>
         <source>View</source>
-        <translation>O que a página mostra</translation>
+        <translation>Exibição</translation>
     </message>
     <message>
         <source>Advanced</source>
@@ -12210,51 +12055,51 @@ antes: %2</translation>
     </message>
     <message>
         <source>Nodes with the same domain form one cluster.</source>
-        <translation>Os nós só se unem a membros do mesmo domínio.</translation>
+        <translation>Nós com o mesmo domínio formam um cluster.</translation>
     </message>
     <message>
         <source>One master is active, the others are on standby. Use at most one per analyzer.</source>
-        <translation>Um trabalha, o outro assume. Mais masters que analisadores impediriam o Spark de iniciar.</translation>
+        <translation>Um master fica ativo; os outros, em standby. Use no máximo um por analisador.</translation>
     </message>
     <message>
         <source>On every node, this link leads to the installation folder.</source>
-        <translation>O mesmo caminho em todos os nós, cada um apontando para seu próprio diretório de instalação.</translation>
+        <translation>Em cada nó, este link aponta para a pasta de instalação.</translation>
     </message>
     <message>
         <source>Receivers in HA mode resume their queries after a restart.</source>
-        <translation>No modo HA, os receptores retomam suas consultas após um reinício.</translation>
+        <translation>Os receptores no modo HA retomam suas consultas após uma reinicialização.</translation>
     </message>
     <message>
         <source>Encrypts the passwords in configuration files. Each start requires the keystore password.</source>
-        <translation>Criptografa as senhas nos arquivos de configuração. Cada início exige a senha da keystore.</translation>
+        <translation>Criptografa as senhas nos arquivos de configuração. Cada inicialização requer a senha do keystore.</translation>
     </message>
     <message>
         <source>One row per node. A range such as 192.0.2.[21-27] in a cell fills the rows below it.</source>
-        <translation type="unfinished"></translation>
+        <translation>Uma linha por nó. Um intervalo como 192.0.2.[21-27] em uma célula preenche as linhas abaixo dela.</translation>
     </message>
     <message>
         <source>Add a node, or paste rows from a spreadsheet.</source>
-        <translation type="unfinished"></translation>
+        <translation>Adicione um nó ou cole linhas de uma planilha.</translation>
     </message>
     <message>
         <source>Security</source>
-        <translation type="unfinished"></translation>
+        <translation>Segurança</translation>
     </message>
     <message>
         <source>No load balancer</source>
-        <translation type="unfinished"></translation>
+        <translation>Sem balanceador de carga</translation>
     </message>
     <message>
         <source>The host name of a load balancer in front of the dashboards.</source>
-        <translation type="unfinished"></translation>
+        <translation>O nome de host de um balanceador de carga à frente dos dashboards.</translation>
     </message>
     <message>
         <source>seconds</source>
-        <translation type="unfinished"></translation>
+        <translation>segundos</translation>
     </message>
     <message>
         <source>If a host stops responding, the other nodes take over after this time.</source>
-        <translation type="unfinished"></translation>
+        <translation>Se um host parar de responder, os outros nós assumem após este tempo.</translation>
     </message>
 </context>
 <context>
@@ -12265,7 +12110,7 @@ antes: %2</translation>
     </message>
     <message>
         <source>Wrong pack version</source>
-        <translation>Pacote de outra versão</translation>
+        <translation>Versão errada do pacote</translation>
     </message>
     <message>
         <source>Reading the product pack</source>
@@ -12277,7 +12122,7 @@ antes: %2</translation>
     </message>
     <message>
         <source>The product pack as downloaded, in the version that runs on the nodes.</source>
-        <translation>O pacote do produto como baixado, na versão que roda nos nós.</translation>
+        <translation>O pacote do produto tal como foi baixado, na versão executada nos nós.</translation>
     </message>
     <message>
         <source>The zip or folder from WSO2</source>
@@ -12285,7 +12130,7 @@ antes: %2</translation>
     </message>
     <message>
         <source>Product &amp;pack</source>
-        <translation>Pacote do prod&amp;uto</translation>
+        <translation>Pacote do p&amp;roduto</translation>
     </message>
     <message>
         <source>Choose &amp;zip...</source>
@@ -12313,7 +12158,7 @@ antes: %2</translation>
     </message>
     <message>
         <source>Detected pack</source>
-        <translation>Reconhecido</translation>
+        <translation>Pacote detectado</translation>
     </message>
 </context>
 <context>
@@ -12324,7 +12169,7 @@ antes: %2</translation>
     </message>
     <message>
         <source>%1 detected</source>
-        <translation>%1 reconhecido</translation>
+        <translation>%1 detectado</translation>
     </message>
     <message>
         <source>The plan is for %1, but the pack is %2</source>
@@ -12343,47 +12188,47 @@ antes: %2</translation>
     <name>das::PasswordChange</name>
     <message>
         <source>Test and use</source>
-        <translation type="unfinished"></translation>
+        <translation>Testar e usar</translation>
     </message>
     <message>
         <source>The service whose password has changed.</source>
-        <translation type="unfinished"></translation>
+        <translation>O serviço cuja senha mudou.</translation>
     </message>
     <message>
         <source>Service</source>
-        <translation type="unfinished"></translation>
+        <translation>Serviço</translation>
     </message>
     <message>
         <source>New password</source>
-        <translation type="unfinished"></translation>
+        <translation>Nova senha</translation>
     </message>
     <message>
         <source>Cancel</source>
-        <translation type="unfinished">Cancelar</translation>
+        <translation>Cancelar</translation>
     </message>
     <message>
         <source>Change password</source>
-        <translation type="unfinished"></translation>
+        <translation>Alterar senha</translation>
     </message>
     <message>
         <source>Enter the %1 password too. The test needs it.</source>
-        <translation type="unfinished"></translation>
+        <translation>Informe também a senha do %1. O teste precisa dela.</translation>
     </message>
     <message>
         <source>Testing the password...</source>
-        <translation type="unfinished"></translation>
+        <translation>Testando a senha...</translation>
     </message>
     <message>
         <source>Change the password on its server first. DAS Setup signs in with it, and the next deployment writes it to the nodes.</source>
-        <translation type="unfinished"></translation>
+        <translation>Altere primeiro a senha no respectivo servidor. O DAS Setup faz login com ela, e a próxima implantação a grava nos nós.</translation>
     </message>
     <message>
         <source>The test failed, so the nodes keep their password. %1</source>
-        <translation type="unfinished"></translation>
+        <translation>O teste falhou, por isso os nós mantêm a senha atual. %1</translation>
     </message>
     <message>
         <source>This computer could not sign in, so the nodes keep their password.</source>
-        <translation type="unfinished"></translation>
+        <translation>Este computador não conseguiu fazer login, por isso os nós mantêm a senha atual.</translation>
     </message>
 </context>
 <context>
@@ -12398,27 +12243,27 @@ antes: %2</translation>
     </message>
     <message>
         <source>The password in every datasource, or in Secure Vault. It is not saved in the plan. Press Ctrl+E to show it.</source>
-        <translation>A senha em cada fonte de dados, ou no Secure Vault. Ela não é salva no plano. Ctrl+E a mostra.</translation>
+        <translation>A senha em todos os datasources ou no Secure Vault. Ela não é salva no plano. Pressione Ctrl+E para mostrá-la.</translation>
     </message>
     <message>
         <source>Sets SvnPassword in carbon.xml or in Secure Vault. It is not saved in the plan. Press Ctrl+E to show it.</source>
-        <translation>Define SvnPassword em carbon.xml ou no Secure Vault. Ela não é salva no plano. Ctrl+E a mostra.</translation>
+        <translation>Define SvnPassword em carbon.xml ou no Secure Vault. Ela não é salva no plano. Pressione Ctrl+E para mostrá-la.</translation>
     </message>
     <message>
         <source>Sets the password of AdminUser in user-mgt.xml. Press Ctrl+E to show it, or Ctrl+G in the empty field to generate one.</source>
-        <translation type="unfinished"></translation>
+        <translation>Define a senha de AdminUser em user-mgt.xml. Pressione Ctrl+E para mostrá-la ou Ctrl+G no campo vazio para gerar uma.</translation>
     </message>
     <message>
         <source>The password of the keystore and of its key. It is not saved in the plan. Press Ctrl+E to show it.</source>
-        <translation type="unfinished"></translation>
+        <translation>A senha do keystore e da sua chave. Ela não é salva no plano. Pressione Ctrl+E para mostrá-la.</translation>
     </message>
     <message>
         <source>Generate a password</source>
-        <translation type="unfinished"></translation>
+        <translation>Gerar uma senha</translation>
     </message>
     <message>
         <source>Enter it, or click + to generate one</source>
-        <translation type="unfinished"></translation>
+        <translation>Digite-a ou clique em + para gerar uma</translation>
     </message>
 </context>
 <context>
@@ -12429,7 +12274,7 @@ antes: %2</translation>
     </message>
     <message>
         <source>Preview</source>
-        <translation>Visualização</translation>
+        <translation>Prévia</translation>
     </message>
     <message numerus="yes">
         <source>Paste %n rows</source>
@@ -12440,19 +12285,19 @@ antes: %2</translation>
     </message>
     <message>
         <source>The first row you copied names the columns. Nothing changes until you paste.</source>
-        <translation>A primeira linha do que você copiou dá nome às colunas. Nada muda antes que você confirme.</translation>
+        <translation>A primeira linha copiada dá nome às colunas. Nada muda até você colar.</translation>
     </message>
     <message>
         <source>In the first row, choose what each column contains. Nothing changes until you paste.</source>
-        <translation>A primeira linha diz para onde vai cada coluna. Nada muda antes que você confirme.</translation>
+        <translation>Na primeira linha, escolha o que cada coluna contém. Nada muda até você colar.</translation>
     </message>
     <message>
         <source>Chan&amp;ge the node</source>
-        <translation>a&amp;lterar esse nó</translation>
+        <translation>Alterar &amp;o nó</translation>
     </message>
     <message>
         <source>Add it under a new na&amp;me</source>
-        <translation>adicioná-lo com outro no&amp;me</translation>
+        <translation>Adicionar &amp;com um novo nome</translation>
     </message>
     <message>
         <source>Values in italics were generated from the name and the other nodes.</source>
@@ -12472,11 +12317,11 @@ antes: %2</translation>
     </message>
     <message>
         <source>Generated</source>
-        <translation>derivado</translation>
+        <translation>Gerado</translation>
     </message>
     <message>
         <source>Unchanged</source>
-        <translation>sem alteração</translation>
+        <translation>Inalterado</translation>
     </message>
     <message>
         <source>Skip</source>
@@ -12484,11 +12329,11 @@ antes: %2</translation>
     </message>
     <message>
         <source>New</source>
-        <translation>novo</translation>
+        <translation>Novo</translation>
     </message>
     <message>
         <source>Changed</source>
-        <translation>alterado</translation>
+        <translation>Alterado</translation>
     </message>
     <message>
         <source>A&amp;dd %1, change %2</source>
@@ -12497,108 +12342,108 @@ antes: %2</translation>
     <message numerus="yes">
         <source>&amp;Change %n nodes</source>
         <translation>
-            <numerusform>Al&amp;terar %n nó</numerusform>
-            <numerusform>Al&amp;terar %n nós</numerusform>
+            <numerusform>Alt&amp;erar %n nó</numerusform>
+            <numerusform>Alt&amp;erar %n nós</numerusform>
         </translation>
     </message>
     <message numerus="yes">
         <source>A&amp;dd %n nodes</source>
         <translation>
-            <numerusform>A&amp;dicionar %n nó</numerusform>
-            <numerusform>A&amp;dicionar %n nós</numerusform>
+            <numerusform>Adiciona&amp;r %n nó</numerusform>
+            <numerusform>Adiciona&amp;r %n nós</numerusform>
         </translation>
     </message>
     <message>
         <source>If a name exists:</source>
-        <translation>Se um nome já existe:</translation>
+        <translation>Se o nome já existir:</translation>
     </message>
     <message>
         <source>If a node exists:</source>
-        <translation>Onde já há um nó:</translation>
+        <translation>Se o nó já existir:</translation>
     </message>
 </context>
 <context>
     <name>das::PathList</name>
     <message>
         <source>Re&amp;move</source>
-        <translation>Re&amp;mover</translation>
+        <translation>&amp;Remover</translation>
     </message>
 </context>
 <context>
     <name>das::PlanDrawing</name>
     <message>
         <source>Nothing was changed.</source>
-        <translation type="unfinished">Nada foi gravado.</translation>
+        <translation>Nada foi alterado.</translation>
     </message>
     <message>
         <source>%1 to %2</source>
-        <translation type="unfinished">%1 a %2</translation>
+        <translation>%1 com %2</translation>
     </message>
     <message numerus="yes">
         <source>%n connections</source>
-        <translation type="unfinished">
+        <translation>
             <numerusform>%n conexão</numerusform>
             <numerusform>%n conexões</numerusform>
         </translation>
     </message>
     <message numerus="yes">
         <source>%n services</source>
-        <translation type="unfinished">
+        <translation>
             <numerusform>%n serviço</numerusform>
             <numerusform>%n serviços</numerusform>
         </translation>
     </message>
     <message>
         <source>%1 Password missing: %2.</source>
-        <translation type="unfinished">%1 Sem a senha não se testa: %2.</translation>
+        <translation>%1 Falta a senha: %2.</translation>
     </message>
     <message>
         <source>&amp;Go to node</source>
-        <translation type="unfinished">Ir para o &amp;nó</translation>
+        <translation>&amp;Ir para o nó</translation>
     </message>
     <message>
         <source>%1, used by all nodes.</source>
-        <translation type="unfinished"></translation>
+        <translation>%1, usado por todos os nós.</translation>
     </message>
     <message>
         <source>&amp;Go to service</source>
-        <translation type="unfinished">Ir para o &amp;serviço</translation>
+        <translation>&amp;Ir para o serviço</translation>
     </message>
     <message>
         <source>Made by %1 %2, %3</source>
-        <translation type="unfinished">Feito com %1 %2, %3</translation>
+        <translation>Gerado pelo %1 %2, %3</translation>
     </message>
     <message>
         <source>Export report</source>
-        <translation type="unfinished">Exportar relatório</translation>
+        <translation>Exportar relatório</translation>
     </message>
     <message>
         <source>Export drawing</source>
-        <translation type="unfinished">Exportar desenho</translation>
+        <translation>Exportar diagrama</translation>
     </message>
     <message>
         <source>%1 file (*.%2)</source>
-        <translation type="unfinished">Arquivo %1 (*.%2)</translation>
+        <translation>Arquivo %1 (*.%2)</translation>
     </message>
     <message>
         <source>Exporting</source>
-        <translation type="unfinished">Exportando</translation>
+        <translation>Exportando</translation>
     </message>
     <message>
         <source>Exported as %1</source>
-        <translation type="unfinished">Exportado como %1</translation>
+        <translation>Exportado como %1</translation>
     </message>
     <message>
         <source>%1 cannot be written</source>
-        <translation type="unfinished">%1 não pode ser gravado</translation>
+        <translation>Não é possível gravar %1</translation>
     </message>
     <message>
         <source>Load balancer</source>
-        <translation type="unfinished"></translation>
+        <translation>Balanceador de carga</translation>
     </message>
     <message>
         <source>Publishes the dashboards on port 443. DAS Setup does not test it.</source>
-        <translation type="unfinished"></translation>
+        <translation>Publica os dashboards na porta 443. O DAS Setup não o testa.</translation>
     </message>
 </context>
 <context>
@@ -12609,7 +12454,7 @@ antes: %2</translation>
     </message>
     <message>
         <source>Cannot open the plan</source>
-        <translation>O plano não pode ser aberto</translation>
+        <translation>Não é possível abrir o plano</translation>
     </message>
     <message>
         <source>Open plan</source>
@@ -12617,7 +12462,7 @@ antes: %2</translation>
     </message>
     <message>
         <source>Cannot save the plan</source>
-        <translation>O plano não pode ser salvo</translation>
+        <translation>Não é possível salvar o plano</translation>
     </message>
     <message>
         <source>Save plan</source>
@@ -12629,11 +12474,11 @@ antes: %2</translation>
     </message>
     <message>
         <source>%1 has unsaved changes</source>
-        <translation>%1 tem alterações que não foram salvas</translation>
+        <translation>%1 tem alterações não salvas</translation>
     </message>
     <message>
         <source>DAS Setup closed before you saved them.</source>
-        <translation>O programa terminou antes que elas fossem gravadas em um arquivo.</translation>
+        <translation>O DAS Setup foi fechado antes que você as salvasse.</translation>
     </message>
     <message>
         <source>&amp;Recover</source>
@@ -12645,15 +12490,11 @@ antes: %2</translation>
     </message>
     <message>
         <source>%1 has changed on disk</source>
-        <translation>%1 foi alterado no disco depois de aberto</translation>
-    </message>
-    <message>
-        <source>Saving overwrites these changes. To keep both versions, use &quot;Save as&quot;.</source>
-        <translation>Salvar sobrescreve essas alterações. Para manter as duas versões, use &quot;Salvar como&quot;.</translation>
+        <translation>%1 foi alterado no disco</translation>
     </message>
     <message>
         <source>&amp;Overwrite</source>
-        <translation>&amp;Substituir</translation>
+        <translation>So&amp;brescrever</translation>
     </message>
     <message>
         <source>Cancel</source>
@@ -12661,7 +12502,11 @@ antes: %2</translation>
     </message>
     <message>
         <source>full path of the product pack</source>
-        <translation type="unfinished"></translation>
+        <translation>caminho completo do pacote do produto</translation>
+    </message>
+    <message>
+        <source>Saving overwrites these changes. To keep both versions, use &quot;Save plan as&quot;.</source>
+        <translation>Salvar sobrescreve essas alterações. Para manter as duas versões, use &quot;Salvar plano como&quot;.</translation>
     </message>
 </context>
 <context>
@@ -12672,15 +12517,15 @@ antes: %2</translation>
     </message>
     <message>
         <source>Unsaved changes</source>
-        <translation>Alterado, não salvo</translation>
+        <translation>Alterações não salvas</translation>
     </message>
     <message>
         <source>Saved %1</source>
-        <translation>Salvo: %1</translation>
+        <translation>Salvo às %1</translation>
     </message>
     <message>
         <source>Not saved</source>
-        <translation>Ainda não salvo</translation>
+        <translation>Não salvo</translation>
     </message>
     <message>
         <source>Saved</source>
@@ -12692,30 +12537,30 @@ antes: %2</translation>
     </message>
     <message>
         <source>Click Download on the Review page</source>
-        <translation type="unfinished"></translation>
+        <translation>Clique em Baixar na página Revisão</translation>
     </message>
     <message>
         <source>change of the cluster name</source>
-        <translation type="unfinished"></translation>
+        <translation>alteração do nome do cluster</translation>
     </message>
     <message>
         <source>With the keystore in the plan, click Renew certificate on the Security tab of the Nodes page</source>
-        <translation type="unfinished"></translation>
+        <translation>Com o keystore no plano, clique em Renovar certificado na aba Segurança da página Nós</translation>
     </message>
     <message>
         <source>With the keystore in the plan, click Convert to JKS on the Security tab of the Nodes page</source>
-        <translation type="unfinished"></translation>
+        <translation>Com o keystore no plano, clique em Converter em JKS na aba Segurança da página Nós</translation>
     </message>
     <message>
         <source>Give the cluster its own key pair</source>
-        <translation type="unfinished"></translation>
+        <translation>Usar um par de chaves próprio do cluster</translation>
     </message>
 </context>
 <context>
     <name>das::PlannedChanges</name>
     <message>
         <source>Choose a supported product</source>
-        <translation>Escolha um produto compatível</translation>
+        <translation>Escolha um produto com suporte</translation>
     </message>
     <message>
         <source>Choose a product pack</source>
@@ -12734,7 +12579,7 @@ antes: %2</translation>
     </message>
     <message>
         <source>Standalone analytics</source>
-        <translation>Analytics por si só</translation>
+        <translation>Analytics independente</translation>
     </message>
     <message>
         <source>API Manager Analytics</source>
@@ -12762,7 +12607,7 @@ antes: %2</translation>
     </message>
     <message>
         <source>Pro&amp;duct</source>
-        <translation>Pro&amp;duto</translation>
+        <translation>&amp;Produto</translation>
     </message>
     <message>
         <source>&amp;Version</source>
@@ -12770,11 +12615,11 @@ antes: %2</translation>
     </message>
     <message>
         <source>The product on the nodes. It determines which files change and which deployment patterns are available.</source>
-        <translation>O que roda nos nós. Define quais arquivos são alterados e como os nós podem dividir o trabalho.</translation>
+        <translation>O produto nos nós. Determina quais arquivos são alterados e quais modelos de implantação estão disponíveis.</translation>
     </message>
     <message>
         <source>The version that is installed on the nodes.</source>
-        <translation>A versão nos nós.</translation>
+        <translation>A versão instalada nos nós.</translation>
     </message>
     <message>
         <source>choice of the product</source>
@@ -12793,11 +12638,11 @@ antes: %2</translation>
     </message>
     <message>
         <source>Importing. You can keep working.</source>
-        <translation>Lendo. Você pode continuar trabalhando.</translation>
+        <translation>Importando. Você pode continuar trabalhando.</translation>
     </message>
     <message>
         <source>The plan takes the value that most nodes have. Differences are listed for review.</source>
-        <translation>O plano usa o valor que a maioria dos nós tem. As diferenças são listadas para revisão.</translation>
+        <translation>O plano adota o valor da maioria dos nós. As diferenças são listadas para revisão.</translation>
     </message>
     <message>
         <source>Import</source>
@@ -12812,23 +12657,23 @@ antes: %2</translation>
     </message>
     <message>
         <source>Installation folders</source>
-        <translation>Diretórios de instalação</translation>
+        <translation>Pastas de instalação</translation>
     </message>
     <message>
         <source>&amp;Add folder...</source>
-        <translation>A&amp;dicionar pasta...</translation>
+        <translation>Adicio&amp;nar pasta...</translation>
     </message>
     <message>
         <source>DAS Setup changes nothing on the nodes and does not import passwords.</source>
-        <translation>O DAS Setup não altera nada nos nós nem importa senhas.</translation>
+        <translation>O DAS Setup não altera nada nos nós e não importa senhas.</translation>
     </message>
     <message>
         <source>Or add the installation folder of each node. You can also drop folders or snapshots here.</source>
-        <translation>Ou adicione o diretório de instalação de cada nó. Você também pode soltar pastas ou snapshots aqui.</translation>
+        <translation>Ou adicione a pasta de instalação de cada nó. Você também pode arrastar pastas ou snapshots para cá.</translation>
     </message>
     <message>
         <source>The SSH user and the address of one node. DAS Setup finds the others. If its server is stopped, add the folder: admin@192.0.2.11:/opt/das</source>
-        <translation>O usuário SSH e o endereço de um nó. O DAS Setup encontra os outros. Se o servidor dele estiver parado, acrescente o diretório: admin@192.0.2.11:/opt/das</translation>
+        <translation>O usuário SSH e o endereço de um nó. O DAS Setup encontra os outros. Se o servidor dele estiver parado, acrescente a pasta: admin@192.0.2.11:/opt/das</translation>
     </message>
     <message>
         <source>Password for sudo</source>
@@ -12840,11 +12685,11 @@ antes: %2</translation>
     </message>
     <message>
         <source>One &amp;node, over SSH</source>
-        <translation>Um &amp;nó, por SSH</translation>
+        <translation>&amp;Um nó, via SSH</translation>
     </message>
     <message>
         <source>&amp;Skip</source>
-        <translation>&amp;Ignorar</translation>
+        <translation>I&amp;gnorar</translation>
     </message>
     <message>
         <source>Enter the password for sudo on %1.</source>
@@ -12860,13 +12705,13 @@ antes: %2</translation>
     <message numerus="yes">
         <source>Sign in to %n more hosts of the cluster?</source>
         <translation>
-            <numerusform>Autenticar-se em mais %n host do cluster?</numerusform>
-            <numerusform>Autenticar-se em mais %n hosts do cluster?</numerusform>
+            <numerusform>Fazer login em mais %n host do cluster?</numerusform>
+            <numerusform>Fazer login em mais %n hosts do cluster?</numerusform>
         </translation>
     </message>
     <message>
         <source>Enter USER@HOST, or add one installation folder per node.</source>
-        <translation>Informe USER@HOST ou adicione um diretório de instalação por nó.</translation>
+        <translation>Informe USER@HOST ou adicione uma pasta de instalação por nó.</translation>
     </message>
     <message>
         <source>Trust</source>
@@ -12874,26 +12719,26 @@ antes: %2</translation>
     </message>
     <message>
         <source>Sign in</source>
-        <translation>Autenticar-se</translation>
+        <translation>Entrar</translation>
     </message>
     <message>
         <source>SSH password</source>
-        <translation type="unfinished"></translation>
+        <translation>Senha SSH</translation>
     </message>
     <message>
         <source>The password of the SSH user. It is not saved.</source>
-        <translation type="unfinished"></translation>
+        <translation>A senha do usuário SSH. Ela não é salva.</translation>
     </message>
     <message>
         <source>Enter the SSH password for %1.</source>
-        <translation type="unfinished"></translation>
+        <translation>Informe a senha SSH de %1.</translation>
     </message>
 </context>
 <context>
     <name>das::RememberCheck</name>
     <message>
         <source>Save in &amp;keyring</source>
-        <translation>Salvar no chav&amp;eiro</translation>
+        <translation>&amp;Salvar no chaveiro</translation>
     </message>
     <message>
         <source>Saved for this user and server.</source>
@@ -12905,52 +12750,52 @@ antes: %2</translation>
     </message>
     <message>
         <source>The password is saved in the keyring, not in the plan.</source>
-        <translation>A senha é salva no chaveiro, não no plano.</translation>
+        <translation>A senha está salva no chaveiro, não no plano.</translation>
     </message>
     <message>
         <source>Passwords are not stored in the plan.</source>
-        <translation type="unfinished"></translation>
+        <translation>As senhas não são armazenadas no plano.</translation>
     </message>
 </context>
 <context>
     <name>das::ReviewPage</name>
     <message>
         <source>Check what the next deployment will change.</source>
-        <translation type="unfinished"></translation>
+        <translation>Confira o que a próxima implantação vai alterar.</translation>
     </message>
     <message>
         <source>Comparing</source>
-        <translation type="unfinished">Comparando</translation>
+        <translation>Comparando</translation>
     </message>
     <message numerus="yes">
         <source>%n files will change</source>
-        <translation type="unfinished">
-            <numerusform></numerusform>
-            <numerusform></numerusform>
+        <translation>
+            <numerusform>%n arquivo a alterar</numerusform>
+            <numerusform>%n arquivos a alterar</numerusform>
         </translation>
     </message>
     <message>
         <source>The drawing shows the plan, and its arrows show the flow of events. Select a card with the mouse or the arrow keys to see its issues. To change its values, press Enter or double-click. Test all tests the connections to all services and changes nothing. Export creates an SVG or PNG picture, or an HTML report.</source>
-        <translation type="unfinished"></translation>
+        <translation>O diagrama mostra o plano, e as setas mostram o fluxo de eventos. Selecione um cartão com o mouse ou as teclas de seta para ver seus problemas. Para alterar os valores dele, pressione Enter ou clique duas vezes. Testar tudo testa as conexões com todos os serviços e não altera nada. Exportar cria uma imagem SVG ou PNG, ou um relatório HTML.</translation>
     </message>
     <message>
         <source>Show changes lists every line that will change, with the reason. Press F8 for the next change, Shift+F8 for the previous one, and Ctrl+F to search. Nodes keep their passwords unless you choose Change password.</source>
-        <translation type="unfinished"></translation>
+        <translation>Mostrar alterações lista cada linha que será alterada, com o motivo. Pressione F8 para ir à próxima alteração, Shift+F8 para a anterior e Ctrl+F para pesquisar. Os nós mantêm suas senhas, a menos que você escolha Alterar senha.</translation>
     </message>
     <message numerus="yes">
         <source>Drivers: %n files are missing.</source>
-        <translation type="unfinished">
-            <numerusform></numerusform>
-            <numerusform></numerusform>
+        <translation>
+            <numerusform>Drivers: falta %n arquivo.</numerusform>
+            <numerusform>Drivers: faltam %n arquivos.</numerusform>
         </translation>
     </message>
     <message>
         <source>&amp;Show drawing</source>
-        <translation type="unfinished"></translation>
+        <translation>Mostrar &amp;diagrama</translation>
     </message>
     <message>
         <source>&amp;Show changes</source>
-        <translation type="unfinished"></translation>
+        <translation>M&amp;ostrar alterações</translation>
     </message>
 </context>
 <context>
@@ -12981,7 +12826,7 @@ antes: %2</translation>
     </message>
     <message>
         <source>Reached</source>
-        <translation>Alcançado</translation>
+        <translation>Acessado</translation>
     </message>
     <message>
         <source>Configured</source>
@@ -12993,7 +12838,7 @@ antes: %2</translation>
     </message>
     <message>
         <source>Joined</source>
-        <translation>Entrou</translation>
+        <translation>Ingressou</translation>
     </message>
     <message>
         <source>Latest message</source>
@@ -13001,22 +12846,22 @@ antes: %2</translation>
     </message>
     <message>
         <source>new key: %1</source>
-        <translation>chave nova: %1</translation>
+        <translation>nova chave: %1</translation>
     </message>
     <message>
         <source>removed from the cluster</source>
-        <translation>não faz mais parte do cluster</translation>
+        <translation>removido do cluster</translation>
     </message>
     <message>
         <source>waits for other nodes</source>
-        <translation type="unfinished"></translation>
+        <translation>aguarda outros nós</translation>
     </message>
 </context>
 <context>
     <name>das::RolloutTarget</name>
     <message>
         <source>Over SSH</source>
-        <translation>Por SSH</translation>
+        <translation>Via SSH</translation>
     </message>
     <message>
         <source>Nodes</source>
@@ -13032,7 +12877,7 @@ antes: %2</translation>
     </message>
     <message>
         <source>Not available with Secure Vault</source>
-        <translation>Não disponível com o Secure Vault</translation>
+        <translation>Indisponível com o Secure Vault</translation>
     </message>
     <message>
         <source>Install Ansible on this computer</source>
@@ -13040,7 +12885,7 @@ antes: %2</translation>
     </message>
     <message>
         <source>This plan cannot be deployed over SSH</source>
-        <translation>Este plano não pode ser implantado por SSH</translation>
+        <translation>Não é possível implantar este plano via SSH</translation>
     </message>
     <message>
         <source>Ansible is not installed on this computer</source>
@@ -13048,7 +12893,7 @@ antes: %2</translation>
     </message>
     <message>
         <source>Chec&amp;k again</source>
-        <translation>Verificar &amp;de novo</translation>
+        <translation>Veri&amp;ficar de novo</translation>
     </message>
     <message numerus="yes">
         <source>%n nodes will be configured and started</source>
@@ -13066,7 +12911,7 @@ antes: %2</translation>
     </message>
     <message>
         <source>&amp;Restore</source>
-        <translation>&amp;Restaurar</translation>
+        <translation>R&amp;estaurar</translation>
     </message>
     <message>
         <source>Cancel</source>
@@ -13075,17 +12920,17 @@ antes: %2</translation>
     <message numerus="yes">
         <source>&amp;Deploy to %n nodes</source>
         <translation>
-            <numerusform>Implanta&amp;r em %n nó</numerusform>
-            <numerusform>Implanta&amp;r em %n nós</numerusform>
+            <numerusform>Implan&amp;tar em %n nó</numerusform>
+            <numerusform>Implan&amp;tar em %n nós</numerusform>
         </translation>
     </message>
     <message>
         <source>&amp;Resume from %1</source>
-        <translation>Continua&amp;r a partir de %1</translation>
+        <translation>R&amp;etomar a partir de %1</translation>
     </message>
     <message>
         <source>Stopping after the current step</source>
-        <translation>Parando após a etapa em andamento</translation>
+        <translation>Parando após a etapa atual</translation>
     </message>
     <message>
         <source>Stopping the servers and restoring the files</source>
@@ -13097,38 +12942,38 @@ antes: %2</translation>
     </message>
     <message>
         <source>Stops after the current step. Running servers keep running.</source>
-        <translation>Para após a etapa atual. Os servidores em execução continuam rodando.</translation>
+        <translation>Interrompe após a etapa atual. Os servidores em execução continuam em execução.</translation>
     </message>
     <message>
         <source>SSH us&amp;er</source>
-        <translation>&amp;Usuário SSH</translation>
+        <translation>Usuário &amp;SSH</translation>
     </message>
     <message>
         <source>from your SSH configuration</source>
-        <translation>como o SSH está configurado aqui</translation>
+        <translation>da sua configuração SSH</translation>
     </message>
     <message>
         <source>Run ser&amp;vers as</source>
-        <translation>E&amp;xecutar servidores como</translation>
+        <translation>E&amp;xecutar como</translation>
     </message>
     <message>
         <source>Deployment not started</source>
-        <translation>Nada foi iniciado</translation>
+        <translation>Implantação não iniciada</translation>
     </message>
     <message numerus="yes">
         <source>%n nodes have joined the cluster</source>
         <translation>
-            <numerusform>%n nó roda como um só cluster</numerusform>
-            <numerusform>%n nós rodam como um só cluster</numerusform>
+            <numerusform>%n nó ingressou no cluster</numerusform>
+            <numerusform>%n nós ingressaram no cluster</numerusform>
         </translation>
     </message>
     <message>
         <source>A backup is kept on each node.</source>
-        <translation>Um backup fica em cada nó.</translation>
+        <translation>Um backup é mantido em cada nó.</translation>
     </message>
     <message>
         <source>Restore all no&amp;des...</source>
-        <translation>Rest&amp;aurar tudo...</translation>
+        <translation>Restaurar &amp;todos os nós...</translation>
     </message>
     <message numerus="yes">
         <source>%n nodes restored</source>
@@ -13139,24 +12984,24 @@ antes: %2</translation>
     </message>
     <message>
         <source>Their servers are stopped.</source>
-        <translation>Seus servidores estão parados.</translation>
+        <translation>Os servidores deles estão parados.</translation>
     </message>
     <message numerus="yes">
         <source>Stopped: %n nodes are running</source>
         <translation>
-            <numerusform>Interrompido; %n nó em execução</numerusform>
-            <numerusform>Interrompido; %n nós em execução</numerusform>
+            <numerusform>Interrompido: %n nó está em execução</numerusform>
+            <numerusform>Interrompido: %n nós estão em execução</numerusform>
         </translation>
     </message>
     <message>
         <source>They keep running. You can resume the deployment at any time.</source>
-        <translation>Eles continuam rodando. Você pode retomar a implantação a qualquer momento.</translation>
+        <translation>Eles continuam em execução. Você pode retomar a implantação a qualquer momento.</translation>
     </message>
     <message numerus="yes">
         <source>%n nodes keep running.</source>
         <translation>
-            <numerusform>%n nó está em execução e fica como está.</numerusform>
-            <numerusform>%n nós estão em execução e ficam como estão.</numerusform>
+            <numerusform>%n nó continua em execução.</numerusform>
+            <numerusform>%n nós continuam em execução.</numerusform>
         </translation>
     </message>
     <message>
@@ -13172,15 +13017,15 @@ antes: %2</translation>
     </message>
     <message>
         <source>Servers may fail to start or to join.</source>
-        <translation>Os servidores deles talvez não iniciem ou não se encontrem.</translation>
+        <translation>Os servidores podem falhar ao iniciar ou ao ingressar.</translation>
     </message>
     <message>
         <source>&amp;Deploy</source>
-        <translation>Implanta&amp;r</translation>
+        <translation>Implan&amp;tar</translation>
     </message>
     <message>
         <source>Restores the previous files. Servers that ran before are restarted, the others are stopped. If a file was edited later, nothing changes.</source>
-        <translation>Todo arquivo substituído fica como antes. Os servidores que foram iniciados param, os que já estavam em execução reiniciam. Se alguém editou um arquivo depois, nada é alterado.</translation>
+        <translation>Restaura os arquivos anteriores. Os servidores que estavam em execução antes são reiniciados; os outros são parados. Se um arquivo foi editado depois, nada é alterado.</translation>
     </message>
     <message numerus="yes">
         <source>&amp;Change %n nodes</source>
@@ -13195,7 +13040,7 @@ antes: %2</translation>
     </message>
     <message>
         <source>Creates missing databases and tables before the first start. This computer must reach the database server.</source>
-        <translation>Cria os bancos de dados e as tabelas que faltam antes do primeiro início. Este computador precisa alcançar o servidor de banco de dados.</translation>
+        <translation>Cria os bancos de dados e as tabelas que faltam antes da primeira inicialização. Este computador deve ter acesso ao servidor de banco de dados.</translation>
     </message>
     <message numerus="yes">
         <source>%n nodes will change, one after another</source>
@@ -13206,233 +13051,233 @@ antes: %2</translation>
     </message>
     <message>
         <source>The table shows the order. Each node joins before the next one stops.</source>
-        <translation>A tabela mostra a ordem. Cada nó entra antes que o próximo pare.</translation>
+        <translation>A tabela mostra a ordem. Cada nó ingressa antes que o próximo pare.</translation>
     </message>
     <message>
         <source>Servers that ran before are running again.</source>
-        <translation>Os que já estavam em execução rodam com os arquivos antigos.</translation>
+        <translation>Os servidores que estavam em execução antes voltaram a funcionar.</translation>
     </message>
     <message>
         <source>The other nodes keep running.</source>
-        <translation>Os outros nós estão em execução e ficam como estão.</translation>
+        <translation>Os outros nós continuam em execução.</translation>
     </message>
     <message>
         <source>Another deployment has not finished: %1</source>
-        <translation>Outra implantação não terminou: %1</translation>
+        <translation>Outra implantação não foi concluída: %1</translation>
     </message>
     <message>
         <source>Nothing was changed. If someone is deploying now, wait. Otherwise, this deployment can replace it.</source>
-        <translation>Nada foi alterado. Se alguém está implantando agora, espere. Caso contrário, esta implantação pode substituí-la.</translation>
+        <translation>Nada foi alterado. Se alguém estiver implantando agora, aguarde. Caso contrário, esta implantação pode substituí-la.</translation>
     </message>
     <message numerus="yes">
         <source>About %n minutes left.</source>
         <translation>
-            <numerusform>Falta cerca de %n minuto.</numerusform>
-            <numerusform>Faltam cerca de %n minutos.</numerusform>
+            <numerusform>Resta cerca de %n minuto.</numerusform>
+            <numerusform>Restam cerca de %n minutos.</numerusform>
         </translation>
     </message>
     <message>
         <source>owner of the folder</source>
-        <translation type="unfinished"></translation>
+        <translation>proprietário da pasta</translation>
     </message>
     <message>
         <source>The user who owns the installation folders and runs the servers. DAS Setup changes to this user with sudo. Leave it empty if the SSH user owns the folders or is root: each server then runs as the owner of its folder.</source>
-        <translation type="unfinished"></translation>
+        <translation>O usuário que é proprietário das pastas de instalação e executa os servidores. O DAS Setup alterna para este usuário com o sudo. Deixe em branco se o usuário SSH for o proprietário das pastas ou for root: nesse caso, cada servidor é executado como o proprietário da sua pasta.</translation>
     </message>
     <message>
         <source>Replace the unfinished deployment?</source>
-        <translation type="unfinished"></translation>
+        <translation>Substituir a implantação não concluída?</translation>
     </message>
     <message>
         <source>Continue only if nobody else is deploying to these nodes now.</source>
-        <translation type="unfinished"></translation>
+        <translation>Continue somente se ninguém mais estiver implantando nestes nós agora.</translation>
     </message>
     <message>
         <source>&amp;Replace deployment</source>
-        <translation type="unfinished"></translation>
+        <translation>S&amp;ubstituir implantação</translation>
     </message>
     <message numerus="yes">
         <source>Remove %n nodes from the cluster?</source>
-        <translation type="unfinished">
-            <numerusform></numerusform>
-            <numerusform></numerusform>
+        <translation>
+            <numerusform>Remover %n nó do cluster?</numerusform>
+            <numerusform>Remover %n nós do cluster?</numerusform>
         </translation>
     </message>
     <message>
         <source>The servers of nodes that are not in the plan are stopped, and their original files are restored.</source>
-        <translation type="unfinished"></translation>
+        <translation>Os servidores dos nós que não estão no plano são parados, e seus arquivos originais são restaurados.</translation>
     </message>
     <message>
         <source>&amp;Remove nodes</source>
-        <translation type="unfinished"></translation>
+        <translation>R&amp;emover nós</translation>
     </message>
     <message>
         <source>The user who signs in to the hosts. Leave it empty to use your SSH configuration.</source>
-        <translation type="unfinished"></translation>
+        <translation>O usuário que faz login nos hosts. Deixe em branco para usar sua configuração SSH.</translation>
     </message>
     <message>
         <source>Key &amp;file</source>
-        <translation type="unfinished"></translation>
+        <translation>Arquivo &amp;de chave</translation>
     </message>
     <message>
         <source>The path of your private SSH key. It may be relative to the plan file. Leave it empty to use your SSH agent and configuration.</source>
-        <translation type="unfinished"></translation>
+        <translation>O caminho da sua chave SSH privada. Pode ser relativo ao arquivo do plano. Deixe em branco para usar seu agente e sua configuração SSH.</translation>
     </message>
     <message>
         <source>SSH pass&amp;word</source>
-        <translation type="unfinished"></translation>
+        <translation>Se&amp;nha SSH</translation>
     </message>
     <message>
         <source>if SSH or sudo needs one</source>
-        <translation type="unfinished"></translation>
+        <translation>se o SSH ou o sudo exigir</translation>
     </message>
     <message>
         <source>The password of the SSH user, for signing in and for sudo. It is not saved.</source>
-        <translation type="unfinished"></translation>
+        <translation>A senha do usuário SSH, para o login e para o sudo. Ela não é salva.</translation>
     </message>
     <message>
         <source>&amp;Jump host</source>
-        <translation type="unfinished"></translation>
+        <translation>&amp;Jump host</translation>
     </message>
     <message>
         <source>optional</source>
-        <translation type="unfinished"></translation>
+        <translation>opcional</translation>
     </message>
     <message>
         <source>The host through which this computer reaches the nodes, such as admin@gateway:2222. Leave it empty to use your SSH configuration.</source>
-        <translation type="unfinished"></translation>
+        <translation>O host pelo qual este computador acessa os nós, como admin@gateway:2222. Deixe em branco para usar sua configuração SSH.</translation>
     </message>
     <message>
         <source>SS&amp;H port</source>
-        <translation type="unfinished"></translation>
+        <translation>&amp;Porta SSH</translation>
     </message>
     <message>
         <source>The SSH port of the nodes&apos; hosts. Leave it empty to use your SSH configuration.</source>
-        <translation type="unfinished"></translation>
+        <translation>A porta SSH dos hosts dos nós. Deixe em branco para usar sua configuração SSH.</translation>
     </message>
     <message>
         <source>Create d&amp;atabases and tables</source>
-        <translation type="unfinished"></translation>
+        <translation>Criar &amp;bancos de dados e tabelas</translation>
     </message>
     <message>
         <source>change of the SSH settings</source>
-        <translation type="unfinished"></translation>
+        <translation>alteração das configurações SSH</translation>
     </message>
     <message>
         <source>Some host keys are unknown</source>
-        <translation type="unfinished"></translation>
+        <translation>Algumas chaves de host são desconhecidas</translation>
     </message>
     <message>
         <source>Nothing was changed. Check the nodes to trust their keys.</source>
-        <translation type="unfinished"></translation>
+        <translation>Nada foi alterado. Verifique os nós para confiar nas chaves deles.</translation>
     </message>
     <message>
         <source>Show lo&amp;g</source>
-        <translation type="unfinished"></translation>
+        <translation>Mostrar lo&amp;g</translation>
     </message>
     <message>
         <source>Files that were not in the review</source>
-        <translation type="unfinished"></translation>
+        <translation>Arquivos que não estavam na revisão</translation>
     </message>
     <message numerus="yes">
         <source>%n files that you have not reviewed would change</source>
-        <translation type="unfinished">
-            <numerusform></numerusform>
-            <numerusform></numerusform>
+        <translation>
+            <numerusform>%n arquivo que você não revisou seria alterado</numerusform>
+            <numerusform>%n arquivos que você não revisou seriam alterados</numerusform>
         </translation>
     </message>
     <message>
         <source>Nothing was changed. The nodes have other files or passwords than this computer expected. If you continue, running servers restart as the table shows.</source>
-        <translation type="unfinished"></translation>
+        <translation>Nada foi alterado. Os nós têm arquivos ou senhas diferentes do que este computador esperava. Se você continuar, os servidores em execução serão reiniciados como mostra a tabela.</translation>
     </message>
     <message>
         <source>Show f&amp;iles</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>C&amp;lose the event ports with a firewall rule while a receiver restarts</source>
-        <translation type="unfinished"></translation>
+        <translation>Mostrar ar&amp;quivos</translation>
     </message>
     <message>
         <source>A restarting receiver accepts events and loses them. This temporary rule keeps clients away until it stores events again. It needs root, and nft or iptables on the host.</source>
-        <translation type="unfinished"></translation>
+        <translation>Um receptor em reinicialização aceita eventos e os perde. Esta regra de firewall temporária bloqueia os clientes até que ele volte a armazenar eventos. Requer root e nft ou iptables no host.</translation>
     </message>
     <message>
         <source>Configures the nodes and starts their servers.</source>
-        <translation type="unfinished"></translation>
+        <translation>Configura os nós e inicia seus servidores.</translation>
     </message>
     <message>
         <source>Events can be lost while a receiver restarts.</source>
-        <translation type="unfinished"></translation>
+        <translation>Pode haver perda de eventos enquanto um receptor reinicia.</translation>
     </message>
     <message>
         <source>Starting the deployment</source>
-        <translation type="unfinished"></translation>
+        <translation>Iniciando a implantação</translation>
     </message>
     <message>
         <source>Starting the servers</source>
-        <translation type="unfinished"></translation>
+        <translation>Iniciando os servidores</translation>
+    </message>
+    <message>
+        <source>Close the event &amp;ports with a firewall rule while a receiver restarts</source>
+        <translation>Fec&amp;har as portas de eventos no firewall enquanto um receptor reinicia</translation>
     </message>
 </context>
 <context>
     <name>das::SandboxBanner</name>
     <message>
         <source>Cancel</source>
-        <translation type="unfinished">Cancelar</translation>
+        <translation>Cancelar</translation>
     </message>
     <message>
         <source>Close</source>
-        <translation type="unfinished">Fechar</translation>
+        <translation>Fechar</translation>
     </message>
     <message>
         <source>The sandbox is ready.</source>
-        <translation type="unfinished"></translation>
+        <translation>A sandbox está pronta.</translation>
     </message>
     <message>
         <source>Open the sandbox</source>
-        <translation type="unfinished"></translation>
+        <translation>Abrir a sandbox</translation>
     </message>
     <message>
         <source>This sandbox runs on this computer. Deploy the plan, then start the nodes on the last page.</source>
-        <translation type="unfinished"></translation>
+        <translation>Esta sandbox é executada neste computador. Implante o plano e depois inicie os nós na última página.</translation>
     </message>
     <message>
         <source>This sandbox runs MariaDB and Subversion on this computer. Its sample pack contains no server, so the nodes need no jars and cannot start.</source>
-        <translation type="unfinished"></translation>
+        <translation>Esta sandbox executa o MariaDB e o Subversion neste computador. O pacote de exemplo dela não contém um servidor, por isso os nós não precisam de jars e não podem ser iniciados.</translation>
     </message>
     <message>
         <source>Set up my own cluster</source>
-        <translation type="unfinished"></translation>
+        <translation>Configurar meu próprio cluster</translation>
     </message>
 </context>
 <context>
     <name>das::SandboxRun</name>
     <message>
         <source>Starting the sandbox...</source>
-        <translation type="unfinished"></translation>
+        <translation>Iniciando a sandbox...</translation>
     </message>
 </context>
 <context>
     <name>das::SecurityForm</name>
     <message>
         <source>The servers take the password at the cluster&apos;s first start. After that, change it in the management console first, and then here.</source>
-        <translation type="unfinished"></translation>
+        <translation>Os servidores adotam a senha na primeira inicialização do cluster. Depois disso, altere-a primeiro no console de gerenciamento e só então aqui.</translation>
     </message>
     <message>
         <source>&amp;Password</source>
-        <translation type="unfinished"></translation>
+        <translation>&amp;Senha</translation>
     </message>
     <message>
         <source>Keystore password</source>
-        <translation type="unfinished"></translation>
+        <translation>Senha do keystore</translation>
     </message>
     <message>
         <source>Copy</source>
-        <translation type="unfinished"></translation>
+        <translation>Copiar</translation>
     </message>
     <message>
         <source>Copies the password to the clipboard.</source>
-        <translation type="unfinished"></translation>
+        <translation>Copia a senha para a área de transferência.</translation>
     </message>
 </context>
 <context>
@@ -13443,7 +13288,7 @@ antes: %2</translation>
     </message>
     <message>
         <source>{database} is replaced by each name in the table below.</source>
-        <translation>{database} representa o nome na tabela abaixo.</translation>
+        <translation>{database} é substituído por cada nome da tabela abaixo.</translation>
     </message>
     <message>
         <source>&lt;host&gt;</source>
@@ -13455,19 +13300,19 @@ antes: %2</translation>
     </message>
     <message>
         <source>&lt;database&gt;</source>
-        <translation>&lt;banco de dados&gt;</translation>
+        <translation>&lt;banco&gt;</translation>
     </message>
     <message>
         <source>Choose &amp;driver...</source>
-        <translation>Escolher &amp;driver...</translation>
+        <translation>&amp;Escolher driver...</translation>
     </message>
     <message>
         <source>The JDBC driver (a jar file). Product packs do not include it.</source>
-        <translation>O jar do driver JDBC, que nenhum pacote contém. Vai para cada diretório de instalação.</translation>
+        <translation>O driver JDBC (um arquivo jar). Os pacotes do produto não o incluem.</translation>
     </message>
     <message>
         <source>Use host and po&amp;rt</source>
-        <translation>Usar host e po&amp;rta</translation>
+        <translation>Usar host e &amp;porta</translation>
     </message>
     <message>
         <source>for all users</source>
@@ -13479,11 +13324,11 @@ antes: %2</translation>
     </message>
     <message>
         <source>Edit UR&amp;L</source>
-        <translation>Editar UR&amp;L</translation>
+        <translation>E&amp;ditar URL</translation>
     </message>
     <message>
         <source>Add URL parameters, or paste a JDBC URL</source>
-        <translation>Para opções do driver ou para colar uma URL</translation>
+        <translation>Adicione parâmetros de URL ou cole uma URL JDBC</translation>
     </message>
     <message>
         <source>change to host and port</source>
@@ -13491,11 +13336,11 @@ antes: %2</translation>
     </message>
     <message>
         <source>JDBC driver included in the pack</source>
-        <translation>driver no pacote</translation>
+        <translation>Driver JDBC incluído no pacote</translation>
     </message>
     <message>
         <source>Choose the JDBC driver</source>
-        <translation>Escolher o jar do driver</translation>
+        <translation>Escolher o driver JDBC</translation>
     </message>
     <message>
         <source>Java archives (*.jar)</source>
@@ -13503,15 +13348,15 @@ antes: %2</translation>
     </message>
     <message>
         <source>change of the JDBC driver</source>
-        <translation>alteração do jar do driver</translation>
+        <translation>alteração do driver JDBC</translation>
     </message>
     <message>
         <source>Driver: %1</source>
-        <translation type="unfinished"></translation>
+        <translation>Driver: %1</translation>
     </message>
     <message>
         <source>No JDBC driver yet</source>
-        <translation type="unfinished"></translation>
+        <translation>Ainda sem driver JDBC</translation>
     </message>
 </context>
 <context>
@@ -13530,11 +13375,11 @@ antes: %2</translation>
     </message>
     <message>
         <source>&amp;New plan</source>
-        <translation>&amp;Novo plano</translation>
+        <translation>Novo pl&amp;ano</translation>
     </message>
     <message>
         <source>&amp;Open plan...</source>
-        <translation>&amp;Abrir plano...</translation>
+        <translation>A&amp;brir plano...</translation>
     </message>
     <message>
         <source>Open &amp;recent plan</source>
@@ -13546,7 +13391,7 @@ antes: %2</translation>
     </message>
     <message>
         <source>Save plan &amp;as...</source>
-        <translation>Salvar plano &amp;como...</translation>
+        <translation>Salvar plano co&amp;mo...</translation>
     </message>
     <message>
         <source>&amp;Help</source>
@@ -13554,7 +13399,7 @@ antes: %2</translation>
     </message>
     <message>
         <source>A&amp;bout DAS Setup</source>
-        <translation>Sobre o &amp;DAS Setup</translation>
+        <translation>Sobre o DAS Set&amp;up</translation>
     </message>
     <message>
         <source>&amp;Close</source>
@@ -13562,7 +13407,7 @@ antes: %2</translation>
     </message>
     <message>
         <source>Same as &amp;system</source>
-        <translation>&amp;Igual ao sistema</translation>
+        <translation>Igual ao &amp;sistema</translation>
     </message>
     <message>
         <source>&amp;Language</source>
@@ -13570,11 +13415,11 @@ antes: %2</translation>
     </message>
     <message>
         <source>&amp;Light</source>
-        <translation>&amp;Claras</translation>
+        <translation>&amp;Clara</translation>
     </message>
     <message>
         <source>Da&amp;rk</source>
-        <translation>&amp;Escuras</translation>
+        <translation>&amp;Escura</translation>
     </message>
     <message>
         <source>A&amp;ppearance</source>
@@ -13596,10 +13441,6 @@ antes: %2</translation>
         <translation>Plano %1</translation>
     </message>
     <message>
-        <source>%1 errors, %2 warnings, %3 hints</source>
-        <translation>%1 erros, %2 avisos, %3 dicas</translation>
-    </message>
-    <message>
         <source>All issues</source>
         <translation>Todos os problemas</translation>
     </message>
@@ -13607,16 +13448,20 @@ antes: %2</translation>
         <source>Deployment synchronizer</source>
         <translation>Sincronizador de implantação</translation>
     </message>
+    <message>
+        <source>errors: %1, warnings: %2, hints: %3</source>
+        <translation>erros: %1, avisos: %2, dicas: %3</translation>
+    </message>
 </context>
 <context>
     <name>das::SqlView</name>
     <message>
         <source>Cop&amp;y</source>
-        <translation>Cop&amp;iar</translation>
+        <translation>C&amp;opiar</translation>
     </message>
     <message>
         <source>SQL that creates the databases</source>
-        <translation>Instruções que criam os bancos de dados</translation>
+        <translation>SQL que cria os bancos de dados</translation>
     </message>
     <message>
         <source>Choose a product to see the SQL.</source>
@@ -13624,11 +13469,11 @@ antes: %2</translation>
     </message>
     <message>
         <source>Run it once, as a user who can create databases. It contains no password.</source>
-        <translation>Execute uma vez como um usuário que possa criar bancos de dados. Não contém senha.</translation>
+        <translation>Execute-o uma vez, com um usuário que possa criar bancos de dados. Ele não contém senhas.</translation>
     </message>
     <message>
         <source>Copied to the clipboard.</source>
-        <translation>As instruções estão na área de transferência.</translation>
+        <translation>Copiado para a área de transferência.</translation>
     </message>
 </context>
 <context>
@@ -13639,11 +13484,11 @@ antes: %2</translation>
     </message>
     <message>
         <source>Separate nodes for receiving, analysis, indexing and dashboards.</source>
-        <translation>Receptores, analisadores, indexadores e um dashboard em nós próprios.</translation>
+        <translation>Nós separados para recepção, análise, indexação e dashboards.</translation>
     </message>
     <message>
         <source>&amp;Minimum high availability</source>
-        <translation>Alta disponibilidade &amp;mínima</translation>
+        <translation>A&amp;lta disponibilidade mínima</translation>
     </message>
     <message>
         <source>Two identical nodes. If one fails, the other takes over.</source>
@@ -13651,11 +13496,11 @@ antes: %2</translation>
     </message>
     <message>
         <source>&amp;Custom</source>
-        <translation>&amp;Personalizado</translation>
+        <translation>Personaliza&amp;do</translation>
     </message>
     <message>
         <source>Any number of nodes with any mix of roles.</source>
-        <translation>Qualquer número de nós, qualquer combinação de papéis.</translation>
+        <translation>Qualquer número de nós, com qualquer combinação de funções.</translation>
     </message>
     <message>
         <source>S&amp;how issues</source>
@@ -13667,38 +13512,38 @@ antes: %2</translation>
     </message>
     <message>
         <source>&amp;Open plan...</source>
-        <translation>&amp;Abrir plano...</translation>
+        <translation>Abrir plan&amp;o...</translation>
     </message>
     <message>
         <source>&amp;Import existing cluster...</source>
-        <translation>Importar c&amp;luster existente...</translation>
+        <translation>&amp;Importar cluster existente...</translation>
     </message>
     <message>
         <source>choice of the pattern</source>
-        <translation>escolha do padrão</translation>
+        <translation>escolha do modelo</translation>
     </message>
     <message>
         <source>Add the installation folder of a node</source>
-        <translation>Adicionar o diretório de instalação de um nó</translation>
+        <translation>Adicionar a pasta de instalação de um nó</translation>
     </message>
     <message numerus="yes">
         <source>This plan was imported from %n installation folders: %1.</source>
         <translation>
-            <numerusform>Este plano foi importado de %n diretório de instalação: %1.</numerusform>
-            <numerusform>Este plano foi importado de %n diretórios de instalação: %1.</numerusform>
+            <numerusform>Este plano foi importado de %n pasta de instalação: %1.</numerusform>
+            <numerusform>Este plano foi importado de %n pastas de instalação: %1.</numerusform>
         </translation>
     </message>
     <message>
         <source>Existing plan or cluster</source>
-        <translation>Ou comece com um plano ou cluster existente</translation>
+        <translation>Plano ou cluster existente</translation>
     </message>
     <message>
         <source>%1 does not support this deployment pattern.</source>
-        <translation>%1 não oferece suporte a este padrão de implantação.</translation>
+        <translation>%1 não oferece suporte a este modelo de implantação.</translation>
     </message>
     <message>
         <source>Choose the product pack: the zip that you downloaded from WSO2, or the folder it was unpacked to. DAS Setup only reads it. The version in bin/version.txt determines which files change. Do not use a pack that has been started: all nodes would share its node ID. You can plan without a pack, but not create bundles.</source>
-        <translation>Informe o zip do pacote como foi baixado ou a pasta em que foi descompactado. Ele só é lido, nunca alterado. bin/version.txt diz qual é o produto, e isso define quais arquivos os bundles alteram. Um pacote que já foi iniciado contém dados dessa execução, como um id de nó que todos os nós compartilhariam. Sem um pacote, você pode planejar para uma versão; os bundles precisam do pacote.</translation>
+        <translation>Escolha o pacote do produto: o zip que você baixou da WSO2 ou a pasta em que ele foi descompactado. O DAS Setup apenas o lê. A versão em bin/version.txt determina quais arquivos são alterados. Não use um pacote que já foi iniciado: todos os nós ficariam com o ID de nó dele. Sem um pacote, você pode planejar, mas não criar bundles.</translation>
     </message>
     <message>
         <source>Recent plan</source>
@@ -13718,51 +13563,51 @@ antes: %2</translation>
     </message>
     <message>
         <source>Name the cluster and choose its product, or open an existing plan.</source>
-        <translation type="unfinished"></translation>
+        <translation>Dê um nome ao cluster e escolha o produto, ou abra um plano existente.</translation>
     </message>
     <message>
         <source>Enter a name for the cluster</source>
-        <translation type="unfinished"></translation>
+        <translation>Informe um nome para o cluster</translation>
     </message>
     <message>
         <source>Choose the product on the nodes and how the roles are spread over them. You can change everything later. A plan is one file without passwords. Open plan opens a saved plan. Import existing cluster creates a plan from installation folders that were configured by hand, and lists their differences. Another pattern does not overwrite the values that you have entered.</source>
-        <translation type="unfinished"></translation>
+        <translation>Escolha o produto dos nós e como as funções são distribuídas entre eles. Você pode alterar tudo depois. Um plano é um único arquivo, sem senhas. Abrir plano abre um plano salvo. Importar cluster existente cria um plano a partir de pastas de instalação configuradas manualmente e lista as diferenças entre elas. Escolher outro modelo não sobrescreve os valores que você informou.</translation>
     </message>
     <message>
         <source>such as Orders</source>
-        <translation type="unfinished"></translation>
+        <translation>por exemplo, Pedidos</translation>
     </message>
     <message>
         <source>&amp;Try it on this computer</source>
-        <translation type="unfinished"></translation>
+        <translation>E&amp;xperimentar neste computador</translation>
     </message>
     <message>
         <source>Starts MariaDB and Subversion on this computer, and opens a plan with two nodes in ~/das-setup. If you have chosen the zip from WSO2, the nodes can start too.</source>
-        <translation type="unfinished"></translation>
+        <translation>Inicia o MariaDB e o Subversion neste computador e abre um plano com dois nós em ~/das-setup. Se você escolheu o zip da WSO2, os nós também podem ser iniciados.</translation>
     </message>
     <message>
         <source>Open e&amp;xample</source>
-        <translation type="unfinished"></translation>
+        <translation>A&amp;brir exemplo</translation>
     </message>
     <message>
         <source>Opens the plan of WSO2&apos;s guide, with seven nodes and HBase. Its hosts do not exist.</source>
-        <translation type="unfinished"></translation>
+        <translation>Abre o plano do guia da WSO2, com sete nós e HBase. Os hosts dele não existem.</translation>
     </message>
     <message>
         <source>New to DAS Setup?</source>
-        <translation type="unfinished"></translation>
+        <translation>Primeira vez no DAS Setup?</translation>
     </message>
     <message>
         <source>Cannot create the sample pack</source>
-        <translation type="unfinished">O pacote de exemplo não foi gravado</translation>
+        <translation>Não é possível criar o pacote de exemplo</translation>
     </message>
     <message>
         <source>Example</source>
-        <translation type="unfinished"></translation>
+        <translation>Exemplo</translation>
     </message>
     <message>
         <source>Enter a name for the cluster. The plan then saves itself in the folder ~/das-setup.</source>
-        <translation type="unfinished"></translation>
+        <translation>Informe um nome para o cluster. O plano passa a ser salvo automaticamente na pasta ~/das-setup.</translation>
     </message>
 </context>
 <context>
@@ -13787,35 +13632,35 @@ antes: %2</translation>
     </message>
     <message>
         <source>Event store</source>
-        <translation>Armazenamento de eventos</translation>
+        <translation>Armazenamento</translation>
     </message>
     <message>
         <source>Deploy</source>
-        <translation>Implantar</translation>
+        <translation>Implantação</translation>
     </message>
     <message>
         <source>the %1 page</source>
-        <translation>página %1</translation>
+        <translation>a página %1</translation>
     </message>
     <message>
         <source>Review</source>
-        <translation>Revisar</translation>
+        <translation>Revisão</translation>
     </message>
     <message>
         <source>Product</source>
-        <translation type="unfinished">Produto</translation>
+        <translation>Produto</translation>
     </message>
     <message>
         <source>Nodes</source>
-        <translation type="unfinished">Nós</translation>
+        <translation>Nós</translation>
     </message>
     <message>
         <source>Synchronizer</source>
-        <translation type="unfinished"></translation>
+        <translation>Sincronizador</translation>
     </message>
     <message>
         <source>Cluster</source>
-        <translation type="unfinished">Cluster</translation>
+        <translation>Cluster</translation>
     </message>
 </context>
 <context>
@@ -13829,15 +13674,15 @@ antes: %2</translation>
     <name>das::WizardFooter</name>
     <message>
         <source>%1 (you can continue)</source>
-        <translation>%1; você pode continuar</translation>
+        <translation>%1 (você pode continuar)</translation>
     </message>
     <message>
         <source>&amp;Back</source>
-        <translation>V&amp;oltar</translation>
+        <translation>&amp;Voltar</translation>
     </message>
     <message>
         <source>&amp;Next</source>
-        <translation>A&amp;vançar</translation>
+        <translation>&amp;Avançar</translation>
     </message>
     <message>
         <source>&amp;Close</source>
@@ -13852,37 +13697,37 @@ antes: %2</translation>
     </message>
     <message>
         <source>Review pla&amp;n</source>
-        <translation>Re&amp;visar plano</translation>
+        <translation>Revis&amp;ar plano</translation>
     </message>
 </context>
 <context>
     <name>das::WizardPages</name>
     <message>
         <source>Incomplete</source>
-        <translation type="unfinished"></translation>
+        <translation>Incompleto</translation>
     </message>
 </context>
 <context>
     <name>profile</name>
     <message>
         <source>0.0.0.0 would be announced to the other nodes</source>
-        <translation>0.0.0.0 seria passado aos outros nós como está</translation>
+        <translation>0.0.0.0 seria anunciado aos outros nós</translation>
     </message>
     <message>
         <source>A dashboard node runs no receivers, analyzers or indexers</source>
-        <translation>Um nó dashboard não executa receptores, analisadores nem indexadores</translation>
+        <translation>Um nó de dashboard não executa receptores, analisadores nem indexadores</translation>
     </message>
     <message>
         <source>SVN client library</source>
-        <translation>Uma biblioteca do cliente Subversion</translation>
+        <translation>Biblioteca cliente do SVN</translation>
     </message>
     <message>
         <source>All nodes share one config registry</source>
-        <translation>Todos os nós veem um só registro de configuração</translation>
+        <translation>Todos os nós compartilham um registro de configuração</translation>
     </message>
     <message>
         <source>All nodes share one governance registry</source>
-        <translation>Todos os nós veem um só registro de governança</translation>
+        <translation>Todos os nós compartilham um registro de governança</translation>
     </message>
     <message>
         <source>Binary events (TLS)</source>
@@ -13902,7 +13747,7 @@ antes: %2</translation>
     </message>
     <message>
         <source>Both nodes, as in WSO2&apos;s guide</source>
-        <translation>Ambos os nós, com a mesma lista em cada um, como no guia</translation>
+        <translation>Os dois nós, como no guia da WSO2</translation>
     </message>
     <message>
         <source>Declares the prefix of the aliases</source>
@@ -13910,27 +13755,27 @@ antes: %2</translation>
     </message>
     <message>
         <source>EVENT_STORE is in HBase</source>
-        <translation>EVENT_STORE grava no HBase</translation>
+        <translation>EVENT_STORE fica no HBase</translation>
     </message>
     <message>
         <source>EVENT_STORE_WO is in HBase</source>
-        <translation>EVENT_STORE_WO grava no HBase</translation>
+        <translation>EVENT_STORE_WO fica no HBase</translation>
     </message>
     <message>
         <source>Separate folder for each tenant</source>
-        <translation>Cada tenant tem sua própria pasta no repositório</translation>
+        <translation>Pasta separada para cada tenant</translation>
     </message>
     <message>
         <source>Embedded Kerberos, if enabled</source>
-        <translation>Kerberos incorporado, se ativado</translation>
+        <translation>Kerberos embutido, se ativado</translation>
     </message>
     <message>
         <source>Embedded LDAP, if enabled</source>
-        <translation>LDAP incorporado, se ativado</translation>
+        <translation>LDAP embutido, se ativado</translation>
     </message>
     <message>
         <source>Every node checks out the artifacts</source>
-        <translation>Cada nó recebe os commits</translation>
+        <translation>Todos os nós fazem checkout dos artefatos</translation>
     </message>
     <message>
         <source>Every other node of the cluster</source>
@@ -13938,31 +13783,31 @@ antes: %2</translation>
     </message>
     <message>
         <source>Only one node commits</source>
-        <translation>Exatamente um nó faz commit</translation>
+        <translation>Somente um nó faz commit</translation>
     </message>
     <message>
         <source>HA event synchronisation</source>
-        <translation>Sincronização de eventos HA</translation>
+        <translation>Sincronização de eventos de HA</translation>
     </message>
     <message>
         <source>HA management</source>
-        <translation>Gerenciamento HA</translation>
+        <translation>Gerenciamento de HA</translation>
     </message>
     <message>
         <source>HBase, through its ZooKeeper quorum</source>
-        <translation>O HBase, encontrado pelo quórum do ZooKeeper</translation>
+        <translation>HBase, pelo seu quórum do ZooKeeper</translation>
     </message>
     <message>
         <source>INDEX_STAGING_STORE is in HBase</source>
-        <translation>INDEX_STAGING_STORE grava no HBase</translation>
+        <translation>INDEX_STAGING_STORE fica no HBase</translation>
     </message>
     <message>
         <source>Requires a Storm cluster</source>
-        <translation>Precisa de um cluster Storm, o que este não é</translation>
+        <translation>Requer um cluster Storm</translation>
     </message>
     <message>
         <source>The first enabled mode wins, and HA comes later</source>
-        <translation>Vem antes de HA, e o primeiro modo ativado prevalece</translation>
+        <translation>O primeiro modo ativado prevalece, e o HA vem depois</translation>
     </message>
     <message>
         <source>JMX registry</source>
@@ -13974,11 +13819,11 @@ antes: %2</translation>
     </message>
     <message>
         <source>Port offset, for several nodes on one host</source>
-        <translation>Move as portas deste nó, para que vários caibam em uma máquina</translation>
+        <translation>Offset de porta, para vários nós no mesmo host</translation>
     </message>
     <message>
         <source>One receiver is active, the other is on standby</source>
-        <translation>Dos dois receptores, um é ativo e o outro assume</translation>
+        <translation>Um receptor fica ativo, e o outro, em standby</translation>
     </message>
     <message>
         <source>One mode must be enabled</source>
@@ -13986,19 +13831,19 @@ antes: %2</translation>
     </message>
     <message>
         <source>Same path to the installation folder on every node</source>
-        <translation>Um só caminho para o diretório de instalação em todos os nós</translation>
+        <translation>Mesmo caminho para a pasta de instalação em todos os nós</translation>
     </message>
     <message>
         <source>HA mode supports two receivers</source>
-        <translation>Só dois receptores rodam em modo HA</translation>
+        <translation>O modo HA aceita dois receptores</translation>
     </message>
     <message>
         <source>Loads the HBase datasource</source>
-        <translation>Lê a fonte de dados do HBase</translation>
+        <translation>Carrega o datasource do HBase</translation>
     </message>
     <message>
         <source>Loads the HDFS datasource</source>
-        <translation>Lê a fonte de dados do HDFS</translation>
+        <translation>Carrega o datasource do HDFS</translation>
     </message>
     <message>
         <source>Spark application page</source>
@@ -14030,23 +13875,23 @@ antes: %2</translation>
     </message>
     <message>
         <source>JDBC driver, through the symbolic link</source>
-        <translation>O Spark encontra o driver JDBC abaixo do link</translation>
+        <translation>Driver JDBC, pelo link simbólico</translation>
     </message>
     <message>
         <source>Added OSGi bundles, through the symbolic link</source>
-        <translation>O Spark encontra os bundles adicionados abaixo do link</translation>
+        <translation>Bundles OSGi adicionados, pelo link simbólico</translation>
     </message>
     <message>
         <source>Data folder, through the symbolic link</source>
-        <translation>O Spark encontra a pasta de dados abaixo do link</translation>
+        <translation>Pasta de dados, pelo link simbólico</translation>
     </message>
     <message>
         <source>The server&apos;s OSGi bundles, through the symbolic link</source>
-        <translation>O Spark encontra os bundles do servidor abaixo do link</translation>
+        <translation>Os bundles OSGi do servidor, pelo link simbólico</translation>
     </message>
     <message>
         <source>The server&apos;s libraries, through the symbolic link</source>
-        <translation>O Spark encontra as bibliotecas do servidor abaixo do link</translation>
+        <translation>As bibliotecas do servidor, pelo link simbólico</translation>
     </message>
     <message>
         <source>Spark history page</source>
@@ -14062,19 +13907,19 @@ antes: %2</translation>
     </message>
     <message>
         <source>Spark master</source>
-        <translation>master do Spark</translation>
+        <translation>Master do Spark</translation>
     </message>
     <message>
         <source>Configuration, through the symbolic link</source>
-        <translation>O Spark lê a configuração abaixo do link</translation>
+        <translation>Configuração, pelo link simbólico</translation>
     </message>
     <message>
         <source>Configuration, through the symbolic link. The launcher overrides load-spark-env-vars.sh</source>
-        <translation>O Spark lê a configuração abaixo do link; definido aqui porque o script de inicialização o redefine após load-spark-env-vars.sh</translation>
+        <translation>Configuração, pelo link simbólico. O inicializador prevalece sobre load-spark-env-vars.sh</translation>
     </message>
     <message>
         <source>Spark starts when this many masters are running</source>
-        <translation>O Spark inicia quando há esse número de masters</translation>
+        <translation>O Spark inicia quando este número de masters está em execução</translation>
     </message>
     <message>
         <source>Spark worker page</source>
@@ -14082,19 +13927,19 @@ antes: %2</translation>
     </message>
     <message>
         <source>Spark worker</source>
-        <translation>worker do Spark</translation>
+        <translation>Worker do Spark</translation>
     </message>
     <message>
         <source>The HBase datasource</source>
-        <translation>A fonte de dados do HBase</translation>
+        <translation>O datasource do HBase</translation>
     </message>
     <message>
         <source>The HDFS datasource</source>
-        <translation>A fonte de dados do HDFS</translation>
+        <translation>O datasource do HDFS</translation>
     </message>
     <message>
         <source>SVN client library (SVNKit)</source>
-        <translation>O cliente Subversion</translation>
+        <translation>Biblioteca cliente do SVN (SVNKit)</translation>
     </message>
     <message>
         <source>The Subversion password</source>
@@ -14102,19 +13947,19 @@ antes: %2</translation>
     </message>
     <message>
         <source>The Subversion password, before ciphertool.sh encrypts it</source>
-        <translation>A senha do Subversion, até ciphertool.sh criptografá-la</translation>
+        <translation>A senha do Subversion, antes de ser criptografada pelo ciphertool.sh</translation>
     </message>
     <message>
         <source>The address that this node announces to the others</source>
-        <translation>O endereço em que este nó diz aos outros que o encontrem</translation>
+        <translation>O endereço que este nó anuncia aos outros</translation>
     </message>
     <message>
         <source>The password&apos;s alias in Secure Vault</source>
-        <translation>O alias com que o cofre guarda a senha</translation>
+        <translation>O alias da senha no Secure Vault</translation>
     </message>
     <message>
         <source>The analyzers create their own Spark cluster</source>
-        <translation>Os analisadores formam seu próprio cluster Spark, via Hazelcast</translation>
+        <translation>Os analisadores criam seu próprio cluster Spark</translation>
     </message>
     <message>
         <source>Artifacts are in Subversion</source>
@@ -14122,55 +13967,55 @@ antes: %2</translation>
     </message>
     <message>
         <source>The event store&apos;s datasource</source>
-        <translation>A fonte de dados do armazenamento de eventos</translation>
+        <translation>O datasource do armazenamento de eventos</translation>
     </message>
     <message>
         <source>The index data in HDFS</source>
-        <translation>Os dados de índice no HDFS</translation>
+        <translation>Os dados do índice no HDFS</translation>
     </message>
     <message>
         <source>The index data&apos;s datasource</source>
-        <translation>A fonte de dados dos dados de índice</translation>
+        <translation>O datasource dos dados do índice</translation>
     </message>
     <message>
         <source>The member list requires wka</source>
-        <translation>A lista de membros abaixo só vale com wka</translation>
+        <translation>A lista de membros requer wka</translation>
     </message>
     <message>
         <source>Host name of the management console</source>
-        <translation>O nome do console de gerenciamento deste nó</translation>
+        <translation>Nome de host do console de gerenciamento</translation>
     </message>
     <message>
         <source>Host name for users and clients</source>
-        <translation>O nome pelo qual pessoas e clientes alcançam este nó</translation>
+        <translation>Nome de host para usuários e clientes</translation>
     </message>
     <message>
         <source>The alias that the server expects</source>
-        <translation>O único alias com que o servidor a procura</translation>
+        <translation>O alias que o servidor espera</translation>
     </message>
     <message>
         <source>Port for cluster members, without port offset</source>
-        <translation>A porta deste nó no cluster; nenhum offset a move</translation>
+        <translation>Porta para os membros do cluster, sem offset de porta</translation>
     </message>
     <message>
         <source>The shared registry</source>
-        <translation>O registro que todos os nós montam</translation>
+        <translation>O registro compartilhado</translation>
     </message>
     <message>
         <source>The shared registry. Its cacheId is user@URL of the database</source>
-        <translation>O registro para o qual as montagens apontam; seu cacheId é user@URL do banco de dados</translation>
+        <translation>O registro compartilhado. Seu cacheId é usuário@URL do banco de dados</translation>
     </message>
     <message>
         <source>The original 11000 is also the port of the Spark worker</source>
-        <translation>A 11000 original é também a porta do worker do Spark</translation>
+        <translation>A porta original, 11000, também é a do worker do Spark</translation>
     </message>
     <message>
         <source>The original path does not exist</source>
-        <translation>A linha original tem um caminho que não leva a lugar nenhum</translation>
+        <translation>O caminho original não existe</translation>
     </message>
     <message>
         <source>Shared users and roles</source>
-        <translation>Os usuários e papéis que todos os nós compartilham</translation>
+        <translation>Usuários e funções compartilhados</translation>
     </message>
     <message>
         <source>Thrift authentication, if enabled</source>
@@ -14198,7 +14043,7 @@ antes: %2</translation>
     </message>
     <message>
         <source>Users and roles are in the shared database</source>
-        <translation>Usuários e papéis vêm do banco de dados compartilhado</translation>
+        <translation>Usuários e funções ficam no banco de dados compartilhado</translation>
     </message>
     <message>
         <source>Web console and services (HTTP)</source>
@@ -14210,51 +14055,51 @@ antes: %2</translation>
     </message>
     <message>
         <source>The location of the password, for ciphertool.sh</source>
-        <translation>Onde ciphertool.sh encontra o alias</translation>
+        <translation>O local da senha, para o ciphertool.sh</translation>
     </message>
     <message>
         <source>Address for state requests of the other receiver</source>
-        <translation>Onde o outro receptor pede o estado</translation>
+        <translation>Endereço para as solicitações de estado do outro receptor</translation>
     </message>
     <message>
         <source>Address for event sync with the other receiver</source>
-        <translation>Para onde o outro receptor envia eventos para manter a sincronia</translation>
+        <translation>Endereço para sincronizar eventos com o outro receptor</translation>
     </message>
     <message>
         <source>Turns the deployment synchronizer on or off</source>
-        <translation>Se os nós compartilham seus artefatos pelo Subversion</translation>
+        <translation>Ativa ou desativa o sincronizador de implantação</translation>
     </message>
     <message>
         <source>Persists event-processing state</source>
-        <translation>Se o estado das consultas em execução é mantido em disco</translation>
+        <translation>Persiste o estado do processamento de eventos</translation>
     </message>
     <message>
         <source>The server waits for this many nodes</source>
-        <translation>Com mais do que o número desses nós, uma inicialização nunca terminaria</translation>
+        <translation>O servidor aguarda este número de nós</translation>
     </message>
     <message>
         <source>EVENT_STORE is in a database</source>
-        <translation>EVENT_STORE grava em um banco de dados</translation>
+        <translation>EVENT_STORE fica em um banco de dados</translation>
     </message>
     <message>
         <source>EVENT_STORE_WO is in a database</source>
-        <translation>EVENT_STORE_WO grava em um banco de dados</translation>
+        <translation>EVENT_STORE_WO fica em um banco de dados</translation>
     </message>
     <message>
         <source>The ZooKeeper quorum of HBase</source>
-        <translation>O HBase é encontrado pelo quórum do ZooKeeper</translation>
+        <translation>O quórum do ZooKeeper do HBase</translation>
     </message>
     <message>
         <source>INDEX_STAGING_STORE is in a database</source>
-        <translation>INDEX_STAGING_STORE grava em um banco de dados</translation>
+        <translation>INDEX_STAGING_STORE fica em um banco de dados</translation>
     </message>
     <message>
         <source>Consists of the database&apos;s user and URL</source>
-        <translation>Deriva do usuário e da URL do banco de dados</translation>
+        <translation>Composto pelo usuário e pela URL do banco de dados</translation>
     </message>
     <message>
         <source>The HBase master</source>
-        <translation>O HBase master</translation>
+        <translation>O master do HBase</translation>
     </message>
     <message>
         <source>The NameNode of HDFS</source>
@@ -14262,27 +14107,27 @@ antes: %2</translation>
     </message>
     <message>
         <source>The shared config registry</source>
-        <translation>O registro de configuração que todos os nós montam</translation>
+        <translation>O registro de configuração compartilhado</translation>
     </message>
     <message>
         <source>The database of the config registry</source>
-        <translation>O banco de dados em que fica o registro de configuração</translation>
+        <translation>O banco de dados do registro de configuração</translation>
     </message>
     <message>
         <source>The class of the JDBC driver</source>
-        <translation>A classe do driver adequada ao jar do driver</translation>
+        <translation>A classe do driver JDBC</translation>
     </message>
     <message>
         <source>The JDBC driver</source>
-        <translation>O driver do banco de dados</translation>
+        <translation>O driver JDBC</translation>
     </message>
     <message>
         <source>The data folder</source>
-        <translation>A pasta dos dados</translation>
+        <translation>A pasta de dados</translation>
     </message>
     <message>
         <source>The index data is in a database</source>
-        <translation>Os dados de índice ficam em um banco de dados</translation>
+        <translation>Os dados do índice ficam em um banco de dados</translation>
     </message>
     <message>
         <source>The password of the database</source>
@@ -14290,11 +14135,11 @@ antes: %2</translation>
     </message>
     <message>
         <source>The password, before ciphertool.sh encrypts it</source>
-        <translation>A senha, até ciphertool.sh criptografá-la</translation>
+        <translation>A senha, antes de ser criptografada pelo ciphertool.sh</translation>
     </message>
     <message>
         <source>The port of the ZooKeeper quorum</source>
-        <translation>A porta do quórum</translation>
+        <translation>A porta do quórum do ZooKeeper</translation>
     </message>
     <message>
         <source>The user of the database</source>
@@ -14302,51 +14147,51 @@ antes: %2</translation>
     </message>
     <message>
         <source>How the local config registry is replaced</source>
-        <translation>O que acontece com o registro de configuração do próprio nó</translation>
+        <translation>Como o registro de configuração local é substituído</translation>
     </message>
     <message>
         <source>How the local governance registry is replaced</source>
-        <translation>O que acontece com o registro de governança do próprio nó</translation>
+        <translation>Como o registro de governança local é substituído</translation>
     </message>
     <message>
         <source>Test query for this type of database</source>
-        <translation>O que este tipo de servidor responde sem deixar nada aberto</translation>
+        <translation>Consulta de teste para este tipo de banco de dados</translation>
     </message>
     <message>
         <source>HBase&apos;s znode in ZooKeeper</source>
-        <translation>Onde o HBase mantém seu estado no ZooKeeper</translation>
+        <translation>O znode do HBase no ZooKeeper</translation>
     </message>
     <message>
         <source>The path of the config registry</source>
-        <translation>Onde o registro de configuração fica nele</translation>
+        <translation>O caminho do registro de configuração</translation>
     </message>
     <message>
         <source>The JDBC URL</source>
-        <translation>Onde está o banco de dados</translation>
+        <translation>A URL JDBC</translation>
     </message>
     <message>
         <source>SQL Server supports only one clustered index for each table</source>
-        <translation>O SQL Server recusa um segundo índice clusterizado</translation>
+        <translation>O SQL Server aceita apenas um índice clusterizado por tabela</translation>
     </message>
     <message>
         <source>SQL Server supports only one clustered index for each table, also for Spark&apos;s tables</source>
-        <translation>O SQL Server recusa um segundo índice clusterizado: os scripts do Spark não poderiam criar suas tabelas</translation>
+        <translation>O SQL Server aceita apenas um índice clusterizado por tabela, inclusive nas tabelas do Spark</translation>
     </message>
     <message>
         <source>SQL Server supports only one clustered index for each table. Events need it for their time</source>
-        <translation>O SQL Server recusa um segundo índice clusterizado: os eventos não teriam nenhum por tempo</translation>
+        <translation>O SQL Server aceita apenas um índice clusterizado por tabela. Os eventos precisam dele para o horário</translation>
     </message>
     <message>
         <source>Faster updates from PostgreSQL 9.5 on</source>
-        <translation>Grava de uma só vez os registros que já existem, a partir do PostgreSQL 9.5</translation>
+        <translation>Atualizações mais rápidas a partir do PostgreSQL 9.5</translation>
     </message>
     <message>
         <source>The most memory that the server may use</source>
-        <translation>A memória máxima que o servidor pode usar</translation>
+        <translation>O máximo de memória que o servidor pode usar</translation>
     </message>
     <message>
         <source>the HBase master</source>
-        <translation>o HBase master</translation>
+        <translation>o master do HBase</translation>
     </message>
     <message>
         <source>the HDFS address</source>
@@ -14386,7 +14231,7 @@ antes: %2</translation>
     </message>
     <message>
         <source>the keystore</source>
-        <translation>a keystore</translation>
+        <translation>o keystore</translation>
     </message>
     <message>
         <source>the mail server</source>
@@ -14410,15 +14255,15 @@ antes: %2</translation>
     </message>
     <message>
         <source>the truststore</source>
-        <translation>a truststore</translation>
+        <translation>o truststore</translation>
     </message>
     <message>
         <source>the use of a folder for each tenant</source>
-        <translation>o uso de uma pasta por tenant</translation>
+        <translation>o uso de uma pasta para cada tenant</translation>
     </message>
     <message>
         <source>the user store</source>
-        <translation>o armazenamento de usuários</translation>
+        <translation>o repositório de usuários</translation>
     </message>
     <message>
         <source>the use of Storm</source>
@@ -14434,7 +14279,7 @@ antes: %2</translation>
     </message>
     <message>
         <source>the number of shards</source>
-        <translation>o número de fragmentos</translation>
+        <translation>o número de shards</translation>
     </message>
     <message>
         <source>the target of the mount</source>
@@ -14446,63 +14291,63 @@ antes: %2</translation>
     </message>
     <message>
         <source>Clients stay with the other receiver while this one starts</source>
-        <translation type="unfinished"></translation>
+        <translation>Os clientes permanecem no outro receptor enquanto este inicia</translation>
     </message>
     <message>
         <source>Deletes old events at midnight</source>
-        <translation type="unfinished"></translation>
+        <translation>Exclui eventos antigos à meia-noite</translation>
     </message>
     <message>
         <source>Deletes old events</source>
-        <translation type="unfinished"></translation>
+        <translation>Exclui eventos antigos</translation>
     </message>
     <message>
         <source>In the mode REMOTE, the data API signs in as the administrator</source>
-        <translation type="unfinished"></translation>
+        <translation>No modo REMOTE, a API de dados faz login como administrador</translation>
     </message>
     <message>
         <source>Links use the port of the load balancer</source>
-        <translation type="unfinished"></translation>
+        <translation>Os links usam a porta do balanceador de carga</translation>
     </message>
     <message>
         <source>Purges all tables</source>
-        <translation type="unfinished"></translation>
+        <translation>Expurga todas as tabelas</translation>
     </message>
     <message>
         <source>Purges only raw events, and keeps the summaries</source>
-        <translation type="unfinished"></translation>
+        <translation>Expurga apenas os eventos brutos e mantém os resumos</translation>
     </message>
     <message>
         <source>The administrator&apos;s password for the first start. After that, only the management console can change it</source>
-        <translation type="unfinished"></translation>
+        <translation>A senha do administrador para a primeira inicialização. Depois, ela só pode ser alterada no console de gerenciamento</translation>
     </message>
     <message>
         <source>The alias of the cluster&apos;s key</source>
-        <translation type="unfinished"></translation>
+        <translation>O alias da chave do cluster</translation>
     </message>
     <message>
         <source>The cluster&apos;s keystore</source>
-        <translation type="unfinished"></translation>
+        <translation>O keystore do cluster</translation>
     </message>
     <message>
         <source>The number of days for which events are kept</source>
-        <translation type="unfinished"></translation>
+        <translation>O número de dias de retenção dos eventos</translation>
     </message>
     <message>
         <source>The password of the cluster&apos;s keystore</source>
-        <translation type="unfinished"></translation>
+        <translation>A senha do keystore do cluster</translation>
     </message>
     <message>
         <source>The portal calls itself through the load balancer</source>
-        <translation type="unfinished"></translation>
+        <translation>O portal chama a si mesmo pelo balanceador de carga</translation>
     </message>
     <message>
         <source>The store creates InnoDB tables</source>
-        <translation type="unfinished"></translation>
+        <translation>O armazenamento cria tabelas InnoDB</translation>
     </message>
     <message>
         <source>the failover time</source>
-        <translation type="unfinished"></translation>
+        <translation>o tempo de failover</translation>
     </message>
 </context>
 </TS>

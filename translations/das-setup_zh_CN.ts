@@ -5,23 +5,23 @@
     <name>das</name>
     <message>
         <source>the installation folder of %1 is missing; add its &quot;home&quot; to the plan, or create bundles</source>
-        <translation>%1 没有可写入的“home”；请为其指定安装目录，或改为制作部署包</translation>
+        <translation>缺少 %1 的安装目录；请在方案中添加其 &quot;home&quot;，或创建节点包</translation>
     </message>
     <message>
         <source>the plan has no nodes</source>
-        <translation>计划中没有节点</translation>
+        <translation>方案中没有节点</translation>
     </message>
     <message>
         <source>node &quot;%1&quot; is not in the plan</source>
-        <translation>计划中没有节点“%1”</translation>
+        <translation>方案中没有节点“%1”</translation>
     </message>
     <message>
         <source>%1: restored after an interrupted deployment</source>
-        <translation>%1：已撤销被中断的应用操作</translation>
+        <translation>%1：已在部署中断后还原</translation>
     </message>
     <message>
         <source>nothing was changed; stop the server, or use --yes</source>
-        <translation>未写入任何内容；请停止服务器，或加上 --yes</translation>
+        <translation>未做任何更改；请停止服务器，或使用 --yes</translation>
     </message>
     <message>
         <source>backup: %1</source>
@@ -29,7 +29,7 @@
     </message>
     <message>
         <source>All nodes on this computer are up to date</source>
-        <translation>本机上的所有节点都是最新的</translation>
+        <translation>本机上的所有节点均为最新</translation>
     </message>
     <message>
         <source>errors: %1, warnings: %2, hints: %3</source>
@@ -37,19 +37,19 @@
     </message>
     <message>
         <source>product: &quot;%1&quot; is not supported; see `das-setup products`</source>
-        <translation>product：不支持“%1”；`das-setup products` 会列出受支持的产品</translation>
+        <translation>product：不支持“%1”；参见 `das-setup products`</translation>
     </message>
     <message>
         <source>source: enter the product pack: the zip from WSO2, or its unpacked folder</source>
-        <translation>source：未指定产品安装包；请指定其 zip 文件或解压后的文件夹</translation>
+        <translation>source：请输入产品包，即 WSO2 提供的 zip 或其解压目录</translation>
     </message>
     <message>
         <source>%1: not deployed to %2</source>
-        <translation>%1：未向 %2 写入任何内容</translation>
+        <translation>%1：未部署到 %2</translation>
     </message>
     <message>
         <source>--only: unknown test %1; use %2</source>
-        <translation>--only：没有测试 %1；请使用 %2</translation>
+        <translation>--only：未知测试 %1；请使用 %2</translation>
     </message>
     <message numerus="yes">
         <source>%1  %2  %n files</source>
@@ -59,23 +59,23 @@
     </message>
     <message>
         <source>was edited after the last deployment</source>
-        <translation>写入后被编辑过</translation>
+        <translation>在上次部署后被编辑过</translation>
     </message>
     <message>
         <source>nothing was changed; --force restores the files and keeps a backup of the edited ones</source>
-        <translation>未更改任何内容；--force 会恢复旧文件，并将编辑过的文件保留在备份中</translation>
+        <translation>未做任何更改；--force 可还原文件，并备份被编辑过的文件</translation>
     </message>
     <message>
         <source>Nothing to restore</source>
-        <translation>没有可恢复的内容</translation>
+        <translation>没有需要还原的内容</translation>
     </message>
     <message>
         <source>--product: &quot;%1&quot; is not supported; see `das-setup products`</source>
-        <translation>--product：不支持“%1”；`das-setup products` 会列出受支持的产品</translation>
+        <translation>--product：不支持“%1”；参见 `das-setup products`</translation>
     </message>
     <message>
         <source>--pattern: unknown pattern &quot;%1&quot;; use fully-distributed, minimum-ha or custom</source>
-        <translation>--pattern：未知的“%1”；请使用 fully-distributed、minimum-ha 或 custom</translation>
+        <translation>--pattern：未知模式“%1”；请使用 fully-distributed、minimum-ha 或 custom</translation>
     </message>
     <message>
         <source>--pattern: %1 does not support %2; use %3</source>
@@ -83,15 +83,15 @@
     </message>
     <message>
         <source>--out: the sample pack is always %1; remove --product</source>
-        <translation>--out：示例安装包是 %1；请去掉 --product</translation>
+        <translation>--out：示例产品包始终是 %1；请去掉 --product</translation>
     </message>
     <message>
         <source>other users can access this file; run chmod 600 on it</source>
-        <translation>其他用户可以读取或更改此文件；请对其运行 chmod 600</translation>
+        <translation>其他用户可以访问此文件；请对其运行 chmod 600</translation>
     </message>
     <message>
         <source>must be a JSON object: {...}</source>
-        <translation>必须是对象 {...}</translation>
+        <translation>必须是 JSON 对象：{...}</translation>
     </message>
     <message>
         <source>%1: must be text in quotes</source>
@@ -99,139 +99,139 @@
     </message>
     <message>
         <source>%1: duplicate key</source>
-        <translation>%1：重复出现</translation>
+        <translation>%1：键重复</translation>
     </message>
     <message>
         <source>Waiting for the keyring. You may have to unlock it.</source>
-        <translation>正在等待桌面密钥环，可能需要先将其解锁。</translation>
+        <translation>正在等待密钥环。您可能需要将其解锁。</translation>
     </message>
     <message>
         <source>%1 is missing. Enter it when prompted, or use --secrets FILE or %2</source>
-        <translation>需要 %1：请通过 --secrets FILE 或 %2 提供，或在终端中按提示输入</translation>
+        <translation>缺少 %1。请在提示时输入，或使用 --secrets FILE 或 %2</translation>
     </message>
     <message>
         <source>--logs: &quot;%1&quot; is not valid; use NODE=FILE with a node of the plan</source>
-        <translation>--logs：“%1”不是 NODE=FILE 的形式，或其中的节点不在计划中</translation>
+        <translation>--logs：“%1”无效；请使用 NODE=FILE，且节点须在方案中</translation>
     </message>
     <message>
         <source>--logs: the file is missing in &quot;%1&quot;</source>
-        <translation>--logs：“%1”未指定文件</translation>
+        <translation>--logs：“%1”中缺少文件</translation>
     </message>
     <message>
         <source>Sets up a cluster of WSO2 DAS or EI Analytics.</source>
-        <translation>设置 WSO2 DAS 或 EI Analytics 集群。</translation>
+        <translation>搭建 WSO2 DAS 或 EI Analytics 集群。</translation>
     </message>
     <message>
         <source>Plan to open.</source>
-        <translation>要打开的计划。</translation>
+        <translation>要打开的方案。</translation>
     </message>
     <message>
         <source>Saves a picture of every page and exits.</source>
-        <translation>将每个页面保存为图片，然后退出。</translation>
+        <translation>保存每个页面的截图后退出。</translation>
     </message>
     <message>
         <source>%1: the installation folder is missing; unpack the product pack there</source>
-        <translation>%1：没有此文件夹；请先将安装包解压到该处</translation>
+        <translation>%1：安装目录不存在；请将产品包解压到该处</translation>
     </message>
     <message>
         <source>was edited after the changes were computed; review them again</source>
-        <translation>在计算更改之后又被改动；请重新检查更改</translation>
+        <translation>在计算更改之后被编辑过；请重新审阅更改</translation>
     </message>
     <message>
         <source>%1 and %2 have the same installation folder; choose another one</source>
-        <translation>%1 和 %2 都会写入此处；请为每个节点指定各自的安装目录</translation>
+        <translation>%1 和 %2 的安装目录相同；请另选一个</translation>
     </message>
     <message>
         <source>stopped; nothing was changed</source>
-        <translation>已停止；未写入任何内容</translation>
+        <translation>已停止；未做任何更改</translation>
     </message>
     <message>
         <source>is not a file list of a das-setup backup</source>
-        <translation>不是 das-setup 的列表</translation>
+        <translation>不是 das-setup 备份的文件列表</translation>
     </message>
     <message>
         <source>the file name contains a line break; rename it</source>
-        <translation>无法写入含换行符的文件名；请重命名该文件</translation>
+        <translation>文件名包含换行符；请重命名</translation>
     </message>
     <message>
         <source>cannot be removed</source>
-        <translation>无法移除</translation>
+        <translation>无法删除</translation>
     </message>
     <message>
         <source>%1 must have the form FILE//XPATH,false; correct or remove the line</source>
-        <translation>%1 不是 FILE//XPATH,false 的形式；请更正或移除该行</translation>
+        <translation>%1 的格式必须为 FILE//XPATH,false；请更正或删除该行</translation>
     </message>
     <message>
         <source>%1 refers to %2, which is missing from the product pack; correct or remove the line. Otherwise ciphertool.sh fails</source>
-        <translation>%1 指向 %2，而安装包中没有该文件；ciphertool.sh 会中途停止。请更正或移除该行</translation>
+        <translation>%1 引用了产品包中不存在的 %2；请更正或删除该行，否则 ciphertool.sh 会失败</translation>
     </message>
     <message>
         <source>the XPath of %1 is not supported; use a plain path to the element</source>
-        <translation>无法检查 %1 的路径；请写一个逐级到达该元素的路径</translation>
+        <translation>不支持 %1 的 XPath；请使用指向该元素的简单路径</translation>
     </message>
     <message>
         <source>the XPath of %1 matches nothing in %2; correct or remove the line. Otherwise ciphertool.sh fails</source>
-        <translation>%1 的路径在 %2 中找不到任何内容；ciphertool.sh 会中途停止。请更正或移除该行</translation>
+        <translation>%1 的 XPath 在 %2 中没有匹配项；请更正或删除该行，否则 ciphertool.sh 会失败</translation>
     </message>
     <message>
         <source>%1 is missing from cipher-text.properties; add it, or remove the alias. Otherwise the alias becomes the password</source>
-        <translation>%1 在 cipher-text.properties 中没有对应的行：别名本身会被当作密码。请添加一行，或移除该别名</translation>
+        <translation>cipher-text.properties 中缺少 %1；请添加它或删除该别名，否则别名会被当作密码</translation>
     </message>
     <message>
         <source>%1 is missing from cipher-tool.properties; add it, or remove the password. Otherwise ciphertool.sh fails</source>
-        <translation>%1 在 cipher-tool.properties 中没有对应的行，ciphertool.sh 会因此停止。请添加一行，或移除该密码</translation>
+        <translation>cipher-tool.properties 中缺少 %1；请添加它或删除该密码，否则 ciphertool.sh 会失败</translation>
     </message>
     <message>
         <source>contains more than %1 aliases, which is not supported</source>
-        <translation>含有超过 %1 个别名，无法检查</translation>
+        <translation>包含的别名超过 %1 个，不受支持</translation>
     </message>
     <message>
         <source>%1 is missing from the product pack; the start command replaces it</source>
-        <translation>%1 不在安装包中；其作用由启动命令完成</translation>
+        <translation>产品包中缺少 %1；由启动命令代替</translation>
     </message>
     <message>
         <source>%1 is missing from the product pack; set on the node: %2</source>
-        <translation>%1 不在安装包中；请在节点上的该文件中设置：%2</translation>
+        <translation>产品包中缺少 %1；请在节点上设置：%2</translation>
     </message>
     <message>
         <source>%1 contains %2 encrypted passwords, which are not changed. To change one, run ciphertool.sh -Dchange</source>
-        <translation>%1 中有 %2 个密码已加密，保持不变。更改过的密码请通过 ciphertool.sh -Dchange 提供</translation>
+        <translation>%1 包含 %2 个已加密的密码，不会更改。若要更改某个密码，请运行 ciphertool.sh -Dchange</translation>
     </message>
     <message>
         <source>%1 contains ${, which the product replaces; choose another password</source>
-        <translation>%1 含有 ${，产品会将其替换；请选择不含它的密码</translation>
+        <translation>%1 包含 ${，产品会将其替换；请换一个密码</translation>
     </message>
     <message>
         <source>%1 contains a line break or another unsupported character; choose another password</source>
-        <translation>%1 含有换行符或文件无法容纳的其他字符；请选择不含此类字符的密码</translation>
+        <translation>%1 包含换行符或其他不支持的字符；请换一个密码</translation>
     </message>
     <message>
         <source>enter a password for %1: Secure Vault does not support empty ones</source>
-        <translation>%1 的密码为空，Secure Vault 无法保存；请设置密码，或不使用 Secure Vault</translation>
+        <translation>请为 %1 输入密码：Secure Vault 不支持空密码</translation>
     </message>
     <message>
         <source>choose a password without ] for %1: Secure Vault does not support it</source>
-        <translation>%1 的密码含有 ]，ciphertool.sh 会在该处将其截断；请选择不含该字符的密码，或不使用 Secure Vault</translation>
+        <translation>请为 %1 选择不含 ] 的密码：Secure Vault 不支持该字符</translation>
     </message>
     <message>
         <source>is too long; the limit is %1 MB</source>
-        <translation>超过 %1 MB；配置文件不会有这么大</translation>
+        <translation>过长；上限为 %1 MB</translation>
     </message>
     <message>
         <source>contains a NUL byte; it is not a text file</source>
-        <translation>含有 NUL 字节；不是文本文件</translation>
+        <translation>包含 NUL 字节；不是文本文件</translation>
     </message>
     <message>
         <source>duplicate key %1 on lines %2; keep one of them</source>
-        <translation>键 %1 多次出现，位于第 %2 行；请只保留其中一个</translation>
+        <translation>键 %1 在第 %2 行重复；请只保留一个</translation>
     </message>
     <message>
         <source>a properties file supports only keys and values</source>
-        <translation>属性文件只有键和值</translation>
+        <translation>properties 文件仅支持键和值</translation>
     </message>
     <message>
         <source>the key is missing</source>
-        <translation>未指定键</translation>
+        <translation>缺少键</translation>
     </message>
     <message>
         <source>the key %1 is missing</source>
@@ -239,43 +239,43 @@
     </message>
     <message>
         <source>duplicate %1 on lines %2; keep one of them</source>
-        <translation>%1 多次出现，位于第 %2 行；请只保留其中一个</translation>
+        <translation>%1 在第 %2 行重复；请只保留一个</translation>
     </message>
     <message>
         <source>%1 is not a valid variable name</source>
-        <translation>%1 不是变量名</translation>
+        <translation>%1 不是有效的变量名</translation>
     </message>
     <message>
         <source>the java command that starts %1 is missing</source>
-        <translation>没有启动 %1 的 java 命令</translation>
+        <translation>缺少用于启动 %1 的 java 命令</translation>
     </message>
     <message>
         <source>%1 is not a valid Java option; use the form -Dname</source>
-        <translation>%1 不是 -Dname 之类的 Java 选项</translation>
+        <translation>%1 不是有效的 Java 选项；请使用 -Dname 格式</translation>
     </message>
     <message>
         <source>the line %1= is missing</source>
-        <translation>没有以 %1= 开头的行</translation>
+        <translation>缺少 %1= 这一行</translation>
     </message>
     <message>
         <source>a shell script supports only variables and Java options</source>
-        <translation>shell 脚本只有变量和 Java 选项</translation>
+        <translation>shell 脚本仅支持变量和 Java 选项</translation>
     </message>
     <message>
         <source>the quotes around %1 do not match</source>
-        <translation>%1 的引号使其值的范围不明确</translation>
+        <translation>%1 两侧的引号不匹配</translation>
     </message>
     <message>
         <source>the new value of %1 contains a line break</source>
-        <translation>%1 的新值含有换行符</translation>
+        <translation>%1 的新值包含换行符</translation>
     </message>
     <message>
         <source>the encoding %1 is not supported; save the file as UTF-8</source>
-        <translation>不支持编码 %1；请将文件另存为 UTF-8</translation>
+        <translation>不支持编码 %1；请将文件保存为 UTF-8</translation>
     </message>
     <message>
         <source>is not valid %1; correct the file or its declared encoding</source>
-        <translation>其字节不是 %1；请更正文件或其声明的编码</translation>
+        <translation>不是有效的 %1；请更正文件或其声明的编码</translation>
     </message>
     <message>
         <source>two edits overlap, or one is outside the text</source>
@@ -283,27 +283,27 @@
     </message>
     <message>
         <source>the encoding %1 does not support a character of the new text</source>
-        <translation>编码 %1 缺少一个要写入的字符</translation>
+        <translation>编码 %1 不支持新文本中的某个字符</translation>
     </message>
     <message>
         <source>contains an internal DTD subset, which is not supported; remove it</source>
-        <translation>带有含内部子集的文档类型声明，无法安全编辑；请将其去掉</translation>
+        <translation>包含内部 DTD 子集，不受支持；请将其删除</translation>
     </message>
     <message>
         <source>contains a tag with more than %1 attributes, which is not supported</source>
-        <translation>有一个标签的属性超过 %1 个</translation>
+        <translation>包含属性超过 %1 个的标签，不受支持</translation>
     </message>
     <message>
         <source>%1 matches %2 elements, on lines %3; keep one of them</source>
-        <translation>%1 匹配到 %2 处，位于第 %3 行；请合并为一处</translation>
+        <translation>%1 匹配到 %2 个元素，位于第 %3 行；请只保留一个</translation>
     </message>
     <message>
         <source>%1 is missing; %2 exists</source>
-        <translation>没有与 %1 匹配的内容；存在的是 %2</translation>
+        <translation>缺少 %1；%2 存在</translation>
     </message>
     <message>
         <source>%1 is missing</source>
-        <translation>没有与 %1 匹配的内容</translation>
+        <translation>缺少 %1</translation>
     </message>
     <message>
         <source>%1 is not a sibling of %2</source>
@@ -311,35 +311,35 @@
     </message>
     <message>
         <source>the new element does not match %1</source>
-        <translation>要写入的内容与 %1 不匹配</translation>
+        <translation>新元素与 %1 不匹配</translation>
     </message>
     <message>
         <source>the path %1 must end with an element</source>
-        <translation>路径 %1 必须指定一个元素</translation>
+        <translation>路径 %1 必须以元素结尾</translation>
     </message>
     <message>
         <source>an XML file does not support Java options</source>
-        <translation>XML 文件没有 Java 选项</translation>
+        <translation>XML 文件不支持 Java 选项</translation>
     </message>
     <message>
         <source>the new value contains a character that XML does not support</source>
-        <translation>新值含有 XML 无法容纳的字符</translation>
+        <translation>新值包含 XML 不支持的字符</translation>
     </message>
     <message>
         <source>the new XML contains characters that the file&apos;s encoding does not support</source>
-        <translation>要插入的 XML 在名称、注释或 CDATA 节中含有文件编码所没有的字符</translation>
+        <translation>新的 XML 包含文件编码不支持的字符</translation>
     </message>
     <message>
         <source>the element %1 contains text; elements cannot be added</source>
-        <translation>元素 %1 含有文本，因此无法放入元素</translation>
+        <translation>元素 %1 包含文本；无法添加元素</translation>
     </message>
     <message>
         <source>the new XML contains a NUL byte</source>
-        <translation>要插入的 XML 含有 NUL 字节</translation>
+        <translation>新的 XML 包含 NUL 字节</translation>
     </message>
     <message>
         <source>the new XML %1</source>
-        <translation>要插入的 XML %1</translation>
+        <translation>新的 XML %1</translation>
     </message>
     <message>
         <source>is not well-formed XML: %1</source>
@@ -347,15 +347,15 @@
     </message>
     <message>
         <source>is not well-formed XML: unknown entity. Write &amp; as &amp;amp;</source>
-        <translation>不是格式正确的 XML：&amp; 之后不是已知的实体；在文本中应写为 &amp;amp;</translation>
+        <translation>不是格式正确的 XML：未知实体。请将 &amp; 写作 &amp;amp;</translation>
     </message>
     <message>
         <source>contains more than %1 levels of elements, which is not supported</source>
-        <translation>元素层级超过 %1 层</translation>
+        <translation>元素嵌套超过 %1 层，不受支持</translation>
     </message>
     <message>
         <source>contains default attributes, which are not supported</source>
-        <translation>含有未写在标签中的属性</translation>
+        <translation>包含默认属性，不受支持</translation>
     </message>
     <message>
         <source>the end of the path</source>
@@ -379,27 +379,27 @@
     </message>
     <message>
         <source>the path %1 is not valid: expected %2 at column %3</source>
-        <translation>路径 %1 有误：第 %3 列处应为%2</translation>
+        <translation>路径 %1 无效：第 %3 列应为 %2</translation>
     </message>
     <message>
         <source>the element %1 contains elements; its text cannot be set</source>
-        <translation>元素 %1 含有子元素，因此无法设置文本</translation>
+        <translation>元素 %1 包含子元素；无法设置其文本</translation>
     </message>
     <message>
         <source>cluster/secureVault: playbooks do not support Secure Vault, which asks for the keystore password on each host; create bundles and follow the runbook, or turn Secure Vault off</source>
-        <translation>cluster/secureVault：使用 Secure Vault 时，ciphertool.sh 会在每台主机上询问密钥库的密码，每次启动时也会询问，playbook 无法应答；请导出部署包并按运行手册操作，或关闭 Secure Vault</translation>
+        <translation>cluster/secureVault：Secure Vault 会在每台主机上询问密钥库密码，playbook 不支持它；请创建节点包并按操作手册操作，或停用 Secure Vault</translation>
     </message>
     <message>
         <source>&quot;%1&quot; is not a valid node name; use letters, digits and -</source>
-        <translation>节点 ID“%1”不能用作文件名；请使用字母、数字和 -</translation>
+        <translation>“%1”不是有效的节点名称；请使用字母、数字和 -</translation>
     </message>
     <message>
         <source>duplicate node name &quot;%1&quot;; rename one</source>
-        <translation>有两个节点名为“%1”；请为每个节点指定各自的 ID</translation>
+        <translation>节点名称“%1”重复；请重命名其中一个</translation>
     </message>
     <message>
         <source>not enough disk space: %1 free, %3 needed for %2 whole packs; free some, or choose another folder</source>
-        <translation>此处可用空间为 %1，而所有节点（%2）的完整安装包需要 %3；请腾出空间，或选择其他文件夹</translation>
+        <translation>磁盘空间不足：可用 %1，而 %2 个完整产品包需要 %3；请释放空间，或选择其他目录</translation>
     </message>
     <message>
         <source>cannot be created</source>
@@ -407,7 +407,7 @@
     </message>
     <message>
         <source>cannot be written to: %1; choose another folder</source>
-        <translation>无法写入：%1；请选择其他文件夹</translation>
+        <translation>无法写入：%1；请选择其他目录</translation>
     </message>
     <message>
         <source>it cannot be created</source>
@@ -415,11 +415,11 @@
     </message>
     <message>
         <source>is not a folder; remove it, or choose another folder</source>
-        <translation>占用了该位置，且不是文件夹；请将其移除，或选择其他文件夹</translation>
+        <translation>不是目录；请将其删除，或选择其他目录</translation>
     </message>
     <message>
         <source>is not a file; remove it, or choose another folder</source>
-        <translation>占用了该位置，且不是文件；请将其移除，或选择其他文件夹</translation>
+        <translation>不是文件；请将其删除，或选择其他目录</translation>
     </message>
     <message>
         <source>cannot be written: %1</source>
@@ -427,15 +427,15 @@
     </message>
     <message>
         <source>was changed while it was read; try again</source>
-        <translation>读取之后发生了变化；请重新开始</translation>
+        <translation>在读取过程中被更改；请重试</translation>
     </message>
     <message>
         <source>is a folder, but whole packs need a zip; set &quot;source&quot; to the zip from WSO2, or create bundles of the changed files</source>
-        <translation>是文件夹；完整安装包由 zip 制作：请将下载的安装包 zip 指定为“source”，或只写入含更改文件的部署包</translation>
+        <translation>是目录，但包含完整产品包需要 zip；请将 &quot;source&quot; 设为 WSO2 提供的 zip，或创建仅含已更改文件的节点包</translation>
     </message>
     <message>
         <source>cannot be added to the zip: %1</source>
-        <translation>无法放入 zip：%1</translation>
+        <translation>无法添加到 zip：%1</translation>
     </message>
     <message>
         <source>cannot be read</source>
@@ -447,19 +447,19 @@
     </message>
     <message>
         <source>the URL parameters</source>
-        <translation>URL 选项</translation>
+        <translation>URL 参数</translation>
     </message>
     <message>
         <source>the driver class</source>
-        <translation>驱动程序类</translation>
+        <translation>驱动类</translation>
     </message>
     <message>
         <source>the use of Secure Vault</source>
-        <translation>Secure Vault 的使用</translation>
+        <translation>是否使用 Secure Vault</translation>
     </message>
     <message>
         <source>%1 of %2</source>
-        <translation>%2 的%1</translation>
+        <translation>%2 的 %1</translation>
     </message>
     <message>
         <source>on %1</source>
@@ -471,23 +471,23 @@
     </message>
     <message>
         <source>%1: %2 is &quot;%3&quot;, but &quot;%4&quot; %5</source>
-        <translation>%1：%2为“%3”，而%5为“%4”</translation>
+        <translation>%1：%2 为“%3”，但%5为“%4”</translation>
     </message>
     <message>
         <source>Set &quot;%1&quot; there, or this value on all others</source>
-        <translation>在该处写入“%1”，或将此处的值写到其他所有节点</translation>
+        <translation>请在该处设为“%1”，或在其他所有节点上设为此值</translation>
     </message>
     <message>
         <source>A plan cannot contain the value &quot;%1&quot;</source>
-        <translation>“%1”不是计划可以采用的值</translation>
+        <translation>方案不能包含值“%1”</translation>
     </message>
     <message>
         <source>The product does not accept it either, or replaces it at the start.</source>
-        <translation>产品也不接受该值，或会在启动时自行填写。</translation>
+        <translation>产品同样不接受该值，或会在启动时将其替换。</translation>
     </message>
     <message>
         <source>Correct it there, or enter it in the plan</source>
-        <translation>在该处更正，或在计划中输入</translation>
+        <translation>请在该处更正，或将其填入方案</translation>
     </message>
     <message>
         <source>%1 does not list %2 (%3) as a member</source>
@@ -503,75 +503,75 @@
     </message>
     <message>
         <source>Add the member</source>
-        <translation>添加该成员</translation>
+        <translation>请添加该成员</translation>
     </message>
     <message>
         <source>%1 has the member %2, which was not imported</source>
-        <translation>%1 列出了成员 %2，而它不属于任何安装目录</translation>
+        <translation>%1 的成员 %2 未被导入</translation>
     </message>
     <message>
         <source>Its installation folder is missing here, or the address is wrong.</source>
-        <translation>未提供其安装目录，或地址有误。</translation>
+        <translation>此处缺少其安装目录，或地址有误。</translation>
     </message>
     <message>
         <source>Import its installation folder too, or remove the member</source>
-        <translation>一并导入其安装目录，或移除该成员</translation>
+        <translation>请同时导入其安装目录，或移除该成员</translation>
     </message>
     <message>
         <source>%1 lists itself, %2, as a member</source>
-        <translation>%1 将自身 %2 列为成员</translation>
+        <translation>%1 将自身（%2）列为成员</translation>
     </message>
     <message>
         <source>It cannot find other nodes there.</source>
-        <translation>通过该地址找不到其他节点。</translation>
+        <translation>它无法通过该地址找到其他节点。</translation>
     </message>
     <message>
         <source>List the other nodes instead</source>
-        <translation>改为列出其他节点</translation>
+        <translation>请改为列出其他节点</translation>
     </message>
     <message>
         <source>%1 and %2 both commit</source>
-        <translation>%1 会提交，%2 也会提交</translation>
+        <translation>%1 和 %2 都会提交</translation>
     </message>
     <message>
         <source>Two nodes that commit overwrite each other&apos;s artifacts.</source>
-        <translation>两个提交节点会互相覆盖。</translation>
+        <translation>两个提交节点会相互覆盖工件。</translation>
     </message>
     <message>
         <source>Set AutoCommit to false on all but one</source>
-        <translation>只保留一个节点，其余节点的 AutoCommit 均设为 false</translation>
+        <translation>请只保留一个，在其余节点上将 AutoCommit 设为 false</translation>
     </message>
     <message>
         <source>%1: %2 is an H2 file on that node only</source>
-        <translation>%1：%2 是 H2，即仅属于该节点的文件</translation>
+        <translation>%1：%2 是仅存在于该节点上的 H2 文件</translation>
     </message>
     <message>
         <source>Other nodes cannot read it.</source>
-        <translation>其他节点看不到其中的内容。</translation>
+        <translation>其他节点无法读取。</translation>
     </message>
     <message>
         <source>%1: the URL of %2 still contains a placeholder from the guide</source>
-        <translation>%1：%2 的 URL 仍含有指南中的占位符</translation>
+        <translation>%1：%2 的 URL 仍包含指南中的占位符</translation>
     </message>
     <message>
         <source>%1: the URL of %2 does not have the form jdbc:mysql://HOST:PORT/DATABASE</source>
-        <translation>%1：%2 的 URL 不是 jdbc:mysql://HOST:PORT/DATABASE 的形式</translation>
+        <translation>%1：%2 的 URL 不符合 jdbc:mysql://HOST:PORT/DATABASE 格式</translation>
     </message>
     <message>
         <source>A plan needs this form.</source>
-        <translation>计划只支持一台 MySQL 服务器。</translation>
+        <translation>方案需要这种格式。</translation>
     </message>
     <message>
         <source>Replace the placeholder</source>
-        <translation>填写实际的值</translation>
+        <translation>请替换占位符</translation>
     </message>
     <message>
         <source>Correct it, or enter the database in the plan</source>
-        <translation>更正它，或在计划中输入该数据库</translation>
+        <translation>请更正，或将数据库填入方案</translation>
     </message>
     <message>
         <source>%1: a URL or user of %2 is in Secure Vault</source>
-        <translation>%1：%2 的 URL 或用户保存在 Secure Vault 中</translation>
+        <translation>%1：%2 的 URL 或用户位于 Secure Vault 中</translation>
     </message>
     <message>
         <source>The file contains only its alias.</source>
@@ -579,55 +579,55 @@
     </message>
     <message>
         <source>Enter it in the plan</source>
-        <translation>在计划中输入</translation>
+        <translation>请将其填入方案</translation>
     </message>
     <message>
         <source>%1: the URL of %2 contains a password</source>
-        <translation>%1：%2 的 URL 含有密码</translation>
+        <translation>%1：%2 的 URL 包含密码</translation>
     </message>
     <message>
         <source>The plan does not contain it.</source>
-        <translation>计划会将其略去。</translation>
+        <translation>方案中不包含该密码。</translation>
     </message>
     <message>
         <source>Remove it from the URL. It has its own element</source>
-        <translation>从 URL 中移除密码；它有专门的位置</translation>
+        <translation>请将其从 URL 中删除。密码有专门的元素</translation>
     </message>
     <message>
         <source>%1: %2 uses the datasource &quot;%3&quot;, which is missing</source>
-        <translation>%1：%2 使用数据源“%3”，而该数据源不存在</translation>
+        <translation>%1：%2 使用的数据源“%3”不存在</translation>
     </message>
     <message>
         <source>It may be in a comment, or have another name.</source>
-        <translation>它可能位于注释中，或用了别的名称。</translation>
+        <translation>它可能被注释掉了，或使用了其他名称。</translation>
     </message>
     <message>
         <source>Enter an existing datasource</source>
-        <translation>指定一个存在的数据源</translation>
+        <translation>请填入已有的数据源</translation>
     </message>
     <message>
         <source>%1: %2 has no datasource</source>
-        <translation>%1：%2 未指定数据源</translation>
+        <translation>%1：%2 没有数据源</translation>
     </message>
     <message>
         <source>The element is missing or misspelled.</source>
-        <translation>该元素不存在，或拼写不同。</translation>
+        <translation>该元素缺失或拼写有误。</translation>
     </message>
     <message>
         <source>Enter a datasource; `das-setup diff` shows where</source>
-        <translation>指定数据源；`das-setup diff` 会显示位置</translation>
+        <translation>请填入数据源；`das-setup diff` 会显示位置</translation>
     </message>
     <message>
         <source>%1 keeps %2 in its own database</source>
-        <translation>%1 将%2保存在自己的数据库中</translation>
+        <translation>%1 将 %2 保存在自己的数据库中</translation>
     </message>
     <message>
         <source>&quot;%1&quot; is what this node&apos;s registry uses.</source>
-        <translation>该节点的注册表使用的是“%1”。</translation>
+        <translation>“%1”是此节点的注册表所使用的。</translation>
     </message>
     <message>
         <source>Enter the datasource that all nodes share</source>
-        <translation>指定所有节点共享的数据源</translation>
+        <translation>请填入所有节点共用的数据源</translation>
     </message>
     <message>
         <source>%1: no store uses the datasource %2</source>
@@ -639,43 +639,43 @@
     </message>
     <message>
         <source>Enter it in analytics-config.xml, or remove it</source>
-        <translation>在 analytics-config.xml 中指定它，或将其移除</translation>
+        <translation>请将其填入 analytics-config.xml，或将其删除</translation>
     </message>
     <message>
         <source>%1 runs in HA mode, but is not a receiver</source>
-        <translation>%1 运行 HA 模式，但不是接收器</translation>
+        <translation>%1 以 HA 模式运行，但不是接收器</translation>
     </message>
     <message>
         <source>It may become active instead of a receiver.</source>
-        <translation>它可能会从接收器手中夺走主动角色。</translation>
+        <translation>它可能取代接收器成为主用节点。</translation>
     </message>
     <message>
         <source>Turn off HA mode there</source>
-        <translation>在该节点上关闭 HA 模式</translation>
+        <translation>请在该处停用 HA 模式</translation>
     </message>
     <message>
         <source>%1 runs in HA mode, like two other receivers</source>
-        <translation>%1 运行 HA 模式，而另有两个接收器也在运行</translation>
+        <translation>%1 与另外两个接收器一样以 HA 模式运行</translation>
     </message>
     <message>
         <source>It publishes each event again.</source>
-        <translation>它会将每个事件再发布一次。</translation>
+        <translation>它会重复发布每个事件。</translation>
     </message>
     <message>
         <source>%1 is a receiver without HA mode</source>
-        <translation>%1 是接收器，但未启用 HA 模式</translation>
+        <translation>%1 是未启用 HA 模式的接收器</translation>
     </message>
     <message>
         <source>No mode is enabled, so each receiver publishes every event.</source>
-        <translation>未启用任何模式。这样每个接收器都会发布每个事件。</translation>
+        <translation>未启用任何模式，因此每个接收器都会发布所有事件。</translation>
     </message>
     <message>
         <source>The mode &quot;%1&quot; is enabled first, so each receiver publishes every event.</source>
-        <translation>“%1”是第一个启用的模式，而只有第一个生效。这样每个接收器都会发布每个事件。</translation>
+        <translation>最先启用的是“%1”模式，因此每个接收器都会发布所有事件。</translation>
     </message>
     <message>
         <source>Enable the mode HA, and disable the modes before it</source>
-        <translation>启用 HA 模式，且不启用它之前的任何模式</translation>
+        <translation>请启用 HA 模式，并停用排在它之前的模式</translation>
     </message>
     <message>
         <source>%1 has no %2</source>
@@ -683,23 +683,23 @@
     </message>
     <message>
         <source>Every pack of %1 contains it.</source>
-        <translation>%1 的每个安装包都包含它。</translation>
+        <translation>%1 的每个产品包都包含它。</translation>
     </message>
     <message>
         <source>Copy it from the pack</source>
-        <translation>从安装包中取用</translation>
+        <translation>请从产品包中复制</translation>
     </message>
     <message>
         <source>%1: %2 exists twice</source>
-        <translation>%1：%2 在其中出现两次</translation>
+        <translation>%1：%2 出现了两次</translation>
     </message>
     <message>
         <source>The product uses line %1.</source>
-        <translation>产品读取的是第 %1 行的那一个。</translation>
+        <translation>产品使用第 %1 行。</translation>
     </message>
     <message>
         <source>Remove the other one</source>
-        <translation>移除另一个</translation>
+        <translation>请删除另一个</translation>
     </message>
     <message>
         <source>%1 defines the datasource %2 twice</source>
@@ -707,11 +707,11 @@
     </message>
     <message>
         <source>The first is in %1, line %2. The server then loads no further datasource.</source>
-        <translation>第一处位于 %1 的第 %2 行。此后服务器不再加载其他数据源。</translation>
+        <translation>第一处在 %1 第 %2 行。服务器随后不再加载其他数据源。</translation>
     </message>
     <message>
         <source>Remove one of them</source>
-        <translation>移除其中一个</translation>
+        <translation>请删除其中一个</translation>
     </message>
     <message>
         <source>%1: %2 is not separated from its value</source>
@@ -719,39 +719,39 @@
     </message>
     <message>
         <source>The server ignores the line.</source>
-        <translation>整行会被当作一个没有组件查询的名称。</translation>
+        <translation>服务器会忽略该行。</translation>
     </message>
     <message>
         <source>Add a space after %1</source>
-        <translation>在 %1 之后加一个空格</translation>
+        <translation>请在 %1 后添加一个空格</translation>
     </message>
     <message>
         <source>The roles of %1 are only in its start command. DAS Setup assumes %2</source>
-        <translation>%1 的角色由其启动命令决定，而安装目录中没有启动命令；已将其视为 %2</translation>
+        <translation>%1 的角色仅在其启动命令中指定。DAS Setup 假定为 %2</translation>
     </message>
     <message>
         <source>A node that starts without options has all roles.</source>
-        <translation>不带选项启动的节点承担所有角色。</translation>
+        <translation>不带选项启动的节点具有所有角色。</translation>
     </message>
     <message>
         <source>Correct the roles in the plan</source>
-        <translation>在计划中更正角色</translation>
+        <translation>请在方案中更正角色</translation>
     </message>
     <message>
         <source>%1 is an original %2</source>
-        <translation>%1 是刚解压的 %2</translation>
+        <translation>%1 是未经修改的 %2</translation>
     </message>
     <message>
         <source>It is not configured for a cluster.</source>
-        <translation>其中未配置任何集群设置。</translation>
+        <translation>它未针对集群进行配置。</translation>
     </message>
     <message>
         <source>Configure it, or do not import it</source>
-        <translation>对其进行配置，或将其略去</translation>
+        <translation>请配置它，或不要导入它</translation>
     </message>
     <message>
         <source>its own registry</source>
-        <translation>其自身的注册表</translation>
+        <translation>其自有注册表</translation>
     </message>
     <message>
         <source>the user store</source>
@@ -767,19 +767,19 @@
     </message>
     <message>
         <source>the processed data</source>
-        <translation>处理后数据</translation>
+        <translation>已处理数据</translation>
     </message>
     <message>
         <source>is not a folder; choose the installation folder of a node</source>
-        <translation>不是文件夹；请指定节点的安装目录</translation>
+        <translation>不是目录；请选择节点的安装目录</translation>
     </message>
     <message>
         <source>is %1, but the folders before it are %2. A cluster has one product</source>
-        <translation>是 %1，而之前的安装目录是 %2；一个集群只能使用一种产品</translation>
+        <translation>是 %1，但之前的目录是 %2。一个集群只能使用一种产品</translation>
     </message>
     <message>
         <source>is a duplicate</source>
-        <translation>重复指定</translation>
+        <translation>重复</translation>
     </message>
     <message>
         <source>%1 does not mount %2</source>
@@ -787,27 +787,27 @@
     </message>
     <message>
         <source>It does not share that part of the registry.</source>
-        <translation>它会独自保留注册表的这一部分。</translation>
+        <translation>它不共享注册表的这一部分。</translation>
     </message>
     <message>
         <source>Add the mount; `das-setup diff` shows it</source>
-        <translation>添加该挂载；`das-setup diff` 会显示它</translation>
+        <translation>请添加该挂载；可用 `das-setup diff` 查看</translation>
     </message>
     <message>
         <source>%1: the mount of %2 has no database</source>
-        <translation>%1：%2 的挂载未指向任何数据库</translation>
+        <translation>%1：%2 的挂载没有数据库</translation>
     </message>
     <message>
         <source>Use the same name for both. Data in the local registry stays there</source>
-        <translation>为两者使用相同的名称。该节点在此期间写入自身注册表的内容仍保留在那里</translation>
+        <translation>请为两者使用相同的名称。本地注册表中的数据仍留在原处</translation>
     </message>
     <message>
         <source>The remoteInstance &quot;%1&quot; with a dbConfig is missing.</source>
-        <translation>没有带 dbConfig 的 remoteInstance 的 id 为“%1”。</translation>
+        <translation>缺少带有 dbConfig 的 remoteInstance“%1”。</translation>
     </message>
     <message>
         <source>The dbConfig &quot;%1&quot; with a dataSource is missing.</source>
-        <translation>没有带 dataSource 的 dbConfig 的名称为“%1”。</translation>
+        <translation>缺少带有 dataSource 的 dbConfig“%1”。</translation>
     </message>
     <message>
         <source>%1: the cacheId is not the user and URL of %2</source>
@@ -815,19 +815,19 @@
     </message>
     <message>
         <source>It has no effect together with a dbConfig.</source>
-        <translation>与 dbConfig 同时使用时，它不起作用。</translation>
+        <translation>与 dbConfig 一起使用时，它不起作用。</translation>
     </message>
     <message>
         <source>bin/version.txt is missing: choose the zip from WSO2, or the folder that contains bin</source>
-        <translation>其中没有 bin/version.txt：请选择安装包的 zip，或 bin 所在的文件夹</translation>
+        <translation>缺少 bin/version.txt：请选择 WSO2 提供的 zip，或包含 bin 的目录</translation>
     </message>
     <message>
         <source>%1, the successor of Data Analytics Server, is not supported</source>
-        <translation>%1 是 Data Analytics Server 的后继产品，通过其他文件配置</translation>
+        <translation>不支持 Data Analytics Server 的后继产品 %1</translation>
     </message>
     <message>
         <source>this version of %1 is not supported</source>
-        <translation>%1 的版本未知</translation>
+        <translation>不支持此版本的 %1</translation>
     </message>
     <message>
         <source>%1 is not supported</source>
@@ -835,55 +835,55 @@
     </message>
     <message>
         <source>this pack of %1 does not contain the analytics server: %2 is missing</source>
-        <translation>%1 中没有 %2：此安装包不含分析服务器</translation>
+        <translation>此 %1 产品包不含分析服务器：缺少 %2</translation>
     </message>
     <message>
         <source>choose the top folder of the pack: this is only %2 of %1</source>
-        <translation>这是 %1 的分析文件夹：请选择安装包自身的文件夹，它在其中为 %2</translation>
+        <translation>请选择产品包的顶层目录：这只是 %1 的 %2</translation>
     </message>
     <message>
         <source>this pack of %1 contains only the integrator: %2 is missing</source>
-        <translation>%1 中没有 %2：此安装包含有集成器，但不含分析服务器</translation>
+        <translation>此 %1 产品包只包含集成服务器：缺少 %2</translation>
     </message>
     <message>
         <source>is missing: choose the folder that contains bin</source>
-        <translation>缺失：请选择 bin 所在的文件夹</translation>
+        <translation>不存在：请选择包含 bin 的目录</translation>
     </message>
     <message>
         <source>%1. Supported are: %2.</source>
-        <translation>%1。受支持的有：%2。</translation>
+        <translation>%1。支持的产品：%2。</translation>
     </message>
     <message>
         <source>is outside the product pack</source>
-        <translation>不是安装包内的路径</translation>
+        <translation>位于产品包之外</translation>
     </message>
     <message>
         <source>is a symbolic link to outside the product pack; replace it with the file</source>
-        <translation>经由指向安装包之外的符号链接；请将文件本身放在该处</translation>
+        <translation>是指向产品包之外的符号链接；请用实际文件替换它</translation>
     </message>
     <message>
         <source>is not a regular file; download the product pack again</source>
-        <translation>不是文件；产品安装包的此处是文件</translation>
+        <translation>不是普通文件；请重新下载产品包</translation>
     </message>
     <message>
         <source>is too long (%1 bytes); the limit is %2</source>
-        <translation>有 %1 字节；配置文件不会超过 %2</translation>
+        <translation>过长（%1 字节）；上限为 %2</translation>
     </message>
     <message>
         <source>sample pack</source>
-        <translation>示例安装包</translation>
+        <translation>示例产品包</translation>
     </message>
     <message>
         <source>choose a product pack: the zip from WSO2, or its unpacked folder</source>
-        <translation>未指定产品安装包：请选择安装包的 zip 或解压后的文件夹</translation>
+        <translation>请选择产品包：WSO2 提供的 zip 或其解压目录</translation>
     </message>
     <message>
         <source>does not exist: choose the zip from WSO2, or its unpacked folder</source>
-        <translation>不存在：请选择产品安装包的 zip 或解压后的文件夹</translation>
+        <translation>不存在：请选择 WSO2 提供的 zip 或其解压目录</translation>
     </message>
     <message>
         <source>is a pipe or a device: choose the zip from WSO2, or its unpacked folder</source>
-        <translation>是管道或设备：请选择产品安装包的 zip 或解压后的文件夹</translation>
+        <translation>是管道或设备：请选择 WSO2 提供的 zip 或其解压目录</translation>
     </message>
     <message>
         <source>cannot be read: %1</source>
@@ -891,31 +891,31 @@
     </message>
     <message>
         <source>is damaged; download the pack again</source>
-        <translation>已损坏；请重新下载安装包</translation>
+        <translation>已损坏；请重新下载产品包</translation>
     </message>
     <message>
         <source>&quot;%1&quot; is both a file and a folder; download the pack again</source>
-        <translation>条目“%1”既是文件又是文件夹；请重新下载安装包</translation>
+        <translation>“%1”既是文件又是目录；请重新下载产品包</translation>
     </message>
     <message>
         <source>&quot;%1&quot; is outside the zip&apos;s folder; download the pack again</source>
-        <translation>条目“%1”超出了 zip 自身的文件夹；请重新下载安装包</translation>
+        <translation>“%1”位于 zip 的目录之外；请重新下载产品包</translation>
     </message>
     <message>
         <source>duplicate entry &quot;%1&quot;; download the pack again</source>
-        <translation>条目“%1”重复出现；请重新下载安装包</translation>
+        <translation>条目“%1”重复；请重新下载产品包</translation>
     </message>
     <message>
         <source>cannot be opened as a zip: %1; choose the zip from WSO2, or its unpacked folder</source>
-        <translation>无法作为 zip 打开：%1；请选择安装包的 zip 或解压后的文件夹</translation>
+        <translation>无法作为 zip 打开：%1；请选择 WSO2 提供的 zip 或其解压目录</translation>
     </message>
     <message>
         <source>is encrypted; download the pack again</source>
-        <translation>已加密；请使用下载时的原样安装包</translation>
+        <translation>已加密；请重新下载产品包</translation>
     </message>
     <message>
         <source>cannot be read: %1; download the pack again</source>
-        <translation>无法读取：%1；请重新下载安装包</translation>
+        <translation>无法读取：%1；请重新下载产品包</translation>
     </message>
     <message>
         <source>Number too big</source>
@@ -927,7 +927,7 @@
     </message>
     <message>
         <source>is longer than %1 MB, the maximum for a plan</source>
-        <translation>超过 %1 MB；计划不会有这么大</translation>
+        <translation>超过了方案的大小上限 %1 MB</translation>
     </message>
     <message>
         <source>not valid JSON: %1</source>
@@ -935,7 +935,7 @@
     </message>
     <message>
         <source>it contains a NUL byte</source>
-        <translation>含有 NUL 字节</translation>
+        <translation>包含 NUL 字节</translation>
     </message>
     <message>
         <source>must be text in quotes</source>
@@ -955,7 +955,7 @@
     </message>
     <message>
         <source>&quot;%1&quot; is not valid; use %2</source>
-        <translation>未知的“%1”；请使用 %2</translation>
+        <translation>“%1”无效；请使用 %2</translation>
     </message>
     <message>
         <source>must be a list [...]</source>
@@ -967,15 +967,15 @@
     </message>
     <message>
         <source>duplicate key</source>
-        <translation>重复出现</translation>
+        <translation>键重复</translation>
     </message>
     <message>
         <source>a plan cannot contain a password; use --secrets FILE or the environment</source>
-        <translation>计划中从不保存密码；请使用 --secrets FILE 或环境变量</translation>
+        <translation>方案不能包含密码；请使用 --secrets FILE 或环境变量</translation>
     </message>
     <message>
         <source>a cluster can have at most %1 nodes</source>
-        <translation>不支持超过 %1 个节点的集群</translation>
+        <translation>一个集群最多只能有 %1 个节点</translation>
     </message>
     <message>
         <source>The clocks of %1 and this computer agree</source>
@@ -991,31 +991,31 @@
     </message>
     <message>
         <source>Synchronize the clocks of all hosts (NTP)</source>
-        <translation>让所有计算机的时钟与同一台时间服务器同步</translation>
+        <translation>请同步所有主机的时钟（NTP）</translation>
     </message>
     <message>
         <source>Synchronize the clocks of all hosts (NTP) before the first start. Otherwise HBase rejects region servers, and events get wrong times</source>
-        <translation>请在首次启动前校准时钟：否则 HBase 会拒绝 RegionServer，事件也会归入错误的时间。让所有计算机的时钟与同一台时间服务器同步</translation>
+        <translation>请在首次启动前同步所有主机的时钟（NTP）。否则 HBase 会拒绝 RegionServer，事件的时间也会出错</translation>
     </message>
     <message>
         <source>not a frame of Hadoop&apos;s RPC</source>
-        <translation>不是 Hadoop RPC 的帧</translation>
+        <translation>不是 Hadoop RPC 帧</translation>
     </message>
     <message>
         <source>not a response of Hadoop&apos;s RPC</source>
-        <translation>不是 Hadoop RPC 的应答</translation>
+        <translation>不是 Hadoop RPC 响应</translation>
     </message>
     <message>
         <source>an incomplete response of Hadoop&apos;s RPC</source>
-        <translation>Hadoop RPC 的应答不完整</translation>
+        <translation>不完整的 Hadoop RPC 响应</translation>
     </message>
     <message>
         <source>%1 and %2 more</source>
-        <translation>%1 及另外 %2 个</translation>
+        <translation>%1 及另外 %2 项</translation>
     </message>
     <message>
         <source>HBase is older than 0.96, which DAS does not support</source>
-        <translation>HBase 版本低于 0.96：DAS 无法读取其 znode</translation>
+        <translation>HBase 版本低于 0.96，DAS 不支持</translation>
     </message>
     <message>
         <source>DAS needs HBase 1.1.2 or later</source>
@@ -1027,11 +1027,11 @@
     </message>
     <message>
         <source>HBase is registered in ZooKeeper at %1</source>
-        <translation>HBase 已在 ZooKeeper 的 %1 处注册</translation>
+        <translation>HBase 已注册在 ZooKeeper 的 %1 下</translation>
     </message>
     <message>
         <source>The HBase version is unknown</source>
-        <translation>HBase 未报告其版本</translation>
+        <translation>HBase 版本未知</translation>
     </message>
     <message>
         <source>HBase %1</source>
@@ -1039,19 +1039,19 @@
     </message>
     <message>
         <source>%1 is %2 on this computer, but %3 in the plan</source>
-        <translation>%1 在此处为 %2，在计划中为 %3</translation>
+        <translation>%1 在本机上为 %2，但在方案中为 %3</translation>
     </message>
     <message>
         <source>HBase uses host names that this computer cannot resolve: %1</source>
-        <translation>HBase 让客户端连接的主机名在此处无法解析：%1</translation>
+        <translation>HBase 使用了本机无法解析的主机名：%1</translation>
     </message>
     <message>
         <source>The names do not resolve</source>
-        <translation>主机名无法解析</translation>
+        <translation>名称无法解析</translation>
     </message>
     <message>
         <source>HBase has no active master</source>
-        <translation>HBase 没有活动的 master</translation>
+        <translation>HBase 没有主用 Master</translation>
     </message>
     <message>
         <source>Use %1</source>
@@ -1059,7 +1059,7 @@
     </message>
     <message>
         <source>The active master is %1</source>
-        <translation>活动的 master 是 %1</translation>
+        <translation>主用 Master 是 %1</translation>
     </message>
     <message>
         <source>HBase has no region server</source>
@@ -1067,11 +1067,11 @@
     </message>
     <message>
         <source>The time was up</source>
-        <translation>时间已用完</translation>
+        <translation>已超时</translation>
     </message>
     <message>
         <source>ZooKeeper does not know the HBase servers</source>
-        <translation>ZooKeeper 未报告 HBase 的运行位置</translation>
+        <translation>ZooKeeper 中没有 HBase 服务器的信息</translation>
     </message>
     <message>
         <source>Znodes</source>
@@ -1099,19 +1099,19 @@
     </message>
     <message>
         <source>Check the ZooKeeper logs</source>
-        <translation>查看 ZooKeeper 的日志</translation>
+        <translation>请检查 ZooKeeper 日志</translation>
     </message>
     <message>
         <source>%1 is missing in ZooKeeper: HBase has never started with it</source>
-        <translation>ZooKeeper 中没有 %1：HBase 从未使用它启动过</translation>
+        <translation>ZooKeeper 中缺少 %1：HBase 从未使用它启动过</translation>
     </message>
     <message>
         <source>Start HBase with this quorum, or enter the quorum that it uses</source>
-        <translation>使用此仲裁启动 HBase，或指定它所使用的仲裁</translation>
+        <translation>请使用此仲裁组启动 HBase，或输入 HBase 所用的仲裁组</translation>
     </message>
     <message>
         <source>HBase uses %1 in ZooKeeper, but DAS expects %2</source>
-        <translation>ZooKeeper 中有 %1，但没有 DAS 查找 HBase 时使用的 %2</translation>
+        <translation>HBase 在 ZooKeeper 中使用 %1，但 DAS 需要 %2</translation>
     </message>
     <message>
         <source>%1 in ZooKeeper cannot be read: %2</source>
@@ -1119,19 +1119,19 @@
     </message>
     <message>
         <source>No ZooKeeper server of the quorum opens a session: %1</source>
-        <translation>仲裁中没有成员能建立会话：%1</translation>
+        <translation>仲裁组中没有 ZooKeeper 服务器能建立会话：%1</translation>
     </message>
     <message>
         <source>The NameNode does not respond</source>
-        <translation>NameNode 无应答</translation>
+        <translation>NameNode 无响应</translation>
     </message>
     <message>
         <source>%1 is not a NameNode, but a web server</source>
-        <translation>%1 不是 NameNode：它使用 HTTP</translation>
+        <translation>%1 不是 NameNode，而是 Web 服务器</translation>
     </message>
     <message>
         <source>Enter the port of fs.defaultFS, usually 8020 or 9000, not the web port</source>
-        <translation>填写 fs.defaultFS 的端口（通常为 8020 或 9000），而不是网页的端口</translation>
+        <translation>请输入 fs.defaultFS 的端口（通常为 8020 或 9000），而不是 Web 端口</translation>
     </message>
     <message>
         <source>%1 requires Kerberos</source>
@@ -1139,7 +1139,7 @@
     </message>
     <message>
         <source>DAS does not support it. Use a cluster whose hadoop.security.authentication is simple</source>
-        <translation>DAS 登录 HDFS 时不使用它：请使用 hadoop.security.authentication 为 simple 的集群</translation>
+        <translation>DAS 不支持它。请使用 hadoop.security.authentication 为 simple 的集群</translation>
     </message>
     <message>
         <source>%1 is a Hadoop server, but not a NameNode</source>
@@ -1147,7 +1147,7 @@
     </message>
     <message>
         <source>Enter the host and port of fs.defaultFS in core-site.xml</source>
-        <translation>填写 core-site.xml 中 fs.defaultFS 的主机和端口</translation>
+        <translation>请输入 core-site.xml 中 fs.defaultFS 的主机和端口</translation>
     </message>
     <message>
         <source>%1 is still starting</source>
@@ -1155,7 +1155,7 @@
     </message>
     <message>
         <source>Test again in a minute</source>
-        <translation>一分钟后再测试</translation>
+        <translation>请一分钟后重新测试</translation>
     </message>
     <message>
         <source>%1 refuses the connection: %2</source>
@@ -1163,15 +1163,15 @@
     </message>
     <message>
         <source>Check the NameNode&apos;s log</source>
-        <translation>查看 NameNode 的日志</translation>
+        <translation>请检查 NameNode 的日志</translation>
     </message>
     <message>
         <source>A NameNode. Only its superuser can see the version</source>
-        <translation>是 NameNode；它只向超级用户报告版本</translation>
+        <translation>是 NameNode。只有其超级用户能查看版本</translation>
     </message>
     <message>
         <source>A NameNode of Hadoop %1</source>
-        <translation>是 Hadoop %1 的 NameNode</translation>
+        <translation>Hadoop %1 的 NameNode</translation>
     </message>
     <message>
         <source>DAS needs Hadoop 2.6.0 or later</source>
@@ -1179,27 +1179,27 @@
     </message>
     <message>
         <source>It is the active NameNode</source>
-        <translation>它是活动的 NameNode</translation>
+        <translation>它是主用 NameNode</translation>
     </message>
     <message>
         <source>The NameNode is in state %1 and does not serve files</source>
-        <translation>这个 NameNode 的状态为 %1：不提供文件服务</translation>
+        <translation>NameNode 处于 %1 状态，不提供文件服务</translation>
     </message>
     <message>
         <source>Enter the active NameNode in the plan</source>
-        <translation>在计划中指定活动的 NameNode</translation>
+        <translation>请将主用 NameNode 填入方案</translation>
     </message>
     <message>
         <source>Only the active NameNode provides this</source>
-        <translation>只有活动的 NameNode 才能报告</translation>
+        <translation>只有主用 NameNode 提供此信息</translation>
     </message>
     <message>
         <source>The NameNode does not provide this: %1</source>
-        <translation>NameNode 未报告：%1</translation>
+        <translation>NameNode 未提供此信息：%1</translation>
     </message>
     <message>
         <source>The NameNode is in safe mode, which is read-only</source>
-        <translation>NameNode 处于安全模式：目前无法写入</translation>
+        <translation>NameNode 处于安全模式（只读）</translation>
     </message>
     <message>
         <source>Safe mode is off</source>
@@ -1207,31 +1207,31 @@
     </message>
     <message>
         <source>Start the nodes after it has left safe mode: hdfs dfsadmin -safemode wait</source>
-        <translation>在其退出安全模式之前，请勿启动任何节点：hdfs dfsadmin -safemode wait</translation>
+        <translation>请等它退出安全模式后再启动节点：hdfs dfsadmin -safemode wait</translation>
     </message>
     <message>
         <source>%1 blocks are missing, %2 are corrupt</source>
-        <translation>%1 个块缺失，%2 个块损坏</translation>
+        <translation>%1 个块丢失，%2 个块损坏</translation>
     </message>
     <message>
         <source>Start the missing DataNodes, then run hdfs fsck /</source>
-        <translation>启动已停止的 DataNode，然后运行 hdfs fsck /</translation>
+        <translation>请启动缺少的 DataNode，然后运行 hdfs fsck /</translation>
     </message>
     <message>
         <source>Only %1 of %2 are free</source>
-        <translation>仅有 %1 可用，共 %2</translation>
+        <translation>仅 %1 可用，共 %2</translation>
     </message>
     <message>
         <source>Add space to the DataNodes</source>
-        <translation>为 DataNode 增加空间</translation>
+        <translation>请为 DataNode 增加空间</translation>
     </message>
     <message>
         <source>No DataNode has joined, so HDFS has no space</source>
-        <translation>没有 DataNode 加入：没有空间</translation>
+        <translation>没有 DataNode 加入，因此 HDFS 没有空间</translation>
     </message>
     <message>
         <source>Start the DataNodes, and check their logs</source>
-        <translation>启动 DataNode，并查看其日志</translation>
+        <translation>请启动 DataNode 并检查其日志</translation>
     </message>
     <message>
         <source>%1 of %2 are free</source>
@@ -1239,7 +1239,7 @@
     </message>
     <message>
         <source>The NameNode responds with an error: %1</source>
-        <translation>NameNode 应答出错：%1</translation>
+        <translation>NameNode 返回错误：%1</translation>
     </message>
     <message>
         <source>Server</source>
@@ -1263,7 +1263,7 @@
     </message>
     <message>
         <source>Check the port. It is in fs.defaultFS of the NameNode&apos;s core-site.xml, usually 8020 or 9000, not the web port</source>
-        <translation>检查端口：应为 NameNode 的 core-site.xml 中 fs.defaultFS 的端口（通常为 8020 或 9000），而不是其网页的端口</translation>
+        <translation>请检查端口。端口见 NameNode 的 core-site.xml 中的 fs.defaultFS，通常为 8020 或 9000，不是 Web 端口</translation>
     </message>
     <message>
         <source>%1 is not a NameNode: %2</source>
@@ -1271,43 +1271,43 @@
     </message>
     <message>
         <source>it is an HBase server</source>
-        <translation>它使用 HBase 协议</translation>
+        <translation>它是 HBase 服务器</translation>
     </message>
     <message>
         <source>%1 uses version %2 of Hadoop&apos;s IPC, so it is older than Hadoop 2.1</source>
-        <translation>%1 使用 Hadoop IPC 版本 %2：低于 Hadoop 2.1</translation>
+        <translation>%1 使用第 %2 版 Hadoop IPC，因此其版本低于 Hadoop 2.1</translation>
     </message>
     <message>
         <source>Check the port. ZooKeeper&apos;s clientPort is usually 2181</source>
-        <translation>检查端口：ZooKeeper 的客户端连接其 clientPort，通常为 2181</translation>
+        <translation>请检查端口。ZooKeeper 的 clientPort 通常为 2181</translation>
     </message>
     <message>
         <source>The ZooKeeper server %1 has no quorum, or is still starting</source>
-        <translation>%1 是 ZooKeeper 服务器，但不提供服务：它没有仲裁，或仍在启动</translation>
+        <translation>ZooKeeper 服务器 %1 未达到法定人数，或仍在启动</translation>
     </message>
     <message>
         <source>Start the other ZooKeeper servers, and check the server lines in zoo.cfg</source>
-        <translation>启动其他成员，并检查其 zoo.cfg 中的 server 行</translation>
+        <translation>请启动其他 ZooKeeper 服务器，并检查 zoo.cfg 中的 server 行</translation>
     </message>
     <message>
         <source>not a response of ZooKeeper</source>
-        <translation>不是 ZooKeeper 的应答</translation>
+        <translation>不是 ZooKeeper 的响应</translation>
     </message>
     <message>
         <source>it does not respond to srvr</source>
-        <translation>它不应答 srvr</translation>
+        <translation>它不响应 srvr</translation>
     </message>
     <message>
         <source>%1 is not a ZooKeeper server: %2</source>
-        <translation>%1 使用的不是 ZooKeeper 协议：%2</translation>
+        <translation>%1 不是 ZooKeeper 服务器：%2</translation>
     </message>
     <message>
         <source>It is the only server of the quorum</source>
-        <translation>它是仲裁的唯一成员</translation>
+        <translation>它是仲裁组中唯一的服务器</translation>
     </message>
     <message>
         <source>The quorum needs %1 of its %2 servers</source>
-        <translation>有 %1 个成员（共 %2 个）运行时，仲裁即有效</translation>
+        <translation>仲裁组需要其 %2 台服务器中的 %1 台</translation>
     </message>
     <message>
         <source>A ZooKeeper server</source>
@@ -1315,19 +1315,19 @@
     </message>
     <message>
         <source>The server does not respond</source>
-        <translation>服务器无应答</translation>
+        <translation>服务器无响应</translation>
     </message>
     <message>
         <source>Check the log of that server</source>
-        <translation>查看该成员的日志</translation>
+        <translation>请检查该服务器的日志</translation>
     </message>
     <message>
         <source>No session</source>
-        <translation>没有会话</translation>
+        <translation>无会话</translation>
     </message>
     <message>
         <source>Opens a session: the quorum is complete</source>
-        <translation>可建立会话：仲裁有效</translation>
+        <translation>可建立会话：已达到法定人数</translation>
     </message>
     <message>
         <source>Opens a session</source>
@@ -1335,15 +1335,15 @@
     </message>
     <message>
         <source>It does not respond to the command srvr</source>
-        <translation>它不应答 srvr 命令</translation>
+        <translation>它不响应 srvr 命令</translation>
     </message>
     <message>
         <source>It runs standalone, without the %1 other servers</source>
-        <translation>它单独运行，不知道另外 %1 个成员</translation>
+        <translation>它以单机模式运行，未与其他 %1 台服务器组成集群</translation>
     </message>
     <message>
         <source>Add a server line for every server to each zoo.cfg, or enter only this server in the plan</source>
-        <translation>在每个成员的 zoo.cfg 中为所有成员各写一行 server，或在计划中只指定这一个</translation>
+        <translation>请在每个 zoo.cfg 中为每台服务器添加 server 行，或在方案中只填写此服务器</translation>
     </message>
     <message>
         <source>ZooKeeper %1, %2</source>
@@ -1363,31 +1363,31 @@
     </message>
     <message>
         <source>ZooKeeper did not respond for %1 within %2</source>
-        <translation>ZooKeeper 在 %2 内未应答 %1</translation>
+        <translation>ZooKeeper 未在 %2内响应对 %1 的请求</translation>
     </message>
     <message>
         <source>ZooKeeper denies access to %1</source>
-        <translation>ZooKeeper 不允许读取 %1</translation>
+        <translation>ZooKeeper 拒绝访问 %1</translation>
     </message>
     <message>
         <source>ZooKeeper cannot read %1: %2</source>
-        <translation>ZooKeeper 无法提供 %1：%2</translation>
+        <translation>ZooKeeper 无法读取 %1：%2</translation>
     </message>
     <message>
         <source>%1 is not a valid ZooKeeper address</source>
-        <translation>%1 不是 ZooKeeper 的地址</translation>
+        <translation>%1 不是有效的 ZooKeeper 地址</translation>
     </message>
     <message>
         <source>%1 does not open a session within %2</source>
-        <translation>%1 在 %2 内未建立会话</translation>
+        <translation>%1 未在 %2内建立会话</translation>
     </message>
     <message>
         <source>the name server did not respond for %1 within %2</source>
-        <translation>解析器在 %2 内未应答 %1</translation>
+        <translation>域名服务器未在 %2内响应对 %1 的查询</translation>
     </message>
     <message>
         <source>this computer cannot resolve %1</source>
-        <translation>%1 在本机上无法解析</translation>
+        <translation>本机无法解析 %1</translation>
     </message>
     <message>
         <source>Stopped</source>
@@ -1395,23 +1395,23 @@
     </message>
     <message>
         <source>All %1 ports of %2 are free</source>
-        <translation>%2 的全部 %1 个端口均空闲</translation>
+        <translation>%2 的 %1 个端口均空闲</translation>
     </message>
     <message>
         <source>%1 is already running (process %2) and uses %3</source>
-        <translation>%1 已在运行（进程 %2）：被占用的有 %3</translation>
+        <translation>%1 已在运行（进程 %2），并占用了 %3</translation>
     </message>
     <message>
         <source>Stop it before its files are replaced</source>
-        <translation>在替换其文件之前先停止它</translation>
+        <translation>请在替换其文件前将其停止</translation>
     </message>
     <message>
         <source>Another program on this computer uses ports of %1: %2</source>
-        <translation>本机上有程序占用了 %1 的端口：%2</translation>
+        <translation>本机上的其他程序占用了 %1 的端口：%2</translation>
     </message>
     <message>
         <source>Find it with “ss -ltnp” and stop it, or use another port or port offset for %1</source>
-        <translation>用“ss -ltnp”查看占用者；将其停止，或为 %1 指定其他端口或端口偏移量</translation>
+        <translation>请用“ss -ltnp”找到并停止该程序，或为 %1 使用其他端口或端口偏移量</translation>
     </message>
     <message>
         <source>Free ports</source>
@@ -1427,83 +1427,83 @@
     </message>
     <message>
         <source>The URL parameters require encryption, which the server does not support</source>
-        <translation>URL 选项要求加密，而服务器不提供</translation>
+        <translation>URL 参数要求加密，但服务器不支持</translation>
     </message>
     <message>
         <source>The plan has no driver class</source>
-        <translation>计划未指定驱动程序类</translation>
+        <translation>方案中没有驱动类</translation>
     </message>
     <message>
         <source>Use com.mysql.jdbc.Driver, or %1 from Connector/J 8 on</source>
-        <translation>使用 com.mysql.jdbc.Driver，Connector/J 8 起使用 %1</translation>
+        <translation>请使用 com.mysql.jdbc.Driver；从 Connector/J 8 起使用 %1</translation>
     </message>
     <message>
         <source>%1 does not contain the class %2</source>
-        <translation>%1 没有类 %2</translation>
+        <translation>%1 不包含类 %2</translation>
     </message>
     <message>
         <source>%1 is too old for %2</source>
-        <translation>%1 对 %2 而言过旧</translation>
+        <translation>%1 版本过低，不适用于 %2</translation>
     </message>
     <message>
         <source>%1 works with %2</source>
-        <translation>%1 适用于 %2</translation>
+        <translation>%1 与 %2 兼容</translation>
     </message>
     <message>
         <source>Access denied for %1 on %2: wrong user or password</source>
-        <translation>%2 不允许 %1 登录：用户或密码错误</translation>
+        <translation>%1 访问 %2 被拒绝：用户或密码错误</translation>
     </message>
     <message>
         <source>Check both, and whether this user can connect from this computer. Response: %3</source>
-        <translation>检查两者，并确认该账户可以从本机登录。服务器的消息：%3</translation>
+        <translation>请检查这两项，并确认该用户能否从本机连接。响应：%3</translation>
     </message>
     <message>
         <source>%1 cannot sign in to %2 with a password</source>
-        <translation>%1 在 %2 上不使用密码登录</translation>
+        <translation>%1 无法使用密码登录 %2</translation>
     </message>
     <message>
         <source>This user exists only for local sign-in. Create a user with a password for the cluster</source>
-        <translation>该账户使用其所在计算机的登录方式。请为集群创建一个带密码的用户</translation>
+        <translation>此用户仅用于本地登录。请为集群创建一个带密码的用户</translation>
     </message>
     <message>
         <source>%2 does not allow connections from this computer</source>
-        <translation>%2 不允许从本机登录</translation>
+        <translation>%2 不允许来自本机的连接</translation>
     </message>
     <message>
         <source>Create the user for the addresses of all nodes and of this computer: CREATE USER &apos;name&apos;@&apos;address&apos;. Response: %3</source>
-        <translation>为所有节点的地址创建该账户；如需测试，还要包括本机的地址：CREATE USER &apos;name&apos;@&apos;address&apos;。服务器的消息：%3</translation>
+        <translation>请为所有节点和本机的地址创建该用户：CREATE USER &apos;name&apos;@&apos;address&apos;。响应：%3</translation>
     </message>
     <message>
         <source>%2 blocks this computer after too many connection errors</source>
-        <translation>由于中断的连接过多，%2 已阻止本机</translation>
+        <translation>连接错误过多，%2 已封禁本机</translation>
     </message>
     <message>
         <source>Run FLUSH HOSTS on the server, and increase max_connect_errors</source>
-        <translation>在服务器上运行 FLUSH HOSTS，并调高 max_connect_errors</translation>
+        <translation>请在服务器上运行 FLUSH HOSTS，并增大 max_connect_errors</translation>
     </message>
     <message>
         <source>%2 has too many connections</source>
-        <translation>%2 不再接受新的连接</translation>
+        <translation>%2 的连接数过多</translation>
     </message>
     <message>
         <source>Increase max_connections, or the limit of the user. Response: %3</source>
-        <translation>调高 max_connections，或该用户的限额。服务器的消息：%3</translation>
+        <translation>请增大 max_connections 或该用户的上限。响应：%3</translation>
     </message>
     <message>
         <source>%1 does not have the privileges on %2: %3</source>
-        <translation>%1 在 %2 上没有此权限：%3</translation>
+        <translation>%1 在 %2 上没有所需权限：%3</translation>
     </message>
     <message>
         <source>Ask an administrator to run GRANT ALL PRIVILEGES ON database.* TO the user</source>
-        <translation>请管理员授予权限：GRANT ALL PRIVILEGES ON database.* TO 该用户</translation>
+        <translation>请让管理员运行 GRANT ALL PRIVILEGES ON database.* TO 该用户</translation>
     </message>
     <message>
         <source>The password of %1 has an old format that is no longer supported</source>
-        <translation>%1 的密码是旧格式，已不再被接受</translation>
+        <translation>%1 的密码使用了不再受支持的旧格式</translation>
     </message>
     <message>
         <source>Set the password again with old_passwords=0</source>
-        <translation>用 old_passwords=0 重新设置密码</translation>
+        <translation>请在 old_passwords=0 的情况下重新设置密码</translation>
     </message>
     <message>
         <source>The password of %1 has expired</source>
@@ -1511,15 +1511,15 @@
     </message>
     <message>
         <source>Set a new password with ALTER USER, without expiry</source>
-        <translation>用 ALTER USER 设置不过期的新密码</translation>
+        <translation>请用 ALTER USER 设置永不过期的新密码</translation>
     </message>
     <message>
         <source>The user %1 is locked</source>
-        <translation>账户 %1 已锁定</translation>
+        <translation>用户 %1 已被锁定</translation>
     </message>
     <message>
         <source>Unlock it with ALTER USER ... ACCOUNT UNLOCK. Response: %3</source>
-        <translation>用 ALTER USER ... ACCOUNT UNLOCK 解锁。服务器的消息：%3</translation>
+        <translation>请用 ALTER USER ... ACCOUNT UNLOCK 解锁。响应：%3</translation>
     </message>
     <message>
         <source>%2 accepts only encrypted connections</source>
@@ -1527,43 +1527,43 @@
     </message>
     <message>
         <source>Remove useSSL=false from the JDBC URL</source>
-        <translation>从 URL 选项中移除 useSSL=false</translation>
+        <translation>请从 JDBC URL 中删除 useSSL=false</translation>
     </message>
     <message>
         <source>%1 uses a sign-in method that is not available here: %3</source>
-        <translation>%1 的登录方式在此处不可用：%3</translation>
+        <translation>%1 使用的登录方式在此处不可用：%3</translation>
     </message>
     <message>
         <source>%2 requires a sign-in method for %1 that is not secure, or not supported here</source>
-        <translation>%2 要求 %1 使用可能泄露密码或此处未知的登录方式</translation>
+        <translation>%2 要求 %1 使用的登录方式不安全，或在此处不受支持</translation>
     </message>
     <message>
         <source>Set the user&apos;s method to mysql_native_password or caching_sha2_password</source>
-        <translation>让该账户使用 mysql_native_password 或 caching_sha2_password</translation>
+        <translation>请将该用户的登录方式设为 mysql_native_password 或 caching_sha2_password</translation>
     </message>
     <message>
         <source>The sign-in of %1 was interrupted: %3</source>
-        <translation>%1 的登录中断：%3</translation>
+        <translation>%1 的登录被中断：%3</translation>
     </message>
     <message>
         <source>caching_sha2_password requires TLS, or an RSA key on the server and allowPublicKeyRetrieval=true in the JDBC URL. Or use mysql_native_password for this user</source>
-        <translation>使用 caching_sha2_password 时，服务器需要 TLS 或其 RSA 密钥；此时 Connector/J 的 URL 选项中需要 allowPublicKeyRetrieval=true。也可让该账户使用 mysql_native_password</translation>
+        <translation>caching_sha2_password 需要 TLS，或者需要服务器上有 RSA 密钥且 JDBC URL 中有 allowPublicKeyRetrieval=true。也可以为此用户使用 mysql_native_password</translation>
     </message>
     <message>
         <source>Cannot establish an encrypted connection to %2: %3</source>
-        <translation>未能与 %2 建立加密连接：%3</translation>
+        <translation>无法与 %2 建立加密连接：%3</translation>
     </message>
     <message>
         <source>Check the server&apos;s certificate and tls_version, or add useSSL=false to the JDBC URL</source>
-        <translation>检查服务器的证书和 tls_version，或在 URL 选项中设置 useSSL=false</translation>
+        <translation>请检查服务器的证书和 tls_version，或在 JDBC URL 中添加 useSSL=false</translation>
     </message>
     <message>
         <source>%2 is currently not connected to its Galera cluster: %3</source>
-        <translation>%2 目前不在其 Galera 集群中：%3</translation>
+        <translation>%2 当前未连接到其 Galera 集群：%3</translation>
     </message>
     <message>
         <source>Reconnect it, or enter another server of that cluster</source>
-        <translation>让其重新加入，或指定该集群的其他节点</translation>
+        <translation>请将其重新连接，或输入该集群的另一台服务器</translation>
     </message>
     <message>
         <source>%2 is shutting down</source>
@@ -1571,15 +1571,15 @@
     </message>
     <message>
         <source>Start it, then test again</source>
-        <translation>启动它，然后再测试</translation>
+        <translation>请将其启动，然后重新测试</translation>
     </message>
     <message>
         <source>%2 is read-only: %3</source>
-        <translation>%2 不接受更改：%3</translation>
+        <translation>%2 为只读：%3</translation>
     </message>
     <message>
         <source>Enter the primary server, not a replica, or turn off read_only</source>
-        <translation>指定主服务器而不是副本，或关闭 read_only</translation>
+        <translation>请输入主库而非从库，或关闭 read_only</translation>
     </message>
     <message>
         <source>%2 does not accept the name: %3</source>
@@ -1587,15 +1587,15 @@
     </message>
     <message>
         <source>Use at most 64 letters, digits and underscores</source>
-        <translation>使用字母、数字和下划线，最多 64 个字符</translation>
+        <translation>请使用字母、数字和下划线，最多 64 个字符</translation>
     </message>
     <message>
         <source>%2 sends an invalid MySQL response: %3</source>
-        <translation>%2 违反 MySQL 协议：%3</translation>
+        <translation>%2 发送了无效的 MySQL 响应：%3</translation>
     </message>
     <message>
         <source>Check the port, and proxies or firewalls on the way</source>
-        <translation>检查端口，以及本机与服务器之间的设备</translation>
+        <translation>请检查端口以及途经的代理或防火墙</translation>
     </message>
     <message>
         <source>%2 closed the connection</source>
@@ -1603,23 +1603,23 @@
     </message>
     <message>
         <source>Check the error log of the server. Response: %3</source>
-        <translation>查看服务器的错误日志。此处的消息：%3</translation>
+        <translation>请检查服务器的错误日志。响应：%3</translation>
     </message>
     <message>
         <source>%1 needs a password on %2</source>
-        <translation>%2 不允许 %1 无密码登录</translation>
+        <translation>%1 在 %2 上需要密码</translation>
     </message>
     <message>
         <source>Enter the password</source>
-        <translation>输入密码</translation>
+        <translation>请输入密码</translation>
     </message>
     <message>
         <source>Response of %2: %3</source>
-        <translation>%2 的消息：%3</translation>
+        <translation>%2 的响应：%3</translation>
     </message>
     <message>
         <source>Look up error %1 in the server&apos;s manual</source>
-        <translation>在服务器手册中查找错误 %1</translation>
+        <translation>请在服务器手册中查阅错误 %1</translation>
     </message>
     <message>
         <source>Encryption</source>
@@ -1647,47 +1647,47 @@
     </message>
     <message>
         <source>Connections</source>
-        <translation>连接数</translation>
+        <translation>连接</translation>
     </message>
     <message>
         <source>Driver</source>
-        <translation>驱动程序</translation>
+        <translation>驱动</translation>
     </message>
     <message>
         <source>%1 responds: %2</source>
-        <translation>%1 应答：%2</translation>
+        <translation>%1 有响应：%2</translation>
     </message>
     <message>
         <source>Turn on TLS on the server, or add useSSL=false to the JDBC URL</source>
-        <translation>在服务器上启用 TLS，或在 URL 选项中设置 useSSL=false</translation>
+        <translation>请在服务器上启用 TLS，或在 JDBC URL 中添加 useSSL=false</translation>
     </message>
     <message>
         <source>The connection is not encrypted: the server does not support it</source>
-        <translation>URL 选项要求加密，而服务器不提供：数据以明文传输</translation>
+        <translation>连接未加密：服务器不支持加密</translation>
     </message>
     <message>
         <source>The connection is not encrypted</source>
-        <translation>服务器不提供加密，也未要求加密</translation>
+        <translation>连接未加密</translation>
     </message>
     <message>
         <source>The connection ended before this check</source>
-        <translation>连接未进行到这一步</translation>
+        <translation>连接在此项检查之前已断开</translation>
     </message>
     <message>
         <source>The URL parameters turn off encryption, which the server supports</source>
-        <translation>服务器提供加密；URL 选项将其关闭</translation>
+        <translation>服务器支持加密，但 URL 参数将其停用了</translation>
     </message>
     <message>
         <source>Encrypted with %1; the driver also checks the certificate, which this test does not</source>
-        <translation>使用 %1 加密；驱动程序还会检查证书，而本测试不检查</translation>
+        <translation>已使用 %1 加密；驱动还会验证证书，而本测试不验证</translation>
     </message>
     <message>
         <source>Import it into Java&apos;s truststore on each node, or add verifyServerCertificate=false to the JDBC URL</source>
-        <translation>将其导入每个节点上 Java 的信任库，或在 URL 选项中加入 verifyServerCertificate=false</translation>
+        <translation>请在每个节点上将其导入 Java 的信任库，或在 JDBC URL 中添加 verifyServerCertificate=false</translation>
     </message>
     <message>
         <source>Encrypted with %1; the certificate is not checked</source>
-        <translation>使用 %1 加密；不检查证书</translation>
+        <translation>已使用 %1 加密；不验证证书</translation>
     </message>
     <message>
         <source>%1 can sign in only over an encrypted connection</source>
@@ -1699,7 +1699,7 @@
     </message>
     <message>
         <source>Requires the encryption</source>
-        <translation>需要先加密</translation>
+        <translation>需要先建立加密连接</translation>
     </message>
     <message>
         <source>Requires the databases</source>
@@ -1707,7 +1707,7 @@
     </message>
     <message>
         <source>Requires the server</source>
-        <translation>需要先连接服务器</translation>
+        <translation>需要先连通服务器</translation>
     </message>
     <message>
         <source>%1 and %2</source>
@@ -1715,7 +1715,7 @@
     </message>
     <message>
         <source>The server has %1. Names are case-sensitive. </source>
-        <translation>服务器上有 %1，且区分大小写。 </translation>
+        <translation>服务器上有 %1。名称区分大小写。 </translation>
     </message>
     <message>
         <source>%1 are the same database on this server</source>
@@ -1723,19 +1723,19 @@
     </message>
     <message>
         <source>Names are not case-sensitive there (lower_case_table_names is %1). Use different names</source>
-        <translation>它不区分大小写（lower_case_table_names 为 %1）。请使用不只是大小写不同的名称</translation>
+        <translation>该服务器上的名称不区分大小写（lower_case_table_names 为 %1）。请使用不同的名称</translation>
     </message>
     <message>
         <source>%1 of %2 databases are missing, or not visible to %3, who cannot create them: %4</source>
-        <translation>%2 个数据库中有 %1 个缺失或对 %3 不可见，而该用户无权创建：%4</translation>
+        <translation>%2 个数据库中有 %1 个不存在或对 %3 不可见，且该用户无法创建：%4</translation>
     </message>
     <message>
         <source>Ask an administrator to run the SQL of das-setup databases, and then: GRANT ALL PRIVILEGES ON %1 TO %2</source>
-        <translation>请管理员运行 das-setup databases 给出的 SQL，然后运行：GRANT ALL PRIVILEGES ON %1 TO %2</translation>
+        <translation>请让管理员运行 das-setup databases 输出的 SQL，然后运行：GRANT ALL PRIVILEGES ON %1 TO %2</translation>
     </message>
     <message>
         <source>%1 of %2 databases are missing: %3</source>
-        <translation>%2 个数据库中缺少 %1 个：%3</translation>
+        <translation>%2 个数据库中有 %1 个不存在：%3</translation>
     </message>
     <message>
         <source>%1 can create them: das-setup databases PLAN --create</source>
@@ -1743,43 +1743,43 @@
     </message>
     <message>
         <source>%1 has all privileges on every database</source>
-        <translation>%1 可以在所有数据库中创建和使用表</translation>
+        <translation>%1 拥有每个数据库的全部权限</translation>
     </message>
     <message>
         <source>%1 needs the privileges %2 on %3</source>
-        <translation>%1 在 %3 上缺少 %2</translation>
+        <translation>%1 需要对 %3 的 %2 权限</translation>
     </message>
     <message>
         <source>For each of them: GRANT ALL PRIVILEGES ON %1 TO %2</source>
-        <translation>对每一个运行：GRANT ALL PRIVILEGES ON %1 TO %2</translation>
+        <translation>请对其中每一个运行：GRANT ALL PRIVILEGES ON %1 TO %2</translation>
     </message>
     <message>
         <source>%1 nodes with %2 pools of %3 each. </source>
-        <translation>%1 个节点，每个有 %2 个连接池，每池 %3 个连接。 </translation>
+        <translation>%1 个节点，各有 %2 个连接池，每池 %3 个连接。 </translation>
     </message>
     <message>
         <source>Set max_connections to %1 in my.cnf</source>
-        <translation>在 my.cnf 中将 max_connections 设为 %1</translation>
+        <translation>请在 my.cnf 中将 max_connections 设为 %1</translation>
     </message>
     <message>
         <source>Increase MAX_USER_CONNECTIONS of the user to %1</source>
-        <translation>将该账户的 MAX_USER_CONNECTIONS 调高到 %1</translation>
+        <translation>请将该用户的 MAX_USER_CONNECTIONS 增加到 %1</translation>
     </message>
     <message>
         <source>Before it has tables: ALTER DATABASE %1 CHARACTER SET latin1</source>
-        <translation>在建表之前运行：ALTER DATABASE %1 CHARACTER SET latin1</translation>
+        <translation>请在建表之前运行：ALTER DATABASE %1 CHARACTER SET latin1</translation>
     </message>
     <message>
         <source>%1 is %2, but the script of this version expects latin1</source>
-        <translation>%1 为 %2；此版本的脚本是为 latin1 编写的</translation>
+        <translation>%1 的字符集为 %2，但此版本的脚本需要 latin1</translation>
     </message>
     <message>
         <source>Use a server with a simple replica, or the same cluster member for all nodes</source>
-        <translation>使用带普通副本的服务器，或让所有节点使用同一成员</translation>
+        <translation>请使用普通主从复制的服务器，或让所有节点使用同一个集群成员</translation>
     </message>
     <message>
         <source>MyISAM is disabled on the server, but the stores use it</source>
-        <translation>服务器禁用了 MyISAM，而各存储要使用它</translation>
+        <translation>服务器已禁用 MyISAM，但各存储在使用它</translation>
     </message>
     <message>
         <source>The server is read-only</source>
@@ -1795,19 +1795,19 @@
     </message>
     <message>
         <source>sql_mode contains NO_ZERO_DATE, so dbscripts/mysql.sql and -Dsetup fail with error 1067</source>
-        <translation>sql_mode 含有 NO_ZERO_DATE：dbscripts/mysql.sql 以及 -Dsetup 会失败，错误为 1067</translation>
+        <translation>sql_mode 包含 NO_ZERO_DATE，因此 dbscripts/mysql.sql 和 -Dsetup 会失败并报错误 1067</translation>
     </message>
     <message>
         <source>Run %1 yourself before the first start, and do not use -Dsetup</source>
-        <translation>在首次启动前手动运行 %1，不使用 -Dsetup</translation>
+        <translation>请在首次启动前自行运行 %1，不要使用 -Dsetup</translation>
     </message>
     <message>
         <source>Run %1 yourself before the first start, after SET SESSION sql_mode=&apos;&apos;. Or remove NO_ZERO_DATE from the server&apos;s sql_mode</source>
-        <translation>在首次启动前，在执行过 SET SESSION sql_mode=&apos;&apos; 的会话中手动运行 %1，或从服务器的 sql_mode 中移除 NO_ZERO_DATE</translation>
+        <translation>请在首次启动前先执行 SET SESSION sql_mode=&apos;&apos;，再自行运行 %1。或从服务器的 sql_mode 中删除 NO_ZERO_DATE</translation>
     </message>
     <message>
         <source>The character sets are correct</source>
-        <translation>字符集适用于脚本和索引</translation>
+        <translation>字符集正确</translation>
     </message>
     <message>
         <source>%1 or -Dsetup creates the tables</source>
@@ -1819,15 +1819,15 @@
     </message>
     <message>
         <source>Check the port; MySQL&apos;s is 3306 by default</source>
-        <translation>检查端口；MySQL 的默认端口为 3306</translation>
+        <translation>请检查端口；MySQL 的默认端口为 3306</translation>
     </message>
     <message>
         <source>%1 is too slow: not finished within %2</source>
-        <translation>%1 应答过慢：%2 内未完成</translation>
+        <translation>%1 过慢：未在 %2内完成</translation>
     </message>
     <message>
         <source>Check the load of the server, or allow more time for the test</source>
-        <translation>检查服务器的负载，或延长测试时间</translation>
+        <translation>请检查服务器负载，或延长测试时间</translation>
     </message>
     <message>
         <source>%1 s</source>
@@ -1835,7 +1835,7 @@
     </message>
     <message>
         <source>Not tested</source>
-        <translation>未尝试</translation>
+        <translation>未测试</translation>
     </message>
     <message>
         <source>%1 refuses the connection</source>
@@ -1843,7 +1843,7 @@
     </message>
     <message>
         <source>%1 did not respond within %2</source>
-        <translation>%1 在 %2 内未应答</translation>
+        <translation>%1 未在 %2内响应</translation>
     </message>
     <message>
         <source>%1 cannot be reached: %2</source>
@@ -1851,11 +1851,11 @@
     </message>
     <message>
         <source>%1 accepts the connection, but does not respond within %2</source>
-        <translation>%1 接受连接，但随后 %2 没有任何响应</translation>
+        <translation>%1 接受了连接，但未在 %2内响应</translation>
     </message>
     <message>
         <source>%1 closes the connection before the %2 handshake</source>
-        <translation>%1 在使用 %2 通信之前关闭了连接</translation>
+        <translation>%1 在 %2 握手之前关闭了连接</translation>
     </message>
     <message>
         <source>%1: %2</source>
@@ -1863,79 +1863,79 @@
     </message>
     <message>
         <source>Check the port, and whether the server is running and listens on that address</source>
-        <translation>检查端口，并确认服务器正在运行且在该地址上监听</translation>
+        <translation>请检查端口，以及服务器是否在运行并监听该地址</translation>
     </message>
     <message>
         <source>Check the address %1, the firewall, and whether the host is running</source>
-        <translation>检查防火墙、该计算机是否已开机以及地址 %1</translation>
+        <translation>请检查地址 %1、防火墙以及主机是否在运行</translation>
     </message>
     <message>
         <source>Check the port and the load of the server, or allow more time for the test</source>
-        <translation>检查端口和服务器的负载，或延长测试时间</translation>
+        <translation>请检查端口和服务器负载，或延长测试时间</translation>
     </message>
     <message>
         <source>Check the port, and whether the server allows connections from this computer</source>
-        <translation>检查端口，以及服务器是否允许本机访问</translation>
+        <translation>请检查端口，以及服务器是否允许来自本机的连接</translation>
     </message>
     <message>
         <source>Check host and port</source>
-        <translation>检查主机和端口</translation>
+        <translation>请检查主机和端口</translation>
     </message>
     <message>
         <source>it responds with %1</source>
-        <translation>它使用 %1 协议</translation>
+        <translation>它的响应为 %1</translation>
     </message>
     <message>
         <source>response: “%1”</source>
-        <translation>它的应答为“%1”</translation>
+        <translation>响应：“%1”</translation>
     </message>
     <message>
         <source>it uses another protocol</source>
-        <translation>它发送的是其他协议的字节</translation>
+        <translation>它使用的是其他协议</translation>
     </message>
     <message>
         <source>this computer does not trust its issuer</source>
-        <translation>证书的颁发者不受本机信任</translation>
+        <translation>本机不信任其颁发者</translation>
     </message>
     <message>
         <source>it was issued for another host name</source>
-        <translation>证书颁发给了其他主机名</translation>
+        <translation>它是为其他主机名颁发的</translation>
     </message>
     <message>
         <source>it has expired</source>
-        <translation>证书已过期</translation>
+        <translation>它已过期</translation>
     </message>
     <message>
         <source>it is not valid yet</source>
-        <translation>证书尚未生效</translation>
+        <translation>它尚未生效</translation>
     </message>
     <message>
         <source>it cannot be verified</source>
-        <translation>证书无法验证</translation>
+        <translation>无法验证</translation>
     </message>
     <message>
         <source>Use http:// for this port, or enter the https port</source>
-        <translation>对此端口使用 http://，或改用 https 的端口</translation>
+        <translation>请对此端口使用 http://，或输入 https 端口</translation>
     </message>
     <message>
         <source>Use http:// for this port, or enter the port of svnserve, usually 3690</source>
-        <translation>对此端口使用 http://，或改用 svnserve 的端口（通常为 3690）</translation>
+        <translation>请对此端口使用 http://，或输入 svnserve 的端口（通常为 3690）</translation>
     </message>
     <message>
         <source>Use svn:// for this port</source>
-        <translation>对此端口使用 svn://</translation>
+        <translation>请对此端口使用 svn://</translation>
     </message>
     <message>
         <source>Check scheme and port. svnserve usually has port 3690, web servers 80 or 443</source>
-        <translation>检查协议和端口：svnserve 通常在 3690 上监听，Web 服务器在 80 和 443 上监听</translation>
+        <translation>请检查协议和端口。svnserve 通常使用端口 3690，Web 服务器使用 80 或 443</translation>
     </message>
     <message>
         <source>%1 does not use %2: %3</source>
-        <translation>%1 使用的不是 %2 协议：%3</translation>
+        <translation>%1 使用的不是 %2：%3</translation>
     </message>
     <message>
         <source>Repository</source>
-        <translation>存储库</translation>
+        <translation>仓库</translation>
     </message>
     <message>
         <source>Reading</source>
@@ -1955,95 +1955,95 @@
     </message>
     <message>
         <source>The user can commit. The test committed nothing</source>
-        <translation>该用户可以提交；测试未提交任何内容</translation>
+        <translation>该用户可以提交。测试未提交任何内容</translation>
     </message>
     <message>
         <source>Not tested: the time was up</source>
-        <translation>未尝试：时间已用完</translation>
+        <translation>未测试：已超时</translation>
     </message>
     <message>
         <source>Not tested: no Subversion server responded</source>
-        <translation>未尝试：没有 Subversion 服务器应答</translation>
+        <translation>未测试：没有 Subversion 服务器响应</translation>
     </message>
     <message>
         <source>%1 responds</source>
-        <translation>%1 有应答</translation>
+        <translation>%1 有响应</translation>
     </message>
     <message>
         <source>Not tested: the server is not trusted</source>
-        <translation>未尝试：不与不受信任的服务器通信</translation>
+        <translation>未测试：服务器不受信任</translation>
     </message>
     <message>
         <source>Not tested: not signed in</source>
-        <translation>未尝试：未登录</translation>
+        <translation>未测试：未登录</translation>
     </message>
     <message>
         <source>Not visible</source>
-        <translation>未知：服务器未显示任何内容</translation>
+        <translation>不可见</translation>
     </message>
     <message>
         <source>Not tested: cannot read</source>
-        <translation>未尝试：无法读取</translation>
+        <translation>未测试：无法读取</translation>
     </message>
     <message>
         <source>Not tested: the repository is missing</source>
-        <translation>未尝试：没有存储库</translation>
+        <translation>未测试：仓库不存在</translation>
     </message>
     <message>
         <source>Committing requires a user</source>
-        <translation>不登录就不能提交</translation>
+        <translation>提交需要提供用户</translation>
     </message>
     <message>
         <source>Reading requires a user</source>
-        <translation>不登录就不能读取</translation>
+        <translation>读取需要提供用户</translation>
     </message>
     <message>
         <source>Enter a user of the repository and the password</source>
-        <translation>输入存储库的用户和密码</translation>
+        <translation>请输入仓库的用户和密码</translation>
     </message>
     <message>
         <source>%1 can sign in, but not commit</source>
-        <translation>%1 可以登录，但无权提交</translation>
+        <translation>%1 可以登录，但无法提交</translation>
     </message>
     <message>
         <source>%1 can sign in, but not read</source>
-        <translation>%1 可以登录，但无权读取</translation>
+        <translation>%1 可以登录，但无法读取</translation>
     </message>
     <message>
         <source>Grant %1 read and write access (rw) to the repository&apos;s folder</source>
-        <translation>授予 %1 对存储库文件夹的读写权限 (rw)</translation>
+        <translation>请授予 %1 对仓库目录的读写权限（rw）</translation>
     </message>
     <message>
         <source>No repository at %1</source>
-        <translation>%1 处没有存储库</translation>
+        <translation>%1 处没有仓库</translation>
     </message>
     <message>
         <source>Check the path of the URL. It starts with the name of the repository</source>
-        <translation>检查 URL 的路径：它以存储库的名称开头</translation>
+        <translation>请检查 URL 的路径。路径应以仓库名称开头</translation>
     </message>
     <message>
         <source>A web server, but without Subversion at this URL: %1</source>
-        <translation>是 Web 服务器，但此 URL 处没有 Subversion：%1</translation>
+        <translation>是 Web 服务器，但此 URL 上没有 Subversion：%1</translation>
     </message>
     <message>
         <source>Check host, port and path</source>
-        <translation>检查主机、端口和路径</translation>
+        <translation>请检查主机、端口和路径</translation>
     </message>
     <message>
         <source>The server responds with an error: %1</source>
-        <translation>服务器应答出错：%1</translation>
+        <translation>服务器返回错误：%1</translation>
     </message>
     <message>
         <source>Check the log of the Subversion server</source>
-        <translation>查看 Subversion 服务器的日志</translation>
+        <translation>请检查 Subversion 服务器的日志</translation>
     </message>
     <message>
         <source>Access denied for %1: wrong user or password</source>
-        <translation>%1 的访问被拒绝：用户名或密码错误</translation>
+        <translation>%1 的访问被拒绝：用户或密码错误</translation>
     </message>
     <message>
         <source>Check user and password. Both are case-sensitive</source>
-        <translation>检查用户和密码；两者均区分大小写</translation>
+        <translation>请检查用户和密码。两者都区分大小写</translation>
     </message>
     <message>
         <source>The server redirects to %1</source>
@@ -2051,7 +2051,7 @@
     </message>
     <message>
         <source>Enter that URL</source>
-        <translation>输入该 URL</translation>
+        <translation>请输入该 URL</translation>
     </message>
     <message>
         <source>The certificate is trusted</source>
@@ -2059,23 +2059,23 @@
     </message>
     <message>
         <source>The certificate is not trusted: %1. Subject %2, issuer %3, valid from %4 until %5, SHA-256 %6, SHA-1 %7</source>
-        <translation>证书不受信任：%1。主体 %2，颁发者 %3，有效期从 %4 至 %5，SHA-256 %6，SHA-1 %7</translation>
+        <translation>证书不受信任：%1。主体 %2，颁发者 %3，有效期 %4 至 %5，SHA-256 %6，SHA-1 %7</translation>
     </message>
     <message>
         <source>Signed in as %1</source>
-        <translation>已作为 %1 登录</translation>
+        <translation>已以 %1 登录</translation>
     </message>
     <message>
         <source>The server does not require a user so far</source>
-        <translation>服务器目前未要求用户登录</translation>
+        <translation>服务器目前未要求提供用户</translation>
     </message>
     <message>
         <source>A repository at revision %1</source>
-        <translation>存储库的修订版本为 %1</translation>
+        <translation>仓库当前版本号为 %1</translation>
     </message>
     <message>
         <source>The version of the server is unknown</source>
-        <translation>服务器未报告其版本</translation>
+        <translation>服务器版本未知</translation>
     </message>
     <message>
         <source>Subversion %1 or later</source>
@@ -2087,15 +2087,11 @@
     </message>
     <message>
         <source>Update the server</source>
-        <translation>更新服务器</translation>
+        <translation>请更新服务器</translation>
     </message>
     <message>
         <source>The time of the server is unknown</source>
-        <translation>服务器未报告其时间</translation>
-    </message>
-    <message>
-        <source>Not tested: the URL is missing</source>
-        <translation>未尝试：没有可尝试的 URL</translation>
+        <translation>服务器时间未知</translation>
     </message>
     <message>
         <source>Subversion</source>
@@ -2103,23 +2099,23 @@
     </message>
     <message>
         <source>svn+ssh is not supported. The servers support http, https and svn</source>
-        <translation>svn+ssh 不可用：服务器的 Subversion 客户端支持 http、https 和 svn</translation>
+        <translation>不支持 svn+ssh。服务器支持 http、https 和 svn</translation>
     </message>
     <message>
         <source>Enter an https URL of the repository</source>
-        <translation>通过 https 提供存储库，并输入该 URL</translation>
+        <translation>请输入仓库的 https URL</translation>
     </message>
     <message>
         <source>file:// is a folder on one host. Each node would have its own</source>
-        <translation>file:// 指一台计算机上的文件夹：各节点会使用各自的文件夹</translation>
+        <translation>file:// 是单台主机上的目录，各节点将各用各的</translation>
     </message>
     <message>
         <source>Enter an https or svn URL of the repository</source>
-        <translation>通过 https 或 svn 提供存储库，并输入该 URL</translation>
+        <translation>请输入仓库的 https 或 svn URL</translation>
     </message>
     <message>
         <source>The repository URL has no scheme</source>
-        <translation>存储库的 URL 没有协议</translation>
+        <translation>仓库 URL 缺少协议</translation>
     </message>
     <message>
         <source>Subversion does not support %1://</source>
@@ -2127,47 +2123,47 @@
     </message>
     <message>
         <source>Enter a URL that starts with http://, https:// or svn://</source>
-        <translation>输入以 http://、https:// 或 svn:// 开头的 URL</translation>
+        <translation>请输入以 http://、https:// 或 svn:// 开头的 URL</translation>
     </message>
     <message>
         <source>The URL is not valid</source>
-        <translation>这不是 URL</translation>
+        <translation>URL 无效</translation>
     </message>
     <message>
         <source>Enter the URL of your repository</source>
-        <translation>输入您的存储库的 URL</translation>
+        <translation>请输入仓库的 URL</translation>
     </message>
     <message>
         <source>The repository URL has no host</source>
-        <translation>存储库的 URL 未指定主机</translation>
+        <translation>仓库 URL 缺少主机</translation>
     </message>
     <message>
         <source>This is the example URL of the product pack</source>
-        <translation>这是原始 carbon.xml 中的 URL，没有实际指向</translation>
+        <translation>这是产品包中的示例 URL</translation>
     </message>
     <message>
         <source>The repository URL has the port 0</source>
-        <translation>存储库 URL 的端口为 0</translation>
+        <translation>仓库 URL 的端口为 0</translation>
     </message>
     <message>
         <source>The repository URL contains a user</source>
-        <translation>存储库的 URL 含有用户</translation>
+        <translation>仓库 URL 包含用户</translation>
     </message>
     <message>
         <source>Remove it. User and password have their own fields</source>
-        <translation>将其移除：用户和密码有专门的位置</translation>
+        <translation>请将其删除。用户和密码有专门的字段</translation>
     </message>
     <message>
         <source>Cluster membership (Hazelcast)</source>
-        <translation>集群成员通信 (Hazelcast)</translation>
+        <translation>集群成员管理（Hazelcast）</translation>
     </message>
     <message>
         <source>is not a regular file</source>
-        <translation>不是文件，而是文件夹、管道或设备</translation>
+        <translation>不是普通文件</translation>
     </message>
     <message>
         <source>cannot be replaced</source>
-        <translation>无法放置到位</translation>
+        <translation>无法替换</translation>
     </message>
     <message>
         <source>fully distributed</source>
@@ -2180,38 +2176,6 @@
     <message>
         <source>custom</source>
         <translation>自定义</translation>
-    </message>
-    <message>
-        <source>1 node</source>
-        <translation>1 个节点</translation>
-    </message>
-    <message>
-        <source>%1 nodes</source>
-        <translation>%1 个节点</translation>
-    </message>
-    <message>
-        <source>1 error</source>
-        <translation>1 个错误</translation>
-    </message>
-    <message>
-        <source>%1 errors</source>
-        <translation>%1 个错误</translation>
-    </message>
-    <message>
-        <source>1 warning</source>
-        <translation>1 个警告</translation>
-    </message>
-    <message>
-        <source>%1 warnings</source>
-        <translation>%1 个警告</translation>
-    </message>
-    <message>
-        <source>1 hint</source>
-        <translation>1 条提示</translation>
-    </message>
-    <message>
-        <source>%1 hints</source>
-        <translation>%1 条提示</translation>
     </message>
     <message>
         <source>Receiver</source>
@@ -2255,7 +2219,7 @@
     </message>
     <message>
         <source>Binary</source>
-        <translation>Binary</translation>
+        <translation>二进制</translation>
     </message>
     <message>
         <source>HA sync</source>
@@ -2267,15 +2231,7 @@
     </message>
     <message>
         <source>Spark web UI</source>
-        <translation>Spark 页面</translation>
-    </message>
-    <message>
-        <source>1 database</source>
-        <translation>1 个数据库</translation>
-    </message>
-    <message>
-        <source>%1 databases</source>
-        <translation>%1 个数据库</translation>
+        <translation>Spark Web UI</translation>
     </message>
     <message>
         <source>warning</source>
@@ -2291,7 +2247,7 @@
     </message>
     <message>
         <source>Switch to Custom</source>
-        <translation>使用自定义部署模式</translation>
+        <translation>切换为“自定义”</translation>
     </message>
     <message>
         <source>&quot;%1&quot; is not supported</source>
@@ -2303,35 +2259,35 @@
     </message>
     <message>
         <source>%1 does not support the pattern %2</source>
-        <translation>%1 不支持 %2</translation>
+        <translation>%1 不支持“%2”模式</translation>
     </message>
     <message>
         <source>Its guides describe other patterns.</source>
-        <translation>其指南介绍的是其他部署模式。</translation>
+        <translation>其指南描述的是其他模式。</translation>
     </message>
     <message>
         <source>Switch to %1</source>
-        <translation>使用部署模式 %1</translation>
+        <translation>切换为“%1”</translation>
     </message>
     <message>
         <source>The product pack is missing</source>
-        <translation>缺少产品安装包</translation>
+        <translation>缺少产品包</translation>
     </message>
     <message>
         <source>Bundles are created from it.</source>
-        <translation>部署包由它创建。</translation>
+        <translation>节点包根据产品包创建。</translation>
     </message>
     <message>
         <source>Choose the zip or folder of the product pack</source>
-        <translation>指定安装包的文件夹或 zip</translation>
+        <translation>请选择产品包的 zip 或目录</translation>
     </message>
     <message>
         <source>The cluster has no nodes</source>
-        <translation>集群没有节点</translation>
+        <translation>集群中没有节点</translation>
     </message>
     <message>
         <source>Add the nodes of the cluster</source>
-        <translation>添加其节点</translation>
+        <translation>请添加集群的节点</translation>
     </message>
     <message>
         <source>%1 is the only well-known member</source>
@@ -2339,7 +2295,7 @@
     </message>
     <message>
         <source>If it is down, no node can join.</source>
-        <translation>它停机时，任何节点都无法加入。</translation>
+        <translation>如果它宕机，任何节点都无法加入。</translation>
     </message>
     <message>
         <source>Add a second node</source>
@@ -2347,39 +2303,39 @@
     </message>
     <message>
         <source>If all of them are down, no node can join.</source>
-        <translation>它们全部停机时，任何节点都无法加入。</translation>
+        <translation>如果它们全部宕机，任何节点都无法加入。</translation>
     </message>
     <message>
         <source>Let each node list all others</source>
-        <translation>让每个节点列出所有其他节点</translation>
+        <translation>让每个节点列出其他所有节点</translation>
     </message>
     <message>
         <source>In %1, Spark cannot read encrypted passwords.</source>
-        <translation>%1 的 Spark 执行器不经过 Secure Vault 读取该文件。</translation>
+        <translation>在 %1 中，Spark 无法读取加密的密码。</translation>
     </message>
     <message>
         <source>Allow only the server&apos;s user to read that file</source>
-        <translation>只允许服务器的账户读取该文件</translation>
+        <translation>请只允许服务器用户读取该文件</translation>
     </message>
     <message>
         <source>Each of %1 nodes has all others as well-known members</source>
-        <translation>%1 个节点均列出所有其他节点</translation>
+        <translation>%1 个节点中的每一个都将其他所有节点作为已知成员</translation>
     </message>
     <message>
         <source>Each new node changes a file on all others. Receivers start first, so they can be the only well-known members.</source>
-        <translation>每增加一个节点，都要更改所有节点上的文件。可以只将最先启动的接收器作为已知成员：只要节点启动时有一个接收器在运行，就能通过它获知其他节点。</translation>
+        <translation>每新增一个节点，其他所有节点都要更改一个文件。接收器最先启动，因此可以只将它们作为已知成员。</translation>
     </message>
     <message>
         <source>List only the receivers</source>
-        <translation>只列出接收器</translation>
+        <translation>仅列出接收器</translation>
     </message>
     <message>
         <source>The cluster needs every role at least once.</source>
-        <translation>集群中每种角色至少需要一个。</translation>
+        <translation>集群中每种角色都至少需要一个。</translation>
     </message>
     <message>
         <source>Give a node the role %1</source>
-        <translation>为一个节点指定角色 %1</translation>
+        <translation>请为某个节点分配“%1”角色</translation>
     </message>
     <message>
         <source>%1 has no role</source>
@@ -2387,11 +2343,11 @@
     </message>
     <message>
         <source>It would do nothing.</source>
-        <translation>它启动后什么也不做。</translation>
+        <translation>它将不起任何作用。</translation>
     </message>
     <message>
         <source>Choose a role</source>
-        <translation>选择它承担的角色</translation>
+        <translation>请选择角色</translation>
     </message>
     <message>
         <source>%1 has several roles</source>
@@ -2399,11 +2355,11 @@
     </message>
     <message>
         <source>In a fully distributed cluster, each node has one role.</source>
-        <translation>完全分布式指每个节点只有一个角色。</translation>
+        <translation>在完全分布式集群中，每个节点只有一个角色。</translation>
     </message>
     <message>
         <source>If it fails, no other node takes over.</source>
-        <translation>它停机时，其工作无人承担。</translation>
+        <translation>如果它发生故障，没有其他节点可以接管。</translation>
     </message>
     <message>
         <source>Only one receiver node</source>
@@ -2411,51 +2367,51 @@
     </message>
     <message>
         <source>If it fails, events are lost.</source>
-        <translation>如果它发生故障，会丢失事件。</translation>
+        <translation>如果它发生故障，事件会丢失。</translation>
     </message>
     <message>
         <source>Add a second receiver node</source>
-        <translation>再添加一个接收器</translation>
+        <translation>添加第二个接收器节点</translation>
     </message>
     <message>
         <source>HA mode supports two receivers; this plan has %1</source>
-        <translation>有 %1 个接收器；HA 模式只支持两个</translation>
+        <translation>HA 模式支持两个接收器；此方案有 %1 个</translation>
     </message>
     <message>
         <source>%1 and %2 process events in HA mode. The other receivers publish each event again.</source>
-        <translation>%1 和 %2 以 HA 模式运行事件处理器。其他接收器仍为单节点模式，因此实时执行计划会在那里再次发布每个事件。</translation>
+        <translation>%1 和 %2 以 HA 模式处理事件。其他接收器会重复发布每个事件。</translation>
     </message>
     <message>
         <source>Use two receivers, or do not deploy real-time plans</source>
-        <translation>保留两个接收器，或不部署实时执行计划</translation>
+        <translation>请使用两个接收器，或不要部署实时执行计划</translation>
     </message>
     <message>
         <source>%1 indexers for %2 shards</source>
-        <translation>%1 个索引器，%2 个分片</translation>
+        <translation>%1 个索引器，但只有 %2 个分片</translation>
     </message>
     <message>
         <source>Indexers without a shard are idle. The number of shards cannot change after the first start.</source>
-        <translation>没有分片的索引器无事可做。首次启动后分片数无法更改。</translation>
+        <translation>没有分片的索引器会闲置。首次启动后无法更改分片数。</translation>
     </message>
     <message>
         <source>Use %1 indexers, or increase shardCount in analytics-config.xml of the product pack</source>
-        <translation>保留 %1 个索引器，或在产品安装包的 analytics-config.xml 中调高 shardCount</translation>
+        <translation>请使用 %1 个索引器，或在产品包的 analytics-config.xml 中增大 shardCount</translation>
     </message>
     <message>
         <source>Minimum high availability needs exactly two nodes; this plan has %1</source>
-        <translation>最小高可用有两个节点，而此计划有 %1 个</translation>
+        <translation>最小高可用需要恰好两个节点；此方案有 %1 个</translation>
     </message>
     <message>
         <source>%1 does not have all four roles</source>
-        <translation>%1 未具备全部四种角色</translation>
+        <translation>%1 不具备全部四种角色</translation>
     </message>
     <message>
         <source>In minimum high availability, each node has all roles.</source>
-        <translation>在最小高可用中，每个节点承担所有角色。</translation>
+        <translation>在最小高可用模式中，每个节点都具有所有角色。</translation>
     </message>
     <message>
         <source>Give it all four roles</source>
-        <translation>为其指定全部四种角色</translation>
+        <translation>为其分配全部四种角色</translation>
     </message>
     <message>
         <source>Two nodes risk a split brain</source>
@@ -2463,31 +2419,31 @@
     </message>
     <message>
         <source>If the network between them fails, both become active and publish each event twice.</source>
-        <translation>两者之间的网络中断时，两者都会变为主动，每个事件会发布两次。</translation>
+        <translation>如果两者之间的网络中断，它们都会成为主用节点，每个事件会被发布两次。</translation>
     </message>
     <message>
         <source>Restart one of them after a network failure</source>
-        <translation>网络故障后重启其中一个节点</translation>
+        <translation>网络故障后请重启其中一个</translation>
     </message>
     <message>
         <source>%1 uses the ports of the integrator</source>
-        <translation>%1 使用了集成器的端口</translation>
+        <translation>%1 使用了集成服务器的端口</translation>
     </message>
     <message>
         <source>The product pack has port offset %1, so that both servers can run on one host.</source>
-        <translation>该安装包的偏移量为 %1，以便其中的两个服务器可在一台计算机上运行。</translation>
+        <translation>产品包的端口偏移量为 %1，以便两个服务器能在同一主机上运行。</translation>
     </message>
     <message>
         <source>Use port offset %1</source>
-        <translation>使用偏移量 %1</translation>
+        <translation>使用端口偏移量 %1</translation>
     </message>
     <message>
         <source>The cluster domain is missing</source>
-        <translation>集群没有域</translation>
+        <translation>缺少集群域</translation>
     </message>
     <message>
         <source>Nodes with the same domain form a cluster.</source>
-        <translation>节点通过域名称找到彼此。</translation>
+        <translation>集群域相同的节点组成一个集群。</translation>
     </message>
     <message>
         <source>Use wso2.das.domain</source>
@@ -2495,107 +2451,107 @@
     </message>
     <message>
         <source>The domain &quot;%1&quot; contains spaces</source>
-        <translation>域“%1”含有空格</translation>
+        <translation>集群域“%1”包含空格</translation>
     </message>
     <message>
         <source>It must be identical on every node.</source>
-        <translation>它是组名，在每个节点上必须完全一致，包括空格。</translation>
+        <translation>它在每个节点上必须完全一致。</translation>
     </message>
     <message>
         <source>Remove the spaces</source>
-        <translation>移除空格</translation>
+        <translation>删除空格</translation>
     </message>
     <message>
         <source>The name of the database &quot;%1&quot; is missing</source>
-        <translation>数据库“%1”没有名称</translation>
+        <translation>缺少数据库“%1”的名称</translation>
     </message>
     <message>
         <source>The database of the event store is missing</source>
-        <translation>事件存储没有数据库</translation>
+        <translation>缺少事件存储的数据库</translation>
     </message>
     <message>
         <source>By default, it is a file on each node that other nodes cannot read.</source>
-        <translation>原始设置是各节点上的文件，其他节点看不到。</translation>
+        <translation>默认情况下，它是各节点上的文件，其他节点无法读取。</translation>
     </message>
     <message>
         <source>&quot;%1&quot; is not a valid database name</source>
-        <translation>“%1”不能用作数据库名称</translation>
+        <translation>“%1”不是有效的数据库名称</translation>
     </message>
     <message>
         <source>Use at most 64 letters, digits, underscores, hyphens and $.</source>
-        <translation>使用字母、数字、下划线、连字符和 $，最多 64 个字符，则无需加引号。</translation>
+        <translation>请使用字母、数字、下划线、连字符和 $，最多 64 个字符。</translation>
     </message>
     <message>
         <source>%1 and %2 use the same database, %3</source>
-        <translation>%1 和 %2 是同一个数据库 %3</translation>
+        <translation>%1 和 %2 使用同一个数据库 %3</translation>
     </message>
     <message>
         <source>You cannot back up or move them separately.</source>
-        <translation>可以使用，但无法再分别备份、移动或清空。</translation>
+        <translation>无法单独备份或迁移它们。</translation>
     </message>
     <message>
         <source>Enter the host name or address of the database server</source>
-        <translation>输入其地址或主机名</translation>
+        <translation>请输入数据库服务器的主机名或地址</translation>
     </message>
     <message>
         <source>Enter only the host</source>
-        <translation>只输入主机</translation>
+        <translation>请只输入主机</translation>
     </message>
     <message>
         <source>&quot;%1&quot; is not a valid host</source>
-        <translation>“%1”不是主机</translation>
+        <translation>“%1”不是有效的主机</translation>
     </message>
     <message>
         <source>Enter a host name or an IP address, without a port.</source>
-        <translation>请输入主机名或 IP 地址，不含端口。</translation>
+        <translation>请输入主机名或 IP 地址，不带端口。</translation>
     </message>
     <message>
         <source>%1 is a different host on each node</source>
-        <translation>%1 在每个节点上指不同的计算机</translation>
+        <translation>%1 在每个节点上指向不同的主机</translation>
     </message>
     <message>
         <source>Enter the server&apos;s address, as seen from the nodes</source>
-        <translation>输入节点所见的服务器地址</translation>
+        <translation>请输入节点访问该服务器所用的地址</translation>
     </message>
     <message>
         <source>%1 is not a valid port</source>
-        <translation>%1 不是端口</translation>
+        <translation>%1 不是有效的端口</translation>
     </message>
     <message>
         <source>Enter a port from 1 to 65535.</source>
-        <translation>端口范围为 1 到 65535。</translation>
+        <translation>请输入 1 到 65535 之间的端口。</translation>
     </message>
     <message>
         <source>All datasources sign in as this user.</source>
-        <translation>每个数据源都用它登录。</translation>
+        <translation>所有数据源都以此用户登录。</translation>
     </message>
     <message>
         <source>The URL parameters contain a password</source>
-        <translation>URL 选项含有密码</translation>
+        <translation>URL 参数包含密码</translation>
     </message>
     <message>
         <source>It would be visible in the plan and in logs.</source>
-        <translation>它会出现在计划、每次的差异以及服务器的日志中。</translation>
+        <translation>它会暴露在方案和日志中。</translation>
     </message>
     <message>
         <source>Remove it</source>
-        <translation>将其移除</translation>
+        <translation>将其删除</translation>
     </message>
     <message>
         <source>The URL parameters start with &quot;%1&quot;</source>
-        <translation>URL 选项以“%1”开头</translation>
+        <translation>URL 参数以“%1”开头</translation>
     </message>
     <message>
         <source>DAS Setup adds the &quot;?&quot; itself.</source>
-        <translation>URL 中的“?”会自动添加。</translation>
+        <translation>DAS Setup 会自动添加“?”。</translation>
     </message>
     <message>
         <source>The URL parameters contain &quot;&amp;amp;&quot;</source>
-        <translation>URL 选项含有“&amp;amp;”</translation>
+        <translation>URL 参数包含“&amp;amp;”</translation>
     </message>
     <message>
         <source>DAS Setup escapes values itself.</source>
-        <translation>值在写入时会被转义；此值会被转义两次。</translation>
+        <translation>DAS Setup 会自动转义值。</translation>
     </message>
     <message>
         <source>Use a plain &amp;</source>
@@ -2603,15 +2559,15 @@
     </message>
     <message>
         <source>&quot;%1&quot; is not a URL parameter</source>
-        <translation>“%1”不是 URL 选项</translation>
+        <translation>“%1”不是 URL 参数</translation>
     </message>
     <message>
         <source>Write parameters as key=value, separated by &amp;.</source>
-        <translation>选项为 key=value 形式，连接符为 &amp;。</translation>
+        <translation>请将参数写成 key=value，分隔符为 &amp;。</translation>
     </message>
     <message>
         <source>Correct or remove it</source>
-        <translation>更正或移除它</translation>
+        <translation>请更正或删除</translation>
     </message>
     <message>
         <source>%1 is not a class of Connector/J</source>
@@ -2619,43 +2575,43 @@
     </message>
     <message>
         <source>Use %1, or %2 from Connector/J 8 on.</source>
-        <translation>应为 %1，Connector/J 8 起为 %2。</translation>
+        <translation>请使用 %1；从 Connector/J 8 起使用 %2。</translation>
     </message>
     <message>
         <source>Use %1. The old name still works, but logs a warning.</source>
-        <translation>应为 %1。旧名称仍可使用，但会记录警告。</translation>
+        <translation>请使用 %1。旧名称仍可用，但会在日志中产生警告。</translation>
     </message>
     <message>
         <source>No datasource could connect.</source>
-        <translation>任何数据源都无法打开。</translation>
+        <translation>所有数据源都将无法连接。</translation>
     </message>
     <message>
         <source>&quot;%1&quot; is not a jar file</source>
-        <translation>“%1”不是 jar</translation>
+        <translation>“%1”不是 jar 文件</translation>
     </message>
     <message>
         <source>Connector/J is often downloaded as an archive that contains the jar file.</source>
-        <translation>下载的 Connector/J 通常是内含 jar 的压缩包。</translation>
+        <translation>下载的 Connector/J 通常是压缩包，jar 文件在其中。</translation>
     </message>
     <message>
         <source>Choose the jar file itself</source>
-        <translation>指定 jar 本身</translation>
+        <translation>请选择 jar 文件本身</translation>
     </message>
     <message>
         <source>The name of %1 is missing</source>
-        <translation>%1 没有 ID</translation>
+        <translation>缺少 %1 的名称</translation>
     </message>
     <message>
         <source>&quot;%1&quot; is not a valid node name</source>
-        <translation>“%1”不能用作 ID</translation>
+        <translation>“%1”不是有效的节点名称</translation>
     </message>
     <message>
         <source>Use at most 64 letters, digits, dots, underscores and hyphens. Start with a letter or digit.</source>
-        <translation>最多使用 64 个字母、数字、点、下划线和连字符。以字母或数字开头。</translation>
+        <translation>请使用字母、数字、点、下划线和连字符，最多 64 个字符，并以字母或数字开头。</translation>
     </message>
     <message>
         <source>Rename it to %1</source>
-        <translation>命名为 %1</translation>
+        <translation>重命名为 %1</translation>
     </message>
     <message>
         <source>Two nodes have the name %1</source>
@@ -2663,35 +2619,35 @@
     </message>
     <message>
         <source>Their bundles would have the same name.</source>
-        <translation>它们的部署包会同名。</translation>
+        <translation>它们的节点包将会重名。</translation>
     </message>
     <message>
         <source>Rename the second one to %1</source>
-        <translation>将第二个命名为 %1</translation>
+        <translation>将第二个重命名为 %1</translation>
     </message>
     <message>
         <source>The address of %1 is missing</source>
-        <translation>%1 没有地址</translation>
+        <translation>缺少 %1 的地址</translation>
     </message>
     <message>
         <source>The other nodes connect to this address.</source>
-        <translation>Hazelcast 将它告知其他节点，供其访问此节点。</translation>
+        <translation>其他节点会连接此地址。</translation>
     </message>
     <message>
         <source>Enter the IPv4 address of the node</source>
-        <translation>输入节点的 IPv4 地址</translation>
+        <translation>请输入节点的 IPv4 地址</translation>
     </message>
     <message>
         <source>%1 has the loopback address %2</source>
-        <translation>%1 使用回环地址 %2</translation>
+        <translation>%1 使用了环回地址 %2</translation>
     </message>
     <message>
         <source>Other nodes cannot reach it there.</source>
-        <translation>其他节点得到此地址后，会连接到自身。</translation>
+        <translation>其他节点无法通过该地址访问它。</translation>
     </message>
     <message>
         <source>Enter an address that the other nodes can reach</source>
-        <translation>输入其他节点访问它时所用的地址</translation>
+        <translation>请输入其他节点能够访问的地址</translation>
     </message>
     <message>
         <source>%1 is not the address of a single node</source>
@@ -2699,11 +2655,11 @@
     </message>
     <message>
         <source>Other nodes cannot connect to it.</source>
-        <translation>它会原样告知其他节点，没有实际指向。</translation>
+        <translation>其他节点无法连接到它。</translation>
     </message>
     <message>
         <source>Enter the node&apos;s own address</source>
-        <translation>输入节点自己的地址</translation>
+        <translation>请输入节点自己的地址</translation>
     </message>
     <message>
         <source>&quot;%1&quot; is not an IP address</source>
@@ -2711,11 +2667,11 @@
     </message>
     <message>
         <source>The host name of %1 is missing</source>
-        <translation>%1 没有主机名</translation>
+        <translation>缺少 %1 的主机名</translation>
     </message>
     <message>
         <source>Users and clients reach the node by this name.</source>
-        <translation>carbon.xml 需要用户和客户端访问该节点时所用的名称。</translation>
+        <translation>用户和客户端通过此名称访问节点。</translation>
     </message>
     <message>
         <source>Use its address</source>
@@ -2723,11 +2679,11 @@
     </message>
     <message>
         <source>The management host name of %1 is missing</source>
-        <translation>%1 没有管理主机名</translation>
+        <translation>缺少 %1 的管理主机名</translation>
     </message>
     <message>
         <source>It is the host name of the management console.</source>
-        <translation>它是该节点管理控制台的名称。</translation>
+        <translation>这是管理控制台的主机名。</translation>
     </message>
     <message>
         <source>Use its host name</source>
@@ -2735,31 +2691,31 @@
     </message>
     <message>
         <source>&quot;%1&quot; is not a valid host name</source>
-        <translation>“%1”不是主机名</translation>
+        <translation>“%1”不是有效的主机名</translation>
     </message>
     <message>
         <source>Use only letters, digits, hyphens and dots.</source>
-        <translation>主机名由字母、数字、连字符和点组成；不含协议、端口和下划线。</translation>
+        <translation>只能使用字母、数字、连字符和点。</translation>
     </message>
     <message>
         <source>Enter a host name</source>
-        <translation>输入主机名</translation>
+        <translation>请输入主机名</translation>
     </message>
     <message>
         <source>%1 and %2 have the same host name, %3</source>
-        <translation>%1 和 %2 的主机名均为 %3</translation>
+        <translation>%1 和 %2 的主机名相同，都是 %3</translation>
     </message>
     <message>
         <source>The installation folder of %1 is missing</source>
-        <translation>%1 没有安装目录</translation>
+        <translation>缺少 %1 的安装目录</translation>
     </message>
     <message>
         <source>Enter the folder that contains its product pack</source>
-        <translation>输入其安装包所在的文件夹</translation>
+        <translation>请输入其产品包所在的目录</translation>
     </message>
     <message>
         <source>The installation folder &quot;%1&quot; is not a full path</source>
-        <translation>安装目录“%1”不是绝对路径</translation>
+        <translation>安装目录“%1”不是完整路径</translation>
     </message>
     <message>
         <source>Scripts and the symbolic link need the full path.</source>
@@ -2767,23 +2723,23 @@
     </message>
     <message>
         <source>%1 and %2 have the same installation folder on %3</source>
-        <translation>%1 和 %2 在 %3 上使用同一安装目录</translation>
+        <translation>%1 和 %2 在 %3 上的安装目录相同</translation>
     </message>
     <message>
         <source>Each node needs its own installation folder.</source>
-        <translation>每个节点都需要自己的安装包。</translation>
+        <translation>每个节点都需要自己的安装目录。</translation>
     </message>
     <message>
         <source>Enter a different folder for each node</source>
-        <translation>为每个节点指定各自的文件夹</translation>
+        <translation>请为每个节点输入不同的目录</translation>
     </message>
     <message>
         <source>The database of %1 is missing</source>
-        <translation>%1 没有数据库</translation>
+        <translation>缺少 %1 的数据库</translation>
     </message>
     <message>
         <source>Each node needs its own database for the local registry.</source>
-        <translation>其本地注册表 WSO2_CARBON_DB 需要自己的数据库。</translation>
+        <translation>每个节点的本地注册表都需要自己的数据库。</translation>
     </message>
     <message>
         <source>%1 and %2 share the database %3</source>
@@ -2791,15 +2747,15 @@
     </message>
     <message>
         <source>%1 uses the shared database %2 for its local registry</source>
-        <translation>%1 将共享数据库 %2 用作自己的数据库</translation>
+        <translation>%1 将共享数据库 %2 用于其本地注册表</translation>
     </message>
     <message>
         <source>Its data would mix with the data that all nodes share.</source>
-        <translation>其本地注册表会与所有节点共享的内容混在一起。</translation>
+        <translation>其数据会与所有节点共享的数据混在一起。</translation>
     </message>
     <message>
         <source>The product pack</source>
-        <translation>产品安装包</translation>
+        <translation>产品包</translation>
     </message>
     <message>
         <source>The installation folder of %1</source>
@@ -2807,51 +2763,51 @@
     </message>
     <message>
         <source>The product pack cannot be used</source>
-        <translation>无法使用产品安装包</translation>
+        <translation>无法使用该产品包</translation>
     </message>
     <message>
         <source>The product pack is %1, but the plan is for %2</source>
-        <translation>产品安装包是 %1，而计划针对 %2</translation>
+        <translation>产品包是 %1，但方案针对的是 %2</translation>
     </message>
     <message>
         <source>The files differ between versions.</source>
-        <translation>各版本的文件互不相同。</translation>
+        <translation>不同版本的文件有所不同。</translation>
     </message>
     <message>
         <source>Change the plan to %1</source>
-        <translation>改为针对 %1 制定计划</translation>
+        <translation>将方案改为 %1</translation>
     </message>
     <message>
         <source>%1 is missing in the product pack</source>
-        <translation>产品安装包缺少 %1</translation>
+        <translation>产品包中缺少 %1</translation>
     </message>
     <message>
         <source>The nodes need this file.</source>
-        <translation>节点需要更改该文件。</translation>
+        <translation>节点需要此文件。</translation>
     </message>
     <message>
         <source>Use the original pack, as downloaded</source>
-        <translation>使用下载时的原样安装包</translation>
+        <translation>请使用下载后未经修改的原始产品包</translation>
     </message>
     <message>
         <source>It contains %1.</source>
-        <translation>其中有 %1。</translation>
+        <translation>它包含 %1。</translation>
     </message>
     <message>
         <source>%1 is missing.</source>
-        <translation>其中缺少 %1。</translation>
+        <translation>缺少 %1。</translation>
     </message>
     <message>
         <source>The installation folder of %1 does not contain %2</source>
-        <translation>%1 的安装目录不是 %2 的安装包</translation>
+        <translation>%1 的安装目录不包含 %2</translation>
     </message>
     <message>
         <source>Unpack the product pack there</source>
-        <translation>将产品安装包解压到该处</translation>
+        <translation>请将产品包解压到该处</translation>
     </message>
     <message>
         <source>Use a pack that was never started, or delete the file</source>
-        <translation>使用从未运行过的安装包，或删除该文件</translation>
+        <translation>请使用从未启动过的产品包，或删除该文件</translation>
     </message>
     <message>
         <source>%1 and %2 have the same node ID</source>
@@ -2859,7 +2815,7 @@
     </message>
     <message>
         <source>%1 has a running server: process %2</source>
-        <translation>%1 上有服务器正在运行：进程 %2</translation>
+        <translation>%1 有正在运行的服务器：进程 %2</translation>
     </message>
     <message>
         <source>A server reads its files only when it starts.</source>
@@ -2867,87 +2823,87 @@
     </message>
     <message>
         <source>Stop it before its files change</source>
-        <translation>在更改其文件之前先停止它</translation>
+        <translation>请在更改其文件前将其停止</translation>
     </message>
     <message>
         <source>%1 has been started: it contains a wso2carbon.pid</source>
-        <translation>%1 曾经启动过：其中有 wso2carbon.pid</translation>
+        <translation>%1 曾被启动过：其中有 wso2carbon.pid</translation>
     </message>
     <message>
         <source>It may contain data of that run.</source>
-        <translation>其中可能留有那次运行的数据。</translation>
+        <translation>它可能包含那次运行留下的数据。</translation>
     </message>
     <message>
         <source>Use a pack that was never started</source>
-        <translation>使用从未运行过的安装包</translation>
+        <translation>请使用从未启动过的产品包</translation>
     </message>
     <message>
         <source>%1 has a hazelcast.xml, which overrides the members of this plan</source>
-        <translation>%1 中有 hazelcast.xml，会覆盖此计划的成员设置</translation>
+        <translation>%1 中有 hazelcast.xml，它会覆盖此方案的成员设置</translation>
     </message>
     <message>
         <source>The server then ignores the network settings in axis2.xml.</source>
-        <translation>服务器会读取它，而不读取 axis2.xml 的网络设置。</translation>
+        <translation>这样服务器会忽略 axis2.xml 中的网络设置。</translation>
     </message>
     <message>
         <source>Remove %1</source>
-        <translation>移除 %1</translation>
+        <translation>删除 %1</translation>
     </message>
     <message>
         <source>%1: the server also loads %2, which is not valid XML</source>
-        <translation>%1：%2 也会被加载，但不是 XML</translation>
+        <translation>%1：服务器还会加载 %2，而它不是有效的 XML</translation>
     </message>
     <message>
         <source>%1: the server also loads %2, which defines %3 again</source>
-        <translation>%1：%2 也会被加载，并重复定义了 %3</translation>
+        <translation>%1：服务器还会加载 %2，而它重复定义了 %3</translation>
     </message>
     <message>
         <source>The server loads every *-datasources.xml in that folder, and no further datasource after such an error.</source>
-        <translation>服务器会读取该文件夹中所有的 *-datasources.xml，出现此类错误后不再读取其他数据源。</translation>
+        <translation>服务器会加载该目录中的每个 *-datasources.xml，遇到此类错误后便不再加载其他数据源。</translation>
     </message>
     <message>
         <source>Remove it, or rename it so that it does not end in -datasources.xml</source>
-        <translation>将其移除，或重命名，使其不以 -datasources.xml 结尾</translation>
+        <translation>请将其删除，或重命名为不以 -datasources.xml 结尾</translation>
     </message>
     <message>
         <source>it contains a das-setup folder</source>
-        <translation>其中有 das-setup 文件夹</translation>
+        <translation>其中有 das-setup 目录</translation>
     </message>
     <message>
         <source>The product pack was configured before: %1</source>
-        <translation>产品安装包曾经配置过：%1</translation>
+        <translation>该产品包之前被配置过：%1</translation>
     </message>
     <message>
         <source>Every node would get these settings, unless the plan changes them.</source>
-        <translation>除非计划更改，否则每个节点都会得到这些设置。</translation>
+        <translation>除非方案更改这些设置，否则每个节点都会得到它们。</translation>
     </message>
     <message>
         <source>Without them, nothing is synchronized.</source>
-        <translation>没有它，服务器虽会启动，但只记录一个错误，不进行任何同步。</translation>
+        <translation>没有它们就无法同步。</translation>
     </message>
     <message>
         <source>Choose a free port</source>
-        <translation>选择空闲的端口</translation>
+        <translation>请选择空闲端口</translation>
     </message>
     <message>
         <source>Use port %1 for %2</source>
-        <translation>将端口 %1 用于 %2</translation>
+        <translation>为 %2 使用端口 %1</translation>
     </message>
     <message>
         <source>Move the nodes to different hosts</source>
-        <translation>将节点放到不同的计算机上</translation>
+        <translation>请将节点移到不同的主机</translation>
     </message>
     <message>
         <source>Use port offset %1 for %2</source>
-        <translation>将偏移量 %1 用于 %2</translation>
+        <translation>为 %2 使用端口偏移量 %1</translation>
     </message>
     <message>
         <source>%1 and %2 have the same address and port, %3:%4</source>
-        <translation>%1 和 %2 共用 %3:%4</translation>
+        <translation>%1 和 %2 的地址和端口相同，都是 %3:%4</translation>
     </message>
     <message>
         <source>Hazelcast would move one of them to another port, where other nodes cannot find it.</source>
-        <translation>Hazelcast 会将其中一个移到下一个空闲端口，而其他节点不会到那里查找。</translation>
+        <translation>Hazelcast 会将其中一个改到其他端口，其他节点将找不到它。</translation>
     </message>
     <message>
         <source>Port offset %1 is not valid</source>
@@ -2955,19 +2911,19 @@
     </message>
     <message>
         <source>The port offset must be 0 or more.</source>
-        <translation>偏移量为 0 或更大的值。</translation>
+        <translation>端口偏移量必须大于或等于 0。</translation>
     </message>
     <message>
         <source>A port would become %1. The highest port is 65535.</source>
-        <translation>它会将端口移到 %1；最大端口为 65535。</translation>
+        <translation>有端口会变为 %1，而最大端口为 65535。</translation>
     </message>
     <message>
         <source>%1 opens %2 twice</source>
-        <translation>%1 会打开 %2 两次</translation>
+        <translation>%1 两次打开 %2</translation>
     </message>
     <message>
         <source>Two of its services use this port.</source>
-        <translation>它的两项服务都要使用该端口。</translation>
+        <translation>它有两项服务使用此端口。</translation>
     </message>
     <message>
         <source>%1 and %2 both open %3</source>
@@ -2975,11 +2931,11 @@
     </message>
     <message>
         <source>No other service on the host may use the cluster port. The port offset does not change it.</source>
-        <translation>集群端口需要使用该计算机上其他服务未用的号码；偏移量不会改变它。</translation>
+        <translation>主机上的其他服务不得使用集群端口。端口偏移量不影响该端口。</translation>
     </message>
     <message>
         <source>Both run on %1. The second one would fail to start. Nodes on one host need different port offsets.</source>
-        <translation>它们在 %1 上冲突，后启动的会失败。同一台计算机上的节点需要不同的偏移量。</translation>
+        <translation>两者都运行在 %1 上，第二个将无法启动。同一主机上的节点须使用不同的端口偏移量。</translation>
     </message>
     <message>
         <source>node %1</source>
@@ -2987,27 +2943,27 @@
     </message>
     <message>
         <source>Spark waits for all its masters, so it would never start.</source>
-        <translation>Spark 会等待所有 master，因此永远无法启动。</translation>
+        <translation>Spark 会等待所有 Master，因此永远无法启动。</translation>
     </message>
     <message>
         <source>Spark needs at least one master</source>
-        <translation>Spark 至少需要一个 master</translation>
+        <translation>Spark 至少需要一个 Master</translation>
     </message>
     <message>
         <source>No standby Spark master</source>
-        <translation>没有备用 Spark master</translation>
+        <translation>没有备用 Spark Master</translation>
     </message>
     <message>
         <source>There are enough analyzers for two masters.</source>
-        <translation>分析器的数量足够设两个。</translation>
+        <translation>分析器的数量足以运行两个 Master。</translation>
     </message>
     <message>
         <source>&quot;%1&quot; is not a full path</source>
-        <translation>“%1”不是绝对路径</translation>
+        <translation>“%1”不是完整路径</translation>
     </message>
     <message>
         <source>The link must have the same path on every analyzer.</source>
-        <translation>该链接在每个分析器上必须位于同一位置。</translation>
+        <translation>该链接在每个分析器上的路径必须相同。</translation>
     </message>
     <message>
         <source>The installation folders of the analyzers differ</source>
@@ -3015,7 +2971,7 @@
     </message>
     <message>
         <source>Spark needs one path for all of them: a symbolic link.</source>
-        <translation>Spark 在各处使用同一路径：指向各安装目录的符号链接。</translation>
+        <translation>Spark 需要一个统一的路径：符号链接。</translation>
     </message>
     <message>
         <source>%1 is an installation folder</source>
@@ -3023,59 +2979,59 @@
     </message>
     <message>
         <source>The link cannot have the path of its target.</source>
-        <translation>链接不能与其目标位于同一位置。</translation>
+        <translation>链接的路径不能与其目标相同。</translation>
     </message>
     <message>
         <source>%1 and %2 use the same link on %3</source>
-        <translation>%1 和 %2 在 %3 上共用一个链接</translation>
+        <translation>%1 和 %2 在 %3 上使用同一个链接</translation>
     </message>
     <message>
         <source>It can point to only one installation folder.</source>
-        <translation>它只指向一个安装目录；两个节点的执行器都会从该处运行。</translation>
+        <translation>它只能指向一个安装目录。</translation>
     </message>
     <message>
         <source>Move the analyzers to different hosts</source>
-        <translation>将分析器放到不同的计算机上</translation>
+        <translation>请将分析器移到不同的主机</translation>
     </message>
     <message>
         <source>The ZooKeeper quorum is empty</source>
-        <translation>ZooKeeper 仲裁为空</translation>
+        <translation>ZooKeeper 仲裁组为空</translation>
     </message>
     <message>
         <source>The nodes find HBase through ZooKeeper.</source>
-        <translation>HBase 要通过它查找；没有它，每个节点都会查询自身。</translation>
+        <translation>节点通过 ZooKeeper 查找 HBase。</translation>
     </message>
     <message>
         <source>Enter the ZooKeeper hosts</source>
-        <translation>输入 ZooKeeper 主机</translation>
+        <translation>请输入 ZooKeeper 主机</translation>
     </message>
     <message>
         <source>Enter host names only</source>
-        <translation>只输入主机名</translation>
+        <translation>请只输入主机名</translation>
     </message>
     <message>
         <source>Enter only the hosts. The port has its own field.</source>
-        <translation>仲裁只列出主机；其端口是单独的值。</translation>
+        <translation>请只输入主机。端口有专门的字段。</translation>
     </message>
     <message>
         <source>The quorum contains a host twice</source>
-        <translation>仲裁中有主机重复</translation>
+        <translation>仲裁组中有重复的主机</translation>
     </message>
     <message>
         <source>Remove the duplicate</source>
-        <translation>只写一次</translation>
+        <translation>删除重复项</translation>
     </message>
     <message>
         <source>The quorum has an even number of hosts: %1</source>
-        <translation>仲裁有 %1 个成员，为偶数</translation>
+        <translation>仲裁组的主机数为偶数：%1</translation>
     </message>
     <message>
         <source>It survives no more failures than a quorum of %1.</source>
-        <translation>它能承受的故障数并不多于 %1 个成员的仲裁。</translation>
+        <translation>它能容忍的故障数并不比 %1 台主机的仲裁组多。</translation>
     </message>
     <message>
         <source>Check whether a host is missing</source>
-        <translation>检查是否缺少主机</translation>
+        <translation>请检查是否遗漏了主机</translation>
     </message>
     <message>
         <source>Use 2181</source>
@@ -3083,7 +3039,7 @@
     </message>
     <message>
         <source>Enter host:port</source>
-        <translation>输入 host:port</translation>
+        <translation>请输入 host:port</translation>
     </message>
     <message>
         <source>Use %1:60000</source>
@@ -3091,23 +3047,23 @@
     </message>
     <message>
         <source>&quot;%1&quot; does not have the form host:port</source>
-        <translation>“%1”不是 host:port</translation>
+        <translation>“%1”不符合 host:port 格式</translation>
     </message>
     <message>
         <source>Enter hdfs://host:port of the NameNode</source>
-        <translation>输入 NameNode 的 hdfs://host:port</translation>
+        <translation>请输入 NameNode 的 hdfs://host:port</translation>
     </message>
     <message>
         <source>The HDFS address is missing</source>
-        <translation>HDFS 没有地址</translation>
+        <translation>缺少 HDFS 地址</translation>
     </message>
     <message>
         <source>%1 stores its index files there.</source>
-        <translation>%1 将索引数据保存在那里。</translation>
+        <translation>%1 将索引文件存储在该处。</translation>
     </message>
     <message>
         <source>Enter hdfs://host:port</source>
-        <translation>输入 hdfs://host:port</translation>
+        <translation>请输入 hdfs://host:port</translation>
     </message>
     <message>
         <source>Use hdfs://%1</source>
@@ -3115,19 +3071,19 @@
     </message>
     <message>
         <source>&quot;%1&quot; does not have the form hdfs://host:port</source>
-        <translation>“%1”不是 hdfs://host:port</translation>
+        <translation>“%1”不符合 hdfs://host:port 格式</translation>
     </message>
     <message>
         <source>HDFS is not used</source>
-        <translation>不使用 HDFS</translation>
+        <translation>未使用 HDFS</translation>
     </message>
     <message>
         <source>%1 stores its index files on the nodes.</source>
-        <translation>%1 将索引数据保存在自己的磁盘上。</translation>
+        <translation>%1 将索引文件存储在节点上。</translation>
     </message>
     <message>
         <source>Remove the value</source>
-        <translation>将其略去</translation>
+        <translation>删除该值</translation>
     </message>
     <message>
         <source>Every node must resolve every Hadoop host, through DNS or its hosts file.</source>
@@ -3135,123 +3091,123 @@
     </message>
     <message>
         <source>It would make the hosts file invalid.</source>
-        <translation>它会破坏 hosts 文件。</translation>
+        <translation>这会使 hosts 文件无效。</translation>
     </message>
     <message>
         <source>Remove the line</source>
-        <translation>移除该行</translation>
+        <translation>删除该行</translation>
     </message>
     <message>
         <source>Only the first line would be used.</source>
-        <translation>第一行会生效。</translation>
+        <translation>只会使用第一行。</translation>
     </message>
     <message>
         <source>Remove the second line</source>
-        <translation>移除第二行</translation>
+        <translation>删除第二行</translation>
     </message>
     <message>
         <source>&quot;%1&quot; is not a valid IPv4 address</source>
-        <translation>“%1”不是 IPv4 地址</translation>
+        <translation>“%1”不是有效的 IPv4 地址</translation>
     </message>
     <message>
         <source>It is the address of %1.</source>
-        <translation>它是为 %1 填写的。</translation>
+        <translation>这是 %1 的地址。</translation>
     </message>
     <message>
         <source>Enter the host&apos;s address</source>
-        <translation>输入该主机的地址</translation>
+        <translation>请输入主机的地址</translation>
     </message>
     <message>
         <source>On each node, this address is the node itself.</source>
-        <translation>查询该名称的每个节点都会查询到自身。</translation>
+        <translation>在每个节点上，此地址都指向节点自身。</translation>
     </message>
     <message>
         <source>Enter the address, as seen from the nodes</source>
-        <translation>输入节点所见的地址</translation>
+        <translation>请输入节点访问它所用的地址</translation>
     </message>
     <message>
         <source>The nodes are not synchronized</source>
-        <translation>节点之间没有同步</translation>
+        <translation>节点之间不同步</translation>
     </message>
     <message>
         <source>Artifacts that you deploy on one node are missing on the others.</source>
-        <translation>在一个节点上部署的内容不会到达其他节点。</translation>
+        <translation>在一个节点上部署的工件不会出现在其他节点上。</translation>
     </message>
     <message>
         <source>Deploy every artifact on every node, or use Subversion</source>
-        <translation>在每个节点上部署每个应用程序，或使用 Subversion</translation>
+        <translation>请在每个节点上部署每个工件，或使用 Subversion</translation>
     </message>
     <message>
         <source>The repository URL is missing</source>
-        <translation>存储库没有 URL</translation>
+        <translation>缺少仓库 URL</translation>
     </message>
     <message>
         <source>Enter the URL of a Subversion repository</source>
-        <translation>输入 Subversion 存储库的 URL</translation>
+        <translation>请输入 Subversion 仓库的 URL</translation>
     </message>
     <message>
         <source>It must start with http://, https:// or svn://.</source>
-        <translation>它以 http://、https:// 或 svn:// 开头。</translation>
+        <translation>它必须以 http://、https:// 或 svn:// 开头。</translation>
     </message>
     <message>
         <source>Add http://</source>
-        <translation>在前面加上 http://</translation>
+        <translation>添加 http://</translation>
     </message>
     <message>
         <source>svn+ssh is not supported</source>
-        <translation>svn+ssh 在此处不可用</translation>
+        <translation>不支持 svn+ssh</translation>
     </message>
     <message>
         <source>The servers support http, https and svn.</source>
-        <translation>服务器的 Subversion 客户端支持 http、https 和 svn。</translation>
+        <translation>服务器支持 http、https 和 svn。</translation>
     </message>
     <message>
         <source>The repository URL is a placeholder</source>
-        <translation>存储库的 URL 是占位符</translation>
+        <translation>仓库 URL 是占位符</translation>
     </message>
     <message>
         <source>It is an example from a guide or from the product pack.</source>
-        <translation>它来自指南或产品安装包，没有实际指向。</translation>
+        <translation>它是指南或产品包中的示例。</translation>
     </message>
     <message>
         <source>It would be visible in logs. User and password have their own fields.</source>
-        <translation>用户和密码有专门的位置；写在这里会出现在日志和差异中。</translation>
+        <translation>它会暴露在日志中。用户和密码有专门的字段。</translation>
     </message>
     <message>
         <source>The repository user is missing</source>
-        <translation>存储库没有用户</translation>
+        <translation>缺少仓库用户</translation>
     </message>
     <message>
         <source>No node commits</source>
-        <translation>没有节点提交</translation>
+        <translation>没有提交节点</translation>
     </message>
     <message>
         <source>Exactly one node must commit. It is usually a receiver.</source>
-        <translation>只应有一个节点提交。通常选择接收器。</translation>
+        <translation>必须恰好有一个节点负责提交，通常是接收器。</translation>
     </message>
     <message>
         <source>The node %1 does not exist</source>
-        <translation>没有名为 %1 的节点</translation>
+        <translation>节点 %1 不存在</translation>
     </message>
     <message>
         <source>No node would commit.</source>
-        <translation>这样就没有节点提交。</translation>
+        <translation>将没有节点负责提交。</translation>
     </message>
     <message>
         <source>%1 commits and is not a receiver</source>
-        <translation>%1 会提交，但不是接收器</translation>
+        <translation>%1 负责提交，但不是接收器</translation>
     </message>
     <message>
         <source>Receivers start first, so use one of them.</source>
-        <translation>接收器最先启动，因此提交节点最好是其中之一。</translation>
+        <translation>接收器最先启动，因此请使用其中之一。</translation>
     </message>
     <message>
         <source>The SVN client libraries are missing</source>
-        <translation>未指定 Subversion 客户端</translation>
+        <translation>缺少 SVN 客户端库</translation>
     </message>
     <message>
         <source>&quot;%1&quot; contains ${</source>
-        <translation>“%1”含有 ${</translation>
+        <translation>“%1”包含 ${</translation>
     </message>
     <message>
         <source>The server replaces ${name} with a system property.</source>
@@ -3259,43 +3215,43 @@
     </message>
     <message>
         <source>Enter the value itself</source>
-        <translation>输入值本身</translation>
+        <translation>请直接输入值本身</translation>
     </message>
     <message>
         <source>&quot;%1&quot; contains @das-setup:</source>
-        <translation>“%1”含有 @das-setup:</translation>
+        <translation>“%1”包含 @das-setup:</translation>
     </message>
     <message>
         <source>Ansible replaces it with a password.</source>
-        <translation>使用 Ansible 部署时，会在该处填入密码。</translation>
+        <translation>Ansible 会将其替换为密码。</translation>
     </message>
     <message>
         <source>Enter another value</source>
-        <translation>输入其他值</translation>
+        <translation>请输入其他值</translation>
     </message>
     <message>
         <source>A value contains a line break, control character or direction mark</source>
-        <translation>有一个值含有换行符、控制字符或方向标记</translation>
+        <translation>有值包含换行符、控制字符或方向标记</translation>
     </message>
     <message>
         <source>It could break a file, or change how the value is displayed.</source>
-        <translation>它无法写入文件的一行，或会显示成其他内容。</translation>
+        <translation>它可能破坏文件，或改变该值的显示方式。</translation>
     </message>
     <message>
         <source>&quot;%1&quot; starts or ends with a space</source>
-        <translation>“%1”前后有空格</translation>
+        <translation>“%1”以空格开头或结尾</translation>
     </message>
     <message>
         <source>The servers treat spaces as part of the value.</source>
-        <translation>服务器会将其当作值的一部分。</translation>
+        <translation>服务器会将空格视为值的一部分。</translation>
     </message>
     <message>
         <source>Remove them</source>
-        <translation>移除空格</translation>
+        <translation>将其删除</translation>
     </message>
     <message>
         <source>Read the log from this line</source>
-        <translation>从此行起阅读日志</translation>
+        <translation>请从此行开始查看日志</translation>
     </message>
     <message>
         <source>started in %1 s</source>
@@ -3307,79 +3263,79 @@
     </message>
     <message>
         <source>Spark master</source>
-        <translation>Spark master</translation>
+        <translation>Spark Master</translation>
     </message>
     <message>
         <source>An index is too long for the database&apos;s character set</source>
-        <translation>数据库的字符集所占字节数超过索引的上限</translation>
+        <translation>索引对数据库的字符集来说过长</translation>
     </message>
     <message>
         <source>Drop the database, create it with CHARACTER SET latin1, and run the pack&apos;s script again</source>
-        <translation>删除该数据库，用 CHARACTER SET latin1 重新创建，再运行安装包的脚本</translation>
+        <translation>请删除数据库，用 CHARACTER SET latin1 重新创建，并再次运行产品包的脚本</translation>
     </message>
     <message>
         <source>The script for MySQL 5.6 does not work on this server</source>
-        <translation>适用于 MySQL 5.6 的脚本在较新的服务器上运行过</translation>
+        <translation>适用于 MySQL 5.6 的脚本无法在此服务器上运行</translation>
     </message>
     <message>
         <source>Drop the database and create it as described in the runbook, without -Dsetup</source>
-        <translation>删除并重新创建该数据库，然后按运行手册运行脚本，不使用 -Dsetup</translation>
+        <translation>请删除数据库，并按操作手册的说明重新创建，不要使用 -Dsetup</translation>
     </message>
     <message>
         <source>Increase max_connections. Each node uses about 50 for each database</source>
-        <translation>调高 max_connections：每个节点对每个数据库约打开 50 个连接</translation>
+        <translation>请增大 max_connections。每个节点对每个数据库约使用 50 个连接</translation>
     </message>
     <message>
         <source>The JDBC URL is not valid: the &quot;?&quot; before the URL parameters is missing</source>
-        <translation>JDBC URL 的选项被当作数据库名称：缺少“?”</translation>
+        <translation>JDBC URL 无效：URL 参数前缺少“?”</translation>
     </message>
     <message>
         <source>A database is missing</source>
-        <translation>有数据库不存在</translation>
+        <translation>缺少数据库</translation>
     </message>
     <message>
         <source>Create it: das-setup databases</source>
-        <translation>创建它：das-setup databases 会输出 SQL</translation>
+        <translation>请创建它：das-setup databases</translation>
     </message>
     <message>
         <source>A statement of a database script failed</source>
-        <translation>数据库脚本中有一条语句失败</translation>
+        <translation>数据库脚本中的某条语句失败</translation>
     </message>
     <message>
         <source>Read the cause below this line. Empty the database before you run the script again</source>
-        <translation>阅读其下方的原因；中断的脚本需要在空数据库上重新运行</translation>
+        <translation>请查看此行之后的原因。再次运行脚本前请清空数据库</translation>
     </message>
     <message>
         <source>The tables of a database could not be created</source>
-        <translation>无法创建数据库的表</translation>
+        <translation>无法创建某个数据库的表</translation>
     </message>
     <message>
         <source>Run the pack&apos;s script on an empty database, as described in the runbook</source>
-        <translation>按运行手册，在空数据库上手动运行安装包的脚本</translation>
+        <translation>请按操作手册的说明，在空数据库上运行产品包的脚本</translation>
     </message>
     <message>
         <source>The provider of a datasource is disabled</source>
-        <translation>数据源的提供程序未启用</translation>
+        <translation>数据源的提供程序已停用</translation>
     </message>
     <message>
         <source>Uncomment the provider in analytics-datasources.xml</source>
-        <translation>在 analytics-datasources.xml 中取消该提供程序所在行的注释</translation>
+        <translation>请在 analytics-datasources.xml 中取消该提供程序的注释</translation>
     </message>
     <message>
         <source>A datasource file is not well-formed XML</source>
-        <translation>数据源文件的格式不正确，原因多为 URL 中有未转义的 &amp;；其中的数据源均未加载</translation>
+        <translation>某个数据源文件不是格式正确的 XML</translation>
     </message>
     <message>
         <source>In the file named in this line, write &amp;amp; instead of &amp;</source>
-        <translation>在该行所指的文件中写为 &amp;amp;</translation>
+        <translation>请在此行指出的文件中，将 &amp; 写作 &amp;amp;</translation>
     </message>
     <message>
         <source>Duplicate datasource name</source>
-        <translation>有两个数据源同名</translation>
+        <translation>数据源名称重复</translation>
     </message>
     <message>
         <source>Remove the second datasource, or the copy of a *-datasources.xml</source>
-        <translation>移除第二个，它通常是 *-datasources.xml 旁边的副本</translation>
+        <translation>请删除第二个数据源，或 *-datasources.xml 的副本</translation>
     </message>
     <message>
         <source>The provider of a datasource could not be loaded</source>
@@ -3387,15 +3343,15 @@
     </message>
     <message>
         <source>Compare the provider&apos;s class with the original file</source>
-        <translation>将文件中的提供程序类与原始文件比较</translation>
+        <translation>请将提供程序的类与原始文件比较</translation>
     </message>
     <message>
         <source>The datasources of a file could not be loaded</source>
-        <translation>无法设置某个文件的数据源</translation>
+        <translation>无法加载某个文件中的数据源</translation>
     </message>
     <message>
         <source>Read the reason at the end of this line</source>
-        <translation>阅读该行末尾的原因</translation>
+        <translation>请查看此行末尾的原因</translation>
     </message>
     <message>
         <source>HDFS was in safe mode when the node started</source>
@@ -3403,27 +3359,27 @@
     </message>
     <message>
         <source>Wait until the NameNode has left safe mode, then restart the node</source>
-        <translation>等待 NameNode 退出安全模式，然后重新启动该节点</translation>
+        <translation>请等待 NameNode 退出安全模式，然后重启节点</translation>
     </message>
     <message>
         <source>The event store does not support this JDBC driver</source>
-        <translation>数据库报告的名称不为存储所知</translation>
+        <translation>事件存储不支持此 JDBC 驱动</translation>
     </message>
     <message>
         <source>Use MySQL Connector/J instead of MariaDB Connector/J</source>
-        <translation>使用 MySQL Connector/J：MariaDB 的驱动程序会报告其他产品名称</translation>
+        <translation>请用 MySQL Connector/J 代替 MariaDB Connector/J</translation>
     </message>
     <message>
         <source>The database of a store cannot be reached</source>
-        <translation>无法连接存储的数据库</translation>
+        <translation>无法访问某个存储的数据库</translation>
     </message>
     <message>
         <source>The HBase datasource is not valid</source>
-        <translation>HBase 数据源的定义与存储所期望的不符</translation>
+        <translation>HBase 数据源无效</translation>
     </message>
     <message>
         <source>Compare it with the plan: das-setup diff</source>
-        <translation>与计划比较：das-setup diff</translation>
+        <translation>请将其与方案比较：das-setup diff</translation>
     </message>
     <message>
         <source>HBase cannot be reached</source>
@@ -3431,7 +3387,7 @@
     </message>
     <message>
         <source>The HDFS datasource is not valid</source>
-        <translation>HDFS 数据源的定义与文件系统所期望的不符</translation>
+        <translation>HDFS 数据源无效</translation>
     </message>
     <message>
         <source>HDFS cannot be reached</source>
@@ -3443,119 +3399,119 @@
     </message>
     <message>
         <source>Compare analytics-config.xml with the plan: das-setup diff</source>
-        <translation>将 analytics-config.xml 与计划比较：das-setup diff</translation>
+        <translation>请将 analytics-config.xml 与方案比较：das-setup diff</translation>
     </message>
     <message>
         <source>The primary store in analytics-config.xml does not exist</source>
-        <translation>analytics-config.xml 指定的主存储不存在</translation>
+        <translation>analytics-config.xml 中的主存储不存在</translation>
     </message>
     <message>
         <source>The datasource of a record store is missing</source>
-        <translation>记录存储指定的数据源不存在</translation>
+        <translation>缺少记录存储的数据源</translation>
     </message>
     <message>
         <source>Compare the names in analytics-config.xml and analytics-datasources.xml</source>
-        <translation>比较 analytics-config.xml 与 analytics-datasources.xml 中的名称</translation>
+        <translation>请比较 analytics-config.xml 和 analytics-datasources.xml 中的名称</translation>
     </message>
     <message>
         <source>The event stores failed to start</source>
-        <translation>存储未就绪；服务器仍会启动，但不使用存储</translation>
+        <translation>事件存储启动失败</translation>
     </message>
     <message>
         <source>Read the reason at the end of this line, then restart the node</source>
-        <translation>阅读该行末尾的原因，然后重新启动该节点</translation>
+        <translation>请查看此行末尾的原因，然后重启节点</translation>
     </message>
     <message>
         <source>The datasource in registry.xml does not exist</source>
-        <translation>registry.xml 指定的数据源不存在</translation>
+        <translation>registry.xml 中的数据源不存在</translation>
     </message>
     <message>
         <source>Compare registry.xml with master-datasources.xml</source>
-        <translation>将 registry.xml 与 master-datasources.xml 比较</translation>
+        <translation>请将 registry.xml 与 master-datasources.xml 比较</translation>
     </message>
     <message>
         <source>The JNDI name in registry.xml does not belong to a datasource</source>
-        <translation>没有数据源使用 registry.xml 所要求的 JNDI 名称</translation>
+        <translation>registry.xml 中的 JNDI 名称不属于任何数据源</translation>
     </message>
     <message>
         <source>Duplicate mount in registry.xml</source>
-        <translation>registry.xml 将同一实例挂载了两次</translation>
+        <translation>registry.xml 中的挂载重复</translation>
     </message>
     <message>
         <source>Remove the second mount</source>
-        <translation>移除第二个</translation>
+        <translation>请删除第二个挂载</translation>
     </message>
     <message>
         <source>The path of a mount already exists in the local registry</source>
-        <translation>节点自己的数据库中，该位置已有以前启动时的挂载或某个资源</translation>
+        <translation>挂载路径已存在于本地注册表中</translation>
     </message>
     <message>
         <source>Delete that path from the local registry, or use an empty database</source>
-        <translation>移除节点自己的数据库中该路径处的内容，或从空数据库开始</translation>
+        <translation>请从本地注册表中删除该路径，或使用空数据库</translation>
     </message>
     <message>
         <source>A mount has no registry instance and is ignored</source>
-        <translation>有一个挂载未指定实例，已被忽略</translation>
+        <translation>某个挂载没有注册表实例，已被忽略</translation>
     </message>
     <message>
         <source>Compare registry.xml with the plan: das-setup diff</source>
-        <translation>将 registry.xml 与计划比较：das-setup diff</translation>
+        <translation>请将 registry.xml 与方案比较：das-setup diff</translation>
     </message>
     <message>
         <source>The user store failed to start</source>
-        <translation>用户存储未就绪，许多组件因此无法启动</translation>
+        <translation>用户存储启动失败</translation>
     </message>
     <message>
         <source>Check the user database, its user, tables and driver</source>
-        <translation>检查用户数据库及其账户、表和驱动程序</translation>
+        <translation>请检查用户数据库及其用户、表和驱动</translation>
     </message>
     <message>
         <source>This node announces itself to the others as 127.0.0.1</source>
-        <translation>其他节点被告知到 127.0.0.1 查找此节点</translation>
+        <translation>此节点向其他节点通告的地址是 127.0.0.1</translation>
     </message>
     <message>
         <source>The membership scheme in axis2.xml is not valid</source>
-        <translation>axis2.xml 指定的成员方案不存在</translation>
+        <translation>axis2.xml 中的成员发现方式无效</translation>
     </message>
     <message>
         <source>Set membershipScheme to wka</source>
-        <translation>将 membershipScheme 设为 wka</translation>
+        <translation>请将 membershipScheme 设为 wka</translation>
     </message>
     <message>
         <source>Clustering failed to start</source>
-        <translation>无法设置集群功能</translation>
+        <translation>集群功能启动失败</translation>
     </message>
     <message>
         <source>Read the cause below this line</source>
-        <translation>阅读其下方的原因</translation>
+        <translation>请查看此行之后的原因</translation>
     </message>
     <message>
         <source>The node stopped, because too few nodes were running</source>
-        <translation>剩余节点过少，因此该节点自行关闭</translation>
+        <translation>运行的节点过少，因此该节点已停止</translation>
     </message>
     <message>
         <source>Start the missing nodes, or reduce the static quorum</source>
-        <translation>启动缺少的节点，或调低静态仲裁数</translation>
+        <translation>请启动缺少的节点，或减小静态法定人数</translation>
     </message>
     <message>
         <source>The server failed to start completely</source>
-        <translation>无法完成启动</translation>
+        <translation>服务器未能完全启动</translation>
     </message>
     <message>
         <source>The server failed to start</source>
-        <translation>服务器未能启动</translation>
+        <translation>服务器启动失败</translation>
     </message>
     <message>
         <source>Harmless in DAS 3.0.1 at a start with -Dsetup</source>
-        <translation>DAS 3.0.1 在使用 -Dsetup 启动时会记录此消息；没有影响</translation>
+        <translation>在 DAS 3.0.1 中使用 -Dsetup 启动时无影响</translation>
     </message>
     <message>
         <source>Nothing to do</source>
-        <translation>无需执行任何操作</translation>
+        <translation>无需处理</translation>
     </message>
     <message>
         <source>Stop the program that uses it, or choose another port offset</source>
-        <translation>停止占用者，或为节点指定其他端口偏移量</translation>
+        <translation>请停止占用它的程序，或选择其他端口偏移量</translation>
     </message>
     <message>
         <source>The JMX port is in use</source>
@@ -3567,131 +3523,131 @@
     </message>
     <message>
         <source>The port for binary events is in use</source>
-        <translation>Binary 事件端口被占用</translation>
+        <translation>二进制事件端口被占用</translation>
     </message>
     <message>
         <source>The event sync port is in use, or its address is wrong</source>
-        <translation>事件同步端口被占用，或其地址不属于此节点</translation>
+        <translation>事件同步端口被占用，或其地址有误</translation>
     </message>
     <message>
         <source>Compare eventSync in event-processor.xml with the node&apos;s address</source>
-        <translation>将 event-processor.xml 中的 eventSync 与节点的地址比较</translation>
+        <translation>请将 event-processor.xml 中的 eventSync 与节点地址比较</translation>
     </message>
     <message>
         <source>The HA management port is in use, or its address is wrong</source>
-        <translation>HA 管理端口被占用，或其地址不属于此节点</translation>
+        <translation>HA 管理端口被占用，或其地址有误</translation>
     </message>
     <message>
         <source>Compare management in event-processor.xml with the node&apos;s address</source>
-        <translation>将 event-processor.xml 中的 management 与节点的地址比较</translation>
+        <translation>请将 event-processor.xml 中的 management 与节点地址比较</translation>
     </message>
     <message>
         <source>A port is in use</source>
-        <translation>有端口被占用</translation>
+        <translation>端口被占用</translation>
     </message>
     <message>
         <source>All modes in event-processor.xml are disabled</source>
-        <translation>event-processor.xml 未启用任何模式</translation>
+        <translation>event-processor.xml 中的所有模式都已停用</translation>
     </message>
     <message>
         <source>An address in event-processor.xml is wrong</source>
-        <translation>event-processor.xml 为另一节点提供的地址没有实际指向</translation>
+        <translation>event-processor.xml 中的地址有误</translation>
     </message>
     <message>
         <source>Set the host names of eventSync, management and presentation to the node&apos;s address</source>
-        <translation>将 eventSync、management 和 presentation 的主机名设为节点的地址</translation>
+        <translation>请将 eventSync、management 和 presentation 的主机名设为节点的地址</translation>
     </message>
     <message>
         <source>The passive node could not copy the state of the active one</source>
-        <translation>被动节点未取得主动节点的状态</translation>
+        <translation>备用节点无法复制主用节点的状态</translation>
     </message>
     <message>
         <source>Open the HA management port between them, then restart the passive node</source>
-        <translation>开放两者之间的 HA 管理端口，然后重新启动被动节点</translation>
+        <translation>请在两者之间开放 HA 管理端口，然后重启备用节点</translation>
     </message>
     <message>
         <source>The other node does not respond on its event sync port</source>
-        <translation>另一节点的事件同步端口无应答；该节点停机时属正常情况</translation>
+        <translation>另一个节点的事件同步端口无响应</translation>
     </message>
     <message>
         <source>Start that node, or open the port between them</source>
-        <translation>如果它正在运行，请开放两者之间的端口</translation>
+        <translation>请启动该节点，或在两者之间开放端口</translation>
     </message>
     <message>
         <source>The value of carbon.spark.master is not valid in this version</source>
-        <translation>此版本不识别 carbon.spark.master 的值</translation>
+        <translation>carbon.spark.master 的值在此版本中无效</translation>
     </message>
     <message>
         <source>Set it to local in DAS 3.0.x, to carbon in later versions</source>
-        <translation>在 DAS 3.0.x 中设为 local，在更高版本中设为 carbon</translation>
+        <translation>在 DAS 3.0.x 中请设为 local，在更高版本中请设为 carbon</translation>
     </message>
     <message>
         <source>Spark requires clustering, which is off</source>
-        <translation>Spark 要使用集群功能，而集群功能已关闭</translation>
+        <translation>Spark 需要集群功能，但该功能未启用</translation>
     </message>
     <message>
         <source>Turn clustering on in axis2.xml</source>
-        <translation>在 axis2.xml 中启用集群功能</translation>
+        <translation>请在 axis2.xml 中启用集群功能</translation>
     </message>
     <message>
         <source>Spark&apos;s symbolic link is missing</source>
-        <translation>为 Spark 指定的符号链接不存在</translation>
+        <translation>缺少 Spark 的符号链接</translation>
     </message>
     <message>
         <source>Create the link to the installation folder, with the same path on every node</source>
-        <translation>在每个节点的同一路径处创建指向安装目录的链接</translation>
+        <translation>请创建指向安装目录的链接，每个节点上的路径须相同</translation>
     </message>
     <message>
         <source>No Spark master is running</source>
-        <translation>没有分析器运行 Spark master</translation>
+        <translation>没有 Spark Master 在运行</translation>
     </message>
     <message>
         <source>Restart the analyzers</source>
-        <translation>重新启动分析器</translation>
+        <translation>请重启分析器</translation>
     </message>
     <message>
         <source>Spark failed to start</source>
-        <translation>Spark 未能启动</translation>
+        <translation>Spark 启动失败</translation>
     </message>
     <message>
         <source>A script was started on a node that is not an analyzer</source>
-        <translation>有脚本要在不是分析器的节点上运行</translation>
+        <translation>脚本在非分析器节点上启动</translation>
     </message>
     <message>
         <source>Run it on an analyzer. Compare this node&apos;s start command with the runbook</source>
-        <translation>在分析器上运行它；将此节点的启动命令与运行手册比较</translation>
+        <translation>请在分析器上运行它，并将此节点的启动命令与操作手册比较</translation>
     </message>
     <message>
         <source>This version requires &quot;local&quot; to create a Spark cluster</source>
-        <translation>此版本仅在设为“local”时才组成自己的 Spark 集群</translation>
+        <translation>此版本需要 &quot;local&quot; 才能组建 Spark 集群</translation>
     </message>
     <message>
         <source>Set carbon.spark.master to local</source>
-        <translation>将 carbon.spark.master 设为 local</translation>
+        <translation>请将 carbon.spark.master 设为 local</translation>
     </message>
     <message>
         <source>&quot;local&quot; is deprecated; use &quot;carbon&quot;</source>
-        <translation>“local”在此版本中仍可使用，但应为“carbon”</translation>
+        <translation>&quot;local&quot; 已弃用；请使用 &quot;carbon&quot;</translation>
     </message>
     <message>
         <source>Set carbon.spark.master to carbon</source>
-        <translation>将 carbon.spark.master 设为 carbon</translation>
+        <translation>请将 carbon.spark.master 设为 carbon</translation>
     </message>
     <message>
         <source>A script was started before the Spark cluster was ready</source>
-        <translation>Spark 集群就绪之前有脚本要运行</translation>
+        <translation>脚本在 Spark 集群就绪之前就启动了</translation>
     </message>
     <message>
         <source>If this continues, start at least as many analyzers as carbon.spark.master.count</source>
-        <translation>如果一直如此：请按 carbon.spark.master.count 的数量启动分析器</translation>
+        <translation>如果问题持续，请启动不少于 carbon.spark.master.count 个分析器</translation>
     </message>
     <message>
         <source>A Spark worker stopped responding</source>
-        <translation>失去了一个 Spark worker</translation>
+        <translation>某个 Spark Worker 停止响应</translation>
     </message>
     <message>
         <source>Check that the analyzer runs and has enough memory</source>
-        <translation>检查该分析器是否在运行，以及其内存</translation>
+        <translation>请确认分析器在运行且内存充足</translation>
     </message>
     <message>
         <source>An indexer cannot be reached</source>
@@ -3699,43 +3655,43 @@
     </message>
     <message>
         <source>Start all indexers, and check that they have joined the cluster</source>
-        <translation>检查所有索引器是否都在运行并已加入集群</translation>
+        <translation>请启动所有索引器，并确认它们已加入集群</translation>
     </message>
     <message>
         <source>More than one node commits</source>
-        <translation>另有节点也在提交</translation>
+        <translation>有多个节点在提交</translation>
     </message>
     <message>
         <source>Set AutoCommit to true on one node only</source>
-        <translation>只在一个节点上将 AutoCommit 设为 true</translation>
+        <translation>请只在一个节点上将 AutoCommit 设为 true</translation>
     </message>
     <message>
         <source>Add the SVNKit and Trilead jars, then restart the server</source>
-        <translation>放置 SVNKit 和 Trilead 的 jar，然后重新启动</translation>
+        <translation>请添加 SVNKit 和 Trilead 的 jar，然后重启服务器</translation>
     </message>
     <message>
         <source>The URL of the deployment synchronizer is not valid</source>
-        <translation>部署同步器没有可用的 URL</translation>
+        <translation>部署同步器的 URL 无效</translation>
     </message>
     <message>
         <source>Compare DeploymentSynchronizer in carbon.xml with the plan: das-setup diff</source>
-        <translation>将 carbon.xml 中的 DeploymentSynchronizer 与计划比较：das-setup diff</translation>
+        <translation>请将 carbon.xml 中的 DeploymentSynchronizer 与方案比较：das-setup diff</translation>
     </message>
     <message>
         <source>The folder in the Subversion repository could not be created</source>
-        <translation>无法在 Subversion 存储库中创建文件夹</translation>
+        <translation>无法在 Subversion 仓库中创建目录</translation>
     </message>
     <message>
         <source>Artifacts could not be checked out from Subversion</source>
-        <translation>无法从 Subversion 获取构件</translation>
+        <translation>无法从 Subversion 检出工件</translation>
     </message>
     <message>
         <source>Artifacts could not be committed to Subversion</source>
-        <translation>无法将构件提交到 Subversion</translation>
+        <translation>无法将工件提交到 Subversion</translation>
     </message>
     <message>
         <source>The deployment synchronizer failed to start</source>
-        <translation>部署同步器未启动</translation>
+        <translation>部署同步器启动失败</translation>
     </message>
     <message>
         <source>A run of the deployment synchronizer failed</source>
@@ -3743,11 +3699,11 @@
     </message>
     <message>
         <source>Unversioned files block the checkout from Subversion</source>
-        <translation>该位置有不受 Subversion 管理的文件</translation>
+        <translation>未纳入版本控制的文件阻碍了从 Subversion 检出</translation>
     </message>
     <message>
         <source>If this continues, move deployment/server away and restart the server</source>
-        <translation>如果持续如此：请移走 deployment/server 后重新启动</translation>
+        <translation>如果问题持续，请移走 deployment/server 并重启服务器</translation>
     </message>
     <message>
         <source>the log cannot be read: %1</source>
@@ -3755,39 +3711,39 @@
     </message>
     <message>
         <source>the log is a pipe or a device, not a file</source>
-        <translation>日志不是文件：是管道或设备</translation>
+        <translation>日志是管道或设备，而不是文件</translation>
     </message>
     <message>
         <source>Log missing: %1</source>
-        <translation>没有日志：%1</translation>
+        <translation>缺少日志：%1</translation>
     </message>
     <message>
         <source>The log contains no server messages</source>
-        <translation>日志中没有服务器的任何行</translation>
+        <translation>日志中没有服务器消息</translation>
     </message>
     <message>
         <source>Start the node, or choose its wso2carbon.log with --logs %1=FILE</source>
-        <translation>启动该节点，或用 --logs %1=FILE 指定其 wso2carbon.log</translation>
+        <translation>请启动节点，或用 --logs %1=FILE 指定其 wso2carbon.log</translation>
     </message>
     <message>
         <source>Copy the older wso2carbon.log.YYYY-MM-DD to the same folder</source>
-        <translation>将较早的 wso2carbon.log.YYYY-MM-DD 放在其旁边</translation>
+        <translation>请将较早的 wso2carbon.log.YYYY-MM-DD 复制到同一目录</translation>
     </message>
     <message>
         <source>The server waits for %1 servers of task type %2</source>
-        <translation>启动正在等待 %1 台任务类型为 %2 的服务器</translation>
+        <translation>服务器正在等待 %1 台任务类型为 %2 的服务器</translation>
     </message>
     <message>
         <source>The server waits for %1</source>
-        <translation>启动正在等待 %1</translation>
+        <translation>服务器正在等待 %1</translation>
     </message>
     <message>
         <source>Find the first error above this line</source>
-        <translation>查找此行之上的第一个错误</translation>
+        <translation>请查找此行之前的第一个错误</translation>
     </message>
     <message>
         <source>The server is still starting</source>
-        <translation>启动尚未完成</translation>
+        <translation>服务器仍在启动</translation>
     </message>
     <message>
         <source>The server is stopped</source>
@@ -3795,71 +3751,71 @@
     </message>
     <message>
         <source>Clustering is off</source>
-        <translation>集群功能已关闭</translation>
+        <translation>集群功能未启用</translation>
     </message>
     <message>
         <source>Hazelcast uses %1 instead of axis2.xml</source>
-        <translation>Hazelcast 由 %1 配置，因此 axis2.xml 不生效</translation>
+        <translation>Hazelcast 使用的是 %1 而非 axis2.xml</translation>
     </message>
     <message>
         <source>Remove hazelcast.xml or -Dhazelcast.config</source>
-        <translation>移除 hazelcast.xml 或 -Dhazelcast.config</translation>
+        <translation>请删除 hazelcast.xml 或 -Dhazelcast.config</translation>
     </message>
     <message>
         <source>The membership scheme is %1 instead of wka</source>
-        <translation>成员方案是 %1，而不是 wka：不使用成员列表</translation>
+        <translation>成员发现方式是 %1 而非 wka</translation>
     </message>
     <message>
         <source>The cluster domain is %1 instead of %2</source>
-        <translation>集群域是 %1，而不是 %2：自成一个集群</translation>
+        <translation>集群域是 %1 而非 %2</translation>
     </message>
     <message>
         <source>Hazelcast uses port %1 instead of %2</source>
-        <translation>Hazelcast 在端口 %1 上监听，而不是其他节点所查找的 %2</translation>
+        <translation>Hazelcast 使用的端口是 %1 而非 %2</translation>
     </message>
     <message>
         <source>Free port %1, compare axis2.xml with das-setup diff, then restart the node</source>
-        <translation>端口 %1 被占用，或 axis2.xml 不同：请释放该端口，用 das-setup diff 比较，然后重新启动</translation>
+        <translation>请释放端口 %1，用 das-setup diff 比较 axis2.xml，然后重启节点</translation>
     </message>
     <message>
         <source>Hazelcast announces this node at %1 instead of %2</source>
-        <translation>Hazelcast 告知其他节点到 %1 查找此节点，而不是 %2</translation>
+        <translation>Hazelcast 通告的此节点地址是 %1 而非 %2</translation>
     </message>
     <message>
         <source>Open the cluster port in both directions, then restart one of them</source>
-        <translation>如果两者都在运行，则是其间的网络曾中断：请双向开放集群端口，然后重新启动其中一个</translation>
+        <translation>请双向开放集群端口，然后重启其中一个</translation>
     </message>
     <message>
         <source>Not in one cluster with %1</source>
-        <translation>没有日志显示它与 %1 在同一集群中</translation>
+        <translation>与 %1 不在同一集群中</translation>
     </message>
     <message>
         <source>Compare domain, addresses and members (das-setup diff). Open the cluster port in both directions</source>
-        <translation>比较域、地址和成员（das-setup diff），并双向开放集群端口</translation>
+        <translation>请比较集群域、地址和成员（das-setup diff），并双向开放集群端口</translation>
     </message>
     <message>
         <source>%1 is in the cluster, but not in the plan</source>
-        <translation>%1 在集群中，但不是计划中的节点</translation>
+        <translation>%1 在集群中，但不在方案中</translation>
     </message>
     <message>
         <source>Add it to the plan, correct its address, or give it another domain</source>
-        <translation>将其添加到计划，或为其指定其他域；也可能是计划中的某个节点的地址与计划不同</translation>
+        <translation>请将其添加到方案、更正其地址，或为其指定其他集群域</translation>
     </message>
     <message>
         <source>Split brain: %1 is also coordinator</source>
-        <translation>它是协调者，%1 也是：集群不止一个</translation>
+        <translation>脑裂：%1 也是协调者</translation>
     </message>
     <message>
         <source>Compare domain and members, and open the cluster port in both directions. Then restart the smaller cluster</source>
-        <translation>比较域和成员，双向开放集群端口，然后重新启动较小的集群</translation>
+        <translation>请比较集群域和成员，并双向开放集群端口。然后重启较小的那个集群</translation>
     </message>
     <message>
         <source>Split brain: its leader is %1, unlike that of %2</source>
-        <translation>它将 %1 而不是 %2 视为数据服务组的领导者：集群不止一个</translation>
+        <translation>脑裂：其 Leader 是 %1，与 %2 的不同</translation>
     </message>
     <message>
         <source>Compare the node&apos;s files with the plan: das-setup diff</source>
-        <translation>将节点的文件与计划比较：das-setup diff</translation>
+        <translation>请将节点的文件与方案比较：das-setup diff</translation>
     </message>
     <message>
         <source>%1 does not exist</source>
@@ -3867,31 +3823,31 @@
     </message>
     <message>
         <source>Spark runs only on this node</source>
-        <translation>Spark 仅在此节点上单独运行</translation>
+        <translation>Spark 仅在此节点上运行</translation>
     </message>
     <message>
         <source>Spark did not start</source>
-        <translation>是分析器，但 Spark 未启动</translation>
+        <translation>Spark 未启动</translation>
     </message>
     <message>
         <source>Compare its start command with the runbook, and find errors above this line</source>
-        <translation>将其启动命令与运行手册比较，并查找上方的错误</translation>
+        <translation>请将其启动命令与操作手册比较，并查找此行之前的错误</translation>
     </message>
     <message>
         <source>Spark cannot run scripts; %1 of %2 masters are running</source>
-        <translation>Spark 不可用：没有分析器启动 client；%2 个 master 中有 %1 个已就绪</translation>
+        <translation>Spark 无法运行脚本；%2 个 Master 中有 %1 个在运行</translation>
     </message>
     <message>
         <source>Start at least as many analyzers as carbon.spark.master.count</source>
-        <translation>按 carbon.spark.master.count 的数量在同一集群中启动分析器</translation>
+        <translation>请启动不少于 carbon.spark.master.count 个分析器</translation>
     </message>
     <message>
         <source>A Spark master runs, but the node is not an analyzer</source>
-        <translation>有 Spark master 运行在不是分析器的节点上</translation>
+        <translation>有 Spark Master 在运行，但该节点不是分析器</translation>
     </message>
     <message>
         <source>Restart it with the start command from the runbook</source>
-        <translation>用运行手册中的启动命令启动它</translation>
+        <translation>请用操作手册中的启动命令重启它</translation>
     </message>
     <message>
         <source>It indexes, but is not an indexer</source>
@@ -3899,57 +3855,57 @@
     </message>
     <message>
         <source>The indexer does not index</source>
-        <translation>是索引器，但未建立索引</translation>
+        <translation>索引器未建立索引</translation>
     </message>
     <message>
         <source>Event processing is not in HA mode: every result is published twice</source>
-        <translation>事件以单节点模式处理：每个接收器都会发布每个结果</translation>
+        <translation>事件处理未处于 HA 模式：每个结果都会发布两次</translation>
     </message>
     <message>
         <source>Event processing did not start in HA mode</source>
-        <translation>它未成为 HA 模式事件处理的主动或被动成员</translation>
+        <translation>事件处理未以 HA 模式启动</translation>
     </message>
     <message>
         <source>Compare event-processor.xml with the plan (das-setup diff), and find errors above this line</source>
-        <translation>将 event-processor.xml 与计划比较（das-setup diff），并查找上方的错误</translation>
+        <translation>请将 event-processor.xml 与方案比较（das-setup diff），并查找此行之前的错误</translation>
     </message>
     <message>
         <source>%1 is also active: every result is published twice</source>
-        <translation>它是主动成员，%1 也是：结果会发布两次</translation>
+        <translation>%1 也是主用节点：每个结果都会发布两次</translation>
     </message>
     <message>
         <source>Compare domain and members, then restart one of them</source>
-        <translation>让两者处于同一集群中，然后重新启动其中一个</translation>
+        <translation>请比较集群域和成员，然后重启其中一个</translation>
     </message>
     <message>
         <source>The stores may not be running</source>
-        <translation>没有任何行表明存储已就绪</translation>
+        <translation>各存储可能未运行</translation>
     </message>
     <message>
         <source>Find errors above this line</source>
-        <translation>查找上方的错误；存储失败不会阻止启动</translation>
+        <translation>请查找此行之前的错误</translation>
     </message>
     <message>
         <source>The shared registry is not mounted</source>
-        <translation>未挂载共享注册表</translation>
+        <translation>共享注册表未挂载</translation>
     </message>
     <message>
         <source>It commits artifacts, but only %1 may</source>
-        <translation>它在提交构件，而只应由 %1 提交</translation>
+        <translation>它在提交工件，但只有 %1 可以提交</translation>
     </message>
     <message>
         <source>the node that commits</source>
-        <translation>启用了 AutoCommit 的节点</translation>
+        <translation>提交节点</translation>
     </message>
     <message numerus="yes">
         <source> (%n times)</source>
         <translation>
-            <numerusform> (%n 次)</numerusform>
+            <numerusform> （%n 次）</numerusform>
         </translation>
     </message>
     <message>
         <source>HBase master</source>
-        <translation>HBase master</translation>
+        <translation>HBase Master</translation>
     </message>
     <message>
         <source>NameNode</source>
@@ -3961,71 +3917,71 @@
     </message>
     <message>
         <source>Creates Ansible playbooks that deploy the bundles</source>
-        <translation>写入用于分发部署包的 inventory、变量和 playbook；不询问密码</translation>
+        <translation>创建用于部署节点包的 Ansible playbook</translation>
     </message>
     <message>
         <source>README.md in the folder lists what to enter and what to run. No password is needed.</source>
-        <translation>该文件夹中的 README.md 说明需要填写和运行的内容。</translation>
+        <translation>目录中的 README.md 列出了需要填写的内容和需要运行的命令。无需密码。</translation>
     </message>
     <message>
         <source>The output folder. It is created if it is missing</source>
-        <translation>要写入的文件夹；不存在时会创建</translation>
+        <translation>输出目录。不存在时自动创建</translation>
     </message>
     <message>
         <source>Deploys the plan to the installation folders on this computer</source>
-        <translation>写入计划中的安装目录：要么全部写入，要么都不写入</translation>
+        <translation>将方案部署到本机上的安装目录</translation>
     </message>
     <message>
         <source>It changes all of them or none, and keeps a backup. A plan with errors is rejected: see `das-setup check`.</source>
-        <translation>原有内容保留在各安装目录的 das-setup-backup 中。如果 `das-setup check` 在计划中发现错误，则拒绝写入。</translation>
+        <translation>要么全部更改，要么全不更改，并会保留备份。有错误的方案会被拒绝：参见 `das-setup check`。</translation>
     </message>
     <message>
         <source>Only this node</source>
-        <translation>仅此节点</translation>
+        <translation>仅限此节点</translation>
     </message>
     <message>
         <source>Deploys even if a server is running</source>
-        <translation>即使安装目录中有服务器正在运行也写入</translation>
+        <translation>即使有服务器正在运行也进行部署</translation>
     </message>
     <message>
         <source>Creates a zip for each node, and a folder for the whole cluster</source>
-        <translation>为每个节点写入一个 zip，并为整个集群写入一个文件夹</translation>
+        <translation>为每个节点创建一个 zip，并为整个集群创建一个目录</translation>
     </message>
     <message>
         <source>The zips contain passwords. Share them only over a secure channel. Continue with cluster/RUNBOOK.md.</source>
-        <translation>zip 含有密码，因此只有您能读取。每个 zip 中的 das-setup/README.md 告诉该节点的管理员要做什么，cluster/RUNBOOK.md 说明如何启动集群。</translation>
+        <translation>这些 zip 包含密码，请仅通过安全渠道传递。接下来请按 cluster/RUNBOOK.md 操作。</translation>
     </message>
     <message>
         <source>Includes the whole product pack, which must be a zip</source>
-        <translation>将完整安装包放入每个 zip；计划的 source 必须是 zip</translation>
+        <translation>包含完整的产品包（必须是 zip）</translation>
     </message>
     <message>
         <source>Prints one line for each issue: severity, rule, key, message, fix. Exit code 1: an error was found.</source>
-        <translation>每个检查结果一行：严重程度、规则、在计划中的位置、问题、处理方法。退出代码 1：存在错误。</translation>
+        <translation>每个问题输出一行：严重级别、规则、键、消息、解决方法。退出码 1：发现错误。</translation>
     </message>
     <message>
         <source>unknown argument: %1</source>
-        <translation>此处不可用：%1</translation>
+        <translation>未知参数：%1</translation>
     </message>
     <message>
         <source>%1 takes one value</source>
-        <translation>%1 需要一个值</translation>
+        <translation>%1 只接受一个值</translation>
     </message>
     <message>
         <source>See `%1`.</source>
-        <translation>请参阅 `%1`。</translation>
+        <translation>参见 `%1`。</translation>
     </message>
     <message>
         <source>The plan file</source>
-        <translation>计划文件</translation>
+        <translation>方案文件</translation>
     </message>
     <message>
         <source>JSON file with the passwords, readable only by you</source>
-        <translation>含有密码的 JSON 文件；只能由其所有者读取</translation>
+        <translation>包含密码的 JSON 文件，须仅您本人可读</translation>
     </message>
     <message>
         <source>Prints the SQL that creates the databases, or creates them</source>
-        <translation>输出创建数据库的 SQL，或创建缺少的数据库</translation>
+        <translation>输出用于创建数据库的 SQL，或直接创建数据库</translation>
     </message>
     <message>
         <source>Draws the cluster as an SVG file</source>
@@ -4033,15 +3989,15 @@
     </message>
     <message>
         <source>The SVG file to create</source>
-        <translation>要写入的 SVG 文件</translation>
+        <translation>要创建的 SVG 文件</translation>
     </message>
     <message>
         <source>Shows every line that will change, as a unified diff</source>
-        <translation>以 unified diff 格式显示将要更改的内容</translation>
+        <translation>以统一 diff 格式显示将更改的每一行</translation>
     </message>
     <message>
         <source>Shows what the last deployment changed, and what was edited since</source>
-        <translation>针对 apply 写入的内容：比较原始内容与写入内容，以及写入内容与当前内容；如果之后有文件被编辑过，退出代码为 1</translation>
+        <translation>显示上次部署更改的内容，以及此后被编辑的内容</translation>
     </message>
     <message>
         <source>%1 (default: %2)</source>
@@ -4057,39 +4013,31 @@
     </message>
     <message>
         <source>Examples:</source>
-        <translation>例如：</translation>
+        <translation>示例：</translation>
     </message>
     <message>
         <source>First steps:</source>
-        <translation>通常的顺序：</translation>
+        <translation>入门：</translation>
     </message>
     <message>
         <source>creates a sample plan to edit</source>
-        <translation>作为起点的计划；请编辑它</translation>
+        <translation>创建可供编辑的示例方案</translation>
     </message>
     <message>
         <source>lists its issues</source>
-        <translation>计划中的问题</translation>
+        <translation>列出其中的问题</translation>
     </message>
     <message>
         <source>tests the connections</source>
-        <translation>各服务是否响应</translation>
+        <translation>测试连接</translation>
     </message>
     <message>
         <source>shows every line that will change</source>
-        <translation>将要更改的每一行</translation>
-    </message>
-    <message>
-        <source>creates a zip for each node</source>
-        <translation>每个节点一个 zip</translation>
-    </message>
-    <message>
-        <source>verifies the running cluster</source>
-        <translation>各节点是否组成一个集群</translation>
+        <translation>显示将更改的每一行</translation>
     </message>
     <message>
         <source>The password of the %1 user</source>
-        <translation>%1 账户的密码</translation>
+        <translation>%1 用户的密码</translation>
     </message>
     <message>
         <source>Environment:</source>
@@ -4097,31 +4045,31 @@
     </message>
     <message>
         <source>Passwords are read from the --secrets file, the environment or the keyring. If one is missing, the terminal asks for it.</source>
-        <translation>密码取自 --secrets 指定的文件、环境变量或桌面密钥环；在终端中会提示您输入。</translation>
+        <translation>密码从 --secrets 文件、环境变量或密钥环中读取。缺少密码时，终端会提示输入。</translation>
     </message>
     <message>
         <source>Exit codes:</source>
-        <translation>退出代码：</translation>
+        <translation>退出码：</translation>
     </message>
     <message>
         <source>successful</source>
-        <translation>完成；未发现问题</translation>
+        <translation>成功</translation>
     </message>
     <message>
         <source>errors or differences were found, or a test failed</source>
-        <translation>结果为否：发现错误、测试失败或存在差异</translation>
+        <translation>发现错误或差异，或测试失败</translation>
     </message>
     <message>
         <source>the command or the plan is not valid; nothing was changed</source>
-        <translation>调用方式或计划有误；未更改任何内容</translation>
+        <translation>命令或方案无效；未做任何更改</translation>
     </message>
     <message>
         <source>reading or writing failed; existing files are unchanged</source>
-        <translation>读取或写入失败；原有内容仍在</translation>
+        <translation>读取或写入失败；现有文件未更改</translation>
     </message>
     <message>
         <source>Sets up a cluster of WSO2 DAS or other WSO2 analytics from one plan file.</source>
-        <translation>根据一个计划文件设置 WSO2 DAS 或 EI Analytics 集群：检查计划，显示将要更改的每一行，并为每个节点写入部署包。</translation>
+        <translation>根据一个方案文件搭建 WSO2 DAS 或其他 WSO2 分析产品的集群。</translation>
     </message>
     <message>
         <source>Options:</source>
@@ -4133,7 +4081,7 @@
     </message>
     <message>
         <source>More: %1</source>
-        <translation>详细信息：%1</translation>
+        <translation>更多信息：%1</translation>
     </message>
     <message>
         <source>Arguments:</source>
@@ -4141,19 +4089,19 @@
     </message>
     <message>
         <source>Imports an existing cluster into a plan, and lists its issues</source>
-        <translation>将已配置的安装目录读取为计划，并指出它们不一致的地方</translation>
+        <translation>将现有集群导入为方案，并列出其问题</translation>
     </message>
     <message>
         <source>The plan takes the value that most nodes have. Passwords are not imported. Exit code 1: an error was found.</source>
-        <translation>计划采用多数安装目录中的值。不读取密码。退出代码 1：存在错误。</translation>
+        <translation>方案采用多数节点使用的值。不导入密码。退出码 1：发现错误。</translation>
     </message>
     <message>
         <source>The plan file to create</source>
-        <translation>将计划写入此文件</translation>
+        <translation>要创建的方案文件</translation>
     </message>
     <message>
         <source>Timeout for each target, in seconds</source>
-        <translation>每个目标的时限（秒）</translation>
+        <translation>每个目标的超时时间（秒）</translation>
     </message>
     <message>
         <source>Lists the supported products</source>
@@ -4161,19 +4109,19 @@
     </message>
     <message>
         <source>Prints the id for the plan file, and the title.</source>
-        <translation>每个产品一行：计划中用来指定产品的 ID，以及名称。</translation>
+        <translation>输出用于方案文件的 ID 和产品名称。</translation>
     </message>
     <message>
         <source>Checks the product profiles for mistakes</source>
-        <translation>检查所有产品配置：事实已知、路径有效、ID 唯一</translation>
+        <translation>检查产品描述文件是否有误</translation>
     </message>
     <message>
         <source>Restores the files as they were before the last deployment</source>
-        <translation>将文件恢复到上次部署之前的状态</translation>
+        <translation>将文件还原到上次部署之前的状态</translation>
     </message>
     <message>
         <source>If files were edited since, it prints the differences and changes nothing. Exit code 1: files were edited.</source>
-        <translation>退出代码 1：有文件在之后被编辑过；已输出差异，未更改任何内容。</translation>
+        <translation>如果文件此后被编辑过，则输出差异且不做任何更改。退出码 1：文件被编辑过。</translation>
     </message>
     <message>
         <source>The installation folders</source>
@@ -4181,35 +4129,35 @@
     </message>
     <message>
         <source>Lists the backups only</source>
-        <translation>仅列出安装目录的备份</translation>
+        <translation>仅列出备份</translation>
     </message>
     <message>
         <source>Also replaces files that were edited since. A backup of them is kept</source>
-        <translation>替换之后被编辑过的文件；它们会保留在备份中</translation>
+        <translation>同时替换此后被编辑过的文件，并保留其备份</translation>
     </message>
     <message>
         <source>Prints a complete sample plan</source>
-        <translation>输出一份作为起点的完整计划</translation>
+        <translation>输出完整的示例方案</translation>
     </message>
     <message>
         <source>Replace its hosts, addresses and names with your own.</source>
-        <translation>然后填入您自己的主机、地址和名称。</translation>
+        <translation>请将其中的主机、地址和名称替换为您自己的。</translation>
     </message>
     <message>
         <source>fully-distributed, minimum-ha or custom. Default: depends on the product</source>
-        <translation>fully-distributed、minimum-ha 或 custom；默认为产品的第一种部署模式</translation>
+        <translation>fully-distributed、minimum-ha 或 custom。默认：取决于产品</translation>
     </message>
     <message>
         <source>A product id. See `das-setup products`</source>
-        <translation>`das-setup products` 列出的 ID</translation>
+        <translation>产品 ID。参见 `das-setup products`</translation>
     </message>
     <message>
         <source>Creates the plan and a small sample pack in this folder</source>
-        <translation>将计划及其使用的小型示例安装包写入此文件夹</translation>
+        <translation>在此目录中创建方案和一个小型示例产品包</translation>
     </message>
     <message>
         <source>Cannot create the folder %1.</source>
-        <translation>无法创建文件夹 %1。</translation>
+        <translation>无法创建目录 %1。</translation>
     </message>
     <message>
         <source>Cannot write %1.</source>
@@ -4221,43 +4169,43 @@
     </message>
     <message>
         <source>Unknown page %1. Pages: %2.</source>
-        <translation>没有页面 %1。可用页面：%2。</translation>
+        <translation>未知页面 %1。可用页面：%2。</translation>
     </message>
     <message>
         <source>the output is incomplete: writing failed</source>
-        <translation>输出未能完整写入</translation>
+        <translation>输出不完整：写入失败</translation>
     </message>
     <message>
         <source>%1: backup of the previous file</source>
-        <translation>%1：原有内容保留在此处</translation>
+        <translation>%1：原文件的备份</translation>
     </message>
     <message>
         <source>Choose the product: --product %1</source>
-        <translation>请指明是哪一个：--product %1</translation>
+        <translation>请选择产品：--product %1</translation>
     </message>
     <message>
         <source>The product, if it is not detected. For ids, see `das-setup products`</source>
-        <translation>无法从安装目录得知产品时指定；为 `das-setup products` 列出的 ID</translation>
+        <translation>产品（未能自动识别时指定）。ID 参见 `das-setup products`</translation>
     </message>
     <message>
         <source>unknown key; use %1 and %2</source>
-        <translation>有未知的键；请使用 %1 和 %2</translation>
+        <translation>未知的键；请使用 %1 和 %2</translation>
     </message>
     <message>
         <source>is damaged: the list of saved files is empty</source>
-        <translation>已损坏：其中未列出任何已保存的文件</translation>
+        <translation>已损坏：已保存文件的列表为空</translation>
     </message>
     <message>
         <source>permission denied; run this as its owner or as root</source>
-        <translation>无法读取；请以其所有者或 root 身份运行</translation>
+        <translation>权限不足；请以其所有者或 root 身份运行</translation>
     </message>
     <message>
         <source>another das-setup is deploying here (process %1 on %2); try again later. If that process has ended, remove %3</source>
-        <translation>另一个 das-setup（%2 上的进程 %1）正在写入此安装目录；请在其完成后重试。如果没有该进程，请删除 %3</translation>
+        <translation>另一个 das-setup 正在此处部署（%2 上的进程 %1）；请稍后重试。如果该进程已结束，请删除 %3</translation>
     </message>
     <message>
         <source>is damaged; nothing was changed</source>
-        <translation>已损坏；未放置任何文件</translation>
+        <translation>已损坏；未做任何更改</translation>
     </message>
     <message>
         <source>MySQL 5.7 or newer</source>
@@ -4268,72 +4216,8 @@
         <translation>MySQL 5.6</translation>
     </message>
     <message>
-        <source>Install the bundles</source>
-        <translation>将各部署包放到其节点上</translation>
-    </message>
-    <message>
-        <source>Encrypt the passwords</source>
-        <translation>加密密码</translation>
-    </message>
-    <message>
-        <source>Start the receiver</source>
-        <translation>启动接收器</translation>
-    </message>
-    <message>
-        <source>Start the receivers</source>
-        <translation>启动所有接收器</translation>
-    </message>
-    <message>
-        <source>Start the analyzer</source>
-        <translation>启动分析器</translation>
-    </message>
-    <message>
-        <source>Start the analyzers</source>
-        <translation>启动所有分析器</translation>
-    </message>
-    <message>
-        <source>Start the indexer</source>
-        <translation>启动索引器</translation>
-    </message>
-    <message>
         <source>Start the indexers</source>
-        <translation>启动所有索引器</translation>
-    </message>
-    <message>
-        <source>Start the dashboard</source>
-        <translation>启动仪表板</translation>
-    </message>
-    <message>
-        <source>Start the dashboards</source>
-        <translation>启动所有仪表板</translation>
-    </message>
-    <message>
-        <source>Start %1</source>
-        <translation>启动 %1</translation>
-    </message>
-    <message>
-        <source>Start the nodes, %1 first</source>
-        <translation>启动 %1 及同类节点</translation>
-    </message>
-    <message>
-        <source>First wait until all earlier nodes log &quot;WSO2 Carbon started in&quot;.</source>
-        <translation>待之前启动的所有节点在日志中记录“WSO2 Carbon started in”后进行。</translation>
-    </message>
-    <message>
-        <source>Start %1 first: it creates the folder in Subversion.</source>
-        <translation>先启动 %1：它会在 Subversion 中创建文件夹。</translation>
-    </message>
-    <message>
-        <source>Start these nodes together.</source>
-        <translation>依次启动，中间不要等待。</translation>
-    </message>
-    <message>
-        <source>Create the databases</source>
-        <translation>创建数据库</translation>
-    </message>
-    <message>
-        <source>Add the host names</source>
-        <translation>添加主机名</translation>
+        <translation>启动各索引器</translation>
     </message>
     <message>
         <source>is %1, not %2</source>
@@ -4341,15 +4225,15 @@
     </message>
     <message>
         <source>%1 is not supported: from version %2 on, it is based on Stream Processor</source>
-        <translation>%1 基于 Stream Processor：从版本 %2 起，其分析部分不再含有 Data Analytics Server 的任何文件</translation>
+        <translation>不支持 %1：从 %2 版起，它基于 Stream Processor</translation>
     </message>
     <message>
         <source>&quot;%1&quot; does not contain Data Analytics Server</source>
-        <translation>“%1”既不是 Data Analytics Server，也不是包含它的产品</translation>
+        <translation>“%1”不包含 Data Analytics Server</translation>
     </message>
     <message>
         <source>the version of this pack is unknown; it may be %1</source>
-        <translation>此安装包未说明其版本；可能是 %1</translation>
+        <translation>此产品包的版本未知；可能是 %1</translation>
     </message>
     <message>
         <source>Users and permissions</source>
@@ -4365,7 +4249,7 @@
     </message>
     <message>
         <source>Processed data</source>
-        <translation>处理后数据</translation>
+        <translation>已处理数据</translation>
     </message>
     <message>
         <source>Events</source>
@@ -4381,59 +4265,51 @@
     </message>
     <message>
         <source>not a response of HBase</source>
-        <translation>不是 HBase 的应答</translation>
+        <translation>不是 HBase 的响应</translation>
     </message>
     <message>
         <source>%1 is not an HBase server: %2</source>
-        <translation>%1 不使用 HBase 协议：%2</translation>
+        <translation>%1 不是 HBase 服务器：%2</translation>
     </message>
     <message>
         <source>Check the HBase logs</source>
-        <translation>查看 HBase 的日志</translation>
+        <translation>请检查 HBase 日志</translation>
     </message>
     <message>
         <source>DAS does not support Kerberos for HBase</source>
-        <translation>DAS 登录 HBase 时不使用它</translation>
+        <translation>DAS 不支持对 HBase 使用 Kerberos</translation>
     </message>
     <message>
         <source>%1 is not ready yet: %2</source>
-        <translation>%1 尚未提供服务：%2</translation>
+        <translation>%1 尚未就绪：%2</translation>
     </message>
     <message>
         <source>Check its log. HBase waits while HDFS is in safe mode</source>
-        <translation>查看其日志：HDFS 处于安全模式时，HBase 会等待</translation>
+        <translation>请检查其日志。HDFS 处于安全模式时，HBase 会一直等待</translation>
     </message>
     <message>
         <source>The host names of the HBase servers resolve: %1</source>
-        <translation>可通过名称找到 HBase 的服务器：%1</translation>
+        <translation>HBase 服务器的主机名可以解析：%1</translation>
     </message>
     <message>
         <source>Start it: bin/hbase-daemon.sh start master</source>
-        <translation>启动它：bin/hbase-daemon.sh start master</translation>
+        <translation>请将其启动：bin/hbase-daemon.sh start master</translation>
     </message>
     <message>
         <source>The plan has %1. DAS finds the master through ZooKeeper, so this is only a difference in the documents</source>
-        <translation>计划中为 %1。DAS 通过 ZooKeeper 查找 master；只有 ports.csv 和数据源中使用计划的值</translation>
+        <translation>方案中为 %1。DAS 通过 ZooKeeper 查找 Master，因此这只是文档上的差异</translation>
     </message>
     <message>
         <source>Check the master&apos;s log. It waits while HDFS is in safe mode</source>
-        <translation>查看 master 的日志：HDFS 处于安全模式时，它会等待</translation>
+        <translation>请检查 Master 的日志。HDFS 处于安全模式时，它会一直等待</translation>
     </message>
     <message>
         <source>Start them. If they run: </source>
-        <translation>启动它们。如果已在运行: </translation>
+        <translation>请将其启动。如果已在运行： </translation>
     </message>
     <message>
         <source>HBase is still starting: its catalog is not available yet</source>
-        <translation>HBase 仍在启动：没有服务器提供其目录表</translation>
-    </message>
-    <message>
-        <source>1 region server is running</source>
-        <translation>1 个 RegionServer 正在提供服务</translation>
-    </message>
-    <message>
-        <source>%1 region servers are running</source>
-        <translation>%1 个 RegionServer 正在提供服务</translation>
+        <translation>HBase 仍在启动：其元数据表尚不可用</translation>
     </message>
     <message>
         <source>HBase requires Kerberos</source>
@@ -4441,11 +4317,11 @@
     </message>
     <message>
         <source>DAS does not support it. Use an HBase whose hbase.security.authentication is simple</source>
-        <translation>DAS 登录 HBase 时不使用它：请使用 hbase.security.authentication 为 simple 的 HBase</translation>
+        <translation>DAS 不支持它。请使用 hbase.security.authentication 为 simple 的 HBase</translation>
     </message>
     <message>
         <source>Add the property zookeeper.znode.parent to the datasource WSO2_ANALYTICS_RS_DB_HBASE of the product pack</source>
-        <translation>在产品安装包的数据源 WSO2_ANALYTICS_RS_DB_HBASE 中添加属性 zookeeper.znode.parent；HBase 保持不变</translation>
+        <translation>请为产品包的数据源 WSO2_ANALYTICS_RS_DB_HBASE 添加属性 zookeeper.znode.parent</translation>
     </message>
     <message>
         <source>not the address of a server of HBase</source>
@@ -4453,11 +4329,11 @@
     </message>
     <message>
         <source>For an HA nameservice, enter the active NameNode as host:port. DAS does not follow a failover</source>
-        <translation>如果它是 HA nameservice，请以 host:port 指定活动的 NameNode；发生故障转移时 DAS 会停止工作</translation>
+        <translation>对于 HA nameservice，请以 host:port 格式输入主用 NameNode。DAS 不会随故障转移切换</translation>
     </message>
     <message>
         <source>The NameNode does not show the permissions</source>
-        <translation>NameNode 未报告谁可以写入</translation>
+        <translation>NameNode 未显示权限</translation>
     </message>
     <message>
         <source>%1 can write to %2</source>
@@ -4465,19 +4341,19 @@
     </message>
     <message>
         <source>Only %1 can write to %2, where DAS stores its indexes</source>
-        <translation>只有 %1 可以写入 %2，而 DAS 的索引存放在该处</translation>
+        <translation>只有 %1 可以写入 DAS 存放索引的 %2</translation>
     </message>
     <message>
         <source>Run DAS as %1 on every node, or with HADOOP_USER_NAME=%1</source>
-        <translation>在每个节点上以 %1 身份运行 DAS，或设置 HADOOP_USER_NAME=%1 运行</translation>
+        <translation>请在每个节点上以 %1 身份运行 DAS，或设置 HADOOP_USER_NAME=%1</translation>
     </message>
     <message>
         <source>As %1, with the user who runs DAS on every node: hdfs dfs -mkdir /_data; hdfs dfs -chown USER /_data</source>
-        <translation>以 %1 身份运行，ACCOUNT 为每个节点上运行 DAS 的账户：hdfs dfs -mkdir /_data; hdfs dfs -chown ACCOUNT /_data</translation>
+        <translation>以 %1 身份执行，并代入各节点上运行 DAS 的用户：hdfs dfs -mkdir /_data; hdfs dfs -chown USER /_data</translation>
     </message>
     <message>
         <source>Not tested: the NameNode&apos;s web pages do not list them</source>
-        <translation>未尝试：NameNode 的网页未列出 DataNode</translation>
+        <translation>未测试：NameNode 的网页未列出它们</translation>
     </message>
     <message>
         <source>Accept connections: %1</source>
@@ -4485,7 +4361,7 @@
     </message>
     <message>
         <source>Open the firewall. If a DataNode joined as 127.0.0.1, correct its hosts file and restart it</source>
-        <translation>开放防火墙。以 127.0.0.1 加入的 DataNode，其 hosts 文件中该地址旁写有它自己的名称：请更正并重新启动它</translation>
+        <translation>请在防火墙中放行。如果某个 DataNode 以 127.0.0.1 加入，请更正其 hosts 文件并重启它</translation>
     </message>
     <message>
         <source>Writing</source>
@@ -4497,7 +4373,7 @@
     </message>
     <message>
         <source>Use MySQL Connector/J 5.1.49, which also supports MariaDB</source>
-        <translation>使用 MySQL Connector/J 5.1.49，它也适用于 MariaDB</translation>
+        <translation>请使用 MySQL Connector/J 5.1.49，它也支持 MariaDB</translation>
     </message>
     <message>
         <source>MariaDB Connector/J requires URL parameters</source>
@@ -4505,7 +4381,7 @@
     </message>
     <message>
         <source>Add %1 to the JDBC URL, or use MySQL Connector/J 5.1.49</source>
-        <translation>在 URL 选项中加入 %1，或使用 MySQL Connector/J 5.1.49</translation>
+        <translation>请在 JDBC URL 中添加 %1，或使用 MySQL Connector/J 5.1.49</translation>
     </message>
     <message>
         <source>MariaDB Connector/J works</source>
@@ -4513,127 +4389,127 @@
     </message>
     <message>
         <source>Use Connector/J %1 or newer</source>
-        <translation>使用 Connector/J %1 或更高版本</translation>
+        <translation>请使用 Connector/J %1 或更高版本</translation>
     </message>
     <message>
         <source>Add useSSL=false to the JDBC URL, or use Connector/J %1 or newer</source>
-        <translation>在 URL 选项中加入 useSSL=false，或使用 Connector/J %1 或更高版本</translation>
+        <translation>请在 JDBC URL 中添加 useSSL=false，或使用 Connector/J %1 或更高版本</translation>
     </message>
     <message>
         <source>Not every Connector/J can connect to %1</source>
-        <translation>并非每个 Connector/J 都能连接 %1</translation>
+        <translation>并非所有 Connector/J 都能连接到 %1</translation>
     </message>
     <message>
         <source>%1 supports no TLS version that Java accepts since 8u291</source>
-        <translation>%1 不提供 Java 自 8u291 起接受的 TLS 版本</translation>
+        <translation>%1 不支持 Java 自 8u291 起接受的任何 TLS 版本</translation>
     </message>
     <message>
         <source>The driver rejects %1 without encryption until another client has signed in</source>
-        <translation>不加密时，在有人登录过之前，驱动程序会拒绝 %1</translation>
+        <translation>在其他客户端登录之前，驱动会拒绝未加密的 %1</translation>
     </message>
     <message>
         <source>Add allowPublicKeyRetrieval=true to the JDBC URL</source>
-        <translation>在 URL 选项中加入 allowPublicKeyRetrieval=true</translation>
+        <translation>请在 JDBC URL 中添加 allowPublicKeyRetrieval=true</translation>
     </message>
     <message>
         <source>Connector/J 5.1 encrypts the connection only if the JDBC URL requires it</source>
-        <translation>服务器提供加密；但除非 URL 选项中指定，Connector/J 5.1 不会使用</translation>
+        <translation>Connector/J 5.1 仅在 JDBC URL 要求时才加密连接</translation>
     </message>
     <message>
         <source>Use Connector/J 5.1.49, and replace useSSL=false in the JDBC URL with useSSL=true&amp;verifyServerCertificate=false&amp;enabledTLSProtocols=TLSv1.2</source>
-        <translation>使用 Connector/J 5.1.49，并将 URL 选项中的 useSSL=false 替换为 useSSL=true&amp;verifyServerCertificate=false&amp;enabledTLSProtocols=TLSv1.2</translation>
+        <translation>请使用 Connector/J 5.1.49，并将 JDBC URL 中的 useSSL=false 替换为 useSSL=true&amp;verifyServerCertificate=false&amp;enabledTLSProtocols=TLSv1.2</translation>
     </message>
     <message>
         <source>%1 is %2: its tables would fail with error %3</source>
-        <translation>%1 的字符集 %2 过宽：建表会失败，错误 %3</translation>
+        <translation>%1 的字符集为 %2：建表将失败并报错误 %3</translation>
     </message>
     <message>
         <source>%1 contains only some of its tables: a script or -Dsetup was interrupted</source>
-        <translation>%1 中只有部分表：脚本或 -Dsetup 曾中途中断</translation>
+        <translation>%1 只包含部分表：脚本或 -Dsetup 曾被中断</translation>
     </message>
     <message>
         <source>Drop %1 and create it again before you run its script</source>
-        <translation>先删除并重新创建 %1，再运行其脚本</translation>
+        <translation>运行其脚本之前，请删除并重新创建 %1</translation>
     </message>
     <message>
         <source>User names can contain only Latin letters. To change this before it has tables: ALTER DATABASE %1 CHARACTER SET utf8</source>
-        <translation>用户名只能保留拉丁字母。如需其他文字，请在建表之前运行：ALTER DATABASE %1 CHARACTER SET utf8</translation>
+        <translation>用户名只能包含拉丁字母。若要改变这一点，请在建表之前运行：ALTER DATABASE %1 CHARACTER SET utf8</translation>
     </message>
     <message>
         <source>User names can contain only Latin letters. To change this, add characterEncoding=UTF-8 to the JDBC URL</source>
-        <translation>用户名只能保留拉丁字母：请在 URL 选项中加入 characterEncoding=UTF-8</translation>
+        <translation>用户名只能包含拉丁字母。若要改变这一点，请在 JDBC URL 中添加 characterEncoding=UTF-8</translation>
     </message>
     <message>
         <source>The databases are missing. das-setup creates them with the correct character set</source>
-        <translation>尚无数据库；由 das-setup 创建的数据库会使用合适的字符集</translation>
+        <translation>数据库不存在。das-setup 会用正确的字符集创建它们</translation>
     </message>
     <message>
         <source>The repository already contains files. They replace folders of the same names on a new node</source>
-        <translation>存储库中已有文件：新节点会丢失自己的同名文件夹</translation>
+        <translation>仓库中已有文件。它们会替换新节点上的同名目录</translation>
     </message>
     <message>
         <source>Use an empty folder for a new cluster</source>
-        <translation>新集群请使用空文件夹</translation>
+        <translation>请为新集群使用空目录</translation>
     </message>
     <message>
         <source>, or create the missing folder: svn mkdir --parents %1</source>
-        <translation>，或代为创建缺少的文件夹：svn mkdir --parents %1</translation>
+        <translation>，或创建缺少的目录：svn mkdir --parents %1</translation>
     </message>
     <message>
         <source>The nodes accept it, but this test does not. Add its issuer to the trusted certificates of this computer to test the rest</source>
-        <translation>节点仍会接受该证书，但本测试不接受。要测试其余部分，请让本机信任其颁发者</translation>
+        <translation>节点会接受该证书，但本测试不接受。若要测试其余项目，请将其颁发者添加到本机的受信任证书中</translation>
     </message>
     <message>
         <source>%1 is too old: 1.7 or newer is required</source>
-        <translation>%1：产品的客户端需要 1.7 或更高版本</translation>
+        <translation>%1 版本过低：需要 1.7 或更高版本</translation>
     </message>
     <message>
         <source>All nodes share it, so it must be on %1.</source>
-        <translation>所有节点共用它，因此它必须位于 %1 上。</translation>
+        <translation>它由所有节点共用，因此必须位于 %1 上。</translation>
     </message>
     <message>
         <source>%1 is not a MySQL driver</source>
-        <translation>%1 不含 MySQL 驱动程序</translation>
+        <translation>%1 不是 MySQL 驱动</translation>
     </message>
     <message>
         <source>It contains another library.</source>
-        <translation>其清单中写的是另一个库。</translation>
+        <translation>它包含的是其他库。</translation>
     </message>
     <message>
         <source>%1 is not an OSGi bundle, so the servers ignore it</source>
-        <translation>%1 不是 OSGi bundle：服务器会忽略它</translation>
+        <translation>%1 不是 OSGi bundle，因此服务器会忽略它</translation>
     </message>
     <message>
         <source>With %1 large events are lost</source>
-        <translation>使用 %1 时，较大的事件会丢失</translation>
+        <translation>使用 %1 会丢失较大的事件</translation>
     </message>
     <message>
         <source>With %1 no event can be stored</source>
-        <translation>使用 %1 时，无法存储任何事件</translation>
+        <translation>使用 %1 将无法存储任何事件</translation>
     </message>
     <message>
         <source>Connector/J 5.1 then fails to store events.</source>
-        <translation>Connector/J 5.1 会在分析服务器写入记录时失败；8 则不会。</translation>
+        <translation>这会导致 Connector/J 5.1 无法存储事件。</translation>
     </message>
     <message>
         <source>Remove the parameter</source>
-        <translation>移除该选项</translation>
+        <translation>删除该参数</translation>
     </message>
     <message>
         <source>It requires Java 17. These servers run on Java 7 or 8.</source>
-        <translation>它需要 Java 17，而这些服务器在 7 或 8 上运行。</translation>
+        <translation>它需要 Java 17，而这些服务器运行在 Java 7 或 8 上。</translation>
     </message>
     <message>
         <source>Analytics does not recognize the database through this driver.</source>
-        <translation>分析服务器找不到与它所报告的数据库对应的设置。</translation>
+        <translation>分析组件无法通过此驱动识别数据库。</translation>
     </message>
     <message>
         <source>Use MySQL Connector/J, which also supports MariaDB</source>
-        <translation>使用 MySQL Connector/J，它也适用于 MariaDB</translation>
+        <translation>请使用 MySQL Connector/J，它也支持 MariaDB</translation>
     </message>
     <message>
         <source>Without them, analytics does not recognize the database. MySQL Connector/J also supports MariaDB.</source>
-        <translation>不带选项时，分析服务器找不到与它所报告的数据库对应的设置。MySQL Connector/J 也适用于 MariaDB。</translation>
+        <translation>没有这些参数，分析组件无法识别数据库。MySQL Connector/J 也支持 MariaDB。</translation>
     </message>
     <message>
         <source>Add %1</source>
@@ -4641,107 +4517,107 @@
     </message>
     <message>
         <source>The driver class has another name from Connector/J 8 on</source>
-        <translation>Connector/J 8 及更高版本的驱动程序类使用另一个名称</translation>
+        <translation>从 Connector/J 8 起，驱动类已改名</translation>
     </message>
     <message>
         <source>The installation folder of %1 has a space in its path</source>
-        <translation>%1 的安装目录路径中含有空格</translation>
+        <translation>%1 的安装目录路径中有空格</translation>
     </message>
     <message>
         <source>The server does not start from such a folder.</source>
-        <translation>在该处，服务器的启动程序不会启动任何内容，也没有任何提示。</translation>
+        <translation>服务器无法从这样的目录启动。</translation>
     </message>
     <message>
         <source>Unpack the product pack in a folder without spaces</source>
-        <translation>将安装包解压到路径不含空格的文件夹</translation>
+        <translation>请将产品包解压到不含空格的目录</translation>
     </message>
     <message>
         <source>Indexers treat nodes with the same ID as one node.</source>
-        <translation>索引器将 ID 相同的节点视为一个节点。</translation>
+        <translation>索引器会将 ID 相同的节点视为同一个节点。</translation>
     </message>
     <message>
         <source>The product pack has been started: every node would get its node ID, %1</source>
-        <translation>产品安装包曾经启动过：其节点 ID（%1）会成为每个节点的 ID</translation>
+        <translation>该产品包曾被启动过：每个节点都会得到它的节点 ID %1</translation>
     </message>
     <message>
         <source>Delete %1 in the installation folder of %2 before it starts</source>
-        <translation>在 %2 启动之前，删除其安装目录中的 %1</translation>
+        <translation>请在 %2 启动前删除其安装目录中的 %1</translation>
     </message>
     <message>
         <source>%1 has no %2 driver</source>
-        <translation>%1 没有 %2 驱动程序</translation>
+        <translation>%1 没有 %2 驱动</translation>
     </message>
     <message>
         <source>This version loads the %1 driver from %2. Without it, no datasource connects.</source>
-        <translation>此版本查找的 %2 中没有 %1 jar。没有它，任何数据源都无法打开。</translation>
+        <translation>此版本从 %2 加载 %1 驱动。没有它，所有数据源都无法连接。</translation>
     </message>
     <message>
         <source>The events are stored in %1.</source>
-        <translation>事件位于 %1 中。</translation>
+        <translation>事件存储在 %1 中。</translation>
     </message>
     <message>
         <source>the log contains several containers, such as %1; save each in a separate file</source>
-        <translation>该日志来自多个容器，其中包括 %1：请分别保存每个容器的日志</translation>
+        <translation>日志包含多个容器（如 %1）的内容；请分别保存到单独的文件</translation>
     </message>
     <message>
         <source>Spark uses the address %1 instead of %2</source>
-        <translation>Spark 在 %1 上侦听，这是该计算机的另一个地址，而不是 %2</translation>
+        <translation>Spark 使用的地址是 %1 而非 %2</translation>
     </message>
     <message>
         <source>Restart the node with SPARK_LOCAL_IP=%1 before the start command</source>
-        <translation>启动该节点时，在启动命令前加上 SPARK_LOCAL_IP=%1</translation>
+        <translation>请在启动命令前加上 SPARK_LOCAL_IP=%1 重启节点</translation>
     </message>
     <message>
         <source>Remove the network interface that was added last, such as docker0</source>
-        <translation>此版本使用最后创建的网络接口，例如 docker0：请将其移除</translation>
+        <translation>请移除最后添加的网络接口，例如 docker0</translation>
     </message>
     <message>
         <source>the pack is %1, but the plan is for %2; choose another pack or product</source>
-        <translation>此安装包是 %1，而计划针对 %2；请选择另一个安装包或另一种产品</translation>
+        <translation>产品包是 %1，但方案针对的是 %2；请选择其他产品包或产品</translation>
     </message>
     <message>
         <source>&quot;%1&quot; is damaged: %2; download the pack again</source>
-        <translation>条目“%1”已损坏：%2；请重新下载安装包</translation>
+        <translation>“%1”已损坏：%2；请重新下载产品包</translation>
     </message>
     <message>
         <source>A disk of the node is full</source>
-        <translation>节点的磁盘已满</translation>
+        <translation>节点的某个磁盘已满</translation>
     </message>
     <message>
         <source>An index is locked by a server that was killed</source>
-        <translation>被强制终止的服务器在索引上留下了锁，此后该索引未再写入</translation>
+        <translation>索引被已强制终止的服务器锁定</translation>
     </message>
     <message>
         <source>A table is missing</source>
-        <translation>表不存在：数据库的脚本未运行</translation>
+        <translation>缺少表</translation>
     </message>
     <message>
         <source>Add the URL parameter allowPublicKeyRetrieval=true</source>
-        <translation>在 JDBC URL 的选项中加入 allowPublicKeyRetrieval=true</translation>
+        <translation>请添加 URL 参数 allowPublicKeyRetrieval=true</translation>
     </message>
     <message>
         <source>All connections of a datasource are in use</source>
-        <translation>数据源连接池中的所有连接均在使用中</translation>
+        <translation>某个数据源的连接已全部占用</translation>
     </message>
     <message>
         <source>Harmless at a start with -Dsetup</source>
-        <translation>使用 -Dsetup 启动时，会在建表之前记录此消息；没有影响</translation>
+        <translation>使用 -Dsetup 启动时无影响</translation>
     </message>
     <message>
         <source>Start the DataNodes, check their addresses, and open their port</source>
-        <translation>检查 DataNode 是否在运行、是否以其他计算机可访问的地址注册，以及其端口是否开放</translation>
+        <translation>请启动 DataNode，检查其地址并开放其端口</translation>
     </message>
     <message>
         <source>Compare rdbms-config.xml with the original file. It may be from an older version</source>
-        <translation>将 rdbms-config.xml 与安装包中的比较：旧版本的文件被放入了新版本</translation>
+        <translation>请将 rdbms-config.xml 与原始文件比较。它可能来自旧版本</translation>
     </message>
     <message>
         <source>Correct the name in the hosts file. From DAS 3.1.0 on, you can also put SPARK_LOCAL_IP=ADDRESS before the start command</source>
-        <translation>在 hosts 文件中更正该名称；DAS 3.1.0 及更高版本也可在启动命令前加上 SPARK_LOCAL_IP=ADDRESS</translation>
+        <translation>请更正 hosts 文件中的名称。从 DAS 3.1.0 起，也可以在启动命令前加上 SPARK_LOCAL_IP=ADDRESS</translation>
     </message>
     <message>
         <source>Drop the database and create it with CHARACTER SET latin1</source>
-        <translation>删除该数据库，并用 CHARACTER SET latin1 重新创建</translation>
+        <translation>请删除数据库，并用 CHARACTER SET latin1 重新创建</translation>
     </message>
     <message>
         <source>HBase was still starting</source>
@@ -4749,99 +4625,99 @@
     </message>
     <message>
         <source>Permission denied by HDFS for the server&apos;s user</source>
-        <translation>HDFS 不允许此服务器的账户写入</translation>
+        <translation>服务器用户在 HDFS 上权限不足</translation>
     </message>
     <message>
         <source>Free disk space, then restart the server</source>
-        <translation>腾出空间，然后重新启动服务器</translation>
+        <translation>请释放磁盘空间，然后重启服务器</translation>
     </message>
     <message>
         <source>Create the folder /_data with that user as owner. Use the same user on all nodes</source>
-        <translation>创建文件夹 /_data 并将其归属于该账户；所有节点以同一账户或同一 HADOOP_USER_NAME 运行</translation>
+        <translation>请创建目录 /_data，并将该用户设为其所有者。所有节点请使用同一个用户</translation>
     </message>
     <message>
         <source>The JDBC driver may not retrieve the server&apos;s public key</source>
-        <translation>MySQL 8 登录账户时使用密钥，而驱动程序无权请求该密钥</translation>
+        <translation>不允许 JDBC 驱动获取服务器的公钥</translation>
     </message>
     <message>
         <source>Enter the active NameNode in the plan, then deploy again</source>
-        <translation>在计划中指定活动的 NameNode，重新写入文件，然后重新启动该节点</translation>
+        <translation>请将主用 NameNode 填入方案，然后重新部署</translation>
     </message>
     <message>
         <source>This node cannot reach any HDFS DataNode</source>
-        <translation>从此节点无法访问 HDFS 的任何 DataNode</translation>
+        <translation>此节点无法访问任何 HDFS DataNode</translation>
     </message>
     <message>
         <source>Nothing to do, unless it is repeated</source>
-        <translation>无需处理，除非持续出现</translation>
+        <translation>除非反复出现，否则无需处理</translation>
     </message>
     <message>
         <source>Increase maxActive of the datasource and max_connections of the database</source>
-        <translation>调高数据源的 maxActive，并相应调高数据库的 max_connections</translation>
+        <translation>请增大数据源的 maxActive 和数据库的 max_connections</translation>
     </message>
     <message>
         <source>Increase the user&apos;s limit (nofile), then restart the server</source>
-        <translation>调高此账户的限制 (nofile)，然后重新启动服务器</translation>
+        <translation>请提高该用户的上限（nofile），然后重启服务器</translation>
     </message>
     <message>
         <source>Run the pack&apos;s script on that database, as described in the runbook</source>
-        <translation>按运行手册，在该数据库上运行安装包的脚本</translation>
+        <translation>请按操作手册的说明，在该数据库上运行产品包的脚本</translation>
     </message>
     <message>
         <source>recordMergeQuery and recordInsertQuery are missing in rdbms-config.xml</source>
-        <translation>Spark 无法写入自己的表：rdbms-config.xml 中生效的部分缺少 recordMergeQuery 和 recordInsertQuery</translation>
+        <translation>rdbms-config.xml 中缺少 recordMergeQuery 和 recordInsertQuery</translation>
     </message>
     <message>
         <source>The host name leads to an address that this host does not have</source>
-        <translation>Spark 使用由计算机名称解析出的地址，而该计算机没有此地址</translation>
+        <translation>主机名指向的地址不属于此主机</translation>
     </message>
     <message>
         <source>Stop the node, delete the write.lock named in this line, then start the node</source>
-        <translation>停止该节点，删除该行所指的 write.lock，然后重新启动</translation>
+        <translation>请停止节点，删除此行指出的 write.lock，然后启动节点</translation>
     </message>
     <message>
         <source>The NameNode in the plan is on standby</source>
-        <translation>计划中的 NameNode 不是活动的 NameNode</translation>
+        <translation>方案中的 NameNode 处于备用状态</translation>
     </message>
     <message>
         <source>The server&apos;s user has reached the limit of open files</source>
-        <translation>服务器的账户可打开的文件数不足</translation>
+        <translation>服务器用户已达到打开文件数上限</translation>
     </message>
     <message>
         <source>The server ran out of memory</source>
-        <translation>服务器内存不足，其中一部分可能已停止</translation>
+        <translation>服务器内存耗尽</translation>
     </message>
     <message>
         <source>The event store does not support the character sets utf8 and utf8mb4</source>
-        <translation>存储的表无法放入 utf8 或 utf8mb4 的数据库</translation>
+        <translation>事件存储不支持字符集 utf8 和 utf8mb4</translation>
     </message>
     <message>
         <source>This node still uses a member that has left the cluster</source>
-        <translation>此节点仍依赖已不存在的成员，因此其脚本会失败</translation>
+        <translation>此节点仍在使用已离开集群的成员</translation>
     </message>
     <message>
         <source>Wait until HBase is ready and HDFS is out of safe mode, then restart the node</source>
-        <translation>等待它开始提供表，然后重新启动该节点；HDFS 处于安全模式时它不提供表</translation>
+        <translation>请等待 HBase 就绪且 HDFS 退出安全模式，然后重启节点</translation>
     </message>
     <message>
         <source>%1 is missing. Enter it when prompted, or use --secrets FILE</source>
-        <translation>需要 %1：请通过 --secrets FILE 提供，或在终端中按提示输入</translation>
+        <translation>缺少 %1。请在提示时输入，或使用 --secrets FILE</translation>
     </message>
     <message>
         <source>the external Spark master</source>
-        <translation>外部 Spark master</translation>
+        <translation>外部 Spark Master</translation>
     </message>
     <message>
         <source>%1. Without this change, the node keeps working as now.</source>
-        <translation>%1。若保持不变，安装目录会照现状继续运行。</translation>
+        <translation>%1。即使不做此更改，节点也会照常工作。</translation>
     </message>
     <message>
         <source>Deploy the plan, or leave the node unchanged</source>
-        <translation>应用计划，或保持安装目录不变</translation>
+        <translation>请部署方案，或保持节点不变</translation>
     </message>
     <message>
         <source>all %1</source>
-        <translation>全部 %1 个节点</translation>
+        <translation>全部 %1 个</translation>
     </message>
     <message>
         <source>the kind of database server</source>
@@ -4857,23 +4733,23 @@
     </message>
     <message>
         <source>The other nodes use a server. It works, but is lost with the node.</source>
-        <translation>其他节点将其放在服务器上。可以使用，但会随节点一起丢失。</translation>
+        <translation>其他节点使用数据库服务器。这样可以工作，但数据会随节点一起丢失。</translation>
     </message>
     <message>
         <source>Use a database on the server</source>
-        <translation>使用服务器上的数据库</translation>
+        <translation>请使用服务器上的数据库</translation>
     </message>
     <message>
         <source>%1 mounts %2 twice</source>
-        <translation>%1 将 %2 挂载了两次</translation>
+        <translation>%1 重复挂载了 %2</translation>
     </message>
     <message>
         <source>The first is in line %1. The registry then does not start.</source>
-        <translation>第一处在第 %1 行。这样注册表无法启动。</translation>
+        <translation>第一处在第 %1 行。这会导致注册表无法启动。</translation>
     </message>
     <message>
         <source>Remove one of the two</source>
-        <translation>移除其中一个</translation>
+        <translation>请删除两者之一</translation>
     </message>
     <message>
         <source>Shared configuration registry</source>
@@ -4885,51 +4761,51 @@
     </message>
     <message>
         <source>must contain at least one</source>
-        <translation>必须至少指定一个</translation>
+        <translation>必须至少包含一项</translation>
     </message>
     <message>
         <source>use only letters, digits, - and _, not &quot;%1&quot;</source>
-        <translation>“%1”不能用作名称；请使用字母、数字、- 和 _</translation>
+        <translation>只能使用字母、数字、- 和 _，不能使用“%1”</translation>
     </message>
     <message>
         <source>%1 is not supported; this program supports versions up to %2</source>
-        <translation>%1 未知；本程序最高可读取版本 %2</translation>
+        <translation>不支持 %1；本程序最高支持版本 %2</translation>
     </message>
     <message>
         <source>The database &quot;%1&quot; is a separate file on each node</source>
-        <translation>数据库“%1”是每个节点各自的文件</translation>
+        <translation>数据库“%1”是各节点上单独的文件</translation>
     </message>
     <message>
         <source>Move it to the database server</source>
-        <translation>将其放到服务器上</translation>
+        <translation>将其移到数据库服务器</translation>
     </message>
     <message>
         <source>The %1 host is missing</source>
-        <translation>%1 服务器没有主机</translation>
+        <translation>缺少 %1 主机</translation>
     </message>
     <message>
         <source>The nodes run on several hosts and share one %1 server.</source>
-        <translation>节点位于多台计算机上，并共用一台 %1 服务器。</translation>
+        <translation>节点运行在多台主机上，并共用一台 %1 服务器。</translation>
     </message>
     <message>
         <source>The %1 user is missing</source>
-        <translation>%1 服务器没有用户</translation>
+        <translation>缺少 %1 用户</translation>
     </message>
     <message>
         <source>The %1 driver is missing</source>
-        <translation>未指定 %1 jar</translation>
+        <translation>缺少 %1 驱动</translation>
     </message>
     <message>
         <source>Product packs do not include the %1 driver. Without it, no datasource connects.</source>
-        <translation>安装包中没有 %1 驱动程序。没有它，任何数据源都无法打开。</translation>
+        <translation>产品包不含 %1 驱动。没有它，所有数据源都无法连接。</translation>
     </message>
     <message>
         <source>The %1 service name is missing</source>
-        <translation>%1 服务器没有服务名</translation>
+        <translation>缺少 %1 服务名</translation>
     </message>
     <message>
         <source>The JDBC URL needs a service name or a SID.</source>
-        <translation>URL 要指定服务名或 SID。</translation>
+        <translation>JDBC URL 需要服务名或 SID。</translation>
     </message>
     <message>
         <source>Enter the service name or SID</source>
@@ -4937,7 +4813,7 @@
     </message>
     <message>
         <source>Use IP addresses for all nodes, or DNS names for all.</source>
-        <translation>请对所有节点使用 IP 地址，或全部使用 DNS 名称。</translation>
+        <translation>请让所有节点统一使用 IP 地址，或统一使用 DNS 名称。</translation>
     </message>
     <message>
         <source>the service</source>
@@ -4945,103 +4821,87 @@
     </message>
     <message>
         <source>Deploy anyway?</source>
-        <translation>仍要写入吗？</translation>
+        <translation>仍要部署吗？</translation>
     </message>
     <message>
         <source>Tests the connections to databases, ZooKeeper, HBase, HDFS, Subversion and hosts</source>
-        <translation>连接数据库、ZooKeeper/HBase、HDFS、SVN 和指定的主机；不更改任何内容</translation>
+        <translation>测试与数据库、ZooKeeper、HBase、HDFS、Subversion 和主机的连接</translation>
     </message>
     <message>
         <source>Only these services: databases, zookeeper, hbase, hdfs, svn, hosts</source>
-        <translation>仅限这些，以逗号分隔：databases, zookeeper, hbase, hdfs, svn, hosts</translation>
+        <translation>仅限这些服务：databases、zookeeper、hbase、hdfs、svn、hosts</translation>
     </message>
     <message>
         <source>nothing was changed; use --yes to confirm</source>
-        <translation>未更改任何内容；加上 --yes 即表示对该问题回答“是”</translation>
+        <translation>未做任何更改；请使用 --yes 确认</translation>
     </message>
     <message>
         <source>%1 (press Enter to keep the current one)</source>
-        <translation>%1（按 Enter 键：保持原样）</translation>
-    </message>
-    <message>
-        <source>Set the mail server for alerts</source>
-        <translation>指定警报的邮件服务器</translation>
-    </message>
-    <message>
-        <source>To send alerts by e-mail, set the same values on every receiver, in %1.</source>
-        <translation>如果要通过电子邮件发送警报，请在每个接收器的 %1 中设置：所有接收器都要相同，因为每个都可能成为发送警报的接收器。</translation>
+        <translation>%1（按 Enter 保留当前密码）</translation>
     </message>
     <message>
         <source>Send events from API Manager</source>
-        <translation>让 API Manager 发送其事件</translation>
+        <translation>从 API Manager 发送事件</translation>
     </message>
     <message>
         <source>On every API Manager node, replace these elements of &lt;Analytics&gt; in repository/conf/api-manager.xml. API Manager&apos;s administrator must exist on the analytics nodes, with the same password.</source>
-        <translation>在 API Manager 的每个节点上，于 repository/conf/api-manager.xml 的 &lt;Analytics&gt; 中替换同名元素。该账户是 API Manager 自己的管理员，分析服务器的节点上也必须有此账户，且密码相同。</translation>
+        <translation>在每个 API Manager 节点上，替换 repository/conf/api-manager.xml 中 &lt;Analytics&gt; 的这些元素。分析节点上必须存在 API Manager 的管理员，且密码相同。</translation>
     </message>
     <message>
         <source>Show statistics in API Manager</source>
-        <translation>让 API Manager 读取统计数据</translation>
+        <translation>在 API Manager 中显示统计数据</translation>
     </message>
     <message>
         <source>On every API Manager node, replace this datasource in repository/conf/datasources/master-datasources.xml. Enter the database password, then restart API Manager.</source>
-        <translation>在 API Manager 的每个节点上，于 repository/conf/datasources/master-datasources.xml 中替换同名数据源，并填入数据库的密码。然后重新启动 API Manager。</translation>
+        <translation>在每个 API Manager 节点上，替换 repository/conf/datasources/master-datasources.xml 中的此数据源。填写数据库密码，然后重启 API Manager。</translation>
     </message>
     <message>
         <source>Send events from Identity Server</source>
-        <translation>让 Identity Server 发送其事件</translation>
-    </message>
-    <message>
-        <source>On every Identity Server node, replace this property in IsAnalytics-Publisher-wso2event-AuthenticationData.xml and IsAnalytics-Publisher-wso2event-SessionData.xml. Both are in repository/deployment/server/eventpublishers. Enter a user of the analytics nodes there.</source>
-        <translation>在 Identity Server 的每个节点上，于 repository/deployment/server/eventpublishers 的 IsAnalytics-Publisher-wso2event-AuthenticationData.xml 和 IsAnalytics-Publisher-wso2event-SessionData.xml 中替换同名属性。其中的用户名和密码属于分析服务器节点上的某个账户，出厂时为 admin。</translation>
+        <translation>从 Identity Server 发送事件</translation>
     </message>
     <message>
         <source>Publish sign-ins and sessions from Identity Server</source>
-        <translation>让 Identity Server 报告登录和会话</translation>
+        <translation>从 Identity Server 发布登录和会话信息</translation>
     </message>
     <message>
         <source>On every Identity Server node, replace these listeners in repository/conf/identity/identity.xml. Then restart Identity Server.</source>
-        <translation>在 Identity Server 的每个节点上，于 repository/conf/identity/identity.xml 中替换同名侦听器。然后重新启动 Identity Server。</translation>
+        <translation>在每个 Identity Server 节点上，替换 repository/conf/identity/identity.xml 中的这些监听器，然后重启 Identity Server。</translation>
     </message>
     <message>
         <source>Send events from the ESB</source>
-        <translation>让 ESB 发送其事件</translation>
-    </message>
-    <message>
-        <source>On every ESB node, replace this property in MessageFlowConfigurationPublisher.xml and MessageFlowStatisticsPublisher.xml. Both are in repository/deployment/server/eventpublishers. Enter a user of the analytics nodes there.</source>
-        <translation>在 ESB 的每个节点上，于 repository/deployment/server/eventpublishers 的 MessageFlowConfigurationPublisher.xml 和 MessageFlowStatisticsPublisher.xml 中替换同名属性。其中的用户名和密码属于分析服务器节点上的某个账户，出厂时为 admin。</translation>
+        <translation>从 ESB 发送事件</translation>
     </message>
     <message>
         <source>Collect statistics in the ESB</source>
-        <translation>让 ESB 收集统计数据</translation>
+        <translation>在 ESB 中收集统计数据</translation>
     </message>
     <message>
         <source>On every ESB node, replace this line in repository/conf/synapse.properties. Then restart the ESB.</source>
-        <translation>在 ESB 的每个节点上，于 repository/conf/synapse.properties 中替换同名的行。然后重新启动 ESB。</translation>
+        <translation>在每个 ESB 节点上，替换 repository/conf/synapse.properties 中的这一行，然后重启 ESB。</translation>
     </message>
     <message>
         <source>Statistics of API Manager</source>
-        <translation>API Manager 的统计数据</translation>
+        <translation>API Manager 统计数据</translation>
     </message>
     <message>
         <source>the statistics of API Manager</source>
-        <translation>API Manager 的统计数据</translation>
+        <translation>API Manager 统计数据</translation>
     </message>
     <message>
         <source>Locations of IP addresses</source>
-        <translation>IP 地址的地理位置</translation>
+        <translation>IP 地址归属地</translation>
     </message>
     <message>
         <source>the locations of IP addresses</source>
-        <translation>IP 地址的地理位置</translation>
+        <translation>IP 地址归属地</translation>
     </message>
     <message>
         <source>%1 was interrupted: %2</source>
-        <translation>%1 中途中断：%2</translation>
+        <translation>%1 被中断：%2</translation>
     </message>
     <message>
         <source>The plan has no %1 server</source>
-        <translation>计划未指定 %1 服务器</translation>
+        <translation>方案中没有 %1 服务器</translation>
     </message>
     <message>
         <source>tables: %1</source>
@@ -5049,19 +4909,19 @@
     </message>
     <message>
         <source>all empty</source>
-        <translation>它们是空的</translation>
+        <translation>全部为空</translation>
     </message>
     <message>
         <source>%1 of %2 databases are missing, and %3 cannot create them: %4</source>
-        <translation>%2 个数据库中缺少 %1 个，而 %3 无权创建：%4</translation>
+        <translation>%2 个数据库中有 %1 个不存在，且 %3 无法创建：%4</translation>
     </message>
     <message>
         <source>User and databases were not tested</source>
-        <translation>未测试账户和数据库</translation>
+        <translation>未测试用户和数据库</translation>
     </message>
     <message>
         <source>Install Java on this computer, and choose the JDBC driver in the plan</source>
-        <translation>在本机上安装 Java，并在计划中选择驱动程序 jar</translation>
+        <translation>请在本机安装 Java，并在方案中选择 JDBC 驱动</translation>
     </message>
     <message>
         <source>%1 accepts connections</source>
@@ -5069,171 +4929,171 @@
     </message>
     <message>
         <source>%1 needs a newer Java than this computer has</source>
-        <translation>%1 需要比本机更新的 Java</translation>
+        <translation>%1 需要比本机更高版本的 Java</translation>
     </message>
     <message>
         <source>Choose a driver for the Java version of the nodes</source>
-        <translation>选择适合节点 Java 的驱动程序</translation>
+        <translation>请选择适合节点 Java 版本的驱动</translation>
     </message>
     <message>
         <source>%1 cannot connect to %2 as %3: %4</source>
-        <translation>%1 无法以 %3 的身份打开 %2：%4</translation>
+        <translation>%1 无法以 %3 身份连接到 %2：%4</translation>
     </message>
     <message>
         <source>The servers will use the same driver, URL and user: %1</source>
-        <translation>服务器将使用相同的驱动程序、URL 和账户：%1</translation>
+        <translation>服务器将使用相同的驱动、URL 和用户：%1</translation>
     </message>
     <message>
         <source>%1 cannot connect to %2 within %3</source>
-        <translation>%1 未能在 %3 内打开 %2</translation>
+        <translation>%1 无法在 %3内连接到 %2</translation>
     </message>
     <message>
         <source>%1 connects to every datasource: %2 %3</source>
-        <translation>%1 可以打开所有数据源：%2 %3</translation>
+        <translation>%1 可连接到所有数据源：%2 %3</translation>
     </message>
     <message>
         <source>The URL parameters turn off encryption</source>
-        <translation>URL 选项关闭了加密</translation>
+        <translation>URL 参数停用了加密</translation>
     </message>
     <message>
         <source>Add sslrootcert with the CA certificate to the JDBC URL, or set sslmode=require</source>
-        <translation>在 URL 选项中用 sslrootcert 指定其颁发机构的证书，或设置 sslmode=require</translation>
+        <translation>请在 JDBC URL 中添加指向 CA 证书的 sslrootcert，或设置 sslmode=require</translation>
     </message>
     <message>
         <source>%1 signed in</source>
-        <translation>%1 可以登录</translation>
+        <translation>%1 已登录</translation>
     </message>
     <message>
         <source>%1 did not finish the sign-in of %2 within %3</source>
-        <translation>%1 开始了 %2 的登录，随后不再响应：未能在 %3 内完成</translation>
+        <translation>%1 未在 %3内完成 %2 的登录</translation>
     </message>
     <message>
         <source>Check the load of the server, and proxies or firewalls on the way. Or allow more time for the test</source>
-        <translation>检查服务器的负载，以及本机与服务器之间的设备；或延长测试时间</translation>
+        <translation>请检查服务器负载以及途经的代理或防火墙，或延长测试时间</translation>
     </message>
     <message>
         <source>similar problems with %1</source>
-        <translation>%1 的情况相同或更严重</translation>
+        <translation>%1 也有类似问题</translation>
     </message>
     <message>
         <source>As the owner of the database %1: </source>
-        <translation>在数据库 %1 中，以其所有者身份运行: </translation>
+        <translation>以数据库 %1 所有者的身份运行： </translation>
     </message>
     <message>
         <source>%1 has no schema %2 for %3</source>
-        <translation>%1 中没有供 %3 使用的架构 %2</translation>
+        <translation>%1 中没有供 %3 使用的 schema %2</translation>
     </message>
     <message>
         <source>%1 cannot create tables in %2</source>
-        <translation>%1 无权在 %2 中创建表</translation>
+        <translation>%1 无法在 %2 中创建表</translation>
     </message>
     <message>
         <source>%1 cannot read and write %2 of the %3 tables in %4</source>
-        <translation>%1 无权读写 %4 中 %3 个表里的 %2 个</translation>
+        <translation>%4 的 %3 个表中，有 %2 个是 %1 无法读写的</translation>
     </message>
     <message>
         <source>Ask an administrator to run the SQL of das-setup databases, or ALTER ROLE %1 CREATEDB</source>
-        <translation>请管理员运行 das-setup databases 给出的 SQL，或运行 ALTER ROLE %1 CREATEDB</translation>
+        <translation>请让管理员运行 das-setup databases 输出的 SQL，或 ALTER ROLE %1 CREATEDB</translation>
     </message>
     <message>
         <source>%1 cannot store all letters of user names</source>
-        <translation>用户名在 %1 中会丢失部分字符</translation>
+        <translation>%1 无法存储用户名中可能出现的所有字符</translation>
     </message>
     <message>
         <source>Create the databases again with ENCODING &apos;UTF8&apos; TEMPLATE template0</source>
-        <translation>在建表之前，用 ENCODING &apos;UTF8&apos; TEMPLATE template0 重新创建</translation>
+        <translation>请用 ENCODING &apos;UTF8&apos; TEMPLATE template0 重新创建数据库</translation>
     </message>
     <message>
         <source>The databases are missing</source>
-        <translation>尚无数据库</translation>
+        <translation>数据库不存在</translation>
     </message>
     <message>
         <source>Enter the primary server, not a standby. Or add targetServerType=primary to the JDBC URL</source>
-        <translation>指定主服务器而不是备用服务器；或在 URL 选项中加入 targetServerType=primary，驱动程序便会找到主服务器</translation>
+        <translation>请输入主库而非备库，或在 JDBC URL 中添加 targetServerType=primary</translation>
     </message>
     <message>
         <source>PostgreSQL %1 does not support ON CONFLICT, which Spark and the event store use</source>
-        <translation>PostgreSQL %1 不支持 ON CONFLICT，而 Spark 和事件存储用它来更新表</translation>
+        <translation>PostgreSQL %1 不支持 Spark 和事件存储所用的 ON CONFLICT</translation>
     </message>
     <message>
         <source>Use PostgreSQL 9.5 or newer</source>
-        <translation>使用 PostgreSQL 9.5 或更高版本</translation>
+        <translation>请使用 PostgreSQL 9.5 或更高版本</translation>
     </message>
     <message>
         <source>A standby, which the driver skips</source>
-        <translation>备用服务器，驱动程序会跳过它</translation>
+        <translation>备库，驱动会跳过它</translation>
     </message>
     <message>
         <source>Set max_connections to %1 in postgresql.conf and restart the server</source>
-        <translation>在 postgresql.conf 中将 max_connections 设为 %1，然后重新启动服务器</translation>
+        <translation>请在 postgresql.conf 中将 max_connections 设为 %1，并重启服务器</translation>
     </message>
     <message>
         <source>Use PostgreSQL JDBC 42.2.29 with Java 8 on the nodes. For Java 7, SET password_encryption = &apos;md5&apos;, set the user&apos;s password again, and use md5 in pg_hba.conf</source>
-        <translation>在节点上使用 PostgreSQL JDBC 42.2.29 和 Java 8。在 Java 7 上没有驱动程序支持：此时请运行 SET password_encryption = &apos;md5&apos;，重新设置该账户的密码，并在 pg_hba.conf 中指定 md5</translation>
+        <translation>请在节点上使用 PostgreSQL JDBC 42.2.29 和 Java 8。若使用 Java 7，请执行 SET password_encryption = &apos;md5&apos;，重新设置该用户的密码，并在 pg_hba.conf 中使用 md5</translation>
     </message>
     <message>
         <source>All drivers can sign in</source>
-        <translation>任何驱动程序都可以在此登录</translation>
+        <translation>所有驱动均可登录</translation>
     </message>
     <message>
         <source>The user has a SCRAM password, which not every driver supports</source>
-        <translation>该账户使用 SCRAM 密码，并非所有驱动程序都支持</translation>
+        <translation>该用户使用 SCRAM 密码，并非所有驱动都支持</translation>
     </message>
     <message>
         <source>%1 does not support SCRAM passwords, which the user has</source>
-        <translation>%1 不支持该账户所用的 SCRAM 密码</translation>
+        <translation>%1 不支持该用户所用的 SCRAM 密码</translation>
     </message>
     <message>
         <source>%1 supports the user&apos;s SCRAM password</source>
-        <translation>%1 可以用该账户的 SCRAM 密码登录</translation>
+        <translation>%1 支持该用户的 SCRAM 密码</translation>
     </message>
     <message>
         <source>It requires Java 8 on the nodes</source>
-        <translation>节点上需要 Java 8</translation>
+        <translation>它要求节点上有 Java 8</translation>
     </message>
     <message>
         <source>The role %1 cannot sign in</source>
-        <translation>%1 是不能登录的角色</translation>
+        <translation>角色 %1 无法登录</translation>
     </message>
     <message>
         <source>Ask an administrator to run ALTER ROLE ... LOGIN for it</source>
-        <translation>请管理员为其运行 ALTER ROLE ... LOGIN</translation>
+        <translation>请让管理员为其运行 ALTER ROLE ... LOGIN</translation>
     </message>
     <message>
         <source>%2 does not allow %1 to connect from this computer</source>
-        <translation>%2 不允许 %1 从本机登录</translation>
+        <translation>%2 不允许 %1 从本机连接</translation>
     </message>
     <message>
         <source>Add the addresses of all nodes and of this computer to pg_hba.conf, and reload the server. Response: %3</source>
-        <translation>将所有节点的地址加入 pg_hba.conf；如需测试，还要加入本机的地址，然后让服务器重新加载配置。服务器的消息：%3</translation>
+        <translation>请将所有节点和本机的地址添加到 pg_hba.conf，并重新加载服务器配置。响应：%3</translation>
     </message>
     <message>
         <source>Increase max_connections, or the limit of the user or database. Response: %3</source>
-        <translation>调高 max_connections，或该账户或数据库的限额。服务器的消息：%3</translation>
+        <translation>请增大 max_connections，或该用户或数据库的上限。响应：%3</translation>
     </message>
     <message>
         <source>%2 does not accept connections now: %3</source>
-        <translation>%2 目前不接受任何人登录：%3</translation>
+        <translation>%2 当前不接受连接：%3</translation>
     </message>
     <message>
         <source>Wait until it has started, then test again</source>
-        <translation>等待它启动完成，然后重新测试</translation>
+        <translation>请等待其启动完成，然后重新测试</translation>
     </message>
     <message>
         <source>Ask an administrator to do it, or to grant the privileges</source>
-        <translation>请管理员执行此操作，或授予权限</translation>
+        <translation>请让管理员执行此操作，或授予相应权限</translation>
     </message>
     <message>
         <source>Enter the primary server, not a standby</source>
-        <translation>指定主服务器而不是备用服务器</translation>
+        <translation>请输入主库而非备库</translation>
     </message>
     <message>
         <source>The user does not exist on %2: %3</source>
-        <translation>%2 中没有该账户：%3</translation>
+        <translation>%2 上不存在该用户：%3</translation>
     </message>
     <message>
         <source>Ask an administrator to create it first: CREATE ROLE ... LOGIN PASSWORD ...</source>
-        <translation>请管理员先创建它：CREATE ROLE ... LOGIN PASSWORD ...</translation>
+        <translation>请让管理员先创建该用户：CREATE ROLE ... LOGIN PASSWORD ...</translation>
     </message>
     <message>
         <source>%1 is not a PostgreSQL server: %2</source>
@@ -5241,51 +5101,51 @@
     </message>
     <message>
         <source>Check the port; PostgreSQL&apos;s is 5432 by default</source>
-        <translation>检查端口；PostgreSQL 默认使用 5432</translation>
+        <translation>请检查端口；PostgreSQL 的默认端口为 5432</translation>
     </message>
     <message>
         <source>Turn on ssl on the server, or set sslmode=prefer in the JDBC URL</source>
-        <translation>在服务器上启用 ssl，或在 URL 选项中设置 sslmode=prefer</translation>
+        <translation>请在服务器上启用 ssl，或在 JDBC URL 中设置 sslmode=prefer</translation>
     </message>
     <message>
         <source>Cannot establish an encrypted connection to %1: %2</source>
-        <translation>未能与 %1 建立加密连接：%2</translation>
+        <translation>无法与 %1 建立加密连接：%2</translation>
     </message>
     <message>
         <source>Check the server&apos;s certificate and ssl_min_protocol_version</source>
-        <translation>检查服务器的证书和 ssl_min_protocol_version</translation>
+        <translation>请检查服务器的证书和 ssl_min_protocol_version</translation>
     </message>
     <message>
         <source>%1 requests the password of %2 unencrypted. It was not sent</source>
-        <translation>%1 要求以传输途中任何人都能读取的形式发送 %2 的密码；未发送</translation>
+        <translation>%1 要求以明文发送 %2 的密码。密码未发送</translation>
     </message>
     <message>
         <source>Use scram-sha-256 or md5 instead of password in pg_hba.conf, or turn on ssl on the server</source>
-        <translation>在 pg_hba.conf 中将 password 改为 scram-sha-256 或 md5，或在服务器上启用 ssl</translation>
+        <translation>请在 pg_hba.conf 中用 scram-sha-256 或 md5 代替 password，或在服务器上启用 ssl</translation>
     </message>
     <message>
         <source>Check the error log of the server</source>
-        <translation>查看服务器的错误日志</translation>
+        <translation>请检查服务器的错误日志</translation>
     </message>
     <message>
         <source>Check both, and whether the server allows SQL Server authentication</source>
-        <translation>检查两者，并确认服务器除 Windows 登录外也接受自身的登录账户</translation>
+        <translation>请检查这两项，并确认服务器是否允许 SQL Server 身份验证</translation>
     </message>
     <message>
         <source>Add this user to db_owner there</source>
-        <translation>在该处将其设为 db_owner 的成员</translation>
+        <translation>请在该处将此用户添加到 db_owner</translation>
     </message>
     <message>
         <source>Ask an administrator to run the SQL of das-setup databases</source>
-        <translation>请管理员运行 das-setup databases 给出的 SQL</translation>
+        <translation>请让管理员运行 das-setup databases 输出的 SQL</translation>
     </message>
     <message>
         <source>The users can create tables in every database</source>
-        <translation>各账户可以在每个数据库中创建表</translation>
+        <translation>这些用户可以在每个数据库中创建表</translation>
     </message>
     <message>
         <source>Requires Java, and the JDBC driver in the plan</source>
-        <translation>需要 Java，以及计划中的驱动程序 jar</translation>
+        <translation>需要 Java，且方案中须有 JDBC 驱动</translation>
     </message>
     <message>
         <source>Ansible ended without a message</source>
@@ -5293,154 +5153,130 @@
     </message>
     <message>
         <source>On %1, the passwords in %2 are not encrypted</source>
-        <translation>在 %1 上，%2 中的密码仍为明文</translation>
+        <translation>在 %1 上，%2 中的密码未加密</translation>
     </message>
     <message>
         <source>API Manager and all nodes share it, so it must be on %1.</source>
-        <translation>API Manager 和所有节点共用它，因此它必须位于 %1 上。</translation>
+        <translation>它由 API Manager 和所有节点共用，因此必须位于 %1 上。</translation>
     </message>
     <message>
         <source>The config registry of the nodes is mounted at /_system/config</source>
-        <translation>节点的配置注册表会写入 /_system/config</translation>
+        <translation>节点的配置注册表挂载在 /_system/config</translation>
     </message>
     <message>
         <source>The product that sends the events uses the same path. They would overwrite each other&apos;s data.</source>
-        <translation>向此处发送事件的产品也将自己的配置注册表保存在那里：如果在同一数据库中，两者会互相更改对方的内容。</translation>
+        <translation>发送事件的产品使用相同的路径。两者会相互覆盖数据。</translation>
     </message>
     <message>
         <source>%1 and %2 have different mail settings</source>
-        <translation>%1 和 %2 发送电子邮件的方式不同</translation>
+        <translation>%1 和 %2 的邮件设置不同</translation>
     </message>
     <message>
         <source>Either of them may send the alerts.</source>
-        <translation>警报由主动接收器发送，而每个接收器都可能成为主动接收器。</translation>
+        <translation>两者都可能发送告警。</translation>
     </message>
     <message>
         <source>Enter the same mail server in output-event-adapters.xml of both</source>
-        <translation>在两者的 output-event-adapters.xml 中写入相同的邮件服务器</translation>
+        <translation>请在两者的 output-event-adapters.xml 中填入相同的邮件服务器</translation>
     </message>
     <message>
         <source>Drop the database and create it with CHARACTER SET latin1. Its tables appear after some minutes</source>
-        <translation>删除该数据库，并用 CHARACTER SET latin1 重新创建：其中的表会在几分钟后出现</translation>
+        <translation>请删除数据库，并用 CHARACTER SET latin1 重新创建。其中的表会在几分钟后出现</translation>
     </message>
     <message>
         <source>Find datasource errors above this line. Compare stats-datasources.xml with the plan: das-setup diff</source>
-        <translation>查找上述数据源的错误，并将 stats-datasources.xml 与计划比较：das-setup diff</translation>
+        <translation>请查找此行之前的数据源错误，并将 stats-datasources.xml 与方案比较：das-setup diff</translation>
     </message>
     <message>
         <source>The statistics database of API Manager must use the character set latin1</source>
-        <translation>API Manager 统计数据的数据库不是 latin1，因此无法创建其中的表</translation>
+        <translation>API Manager 的统计数据库必须使用字符集 latin1</translation>
     </message>
     <message>
         <source>API Manager&apos;s statistics database is not available to Spark</source>
-        <translation>Spark 的脚本找不到 API Manager 统计数据的数据库</translation>
+        <translation>Spark 无法使用 API Manager 的统计数据库</translation>
     </message>
     <message>
         <source>%1 is missing (the password of %2). Enter it on the Databases page, or use --secrets FILE</source>
-        <translation>需要 %1，因为 %2 用它登录：请在“数据库”页面上输入，或通过 --secrets FILE 提供</translation>
+        <translation>缺少 %1（%2 的密码）。请在“数据库”页面输入，或使用 --secrets FILE</translation>
     </message>
     <message>
         <source>With --create: also creates the tables</source>
-        <translation>与 --create 一起使用：还会在没有表的数据库中运行安装包的脚本</translation>
+        <translation>与 --create 一起使用：同时创建表</translation>
     </message>
     <message>
         <source>Creates a report about the cluster</source>
-        <translation>写入一个用于交接的集群说明页面</translation>
+        <translation>创建集群报告</translation>
     </message>
     <message>
         <source>It contains the topology, nodes, databases, services and past deployments, but no passwords.</source>
-        <translation>其中有图形、节点及其地址和端口、数据库和服务，以及何时向本机上的安装目录写入了什么。不含密码。</translation>
+        <translation>报告包含拓扑、节点、数据库、服务和部署历史，但不含密码。</translation>
     </message>
     <message>
         <source>The HTML file to create</source>
-        <translation>要写入的 HTML 文件</translation>
+        <translation>要创建的 HTML 文件</translation>
     </message>
     <message numerus="yes">
         <source>%n unknown host keys. Trust them?</source>
         <translation>
-            <numerusform>SSH 尚不认识这 %n 台主机。是否信任？</numerusform>
+            <numerusform>有 %n 个未知的主机密钥。是否信任？</numerusform>
         </translation>
     </message>
     <message>
         <source>Restore the files as they were before the last deployment? Servers that it started stop; all others restart.</source>
-        <translation>是否恢复上次部署所做的更改？由部署启动的服务器会停止，之前已在运行的服务器会使用旧文件重新启动。</translation>
+        <translation>是否将文件还原到上次部署之前的状态？该次部署启动的服务器将停止，其余服务器将重启。</translation>
     </message>
     <message>
         <source>nothing was changed; use --new-keys to trust unknown host keys</source>
-        <translation>未更改任何内容；--new-keys 会信任新的主机</translation>
+        <translation>未做任何更改；请使用 --new-keys 信任未知的主机密钥</translation>
     </message>
     <message>
         <source>Shows what would be done on each node, and changes nothing</source>
-        <translation>只检查节点，并按此顺序说明将在每个节点上执行的操作</translation>
+        <translation>显示将在各节点上执行的操作，不做任何更改</translation>
     </message>
     <message>
         <source>Checks the nodes only: Java, disk space, clock, host names, ports, limits and connections</source>
-        <translation>只检查每个节点是否就绪：Java、空间、时钟、名称、端口、限制，以及能否访问其他节点和所有服务</translation>
+        <translation>仅检查节点：Java、磁盘空间、时钟、主机名、端口、资源限制和连接</translation>
     </message>
     <message>
         <source>Does not create databases and tables</source>
-        <translation>数据库和表已存在：首次启动前不创建</translation>
+        <translation>不创建数据库和表</translation>
     </message>
     <message>
         <source>Trusts unknown host keys. A changed host key is always rejected</source>
-        <translation>不经询问即信任 SSH 尚不认识的主机；密钥已更改的主机始终会被拒绝</translation>
-    </message>
-    <message>
-        <source>Run once, in the cluster folder. The host needs the %1 client and an installation folder.</source>
-        <translation>在 cluster 文件夹中运行一次，所在计算机需有 %1 客户端和任一安装目录。它也会创建表，且只询问一次密码。</translation>
-    </message>
-    <message>
-        <source>Each server becomes a systemd service. Use systemctl to start and stop it.</source>
-        <translation>这会将每个服务器设为 systemd 的服务。从下次启动起，由 systemctl 启动和停止它。</translation>
-    </message>
-    <message>
-        <source>Save the keystore password in the file password-persist.</source>
-        <translation>届时无人输入密钥库的密码：请将其保存在 password-persist 文件中。</translation>
-    </message>
-    <message>
-        <source>Start the servers at boot</source>
-        <translation>让服务器在计算机重启后自动启动</translation>
+        <translation>信任未知的主机密钥。已变更的主机密钥一律拒绝</translation>
     </message>
     <message>
         <source>Load balancing: to all receivers in turn</source>
-        <translation>依次发送到每个接收器</translation>
+        <translation>负载均衡：轮流发往所有接收器</translation>
     </message>
     <message>
         <source>Failover: to the first receiver that responds</source>
-        <translation>发送到第一个应答的接收器</translation>
+        <translation>故障转移：发往第一个响应的接收器</translation>
     </message>
     <message>
         <source>Send events</source>
         <translation>发送事件</translation>
     </message>
     <message>
-        <source>Enter one of these URLs as the receiver URL in your event publisher. Add a user and password that exist on the nodes.</source>
-        <translation>事件发布器或您自己程序中 DataPublisher 的接收器 URL，按协议列出。还需提供节点上的某个账户。</translation>
-    </message>
-    <message>
         <source>Load balance the dashboards with nginx</source>
-        <translation>在仪表板前放置 nginx</translation>
-    </message>
-    <message>
-        <source>Or with HAProxy</source>
-        <translation>或 HAProxy</translation>
+        <translation>用 nginx 对仪表板进行负载均衡</translation>
     </message>
     <message>
         <source>Another program is creating its tables. Try again later</source>
-        <translation>其他人正在创建其中的表；请在完成后重试</translation>
+        <translation>另一个程序正在创建其中的表。请稍后重试</translation>
     </message>
     <message>
         <source>It may contain only some of its tables. Drop it to create it again</source>
-        <translation>其中可能只有部分表：请删除该数据库，它会被重新创建</translation>
+        <translation>它可能只包含部分表。请删除后重新创建</translation>
     </message>
     <message>
         <source>%1 has no schema there for the tables</source>
-        <translation>该处没有可供 %1 创建表的架构</translation>
+        <translation>%1 在该处没有可存放表的 schema</translation>
     </message>
     <message numerus="yes">
         <source>created the tables of %n databases</source>
         <translation>
-            <numerusform>已创建 %n 个数据库的表</numerusform>
+            <numerusform>已为 %n 个数据库创建表</numerusform>
         </translation>
     </message>
     <message>
@@ -5449,7 +5285,7 @@
     </message>
     <message>
         <source>%1 would leave the cluster, because its domain or membership settings change. Stop all servers, then deploy again</source>
-        <translation>%1 会脱离集群：集群的名称或成员相互发现的方式会更改，使用新旧设置的服务器永远无法会合。请停止所有服务器，然后重新部署</translation>
+        <translation>%1 的集群域或成员设置有更改，会因此脱离集群。请停止所有服务器，然后重新部署</translation>
     </message>
     <message>
         <source>starts</source>
@@ -5457,31 +5293,31 @@
     </message>
     <message>
         <source>%1: its server stops, and its original files are restored</source>
-        <translation>%1：其服务器会停止，其文件会还原为安装包中的文件</translation>
+        <translation>%1：停止其服务器，并还原其原始文件</translation>
     </message>
     <message>
         <source>restarts with its previous files</source>
-        <translation>使用旧文件重新启动</translation>
+        <translation>将使用之前的文件重启</translation>
     </message>
     <message>
         <source>restarts, because its start command changes</source>
-        <translation>由于启动方式更改，将重新启动</translation>
+        <translation>将重启，因为其启动命令有更改</translation>
     </message>
     <message>
         <source>restarts: %1</source>
-        <translation>将重新启动：%1</translation>
+        <translation>将重启：%1</translation>
     </message>
     <message>
         <source>%1; no other node takes over meanwhile</source>
-        <translation>%1；在此期间没有其他节点承担其工作</translation>
+        <translation>%1；期间没有其他节点接管</translation>
     </message>
     <message>
         <source>keeps running unchanged</source>
-        <translation>保持原样继续运行</translation>
+        <translation>继续运行，不做更改</translation>
     </message>
     <message>
         <source>keeps running, and reads %1 at its next start</source>
-        <translation>继续运行，下次启动时读取 %1</translation>
+        <translation>继续运行，并在下次启动时读取 %1</translation>
     </message>
     <message>
         <source>is replaced</source>
@@ -5489,15 +5325,15 @@
     </message>
     <message>
         <source>is no longer in the plan</source>
-        <translation>已不在计划中</translation>
+        <translation>已不在方案中</translation>
     </message>
     <message>
         <source>does not change</source>
-        <translation>保持原样</translation>
+        <translation>无更改</translation>
     </message>
     <message>
         <source>It is running again with its previous files</source>
-        <translation>它已使用旧文件重新运行</translation>
+        <translation>已使用之前的文件恢复运行</translation>
     </message>
     <message>
         <source>%1 cannot be read</source>
@@ -5505,11 +5341,11 @@
     </message>
     <message>
         <source>The file is missing, or not a jar file.</source>
-        <translation>它不存在，或不是 jar。</translation>
+        <translation>文件不存在，或不是 jar 文件。</translation>
     </message>
     <message>
         <source>DAS Setup can create a bundle for it, but cannot deploy to it.</source>
-        <translation>可以为它制作部署包，但无法从此处向其写入任何内容。</translation>
+        <translation>DAS Setup 可以为它创建节点包，但无法向它部署。</translation>
     </message>
     <message>
         <source>The installation folders of %1</source>
@@ -5517,99 +5353,79 @@
     </message>
     <message>
         <source>%1 have no %2 driver</source>
-        <translation>%1 没有 %2 驱动程序</translation>
+        <translation>%1 没有 %2 驱动</translation>
     </message>
     <message>
         <source>Enter the full path</source>
-        <translation>输入完整路径</translation>
+        <translation>请输入完整路径</translation>
     </message>
     <message>
         <source>Only the file permissions protect the key.</source>
-        <translation>这个密码人人皆知：只有文件权限在保护密钥。</translation>
+        <translation>密钥仅靠文件权限保护。</translation>
     </message>
     <message>
         <source>Choose a supported product</source>
-        <translation>请选择受支持的产品</translation>
+        <translation>请选择支持的产品</translation>
     </message>
     <message>
         <source>Choose the pack of a supported product</source>
-        <translation>请选择受支持产品的安装包</translation>
-    </message>
-    <message>
-        <source>Create the index folder in HDFS</source>
-        <translation>在 HDFS 中创建索引文件夹</translation>
-    </message>
-    <message>
-        <source>Run once, as HDFS superuser. Replace ACCOUNT with the servers&apos; user, which must be the same on every node.</source>
-        <translation>以 HDFS 超级用户身份执行一次，供运行服务器的帐户使用。所有节点上的帐户必须相同，或者为所有节点设置 HADOOP_USER_NAME。</translation>
+        <translation>请选择受支持产品的产品包</translation>
     </message>
     <message>
         <source>%1: renamed, because it is no longer in the plan</source>
-        <translation>%1：已重命名，因为方案中不再有同名的内容</translation>
+        <translation>%1：已不在方案中，因此已重命名</translation>
     </message>
     <message>
         <source>%1 on %2: the administrator must save the SQL below as %3 and run: %4</source>
-        <translation>%2 上的 %1 由其管理员处理：将下面的 SQL 保存为 %3，然后运行：%4</translation>
+        <translation>%2 上的 %1：须由管理员将以下 SQL 保存为 %3 并运行：%4</translation>
     </message>
     <message>
         <source>To create the tables as well, run %1 of `das-setup bundle`</source>
-        <translation>`das-setup bundle` 的 %1 也能完成此操作，并会创建表</translation>
+        <translation>若还要创建表，请运行 `das-setup bundle` 生成的 %1</translation>
     </message>
     <message>
         <source>Creates what is missing on the server. For Oracle and SQL Server, it prints the SQL instead</source>
-        <translation>创建服务器上缺少的内容；不更改其他内容。对于 Oracle 和 SQL Server，则输出其管理员要运行的内容</translation>
+        <translation>在服务器上创建缺少的内容。对于 Oracle 和 SQL Server，改为输出 SQL</translation>
     </message>
     <message>
         <source>%1: only its symbolic link changed</source>
-        <translation>%1：只有指向它的符号链接发生了变化</translation>
+        <translation>%1：仅其符号链接有更改</translation>
     </message>
     <message>
         <source>cannot create a symbolic link to %1</source>
         <translation>无法创建指向 %1 的符号链接</translation>
     </message>
     <message>
-        <source>JDK 7 or 8, and JAVA_HOME for the server&apos;s user</source>
-        <translation>JDK 7 或 8，以及运行服务器的帐户的 JAVA_HOME</translation>
-    </message>
-    <message>
-        <source>%1, unpacked and never started</source>
-        <translation>%1，已解压且从未启动</translation>
-    </message>
-    <message>
         <source>%1 in %2</source>
         <translation>%1，位于 %2</translation>
     </message>
     <message>
-        <source>Prepare each node</source>
-        <translation>准备每个节点</translation>
-    </message>
-    <message>
         <source>If these are copies, enter the installation folders in the plan. Otherwise use a symbolic link</source>
-        <translation>如果这些是副本，请在方案中填写安装目录的位置；否则请使用符号链接</translation>
+        <translation>如果这些是副本，请将安装目录填入方案。否则请使用符号链接</translation>
     </message>
     <message>
         <source>An administrator must create the databases of %1, with %2 from the bundles. Then deploy again without creating databases</source>
-        <translation>%1 的数据库由其管理员使用部署包中的 %2 创建。创建完成后，请再次部署，且不创建数据库</translation>
+        <translation>须由管理员使用节点包中的 %2 创建 %1 的数据库。然后重新部署，且不创建数据库</translation>
     </message>
     <message>
         <source>was removed by the last deployment and stays stopped: deploy a plan that contains it to add it again</source>
-        <translation>已在上次部署中移出，并保持停止：要恢复它，请部署包含它的方案</translation>
+        <translation>已被上次部署移除，保持停止状态：若要重新添加，请部署包含它的方案</translation>
     </message>
     <message>
         <source>%1 cannot use Secure Vault</source>
-        <translation>%1 不能使用 Secure Vault</translation>
+        <translation>%1 无法使用 Secure Vault</translation>
     </message>
     <message>
         <source>Its ciphertool.sh requires %1, which is missing in wso2/analytics/conf.</source>
-        <translation>其 ciphertool.sh 需要 %1，而 wso2/analytics/conf 中没有该文件。</translation>
+        <translation>其 ciphertool.sh 需要 %1，但 wso2/analytics/conf 中没有该文件。</translation>
     </message>
     <message>
         <source>Turn off Secure Vault</source>
-        <translation>不使用 Secure Vault</translation>
+        <translation>停用 Secure Vault</translation>
     </message>
     <message>
         <source>More Spark masters than analyzers: %1 for %2</source>
-        <translation>Spark master 多于分析器：%1 个对 %2 个</translation>
+        <translation>Spark Master 多于分析器：%1 个 Master，%2 个分析器</translation>
     </message>
     <message>
         <source>%1 of %2 others</source>
@@ -5617,89 +5433,81 @@
     </message>
     <message>
         <source>Unknown rule %1. `das-setup explain` lists all rules.</source>
-        <translation>没有规则 %1。`das-setup explain` 会列出所有规则。</translation>
+        <translation>未知规则 %1。`das-setup explain` 可列出所有规则。</translation>
     </message>
     <message>
         <source>Explains a rule, or lists all rules</source>
-        <translation>解释 check 的一条规则，或列出所有规则</translation>
+        <translation>解释一条规则，或列出所有规则</translation>
     </message>
     <message>
         <source>Shows the fact behind the rule, and its source.</source>
-        <translation>显示规则所依据的产品、数据库或客户端的行为，以及如何得知这一点。</translation>
+        <translation>显示规则所依据的事实及其出处。</translation>
     </message>
     <message>
         <source>The rule&apos;s id, from the output of check</source>
-        <translation>规则的 ID，与 check 输出的一致</translation>
+        <translation>规则的 ID，见 check 的输出</translation>
     </message>
     <message numerus="yes">
         <source>%n nodes are not in the plan. Stop their servers and restore the original files?</source>
         <translation>
-            <numerusform>%n 个节点不在计划中。是否停止其服务器，并恢复其原始文件？</numerusform>
+            <numerusform>有 %n 个节点不在方案中。是否停止其服务器并还原原始文件？</numerusform>
         </translation>
     </message>
     <message>
         <source>It checks all nodes first, and configures all of them or none. Missing databases and tables are created. Running servers restart one after another, and only if their files changed. Ctrl-C stops after the current step; the same command resumes from there. Exit code 1: a node failed.</source>
-        <translation>在更改任何节点之前，会先检查所有节点。缺少安装目录的节点会解压安装包。要么配置所有节点，要么都不配置；缺少的数据库和表会被创建；然后按顺序启动节点。如果已有服务器在运行，会说明哪个节点上有哪些更改，并逐个重新启动需要重启的服务器；未能加入的节点会恢复旧文件。计划中已没有的节点会在您同意后停止。按 Ctrl-C 会在当前步骤完成后停止，再次运行同一命令即从该处继续。退出代码 1：有节点未完成；其所在行会说明原因。</translation>
+        <translation>先检查所有节点，然后要么全部配置，要么全不配置。缺少的数据库和表会自动创建。正在运行的服务器仅在文件有更改时才逐个重启。按 Ctrl-C 可在当前步骤完成后停止；再次运行同一命令即可从该处继续。退出码 1：有节点失败。</translation>
     </message>
     <message>
         <source>must not be a symbolic link; remove it</source>
-        <translation>是符号链接，而 das-setup 从不在该处创建符号链接；请将其移除</translation>
+        <translation>不能是符号链接；请将其删除</translation>
     </message>
     <message>
         <source>belongs to another user; deploy this node separately, as that user or as root</source>
-        <translation>属于另一个用户；请以该用户或 root 身份单独写入</translation>
+        <translation>属于其他用户；请以该用户或 root 身份单独部署此节点</translation>
     </message>
     <message>
         <source>the XPath of %1 matches different passwords in %2; use a separate alias and path for each</source>
-        <translation>%1 的路径在 %2 中找到多个不同的密码，而 ciphertool.sh 只会保留一个。请为每个密码分别写一个路径</translation>
+        <translation>%1 的 XPath 在 %2 中匹配到多个不同的密码；请为每个密码使用单独的别名和路径</translation>
     </message>
     <message>
         <source>These secrets are not in Secure Vault and stay plain text: %1</source>
-        <translation>Secure Vault 中没有以下机密信息。它们仍为明文：%1</translation>
-    </message>
-    <message>
-        <source>%1 is in Secure Vault as %2. Turn Secure Vault on, run `das-setup restore --force`, or remove svns:secretAlias</source>
-        <translation>%1 在 Secure Vault 中的别名为 %2，服务器仍会到那里查找。请启用 Secure Vault，用 `das-setup restore --force` 回退，或移除 svns:secretAlias</translation>
-    </message>
-    <message>
-        <source>At the very first start, start %1 alone. Start the others when it logs &quot;Cluster initialization completed&quot;.</source>
-        <translation>首次启动其他节点之前，请等待 %1 在日志中记录“Cluster initialization completed”。</translation>
+        <translation>以下机密不在 Secure Vault 中，仍为明文：%1</translation>
     </message>
     <message>
         <source>contains the files of another plan, %1; choose another folder</source>
-        <translation>含有另一个计划（%1）的文件；请选择其他文件夹</translation>
+        <translation>包含另一个方案 %1 的文件；请选择其他目录</translation>
     </message>
     <message>
         <source>%1 has only an IPv6 address, but the servers support only IPv4</source>
-        <translation>%1 只有 IPv6 地址，而服务器使用 IPv4 运行</translation>
+        <translation>%1 只有 IPv6 地址，但服务器仅支持 IPv4</translation>
     </message>
     <message>
         <source>the server no longer offers it</source>
-        <translation>起初提供加密，现在不再提供</translation>
+        <translation>服务器已不再提供它</translation>
     </message>
     <message>
         <source>%2 now requests the password of %1 with a weaker method. It was not sent</source>
-        <translation>%2 现在以比起初更弱的方式要求 %1 的密码；未发送</translation>
+        <translation>%2 现在以较弱的方式索要 %1 的密码。密码未发送</translation>
     </message>
     <message>
         <source>Make sure that this is your server. Use one method for all databases in pg_hba.conf</source>
-        <translation>请确认这是您的服务器。在 pg_hba.conf 中为所有数据库指定同一种方法</translation>
+        <translation>请确认这是您的服务器。请在 pg_hba.conf 中对所有数据库使用同一种方式</translation>
     </message>
     <message>
         <source>%1 requests an unencrypted password. It was not sent</source>
-        <translation>%1 要求发送传输途中任何人都能读取的密码；未发送</translation>
+        <translation>%1 要求以明文发送密码。密码未发送</translation>
     </message>
     <message>
         <source>Turn on CRAM-MD5 or DIGEST-MD5 in svnserve, or use https</source>
-        <translation>让 svnserve 提供 CRAM-MD5 或 DIGEST-MD5，或使用 https</translation>
+        <translation>请在 svnserve 中启用 CRAM-MD5 或 DIGEST-MD5，或使用 https</translation>
     </message>
     <message>
         <source>keeps running with its previous files</source>
-        <translation>使用旧文件继续运行</translation>
+        <translation>使用之前的文件继续运行</translation>
     </message>
     <message>
         <source>%1 is an IPv6 address, but the servers support only IPv4</source>
-        <translation>%1 是 IPv6 地址；服务器仅使用 IPv4 运行</translation>
+        <translation>%1 是 IPv6 地址，但服务器仅支持 IPv4</translation>
     </message>
     <message>
         <source>Their start script sets -Djava.net.preferIPv4Stack=true.</source>
@@ -5707,35 +5515,35 @@
     </message>
     <message>
         <source>Enter the IPv4 address</source>
-        <translation>输入 IPv4 地址</translation>
+        <translation>请输入 IPv4 地址</translation>
     </message>
     <message>
         <source>Another server created the users at the same time</source>
-        <translation>另一台服务器同时向空的用户数据库写入了数据</translation>
+        <translation>另一个服务器同时创建了这些用户</translation>
     </message>
     <message>
         <source>Restart this server</source>
-        <translation>重新启动此服务器</translation>
+        <translation>请重启此服务器</translation>
     </message>
     <message>
         <source>Stop the program that uses it, or choose another port offset. Then restart the server</source>
-        <translation>停止占用者并重新启动服务器，或为节点指定其他端口偏移量</translation>
+        <translation>请停止占用它的程序，或选择其他端口偏移量。然后重启服务器</translation>
     </message>
     <message>
         <source>The port of the web console is in use</source>
-        <translation>Web 端口被占用，因此无人能访问此服务器的管理控制台</translation>
+        <translation>Web 控制台的端口被占用</translation>
     </message>
     <message>
         <source>Removes restored backups, which still contain passwords</source>
-        <translation>删除已恢复的备份；其中仍含有密码</translation>
+        <translation>删除已还原的备份（其中仍含有密码）</translation>
     </message>
     <message>
         <source>the schema</source>
-        <translation>模式</translation>
+        <translation>schema</translation>
     </message>
     <message>
         <source>%1 is the driver class of %2, not of %3</source>
-        <translation>%1 是 %2 的驱动程序类，不是 %3 的</translation>
+        <translation>%1 是 %2 的驱动类，而不是 %3 的</translation>
     </message>
     <message>
         <source>Enter the database user</source>
@@ -5743,39 +5551,39 @@
     </message>
     <message>
         <source>Enter the repository user</source>
-        <translation>请输入存储库用户</translation>
+        <translation>请输入仓库用户</translation>
     </message>
     <message>
         <source>Another deployment has not finished (%1). Continue anyway?</source>
-        <translation>另一个部署尚未完成（%1）。仍要继续吗？</translation>
+        <translation>另一次部署尚未完成（%1）。仍要继续吗？</translation>
     </message>
     <message>
         <source>its files change</source>
-        <translation>其文件会更改</translation>
+        <translation>其文件将更改</translation>
     </message>
     <message>
         <source>restarts with changed files</source>
-        <translation>使用更改后的文件重启</translation>
+        <translation>将使用更改后的文件重启</translation>
     </message>
     <message>
         <source>its previous files are restored</source>
-        <translation>恢复以前的文件</translation>
+        <translation>将还原之前的文件</translation>
     </message>
     <message>
         <source>stops, and its previous files are restored</source>
-        <translation>停止并恢复以前的文件</translation>
+        <translation>将停止，并还原之前的文件</translation>
     </message>
     <message>
         <source>%1 has &quot;%2&quot;, but needs &quot;%3&quot;</source>
-        <translation>%1 为“%2”，但需要“%3”</translation>
+        <translation>%1 的值为“%2”，但应为“%3”</translation>
     </message>
     <message>
         <source>Set &quot;%1&quot; there</source>
-        <translation>请在那里设置“%1”</translation>
+        <translation>请在该处设为“%1”</translation>
     </message>
     <message>
         <source>%1. Download it from %2, and enter it in the plan</source>
-        <translation>%1。请从 %2 下载并填入方案</translation>
+        <translation>%1。请从 %2 下载，并填入方案</translation>
     </message>
     <message>
         <source>Downloads missing jars with Maven and includes them</source>
@@ -5783,7 +5591,7 @@
     </message>
     <message>
         <source>On every ESB node, replace this line in conf/synapse.properties. Then restart the ESB.</source>
-        <translation>在每个 ESB 节点上替换 conf/synapse.properties 中的这一行，然后重启 ESB。</translation>
+        <translation>在每个 ESB 节点上，替换 conf/synapse.properties 中的这一行，然后重启 ESB。</translation>
     </message>
     <message>
         <source>%1 is a standalone server</source>
@@ -5791,11 +5599,11 @@
     </message>
     <message>
         <source>To create a cluster, add a second node</source>
-        <translation>要创建集群，请添加第二个节点</translation>
+        <translation>若要创建集群，请添加第二个节点</translation>
     </message>
     <message>
         <source>%1 only counts for the quorum</source>
-        <translation>%1 仅用于仲裁计数</translation>
+        <translation>%1 仅用于计入法定人数</translation>
     </message>
     <message>
         <source>DAS Setup does not change this server or the member lists.</source>
@@ -5815,15 +5623,15 @@
     </message>
     <message>
         <source>The download has a wrong checksum</source>
-        <translation>下载文件的校验和错误</translation>
+        <translation>下载文件的校验和不正确</translation>
     </message>
     <message>
         <source>Maven failed. To see why, run: %1</source>
-        <translation>Maven 失败。要查看原因，请运行：%1</translation>
+        <translation>Maven 运行失败。若要查看原因，请运行：%1</translation>
     </message>
     <message>
         <source>Publishers</source>
-        <translation>发布者</translation>
+        <translation>发布端</translation>
     </message>
     <message>
         <source>Dashboard users</source>
@@ -5831,7 +5639,7 @@
     </message>
     <message>
         <source>Use separate databases only for a new cluster</source>
-        <translation>仅为新集群使用单独的数据库</translation>
+        <translation>仅在新建集群时改用各自独立的数据库</translation>
     </message>
     <message>
         <source>DAS Setup does not manage %1 databases</source>
@@ -5843,11 +5651,11 @@
     </message>
     <message>
         <source>Enter one host, or a JDBC URL with %1</source>
-        <translation>请输入一个主机，或含 %1 的 JDBC URL</translation>
+        <translation>请输入一个主机，或带有 %1 的 JDBC URL</translation>
     </message>
     <message>
         <source>%1 rejects self-signed certificates</source>
-        <translation>%1 会拒绝自签名证书</translation>
+        <translation>%1 不接受自签名证书</translation>
     </message>
     <message>
         <source>Add encrypt=true or encrypt=false to the JDBC URL</source>
@@ -5855,11 +5663,11 @@
     </message>
     <message>
         <source>The plan keeps those of each node. A new node would not join.</source>
-        <translation>方案保留各节点自己的设置。新节点将无法加入。</translation>
+        <translation>方案保留各节点自己的成员设置。新节点将无法加入。</translation>
     </message>
     <message>
         <source>A table name is too long for this version of Oracle</source>
-        <translation>表名对此版本的 Oracle 过长</translation>
+        <translation>表名对此版本的 Oracle 来说过长</translation>
     </message>
     <message>
         <source>Access denied by the database server: wrong user, password or host, or a missing Secure Vault entry</source>
@@ -5867,23 +5675,23 @@
     </message>
     <message>
         <source>Add the driver&apos;s jar, as described in the bundle&apos;s README, then restart the server</source>
-        <translation>请按节点包的 README 添加驱动程序 jar，然后重启服务器</translation>
+        <translation>请按节点包 README 的说明添加驱动的 jar，然后重启服务器</translation>
     </message>
     <message>
         <source>Compare KeyAlias in carbon.xml with keytool -list</source>
-        <translation>请将 carbon.xml 中的 KeyAlias 与 keytool -list 比较</translation>
+        <translation>请将 carbon.xml 中的 KeyAlias 与 keytool -list 的输出比较</translation>
     </message>
     <message>
         <source>Harmless while the passive node starts</source>
-        <translation>被动节点启动期间出现时无害</translation>
+        <translation>在备用节点启动期间无影响</translation>
     </message>
     <message>
         <source>Import the server&apos;s certificate into the client&apos;s client-truststore.jks</source>
-        <translation>请将服务器证书导入客户端的 client-truststore.jks</translation>
+        <translation>请将服务器的证书导入客户端的 client-truststore.jks</translation>
     </message>
     <message>
         <source>Increase Oracle&apos;s parameter PROCESSES</source>
-        <translation>请增大 Oracle 的参数 PROCESSES</translation>
+        <translation>请增大 Oracle 的 PROCESSES 参数</translation>
     </message>
     <message>
         <source>One side of a connection does not trust the other&apos;s certificate</source>
@@ -5895,19 +5703,19 @@
     </message>
     <message>
         <source>The JDBC driver is missing</source>
-        <translation>缺少 JDBC 驱动程序</translation>
+        <translation>缺少 JDBC 驱动</translation>
     </message>
     <message>
         <source>The database server cannot be reached from the node</source>
-        <translation>该节点无法访问数据库服务器</translation>
+        <translation>无法从该节点访问数据库服务器</translation>
     </message>
     <message>
         <source>The database server has too many connections</source>
-        <translation>数据库服务器的连接过多</translation>
+        <translation>数据库服务器的连接数过多</translation>
     </message>
     <message>
         <source>The key alias in carbon.xml may be missing in the keystore</source>
-        <translation>密钥库中可能缺少 carbon.xml 中的密钥别名</translation>
+        <translation>密钥库中可能没有 carbon.xml 中的密钥别名</translation>
     </message>
     <message>
         <source>The service name or SID does not exist on the Oracle server</source>
@@ -5919,7 +5727,7 @@
     </message>
     <message>
         <source>This node waited for an indexer that had left</source>
-        <translation>此节点曾等待已离开的索引节点</translation>
+        <translation>此节点曾等待一个已离开的索引器</translation>
     </message>
     <message>
         <source>Skipped; %1 answers the question: %2</source>
@@ -5933,11 +5741,11 @@
     </message>
     <message>
         <source>Password for sudo on %1</source>
-        <translation>%1 上的 sudo 密码</translation>
+        <translation>%1 的 sudo 密码</translation>
     </message>
     <message>
         <source>Skipped: %1 needs a password for sudo, or another SSH user</source>
-        <translation>已跳过：%1 需要 sudo 密码或其他 SSH 用户</translation>
+        <translation>已跳过：%1 需要 sudo 密码，或其他 SSH 用户</translation>
     </message>
     <message>
         <source>Signs in to the other members without asking</source>
@@ -5961,11 +5769,11 @@
     </message>
     <message>
         <source>%1 is not copied, because %2 has other roles</source>
-        <translation>不会复制 %1，因为 %2 的角色不同</translation>
+        <translation>%2 的角色不同，因此不会复制 %1</translation>
     </message>
     <message>
         <source>%1 is installed already; create bundles without the whole product</source>
-        <translation>%1 已安装；请创建不含完整安装包的部署包</translation>
+        <translation>%1 已安装；请创建不含完整产品的节点包</translation>
     </message>
     <message>
         <source>%1 is not running</source>
@@ -5973,23 +5781,23 @@
     </message>
     <message>
         <source>Deploy the plan to start it</source>
-        <translation>部署计划以启动该节点</translation>
+        <translation>请部署方案以启动它</translation>
     </message>
     <message>
         <source>the snapshot is incomplete or was edited; create it again</source>
-        <translation>快照不完整或已被编辑；请重新创建</translation>
+        <translation>快照不完整或被编辑过；请重新创建</translation>
     </message>
     <message>
         <source>contains several servers; give snapshot.sh the folder of one</source>
-        <translation>包含多个服务器；请为 snapshot.sh 指定其中一个的目录</translation>
+        <translation>包含多个服务器；请向 snapshot.sh 指定其中一个的目录</translation>
     </message>
     <message>
         <source>%1 has lost its configuration; choose the node whose settings it takes (&quot;like&quot;)</source>
-        <translation>%1 的配置已丢失；请选择要沿用哪个节点的设置（&quot;like&quot;）</translation>
+        <translation>%1 的配置已丢失；请选择它要沿用哪个节点的设置（&quot;like&quot;）</translation>
     </message>
     <message>
         <source>%1 is a new node; choose a product pack</source>
-        <translation>%1 是新节点；请选择产品安装包</translation>
+        <translation>%1 是新节点；请选择产品包</translation>
     </message>
     <message>
         <source>The member %1 was not imported</source>
@@ -6005,7 +5813,7 @@
     </message>
     <message>
         <source>runs servers of several clusters; enter one of them: %1</source>
-        <translation>运行着多个集群的服务器；请输入其中一个：%1</translation>
+        <translation>运行着多个集群的服务器；请指定其中一个：%1</translation>
     </message>
     <message>
         <source>no server of this cluster was found</source>
@@ -6033,7 +5841,7 @@
     </message>
     <message>
         <source>%1 cannot be skipped: a new node takes its settings</source>
-        <translation>无法跳过 %1：有新节点沿用其设置</translation>
+        <translation>不能跳过 %1：有新节点要沿用其设置</translation>
     </message>
     <message>
         <source>stops</source>
@@ -6041,11 +5849,11 @@
     </message>
     <message>
         <source>restarts together with all others, because the database password changes</source>
-        <translation>因数据库密码更改，将与其他所有节点一起重启</translation>
+        <translation>将与其他所有节点一起重启，因为数据库密码有更改</translation>
     </message>
     <message>
         <source>%1 is on another host, %2; deploy over SSH, or create bundles</source>
-        <translation>%1 位于另一台主机 %2 上；请通过 SSH 部署，或创建部署包</translation>
+        <translation>%1 位于另一台主机 %2 上；请通过 SSH 部署，或创建节点包</translation>
     </message>
     <message>
         <source>Enter a heap size such as 4g or 2048m</source>
@@ -6056,16 +5864,12 @@
         <translation>小于 %1 时 Java 无法启动；请输入更大的堆大小</translation>
     </message>
     <message>
-        <source>SVN client libraries, as README.md of each bundle describes</source>
-        <translation>SVN 客户端库，见各部署包的 README.md</translation>
-    </message>
-    <message>
         <source>&amp;Server</source>
         <translation>服务器(&amp;S)</translation>
     </message>
     <message>
         <source>The type of database server. It determines the JDBC URL, the driver and the SQL.</source>
-        <translation>数据库所在服务器的类型。URL、驱动程序、名称和语句都随之而定。</translation>
+        <translation>数据库服务器的类型。它决定 JDBC URL、驱动和 SQL。</translation>
     </message>
     <message>
         <source>&amp;Host</source>
@@ -6073,7 +5877,7 @@
     </message>
     <message>
         <source>The host of the database server in every JDBC URL. All nodes must reach it, so do not enter localhost. Separate several fail-over hosts with commas.</source>
-        <translation>数据库服务器所在的计算机，位于每个数据源的 URL 中。每个节点都必须能用此名称访问它：如果使用 localhost，每个节点都会查找自己的服务器。用于故障转移的多台主机依次列出，以逗号分隔。</translation>
+        <translation>所有 JDBC URL 中的数据库服务器主机。所有节点都必须能访问它，因此请勿输入 localhost。多个故障转移主机用英文逗号分隔。</translation>
     </message>
     <message>
         <source>P&amp;ort</source>
@@ -6081,7 +5885,7 @@
     </message>
     <message>
         <source>The port of the database server in every JDBC URL.</source>
-        <translation>数据库服务器的端口，位于相同的 URL 中。</translation>
+        <translation>所有 JDBC URL 中的数据库服务器端口。</translation>
     </message>
     <message>
         <source>&amp;User</source>
@@ -6089,7 +5893,7 @@
     </message>
     <message>
         <source>Needs all privileges on these databases, from every node.</source>
-        <translation>需要从每个节点访问这些数据库的全部权限。</translation>
+        <translation>从每个节点访问时，都需要拥有这些数据库的全部权限。</translation>
     </message>
     <message>
         <source>Ser&amp;vice</source>
@@ -6097,7 +5901,7 @@
     </message>
     <message>
         <source>The Oracle service name in every JDBC URL. Enter a SID as :SID.</source>
-        <translation>服务器的侦听器所识别的服务，位于每个 URL 中。SID 写作 :SID。</translation>
+        <translation>所有 JDBC URL 中的 Oracle 服务名。SID 请以 :SID 的形式输入。</translation>
     </message>
     <message>
         <source>Ins&amp;tance</source>
@@ -6105,7 +5909,7 @@
     </message>
     <message>
         <source>A named instance of SQL Server. Leave it empty to connect to the port.</source>
-        <translation>SQL Server 的命名实例，在每个 URL 中代替端口。如果使用该端口上的实例，请留空。</translation>
+        <translation>SQL Server 的命名实例。留空则按端口连接。</translation>
     </message>
     <message>
         <source>UR&amp;L</source>
@@ -6113,7 +5917,7 @@
     </message>
     <message>
         <source>The JDBC URL of every datasource, with its URL parameters. Do not enter a password in it.</source>
-        <translation>每个数据源的 JDBC URL，包括驱动程序的选项。其中不应含有密码。</translation>
+        <translation>各数据源的 JDBC URL，含 URL 参数。请勿在其中输入密码。</translation>
     </message>
     <message>
         <source>Data&amp;base</source>
@@ -6121,15 +5925,15 @@
     </message>
     <message>
         <source>The database of the datasource WSO2_ANALYTICS_EVENT_STORE_DB in analytics-datasources.xml.</source>
-        <translation>事件的数据库，位于 analytics-datasources.xml 中 WSO2_ANALYTICS_EVENT_STORE_DB 的 URL 中。</translation>
+        <translation>analytics-datasources.xml 中数据源 WSO2_ANALYTICS_EVENT_STORE_DB 的数据库。</translation>
     </message>
     <message>
         <source>HBase ma&amp;ster</source>
-        <translation>HBase master(&amp;S)</translation>
+        <translation>HBase Master(&amp;S)</translation>
     </message>
     <message>
         <source>Sets hbase.master in analytics-datasources.xml: host and port of the master.</source>
-        <translation>master 的名称和端口：analytics-datasources.xml 中的 hbase.master。</translation>
+        <translation>设置 analytics-datasources.xml 中的 hbase.master：Master 的主机和端口。</translation>
     </message>
     <message>
         <source>The port on all of these hosts, usually 2181. Sets hbase.zookeeper.property.clientPort in analytics-datasources.xml.</source>
@@ -6141,23 +5945,23 @@
     </message>
     <message>
         <source>Sets fs.default.name in analytics-datasources.xml: hdfs://, host and port of the NameNode.</source>
-        <translation>hdfs:// 加 NameNode 的名称和端口：analytics-datasources.xml 中的 fs.default.name。</translation>
+        <translation>设置 analytics-datasources.xml 中的 fs.default.name：hdfs:// 加 NameNode 的主机和端口。</translation>
     </message>
     <message>
         <source>&amp;Data folder</source>
-        <translation>数据文件夹(&amp;D)</translation>
+        <translation>数据目录(&amp;D)</translation>
     </message>
     <message>
         <source>Sets dfs.data.dir in analytics-datasources.xml. Use the value from Hadoop&apos;s own configuration.</source>
-        <translation>analytics-datasources.xml 中的 dfs.data.dir：Hadoop 各机器存放其 HDFS 部分的位置，与其自身配置一致。</translation>
+        <translation>设置 analytics-datasources.xml 中的 dfs.data.dir。请使用 Hadoop 自身配置中的值。</translation>
     </message>
     <message>
         <source>Repository &amp;URL</source>
-        <translation>存储库 URL(&amp;U)</translation>
+        <translation>仓库 URL(&amp;U)</translation>
     </message>
     <message>
         <source>Sets SvnUrl in carbon.xml. All nodes must reach this URL.</source>
-        <translation>每个节点的 carbon.xml 中的 SvnUrl。无法访问它的节点得不到任何已部署的内容。</translation>
+        <translation>设置 carbon.xml 中的 SvnUrl。所有节点都必须能访问此 URL。</translation>
     </message>
     <message>
         <source>Use&amp;r</source>
@@ -6165,7 +5969,7 @@
     </message>
     <message>
         <source>Sets SvnUser in carbon.xml. This user needs write access to the repository.</source>
-        <translation>每个节点的 carbon.xml 中的 SvnUser。如果没有写入权限，则不会提交任何内容。</translation>
+        <translation>设置 carbon.xml 中的 SvnUser。此用户需要仓库的写入权限。</translation>
     </message>
     <message>
         <source>Append the &amp;tenant ID to the URL</source>
@@ -6173,11 +5977,11 @@
     </message>
     <message>
         <source>Sets SvnUrlAppendTenantId in carbon.xml. Otherwise all tenants share one folder.</source>
-        <translation>每个节点的 carbon.xml 中的 SvnUrlAppendTenantId。如果不启用，所有租户共用一个文件夹，其构件会混在一起。</translation>
+        <translation>设置 carbon.xml 中的 SvnUrlAppendTenantId。否则所有租户共用一个目录。</translation>
     </message>
     <message>
         <source>Turns on AutoCommit in carbon.xml of this node only. Deploy artifacts here; other nodes do not commit them.</source>
-        <translation>carbon.xml 中的 AutoCommit：此节点启用，其他所有节点关闭。请只在此处部署；部署在其他节点上的内容只会留在该节点。</translation>
+        <translation>仅在此节点的 carbon.xml 中启用 AutoCommit。请在此节点上部署工件；其他节点不会提交工件。</translation>
     </message>
     <message>
         <source>Cluster &amp;domain</source>
@@ -6185,23 +5989,23 @@
     </message>
     <message>
         <source>Sets the cluster domain in axis2.xml. Nodes with another domain do not join.</source>
-        <translation>每个节点的 axis2.xml 中的集群域。域不同的节点可以启动，但永远不会加入。</translation>
+        <translation>设置 axis2.xml 中的集群域。集群域不同的节点不会加入。</translation>
     </message>
     <message>
         <source>Encrypt passwords (Secure &amp;Vault)</source>
-        <translation>将密码保存在 Secure Vault 中(&amp;V)</translation>
+        <translation>使用 Secure Vault 加密密码(&amp;V)</translation>
     </message>
     <message>
         <source>Configuration files then contain aliases instead of passwords. Run ciphertool.sh on each node before its first start.</source>
-        <translation>配置文件中使用别名代替密码。在节点上运行 ciphertool.sh 之前，其服务器无法读取密码。</translation>
+        <translation>启用后，配置文件中包含的是别名而非密码。请在每个节点首次启动前运行 ciphertool.sh。</translation>
     </message>
     <message>
         <source>Spark &amp;masters</source>
-        <translation>Spark master(&amp;M)</translation>
+        <translation>Spark Master 数(&amp;M)</translation>
     </message>
     <message>
         <source>Sets carbon.spark.master.count in spark-defaults.conf. Spark starts only when that many analyzers run.</source>
-        <translation>分析器的 spark-defaults.conf 中的 carbon.spark.master.count。Spark 会等到有这么多分析器运行；数字过大时永远不会启动。</translation>
+        <translation>设置 spark-defaults.conf 中的 carbon.spark.master.count。运行的分析器达到此数量后，Spark 才会启动。</translation>
     </message>
     <message>
         <source>Symbolic &amp;link</source>
@@ -6209,11 +6013,11 @@
     </message>
     <message>
         <source>Sets carbon.das.symbolic.link in spark-defaults.conf. Spark finds the server&apos;s libraries through this link. Leave it empty if all installation folders have the same path.</source>
-        <translation>分析器的 spark-defaults.conf 中的 carbon.das.symbolic.link。如果链接缺失或指向别处，Spark 就找不到服务器的库。如果所有安装目录的路径相同，请留空。</translation>
+        <translation>设置 spark-defaults.conf 中的 carbon.das.symbolic.link。Spark 通过此链接查找服务器的库。如果所有安装目录的路径相同，请留空。</translation>
     </message>
     <message>
         <source>Persist event-processing stat&amp;e</source>
-        <translation>持久保存事件处理状态(&amp;E)</translation>
+        <translation>持久化事件处理状态(&amp;E)</translation>
     </message>
     <message>
         <source>Sets persistence in event-processor.xml of the receivers. The server never deletes its files in cep_persistence.</source>
@@ -6225,7 +6029,7 @@
     </message>
     <message>
         <source>A short name, such as receiver1. Its bundle has the same name.</source>
-        <translation>简短的名称，例如 receiver1。它用于命名部署包，并在各列表中表示该节点；不会写入产品的任何文件。</translation>
+        <translation>简短的名称，例如 receiver1。其节点包也使用此名称。</translation>
     </message>
     <message>
         <source>Address</source>
@@ -6233,7 +6037,7 @@
     </message>
     <message>
         <source>Sets localMemberHost in axis2.xml. All other nodes must reach this address, so do not enter localhost.</source>
-        <translation>axis2.xml 中的 localMemberHost，也是所有其他节点的成员列表中的一行。如果使用 localhost 或其他节点无法访问的地址，该节点将一直孤立。</translation>
+        <translation>设置 axis2.xml 中的 localMemberHost。其他所有节点都必须能访问此地址，因此请勿输入 localhost。</translation>
     </message>
     <message>
         <source>Cluster port</source>
@@ -6241,7 +6045,7 @@
     </message>
     <message>
         <source>Sets localMemberPort in axis2.xml, without the port offset. Open this port between all nodes. Nodes on one host need different ports.</source>
-        <translation>axis2.xml 中的 localMemberPort；不受偏移量影响。它在所有节点之间必须开放，同一地址上的两个节点需要不同的端口。</translation>
+        <translation>设置 axis2.xml 中的 localMemberPort，不叠加端口偏移量。请在所有节点之间开放此端口。同一主机上的节点须使用不同的端口。</translation>
     </message>
     <message>
         <source>Port offset</source>
@@ -6249,7 +6053,7 @@
     </message>
     <message>
         <source>Sets Offset in carbon.xml, which is added to the server&apos;s ports. Nodes on one host need different offsets.</source>
-        <translation>carbon.xml 中的 Offset，会加到服务器的端口上。同一台计算机上的节点需要使端口互不冲突的偏移量；否则后启动的节点无法启动。</translation>
+        <translation>设置 carbon.xml 中的 Offset，该值会加到服务器的各端口上。同一主机上的节点须使用不同的偏移量。</translation>
     </message>
     <message>
         <source>Heap size</source>
@@ -6257,7 +6061,7 @@
     </message>
     <message>
         <source>Sets -Xmx in wso2server.sh, such as 4g or 2048m. Leave it empty to keep the size that is there.</source>
-        <translation>设置 wso2server.sh 中的 -Xmx，例如 4g 或 2048m。留空则保持现有大小。</translation>
+        <translation>设置 wso2server.sh 中的 -Xmx，例如 4g 或 2048m。留空则保留现有大小。</translation>
     </message>
     <message>
         <source>Host name</source>
@@ -6265,7 +6069,7 @@
     </message>
     <message>
         <source>Sets HostName in carbon.xml, which appears in links. Users and clients must resolve it.</source>
-        <translation>carbon.xml 中的 HostName：用户和客户端所得链接中的名称。如果无法解析，链接将无法打开。</translation>
+        <translation>设置 carbon.xml 中的 HostName，它会出现在链接中。用户和客户端必须能解析它。</translation>
     </message>
     <message>
         <source>Management host name</source>
@@ -6273,7 +6077,7 @@
     </message>
     <message>
         <source>Sets MgtHostName in carbon.xml: the host name of the management console.</source>
-        <translation>carbon.xml 中的 MgtHostName：管理控制台的名称。</translation>
+        <translation>设置 carbon.xml 中的 MgtHostName：管理控制台的主机名。</translation>
     </message>
     <message>
         <source>Database</source>
@@ -6281,7 +6085,7 @@
     </message>
     <message>
         <source>The local registry: WSO2_CARBON_DB in master-datasources.xml. Each node needs its own database. Not used if the Databases page keeps local registries in H2 files.</source>
-        <translation>节点自身的注册表：master-datasources.xml 中的 WSO2_CARBON_DB。两个节点共用一个数据库会破坏彼此的注册表。如果“数据库”页面将每个注册表保留在安装目录中，则不使用它。</translation>
+        <translation>本地注册表：master-datasources.xml 中的 WSO2_CARBON_DB。每个节点都需要自己的数据库。如果“数据库”页面将本地注册表保存在 H2 文件中，则不使用此项。</translation>
     </message>
     <message>
         <source>Installation folder</source>
@@ -6289,7 +6093,7 @@
     </message>
     <message>
         <source>The folder on the node that contains the unpacked product pack (DAS_HOME).</source>
-        <translation>节点上包含已解压产品安装包的文件夹（DAS_HOME）。</translation>
+        <translation>节点上存放已解压产品包的目录（DAS_HOME）。</translation>
     </message>
     <message>
         <source>Settings from</source>
@@ -6321,19 +6125,19 @@
     </message>
     <message>
         <source>Receives and stores events. Starts with -receiverNode.</source>
-        <translation>接收事件并存储；使用 -receiverNode 启动。</translation>
+        <translation>接收并存储事件。以 -receiverNode 启动。</translation>
     </message>
     <message>
         <source>Indexes stored events for search. Starts with -indexerNode.</source>
-        <translation>使存储的事件可供搜索；使用 -indexerNode 启动。</translation>
+        <translation>为已存储的事件建立索引以供搜索。以 -indexerNode 启动。</translation>
     </message>
     <message>
         <source>Runs the Spark scripts. Starts with -analyzerNode.</source>
-        <translation>运行 Spark 脚本；使用 -analyzerNode 启动。</translation>
+        <translation>运行 Spark 脚本。以 -analyzerNode 启动。</translation>
     </message>
     <message>
         <source>Shows the results in dashboards.</source>
-        <translation>向用户显示结果。</translation>
+        <translation>在仪表板中显示结果。</translation>
     </message>
     <message>
         <source>HTTPS</source>
@@ -6341,7 +6145,7 @@
     </message>
     <message>
         <source>The port of the management console, computed from the port offset.</source>
-        <translation>管理控制台的端口，根据偏移量计算得出。</translation>
+        <translation>管理控制台的端口，根据端口偏移量计算得出。</translation>
     </message>
     <message>
         <source>&quot;%1&quot; is not a number</source>
@@ -6349,47 +6153,43 @@
     </message>
     <message>
         <source>%1 is computed and cannot be changed</source>
-        <translation>%1 由计算得出</translation>
+        <translation>%1 由计算得出，无法更改</translation>
     </message>
     <message>
         <source>Enter yes or no, not &quot;%1&quot;</source>
-        <translation>“%1”既不是“是”也不是“否”</translation>
+        <translation>请输入 yes 或 no，而不是“%1”</translation>
     </message>
     <message>
         <source>Create the folder .subversion there, and make this user its owner</source>
-        <translation>请在该处创建 .subversion 文件夹，并将此用户设为其所有者</translation>
+        <translation>请在该处创建目录 .subversion，并将此用户设为其所有者</translation>
     </message>
     <message>
         <source>Increase the heap size of this node in the plan, then deploy</source>
-        <translation>请在计划中增大此节点的堆大小，然后部署</translation>
+        <translation>请在方案中增大此节点的堆大小，然后部署</translation>
     </message>
     <message>
         <source>The SVN client cannot write to the home directory of the server&apos;s user</source>
-        <translation>SVN 客户端无法写入服务器用户的主文件夹</translation>
+        <translation>SVN 客户端无法写入服务器用户的主目录</translation>
     </message>
     <message>
         <source>restarts together with all others; the database must accept the previous password</source>
-        <translation>与所有其他节点一起重启；数据库必须接受先前的密码</translation>
+        <translation>将与其他所有节点一起重启；数据库必须接受之前的密码</translation>
     </message>
     <message>
         <source>%1 would not join: the plan keeps the membership settings of axis2.xml, which the original file lacks. Choose the node whose settings it takes (&quot;like&quot;)</source>
-        <translation>%1 将无法加入：方案保留 axis2.xml 的成员设置，而原始文件中没有这些设置。请选择它要沿用设置的节点（&quot;like&quot;）</translation>
+        <translation>%1 将无法加入：方案保留 axis2.xml 的成员设置，而原始文件中没有这些设置。请选择它要沿用哪个节点的设置（&quot;like&quot;）</translation>
     </message>
     <message>
         <source>The datasource %1 in %2 is not changed; enter a new address or password there too</source>
-        <translation>%2 中的数据源 %1 不会更改；请在那里也输入新的地址或密码</translation>
-    </message>
-    <message>
-        <source>JDK 8, and JAVA_HOME for the server&apos;s user</source>
-        <translation>JDK 8，以及运行服务器的帐户的 JAVA_HOME</translation>
+        <translation>%2 中的数据源 %1 不会更改；请在该处也填入新的地址或密码</translation>
     </message>
     <message>
         <source>Also in %1, line %2</source>
-        <translation>%1 第 %2 行也是如此</translation>
+        <translation>另见 %1 第 %2 行</translation>
     </message>
     <message>
         <source>%1 announces %2, but is listed as %3</source>
-        <translation>%1 通告的地址是 %2，但列表中是 %3</translation>
+        <translation>%1 通告的是 %2，但被列为 %3</translation>
     </message>
     <message>
         <source>Correct this line, or the member lists</source>
@@ -6401,23 +6201,23 @@
     </message>
     <message>
         <source>For a new node, create its tables and add the driver by hand</source>
-        <translation>对于新节点，请手动创建其表并添加驱动程序</translation>
+        <translation>对于新节点，请手动创建其表并添加驱动</translation>
     </message>
     <message>
         <source>%1 lacks the cluster&apos;s membership settings in axis2.xml</source>
-        <translation>%1：axis2.xml 中缺少集群的成员设置</translation>
+        <translation>%1 的 axis2.xml 中缺少集群的成员设置</translation>
     </message>
     <message>
         <source>The server that counts for the quorum is not in the plan</source>
-        <translation>用于仲裁计数的服务器不在方案中</translation>
+        <translation>计入法定人数的服务器不在方案中</translation>
     </message>
     <message>
         <source>If you change the domain or an address, change it there too</source>
-        <translation>如果更改域或地址，请在那里也做同样更改</translation>
+        <translation>如果更改集群域或地址，请在该服务器上同步更改</translation>
     </message>
     <message>
         <source>Nodes that have run keep their config registry in the old database</source>
-        <translation>运行过的节点仍将配置注册表保留在原数据库中</translation>
+        <translation>运行过的节点仍将配置注册表保存在旧数据库中</translation>
     </message>
     <message>
         <source>The local registry remembers the mount.</source>
@@ -6425,23 +6225,23 @@
     </message>
     <message>
         <source>Use the original pack. For installed nodes, import their snapshots</source>
-        <translation>请使用原始安装包。对于已安装的节点，请导入其快照</translation>
+        <translation>请使用原始产品包。对于已安装的节点，请导入其快照</translation>
     </message>
     <message>
         <source>A certificate has expired</source>
-        <translation>有证书已过期</translation>
+        <translation>证书已过期</translation>
     </message>
     <message>
         <source>A certificate was issued for another host name</source>
-        <translation>证书是为另一个主机名签发的</translation>
+        <translation>证书是为其他主机名颁发的</translation>
     </message>
     <message>
         <source>A script reads an event table that does not exist</source>
-        <translation>脚本读取了不存在的事件表</translation>
+        <translation>脚本读取的事件表不存在</translation>
     </message>
     <message>
         <source>An index is too long for the page size of DB2</source>
-        <translation>索引对于 DB2 的页大小来说过长</translation>
+        <translation>索引对 DB2 的页大小来说过长</translation>
     </message>
     <message>
         <source>Connect with the name in the certificate, or replace the certificate</source>
@@ -6457,11 +6257,11 @@
     </message>
     <message>
         <source>Deploy the stream of that table, or remove the script</source>
-        <translation>请部署该表的事件流，或删除该脚本</translation>
+        <translation>请部署该表对应的流，或移除脚本</translation>
     </message>
     <message>
         <source>Read the cause below this line, or turn off JDBC reporting in metrics.xml</source>
-        <translation>请阅读此行下方的原因，或在 metrics.xml 中关闭 JDBC 报告</translation>
+        <translation>请查看此行之后的原因，或在 metrics.xml 中停用 JDBC 报告</translation>
     </message>
     <message>
         <source>Replace it in the keystore and in the clients&apos; truststores</source>
@@ -6477,11 +6277,11 @@
     </message>
     <message>
         <source>The passive node lacks execution plans of the active one</source>
-        <translation>被动节点缺少主动节点的执行计划</translation>
+        <translation>备用节点缺少主用节点的执行计划</translation>
     </message>
     <message>
         <source>The password of a keystore is wrong</source>
-        <translation>密钥库的密码错误</translation>
+        <translation>密钥库密码错误</translation>
     </message>
     <message>
         <source>The registry cannot use its database</source>
@@ -6509,29 +6309,29 @@
     </message>
     <message>
         <source>empty</source>
-        <translation>为空</translation>
+        <translation>空</translation>
     </message>
     <message numerus="yes">
         <source>%n tables</source>
         <translation>
-            <numerusform>有 %n 个表</numerusform>
+            <numerusform>%n 个表</numerusform>
         </translation>
     </message>
     <message>
         <source>test outdated</source>
-        <translation>之后有更改</translation>
+        <translation>测试已过时</translation>
     </message>
     <message>
         <source>testing</source>
-        <translation>正在测试</translation>
+        <translation>测试中</translation>
     </message>
     <message>
         <source>missing</source>
-        <translation>尚不存在</translation>
+        <translation>不存在</translation>
     </message>
     <message>
         <source>%1 of %2 missing</source>
-        <translation>%2 个中有 %1 个尚不存在</translation>
+        <translation>缺少 %1 个，共 %2 个</translation>
     </message>
     <message>
         <source>all exist</source>
@@ -6555,7 +6355,7 @@
     </message>
     <message>
         <source>running</source>
-        <translation>正在运行</translation>
+        <translation>运行中</translation>
     </message>
     <message>
         <source>locked</source>
@@ -6578,12 +6378,8 @@
         <translation>昨天 %1</translation>
     </message>
     <message>
-        <source>An earlier deployment was interrupted. Restore it first: choose &quot;On this computer&quot; on the other tab</source>
-        <translation>较早的部署已中断。请先恢复：在另一个标签页上选择“在本机上”</translation>
-    </message>
-    <message>
         <source>%1 (custom URL)</source>
-        <translation>%1（通过 URL）</translation>
+        <translation>%1（自定义 URL）</translation>
     </message>
     <message>
         <source>%1 on %2</source>
@@ -6591,11 +6387,11 @@
     </message>
     <message>
         <source>Testing %1 of %2. You can keep working.</source>
-        <translation>正在测试，%1 / %2。您可以继续工作。</translation>
+        <translation>正在测试第 %1 项，共 %2 项。您可以继续操作。</translation>
     </message>
     <message>
         <source>Changed since the test at %1</source>
-        <translation>在 %1 测试之后有更改</translation>
+        <translation>自 %1 测试后已有更改</translation>
     </message>
     <message>
         <source>Stopped at %1. %2</source>
@@ -6603,7 +6399,7 @@
     </message>
     <message>
         <source>Duplicate name: %1</source>
-        <translation>%1 重复出现</translation>
+        <translation>名称重复：%1</translation>
     </message>
     <message>
         <source>&quot;%1&quot; is not a role</source>
@@ -6654,19 +6450,19 @@
     </message>
     <message>
         <source>%1 %2</source>
-        <translation>%1 项%2</translation>
+        <translation>%1 %2</translation>
     </message>
     <message>
         <source>%1 similar</source>
-        <translation>还有 %1 项类似结果</translation>
+        <translation>%1 个类似项</translation>
     </message>
     <message>
         <source>%1 is not a valid product pack</source>
-        <translation>%1 不能用作产品安装包</translation>
+        <translation>%1 不是有效的产品包</translation>
     </message>
     <message>
         <source>Choose the zip or folder of the product pack. You can continue without it.</source>
-        <translation>请选择产品安装包的 zip 或文件夹。没有它也可以继续。</translation>
+        <translation>请选择产品包的 zip 或目录。没有产品包也可以继续。</translation>
     </message>
     <message>
         <source>Detected from bin/version.txt. %1.</source>
@@ -6674,15 +6470,15 @@
     </message>
     <message>
         <source>Which version is this pack?</source>
-        <translation>此安装包是哪个版本？</translation>
+        <translation>此产品包是哪个版本？</translation>
     </message>
     <message>
         <source>Its files match several versions.</source>
-        <translation>其文件与多个版本匹配。</translation>
+        <translation>其文件与多个版本相符。</translation>
     </message>
     <message>
         <source>The range has more than %1 nodes</source>
-        <translation>这表示的节点超过 %1 个</translation>
+        <translation>该范围超过 %1 个节点</translation>
     </message>
     <message>
         <source>A number is missing</source>
@@ -6690,7 +6486,7 @@
     </message>
     <message>
         <source>The end of the range is missing</source>
-        <translation>范围没有终点</translation>
+        <translation>缺少范围的终点</translation>
     </message>
     <message>
         <source>The range ends before it begins: %1 is less than %2</source>
@@ -6698,11 +6494,11 @@
     </message>
     <message>
         <source>The bracket &quot;[&quot; is missing</source>
-        <translation>方括号“]”没有对应的起始括号</translation>
+        <translation>缺少方括号“[”</translation>
     </message>
     <message>
         <source>The bracket &quot;]&quot; is missing</source>
-        <translation>方括号“[”未闭合</translation>
+        <translation>缺少方括号“]”</translation>
     </message>
     <message>
         <source>Started</source>
@@ -6714,19 +6510,19 @@
     </message>
     <message>
         <source>The user store in %1 is not changed; enter a new address or password there too</source>
-        <translation>%1 中的用户存储不会更改；请同时在那里输入新的地址或密码</translation>
+        <translation>%1 中的用户存储不会更改；请在该处也填入新的地址或密码</translation>
     </message>
     <message>
         <source>The password of %1 stays in %2; set a new one there</source>
-        <translation>%1 的密码仍在 %2 中；请在那里设置新密码</translation>
+        <translation>%1 的密码仍保留在 %2 中；请在该处设置新密码</translation>
     </message>
     <message>
         <source>%1 still contains the old address %2; change it there if it means this node</source>
-        <translation>%1 仍包含旧地址 %2；如果它指的是此节点，请在那里更改</translation>
+        <translation>%1 仍包含旧地址 %2；如果它指的是此节点，请在该处更改</translation>
     </message>
     <message>
         <source>The keystore %1 is not copied; copy it from %2</source>
-        <translation>密钥库 %1 不会被复制；请从 %2 复制</translation>
+        <translation>不会复制密钥库 %1；请从 %2 复制</translation>
     </message>
     <message>
         <source>The host %1 is not used</source>
@@ -6734,11 +6530,11 @@
     </message>
     <message>
         <source>The databases have JDBC URLs of their own.</source>
-        <translation>这些数据库有自己的 JDBC URL。</translation>
+        <translation>各数据库有自己的 JDBC URL。</translation>
     </message>
     <message>
         <source>Change the host in those URLs</source>
-        <translation>请更改这些 URL 中的主机</translation>
+        <translation>请在这些 URL 中更改主机</translation>
     </message>
     <message>
         <source>-Xms is not a number here; change the heap size in this file</source>
@@ -6746,11 +6542,11 @@
     </message>
     <message>
         <source>This is not a text file. It is replaced completely.</source>
-        <translation>此文件不是文本：将整体替换。</translation>
+        <translation>这不是文本文件，将被整体替换。</translation>
     </message>
     <message>
         <source>Changes in the file</source>
-        <translation>文件差异</translation>
+        <translation>文件中的更改</translation>
     </message>
     <message>
         <source>Files</source>
@@ -6758,43 +6554,43 @@
     </message>
     <message>
         <source>Cannot read the pack</source>
-        <translation>安装包无法读取</translation>
+        <translation>无法读取产品包</translation>
     </message>
     <message>
         <source>Choose another pack</source>
-        <translation>请选择其他安装包</translation>
+        <translation>请选择其他产品包</translation>
     </message>
     <message>
         <source>Pack not supported</source>
-        <translation>安装包不受支持</translation>
+        <translation>不支持此产品包</translation>
     </message>
     <message>
         <source>Choose a supported pack</source>
-        <translation>请选择受支持的安装包</translation>
+        <translation>请选择支持的产品包</translation>
     </message>
     <message>
         <source>Unknown pack version</source>
-        <translation>安装包版本未知</translation>
+        <translation>产品包版本未知</translation>
     </message>
     <message>
         <source>Choose the version of the pack</source>
-        <translation>请选择安装包的版本</translation>
+        <translation>请选择产品包的版本</translation>
     </message>
     <message>
         <source>Pack not found</source>
-        <translation>未找到安装包</translation>
+        <translation>未找到产品包</translation>
     </message>
     <message>
         <source>The product pack does not contain %1, which creates the tables. Choose the original pack, as downloaded</source>
-        <translation>安装包中没有用于创建表的 %1：请将下载的完整安装包指定为“source”</translation>
+        <translation>产品包中没有用于创建表的 %1。请选择下载后未经修改的原始产品包</translation>
     </message>
     <message>
         <source>%1, at character %2</source>
-        <translation>%1，位于第 %2 个字符</translation>
+        <translation>%1（第 %2 个字符处）</translation>
     </message>
     <message>
         <source>is missing; copy it from the original product pack</source>
-        <translation>缺失；请从原始产品安装包中复制</translation>
+        <translation>不存在；请从原始产品包中复制</translation>
     </message>
     <message>
         <source>is not a regular file; replace it with the original file</source>
@@ -6802,2976 +6598,3017 @@
     </message>
     <message>
         <source>Prints a JSON array of objects with these keys: %1</source>
-        <translation type="unfinished"></translation>
+        <translation>输出 JSON 对象数组，对象包含以下键：%1</translation>
     </message>
     <message>
         <source>The password of the first database connection, whatever its type</source>
-        <translation type="unfinished"></translation>
+        <translation>第一个数据库连接的密码（不论其类型）</translation>
     </message>
     <message>
         <source>Prints the issues instead of the plan, as a JSON array of objects with these keys: %1</source>
-        <translation type="unfinished"></translation>
+        <translation>不输出方案，而以 JSON 对象数组输出问题，对象包含以下键：%1</translation>
     </message>
     <message>
         <source>With --list: prints a JSON array of objects with these keys: %1</source>
-        <translation type="unfinished"></translation>
+        <translation>与 --list 一起使用：输出 JSON 对象数组，对象包含以下键：%1</translation>
     </message>
     <message>
         <source>The user that owns the installation folders and runs the servers. Requires sudo. Default: the owner of each folder, who must be the SSH user unless that is root</source>
-        <translation type="unfinished"></translation>
+        <translation>拥有安装目录并运行服务器的用户。需要 sudo。默认：各目录的所有者；除非 SSH 用户是 root，否则所有者必须是 SSH 用户</translation>
     </message>
     <message>
         <source>root cannot switch to the owner of this folder; run das-setup as that user</source>
-        <translation type="unfinished"></translation>
+        <translation>root 无法切换为此目录的所有者；请以该用户身份运行 das-setup</translation>
     </message>
     <message>
         <source>was deployed to or restored in the meantime; nothing was changed</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Create the symbolic links</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Each start needs the file password-tmp. See section 5 of the runbook.</source>
-        <translation type="unfinished">每次启动都需要 password-tmp 文件：见运行手册第 4 节。 {5 ?}</translation>
+        <translation>在此期间已被部署或还原；未做任何更改</translation>
     </message>
     <message>
         <source>not all nodes returned a snapshot</source>
-        <translation type="unfinished"></translation>
+        <translation>部分节点未返回快照</translation>
     </message>
     <message>
         <source>The snapshots of the plan were not updated (%1). Import the cluster again to update them.</source>
-        <translation type="unfinished"></translation>
+        <translation>方案的快照未更新（%1）。请重新导入集群以更新快照。</translation>
     </message>
     <message>
         <source>%1 needs %2 as a link to its installation folder</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 需要将 %2 作为指向其安装目录的链接</translation>
     </message>
     <message>
         <source>To avoid them, give all analyzers the same installation folder</source>
-        <translation type="unfinished"></translation>
+        <translation>若要避免使用链接，请让所有分析器使用相同的安装目录</translation>
     </message>
     <message>
         <source>Using these downloaded jars from %1: %2</source>
-        <translation type="unfinished"></translation>
+        <translation>使用 %1 中以下已下载的 jar：%2</translation>
     </message>
     <message>
         <source>Stopping after the current step. Running servers keep running. Press Ctrl-C again to stop at once</source>
-        <translation type="unfinished"></translation>
+        <translation>将在当前步骤完成后停止。正在运行的服务器继续运行。再次按 Ctrl-C 可立即停止</translation>
     </message>
     <message>
         <source>Password for SSH on %1</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 的 SSH 密码</translation>
     </message>
     <message>
         <source>nothing was changed, because another deployment has not finished (%1). If it is no longer running, use --take-over</source>
-        <translation type="unfinished"></translation>
+        <translation>另一次部署尚未完成（%1），因此未做任何更改。如果该部署已不再运行，请使用 --take-over</translation>
     </message>
     <message>
         <source>%1 cannot be used with %2</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 不能与 %2 同时使用</translation>
     </message>
     <message>
         <source>--node can only be used with --local</source>
-        <translation type="unfinished"></translation>
+        <translation>--node 只能与 --local 一起使用</translation>
     </message>
     <message>
         <source>Uses the installation folders on this computer instead of SSH</source>
-        <translation type="unfinished"></translation>
+        <translation>使用本机上的安装目录，而不通过 SSH</translation>
     </message>
     <message>
         <source>Takes over the nodes from another deployment that has not finished</source>
-        <translation type="unfinished"></translation>
+        <translation>从另一次未完成的部署接管节点</translation>
     </message>
     <message>
         <source>The SSH user. Default: from the plan, or from your SSH configuration</source>
-        <translation type="unfinished"></translation>
+        <translation>SSH 用户。默认：取自方案或您的 SSH 配置</translation>
     </message>
     <message>
         <source>Settings for the hosts, as in settings.yml of `das-setup ansible`</source>
-        <translation type="unfinished"></translation>
+        <translation>主机的设置，格式同 `das-setup ansible` 的 settings.yml</translation>
     </message>
     <message>
         <source>With --local: only this node</source>
-        <translation type="unfinished"></translation>
+        <translation>与 --local 一起使用：仅限此节点</translation>
     </message>
     <message>
         <source>Removes nodes without asking. With --local: deploys even if a server runs</source>
-        <translation type="unfinished"></translation>
+        <translation>不经询问即移除节点。与 --local 一起使用：即使有服务器正在运行也进行部署</translation>
     </message>
     <message>
         <source>Deploys the plan over SSH, or to folders on this computer</source>
-        <translation type="unfinished"></translation>
+        <translation>通过 SSH 部署方案，或部署到本机上的目录</translation>
     </message>
     <message>
         <source>The plan file, or installation folders on this computer</source>
-        <translation type="unfinished"></translation>
+        <translation>方案文件，或本机上的安装目录</translation>
     </message>
     <message>
         <source>Does not ask for confirmation</source>
-        <translation type="unfinished"></translation>
+        <translation>不请求确认</translation>
     </message>
     <message>
         <source>Undoes the last deployment</source>
-        <translation type="unfinished"></translation>
+        <translation>撤销上次部署</translation>
     </message>
     <message>
         <source>Run it again to undo the deployment before. If files were edited since, it changes nothing. The options --list, --force and --remove-restored are for folders on this computer. Exit code 1: a node failed, or files were edited.</source>
-        <translation type="unfinished"></translation>
+        <translation>再次运行可撤销更早的一次部署。如果文件此后被编辑过，则不做任何更改。选项 --list、--force 和 --remove-restored 用于本机上的目录。退出码 1：有节点失败，或文件被编辑过。</translation>
     </message>
     <message>
         <source>Downloading the missing jars with Maven. This can take a few minutes.</source>
-        <translation type="unfinished"></translation>
+        <translation>正在用 Maven 下载缺少的 jar。这可能需要几分钟。</translation>
     </message>
     <message>
         <source>Skipped: %1 needs an SSH password, or a key that you have copied to it with ssh-copy-id</source>
-        <translation type="unfinished"></translation>
+        <translation>已跳过：%1 需要 SSH 密码，或已用 ssh-copy-id 复制到该主机的密钥</translation>
     </message>
     <message>
         <source>--timeout: %1 is not valid; enter more than 0 and at most 3600 seconds</source>
-        <translation type="unfinished"></translation>
+        <translation>--timeout：%1 无效；请输入大于 0 且不超过 3600 的秒数</translation>
     </message>
     <message>
         <source>is a symbolic link that leads out of the installation folder; replace it with its target</source>
-        <translation type="unfinished"></translation>
+        <translation>是指向安装目录之外的符号链接；请用其目标替换它</translation>
     </message>
     <message>
         <source>; fix the cause, then run das-setup undo again</source>
-        <translation type="unfinished"></translation>
+        <translation>；请排除原因，然后再次运行 das-setup undo</translation>
     </message>
     <message>
         <source>was edited after an interrupted deployment; run das-setup undo here to see the differences</source>
-        <translation type="unfinished"></translation>
+        <translation>在部署中断后被编辑过；请在此处运行 das-setup undo 查看差异</translation>
     </message>
     <message>
         <source>an earlier deployment was interrupted; run das-setup undo first</source>
-        <translation type="unfinished"></translation>
+        <translation>之前的部署已中断；请先运行 das-setup undo</translation>
     </message>
     <message>
         <source>; not all files were restored (%1): fix the cause, then run das-setup undo</source>
-        <translation type="unfinished"></translation>
+        <translation>；部分文件未能还原（%1）：请排除原因，然后运行 das-setup undo</translation>
     </message>
     <message>
         <source>%1: %2 needs passwords that its snapshot lacks; run `das-setup deploy --local` on the node</source>
-        <translation type="unfinished"></translation>
+        <translation>%1：%2 需要其快照中没有的密码；请在该节点上运行 `das-setup deploy --local`</translation>
     </message>
     <message>
         <source>%1 needs the passwords and keystores of %2; deploy over SSH, or create its snapshot with the option --with-secrets</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 需要 %2 的密码和密钥库；请通过 SSH 部署，或使用 --with-secrets 选项创建其快照</translation>
     </message>
     <message>
         <source>%1 (and %2 more)</source>
-        <translation type="unfinished"></translation>
+        <translation>%1（另有 %2 项）</translation>
     </message>
     <message>
         <source>node.sh has ended unexpectedly, with exit code %1</source>
-        <translation type="unfinished"></translation>
+        <translation>node.sh 意外结束，退出码为 %1</translation>
     </message>
     <message>
         <source>The status of the node is incomplete</source>
-        <translation type="unfinished"></translation>
+        <translation>节点的状态信息不完整</translation>
     </message>
     <message>
         <source>Try again</source>
-        <translation type="unfinished"></translation>
+        <translation>请重试</translation>
     </message>
     <message>
         <source>correct this setting: %1</source>
-        <translation type="unfinished"></translation>
+        <translation>请更正此设置：%1</translation>
     </message>
     <message>
         <source>Its step was not awaited, and may still be running</source>
-        <translation type="unfinished"></translation>
+        <translation>未等待其步骤完成，该步骤可能仍在运行</translation>
     </message>
     <message>
         <source>Run the same command again to continue</source>
-        <translation type="unfinished"></translation>
+        <translation>再次运行同一命令即可继续</translation>
     </message>
     <message>
         <source>Its deployment history in das-setup-backup is damaged, so it is unknown what to undo</source>
-        <translation type="unfinished"></translation>
+        <translation>其 das-setup-backup 中的部署历史已损坏，因此无法确定要撤销的内容</translation>
     </message>
     <message>
         <source>Run &quot;node.sh undo&quot; on each node, or deploy the previous plan</source>
-        <translation type="unfinished"></translation>
+        <translation>请在每个节点上运行 &quot;node.sh undo&quot;，或部署之前的方案</translation>
     </message>
     <message>
         <source>%1 does not contain the product</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 中没有该产品</translation>
     </message>
     <message>
         <source>Unpack the product pack there, or choose its zip</source>
-        <translation type="unfinished"></translation>
+        <translation>请将产品包解压到该处，或选择其 zip</translation>
     </message>
     <message>
         <source>Its JDBC driver is missing: %1</source>
-        <translation type="unfinished"></translation>
+        <translation>缺少其 JDBC 驱动：%1</translation>
     </message>
     <message>
         <source>Add the driver&apos;s jar to the plan, or download it with --fetch-jars</source>
-        <translation type="unfinished"></translation>
+        <translation>请将驱动的 jar 添加到方案，或用 --fetch-jars 下载</translation>
     </message>
     <message>
         <source>%1 GB free</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 GB 可用</translation>
     </message>
     <message>
         <source>Its server is not running</source>
-        <translation type="unfinished"></translation>
+        <translation>其服务器未运行</translation>
     </message>
     <message>
         <source>runs, but the logs do not show whether it has joined</source>
-        <translation type="unfinished"></translation>
+        <translation>正在运行，但从日志看不出是否已加入</translation>
     </message>
     <message>
         <source>password (%1)</source>
-        <translation type="unfinished"></translation>
+        <translation>密码（%1）</translation>
     </message>
     <message>
         <source>restarts, because its files have changed since it started</source>
-        <translation type="unfinished"></translation>
+        <translation>将重启，因为其文件在启动后已更改</translation>
     </message>
     <message>
         <source>is no longer in the plan, but cannot be reached. If its server still runs, stop it there</source>
-        <translation type="unfinished"></translation>
+        <translation>已不在方案中，但无法访问。如果其服务器仍在运行，请到该主机上停止</translation>
     </message>
     <message>
         <source>is not part of this cluster, and stays as it is</source>
-        <translation type="unfinished"></translation>
+        <translation>不属于此集群，保持原样</translation>
     </message>
     <message>
         <source>The host finishes a step that it has begun. Run the same command again when it responds</source>
-        <translation type="unfinished"></translation>
+        <translation>主机会完成已开始的步骤。请在其恢复响应后再次运行同一命令</translation>
     </message>
     <message>
         <source>Its server is still running</source>
-        <translation type="unfinished"></translation>
+        <translation>其服务器仍在运行</translation>
     </message>
     <message>
         <source>its folder is now %1: delete it once nobody needs it</source>
-        <translation type="unfinished"></translation>
+        <translation>其目录现为 %1：不再需要时请删除</translation>
     </message>
     <message>
         <source>It was not restarted, because %1 is not running and has to take over in the meantime</source>
-        <translation type="unfinished"></translation>
+        <translation>未重启，因为重启期间须由 %1 接管，而后者未运行</translation>
     </message>
     <message>
         <source>Run the same command again to start that node first</source>
-        <translation type="unfinished"></translation>
+        <translation>请再次运行同一命令，以先启动该节点</translation>
     </message>
     <message>
         <source>joins the cluster</source>
-        <translation type="unfinished"></translation>
+        <translation>加入集群</translation>
     </message>
     <message>
         <source>Its server has ended while other nodes were joining</source>
-        <translation type="unfinished"></translation>
+        <translation>其服务器在其他节点加入期间退出了</translation>
     </message>
     <message>
         <source>It runs, but is not in one cluster with %1</source>
-        <translation type="unfinished"></translation>
+        <translation>正在运行，但与 %1 不在同一集群中</translation>
     </message>
     <message>
         <source>Let each node reach the other&apos;s cluster port, and stop servers that were started with older files</source>
-        <translation type="unfinished"></translation>
+        <translation>请确保各节点能访问对方的集群端口，并停止用旧文件启动的服务器</translation>
     </message>
     <message>
         <source>%1 is a standalone server without an address; create a bundle, or run `das-setup deploy --local` on its host</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>To see what is missing, unzip the bundle on the node and run &quot;node.sh check&quot;.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Copy each zip to its node, then run this there. It keeps a backup.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Only needed if node.sh has no permission to create them. Run as root.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Add them to /etc/hosts on every node, or to DNS. If a host cannot resolve its own name, &quot;node.sh check&quot; prints one more line.</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 是没有地址的独立服务器；请创建节点包，或在其主机上运行 `das-setup deploy --local`</translation>
     </message>
     <message>
         <source>%1: `das-setup deploy --local` would write &quot;%2&quot;</source>
-        <translation type="unfinished"></translation>
+        <translation>%1：`das-setup deploy --local` 将写入“%2”</translation>
     </message>
     <message>
         <source>%1: `das-setup deploy --local` would change &quot;%2&quot; to &quot;%3&quot;</source>
-        <translation type="unfinished"></translation>
+        <translation>%1：`das-setup deploy --local` 会将“%2”改为“%3”</translation>
     </message>
     <message>
         <source>An import signs in to at most %1 members</source>
-        <translation type="unfinished"></translation>
+        <translation>一次导入最多登录 %1 个成员</translation>
     </message>
     <message>
         <source>Write the settings as a YAML mapping of Ansible variables</source>
-        <translation type="unfinished"></translation>
+        <translation>请将设置写成 Ansible 变量的 YAML 映射</translation>
     </message>
     <message>
         <source>Give %1 a plain value. DAS Setup cannot evaluate templates or encrypted values in connection settings</source>
-        <translation type="unfinished"></translation>
+        <translation>请为 %1 指定普通值。DAS Setup 无法解析连接设置中的模板或加密值</translation>
     </message>
     <message>
         <source>Set ansible_port to a number from 1 to 65535</source>
-        <translation type="unfinished"></translation>
+        <translation>请将 ansible_port 设为 1 到 65535 之间的数字</translation>
     </message>
     <message>
         <source>The host allows sudo only in a terminal</source>
-        <translation type="unfinished"></translation>
+        <translation>主机只允许在终端中使用 sudo</translation>
     </message>
     <message>
         <source>Remove the option requiretty from the host&apos;s sudoers file</source>
-        <translation type="unfinished"></translation>
+        <translation>请从主机的 sudoers 文件中删除 requiretty 选项</translation>
     </message>
     <message>
         <source>The host has no sudo</source>
-        <translation type="unfinished"></translation>
+        <translation>主机上没有 sudo</translation>
     </message>
     <message>
         <source>Install sudo, or sign in as root or as the owner of the installation folder</source>
-        <translation type="unfinished"></translation>
+        <translation>请安装 sudo，或以 root 或安装目录所有者的身份登录</translation>
     </message>
     <message>
         <source>The host does not allow %1 to use sudo</source>
-        <translation type="unfinished"></translation>
+        <translation>主机不允许 %1 使用 sudo</translation>
     </message>
     <message>
         <source>Add the user to the sudoers file, or sign in as root or as the owner of the installation folder</source>
-        <translation type="unfinished"></translation>
+        <translation>请将该用户添加到 sudoers 文件，或以 root 或安装目录所有者的身份登录</translation>
     </message>
     <message>
         <source>The host&apos;s sudo does not allow %1 to become root</source>
-        <translation type="unfinished"></translation>
+        <translation>主机的 sudo 不允许 %1 切换为 root</translation>
     </message>
     <message>
         <source>Allow the user to run commands as root, or sign in as the owner of the installation folder</source>
-        <translation type="unfinished"></translation>
+        <translation>请允许该用户以 root 身份运行命令，或以安装目录所有者的身份登录</translation>
     </message>
     <message>
         <source>The password for sudo is wrong</source>
-        <translation type="unfinished"></translation>
+        <translation>sudo 密码错误</translation>
     </message>
     <message>
         <source>Try again, and enter the password of %1</source>
-        <translation type="unfinished"></translation>
+        <translation>请重试，并输入 %1 的密码</translation>
     </message>
     <message>
         <source>The host requires a password for sudo</source>
-        <translation type="unfinished"></translation>
+        <translation>主机要求提供 sudo 密码</translation>
     </message>
     <message>
         <source>Enter the password, or set ansible_become_password in the settings file</source>
-        <translation type="unfinished"></translation>
+        <translation>请输入密码，或在设置文件中设置 ansible_become_password</translation>
     </message>
     <message>
         <source>Access denied for %1</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 的访问被拒绝</translation>
     </message>
     <message>
         <source>The host key has changed</source>
-        <translation type="unfinished"></translation>
+        <translation>主机密钥已变更</translation>
     </message>
     <message>
         <source>If the host was reinstalled, remove the old key with ssh-keygen -R. Otherwise, someone may be intercepting the connection</source>
-        <translation type="unfinished"></translation>
+        <translation>如果主机重装过，请用 ssh-keygen -R 删除旧密钥。否则，可能有人正在拦截连接</translation>
     </message>
     <message>
         <source>The temporary folder on this computer does not allow programs to run</source>
-        <translation type="unfinished"></translation>
+        <translation>本机的临时目录不允许运行程序</translation>
     </message>
     <message>
         <source>Set TMPDIR to a folder that is not mounted with noexec</source>
-        <translation type="unfinished"></translation>
+        <translation>请将 TMPDIR 设为未以 noexec 挂载的目录</translation>
     </message>
     <message>
         <source>The host key is not trusted yet</source>
-        <translation type="unfinished"></translation>
+        <translation>主机密钥尚未受信任</translation>
     </message>
     <message>
         <source>Trust the host key, or run ssh once to add it to the known hosts</source>
-        <translation type="unfinished"></translation>
+        <translation>请信任该主机密钥，或运行一次 ssh 将其添加到已知主机</translation>
     </message>
     <message>
         <source>The host offers only old SSH algorithms</source>
-        <translation type="unfinished"></translation>
+        <translation>主机只提供旧的 SSH 算法</translation>
     </message>
     <message>
         <source>Update its SSH server, or allow the algorithms in your SSH configuration, for example with &quot;HostKeyAlgorithms +ssh-rsa&quot; and &quot;PubkeyAcceptedAlgorithms +ssh-rsa&quot;</source>
-        <translation type="unfinished"></translation>
+        <translation>请更新其 SSH 服务器，或在您的 SSH 配置中允许这些算法，例如使用 &quot;HostKeyAlgorithms +ssh-rsa&quot; 和 &quot;PubkeyAcceptedAlgorithms +ssh-rsa&quot;</translation>
     </message>
     <message>
         <source>Enter the correct SSH password, choose a key file, load a key with ssh-add, or copy your key to the host with ssh-copy-id</source>
-        <translation type="unfinished"></translation>
+        <translation>请输入正确的 SSH 密码、选择密钥文件、用 ssh-add 加载密钥，或用 ssh-copy-id 将您的密钥复制到主机</translation>
     </message>
     <message>
         <source>Choose a key file, load a key with ssh-add, or copy your key to the host with ssh-copy-id</source>
-        <translation type="unfinished"></translation>
+        <translation>请选择密钥文件、用 ssh-add 加载密钥，或用 ssh-copy-id 将您的密钥复制到主机</translation>
     </message>
     <message>
         <source>Check the address, and make sure that the host is running and that no firewall blocks SSH</source>
-        <translation type="unfinished"></translation>
+        <translation>请检查地址，并确认主机在运行且没有防火墙拦截 SSH</translation>
     </message>
     <message>
         <source>The host name is unknown</source>
-        <translation type="unfinished"></translation>
+        <translation>主机名未知</translation>
     </message>
     <message>
         <source>Correct the name, or use the IP address</source>
-        <translation type="unfinished"></translation>
+        <translation>请更正名称，或使用 IP 地址</translation>
     </message>
     <message>
         <source>The host refused the connection to the SSH port</source>
-        <translation type="unfinished"></translation>
+        <translation>主机拒绝了对 SSH 端口的连接</translation>
     </message>
     <message>
         <source>Start its SSH server, or set the port as ssh.port in the plan or in your SSH configuration</source>
-        <translation type="unfinished"></translation>
+        <translation>请启动其 SSH 服务器，或在方案的 ssh.port 或您的 SSH 配置中设置端口</translation>
     </message>
     <message>
         <source>The connection to the host timed out</source>
-        <translation type="unfinished"></translation>
+        <translation>连接主机超时</translation>
     </message>
     <message>
         <source>The network has no route to the host</source>
-        <translation type="unfinished"></translation>
+        <translation>网络中没有到该主机的路由</translation>
     </message>
     <message>
         <source>The host closed the connection before the sign-in</source>
-        <translation type="unfinished"></translation>
+        <translation>主机在登录前关闭了连接</translation>
     </message>
     <message>
         <source>The connection to the host was lost</source>
-        <translation type="unfinished"></translation>
+        <translation>与主机的连接已断开</translation>
     </message>
     <message>
         <source>the SSH user</source>
-        <translation type="unfinished"></translation>
+        <translation>SSH 用户</translation>
     </message>
     <message>
         <source>The SSH connection failed without a message</source>
-        <translation type="unfinished"></translation>
+        <translation>SSH 连接失败，未给出任何消息</translation>
     </message>
     <message>
         <source>The program ssh is not installed on this computer</source>
-        <translation type="unfinished"></translation>
+        <translation>本机未安装 ssh 程序</translation>
     </message>
     <message>
         <source>Install the OpenSSH client</source>
-        <translation type="unfinished"></translation>
+        <translation>请安装 OpenSSH 客户端</translation>
     </message>
     <message>
         <source>The program ssh failed to start: %1</source>
-        <translation type="unfinished"></translation>
+        <translation>ssh 程序启动失败：%1</translation>
     </message>
     <message>
         <source>The host did not finish the command within %1 s</source>
-        <translation type="unfinished"></translation>
+        <translation>主机未在 %1 秒内完成命令</translation>
     </message>
     <message>
         <source>The host sent too much output</source>
-        <translation type="unfinished"></translation>
+        <translation>主机发送的输出过多</translation>
     </message>
     <message>
         <source>The command was cancelled</source>
-        <translation type="unfinished"></translation>
+        <translation>命令已取消</translation>
     </message>
     <message>
         <source>Spark uses the leading analyzer&apos;s folder on all analyzers. A deployment over SSH and the bundles create such links.</source>
-        <translation type="unfinished"></translation>
+        <translation>Spark 在所有分析器上都使用 Leader 分析器的目录。通过 SSH 部署和使用节点包都会创建此类链接。</translation>
     </message>
     <message>
         <source>%1 is not a valid SSH port</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 不是有效的 SSH 端口</translation>
     </message>
     <message>
         <source>A port is a number from 1 to 65535.</source>
-        <translation type="unfinished"></translation>
+        <translation>端口是 1 到 65535 之间的数字。</translation>
     </message>
     <message>
         <source>Use the port from your SSH configuration</source>
-        <translation type="unfinished"></translation>
+        <translation>使用您的 SSH 配置中的端口</translation>
     </message>
     <message>
         <source>&quot;%1&quot; is not a valid name for SSH</source>
-        <translation type="unfinished"></translation>
+        <translation>“%1”不是可用于 SSH 的有效名称</translation>
     </message>
     <message>
         <source>It could be mistaken for an option or an Ansible template.</source>
-        <translation type="unfinished"></translation>
+        <translation>它可能被误认为选项或 Ansible 模板。</translation>
     </message>
     <message>
         <source>Enter a name without spaces, braces or a leading hyphen</source>
-        <translation type="unfinished"></translation>
+        <translation>请输入不含空格和花括号、且不以连字符开头的名称</translation>
     </message>
     <message>
         <source>&quot;%1&quot; contains a placeholder of a snapshot</source>
-        <translation type="unfinished"></translation>
+        <translation>“%1”包含快照的占位符</translation>
     </message>
     <message>
         <source>This part stayed on the node, because it could be a secret.</source>
-        <translation type="unfinished"></translation>
+        <translation>这部分内容可能是机密，因此留在了节点上。</translation>
     </message>
     <message>
         <source>Set AutoCommit to false on this node: das-setup deploy --local</source>
-        <translation type="unfinished"></translation>
+        <translation>请在此节点上将 AutoCommit 设为 false：das-setup deploy --local</translation>
     </message>
     <message>
         <source>Add the names of all HBase and ZooKeeper hosts to DNS or the hosts file. Run das-setup test on this node</source>
-        <translation type="unfinished"></translation>
+        <translation>请将所有 HBase 和 ZooKeeper 主机的名称添加到 DNS 或 hosts 文件，并在此节点上运行 das-setup test</translation>
     </message>
     <message>
         <source>Check address, port and firewall. Run das-setup test on this node</source>
-        <translation type="unfinished"></translation>
+        <translation>请检查地址、端口和防火墙，并在此节点上运行 das-setup test</translation>
     </message>
     <message>
         <source>Check the NameNode&apos;s name and port. Run das-setup test on this node</source>
-        <translation type="unfinished"></translation>
+        <translation>请检查 NameNode 的名称和端口，并在此节点上运行 das-setup test</translation>
     </message>
     <message>
         <source>Check the user&apos;s permission to commit with das-setup test</source>
-        <translation type="unfinished"></translation>
+        <translation>请用 das-setup test 检查该用户的提交权限</translation>
     </message>
     <message>
         <source>Deploy the plan again: das-setup deploy --local</source>
-        <translation type="unfinished"></translation>
+        <translation>请重新部署方案：das-setup deploy --local</translation>
     </message>
     <message>
         <source>Read the SQL message in this line. Run das-setup test on this node</source>
-        <translation type="unfinished"></translation>
+        <translation>请查看此行中的 SQL 消息，并在此节点上运行 das-setup test</translation>
     </message>
     <message>
         <source>Set localMemberHost to the node&apos;s address: das-setup deploy --local</source>
-        <translation type="unfinished"></translation>
+        <translation>请将 localMemberHost 设为节点的地址：das-setup deploy --local</translation>
     </message>
     <message>
         <source>Test the connection with das-setup test. Compare the datasource with cipher-text.properties</source>
-        <translation type="unfinished"></translation>
+        <translation>请用 das-setup test 测试连接，并将数据源与 cipher-text.properties 比较</translation>
     </message>
     <message>
         <source>Test the user with das-setup test. After a conflict, empty deployment/server and restart the server</source>
-        <translation type="unfinished"></translation>
+        <translation>请用 das-setup test 测试该用户。发生冲突后，请清空 deployment/server 并重启服务器</translation>
     </message>
     <message>
         <source>The bundles are ready. Continue with %1</source>
-        <translation type="unfinished"></translation>
+        <translation>节点包已就绪。接下来请按 %1 操作</translation>
     </message>
     <message>
         <source>The product pack %1 does not exist, so its files and jars are not checked</source>
-        <translation type="unfinished"></translation>
+        <translation>产品包 %1 不存在，因此未检查其中的文件和 jar</translation>
     </message>
     <message>
         <source>Enter the path of the zip from WSO2</source>
-        <translation type="unfinished"></translation>
+        <translation>请输入 WSO2 提供的 zip 的路径</translation>
     </message>
     <message>
         <source>Did you mean &quot;%1&quot;?</source>
-        <translation type="unfinished"></translation>
+        <translation>是否要输入“%1”？</translation>
     </message>
     <message>
         <source>unknown option: %1</source>
-        <translation type="unfinished"></translation>
+        <translation>未知选项：%1</translation>
     </message>
     <message>
         <source>unknown command: %1</source>
-        <translation type="unfinished"></translation>
+        <translation>未知命令：%1</translation>
     </message>
     <message>
         <source>Next: %1</source>
-        <translation type="unfinished"></translation>
+        <translation>下一步：%1</translation>
     </message>
     <message>
         <source>Management console: %1</source>
-        <translation type="unfinished"></translation>
+        <translation>管理控制台：%1</translation>
     </message>
     <message>
         <source>Dashboards: %1</source>
-        <translation type="unfinished"></translation>
+        <translation>仪表板：%1</translation>
     </message>
     <message>
         <source>To check that events arrive, run the command &quot;status&quot; with --event.</source>
-        <translation type="unfinished"></translation>
+        <translation>若要检查事件能否到达，请运行带 --event 的 &quot;status&quot; 命令。</translation>
     </message>
     <message>
         <source>files to change: %1</source>
-        <translation type="unfinished"></translation>
+        <translation>待更改的文件：%1</translation>
     </message>
     <message>
         <source>Compares the plan with the snapshots, the installation folders on this computer, the last deployment over SSH from this computer, or the original files. Exit code 1: there are differences.</source>
-        <translation type="unfinished"></translation>
+        <translation>将方案与快照、本机上的安装目录、上次从本机通过 SSH 执行的部署或原始文件进行比较。退出码 1：存在差异。</translation>
     </message>
     <message>
         <source>Downloaded %1 of %2</source>
-        <translation type="unfinished"></translation>
+        <translation>已下载 %1 个，共 %2 个</translation>
     </message>
     <message>
         <source>tries it on this computer</source>
-        <translation type="unfinished"></translation>
+        <translation>在本机上试用</translation>
     </message>
     <message>
         <source>Commands:</source>
-        <translation type="unfinished"></translation>
+        <translation>命令：</translation>
     </message>
     <message>
         <source>imported nodes: %1, issues: %2</source>
-        <translation type="unfinished"></translation>
+        <translation>已导入节点：%1，问题：%2</translation>
     </message>
     <message>
         <source>USER@HOST of a node, the installation folders or snapshots of all nodes, or their parent folder</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>%1 targets</source>
-        <translation type="unfinished"></translation>
+        <translation>某个节点的 USER@HOST，所有节点的安装目录或快照，或它们的上级目录</translation>
     </message>
     <message>
         <source>failed: %1, warnings: %2, skipped: %3, passed: %4</source>
-        <translation type="unfinished"></translation>
+        <translation>失败：%1，警告：%2，跳过：%3，通过：%4</translation>
     </message>
     <message>
         <source>Prints one line for the passed checks of each service, and one for each other check: status, service, target, result, fix. Exit code 1: a test failed.</source>
-        <translation type="unfinished"></translation>
+        <translation>每项服务已通过的检查合并输出为一行，其余检查各输出一行：状态、服务、目标、结果、解决方法。退出码 1：有测试失败。</translation>
     </message>
     <message>
         <source>%1 has failed</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 失败</translation>
     </message>
     <message>
         <source>The connection tests have passed, and the plan is deployed.</source>
-        <translation type="unfinished"></translation>
+        <translation>连接测试已通过，方案已部署。</translation>
     </message>
     <message>
         <source>Plan</source>
-        <translation type="unfinished">计划</translation>
+        <translation>方案</translation>
     </message>
     <message>
         <source>Passwords</source>
-        <translation type="unfinished"></translation>
+        <translation>密码</translation>
     </message>
     <message>
         <source>This pack contains no server, so no jars were downloaded and the nodes cannot start. To start them, use --pack with the zip from WSO2.</source>
-        <translation type="unfinished"></translation>
+        <translation>此产品包不含服务器，因此未下载 jar，节点也无法启动。若要启动节点，请用 --pack 指定 WSO2 提供的 zip。</translation>
     </message>
     <message>
         <source>The sandbox runs until you press Ctrl-C. In another terminal, try:</source>
-        <translation type="unfinished"></translation>
+        <translation>沙盒将一直运行，直到您按下 Ctrl-C。可在另一个终端中尝试：</translation>
     </message>
     <message>
         <source>Testing the connections...</source>
-        <translation type="unfinished"></translation>
+        <translation>正在测试连接...</translation>
     </message>
     <message>
         <source>Stopping the sandbox...</source>
-        <translation type="unfinished"></translation>
+        <translation>正在停止沙盒...</translation>
     </message>
     <message>
         <source>Runs a small cluster on this computer, to try DAS Setup</source>
-        <translation type="unfinished"></translation>
+        <translation>在本机上运行小型集群，以试用 DAS Setup</translation>
     </message>
     <message>
         <source>It starts MariaDB and Subversion on 127.0.0.1, writes DIR/sandbox.dasplan and DIR/secrets.json, creates the databases, and deploys two nodes into DIR. All servers stop with Ctrl-C. The same command starts them again.</source>
-        <translation type="unfinished"></translation>
+        <translation>在 127.0.0.1 上启动 MariaDB 和 Subversion，写入 DIR/sandbox.dasplan 和 DIR/secrets.json，创建数据库，并将两个节点部署到 DIR。按 Ctrl-C 可停止所有服务器；运行同一命令可再次启动。</translation>
     </message>
     <message>
         <source>A new folder, or the folder of an earlier sandbox</source>
-        <translation type="unfinished"></translation>
+        <translation>新目录，或之前的沙盒目录</translation>
     </message>
     <message>
         <source>The zip from WSO2. With it, the nodes start too, which needs Maven and Java 8. Default: a sample pack without a server</source>
-        <translation type="unfinished"></translation>
+        <translation>WSO2 提供的 zip。指定后还会启动节点，这需要 Maven 和 Java 8。默认：不含服务器的示例产品包</translation>
     </message>
     <message>
         <source>Stops the servers as soon as the sandbox is complete</source>
-        <translation type="unfinished"></translation>
+        <translation>沙盒搭建完成后立即停止服务器</translation>
     </message>
     <message>
         <source>Reads copied logs instead of asking the nodes</source>
-        <translation type="unfinished"></translation>
+        <translation>读取已复制的日志，而不查询节点</translation>
     </message>
     <message>
         <source>Keeps asking the nodes, and prints each change until you press Ctrl-C</source>
-        <translation type="unfinished"></translation>
+        <translation>持续查询节点并输出每次变化，直到您按下 Ctrl-C</translation>
     </message>
     <message>
         <source>Also sends a test event to each receiver, and reads it back</source>
-        <translation type="unfinished"></translation>
+        <translation>同时向每个接收器发送测试事件，并将其读回</translation>
     </message>
     <message>
         <source>With --event: deploys the test stream without asking</source>
-        <translation type="unfinished"></translation>
+        <translation>与 --event 一起使用：不经询问即部署测试流</translation>
     </message>
     <message>
         <source>Shows whether the cluster is working, and if not, why not</source>
-        <translation type="unfinished"></translation>
+        <translation>显示集群是否正常工作，若不正常则给出原因</translation>
     </message>
     <message>
         <source>It asks each node over SSH, or directly if all installation folders are on this computer and no SSH user is given. Exit code 1: a node is not running, there is an error, or the test event has not passed. With --logs, only an error in the logs counts.</source>
-        <translation type="unfinished"></translation>
+        <translation>通过 SSH 查询各节点；如果所有安装目录都在本机上且未指定 SSH 用户，则直接查询。退出码 1：有节点未运行、存在错误或测试事件未通过。使用 --logs 时，仅以日志中的错误为准。</translation>
     </message>
     <message>
         <source>No event was sent. Use --yes to deploy the test stream</source>
-        <translation type="unfinished"></translation>
+        <translation>未发送事件。请使用 --yes 部署测试流</translation>
     </message>
     <message>
         <source>Waiting for the servers to deploy the test stream, and later to remove it. Each can take a minute</source>
-        <translation type="unfinished"></translation>
+        <translation>正在等待服务器部署测试流，稍后还需等待其移除。两步各可能需要一分钟</translation>
     </message>
     <message>
         <source>Password of the administrator %1</source>
-        <translation type="unfinished"></translation>
+        <translation>管理员 %1 的密码</translation>
     </message>
     <message>
         <source>the log ends at %1</source>
-        <translation type="unfinished"></translation>
+        <translation>日志止于 %1</translation>
     </message>
     <message>
         <source>sees %1 of %2 peers</source>
-        <translation type="unfinished"></translation>
+        <translation>发现 %2 个对等节点中的 %1 个</translation>
     </message>
     <message>
         <source>, not seen: %1</source>
-        <translation type="unfinished"></translation>
+        <translation>，未发现：%1</translation>
     </message>
     <message>
         <source>Starts the sandbox in this folder, and opens its plan.</source>
-        <translation type="unfinished"></translation>
+        <translation>在此目录中启动沙盒，并打开其方案。</translation>
     </message>
     <message>
         <source>wso2carbon.log has no line of the running server</source>
-        <translation type="unfinished"></translation>
+        <translation>wso2carbon.log 中没有当前运行的服务器的日志行</translation>
     </message>
     <message>
         <source>active receiver since %1</source>
-        <translation type="unfinished"></translation>
+        <translation>自 %1 起为主用接收器</translation>
     </message>
     <message>
         <source>standby receiver since %1</source>
-        <translation type="unfinished"></translation>
+        <translation>自 %1 起为备用接收器</translation>
     </message>
     <message>
         <source>Spark leader since %1</source>
-        <translation type="unfinished"></translation>
+        <translation>自 %1 起为 Spark Leader</translation>
     </message>
     <message>
         <source>standby Spark master since %1</source>
-        <translation type="unfinished"></translation>
+        <translation>自 %1 起为备用 Spark Master</translation>
     </message>
     <message>
         <source>%1 of %2 index shards as of %3</source>
-        <translation type="unfinished"></translation>
+        <translation>截至 %3，持有 %2 个索引分片中的 %1 个</translation>
     </message>
     <message>
         <source>Deploy the plan</source>
-        <translation type="unfinished"></translation>
+        <translation>请部署方案</translation>
     </message>
     <message>
         <source>It is unknown whether the nodes are running.</source>
-        <translation type="unfinished"></translation>
+        <translation>无法确定节点是否在运行。</translation>
     </message>
     <message>
         <source>Both nodes are running.</source>
-        <translation type="unfinished"></translation>
+        <translation>两个节点都在运行。</translation>
     </message>
     <message numerus="yes">
         <source>All %n nodes are running.</source>
-        <translation type="unfinished">
-            <numerusform></numerusform>
+        <translation>
+            <numerusform>全部 %n 个节点都在运行。</numerusform>
         </translation>
     </message>
     <message>
         <source>No node is running.</source>
-        <translation type="unfinished"></translation>
+        <translation>没有节点在运行。</translation>
     </message>
     <message numerus="yes">
         <source>%n of %1 nodes are running.</source>
-        <translation type="unfinished">
-            <numerusform></numerusform>
+        <translation>
+            <numerusform>%1 个节点中有 %n 个在运行。</numerusform>
         </translation>
     </message>
     <message numerus="yes">
         <source>There are %n errors.</source>
-        <translation type="unfinished">
-            <numerusform></numerusform>
+        <translation>
+            <numerusform>有 %n 个错误。</numerusform>
         </translation>
     </message>
     <message numerus="yes">
         <source>There are %n warnings.</source>
-        <translation type="unfinished">
-            <numerusform></numerusform>
+        <translation>
+            <numerusform>有 %n 个警告。</numerusform>
         </translation>
     </message>
     <message>
         <source>it was not read</source>
-        <translation type="unfinished"></translation>
+        <translation>未读取</translation>
     </message>
     <message>
         <source>Active</source>
-        <translation type="unfinished"></translation>
+        <translation>主用</translation>
     </message>
     <message>
         <source>Standby</source>
-        <translation type="unfinished"></translation>
+        <translation>备用</translation>
     </message>
     <message>
         <source>Spark standby</source>
-        <translation type="unfinished"></translation>
+        <translation>Spark 备用</translation>
     </message>
     <message>
         <source>Running</source>
-        <translation type="unfinished"></translation>
+        <translation>运行中</translation>
     </message>
     <message numerus="yes">
         <source>Running, %n errors</source>
-        <translation type="unfinished">
-            <numerusform></numerusform>
+        <translation>
+            <numerusform>运行中，%n 个错误</numerusform>
         </translation>
     </message>
     <message numerus="yes">
         <source>Running, %n warnings</source>
-        <translation type="unfinished">
-            <numerusform></numerusform>
+        <translation>
+            <numerusform>运行中，%n 个警告</numerusform>
         </translation>
     </message>
     <message>
         <source>Unknown</source>
-        <translation type="unfinished"></translation>
+        <translation>未知</translation>
     </message>
     <message>
         <source>Unreachable</source>
-        <translation type="unfinished"></translation>
+        <translation>无法访问</translation>
     </message>
     <message>
         <source>Starting</source>
-        <translation type="unfinished"></translation>
+        <translation>启动中</translation>
     </message>
     <message>
         <source>Test event stored</source>
-        <translation type="unfinished"></translation>
+        <translation>测试事件已存储</translation>
     </message>
     <message>
         <source>The password is no longer accepted</source>
-        <translation type="unfinished"></translation>
+        <translation>该密码已不再被接受</translation>
     </message>
     <message>
         <source>Send the test event again</source>
-        <translation type="unfinished"></translation>
+        <translation>请重新发送测试事件</translation>
     </message>
     <message>
         <source>%1 has refused the event: %2</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 拒绝了该事件：%2</translation>
     </message>
     <message>
         <source>Read the server&apos;s log</source>
-        <translation type="unfinished"></translation>
+        <translation>请查看服务器日志</translation>
     </message>
     <message>
         <source>%1 could not check the password: %2</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 无法验证密码：%2</translation>
     </message>
     <message>
         <source>Read the server&apos;s log, and test its connection to the user store</source>
-        <translation type="unfinished"></translation>
+        <translation>请查看服务器日志，并测试其与用户存储的连接</translation>
     </message>
     <message>
         <source>The REST API at %1 reports an error (HTTP status %2): %3</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 上的 REST API 报告错误（HTTP 状态 %2）：%3</translation>
     </message>
     <message>
         <source>The REST API at %1 does not respond as expected (HTTP status %2)</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 上的 REST API 响应不符合预期（HTTP 状态 %2）</translation>
     </message>
     <message>
         <source>Check that the server has deployed analytics.war and accepts the administrator&apos;s password, or open the table %1 in the console&apos;s Data Explorer</source>
-        <translation type="unfinished"></translation>
+        <translation>请确认服务器已部署 analytics.war 且接受管理员密码，或在控制台的 Data Explorer 中打开表 %1</translation>
     </message>
     <message>
         <source>The test event could not be read back at the step &quot;%1&quot; on %2</source>
-        <translation type="unfinished"></translation>
+        <translation>在 %2 的“%1”步骤中未能读回测试事件</translation>
     </message>
     <message>
         <source>The test is incomplete, because the step &quot;%1&quot; on %2 was skipped</source>
-        <translation type="unfinished"></translation>
+        <translation>%2 的“%1”步骤被跳过，因此测试不完整</translation>
     </message>
     <message>
         <source>The test stream could not be removed from %1</source>
-        <translation type="unfinished"></translation>
+        <translation>无法从 %1 移除测试流</translation>
     </message>
     <message>
         <source>The test event stopped at the step &quot;%1&quot; on %2</source>
-        <translation type="unfinished"></translation>
+        <translation>测试事件止于 %2 的“%1”步骤</translation>
     </message>
     <message>
         <source>Sign in</source>
-        <translation type="unfinished">登录</translation>
+        <translation>登录</translation>
     </message>
     <message>
         <source>Deploy stream</source>
-        <translation type="unfinished"></translation>
+        <translation>部署流</translation>
     </message>
     <message>
         <source>Send</source>
-        <translation type="unfinished"></translation>
+        <translation>发送</translation>
     </message>
     <message>
         <source>Store</source>
-        <translation type="unfinished"></translation>
+        <translation>存储</translation>
     </message>
     <message>
         <source>Index</source>
-        <translation type="unfinished"></translation>
+        <translation>索引</translation>
     </message>
     <message>
         <source>Clean up</source>
-        <translation type="unfinished"></translation>
+        <translation>清理</translation>
     </message>
     <message>
         <source>The test was cancelled</source>
-        <translation type="unfinished"></translation>
+        <translation>测试已取消</translation>
     </message>
     <message>
         <source>No test event was sent, because no node is a receiver</source>
-        <translation type="unfinished"></translation>
+        <translation>没有节点是接收器，因此未发送测试事件</translation>
     </message>
     <message>
         <source>The test event of each receiver was stored and indexed</source>
-        <translation type="unfinished"></translation>
+        <translation>每个接收器的测试事件均已存储并建立索引</translation>
     </message>
     <message>
         <source>The test event of each receiver was stored</source>
-        <translation type="unfinished"></translation>
+        <translation>每个接收器的测试事件均已存储</translation>
     </message>
     <message>
         <source>The server runs, but does not listen on these ports: %1</source>
-        <translation type="unfinished"></translation>
+        <translation>服务器在运行，但未监听以下端口：%1</translation>
     </message>
     <message>
         <source>Find errors in the log, then restart the server</source>
-        <translation type="unfinished"></translation>
+        <translation>请在日志中查找错误，然后重启服务器</translation>
     </message>
     <message>
         <source>Spark&apos;s executors keep ending, so scripts fail or hang</source>
-        <translation type="unfinished"></translation>
+        <translation>Spark 的 Executor 反复退出，导致脚本失败或挂起</translation>
     </message>
     <message>
         <source>Deploy the plan again, which links the other analyzers&apos; installation folders to this one</source>
-        <translation type="unfinished"></translation>
+        <translation>请重新部署方案，以将其他分析器的安装目录链接到此目录</translation>
     </message>
     <message>
         <source>Read the executor&apos;s log</source>
-        <translation type="unfinished"></translation>
+        <translation>请查看 Executor 的日志</translation>
     </message>
     <message>
         <source>The disk has only %1 MB free</source>
-        <translation type="unfinished"></translation>
+        <translation>磁盘仅剩 %1 MB 可用空间</translation>
     </message>
     <message>
         <source>Free at least 2 GB for logs, indexes and Spark</source>
-        <translation type="unfinished"></translation>
+        <translation>请为日志、索引和 Spark 腾出至少 2 GB 空间</translation>
     </message>
     <message>
         <source>The server&apos;s certificate expired on %1</source>
-        <translation type="unfinished"></translation>
+        <translation>服务器的证书已于 %1 过期</translation>
     </message>
     <message>
         <source>The server&apos;s certificate expires on %1</source>
-        <translation type="unfinished"></translation>
+        <translation>服务器的证书将于 %1 过期</translation>
     </message>
     <message>
         <source>These files have changed since the last deployment: %1</source>
-        <translation type="unfinished"></translation>
+        <translation>以下文件自上次部署后已更改：%1</translation>
     </message>
     <message>
         <source>If the changes are intended, make sure that the plan agrees with them</source>
-        <translation type="unfinished"></translation>
+        <translation>如果是有意更改，请确保方案与之一致</translation>
     </message>
     <message>
         <source>The server&apos;s process is suspended</source>
-        <translation type="unfinished"></translation>
+        <translation>服务器进程已暂停</translation>
     </message>
     <message>
         <source>Resume it with kill -CONT, or restart the server</source>
-        <translation type="unfinished"></translation>
+        <translation>请用 kill -CONT 使其继续运行，或重启服务器</translation>
     </message>
     <message>
         <source>A deployment to this node has not finished (%1). Wait until it ends, or deploy again</source>
-        <translation type="unfinished"></translation>
+        <translation>对此节点的部署尚未完成（%1）。请等待其结束，或重新部署</translation>
     </message>
     <message>
         <source>Check that the server has finished starting, that its port offset is the one in the plan, and that no firewall rejects the port</source>
-        <translation type="unfinished"></translation>
+        <translation>请确认服务器已完成启动、其端口偏移量与方案一致，且没有防火墙拦截该端口</translation>
     </message>
     <message>
         <source>This computer cannot connect to %1: %2</source>
-        <translation type="unfinished"></translation>
+        <translation>本机无法连接到 %1：%2</translation>
     </message>
     <message>
         <source>no response</source>
-        <translation type="unfinished"></translation>
+        <translation>无响应</translation>
     </message>
     <message>
         <source>Open port %1 for this computer in the firewall, or send the test event from a computer in the network of the nodes. The event does not use the SSH jump host</source>
-        <translation type="unfinished"></translation>
+        <translation>请在防火墙中对本机开放端口 %1，或从节点所在网络中的计算机发送测试事件。事件不经过 SSH 跳板机</translation>
     </message>
     <message>
         <source>The TLS handshake with %1 has failed: %2</source>
-        <translation type="unfinished"></translation>
+        <translation>与 %1 的 TLS 握手失败：%2</translation>
     </message>
     <message>
         <source>Check that the server listens on this port, and that it offers TLS 1.2</source>
-        <translation type="unfinished"></translation>
+        <translation>请确认服务器正在监听此端口，且支持 TLS 1.2</translation>
     </message>
     <message>
         <source>The password was not sent to %1, because this computer does not trust its certificate (SHA-256 %2), and the node&apos;s keystore could not be read</source>
-        <translation type="unfinished"></translation>
+        <translation>未向 %1 发送密码，因为本机不信任其证书（SHA-256 %2），且无法读取节点的密钥库</translation>
     </message>
     <message>
         <source>Use a keystore in the JKS format, or a certificate that this computer trusts for the node&apos;s address or host name</source>
-        <translation type="unfinished"></translation>
+        <translation>请使用 JKS 格式的密钥库，或使用本机信任且与节点地址或主机名相符的证书</translation>
     </message>
     <message>
         <source>The password was not sent to %1, because its certificate (SHA-256 %2) is not the one in the node&apos;s keystore, and this computer does not trust it</source>
-        <translation type="unfinished"></translation>
+        <translation>未向 %1 发送密码，因为其证书（SHA-256 %2）不是节点密钥库中的证书，且不受本机信任</translation>
     </message>
     <message>
         <source>If the keystore was replaced, restart the server. Otherwise check which program responds on this port</source>
-        <translation type="unfinished"></translation>
+        <translation>如果更换过密钥库，请重启服务器。否则请检查是哪个程序在此端口上响应</translation>
     </message>
     <message>
         <source>%1 does not respond in the expected protocol</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 未按预期的协议响应</translation>
     </message>
     <message>
         <source>Check the node&apos;s port offset, and which program listens on this port</source>
-        <translation type="unfinished"></translation>
+        <translation>请检查节点的端口偏移量，以及是哪个程序在监听此端口</translation>
     </message>
     <message>
         <source>%1 has closed the connection without a response</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 未作响应就关闭了连接</translation>
     </message>
     <message>
         <source>%1 has not responded within %2 s</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 未在 %2 秒内响应</translation>
     </message>
     <message>
         <source>Read the server&apos;s log, and check the load of its host</source>
-        <translation type="unfinished"></translation>
+        <translation>请查看服务器日志，并检查其主机的负载</translation>
     </message>
     <message>
         <source>The node could not be inspected, so its certificate is unknown</source>
-        <translation type="unfinished"></translation>
+        <translation>无法探查该节点，因此其证书未知</translation>
     </message>
     <message>
         <source>Start it</source>
-        <translation type="unfinished"></translation>
+        <translation>请将其启动</translation>
     </message>
     <message>
         <source>Signing in as %1</source>
-        <translation type="unfinished"></translation>
+        <translation>正在以 %1 登录</translation>
     </message>
     <message>
         <source>Access denied for %1 with the default password</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 使用默认密码访问被拒绝</translation>
     </message>
     <message>
         <source>Enter the administrator&apos;s password (%1)</source>
-        <translation type="unfinished"></translation>
+        <translation>请输入管理员密码（%1）</translation>
     </message>
     <message>
         <source>Sending the event</source>
-        <translation type="unfinished"></translation>
+        <translation>正在发送事件</translation>
     </message>
     <message>
         <source>The server has acknowledged the event</source>
-        <translation type="unfinished"></translation>
+        <translation>服务器已确认收到事件</translation>
     </message>
     <message>
         <source>Reading the event of %1 from the event store</source>
-        <translation type="unfinished"></translation>
+        <translation>正在从事件存储读取 %1 的事件</translation>
     </message>
     <message>
         <source>The event store has the event of %1</source>
-        <translation type="unfinished"></translation>
+        <translation>事件存储中已有 %1 的事件</translation>
     </message>
     <message>
         <source>%1 has acknowledged the event, but the event store does not have it after %2 s</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 已确认收到事件，但 %2 秒后事件存储中仍没有该事件</translation>
     </message>
     <message>
         <source>Read the logs of the receivers, test their connection to the event store, and check that %1 uses the same event store</source>
-        <translation type="unfinished"></translation>
+        <translation>请查看接收器的日志，测试其与事件存储的连接，并确认 %1 使用同一个事件存储</translation>
     </message>
     <message>
         <source>Searching for the event of %1</source>
-        <translation type="unfinished"></translation>
+        <translation>正在搜索 %1 的事件</translation>
     </message>
     <message>
         <source>Start the indexers. All of them are stopped</source>
-        <translation type="unfinished"></translation>
+        <translation>所有索引器都已停止，请将其启动</translation>
     </message>
     <message>
         <source>A search finds the event of %1</source>
-        <translation type="unfinished"></translation>
+        <translation>可以搜索到 %1 的事件</translation>
     </message>
     <message>
         <source>The event of %1 is stored, but a search does not find it</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 的事件已存储，但搜索不到</translation>
     </message>
     <message>
         <source>Restart an indexer that has dropped out of its group. If the indexers have a backlog, test again later</source>
-        <translation type="unfinished"></translation>
+        <translation>请重启已脱离所在组的索引器。如果索引器有积压，请稍后重新测试</translation>
     </message>
     <message>
         <source>No event is sent while the state of a receiver is unknown, because each running receiver needs the test stream</source>
-        <translation type="unfinished"></translation>
+        <translation>每个运行中的接收器都需要测试流，因此只要有接收器状态未知，就不会发送事件</translation>
     </message>
     <message>
         <source>This node commits the artifacts to Subversion, and was not seen running</source>
-        <translation type="unfinished"></translation>
+        <translation>此节点负责向 Subversion 提交工件，但未发现它在运行</translation>
     </message>
     <message>
         <source>Start it, because only this node can deploy the test stream</source>
-        <translation type="unfinished"></translation>
+        <translation>请将其启动，因为只有此节点能部署测试流</translation>
     </message>
     <message>
         <source>The test needs the stream %1. Its three files are written to %2 and removed afterwards. No server restarts. The table %1 stays in the event store, with one record for each receiver. Deploy the test stream?</source>
-        <translation type="unfinished"></translation>
+        <translation>测试需要流 %1。它的三个文件将写入 %2，测试后删除。不会重启任何服务器。表 %1 会保留在事件存储中，每个接收器一条记录。是否部署测试流？</translation>
     </message>
     <message>
         <source>Deploying the test stream was not confirmed</source>
-        <translation type="unfinished"></translation>
+        <translation>未确认部署测试流</translation>
     </message>
     <message>
         <source>Waiting for the test stream</source>
-        <translation type="unfinished"></translation>
+        <translation>正在等待测试流</translation>
     </message>
     <message>
         <source>The test stream could not be written to %1</source>
-        <translation type="unfinished"></translation>
+        <translation>无法将测试流写入 %1</translation>
     </message>
     <message>
         <source>The server has deployed the stream %1</source>
-        <translation type="unfinished"></translation>
+        <translation>服务器已部署流 %1</translation>
     </message>
     <message>
         <source>The log does not show within %1 s that the test stream is deployed</source>
-        <translation type="unfinished"></translation>
+        <translation>日志在 %1 秒内未显示测试流已部署</translation>
     </message>
     <message>
         <source>Read the log at this line: %1</source>
-        <translation type="unfinished"></translation>
+        <translation>请查看日志的这一行：%1</translation>
     </message>
     <message>
         <source>Check that %1 commits to Subversion, and that %2 updates from it</source>
-        <translation type="unfinished"></translation>
+        <translation>请确认 %1 会提交到 Subversion，且 %2 会从中更新</translation>
     </message>
     <message>
         <source>Check that the server has finished starting, and that it logs messages of the level INFO</source>
-        <translation type="unfinished"></translation>
+        <translation>请确认服务器已完成启动，且会记录 INFO 级别的消息</translation>
     </message>
     <message>
         <source>Removing the test stream</source>
-        <translation type="unfinished"></translation>
+        <translation>正在移除测试流</translation>
     </message>
     <message>
         <source>Delete the three files named %1 below repository/deployment/server on this node</source>
-        <translation type="unfinished"></translation>
+        <translation>请删除此节点 repository/deployment/server 下名为 %1 的三个文件</translation>
     </message>
     <message>
         <source>The files of the test stream are removed</source>
-        <translation type="unfinished"></translation>
+        <translation>测试流的文件已删除</translation>
     </message>
     <message>
         <source>Checking...</source>
-        <translation type="unfinished"></translation>
+        <translation>正在检查...</translation>
     </message>
     <message>
         <source>Reached</source>
-        <translation type="unfinished">可访问</translation>
+        <translation>已连通</translation>
     </message>
     <message>
         <source>Configured</source>
-        <translation type="unfinished">已配置</translation>
+        <translation>已配置</translation>
     </message>
     <message>
         <source>Joined</source>
-        <translation type="unfinished">已加入</translation>
+        <translation>已加入</translation>
     </message>
     <message>
         <source>Restored</source>
-        <translation type="unfinished"></translation>
+        <translation>已还原</translation>
     </message>
     <message>
         <source>Removed</source>
-        <translation type="unfinished"></translation>
+        <translation>已移除</translation>
     </message>
     <message>
         <source>Waiting</source>
-        <translation type="unfinished"></translation>
+        <translation>等待中</translation>
     </message>
     <message>
         <source>Failed</source>
-        <translation type="unfinished">失败</translation>
+        <translation>失败</translation>
     </message>
     <message>
         <source>In progress</source>
-        <translation type="unfinished"></translation>
+        <translation>进行中</translation>
     </message>
     <message>
         <source>restarts to join the other indexers</source>
-        <translation type="unfinished"></translation>
+        <translation>将重启以加入其他索引器</translation>
     </message>
     <message>
         <source>It is still not in the group of indexers after two restarts, so searches may miss events</source>
-        <translation type="unfinished"></translation>
+        <translation>重启两次后仍不在索引器组中，因此搜索可能遗漏事件</translation>
     </message>
     <message>
         <source>Stop all nodes, then run the same command again</source>
-        <translation type="unfinished"></translation>
+        <translation>请停止所有节点，然后再次运行同一命令</translation>
     </message>
     <message>
         <source>restarted, because it had dropped out of the group of indexers</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Keep all addresses in one pair of braces. With two pairs, every event counts twice. Send events only to receivers: other nodes acknowledge them too, but discard them.</source>
-        <translation type="unfinished"></translation>
+        <translation>因脱离索引器组而已重启</translation>
     </message>
     <message>
         <source>All nodes must use the same value.</source>
-        <translation type="unfinished"></translation>
+        <translation>所有节点必须使用相同的值。</translation>
     </message>
     <message>
         <source>maxActive (%1)</source>
-        <translation type="unfinished"></translation>
+        <translation>maxActive（%1）</translation>
     </message>
     <message>
         <source>Maven cannot reach its repository; check the network</source>
-        <translation type="unfinished"></translation>
+        <translation>Maven 无法访问其仓库；请检查网络</translation>
     </message>
     <message>
         <source>Unpacking was cancelled</source>
-        <translation type="unfinished"></translation>
+        <translation>解压已取消</translation>
     </message>
     <message>
         <source>unknown key. Did you mean &quot;%1&quot;?</source>
-        <translation type="unfinished"></translation>
+        <translation>未知的键。是否要输入 &quot;%1&quot;？</translation>
     </message>
     <message>
         <source>Cluster n&amp;ame</source>
-        <translation type="unfinished"></translation>
+        <translation>集群名称(&amp;A)</translation>
     </message>
     <message>
         <source>Names the plan file, the folder of the bundles and the cluster domain.</source>
-        <translation type="unfinished"></translation>
+        <translation>用于命名方案文件、节点包目录和集群域。</translation>
     </message>
     <message>
         <source>Committing no&amp;de</source>
-        <translation type="unfinished"></translation>
+        <translation>提交节点(&amp;D)</translation>
     </message>
     <message>
         <source>The cluster needs up to %2 connections; the server allows %1, of which other clients use %3</source>
-        <translation type="unfinished"></translation>
+        <translation>集群最多需要 %2 个连接；服务器允许 %1 个，其中 %3 个已被其他客户端占用</translation>
     </message>
     <message>
         <source>The cluster needs up to %2 connections; the server allows %1</source>
-        <translation type="unfinished"></translation>
+        <translation>集群最多需要 %2 个连接；服务器允许 %1 个</translation>
     </message>
     <message>
         <source>Read access is OK</source>
-        <translation type="unfinished"></translation>
+        <translation>读取权限正常</translation>
     </message>
     <message>
         <source>Read access is OK. The committing node will create the folder %1</source>
-        <translation type="unfinished"></translation>
+        <translation>读取权限正常。提交节点将创建目录 %1</translation>
     </message>
     <message>
         <source>%1 has failed: %2</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 失败：%2</translation>
     </message>
     <message>
         <source>%1 does not respond</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 无响应</translation>
     </message>
     <message>
         <source>%1 has ended: %2</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 已退出：%2</translation>
     </message>
     <message>
         <source>is a folder; choose the zip from WSO2</source>
-        <translation type="unfinished"></translation>
+        <translation>是目录；请选择 WSO2 提供的 zip</translation>
     </message>
     <message>
         <source>Starting %1...</source>
-        <translation type="unfinished"></translation>
+        <translation>正在启动 %1...</translation>
     </message>
     <message>
         <source>is not empty; choose a new folder for the sandbox</source>
-        <translation type="unfinished"></translation>
+        <translation>不为空；请为沙盒选择新目录</translation>
     </message>
     <message>
         <source>this sandbox is already running; stop it, or choose another folder</source>
-        <translation type="unfinished"></translation>
+        <translation>此沙盒已在运行；请将其停止，或选择其他目录</translation>
     </message>
     <message>
         <source>this sandbox was created for another pack; choose a new folder</source>
-        <translation type="unfinished"></translation>
+        <translation>此沙盒是为其他产品包创建的；请选择新目录</translation>
     </message>
     <message>
         <source>this plan uses servers or folders outside the sandbox; move it to another folder</source>
-        <translation type="unfinished"></translation>
+        <translation>此方案使用了沙盒之外的服务器或目录；请将其移到其他目录</translation>
     </message>
     <message>
         <source>Downloading the JDBC driver and the SVN client libraries...</source>
-        <translation type="unfinished"></translation>
+        <translation>正在下载 JDBC 驱动和 SVN 客户端库...</translation>
     </message>
     <message>
         <source>Starting MariaDB and Subversion...</source>
-        <translation type="unfinished"></translation>
+        <translation>正在启动 MariaDB 和 Subversion...</translation>
     </message>
     <message>
         <source>Creating the databases...</source>
-        <translation type="unfinished"></translation>
+        <translation>正在创建数据库...</translation>
     </message>
     <message>
         <source>Unpacking the product pack for %1...</source>
-        <translation type="unfinished"></translation>
+        <translation>正在为 %1 解压产品包...</translation>
     </message>
     <message>
         <source>The sandbox needs these programs: %1. On Debian, install them with: %2</source>
-        <translation type="unfinished"></translation>
+        <translation>沙盒需要以下程序：%1。在 Debian 上可用此命令安装：%2</translation>
     </message>
     <message>
         <source>Test passed</source>
-        <translation type="unfinished"></translation>
+        <translation>测试通过</translation>
     </message>
     <message>
         <source>Warning</source>
-        <translation type="unfinished"></translation>
+        <translation>警告</translation>
     </message>
     <message>
         <source>Error</source>
-        <translation type="unfinished"></translation>
+        <translation>错误</translation>
     </message>
     <message>
         <source>No response</source>
-        <translation type="unfinished"></translation>
+        <translation>无响应</translation>
     </message>
     <message>
         <source>If the active node fails, the standby node takes over.</source>
-        <translation type="unfinished"></translation>
+        <translation>主用节点故障时，由备用节点接管。</translation>
     </message>
     <message>
         <source>No address</source>
-        <translation type="unfinished"></translation>
+        <translation>无地址</translation>
     </message>
     <message>
         <source>(no name)</source>
-        <translation type="unfinished"></translation>
+        <translation>（未命名）</translation>
     </message>
     <message>
         <source>High-availability pair</source>
-        <translation type="unfinished"></translation>
+        <translation>高可用节点对</translation>
     </message>
     <message>
         <source>Both nodes have all roles</source>
-        <translation type="unfinished"></translation>
+        <translation>两个节点都具有所有角色</translation>
     </message>
     <message>
         <source>ZooKeeper: %1 of %2 responded</source>
-        <translation type="unfinished"></translation>
+        <translation>ZooKeeper：%1/%2 有响应</translation>
     </message>
     <message>
         <source>Event store</source>
-        <translation type="unfinished">事件存储</translation>
+        <translation>事件存储</translation>
     </message>
     <message>
         <source>Used by all nodes</source>
-        <translation type="unfinished"></translation>
+        <translation>所有节点共用</translation>
     </message>
     <message>
         <source>%1 commits</source>
-        <translation type="unfinished"></translation>
+        <translation>由 %1 提交</translation>
     </message>
     <message>
         <source>Download %1 (%2) with --fetch-jars</source>
-        <translation type="unfinished"></translation>
+        <translation>请用 --fetch-jars 下载 %1（%2）</translation>
     </message>
     <message>
         <source>Download them with --fetch-jars</source>
-        <translation type="unfinished"></translation>
+        <translation>请用 --fetch-jars 下载</translation>
     </message>
     <message>
         <source>Enter the IP address of %1</source>
-        <translation type="unfinished"></translation>
+        <translation>请输入 %1 的 IP 地址</translation>
     </message>
     <message>
         <source>Add it under Host names, or to DNS</source>
-        <translation type="unfinished"></translation>
+        <translation>请将其添加到“主机名”或 DNS</translation>
     </message>
     <message>
         <source>The unknown key &quot;%1&quot; is ignored</source>
-        <translation type="unfinished"></translation>
+        <translation>已忽略未知的键 &quot;%1&quot;</translation>
     </message>
     <message>
         <source>Correct it in the plan file.</source>
-        <translation type="unfinished"></translation>
+        <translation>请在方案文件中更正。</translation>
     </message>
     <message>
         <source>The indexer runs, but has dropped out of the group of indexers (as of %1)</source>
-        <translation type="unfinished"></translation>
+        <translation>索引器在运行，但已脱离索引器组（截至 %1）</translation>
     </message>
     <message>
         <source>Restart this indexer</source>
-        <translation type="unfinished"></translation>
+        <translation>请重启此索引器</translation>
     </message>
     <message>
         <source>No indexer is running, so every search finds nothing</source>
-        <translation type="unfinished"></translation>
+        <translation>没有索引器在运行，因此所有搜索都没有结果</translation>
     </message>
     <message>
         <source>Searches miss events. Index shards without a running owner: %1 of %2 (as of %3)</source>
-        <translation type="unfinished"></translation>
+        <translation>搜索会遗漏事件。所有者未运行的索引分片：%1 个，共 %2 个（截至 %3）</translation>
     </message>
     <message>
         <source>Start or restart the indexers, one after another</source>
-        <translation type="unfinished"></translation>
+        <translation>请逐个启动或重启索引器</translation>
     </message>
     <message>
         <source>Copies of the index belong to a node ID that no node has: %1</source>
-        <translation type="unfinished"></translation>
+        <translation>索引副本所属的节点 ID 不属于任何节点：%1</translation>
     </message>
     <message>
         <source>Give this ID to the indexer that has replaced the former one</source>
-        <translation type="unfinished"></translation>
+        <translation>请将此 ID 分配给取代原索引器的那个索引器</translation>
     </message>
     <message>
         <source>&quot;%1&quot;, logged at %2</source>
-        <translation type="unfinished"></translation>
+        <translation>“%1”，记录于 %2</translation>
     </message>
     <message>
         <source>&quot;%1&quot;, logged first at %2 and last at %3</source>
-        <translation type="unfinished"></translation>
+        <translation>“%1”，首次记录于 %2，最后记录于 %3</translation>
     </message>
     <message>
         <source>The log has an error that DAS Setup does not know</source>
-        <translation type="unfinished"></translation>
+        <translation>日志中有 DAS Setup 无法识别的错误</translation>
     </message>
     <message>
         <source>Earlier: %1</source>
-        <translation type="unfinished"></translation>
+        <translation>此前：%1</translation>
     </message>
     <message>
         <source>The other nodes lost this server at %1, although it kept running</source>
-        <translation type="unfinished"></translation>
+        <translation>此服务器一直在运行，但其他节点在 %1 与它失去了联系</translation>
     </message>
     <message>
         <source>Open the cluster port in both directions, then restart this node</source>
-        <translation type="unfinished"></translation>
+        <translation>请双向开放集群端口，然后重启此节点</translation>
     </message>
     <message>
         <source>The server is down: the other nodes lost it at %1</source>
-        <translation type="unfinished"></translation>
+        <translation>服务器已宕机：其他节点在 %1 与它失去了联系</translation>
     </message>
     <message>
         <source>Check its host, then start the server</source>
-        <translation type="unfinished"></translation>
+        <translation>请检查其主机，然后启动服务器</translation>
     </message>
     <message>
         <source>It lost the connection to %1 at %2</source>
-        <translation type="unfinished"></translation>
+        <translation>它在 %2 与 %1 断开了连接</translation>
     </message>
     <message>
         <source>Events are not stored, because no running receiver is the active one</source>
-        <translation type="unfinished"></translation>
+        <translation>运行中的接收器都不是主用接收器，因此事件未被存储</translation>
     </message>
     <message>
         <source>Compare domain and members, then restart this receiver</source>
-        <translation type="unfinished"></translation>
+        <translation>请比较集群域和成员，然后重启此接收器</translation>
     </message>
     <message>
         <source>Check where log4j.properties sends the log</source>
-        <translation type="unfinished"></translation>
+        <translation>请检查 log4j.properties 将日志输出到何处</translation>
     </message>
     <message>
         <source>Choose its log with --logs %1=FILE</source>
-        <translation type="unfinished"></translation>
+        <translation>请用 --logs %1=FILE 指定其日志</translation>
     </message>
     <message>
         <source>Cluster members and roles are not verified, because the log does not reach back to the start of the server</source>
-        <translation type="unfinished"></translation>
+        <translation>日志未涵盖服务器启动时的记录，因此未验证集群成员和角色</translation>
     </message>
     <message>
         <source>Send a test event to check that the cluster works</source>
-        <translation type="unfinished"></translation>
+        <translation>请发送测试事件以检查集群是否正常工作</translation>
     </message>
     <message>
         <source>The server is shutting down</source>
-        <translation type="unfinished"></translation>
+        <translation>服务器正在关闭</translation>
     </message>
     <message>
         <source>Wait until it has stopped, then start it</source>
-        <translation type="unfinished"></translation>
+        <translation>请等待其停止，然后再启动</translation>
     </message>
     <message>
         <source>The server has ended without shutting down. Its log ends at %1</source>
-        <translation type="unfinished"></translation>
+        <translation>服务器未经正常关闭就退出了。其日志止于 %1</translation>
     </message>
     <message>
         <source>Check whether the host has restarted or run out of memory, then start the server</source>
-        <translation type="unfinished"></translation>
+        <translation>请检查主机是否重启过或内存耗尽，然后启动服务器</translation>
     </message>
     <message>
         <source>The start is stuck, because the cluster has lost the flag for which every starting node waits</source>
-        <translation type="unfinished"></translation>
+        <translation>启动已卡住，因为集群丢失了每个启动中的节点都要等待的标志</translation>
     </message>
     <message>
         <source>Stop all nodes, then start them. Restarting only this node does not help</source>
-        <translation type="unfinished"></translation>
+        <translation>请停止所有节点，然后再启动。只重启此节点无效</translation>
     </message>
     <message>
         <source>The start that began at %1 is stuck</source>
-        <translation type="unfinished"></translation>
+        <translation>于 %1 开始的启动已卡住</translation>
     </message>
     <message>
         <source>Read the end of the log, then restart the server</source>
-        <translation type="unfinished"></translation>
+        <translation>请查看日志末尾，然后重启服务器</translation>
     </message>
     <message>
         <source>Wait a few minutes, then check again</source>
-        <translation type="unfinished"></translation>
+        <translation>请等待几分钟，然后重新检查</translation>
     </message>
     <message>
         <source>Testing</source>
-        <translation type="unfinished"></translation>
+        <translation>测试中</translation>
     </message>
     <message>
         <source>Test outdated</source>
-        <translation type="unfinished"></translation>
+        <translation>测试已过时</translation>
     </message>
     <message>
         <source>Tested at %1. %2</source>
-        <translation type="unfinished"></translation>
+        <translation>已于 %1 测试。%2</translation>
     </message>
     <message>
         <source>%1 → %2</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 → %2</translation>
     </message>
     <message>
         <source>Compared with the installation folders on this computer.</source>
-        <translation type="unfinished"></translation>
+        <translation>与本机上的安装目录比较。</translation>
     </message>
     <message>
         <source>Compared with the files that were last read from the nodes.</source>
-        <translation type="unfinished"></translation>
+        <translation>与上次从节点读取的文件比较。</translation>
     </message>
     <message>
         <source>Compared with the last deployment from this computer.</source>
-        <translation type="unfinished"></translation>
+        <translation>与上次从本机执行的部署比较。</translation>
     </message>
     <message>
         <source>Compared with the original files of the product pack.</source>
-        <translation type="unfinished"></translation>
+        <translation>与产品包的原始文件比较。</translation>
     </message>
     <message>
         <source>JDBC URL</source>
-        <translation type="unfinished"></translation>
+        <translation>JDBC URL</translation>
     </message>
     <message>
         <source>No pending changes</source>
-        <translation type="unfinished"></translation>
+        <translation>没有待部署的更改</translation>
     </message>
     <message>
         <source>%1 on %2 will change</source>
         <comment>28 files, 7 nodes</comment>
-        <translation type="unfinished"></translation>
+        <translation>将更改 %2上的 %1</translation>
     </message>
     <message numerus="yes">
         <source>%n files</source>
-        <translation type="unfinished">
+        <translation>
             <numerusform>%n 个文件</numerusform>
         </translation>
     </message>
     <message numerus="yes">
         <source>%n nodes</source>
-        <translation type="unfinished">
+        <translation>
             <numerusform>%n 个节点</numerusform>
         </translation>
     </message>
     <message>
         <source>Complete cluster configuration</source>
-        <translation type="unfinished"></translation>
+        <translation>完整的集群配置</translation>
     </message>
     <message>
         <source>%1 (%2)</source>
-        <translation type="unfinished"></translation>
+        <translation>%1（%2）</translation>
     </message>
     <message numerus="yes">
         <source>%n more changes</source>
-        <translation type="unfinished">
-            <numerusform></numerusform>
+        <translation>
+            <numerusform>另有 %n 处更改</numerusform>
         </translation>
     </message>
     <message>
         <source>Running servers must restart, and servers with the old and the new values do not form one cluster.</source>
-        <translation type="unfinished"></translation>
+        <translation>运行中的服务器必须重启，且使用旧值和新值的服务器无法组成同一个集群。</translation>
     </message>
     <message>
         <source>Running servers must restart to use the new values.</source>
-        <translation type="unfinished"></translation>
+        <translation>运行中的服务器必须重启才能使用新值。</translation>
     </message>
     <message>
         <source>Running servers need no restart.</source>
-        <translation type="unfinished"></translation>
+        <translation>运行中的服务器无需重启。</translation>
     </message>
     <message>
         <source>Copied</source>
-        <translation type="unfinished">已复制</translation>
+        <translation>已复制</translation>
     </message>
     <message>
         <source>A Carbon application failed to deploy, and the server has removed its artifacts again</source>
-        <translation type="unfinished"></translation>
+        <translation>某个 Carbon 应用部署失败，服务器已移除其工件</translation>
     </message>
     <message>
         <source>A publisher is refused because of its password, so its events are lost</source>
-        <translation type="unfinished"></translation>
+        <translation>某个发布端因密码问题被拒绝，其事件因此丢失</translation>
     </message>
     <message>
         <source>A stream was removed before its event receiver</source>
-        <translation type="unfinished"></translation>
+        <translation>流先于其事件接收器被移除</translation>
     </message>
     <message>
         <source>Accepted events were not stored, or not indexed</source>
-        <translation type="unfinished"></translation>
+        <translation>已接受的事件未存储或未建立索引</translation>
     </message>
     <message>
         <source>Add that name to the certificate, or set the hostname in portal/configs/designer.json to a name that it has</source>
-        <translation type="unfinished"></translation>
+        <translation>请将该名称添加到证书，或将 portal/configs/designer.json 中的 hostname 设为证书已有的名称</translation>
     </message>
     <message>
         <source>Check that all indexers and the event store run, and read the cause below this line</source>
-        <translation type="unfinished"></translation>
+        <translation>请确认所有索引器和事件存储都在运行，并查看此行之后的原因</translation>
     </message>
     <message>
         <source>Check that receiver&apos;s address, certificate and password in the file in deployment/server/eventpublishers</source>
-        <translation type="unfinished"></translation>
+        <translation>请在 deployment/server/eventpublishers 下的文件中检查该接收器的地址、证书和密码</translation>
     </message>
     <message>
         <source>Compare the stream&apos;s definition on this node with that of the publisher</source>
-        <translation type="unfinished"></translation>
+        <translation>请将此节点上的流定义与发布端的比较</translation>
     </message>
     <message>
         <source>Correct the password where the publisher keeps it: in api-manager.xml, in its files in deployment/server/eventpublishers, or in its own settings</source>
-        <translation type="unfinished"></translation>
+        <translation>请在发布端保存密码的位置更正密码：api-manager.xml、deployment/server/eventpublishers 下的文件，或其自身的设置</translation>
     </message>
     <message>
         <source>Dashboards stay empty, because the certificate lacks the host name that the portal uses</source>
-        <translation type="unfinished"></translation>
+        <translation>证书中缺少门户所用的主机名，因此仪表板一片空白</translation>
     </message>
     <message>
         <source>Deploy the stream on this node, in the version that the publisher sends</source>
-        <translation type="unfinished"></translation>
+        <translation>请在此节点上部署该流，版本须与发布端发送的一致</translation>
     </message>
     <message>
         <source>Events are dropped, because their stream is not deployed on this node</source>
-        <translation type="unfinished"></translation>
+        <translation>事件所属的流未部署在此节点上，因此事件被丢弃</translation>
     </message>
     <message>
         <source>Events are dropped, because they do not match their stream</source>
-        <translation type="unfinished"></translation>
+        <translation>事件与所属的流不匹配，因此被丢弃</translation>
     </message>
     <message>
         <source>Events are dropped, because this node cannot pass them on to the address in this line</source>
-        <translation type="unfinished"></translation>
+        <translation>此节点无法将事件转发到此行中的地址，因此事件被丢弃</translation>
     </message>
     <message>
         <source>If this continues although all nodes run, restart this node</source>
-        <translation type="unfinished"></translation>
+        <translation>如果所有节点都在运行但问题仍然存在，请重启此节点</translation>
     </message>
     <message>
         <source>If you have removed both, or have cancelled a test event, nothing needs to be done</source>
-        <translation type="unfinished"></translation>
+        <translation>如果您已将两者都移除，或取消过测试事件，则无需处理</translation>
     </message>
     <message>
         <source>Install Java 8, set JAVA_HOME to it, and start the server again</source>
-        <translation type="unfinished"></translation>
+        <translation>请安装 Java 8，将 JAVA_HOME 指向它，然后重新启动服务器</translation>
     </message>
     <message>
         <source>Read the cause below this line, and deploy the file in deployment/server/eventsink again</source>
-        <translation type="unfinished"></translation>
+        <translation>请查看此行之后的原因，并重新部署 deployment/server/eventsink 中的文件</translation>
     </message>
     <message>
         <source>Read the error above this line, correct the application, and deploy it again</source>
-        <translation type="unfinished"></translation>
+        <translation>请查看此行之前的错误，更正应用，然后重新部署</translation>
     </message>
     <message>
         <source>Reduce the heap size of this node in the plan, or add memory</source>
-        <translation type="unfinished"></translation>
+        <translation>请在方案中减小此节点的堆大小，或增加内存</translation>
     </message>
     <message>
         <source>Run das-setup test, which checks the privileges and the server&apos;s settings. If it passes, compare rdbms-config.xml with the original file</source>
-        <translation type="unfinished"></translation>
+        <translation>请运行 das-setup test 检查权限和服务器设置。如果通过，请将 rdbms-config.xml 与原始文件比较</translation>
     </message>
     <message>
         <source>Run the script again. If this repeats, let each Spark worker run only one executor</source>
-        <translation type="unfinished"></translation>
+        <translation>请再次运行脚本。如果反复出现，请让每个 Spark Worker 只运行一个 Executor</translation>
     </message>
     <message>
         <source>Spark has lost the connection to another analyzer</source>
-        <translation type="unfinished"></translation>
+        <translation>Spark 与另一个分析器的连接已断开</translation>
     </message>
     <message>
         <source>Start all indexers. While it waits, this node may log new members late: check the status again in two minutes</source>
-        <translation type="unfinished"></translation>
+        <translation>请启动所有索引器。等待期间，此节点可能延迟记录新成员：请在两分钟后重新检查状态</translation>
     </message>
     <message>
         <source>Start that analyzer, and open Spark&apos;s ports between the analyzers</source>
-        <translation type="unfinished"></translation>
+        <translation>请启动该分析器，并在分析器之间开放 Spark 的端口</translation>
     </message>
     <message>
         <source>Start the receiver at that address, and let this node reach it</source>
-        <translation type="unfinished"></translation>
+        <translation>请启动该地址上的接收器，并确保此节点能访问它</translation>
     </message>
     <message>
         <source>Stop the server, delete repository/deployment/server/.svn, and start the server</source>
-        <translation type="unfinished"></translation>
+        <translation>请停止服务器，删除 repository/deployment/server/.svn，然后启动服务器</translation>
     </message>
     <message>
         <source>The database has cancelled a write because of a deadlock, so a script has failed</source>
-        <translation type="unfinished"></translation>
+        <translation>数据库因死锁取消了一次写入，导致脚本失败</translation>
     </message>
     <message>
         <source>The database refused a write, and the record store does not log the reason</source>
-        <translation type="unfinished"></translation>
+        <translation>数据库拒绝了一次写入，而记录存储未在日志中记录原因</translation>
     </message>
     <message>
         <source>The events of a stream are not stored, because its event store could not be deployed</source>
-        <translation type="unfinished"></translation>
+        <translation>某个流的事件存储未能部署，因此其事件未被存储</translation>
     </message>
     <message>
         <source>The host has too little memory for the server&apos;s heap</source>
-        <translation type="unfinished"></translation>
+        <translation>主机内存不足以容纳服务器的堆</translation>
     </message>
     <message>
         <source>The synchronizer fails at every run, probably because its first checkout was interrupted</source>
-        <translation type="unfinished"></translation>
+        <translation>同步器每次运行都失败，可能是因为其首次检出被中断</translation>
     </message>
     <message>
         <source>This Java is too new for the server</source>
-        <translation type="unfinished"></translation>
+        <translation>此 Java 版本对服务器来说过高</translation>
     </message>
     <message>
         <source>This node cannot sign in at the receiver in this line, so its events do not arrive there</source>
-        <translation type="unfinished"></translation>
+        <translation>此节点无法登录此行中的接收器，因此其事件无法送达</translation>
     </message>
     <message>
         <source>This is the former name of the command status. Exit code 1: a node has an error or no log. Exit code 3: a log cannot be read, or all logs are missing.</source>
-        <translation type="unfinished"></translation>
+        <translation>这是 status 命令的旧名称。退出码 1：有节点出错或没有日志。退出码 3：有日志无法读取，或所有日志均缺失。</translation>
     </message>
     <message>
         <source>Only one indexer node</source>
-        <translation type="unfinished"></translation>
+        <translation>只有一个索引器节点</translation>
     </message>
     <message>
         <source>Add a second indexer node</source>
-        <translation type="unfinished"></translation>
+        <translation>添加第二个索引器节点</translation>
     </message>
     <message>
         <source>Only one analyzer node</source>
-        <translation type="unfinished"></translation>
+        <translation>只有一个分析器节点</translation>
     </message>
     <message>
         <source>Add a second analyzer node</source>
-        <translation type="unfinished"></translation>
+        <translation>添加第二个分析器节点</translation>
     </message>
     <message>
         <source>Only one dashboard node</source>
-        <translation type="unfinished"></translation>
+        <translation>只有一个仪表板节点</translation>
     </message>
     <message>
         <source>Add a second dashboard node</source>
-        <translation type="unfinished"></translation>
+        <translation>添加第二个仪表板节点</translation>
     </message>
     <message>
         <source>%1: the product pack was unpacked in %2</source>
-        <translation type="unfinished"></translation>
+        <translation>%1：产品包已解压到 %2</translation>
     </message>
     <message>
         <source>%1: has moved to %2 with its settings, node ID, index and applications. %3 remains for undo; do not start its server</source>
-        <translation type="unfinished"></translation>
+        <translation>%1：已连同其设置、节点 ID、索引和应用迁移到 %2。%3 保留以供撤销；请勿启动其中的服务器</translation>
     </message>
     <message>
         <source>Checks the plan, the product pack, the keystore and the installation folders</source>
-        <translation type="unfinished"></translation>
+        <translation>检查方案、产品包、密钥库和安装目录</translation>
     </message>
     <message>
         <source>A restarting receiver loses events. Close its event ports with a temporary firewall rule until it stores events again?</source>
-        <translation type="unfinished"></translation>
+        <translation>接收器重启时会丢失事件。是否用临时防火墙规则关闭其事件端口，直到它恢复存储事件？</translation>
     </message>
     <message>
         <source>The event ports stay open during restarts. To close them, use --close-event-ports.</source>
-        <translation type="unfinished"></translation>
+        <translation>重启期间事件端口保持开放。若要关闭，请使用 --close-event-ports。</translation>
     </message>
     <message>
         <source>Move these nodes to their new installation folders: %1?</source>
-        <translation type="unfinished"></translation>
+        <translation>是否将以下节点迁移到新的安装目录：%1？</translation>
     </message>
     <message>
         <source>Keeps clients away from each restarting receiver with a temporary firewall rule. This needs root on the hosts</source>
-        <translation type="unfinished"></translation>
+        <translation>用临时防火墙规则阻止客户端连接正在重启的接收器。需要主机的 root 权限</translation>
     </message>
     <message>
         <source>The password of the product&apos;s administrator</source>
-        <translation type="unfinished"></translation>
+        <translation>产品管理员的密码</translation>
     </message>
     <message>
         <source>The password of the cluster&apos;s keystore</source>
-        <translation type="unfinished"></translation>
+        <translation>集群密钥库的密码</translation>
     </message>
     <message>
         <source>The plan has no keystore to renew. Run `das-setup keys` without --renew, or enter the nodes&apos; keystore as security/keystore</source>
-        <translation type="unfinished"></translation>
+        <translation>方案中没有可续期的密钥库。请运行不带 --renew 的 `das-setup keys`，或将节点的密钥库填入 security/keystore</translation>
     </message>
     <message>
         <source>The plan&apos;s keystore does not exist. Restore it, or remove security/keystore from the plan to create a new key pair</source>
-        <translation type="unfinished"></translation>
+        <translation>方案的密钥库不存在。请还原它，或从方案中移除 security/keystore 以创建新的密钥对</translation>
     </message>
     <message>
         <source>Created a key pair, and entered its keystore in the plan. Keep the keystore private, and back it up.</source>
-        <translation type="unfinished"></translation>
+        <translation>已创建密钥对，并将其密钥库填入方案。请对密钥库保密并做好备份。</translation>
     </message>
     <message>
         <source>Copied the keystore into the JKS format, and entered the copy in the plan.</source>
-        <translation type="unfinished"></translation>
+        <translation>已将密钥库复制为 JKS 格式，并将副本填入方案。</translation>
     </message>
     <message>
         <source>The plan already has a keystore, which is not changed. To renew its certificate, use --renew.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Renewed the certificate. The key is the same, so Secure Vault and WSO2&apos;s publishers keep working.</source>
-        <translation type="unfinished"></translation>
+        <translation>方案已有密钥库，不会更改。若要续期其证书，请使用 --renew。</translation>
     </message>
     <message>
         <source>Keystore: %1</source>
-        <translation type="unfinished"></translation>
+        <translation>密钥库：%1</translation>
     </message>
     <message>
         <source>Certificate: %1</source>
-        <translation type="unfinished"></translation>
+        <translation>证书：%1</translation>
     </message>
     <message>
         <source>Names: %1</source>
-        <translation type="unfinished"></translation>
+        <translation>名称：%1</translation>
     </message>
     <message>
         <source>Valid until: %1</source>
-        <translation type="unfinished"></translation>
+        <translation>有效期至：%1</translation>
     </message>
     <message>
         <source>Copy the certificate to each publisher, and import it there:</source>
-        <translation type="unfinished"></translation>
+        <translation>请将证书复制到每个发布端并导入：</translation>
     </message>
     <message>
         <source>The certificate cannot contain %1, because a name in it may only have letters, digits, hyphens and dots.</source>
-        <translation type="unfinished"></translation>
+        <translation>证书不能包含 %1，因为证书中的名称只能由字母、数字、连字符和点组成。</translation>
     </message>
     <message>
         <source>Creates the cluster&apos;s key pair, or renews its certificate</source>
-        <translation type="unfinished"></translation>
+        <translation>创建集群的密钥对，或续期其证书</translation>
     </message>
     <message>
         <source>Creates a keystore and its certificate file beside the plan, and enters the keystore in the plan. Without a password for it, one is generated. If the plan has a keystore, its key is never replaced, but a PKCS12 file is copied into the JKS format. This command needs Java&apos;s keytool.</source>
-        <translation type="unfinished"></translation>
+        <translation>在方案所在目录创建密钥库及其证书文件，并将密钥库填入方案。未提供密钥库密码时会自动生成。如果方案已有密钥库，绝不会替换其密钥，但会将 PKCS12 文件复制为 JKS 格式。此命令需要 Java 的 keytool。</translation>
     </message>
     <message>
         <source>Creates a new certificate for the same key, with the names of all nodes</source>
-        <translation type="unfinished"></translation>
+        <translation>为同一密钥创建新证书，其中包含所有节点的名称</translation>
     </message>
     <message>
         <source>The node has returned from %1 to %2. Enter that folder in the plan</source>
-        <translation type="unfinished"></translation>
+        <translation>节点已从 %1 迁回 %2。请将该目录填入方案</translation>
     </message>
     <message>
         <source>The nodes have started, and listen on all network interfaces. Sign in as admin, with admin.password from the file above.</source>
-        <translation type="unfinished"></translation>
+        <translation>节点已启动，正在监听所有网络接口。请以 admin 登录，密码为上述文件中的 admin.password。</translation>
     </message>
     <message>
         <source>%1 was generated and saved in %2. Keep this file private, and back it up</source>
-        <translation type="unfinished"></translation>
+        <translation>已生成 %1 并保存到 %2。请对此文件保密并做好备份</translation>
     </message>
     <message>
         <source>%1 is missing, and the cluster has one already. Restore %2, or use --secrets FILE or %3</source>
-        <translation type="unfinished"></translation>
+        <translation>缺少 %1，而集群已设有该密码。请还原 %2，或使用 --secrets FILE 或 %3</translation>
     </message>
     <message>
         <source>%1 must have 5 to 30 characters and no spaces; the server refuses to sign in with any other password</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 必须为 5 到 30 个字符且不含空格；否则服务器会拒绝用该密码登录</translation>
     </message>
     <message>
         <source>After the cluster&apos;s first start, the administrator&apos;s password in user-mgt.xml has no effect. Change it in the management console too, under Configure, Users and Roles, Change My Password</source>
-        <translation type="unfinished"></translation>
+        <translation>集群首次启动后，user-mgt.xml 中的管理员密码不再起作用。请同时在管理控制台的 Configure &gt; Users and Roles &gt; Change My Password 中更改</translation>
     </message>
     <message>
         <source>The truststore %1 is not changed, because it has its own password, format or folder; import the cluster&apos;s certificate there with keytool -importcert</source>
-        <translation type="unfinished"></translation>
+        <translation>信任库 %1 有自己的密码、格式或目录，因此不会更改；请用 keytool -importcert 将集群的证书导入其中</translation>
     </message>
     <message>
         <source>Trusts the cluster&apos;s certificate instead of WSO2&apos;s default one</source>
-        <translation type="unfinished"></translation>
+        <translation>信任集群的证书，而不是 WSO2 的默认证书</translation>
     </message>
     <message>
         <source>Secure Vault has encrypted these passwords with the node&apos;s current key, and a different key cannot decrypt them. Enter them here as plain text in square brackets, with the new keystore password. Then deploy, and encrypt them again</source>
-        <translation type="unfinished"></translation>
+        <translation>Secure Vault 已用节点当前的密钥加密这些密码，其他密钥无法解密。请在此处以方括号括起的明文填写这些密码以及新的密钥库密码，然后部署并重新加密</translation>
     </message>
     <message>
         <source>A keystore in the PKCS12 format cannot be read without its password; convert it with `das-setup keys`</source>
-        <translation type="unfinished"></translation>
+        <translation>没有密码无法读取 PKCS12 格式的密钥库；请用 `das-setup keys` 转换</translation>
     </message>
     <message>
         <source>The keystore password is in Secure Vault, and is not changed; make sure that it is the new keystore&apos;s</source>
-        <translation type="unfinished"></translation>
+        <translation>密钥库密码位于 Secure Vault 中，不会更改；请确保它是新密钥库的密码</translation>
     </message>
     <message>
         <source>The cluster&apos;s key pair</source>
-        <translation type="unfinished"></translation>
+        <translation>集群的密钥对</translation>
     </message>
     <message>
         <source>The cluster&apos;s key pair is not created yet</source>
-        <translation type="unfinished"></translation>
+        <translation>尚未创建集群的密钥对</translation>
     </message>
     <message>
         <source>proxyPort in catalina-server.xml and the host in the portal&apos;s designer.json are not changed; reset them if the node is no longer behind a load balancer</source>
-        <translation type="unfinished"></translation>
+        <translation>catalina-server.xml 中的 proxyPort 和门户 designer.json 中的主机不会更改；如果节点已不在负载均衡器之后，请将其重置</translation>
     </message>
     <message>
         <source>analytics-config.xml has its own list of tables to purge, which is not changed</source>
-        <translation type="unfinished"></translation>
+        <translation>analytics-config.xml 有自己的待清除表列表，不会更改</translation>
     </message>
     <message>
         <source>Purging stays on and deletes old events; to stop it, set purging-enable to false in analytics-config.xml of all nodes</source>
-        <translation type="unfinished"></translation>
+        <translation>清除功能保持启用，会删除旧事件；若要停用，请在所有节点的 analytics-config.xml 中将 purging-enable 设为 false</translation>
     </message>
     <message>
         <source>The applications in %1 are not copied, because the snapshot of %2 does not list them; create it again</source>
-        <translation type="unfinished"></translation>
+        <translation>%2 的快照未列出 %1 中的应用，因此不会复制；请重新创建快照</translation>
     </message>
     <message>
         <source>The web application %1 is not copied; copy it from %2</source>
-        <translation type="unfinished"></translation>
+        <translation>不会复制 Web 应用 %1；请从 %2 复制</translation>
     </message>
     <message>
         <source>The node is in %1, but the plan has %2</source>
-        <translation type="unfinished"></translation>
+        <translation>节点位于 %1，但方案中为 %2</translation>
     </message>
     <message>
         <source>Deploy the plan to move the node, or enter its current installation folder in the plan</source>
-        <translation type="unfinished"></translation>
+        <translation>请部署方案以迁移节点，或将其当前安装目录填入方案</translation>
     </message>
     <message>
         <source>Check the administrator&apos;s password (%1), and that this user has the permission to publish events. After the cluster&apos;s first start, only the management console can change the password</source>
-        <translation type="unfinished"></translation>
+        <translation>请检查管理员密码（%1），并确认该用户有发布事件的权限。集群首次启动后，只能在管理控制台中更改密码</translation>
     </message>
     <message>
         <source>The program ansible-playbook is not installed on this computer. Install the package ansible-core, or run `pipx install ansible-core`</source>
-        <translation type="unfinished"></translation>
+        <translation>本机未安装 ansible-playbook 程序。请安装 ansible-core 软件包，或运行 `pipx install ansible-core`</translation>
     </message>
     <message>
         <source>A temporary firewall rule keeps Thrift and binary clients away from each restarting receiver. Events can still be lost if a client&apos;s queue fills up, or if they arrive in another way.</source>
-        <translation type="unfinished"></translation>
+        <translation>临时防火墙规则会阻止 Thrift 和二进制客户端连接正在重启的接收器。如果客户端队列已满，或事件通过其他方式到达，事件仍可能丢失。</translation>
     </message>
     <message>
         <source>While a receiver restarts, the events of up to a minute can be lost without an error. Closing the event ports prevents most of that.</source>
-        <translation type="unfinished"></translation>
+        <translation>接收器重启期间，最多一分钟的事件可能丢失且不报错。关闭事件端口可避免其中大部分丢失。</translation>
     </message>
     <message>
         <source>Events can be lost until the receivers run again. Stop the clients first if every event counts.</source>
-        <translation type="unfinished"></translation>
+        <translation>在接收器恢复运行之前，事件可能丢失。如果不允许丢失任何事件，请先停止客户端。</translation>
     </message>
     <message>
         <source>Searches can miss events for a while, and a running Spark script can fail.</source>
-        <translation type="unfinished"></translation>
+        <translation>搜索可能暂时遗漏事件，正在运行的 Spark 脚本可能失败。</translation>
     </message>
     <message>
         <source>Inspecting the nodes</source>
-        <translation type="unfinished"></translation>
+        <translation>正在探查节点</translation>
     </message>
     <message>
         <source>Comparing the files</source>
-        <translation type="unfinished"></translation>
+        <translation>正在比较文件</translation>
     </message>
     <message>
         <source>Checking the hosts</source>
-        <translation type="unfinished"></translation>
+        <translation>正在检查主机</translation>
     </message>
     <message>
         <source>Reviewing the changes</source>
-        <translation type="unfinished"></translation>
+        <translation>正在审阅更改</translation>
     </message>
     <message>
         <source>Checking the running servers</source>
-        <translation type="unfinished"></translation>
+        <translation>正在检查运行中的服务器</translation>
     </message>
     <message>
         <source>Preparing the databases</source>
-        <translation type="unfinished"></translation>
+        <translation>正在准备数据库</translation>
     </message>
     <message>
         <source>Configuring the nodes</source>
-        <translation type="unfinished">正在配置节点</translation>
+        <translation>正在配置节点</translation>
     </message>
     <message>
         <source>Checking the cluster</source>
-        <translation type="unfinished"></translation>
+        <translation>正在检查集群</translation>
     </message>
     <message>
         <source>Recording the deployment</source>
-        <translation type="unfinished"></translation>
+        <translation>正在记录部署</translation>
     </message>
     <message>
         <source>Updating the snapshots</source>
-        <translation type="unfinished"></translation>
+        <translation>正在更新快照</translation>
     </message>
     <message>
         <source>%1 cannot return with its old index node ID, which %2 uses now. Move its installation folder away, then deploy again</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 不能以原索引节点 ID 重新加入，该 ID 现由 %2 使用。请移走其安装目录，然后重新部署</translation>
     </message>
     <message>
         <source>%1: unpack the product pack there, or choose its zip</source>
-        <translation type="unfinished"></translation>
+        <translation>%1：请将产品包解压到该处，或选择其 zip</translation>
     </message>
     <message>
         <source>stop the server of %1 first: it runs in %2, and moves to %3</source>
-        <translation type="unfinished"></translation>
+        <translation>请先停止 %1 的服务器：它正在 %2 中运行，将迁移到 %3</translation>
     </message>
     <message>
         <source>cannot be given to the owner of %1; deploy as that user</source>
-        <translation type="unfinished"></translation>
+        <translation>无法将其所有权交给 %1 的所有者；请以该用户身份部署</translation>
     </message>
     <message>
         <source>the node has moved here from %1; undo that over SSH, or run &quot;sh das-setup/node.sh undo&quot; in this folder</source>
-        <translation type="unfinished"></translation>
+        <translation>节点是从 %1 迁移到此处的；请通过 SSH 撤销，或在此目录中运行 &quot;sh das-setup/node.sh undo&quot;</translation>
     </message>
     <message>
         <source>the node has moved to %1; use that folder instead</source>
-        <translation type="unfinished"></translation>
+        <translation>节点已迁移到 %1；请改用该目录</translation>
     </message>
     <message>
         <source>%1: it hands its index shards to the other indexers and stops, and its original files are restored</source>
-        <translation type="unfinished"></translation>
+        <translation>%1：将索引分片移交给其他索引器后停止，并还原其原始文件</translation>
     </message>
     <message>
         <source>%1; these files also change: %2</source>
-        <translation type="unfinished"></translation>
+        <translation>%1；以下文件也会更改：%2</translation>
     </message>
     <message>
         <source>starts, and rebuilds the index shards of its predecessor</source>
-        <translation type="unfinished"></translation>
+        <translation>将启动，并重建被替换节点的索引分片</translation>
     </message>
     <message>
         <source>%1 cannot move to %2 while the database password changes. Deploy the new password first, with the previous installation folders</source>
-        <translation type="unfinished"></translation>
+        <translation>更改数据库密码的同时，%1 不能迁移到 %2。请先使用原安装目录部署新密码</translation>
     </message>
     <message>
         <source>returns to %1 with its previous settings and its current index and applications; enter that folder in the plan afterwards</source>
-        <translation type="unfinished"></translation>
+        <translation>将带着之前的设置以及当前的索引和应用迁回 %1；完成后请将该目录填入方案</translation>
     </message>
     <message>
         <source>its server did not start to hand its index shards back: the next indexer that you add takes them over</source>
-        <translation type="unfinished"></translation>
+        <translation>其服务器未能启动以交还索引分片：下一个添加的索引器将接管这些分片</translation>
     </message>
     <message>
         <source>a JSON file supports only setting a value</source>
-        <translation type="unfinished"></translation>
+        <translation>JSON 文件仅支持设置值</translation>
     </message>
     <message>
         <source>Trust the cluster&apos;s certificate</source>
-        <translation type="unfinished"></translation>
+        <translation>信任集群的证书</translation>
     </message>
     <message>
         <source>Publishers sign in over TLS, so they send no events until they trust this certificate. Copy %1 to each publisher, run this command in the folder of its truststore, and restart it. In WSO2&apos;s products, the folder is repository/resources/security, and the password is originally wso2carbon.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>This publishes the dashboards, but not the management console. The dashboard nodes also connect to %1, so they must resolve that name to the load balancer and trust its certificate. Their consoles redirect to port 443, so allow the addresses of your administrators where the comment says so.</source>
-        <translation type="unfinished"></translation>
+        <translation>发布端通过 TLS 登录，因此在信任此证书之前不会发送事件。请将 %1 复制到每个发布端，在其信任库所在目录中运行此命令，然后重启发布端。在 WSO2 产品中，该目录是 repository/resources/security，初始密码为 wso2carbon。</translation>
     </message>
     <message>
         <source>The certificate file must also contain the private key.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Install the bundles with the cluster&apos;s key pair first. The command asks for the keystore password.</source>
-        <translation type="unfinished"></translation>
+        <translation>证书文件还必须包含私钥。</translation>
     </message>
     <message>
         <source>moves from %1 to %2 with its settings, node ID, index and applications; the old folder remains for undo</source>
-        <translation type="unfinished"></translation>
+        <translation>将连同其设置、节点 ID、索引和应用从 %1 迁移到 %2；旧目录保留以供撤销</translation>
     </message>
     <message>
         <source>Some files differ between the node and the new pack. Read %1</source>
-        <translation type="unfinished"></translation>
+        <translation>节点与新产品包之间有部分文件不同。请阅读 %1</translation>
     </message>
     <message>
         <source>No synchronizer copies applications between these nodes. A receiver drops the events of a stream that it lacks.</source>
-        <translation type="unfinished"></translation>
+        <translation>没有同步器在这些节点之间复制应用。接收器会丢弃它所缺少的流的事件。</translation>
     </message>
     <message>
         <source>%1 lacks applications that %2 has: %3</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 缺少 %2 上已有的应用：%3</translation>
     </message>
     <message>
         <source>Copy them from %1, unless the difference is intended</source>
-        <translation type="unfinished"></translation>
+        <translation>除非有意如此，否则请从 %1 复制</translation>
     </message>
     <message>
         <source>%1 and %2 have different versions of applications: %3</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 和 %2 的应用版本不同：%3</translation>
     </message>
     <message>
         <source>Compare them with those of %1, and keep the right version on both</source>
-        <translation type="unfinished"></translation>
+        <translation>请与 %1 上的应用比较，并在两个节点上保留正确的版本</translation>
     </message>
     <message>
         <source>The links of %1 do not use port 443 of the load balancer</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 的链接未使用负载均衡器的端口 443</translation>
     </message>
     <message>
         <source>DAS Setup keeps this setting, but its links and examples use port 443.</source>
-        <translation type="unfinished"></translation>
+        <translation>DAS Setup 会保留此设置，但它给出的链接和示例使用端口 443。</translation>
     </message>
     <message>
         <source>If the load balancer listens on port 443, set proxyPort=&quot;443&quot; there, and enter its name in the portal&apos;s designer.json</source>
-        <translation type="unfinished"></translation>
+        <translation>如果负载均衡器监听端口 443，请在该处设置 proxyPort=&quot;443&quot;，并将其名称填入门户的 designer.json</translation>
     </message>
     <message>
         <source>The portal of %1 fetches its gadgets from %2, port %3</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 的门户从 %2 的端口 %3 获取小工具</translation>
     </message>
     <message>
         <source>Unless the load balancer runs on that host, dashboards stay empty.</source>
-        <translation type="unfinished"></translation>
+        <translation>除非负载均衡器运行在该主机上，否则仪表板将一片空白。</translation>
     </message>
     <message>
         <source>Enter the name of the load balancer there</source>
-        <translation type="unfinished"></translation>
+        <translation>请在该处填入负载均衡器的名称</translation>
     </message>
     <message>
         <source>the public name</source>
-        <translation type="unfinished"></translation>
+        <translation>公开名称</translation>
     </message>
     <message>
         <source>the port of the load balancer</source>
-        <translation type="unfinished">负载均衡器的端口</translation>
+        <translation>负载均衡器的端口</translation>
     </message>
     <message>
         <source>the host name of the portal</source>
-        <translation type="unfinished"></translation>
+        <translation>门户的主机名</translation>
     </message>
     <message>
         <source>Enter %1 there. The datasource %2 is defined but not used. Users who exist only in the node&apos;s own database must be created again</source>
-        <translation type="unfinished"></translation>
+        <translation>请在该处填入 %1。数据源 %2 已定义但未使用。仅存在于节点自有数据库中的用户须重新创建</translation>
     </message>
     <message>
         <source>Purging is on at %1, but names no table</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 上已启用清除，但未指定任何表</translation>
     </message>
     <message>
         <source>The server reads only the tables in purge-include-tables, so it deletes nothing.</source>
-        <translation type="unfinished"></translation>
+        <translation>服务器只读取 purge-include-tables 中的表，因此不会删除任何数据。</translation>
     </message>
     <message>
         <source>List the tables in purge-include-tables, or set eventStore.keepDays in the plan</source>
-        <translation type="unfinished"></translation>
+        <translation>请在 purge-include-tables 中列出表，或在方案中设置 eventStore.keepDays</translation>
     </message>
     <message>
         <source>%1 purges all tables, including the summaries</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 会清除所有表，包括汇总表</translation>
     </message>
     <message>
         <source>The dashboards lose their history together with the raw events.</source>
-        <translation type="unfinished"></translation>
+        <translation>仪表板的历史数据会随原始事件一起丢失。</translation>
     </message>
     <message>
         <source>Set eventStore.keepDays in the plan, which purges only the tables of raw events</source>
-        <translation type="unfinished"></translation>
+        <translation>请在方案中设置 eventStore.keepDays，它只清除原始事件表</translation>
     </message>
     <message>
         <source>the use of purging</source>
-        <translation type="unfinished"></translation>
+        <translation>是否启用清除</translation>
     </message>
     <message>
         <source>the number of days to keep events</source>
-        <translation type="unfinished"></translation>
+        <translation>事件保留天数</translation>
     </message>
     <message>
         <source>%1: more settings differ from those of %2</source>
-        <translation type="unfinished"></translation>
+        <translation>%1：还有更多设置与 %2 不同</translation>
     </message>
     <message>
         <source>Compare the file with %1</source>
-        <translation type="unfinished"></translation>
+        <translation>请将该文件与 %1 比较</translation>
     </message>
     <message>
         <source>Nodes with the same role usually need the same settings.</source>
-        <translation type="unfinished"></translation>
+        <translation>角色相同的节点通常需要相同的设置。</translation>
     </message>
     <message>
         <source>Unless this is intended, make it the same as in %1</source>
-        <translation type="unfinished"></translation>
+        <translation>除非有意如此，否则请改为与 %1 一致</translation>
     </message>
     <message>
         <source>%1: a setting differs from that of %2</source>
-        <translation type="unfinished"></translation>
+        <translation>%1：有一项设置与 %2 不同</translation>
     </message>
     <message>
         <source>%1: %2 is missing, but %3 has it</source>
-        <translation type="unfinished"></translation>
+        <translation>%1：缺少 %2，但 %3 上有</translation>
     </message>
     <message>
         <source>%1: %2 is set, but is missing on %3</source>
-        <translation type="unfinished"></translation>
+        <translation>%1：设置了 %2，但 %3 上没有</translation>
     </message>
     <message>
         <source>%1: %2 is &quot;%3&quot;, but &quot;%4&quot; on %5</source>
-        <translation type="unfinished"></translation>
+        <translation>%1：%2 为“%3”，但在 %5 上为“%4”</translation>
     </message>
     <message>
         <source>%1: %2 has another value than on %3</source>
-        <translation type="unfinished"></translation>
+        <translation>%1：%2 的值与 %3 上的不同</translation>
     </message>
     <message>
         <source>Copy it from %1, or remove it there</source>
-        <translation type="unfinished"></translation>
+        <translation>请从 %1 复制，或在该处将其删除</translation>
     </message>
     <message>
         <source>%1: a deployment would change %2</source>
-        <translation type="unfinished"></translation>
+        <translation>%1：部署将更改 %2</translation>
     </message>
     <message>
         <source>Review the change with `das-setup diff`</source>
-        <translation type="unfinished"></translation>
+        <translation>请用 `das-setup diff` 审阅此更改</translation>
     </message>
     <message>
         <source>The program mvn (Maven) is not installed on this computer</source>
-        <translation type="unfinished"></translation>
+        <translation>本机未安装 mvn（Maven）程序</translation>
     </message>
     <message>
         <source>The file is damaged, or its format is neither JKS nor PKCS12</source>
-        <translation type="unfinished"></translation>
+        <translation>文件已损坏，或其格式既不是 JKS 也不是 PKCS12</translation>
     </message>
     <message>
         <source>The certificate of the key %1 is damaged</source>
-        <translation type="unfinished"></translation>
+        <translation>密钥 %1 的证书已损坏</translation>
     </message>
     <message>
         <source>The keystore cannot be read: %1</source>
-        <translation type="unfinished"></translation>
+        <translation>无法读取密钥库：%1</translation>
     </message>
     <message>
         <source>A server does not start without its keystore.</source>
-        <translation type="unfinished"></translation>
+        <translation>没有密钥库，服务器无法启动。</translation>
     </message>
     <message>
         <source>Check the file and the keystore password</source>
-        <translation type="unfinished"></translation>
+        <translation>请检查文件和密钥库密码</translation>
     </message>
     <message>
         <source>The keystore contains no private key</source>
-        <translation type="unfinished"></translation>
+        <translation>密钥库中没有私钥</translation>
     </message>
     <message>
         <source>A server needs the private key of its certificate.</source>
-        <translation type="unfinished"></translation>
+        <translation>服务器需要其证书的私钥。</translation>
     </message>
     <message>
         <source>Use the keystore with which the certificate was requested</source>
-        <translation type="unfinished"></translation>
+        <translation>请使用申请证书时所用的密钥库</translation>
     </message>
     <message>
         <source>The keystore has no key with the alias %1</source>
-        <translation type="unfinished"></translation>
+        <translation>密钥库中没有别名为 %1 的密钥</translation>
     </message>
     <message>
         <source>Spark and other parts of the server fail to start.</source>
-        <translation type="unfinished"></translation>
+        <translation>Spark 和服务器的其他组件将无法启动。</translation>
     </message>
     <message>
         <source>Set KeyAlias in carbon.xml to one of these: %1</source>
-        <translation type="unfinished"></translation>
+        <translation>请将 carbon.xml 中的 KeyAlias 设为以下之一：%1</translation>
     </message>
     <message>
         <source>The keystore contains several private keys: %1</source>
-        <translation type="unfinished"></translation>
+        <translation>密钥库包含多个私钥：%1</translation>
     </message>
     <message>
         <source>The receivers ignore the alias, and may present any of the certificates.</source>
-        <translation type="unfinished"></translation>
+        <translation>接收器会忽略别名，可能出示其中任意一个证书。</translation>
     </message>
     <message>
         <source>Remove all keys but one with keytool -delete</source>
-        <translation type="unfinished"></translation>
+        <translation>请用 keytool -delete 删除多余的密钥，只保留一个</translation>
     </message>
     <message>
         <source>The key password differs from the keystore password</source>
-        <translation type="unfinished"></translation>
+        <translation>密钥密码与密钥库密码不同</translation>
     </message>
     <message>
         <source>The Thrift receiver has one setting for both, and fails to start with &quot;Cannot recover key&quot;.</source>
-        <translation type="unfinished"></translation>
+        <translation>Thrift 接收器对两者使用同一项设置，启动时会失败并报 &quot;Cannot recover key&quot;。</translation>
     </message>
     <message>
         <source>Give the key the password of the keystore with keytool -keypasswd</source>
-        <translation type="unfinished"></translation>
+        <translation>请用 keytool -keypasswd 将密钥密码设为密钥库密码</translation>
     </message>
     <message>
         <source>Secure Vault needs an RSA key, and the keystore has none</source>
-        <translation type="unfinished"></translation>
+        <translation>Secure Vault 需要 RSA 密钥，但密钥库中没有</translation>
     </message>
     <message>
         <source>EC and DSA keys cannot encrypt, so ciphertool.sh fails.</source>
-        <translation type="unfinished"></translation>
+        <translation>EC 和 DSA 密钥不能用于加密，因此 ciphertool.sh 会失败。</translation>
     </message>
     <message>
         <source>Use a keystore with an RSA key, or turn Secure Vault off</source>
-        <translation type="unfinished"></translation>
+        <translation>请使用含 RSA 密钥的密钥库，或停用 Secure Vault</translation>
     </message>
     <message>
         <source>The key usage of the certificate does not let Secure Vault encrypt</source>
-        <translation type="unfinished"></translation>
+        <translation>证书的密钥用途不允许 Secure Vault 进行加密</translation>
     </message>
     <message>
         <source>ciphertool.sh fails with &quot;Wrong key usage&quot;.</source>
-        <translation type="unfinished"></translation>
+        <translation>ciphertool.sh 会失败并报 &quot;Wrong key usage&quot;。</translation>
     </message>
     <message>
         <source>Request a certificate whose key usage includes dataEncipherment. Otherwise turn Secure Vault off, or set it up by hand with a separate key</source>
-        <translation type="unfinished"></translation>
+        <translation>请申请密钥用途包含 dataEncipherment 的证书。否则请停用 Secure Vault，或用单独的密钥手动配置它</translation>
     </message>
     <message>
         <source>Cannot create a temporary folder for keytool: %1</source>
-        <translation type="unfinished"></translation>
+        <translation>无法为 keytool 创建临时目录：%1</translation>
     </message>
     <message>
         <source>%1 did not finish: %2</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 未完成：%2</translation>
     </message>
     <message>
         <source>keytool has failed: %1</source>
-        <translation type="unfinished"></translation>
+        <translation>keytool 运行失败：%1</translation>
     </message>
     <message>
         <source>Java&apos;s keytool is missing on this computer. Install Java, for example the package default-jre-headless</source>
-        <translation type="unfinished"></translation>
+        <translation>本机缺少 Java 的 keytool。请安装 Java，例如 default-jre-headless 软件包</translation>
     </message>
     <message>
         <source>The password is wrong, or the file is damaged</source>
-        <translation type="unfinished"></translation>
+        <translation>密码错误，或文件已损坏</translation>
     </message>
     <message>
         <source>is not a regular file, so %1 cannot be saved beside it</source>
-        <translation type="unfinished"></translation>
+        <translation>不是普通文件，因此无法在其所在目录保存 %1</translation>
     </message>
     <message>
         <source>Days to &amp;keep events</source>
-        <translation type="unfinished"></translation>
+        <translation>事件保留天数(&amp;K)</translation>
     </message>
     <message>
         <source>Turns on purging in analytics-config.xml, which deletes older events every night. If it is not set, the nodes keep the purging settings that they have.</source>
-        <translation type="unfinished"></translation>
+        <translation>在 analytics-config.xml 中启用清除，每晚删除更早的事件。如果不设置，节点保留现有的清除设置。</translation>
     </message>
     <message>
         <source>&amp;Use InnoDB instead of MyISAM</source>
-        <translation type="unfinished"></translation>
+        <translation>使用 InnoDB 而非 MyISAM(&amp;U)</translation>
     </message>
     <message>
         <source>Sets the category of the stores in analytics-config.xml. Group replication and many managed MySQL services refuse MyISAM. Existing tables stay unchanged.</source>
-        <translation type="unfinished"></translation>
+        <translation>设置 analytics-config.xml 中各存储的类别。组复制和许多托管 MySQL 服务不接受 MyISAM。现有的表保持不变。</translation>
     </message>
     <message>
         <source>&amp;Failover time</source>
-        <translation type="unfinished"></translation>
+        <translation>故障转移时间(&amp;F)</translation>
     </message>
     <message>
         <source>Sets the heartbeat timeout in hazelcast.properties, in seconds. Choose more than the longest pause of Java. With 0, DAS Setup sets no time.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Pu&amp;blic name</source>
-        <translation type="unfinished"></translation>
+        <translation>设置 hazelcast.properties 中的心跳超时（秒）。应大于 Java 的最长停顿时间。设为 0 时，DAS Setup 不设置该时间。</translation>
     </message>
     <message>
         <source>The host name of a load balancer in front of the dashboards. Leave it empty if dashboard users connect to the nodes directly.</source>
-        <translation type="unfinished"></translation>
+        <translation>仪表板前端负载均衡器的主机名。如果仪表板用户直接连接节点，请留空。</translation>
     </message>
     <message>
         <source>Set the administrator&apos;s pass&amp;word</source>
-        <translation type="unfinished"></translation>
+        <translation>设置管理员密码(&amp;W)</translation>
     </message>
     <message>
         <source>Otherwise new nodes have the password of the product pack, which is admin.</source>
-        <translation type="unfinished"></translation>
+        <translation>否则新节点使用产品包的默认密码 admin。</translation>
     </message>
     <message>
         <source>&amp;Keystore</source>
-        <translation type="unfinished"></translation>
+        <translation>密钥库(&amp;K)</translation>
     </message>
     <message>
         <source>The file with the cluster&apos;s private key. It replaces wso2carbon.jks on all nodes.</source>
-        <translation type="unfinished"></translation>
+        <translation>包含集群私钥的文件。它会替换所有节点上的 wso2carbon.jks。</translation>
     </message>
     <message>
         <source>Both databases of the plan exist</source>
-        <translation type="unfinished"></translation>
+        <translation>方案中的两个数据库均存在</translation>
     </message>
     <message numerus="yes">
         <source>All %n databases of the plan exist</source>
-        <translation type="unfinished">
-            <numerusform></numerusform>
+        <translation>
+            <numerusform>方案中的 %n 个数据库均存在</numerusform>
         </translation>
     </message>
     <message>
         <source>The cluster needs up to %3 connections; %1 is limited to %2</source>
-        <translation type="unfinished"></translation>
+        <translation>集群最多需要 %3 个连接；%1 的上限为 %2 个</translation>
     </message>
     <message>
         <source>Use InnoDB</source>
-        <translation type="unfinished"></translation>
+        <translation>使用 InnoDB</translation>
     </message>
     <message>
         <source>Add prepareThreshold=0</source>
-        <translation type="unfinished"></translation>
+        <translation>添加 prepareThreshold=0</translation>
     </message>
     <message>
         <source>Enter their IP addresses under Host names (plan key &quot;hosts&quot;)</source>
-        <translation type="unfinished"></translation>
+        <translation>请在“主机名”（方案键 &quot;hosts&quot;）中输入其 IP 地址</translation>
     </message>
     <message>
         <source>Correct the address under Host names, or in /etc/hosts on this computer</source>
-        <translation type="unfinished"></translation>
+        <translation>请在“主机名”或本机的 /etc/hosts 中更正地址</translation>
     </message>
     <message>
         <source>Add ignore_startup_parameters = extra_float_digits to pgbouncer.ini</source>
-        <translation type="unfinished"></translation>
+        <translation>请在 pgbouncer.ini 中添加 ignore_startup_parameters = extra_float_digits</translation>
     </message>
     <message>
         <source>The server settings are correct, and a test write succeeded</source>
-        <translation type="unfinished"></translation>
+        <translation>服务器设置正确，写入测试成功</translation>
     </message>
     <message>
         <source>The server settings are correct, but no write was tested</source>
-        <translation type="unfinished"></translation>
+        <translation>服务器设置正确，但未测试写入</translation>
     </message>
     <message>
         <source>Set the user&apos;s method to mysql_native_password or caching_sha2_password. The latter requires the plugins of MariaDB Connector/C on this computer (on Debian: libmariadb3)</source>
-        <translation type="unfinished"></translation>
+        <translation>请将该用户的登录方式设为 mysql_native_password 或 caching_sha2_password。后者需要本机装有 MariaDB Connector/C 的插件（Debian 上为 libmariadb3）</translation>
     </message>
     <message>
         <source>The sign-in was not tested, because a plugin is missing on this computer</source>
-        <translation type="unfinished"></translation>
+        <translation>本机缺少插件，因此未测试登录</translation>
     </message>
     <message>
         <source>Reinstall MariaDB Connector/C, or the portable download of DAS Setup. Details: %1</source>
-        <translation type="unfinished"></translation>
+        <translation>请重新安装 MariaDB Connector/C 或 DAS Setup 便携版。详细信息：%1</translation>
     </message>
     <message>
         <source>Let the stores use InnoDB: set eventStore/innoDb to true in the plan</source>
-        <translation type="unfinished"></translation>
+        <translation>请让各存储使用 InnoDB：在方案中将 eventStore/innoDb 设为 true</translation>
     </message>
     <message>
         <source>Group replication refuses writes to the MyISAM tables of the stores</source>
-        <translation type="unfinished"></translation>
+        <translation>组复制拒绝写入各存储的 MyISAM 表</translation>
     </message>
     <message>
         <source>Galera does not replicate the MyISAM tables of the stores</source>
-        <translation type="unfinished"></translation>
+        <translation>Galera 不会复制各存储的 MyISAM 表</translation>
     </message>
     <message>
         <source>Group replication refuses writes to these MyISAM tables: %1</source>
-        <translation type="unfinished"></translation>
+        <translation>组复制拒绝写入以下 MyISAM 表：%1</translation>
     </message>
     <message>
         <source>Run this for each of these tables: %1</source>
-        <translation type="unfinished"></translation>
+        <translation>请对其中每个表运行：%1</translation>
     </message>
     <message>
         <source>Group replication refuses writes to these tables without a primary key: %1</source>
-        <translation type="unfinished"></translation>
+        <translation>组复制拒绝写入以下没有主键的表：%1</translation>
     </message>
     <message>
         <source>Use a server that accepts such tables, or MySQL 8.0.23 or newer</source>
-        <translation type="unfinished"></translation>
+        <translation>请使用接受此类表的服务器，或 MySQL 8.0.23 及更高版本</translation>
     </message>
     <message>
         <source>Group replication refuses writes to tables without a primary key, which the product&apos;s script would create in %1</source>
-        <translation type="unfinished"></translation>
+        <translation>组复制拒绝写入没有主键的表，而产品的脚本会在 %1 中创建这样的表</translation>
     </message>
     <message>
         <source>The server refuses tables without a primary key, which the product&apos;s script would create in %1</source>
-        <translation type="unfinished"></translation>
+        <translation>服务器不接受没有主键的表，而产品的脚本会在 %1 中创建这样的表</translation>
     </message>
     <message>
         <source>Let DAS Setup create the tables with invisible keys: das-setup databases PLAN --create --tables</source>
-        <translation type="unfinished"></translation>
+        <translation>请让 DAS Setup 创建带不可见主键的表：das-setup databases PLAN --create --tables</translation>
     </message>
     <message>
         <source>binlog_format is STATEMENT, so the server refuses writes at the isolation level READ COMMITTED, and the nodes cannot start</source>
-        <translation type="unfinished"></translation>
+        <translation>binlog_format 为 STATEMENT，因此服务器拒绝 READ COMMITTED 隔离级别下的写入，节点无法启动</translation>
     </message>
     <message>
         <source>Set binlog_format to ROW or MIXED in my.cnf, and restart the server</source>
-        <translation type="unfinished"></translation>
+        <translation>请在 my.cnf 中将 binlog_format 设为 ROW 或 MIXED，并重启服务器</translation>
     </message>
     <message>
         <source>A test write failed: %1</source>
-        <translation type="unfinished"></translation>
+        <translation>写入测试失败：%1</translation>
     </message>
     <message>
         <source>The server belongs to a Galera cluster, but some tables have no primary key</source>
-        <translation type="unfinished"></translation>
+        <translation>服务器属于 Galera 集群，但部分表没有主键</translation>
     </message>
     <message>
         <source>Install the Qt SQL driver QPSQL (on Debian: libqt6sql6-psql), and try again</source>
-        <translation type="unfinished"></translation>
+        <translation>请安装 Qt SQL 驱动 QPSQL（Debian 上为 libqt6sql6-psql），然后重试</translation>
     </message>
     <message>
         <source>PostgreSQL %1 is supported, and a test write succeeded</source>
-        <translation type="unfinished"></translation>
+        <translation>支持 PostgreSQL %1，写入测试成功</translation>
     </message>
     <message>
         <source>PostgreSQL %1 is supported, but no write was tested</source>
-        <translation type="unfinished"></translation>
+        <translation>支持 PostgreSQL %1，但未测试写入</translation>
     </message>
     <message>
         <source>If the database has a publication, create the tables first. Then run ALTER TABLE ... REPLICA IDENTITY FULL for each table without a primary key</source>
-        <translation type="unfinished"></translation>
+        <translation>如果数据库中有发布（publication），请先创建表，然后对每个没有主键的表运行 ALTER TABLE ... REPLICA IDENTITY FULL</translation>
     </message>
     <message>
         <source>The pooler %2 has no entry for the database: %3</source>
-        <translation type="unfinished"></translation>
+        <translation>连接池代理 %2 中没有该数据库的条目：%3</translation>
     </message>
     <message>
         <source>Add the databases of the plan to pgbouncer.ini</source>
-        <translation type="unfinished"></translation>
+        <translation>请将方案中的数据库添加到 pgbouncer.ini</translation>
     </message>
     <message>
         <source>A pooler such as PgBouncer shares each server connection and its prepared statements among clients, so the nodes would lose events</source>
-        <translation type="unfinished"></translation>
+        <translation>PgBouncer 等连接池代理会让多个客户端共用服务器连接及其预处理语句，因此节点会丢失事件</translation>
     </message>
     <message>
         <source>Add prepareThreshold=0 to the URL parameters, or set pool_mode to session</source>
-        <translation type="unfinished"></translation>
+        <translation>请在 URL 参数中添加 prepareThreshold=0，或将 pool_mode 设为 session</translation>
     </message>
     <message>
         <source>The test transactions did not finish in time</source>
-        <translation type="unfinished"></translation>
+        <translation>测试事务未能及时完成</translation>
     </message>
     <message>
         <source>A test transaction in %1 failed: %2</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 中的测试事务失败：%2</translation>
     </message>
     <message>
         <source>The pooler refuses connections whose JDBC URL contains currentSchema</source>
-        <translation type="unfinished"></translation>
+        <translation>连接池代理拒绝 JDBC URL 中含有 currentSchema 的连接</translation>
     </message>
     <message>
         <source>Remove the schema from the plan, and make it the default instead: ALTER ROLE ... IN DATABASE ... SET search_path = ...</source>
-        <translation type="unfinished"></translation>
+        <translation>请从方案中移除该 schema，改为将其设为默认值：ALTER ROLE ... IN DATABASE ... SET search_path = ...</translation>
     </message>
     <message>
         <source>The pooler refuses the parameter extra_float_digits, which drivers before 42.7.5 send when they connect</source>
-        <translation type="unfinished"></translation>
+        <translation>连接池代理拒绝参数 extra_float_digits，而 42.7.5 之前的驱动在连接时会发送该参数</translation>
     </message>
     <message>
         <source>Check the spelling, or enter its IP address under Host names (plan key &quot;hosts&quot;)</source>
-        <translation type="unfinished"></translation>
+        <translation>请检查拼写，或在“主机名”（方案键 &quot;hosts&quot;）中输入其 IP 地址</translation>
     </message>
     <message>
         <source>Install FreeTDS and the Qt SQL driver QODBC (on Debian: tdsodbc and libqt6sql6-odbc). The portable download cannot use them, and signs in only with Java and the JDBC driver of the plan</source>
-        <translation type="unfinished"></translation>
+        <translation>请安装 FreeTDS 和 Qt SQL 驱动 QODBC（Debian 上为 tdsodbc 和 libqt6sql6-odbc）。便携版无法使用它们，只能通过 Java 和方案中的 JDBC 驱动登录</translation>
     </message>
     <message>
         <source>Load balancer</source>
-        <translation type="unfinished"></translation>
+        <translation>负载均衡器</translation>
     </message>
     <message>
         <source>Fewer than two nodes with the role %1 are well-known members</source>
-        <translation type="unfinished"></translation>
+        <translation>作为已知成员的“%1”角色节点少于两个</translation>
     </message>
     <message>
         <source>No node has the role %1</source>
-        <translation type="unfinished"></translation>
+        <translation>没有节点具有“%1”角色</translation>
     </message>
     <message>
         <source>Enter the host name of the load balancer</source>
-        <translation type="unfinished"></translation>
+        <translation>请输入负载均衡器的主机名</translation>
     </message>
     <message>
         <source>&quot;%1&quot; is not a valid public name</source>
-        <translation type="unfinished"></translation>
+        <translation>“%1”不是有效的公开名称</translation>
     </message>
     <message>
         <source>It is the name that dashboard users enter, without https:// and without a port. The load balancer must listen on port 443.</source>
-        <translation type="unfinished"></translation>
+        <translation>这是仪表板用户输入的名称，不带 https:// 和端口。负载均衡器必须监听端口 443。</translation>
     </message>
     <message>
         <source>The public name %1 leads to the node %2</source>
-        <translation type="unfinished"></translation>
+        <translation>公开名称 %1 指向节点 %2</translation>
     </message>
     <message>
         <source>This works only if the load balancer runs on the host of that node.</source>
-        <translation type="unfinished"></translation>
+        <translation>仅当负载均衡器运行在该节点的主机上时才可行。</translation>
     </message>
     <message>
         <source>Use the name and address of the load balancer</source>
-        <translation type="unfinished"></translation>
+        <translation>请使用负载均衡器的名称和地址</translation>
     </message>
     <message>
         <source>Fail over after %1 seconds</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 秒后进行故障转移</translation>
     </message>
     <message>
         <source>The failover time is not a number of seconds</source>
-        <translation type="unfinished"></translation>
+        <translation>故障转移时间不是秒数</translation>
     </message>
     <message>
         <source>No failover time is set, and the default is ten minutes</source>
-        <translation type="unfinished"></translation>
+        <translation>未设置故障转移时间，默认为十分钟</translation>
     </message>
     <message>
         <source>A failover takes ten minutes or more</source>
-        <translation type="unfinished"></translation>
+        <translation>故障转移需要十分钟或更久</translation>
     </message>
     <message>
         <source>If the host of the active receiver fails, no events are stored for that long.</source>
-        <translation type="unfinished"></translation>
+        <translation>如果主用接收器的主机发生故障，这段时间内不会存储任何事件。</translation>
     </message>
     <message>
         <source>The failover time is very short</source>
-        <translation type="unfinished"></translation>
+        <translation>故障转移时间非常短</translation>
     </message>
     <message>
         <source>A pause of Java that is longer than this time splits the cluster.</source>
-        <translation type="unfinished"></translation>
+        <translation>Java 停顿超过此时间会导致集群分裂。</translation>
     </message>
     <message>
         <source>%1. Then run `das-setup keys`</source>
-        <translation type="unfinished"></translation>
+        <translation>%1。然后运行 `das-setup keys`</translation>
     </message>
     <message>
         <source>Run `das-setup keys` to create a key pair for this cluster</source>
-        <translation type="unfinished"></translation>
+        <translation>请运行 `das-setup keys` 为此集群创建密钥对</translation>
     </message>
     <message>
         <source>Anyone with a product pack could decrypt the traffic or impersonate a server.</source>
-        <translation type="unfinished"></translation>
+        <translation>任何持有产品包的人都能解密流量或冒充服务器。</translation>
     </message>
     <message>
         <source>The keystore is in the PKCS12 format, which older versions of Java reject</source>
-        <translation type="unfinished"></translation>
+        <translation>密钥库为 PKCS12 格式，旧版 Java 不接受</translation>
     </message>
     <message>
         <source>Java 8u192 reports &quot;Invalid keystore format&quot; for the files of current tools. DAS Setup also cannot read the certificate of a running node.</source>
-        <translation type="unfinished"></translation>
+        <translation>对于当前工具生成的文件，Java 8u192 会报 &quot;Invalid keystore format&quot;。DAS Setup 也无法读取运行中节点的证书。</translation>
     </message>
     <message>
         <source>With this keystore in the plan, run `das-setup keys` to convert it to JKS</source>
-        <translation type="unfinished"></translation>
+        <translation>将此密钥库填入方案后，运行 `das-setup keys` 将其转换为 JKS</translation>
     </message>
     <message>
         <source>The certificate has expired on %1</source>
-        <translation type="unfinished"></translation>
+        <translation>证书已于 %1 过期</translation>
     </message>
     <message>
         <source>The certificate expires on %1</source>
-        <translation type="unfinished"></translation>
+        <translation>证书将于 %1 过期</translation>
     </message>
     <message>
         <source>Browsers warn about an expired certificate, and clients that trust only its issuer cannot send events.</source>
-        <translation type="unfinished"></translation>
+        <translation>浏览器会对过期证书发出警告，只信任其颁发者的客户端将无法发送事件。</translation>
     </message>
     <message>
         <source>The certificate lacks these names: %1</source>
-        <translation type="unfinished"></translation>
+        <translation>证书缺少以下名称：%1</translation>
     </message>
     <message>
         <source>HTTPS clients refuse a server whose certificate lacks its name. Dashboards stay empty without the name by which the server calls itself.</source>
-        <translation type="unfinished"></translation>
+        <translation>如果证书中没有服务器的名称，HTTPS 客户端会拒绝该服务器。如果缺少服务器调用自身时所用的名称，仪表板将一片空白。</translation>
     </message>
     <message>
         <source>The password of the key is not tested</source>
-        <translation type="unfinished"></translation>
+        <translation>未测试密钥的密码</translation>
     </message>
     <message>
         <source>The contents of the keystore are not checked</source>
-        <translation type="unfinished"></translation>
+        <translation>未检查密钥库的内容</translation>
     </message>
     <message>
         <source>This needs the keystore password and Java&apos;s keytool.</source>
-        <translation type="unfinished"></translation>
+        <translation>这需要密钥库密码和 Java 的 keytool。</translation>
     </message>
     <message>
         <source>Enter the keystore password, which is called %1 in a secrets file</source>
-        <translation type="unfinished"></translation>
+        <translation>请输入密钥库密码，它在密码文件中名为 %1</translation>
     </message>
     <message>
         <source>%1 (on %2)</source>
-        <translation type="unfinished"></translation>
+        <translation>%1（位于 %2）</translation>
     </message>
     <message>
         <source>Its password is in Secure Vault, or has stayed on the node.</source>
-        <translation type="unfinished"></translation>
+        <translation>其密码位于 Secure Vault 中，或留在了节点上。</translation>
     </message>
     <message>
         <source>Read its expiry date on the node with keytool -list -v</source>
-        <translation type="unfinished"></translation>
+        <translation>请在节点上用 keytool -list -v 查看其到期日期</translation>
     </message>
     <message>
         <source>These files name another keystore than carbon.xml: %1</source>
-        <translation type="unfinished"></translation>
+        <translation>以下文件指定的密钥库与 carbon.xml 不同：%1</translation>
     </message>
     <message>
         <source>HTTPS or the receivers present the certificate of that keystore, which may be WSO2&apos;s default one.</source>
-        <translation type="unfinished"></translation>
+        <translation>HTTPS 或接收器会出示该密钥库的证书，而它可能是 WSO2 的默认证书。</translation>
     </message>
     <message>
         <source>Enter your keystore in the plan, so that all files name it</source>
-        <translation type="unfinished"></translation>
+        <translation>请将您的密钥库填入方案，使所有文件都指向它</translation>
     </message>
     <message>
         <source>The truststore lacks the server&apos;s own certificate</source>
-        <translation type="unfinished"></translation>
+        <translation>信任库中缺少服务器自己的证书</translation>
     </message>
     <message>
         <source>The server refuses TLS connections to itself and to the other nodes.</source>
-        <translation type="unfinished"></translation>
+        <translation>服务器会拒绝与自身及其他节点建立 TLS 连接。</translation>
     </message>
     <message>
         <source>Enter your keystore in the plan, or import its certificate with keytool -importcert</source>
-        <translation type="unfinished"></translation>
+        <translation>请将您的密钥库填入方案，或用 keytool -importcert 导入其证书</translation>
     </message>
     <message>
         <source>The nodes will have WSO2&apos;s default private key</source>
-        <translation type="unfinished"></translation>
+        <translation>节点将使用 WSO2 的默认私钥</translation>
     </message>
     <message>
         <source>Remove this keystore from the plan, and create a key pair</source>
-        <translation type="unfinished"></translation>
+        <translation>请从方案中移除此密钥库，并创建密钥对</translation>
     </message>
     <message>
         <source>The server still has WSO2&apos;s default private key</source>
-        <translation type="unfinished"></translation>
+        <translation>服务器仍在使用 WSO2 的默认私钥</translation>
     </message>
     <message>
         <source>The keystore still has the default password, wso2carbon</source>
-        <translation type="unfinished"></translation>
+        <translation>密钥库仍在使用默认密码 wso2carbon</translation>
     </message>
     <message>
         <source>Use %1 as the public name of a load balancer</source>
-        <translation type="unfinished"></translation>
+        <translation>将 %1 用作负载均衡器的公开名称</translation>
     </message>
     <message>
         <source>DAS Setup leaves this name out of the hosts files.</source>
-        <translation type="unfinished"></translation>
+        <translation>DAS Setup 不会将此名称写入 hosts 文件。</translation>
     </message>
     <message>
         <source>Keep it if it is the name of a load balancer. Otherwise enter the node&apos;s own name</source>
-        <translation type="unfinished"></translation>
+        <translation>如果这是负载均衡器的名称，可以保留。否则请输入节点自己的名称</translation>
     </message>
     <message>
         <source>Purging is off, so the event store grows without limit</source>
-        <translation type="unfinished"></translation>
+        <translation>未启用清除，因此事件存储会无限增长</translation>
     </message>
     <message>
         <source>Turn it on early, because purging a very large table can hang.</source>
-        <translation type="unfinished"></translation>
+        <translation>请尽早启用，因为清除非常大的表可能会挂起。</translation>
     </message>
     <message>
         <source>Enter the number of days to keep events</source>
-        <translation type="unfinished"></translation>
+        <translation>请输入事件保留天数</translation>
     </message>
     <message>
         <source>Without them, nothing is synchronized. These files are missing: %1.</source>
-        <translation type="unfinished"></translation>
+        <translation>没有它们就无法同步。缺少以下文件：%1。</translation>
     </message>
     <message numerus="yes">
         <source>%1 and %2 both open %3 and %n more ports</source>
-        <translation type="unfinished">
-            <numerusform></numerusform>
+        <translation>
+            <numerusform>%1 和 %2 都会打开 %3 及另外 %n 个端口</numerusform>
         </translation>
     </message>
     <message>
         <source>Set security/ownAdminLogin, so that a password is generated</source>
-        <translation type="unfinished"></translation>
+        <translation>请设置 security/ownAdminLogin，以生成密码</translation>
     </message>
     <message>
         <source>The plan keeps the default administrator password, admin</source>
-        <translation type="unfinished"></translation>
+        <translation>方案保留了默认管理员密码 admin</translation>
     </message>
     <message>
         <source>Anyone can sign in to the management console, unless you supply admin.password with every deployment.</source>
-        <translation type="unfinished"></translation>
+        <translation>除非每次部署都提供 admin.password，否则任何人都能登录管理控制台。</translation>
     </message>
     <message>
         <source>user-mgt.xml contains the default administrator password, admin, on %1</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 上的 user-mgt.xml 包含默认管理员密码 admin</translation>
     </message>
     <message>
         <source>Anyone can sign in with it, unless it was changed after the first start.</source>
-        <translation type="unfinished"></translation>
+        <translation>除非首次启动后更改过，否则任何人都能用它登录。</translation>
     </message>
     <message>
         <source>Change it in the management console, under Configure, Users and Roles, Change My Password</source>
-        <translation type="unfinished"></translation>
+        <translation>请在管理控制台的 Configure &gt; Users and Roles &gt; Change My Password 中更改</translation>
     </message>
     <message>
         <source>Add it under Host names. For an HA nameservice, enter the active NameNode as hdfs://host:port</source>
-        <translation type="unfinished"></translation>
+        <translation>请将其添加到“主机名”。对于 HA nameservice，请以 hdfs://host:port 格式输入主用 NameNode</translation>
     </message>
     <message>
         <source>A line under Host names has no name</source>
-        <translation type="unfinished"></translation>
+        <translation>“主机名”中有一行没有名称</translation>
     </message>
     <message>
         <source>%1 is listed twice under Host names</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 在“主机名”中出现了两次</translation>
     </message>
     <message>
         <source>%1 is not a valid number of days</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 不是有效的天数</translation>
     </message>
     <message>
         <source>The servers would delete all events.</source>
-        <translation type="unfinished"></translation>
+        <translation>服务器将删除所有事件。</translation>
     </message>
     <message>
         <source>Events may be deleted before they are summarized</source>
-        <translation type="unfinished"></translation>
+        <translation>事件可能在汇总之前就被删除</translation>
     </message>
     <message>
         <source>With one day, the purge at midnight deletes all events of the day that has just ended.</source>
-        <translation type="unfinished"></translation>
+        <translation>设为一天时，午夜的清除会删除刚结束的那一天的所有事件。</translation>
     </message>
     <message>
         <source>Keep events for two days</source>
-        <translation type="unfinished"></translation>
+        <translation>将事件保留两天</translation>
     </message>
     <message>
         <source>Purging also deletes the old results of your Spark scripts</source>
-        <translation type="unfinished"></translation>
+        <translation>清除也会删除 Spark 脚本的旧结果</translation>
     </message>
     <message>
         <source>It applies to all tables, unless analytics-config.xml lists others.</source>
-        <translation type="unfinished"></translation>
+        <translation>除非 analytics-config.xml 另行列出，否则它适用于所有表。</translation>
     </message>
     <message>
         <source>To keep the results, list only the tables of events under purge-include-tables in analytics-config.xml</source>
-        <translation type="unfinished"></translation>
+        <translation>若要保留结果，请在 analytics-config.xml 的 purge-include-tables 下只列出事件表</translation>
     </message>
     <message>
         <source>The committing node needs a user with write access.</source>
-        <translation type="unfinished"></translation>
+        <translation>提交节点需要具有写入权限的用户。</translation>
     </message>
     <message>
         <source>Choose the committing node</source>
-        <translation type="unfinished"></translation>
+        <translation>请选择提交节点</translation>
     </message>
     <message>
         <source>Make %1 the committing node</source>
-        <translation type="unfinished"></translation>
+        <translation>将 %1 设为提交节点</translation>
     </message>
     <message>
         <source>This receiver no longer passes its events to %1. While it is the standby, those events are lost</source>
-        <translation type="unfinished"></translation>
+        <translation>此接收器不再将事件转发给 %1。在它作为备用期间，这些事件会丢失</translation>
     </message>
     <message>
         <source>Start or restart any node. The receivers connect again when a node joins the cluster</source>
-        <translation type="unfinished"></translation>
+        <translation>请启动或重启任意节点。有节点加入集群时，接收器会重新连接</translation>
     </message>
     <message>
         <source>%1 would lack the user stores of %2 (%3). Choose the node whose settings it takes (&quot;like&quot;)</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 将缺少 %2 的用户存储（%3）。请选择它要沿用哪个节点的设置（&quot;like&quot;）</translation>
     </message>
     <message>
         <source>An authority has issued this certificate. Request a new one for the same key with keytool -certreq, and import it with keytool -importcert</source>
-        <translation type="unfinished"></translation>
+        <translation>此证书由证书颁发机构颁发。请用 keytool -certreq 为同一密钥申请新证书，并用 keytool -importcert 导入</translation>
     </message>
     <message>
         <source>Renew it with the same key: with the keystore in the plan, run `das-setup keys --renew` and deploy</source>
-        <translation type="unfinished"></translation>
+        <translation>请用同一密钥续期：将密钥库填入方案后，运行 `das-setup keys --renew` 并部署</translation>
     </message>
     <message>
         <source>Request a new certificate with the same key, using keytool -certreq</source>
-        <translation type="unfinished"></translation>
+        <translation>请用 keytool -certreq 为同一密钥申请新证书</translation>
     </message>
     <message>
         <source>Create tables...</source>
-        <translation type="unfinished"></translation>
+        <translation>创建表...</translation>
     </message>
     <message>
         <source>administrator</source>
-        <translation type="unfinished"></translation>
+        <translation>管理员</translation>
     </message>
     <message numerus="yes">
         <source>%n nodes will move to new folders</source>
-        <translation type="unfinished">
-            <numerusform></numerusform>
+        <translation>
+            <numerusform>%n 个节点将迁移到新目录</numerusform>
         </translation>
     </message>
     <message>
         <source>The server of a node stops while it moves, one node at a time.</source>
-        <translation type="unfinished"></translation>
+        <translation>节点逐个迁移，迁移期间其服务器会停止。</translation>
     </message>
     <message>
         <source>A pooler such as PgBouncer shares prepared statements among clients, so events are lost</source>
-        <translation type="unfinished"></translation>
+        <translation>PgBouncer 等连接池代理让多个客户端共用预处理语句，导致事件丢失</translation>
     </message>
     <message>
         <source>Add the URL parameter prepareThreshold=0, then deploy</source>
-        <translation type="unfinished"></translation>
+        <translation>请添加 URL 参数 prepareThreshold=0，然后部署</translation>
     </message>
     <message>
         <source>Drop the database, then run das-setup databases --create --tables, which adds the keys</source>
-        <translation type="unfinished"></translation>
+        <translation>请删除数据库，然后运行 das-setup databases --create --tables，它会添加主键</translation>
     </message>
     <message>
         <source>MySQL refuses the server&apos;s writes, because its binlog_format is STATEMENT</source>
-        <translation type="unfinished"></translation>
+        <translation>MySQL 的 binlog_format 为 STATEMENT，因此拒绝服务器的写入</translation>
     </message>
     <message>
         <source>MySQL&apos;s group replication refuses writes to MyISAM tables and to tables without a primary key</source>
-        <translation type="unfinished"></translation>
+        <translation>MySQL 组复制拒绝写入 MyISAM 表和没有主键的表</translation>
     </message>
     <message>
         <source>PgBouncer refuses a parameter that the JDBC driver sends when it connects</source>
-        <translation type="unfinished"></translation>
+        <translation>PgBouncer 拒绝了 JDBC 驱动在连接时发送的某个参数</translation>
     </message>
     <message>
         <source>Run das-setup test, which names the setting that is needed</source>
-        <translation type="unfinished"></translation>
+        <translation>请运行 das-setup test，它会指出所需的设置</translation>
     </message>
     <message>
         <source>Run das-setup test, which names the tables and the statement that corrects them</source>
-        <translation type="unfinished"></translation>
+        <translation>请运行 das-setup test，它会指出相关的表以及用于修正的语句</translation>
     </message>
     <message>
         <source>Set binlog_format to ROW or MIXED in my.cnf. Restart MySQL, then the server</source>
-        <translation type="unfinished"></translation>
+        <translation>请在 my.cnf 中将 binlog_format 设为 ROW 或 MIXED。先重启 MySQL，再重启服务器</translation>
     </message>
     <message>
         <source>Set eventStore/innoDb to true in the plan, then deploy</source>
-        <translation type="unfinished"></translation>
+        <translation>请在方案中将 eventStore/innoDb 设为 true，然后部署</translation>
     </message>
     <message>
         <source>The database server refuses tables without a primary key</source>
-        <translation type="unfinished"></translation>
+        <translation>数据库服务器不接受没有主键的表</translation>
     </message>
     <message>
         <source>The database server refuses the MyISAM tables of a record store</source>
-        <translation type="unfinished"></translation>
+        <translation>数据库服务器不接受记录存储的 MyISAM 表</translation>
+    </message>
+    <message>
+        <source>deploys over SSH and starts the nodes</source>
+        <translation>通过 SSH 部署并启动节点</translation>
+    </message>
+    <message>
+        <source>shows whether the cluster works</source>
+        <translation>显示集群是否正常工作</translation>
+    </message>
+    <message>
+        <source>Renewed the certificate. The key is the same, so Secure Vault keeps working.</source>
+        <translation>证书已续期。密钥不变，因此 Secure Vault 可继续使用。</translation>
+    </message>
+    <message>
+        <source>WSO2&apos;s publishers that trust the previous certificate also accept this one.</source>
+        <translation>信任原证书的 WSO2 发布端也会接受此证书。</translation>
+    </message>
+    <message>
+        <source>Publishers must import the new certificate before you deploy it.</source>
+        <translation>部署新证书之前，发布端必须先导入它。</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n targets</source>
+        <translation>
+            <numerusform>%n 个目标</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>%1 is in Secure Vault as %2. Turn Secure Vault on, run `das-setup undo --force`, or remove svns:secretAlias</source>
+        <translation>%1 以 %2 的名称存于 Secure Vault。请启用 Secure Vault、运行 `das-setup undo --force`，或删除 svns:secretAlias</translation>
+    </message>
+    <message>
+        <source>Enter one of these URLs as the receiver URL in your event publisher. Also enter the name and password of a user who exists on the nodes.</source>
+        <translation>在事件发布端中，将以下任一 URL 填为接收器 URL。同时填写节点上已有用户的用户名和密码。</translation>
+    </message>
+    <message>
+        <source>On every ESB node, replace this property in MessageFlowConfigurationPublisher.xml and MessageFlowStatisticsPublisher.xml. Both are in repository/deployment/server/eventpublishers. In both files, also enter a user who exists on the analytics nodes.</source>
+        <translation>在每个 ESB 节点上，替换 MessageFlowConfigurationPublisher.xml 和 MessageFlowStatisticsPublisher.xml 中的此属性。这两个文件位于 repository/deployment/server/eventpublishers。同时在两个文件中填写分析节点上已有的用户。</translation>
+    </message>
+    <message>
+        <source>On every Identity Server node, replace this property in IsAnalytics-Publisher-wso2event-AuthenticationData.xml and IsAnalytics-Publisher-wso2event-SessionData.xml. Both are in repository/deployment/server/eventpublishers. In both files, also enter a user who exists on the analytics nodes.</source>
+        <translation>在每个 Identity Server 节点上，替换 IsAnalytics-Publisher-wso2event-AuthenticationData.xml 和 IsAnalytics-Publisher-wso2event-SessionData.xml 中的此属性。这两个文件位于 repository/deployment/server/eventpublishers。同时在两个文件中填写分析节点上已有的用户。</translation>
+    </message>
+    <message>
+        <source>Keep all addresses in one pair of braces, because with two pairs every event is counted twice. Send events only to receivers. Other nodes acknowledge events too, but then discard them.</source>
+        <translation>请将所有地址放在同一对花括号中，因为使用两对时每个事件会被计数两次。请只向接收器发送事件。其他节点也会确认收到事件，但随后会将其丢弃。</translation>
+    </message>
+    <message>
+        <source>This publishes the dashboards, but not the management console. The dashboard nodes also connect to %1, so they must resolve that name to the load balancer and trust its certificate. Their management consoles redirect to port 443, so allow the IP addresses of your administrators where the comment in the configuration shows it.</source>
+        <translation>此配置对外发布仪表板，但不发布管理控制台。仪表板节点自身也会连接 %1，因此必须能将该名称解析到负载均衡器并信任其证书。它们的管理控制台会重定向到端口 443，因此请在配置中注释所示的位置放行管理员的 IP 地址。</translation>
+    </message>
+    <message>
+        <source>Alternative: load balance the dashboards with HAProxy</source>
+        <translation>备选：用 HAProxy 对仪表板进行负载均衡</translation>
+    </message>
+    <message>
+        <source>%1 or %2</source>
+        <extracomment>%1 is one or more allowed values, and %2 is the last one.</extracomment>
+        <translation>%1 或 %2</translation>
+    </message>
+    <message>
+        <source>P&amp;ublic name</source>
+        <translation>公开名称(&amp;U)</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n region servers are running</source>
+        <translation>
+            <numerusform>%n 个 RegionServer 正在运行</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Not tested: the URL is missing or invalid</source>
+        <translation>未测试：URL 缺失或无效</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n hints</source>
+        <translation>
+            <numerusform>%n 条提示</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n databases</source>
+        <translation>
+            <numerusform>%n 个数据库</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>An earlier deployment was interrupted. Restore it first: choose &quot;Into DAS_HOME folders&quot; on the other tab</source>
+        <translation>之前的部署已中断。请先还原：在另一个选项卡中选择“写入 DAS_HOME 目录”</translation>
     </message>
 </context>
 <context>
@@ -9789,7 +9626,7 @@
     </message>
     <message>
         <source>checked before restoring</source>
-        <translation>恢复前检查</translation>
+        <translation>还原前检查</translation>
     </message>
     <message>
         <source>%1, %2</source>
@@ -9801,7 +9638,7 @@
     </message>
     <message>
         <source>Files to restore</source>
-        <translation>要恢复的文件</translation>
+        <translation>要还原的文件</translation>
     </message>
     <message>
         <source>Files</source>
@@ -9809,11 +9646,11 @@
     </message>
     <message>
         <source>No</source>
-        <translation type="unfinished"></translation>
+        <translation>否</translation>
     </message>
     <message>
         <source>Modified since</source>
-        <translation type="unfinished"></translation>
+        <translation>此后有修改</translation>
     </message>
 </context>
 <context>
@@ -9824,7 +9661,7 @@
     </message>
     <message>
         <source>Nodes to restore</source>
-        <translation>要恢复的节点</translation>
+        <translation>要还原的节点</translation>
     </message>
     <message>
         <source>Show &amp;changes</source>
@@ -9840,7 +9677,7 @@
     </message>
     <message>
         <source>Select the nodes to restore</source>
-        <translation>请选择要恢复的节点</translation>
+        <translation>请选择要还原的节点</translation>
     </message>
     <message>
         <source>Re&amp;fresh</source>
@@ -9852,11 +9689,11 @@
     </message>
     <message>
         <source>Over SSH, the servers are stopped first. To undo this, deploy again.</source>
-        <translation>通过 SSH 时会先停止服务器。如需撤消，请再次部署。</translation>
+        <translation>通过 SSH 操作时，会先停止服务器。若要撤销此操作，请重新部署。</translation>
     </message>
     <message>
         <source>%1 has edited files: %2. They are restored too; the edited versions are kept in das-setup-backup.</source>
-        <translation>%1 有已编辑的文件：%2。它们也会被恢复；编辑过的版本保留在 das-setup-backup 中。</translation>
+        <translation>%1 有被编辑过的文件：%2。它们也会被还原；编辑后的版本保留在 das-setup-backup 中。</translation>
     </message>
     <message>
         <source>&amp;Skip %1</source>
@@ -9864,247 +9701,247 @@
     </message>
     <message>
         <source>&amp;Skip edited nodes</source>
-        <translation>跳过已编辑的节点(&amp;S)</translation>
+        <translation>跳过编辑过的节点(&amp;S)</translation>
     </message>
     <message>
         <source>Files to restore: %1</source>
-        <translation>要恢复的文件：%1</translation>
+        <translation>要还原的文件：%1</translation>
     </message>
     <message numerus="yes">
         <source>%n nodes restored to the files before %1</source>
         <translation>
-            <numerusform>已将 %n 个节点恢复为 %1 之前的文件</numerusform>
+            <numerusform>已将 %n 个节点还原为 %1 之前的文件</numerusform>
         </translation>
     </message>
     <message>
         <source>The nodes were not restored</source>
-        <translation>未恢复节点</translation>
+        <translation>节点未还原</translation>
     </message>
     <message>
         <source>Last deployment: %1</source>
-        <translation type="unfinished"></translation>
+        <translation>上次部署：%1</translation>
     </message>
     <message>
         <source>No deployment to undo</source>
-        <translation type="unfinished"></translation>
+        <translation>没有可撤销的部署</translation>
     </message>
     <message>
         <source>Undo the last deployment</source>
-        <translation type="unfinished"></translation>
+        <translation>撤销上次部署</translation>
     </message>
     <message>
         <source>The selected nodes get their previous files. Repeat this to undo earlier deployments.</source>
-        <translation type="unfinished"></translation>
+        <translation>所选节点将还原为之前的文件。重复此操作可撤销更早的部署。</translation>
     </message>
     <message>
         <source>&amp;Restore nodes...</source>
-        <translation type="unfinished"></translation>
+        <translation>还原节点(&amp;R)...</translation>
     </message>
     <message numerus="yes">
         <source>&amp;Restore %n nodes...</source>
-        <translation type="unfinished">
-            <numerusform></numerusform>
+        <translation>
+            <numerusform>还原 %n 个节点(&amp;R)...</numerusform>
         </translation>
     </message>
     <message numerus="yes">
         <source>Restoring %n nodes</source>
-        <translation type="unfinished">
-            <numerusform></numerusform>
+        <translation>
+            <numerusform>正在还原 %n 个节点</numerusform>
         </translation>
     </message>
     <message>
         <source>The nodes are restored in one step, which cannot be stopped.</source>
-        <translation type="unfinished"></translation>
+        <translation>节点的还原一次性完成，无法中途停止。</translation>
     </message>
     <message numerus="yes">
         <source>Restore %n nodes?</source>
-        <translation type="unfinished">
-            <numerusform>恢复 %n 个节点吗？</numerusform>
+        <translation>
+            <numerusform>是否还原 %n 个节点？</numerusform>
         </translation>
     </message>
     <message>
         <source>The nodes get the files that they had before the last deployment (%1).</source>
-        <translation type="unfinished"></translation>
+        <translation>节点将还原为上次部署（%1）之前的文件。</translation>
     </message>
     <message>
         <source>&amp;Restore</source>
-        <translation type="unfinished">恢复(&amp;R)</translation>
+        <translation>还原(&amp;R)</translation>
     </message>
     <message>
         <source>Cancel</source>
-        <translation type="unfinished">取消</translation>
+        <translation>取消</translation>
     </message>
     <message>
         <source>To apply the plan again, use the Deploy tab.</source>
-        <translation type="unfinished"></translation>
+        <translation>若要再次应用方案，请使用“部署”选项卡。</translation>
     </message>
 </context>
 <context>
     <name>das::BundlesTarget</name>
     <message>
         <source>Bundles</source>
-        <translation>部署包</translation>
+        <translation>节点包</translation>
     </message>
     <message>
         <source>Bundle</source>
-        <translation>部署包</translation>
+        <translation>节点包</translation>
     </message>
     <message>
         <source>Folder for the bundles</source>
-        <translation>部署包的文件夹</translation>
+        <translation>存放节点包的目录</translation>
     </message>
     <message>
         <source>Node bund&amp;les</source>
-        <translation>节点部署包(&amp;L)</translation>
+        <translation>节点包(&amp;L)</translation>
     </message>
     <message>
         <source>Bundles contain passwords. Share them only over a secure channel.</source>
-        <translation>部署包含有密码。请只通过安全渠道共享。</translation>
+        <translation>节点包包含密码，请仅通过安全渠道传递。</translation>
     </message>
     <message>
         <source>The bundles were not created</source>
-        <translation>未创建部署包</translation>
+        <translation>节点包未创建</translation>
     </message>
     <message>
         <source>Creating bundle %1 of %2: %3</source>
-        <translation>正在创建第 %1 个部署包，共 %2 个：%3</translation>
+        <translation>正在创建节点包 %1/%2：%3</translation>
     </message>
     <message>
         <source>Each bundle contains the complete server, for hosts without a product pack.</source>
-        <translation>此时每个部署包都含有整个服务器，在空的计算机上解压即可使用。</translation>
+        <translation>每个节点包都包含完整的服务器，适用于没有产品包的主机。</translation>
     </message>
     <message numerus="yes">
         <source>&amp;Create %n bundles</source>
         <translation>
-            <numerusform>创建 %n 个部署包(&amp;C)</numerusform>
+            <numerusform>创建 %n 个节点包(&amp;C)</numerusform>
         </translation>
     </message>
     <message numerus="yes">
         <source>%n bundles</source>
         <translation>
-            <numerusform>%n 个部署包</numerusform>
+            <numerusform>%n 个节点包</numerusform>
         </translation>
     </message>
     <message numerus="yes">
         <source>%n bundles and the cluster folder will be created</source>
         <translation>
-            <numerusform>将创建 %n 个部署包和 cluster 文件夹</numerusform>
+            <numerusform>将创建 %n 个节点包和集群目录</numerusform>
         </translation>
     </message>
     <message numerus="yes">
         <source>%n bundles created</source>
         <translation>
-            <numerusform>已创建 %n 个部署包</numerusform>
+            <numerusform>已创建 %n 个节点包</numerusform>
         </translation>
     </message>
     <message>
         <source>Include the whole product (%1 each)</source>
-        <translation>完整安装包（每个 %1）</translation>
+        <translation>包含完整产品（每个 %1）</translation>
     </message>
     <message>
         <source>Include the whole product (requires the pack&apos;s zip)</source>
-        <translation>完整安装包：需要安装包的 ZIP</translation>
+        <translation>包含完整产品（需要产品包的 zip）</translation>
     </message>
     <message>
         <source>new</source>
-        <translation type="unfinished">新增</translation>
+        <translation>新建</translation>
     </message>
     <message>
         <source>replaces the one from %1</source>
-        <translation type="unfinished">替换 %1 的版本</translation>
+        <translation>替换 %1 的版本</translation>
     </message>
     <message>
         <source>Creates one zip per node, for someone else to install.</source>
-        <translation type="unfinished"></translation>
+        <translation>为每个节点创建一个 zip，交由他人安装。</translation>
     </message>
     <message>
         <source>Size</source>
-        <translation type="unfinished">大小</translation>
+        <translation>大小</translation>
     </message>
     <message>
         <source>Choose a product pack</source>
-        <translation type="unfinished">请选择产品安装包</translation>
+        <translation>请选择产品包</translation>
     </message>
     <message>
         <source>The bundles cannot be created yet</source>
-        <translation type="unfinished"></translation>
+        <translation>尚无法创建节点包</translation>
     </message>
     <message>
         <source>Choose a folder</source>
-        <translation type="unfinished">请选择文件夹</translation>
+        <translation>请选择目录</translation>
     </message>
     <message>
         <source>Enter the full path of the folder</source>
-        <translation type="unfinished">请输入文件夹的完整路径</translation>
+        <translation>请输入目录的完整路径</translation>
     </message>
     <message>
         <source>Bundles are created from the original files.</source>
-        <translation type="unfinished"></translation>
+        <translation>节点包根据原始文件创建。</translation>
     </message>
     <message>
         <source>&amp;Show</source>
-        <translation type="unfinished">显示(&amp;S)</translation>
+        <translation>显示(&amp;S)</translation>
     </message>
     <message>
         <source>Cannot open the runbook</source>
-        <translation type="unfinished"></translation>
+        <translation>无法打开操作手册</translation>
     </message>
     <message>
         <source>Runbook</source>
-        <translation type="unfinished">运行手册</translation>
+        <translation>操作手册</translation>
     </message>
     <message>
         <source>Replace files that this plan did not create?</source>
-        <translation type="unfinished"></translation>
+        <translation>是否替换并非由此方案创建的文件？</translation>
     </message>
     <message>
         <source>%1 already contains such files. To keep them in place, choose another folder.</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 中已有此类文件。若要原样保留，请选择其他目录。</translation>
     </message>
     <message>
         <source>Replaced files are kept, with ~ at the end of their names.</source>
-        <translation type="unfinished">为其让位的文件已保留，名称末尾带有 ~。</translation>
+        <translation>被替换的文件会保留，并在文件名末尾加上 ~。</translation>
     </message>
     <message>
         <source>&amp;Replace files</source>
-        <translation type="unfinished"></translation>
+        <translation>替换文件(&amp;R)</translation>
     </message>
     <message>
         <source>Cancel</source>
-        <translation type="unfinished">取消</translation>
+        <translation>取消</translation>
     </message>
     <message>
         <source>The files are created here, on this computer. They are not copied to the nodes.</source>
-        <translation type="unfinished">在本机上创建文件的位置。不会自动传送到节点。</translation>
+        <translation>文件创建在本机的此位置，不会复制到节点。</translation>
     </message>
     <message>
         <source>Choos&amp;e...</source>
-        <translation type="unfinished">选择(&amp;E)...</translation>
+        <translation>选择(&amp;E)...</translation>
     </message>
     <message>
         <source>&amp;Folder</source>
-        <translation type="unfinished">文件夹(&amp;F)</translation>
+        <translation>目录(&amp;F)</translation>
     </message>
     <message>
         <source>Stopped. Nothing was created</source>
-        <translation type="unfinished">已停止。未创建任何内容</translation>
+        <translation>已停止。未创建任何内容</translation>
     </message>
     <message>
         <source>The folder has not changed.</source>
-        <translation type="unfinished">文件夹保持原样。</translation>
+        <translation>目录未更改。</translation>
     </message>
     <message>
         <source>The bundles (%1) contain passwords. Share them only over a secure channel.</source>
-        <translation type="unfinished"></translation>
+        <translation>节点包（%1）包含密码，请仅通过安全渠道传递。</translation>
     </message>
     <message>
         <source>Open &amp;runbook</source>
-        <translation type="unfinished"></translation>
+        <translation>打开操作手册(&amp;R)</translation>
     </message>
     <message numerus="yes">
         <source>The nodes also need %n jars that the bundles lack.</source>
-        <translation type="unfinished">
-            <numerusform></numerusform>
+        <translation>
+            <numerusform>节点还需要 %n 个节点包中没有的 jar。</numerusform>
         </translation>
     </message>
 </context>
@@ -10112,46 +9949,46 @@
     <name>das::ChangeSummary</name>
     <message>
         <source>Go to %1</source>
-        <translation type="unfinished">转到“%1”</translation>
+        <translation>转到 %1</translation>
     </message>
     <message>
         <source>The changes cannot be computed yet</source>
-        <translation type="unfinished"></translation>
+        <translation>尚无法计算更改</translation>
     </message>
     <message>
         <source>Comparing the files...</source>
-        <translation type="unfinished"></translation>
+        <translation>正在比较文件...</translation>
     </message>
     <message>
         <source>Keep old &amp;password</source>
-        <translation type="unfinished"></translation>
+        <translation>保留旧密码(&amp;P)</translation>
     </message>
     <message>
         <source>Change &amp;password...</source>
-        <translation type="unfinished"></translation>
+        <translation>更改密码(&amp;P)...</translation>
     </message>
     <message numerus="yes">
         <source>%n nodes were not compared, because the product pack is missing.</source>
-        <translation type="unfinished">
-            <numerusform></numerusform>
+        <translation>
+            <numerusform>缺少产品包，因此有 %n 个节点未比较。</numerusform>
         </translation>
     </message>
     <message>
         <source>The nodes get the new %1 password.</source>
-        <translation type="unfinished"></translation>
+        <translation>节点将使用新的 %1 密码。</translation>
     </message>
     <message>
         <source>The nodes have another %1 password than you entered.</source>
-        <translation type="unfinished"></translation>
+        <translation>节点上的 %1 密码与您输入的不同。</translation>
     </message>
     <message>
         <source>The nodes keep their passwords.</source>
-        <translation type="unfinished"></translation>
+        <translation>节点保留现有密码。</translation>
     </message>
     <message numerus="yes">
         <source>Deploy asks for %n passwords.</source>
-        <translation type="unfinished">
-            <numerusform></numerusform>
+        <translation>
+            <numerusform>部署时需要输入 %n 个密码。</numerusform>
         </translation>
     </message>
 </context>
@@ -10195,303 +10032,303 @@ before: %2</source>
     <name>das::ChangesView</name>
     <message>
         <source>Changes</source>
-        <translation type="unfinished">更改</translation>
+        <translation>更改</translation>
     </message>
     <message>
         <source>Find node, file, or value</source>
-        <translation type="unfinished">查找节点、文件或值</translation>
+        <translation>查找节点、文件或值</translation>
     </message>
     <message>
         <source>Filters the tree. Press Enter to go to the tree, or Escape to clear the filter.</source>
-        <translation type="unfinished">树中只保留含有此文本的内容。按 Enter 键转到树，按 Esc 键重新显示全部。</translation>
+        <translation>筛选树形列表。按 Enter 转到树形列表，按 Esc 清除筛选。</translation>
     </message>
     <message>
         <source>Group by</source>
-        <translation type="unfinished">树的排列方式</translation>
+        <translation>分组方式</translation>
     </message>
     <message>
         <source>Groups the changes by node or by file.</source>
-        <translation type="unfinished">按节点或按文件对更改分组。</translation>
+        <translation>按节点或文件对更改分组。</translation>
     </message>
     <message>
         <source>Group by node</source>
-        <translation type="unfinished">按节点</translation>
+        <translation>按节点分组</translation>
     </message>
     <message>
         <source>Group by file</source>
-        <translation type="unfinished">按文件</translation>
+        <translation>按文件分组</translation>
     </message>
     <message>
         <source>Show pass&amp;words</source>
-        <translation type="unfinished">显示密码(&amp;W)</translation>
+        <translation>显示密码(&amp;W)</translation>
     </message>
     <message>
         <source>Passwords are hidden again when you leave the page.</source>
-        <translation type="unfinished">离开此页面后会再次隐藏。</translation>
+        <translation>离开此页面后，密码会重新隐藏。</translation>
     </message>
     <message>
         <source>Previous change (Shift+F8)</source>
-        <translation type="unfinished">上一处更改 (Shift+F8)</translation>
+        <translation>上一处更改（Shift+F8）</translation>
     </message>
     <message>
         <source>Next change (F8)</source>
-        <translation type="unfinished">下一处更改 (F8)</translation>
+        <translation>下一处更改（F8）</translation>
     </message>
     <message>
         <source>Copy the changes in this file</source>
-        <translation type="unfinished">复制此文件的差异</translation>
+        <translation>复制此文件中的更改</translation>
     </message>
     <message>
         <source>Changes in the file</source>
-        <translation type="unfinished">文件差异</translation>
+        <translation>文件中的更改</translation>
     </message>
     <message numerus="yes">
         <source>%n lines</source>
-        <translation type="unfinished">
-            <numerusform></numerusform>
+        <translation>
+            <numerusform>%n 行</numerusform>
         </translation>
     </message>
     <message>
         <source>on %1</source>
-        <translation type="unfinished">在 %1 上</translation>
+        <translation>在 %1 上</translation>
     </message>
     <message>
         <source>This file is added. It is not text: %1.</source>
-        <translation type="unfinished">此文件为新增文件。它不是文本：%1。</translation>
+        <translation>将添加此文件。它不是文本文件：%1。</translation>
     </message>
     <message>
         <source>This file is replaced. It is not text.</source>
-        <translation type="unfinished">此文件会被替换。它不是文本。</translation>
+        <translation>将替换此文件。它不是文本文件。</translation>
     </message>
     <message>
         <source>Change %1 of %2</source>
-        <translation type="unfinished">第 %1 处更改，共 %2 处</translation>
+        <translation>第 %1 处更改，共 %2 处</translation>
     </message>
 </context>
 <context>
     <name>das::ClusterKeys</name>
     <message>
         <source>Preparing the key pair...</source>
-        <translation type="unfinished"></translation>
+        <translation>正在准备密钥对...</translation>
     </message>
     <message>
         <source>The key pair is not created: %1</source>
-        <translation type="unfinished"></translation>
+        <translation>密钥对未创建：%1</translation>
     </message>
     <message>
         <source>Save the plan, so that its key pair can be created beside it</source>
-        <translation type="unfinished"></translation>
+        <translation>请保存方案，以便在其所在目录创建密钥对</translation>
     </message>
     <message>
         <source>Complete the nodes, so that the key pair can be created</source>
-        <translation type="unfinished"></translation>
+        <translation>请补全节点信息，以便创建密钥对</translation>
     </message>
     <message>
         <source>change of the keystore</source>
-        <translation type="unfinished"></translation>
+        <translation>更改密钥库</translation>
     </message>
 </context>
 <context>
     <name>das::ClusterPage</name>
     <message>
         <source>The live state of the nodes.</source>
-        <translation type="unfinished"></translation>
+        <translation>节点的实时状态。</translation>
     </message>
     <message>
         <source>Not checked</source>
-        <translation type="unfinished"></translation>
+        <translation>未检查</translation>
     </message>
     <message>
         <source>%1 of %2 running</source>
-        <translation type="unfinished"></translation>
+        <translation>%1/%2 运行中</translation>
     </message>
     <message>
         <source>%1 at %2</source>
-        <translation type="unfinished"></translation>
+        <translation>%1（%2）</translation>
     </message>
     <message>
         <source>While this page is open, DAS Setup asks each node for its state every few seconds. It uses the SSH settings of the Deploy page, and changes nothing. Select a node with the mouse or the arrow keys to see its issues, to read its log, or to start it. F8 selects the next node with an issue.</source>
-        <translation type="unfinished"></translation>
+        <translation>此页面打开期间，DAS Setup 每隔几秒查询一次各节点的状态。它使用“部署”页面的 SSH 设置，不做任何更改。用鼠标或方向键选择节点，可查看其问题、阅读其日志或启动它。按 F8 可选择下一个有问题的节点。</translation>
     </message>
     <message>
         <source>Send test event sends one event to each receiver, and reads it back from the event store and the index. The arrows show how far it has come.</source>
-        <translation type="unfinished"></translation>
+        <translation>“发送测试事件”会向每个接收器发送一个事件，再从事件存储和索引中读回。箭头显示事件到达了哪一步。</translation>
     </message>
     <message>
         <source>Send &amp;test event</source>
-        <translation type="unfinished"></translation>
+        <translation>发送测试事件(&amp;T)</translation>
     </message>
     <message>
         <source>Open &amp;dashboard</source>
-        <translation type="unfinished"></translation>
+        <translation>打开仪表板(&amp;D)</translation>
     </message>
     <message>
         <source>&amp;Open console</source>
-        <translation type="unfinished"></translation>
+        <translation>打开控制台(&amp;O)</translation>
     </message>
     <message>
         <source>Checking connects over SSH and changes nothing.</source>
-        <translation type="unfinished"></translation>
+        <translation>检查通过 SSH 连接，不做任何更改。</translation>
     </message>
     <message>
         <source>Enter the address and folder of each node first.</source>
-        <translation type="unfinished"></translation>
+        <translation>请先输入每个节点的地址和目录。</translation>
     </message>
     <message>
         <source>Observed at %1</source>
-        <translation type="unfinished"></translation>
+        <translation>观测于 %1</translation>
     </message>
     <message>
         <source>Checking the nodes...</source>
-        <translation type="unfinished"></translation>
+        <translation>正在检查节点...</translation>
     </message>
     <message>
         <source>Chec&amp;k again</source>
-        <translation type="unfinished">重新检查(&amp;L)</translation>
+        <translation>重新检查(&amp;K)</translation>
     </message>
     <message>
         <source>Chec&amp;k nodes</source>
-        <translation type="unfinished">检查节点(&amp;K)</translation>
+        <translation>检查节点(&amp;K)</translation>
     </message>
     <message>
         <source>Starting</source>
-        <translation type="unfinished"></translation>
+        <translation>启动中</translation>
     </message>
     <message>
         <source>Restarting</source>
-        <translation type="unfinished"></translation>
+        <translation>重启中</translation>
     </message>
     <message>
         <source>Restart %1?</source>
-        <translation type="unfinished"></translation>
+        <translation>是否重启 %1？</translation>
     </message>
     <message>
         <source>The server stops, and does no work until it has started again. This can take several minutes.</source>
-        <translation type="unfinished"></translation>
+        <translation>服务器将停止，在重新启动完成前不会处理任何工作。这可能需要几分钟。</translation>
     </message>
     <message>
         <source>&amp;Restart</source>
-        <translation type="unfinished"></translation>
+        <translation>重启(&amp;R)</translation>
     </message>
     <message>
         <source>Cancel</source>
-        <translation type="unfinished">取消</translation>
+        <translation>取消</translation>
     </message>
     <message>
         <source>End of the log of %1</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 的日志末尾</translation>
     </message>
     <message>
         <source>The server has not written a log.</source>
-        <translation type="unfinished"></translation>
+        <translation>服务器未写入日志。</translation>
     </message>
     <message>
         <source>Nodes not checked yet</source>
-        <translation type="unfinished"></translation>
+        <translation>尚未检查节点</translation>
     </message>
 </context>
 <context>
     <name>das::ClusterPanel</name>
     <message>
         <source>The state is not known</source>
-        <translation type="unfinished"></translation>
+        <translation>状态未知</translation>
     </message>
     <message>
         <source>No issues were found</source>
-        <translation type="unfinished"></translation>
+        <translation>未发现问题</translation>
     </message>
     <message>
         <source>Details</source>
-        <translation type="unfinished"></translation>
+        <translation>详细信息</translation>
     </message>
     <message>
         <source>Dashboard: %1</source>
-        <translation type="unfinished"></translation>
+        <translation>仪表板：%1</translation>
     </message>
     <message>
         <source>Management console: %1</source>
-        <translation type="unfinished"></translation>
+        <translation>管理控制台：%1</translation>
     </message>
     <message>
         <source>The default user is admin, with the password admin.</source>
-        <translation type="unfinished"></translation>
+        <translation>默认用户为 admin，密码为 admin。</translation>
     </message>
     <message>
         <source>Copy settings for &amp;publishers</source>
-        <translation type="unfinished"></translation>
+        <translation>复制发布端设置(&amp;P)</translation>
     </message>
     <message>
         <source>%1 (%2): %3</source>
-        <translation type="unfinished"></translation>
+        <translation>%1（%2）：%3</translation>
     </message>
     <message>
         <source>&amp;Start</source>
-        <translation type="unfinished"></translation>
+        <translation>启动(&amp;S)</translation>
     </message>
     <message>
         <source>Re&amp;start...</source>
-        <translation type="unfinished"></translation>
+        <translation>重启(&amp;S)...</translation>
     </message>
     <message>
         <source>Reading log...</source>
-        <translation type="unfinished"></translation>
+        <translation>正在读取日志...</translation>
     </message>
     <message>
         <source>Show &amp;log</source>
-        <translation type="unfinished"></translation>
+        <translation>显示日志(&amp;L)</translation>
     </message>
     <message>
         <source>Addresses</source>
-        <translation type="unfinished"></translation>
+        <translation>地址</translation>
     </message>
     <message>
         <source>Sending a test event...</source>
-        <translation type="unfinished"></translation>
+        <translation>正在发送测试事件...</translation>
     </message>
     <message>
         <source>Test event at %1: %2</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 的测试事件：%2</translation>
     </message>
     <message>
         <source>Sign in as the administrator, usually admin. The password is under Nodes, Security.</source>
-        <translation type="unfinished"></translation>
+        <translation>请以管理员（通常为 admin）身份登录。密码见“节点”页面的“安全”选项卡。</translation>
     </message>
     <message>
         <source>Copy password</source>
-        <translation type="unfinished"></translation>
+        <translation>复制密码</translation>
     </message>
     <message>
         <source>Copies the administrator&apos;s password to the clipboard.</source>
-        <translation type="unfinished"></translation>
+        <translation>将管理员密码复制到剪贴板。</translation>
     </message>
 </context>
 <context>
     <name>das::ClusterTasks</name>
     <message>
         <source>Compare the fingerprints with those of the hosts.</source>
-        <translation type="unfinished"></translation>
+        <translation>请将这些指纹与主机的指纹核对。</translation>
     </message>
     <message numerus="yes">
         <source>Trust %n unknown host keys?</source>
-        <translation type="unfinished">
-            <numerusform></numerusform>
+        <translation>
+            <numerusform>是否信任 %n 个未知的主机密钥？</numerusform>
         </translation>
     </message>
     <message>
         <source>&amp;Trust</source>
-        <translation type="unfinished"></translation>
+        <translation>信任(&amp;T)</translation>
     </message>
     <message>
         <source>Cancel</source>
-        <translation type="unfinished">取消</translation>
+        <translation>取消</translation>
     </message>
     <message>
         <source>Password for SSH on %1</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 的 SSH 密码</translation>
     </message>
     <message>
         <source>Password for sudo on %1</source>
-        <translation type="unfinished">%1 上的 sudo 密码</translation>
+        <translation>%1 的 sudo 密码</translation>
     </message>
 </context>
 <context>
@@ -10514,7 +10351,7 @@ before: %2</source>
     </message>
     <message>
         <source>Nothing to test</source>
-        <translation>尚无可测试的内容</translation>
+        <translation>没有可测试的内容</translation>
     </message>
     <message>
         <source>Enter the password to test the connection.</source>
@@ -10522,15 +10359,15 @@ before: %2</source>
     </message>
     <message>
         <source>Not tested</source>
-        <translation>尚未测试</translation>
+        <translation>未测试</translation>
     </message>
     <message>
         <source>Passed with warnings.</source>
-        <translation>通过，但有警告。</translation>
+        <translation>已通过，但有警告。</translation>
     </message>
     <message>
         <source>Some tests were skipped.</source>
-        <translation>跳过了某些测试。</translation>
+        <translation>部分测试已跳过。</translation>
     </message>
     <message>
         <source>All tests passed.</source>
@@ -10542,7 +10379,7 @@ before: %2</source>
     </message>
     <message>
         <source>The test failed.</source>
-        <translation type="unfinished"></translation>
+        <translation>测试失败。</translation>
     </message>
 </context>
 <context>
@@ -10565,15 +10402,15 @@ before: %2</source>
     </message>
     <message>
         <source>The name of the database in the JDBC URL. Use a separate database for each purpose.</source>
-        <translation>JDBC URL 中的数据库名。每种用途请使用单独的数据库。</translation>
+        <translation>JDBC URL 中的数据库名称。请为每种用途使用单独的数据库。</translation>
     </message>
     <message>
         <source>H2 file on each node</source>
-        <translation>每个节点上的 H2 文件</translation>
+        <translation>各节点上的 H2 文件</translation>
     </message>
     <message>
         <source>no setup needed</source>
-        <translation>无需操作</translation>
+        <translation>无需设置</translation>
     </message>
     <message>
         <source>Purpose</source>
@@ -10585,7 +10422,7 @@ before: %2</source>
     </message>
     <message>
         <source>The server that hosts the database. Press Alt+Down to choose.</source>
-        <translation>数据库所在的服务器。按 Alt+Down 可从列表中选择。</translation>
+        <translation>数据库所在的服务器。按 Alt+Down 选择。</translation>
     </message>
     <message>
         <source>User</source>
@@ -10593,7 +10430,7 @@ before: %2</source>
     </message>
     <message>
         <source>The database user. In Oracle, this is the schema that contains the tables.</source>
-        <translation>数据库用户。在 Oracle 中，它是包含表的模式。</translation>
+        <translation>数据库用户。在 Oracle 中，它就是包含这些表的 schema。</translation>
     </message>
     <message>
         <source>Password</source>
@@ -10601,7 +10438,7 @@ before: %2</source>
     </message>
     <message>
         <source>The password of this user. Leave it empty to use the one above. It is not saved in the plan.</source>
-        <translation>该账户的密码。如果与上面的密码相同，请留空。它保存在内存中，绝不写入计划。</translation>
+        <translation>此用户的密码。留空则使用上方的密码。密码不会保存在方案中。</translation>
     </message>
     <message>
         <source>State</source>
@@ -10641,7 +10478,7 @@ before: %2</source>
     <message numerus="yes">
         <source>Create %n databases on %1?</source>
         <translation>
-            <numerusform>在 %1 上创建 %n 个数据库吗？</numerusform>
+            <numerusform>是否在 %1 上创建 %n 个数据库？</numerusform>
         </translation>
     </message>
     <message>
@@ -10654,7 +10491,7 @@ before: %2</source>
     </message>
     <message>
         <source>Creating the databases. You can keep working.</source>
-        <translation>正在创建数据库。您可以继续工作。</translation>
+        <translation>正在创建数据库。您可以继续操作。</translation>
     </message>
     <message>
         <source>Database servers and databases of the cluster.</source>
@@ -10676,11 +10513,11 @@ before: %2</source>
     </message>
     <message>
         <source>Re&amp;move connection</source>
-        <translation>移除此连接(&amp;M)</translation>
+        <translation>移除连接(&amp;M)</translation>
     </message>
     <message>
         <source>Its databases move to the first connection</source>
-        <translation>其中的数据库会移到其余连接中的第一个</translation>
+        <translation>其数据库将移到第一个连接</translation>
     </message>
     <message>
         <source>&amp;Add connection</source>
@@ -10688,7 +10525,7 @@ before: %2</source>
     </message>
     <message>
         <source>For databases on another server</source>
-        <translation>连接到另一台服务器，用于部分数据库</translation>
+        <translation>用于另一台服务器上的数据库</translation>
     </message>
     <message>
         <source>Separate user &amp;for each database</source>
@@ -10696,15 +10533,15 @@ before: %2</source>
     </message>
     <message>
         <source>Each database gets its own user. Rows without a password use the one above.</source>
-        <translation>每个数据库有自己的用户。没有密码的行使用上面的密码。</translation>
+        <translation>每个数据库都有自己的用户。未填密码的行使用上方的密码。</translation>
     </message>
     <message>
         <source>separate database users</source>
-        <translation>单独的数据库用户</translation>
+        <translation>使用单独的数据库用户</translation>
     </message>
     <message>
         <source>one user for all databases</source>
-        <translation>所有数据库使用一个用户</translation>
+        <translation>所有数据库共用一个用户</translation>
     </message>
     <message>
         <source>Show S&amp;QL</source>
@@ -10712,19 +10549,19 @@ before: %2</source>
     </message>
     <message>
         <source>SQL that creates the databases</source>
-        <translation>创建数据库的 SQL</translation>
+        <translation>用于创建数据库的 SQL</translation>
     </message>
     <message>
         <source>Choose a connection for each database</source>
-        <translation>各自位于您选择的连接上</translation>
+        <translation>请为每个数据库选择连接</translation>
     </message>
     <message>
         <source>In Oracle, each database is a user (schema)</source>
-        <translation>在 Oracle 中，每个数据库是一个用户（模式）</translation>
+        <translation>在 Oracle 中，每个数据库就是一个用户（schema）</translation>
     </message>
     <message>
         <source>new connection</source>
-        <translation>添加连接</translation>
+        <translation>新建连接</translation>
     </message>
     <message>
         <source>removal of a connection</source>
@@ -10733,7 +10570,7 @@ before: %2</source>
     <message numerus="yes">
         <source>Create %n databases?</source>
         <translation>
-            <numerusform>创建 %n 个数据库吗？</numerusform>
+            <numerusform>是否创建 %n 个数据库？</numerusform>
         </translation>
     </message>
     <message numerus="yes">
@@ -10744,7 +10581,7 @@ before: %2</source>
     </message>
     <message>
         <source>The test changes nothing.</source>
-        <translation>测试不会更改任何内容。</translation>
+        <translation>测试不做任何更改。</translation>
     </message>
     <message numerus="yes">
         <source>%n databases created.</source>
@@ -10754,27 +10591,27 @@ before: %2</source>
     </message>
     <message>
         <source>Most clusters need only one database server. Enter its host, user and password, then test the connection. The table lists the databases. &quot;Create&quot; adds the missing databases and their tables. If the databases are on several servers, add connections. Passwords are not saved in the plan, but you can save them in the keyring. Tests change nothing.</source>
-        <translation type="unfinished"></translation>
+        <translation>大多数集群只需要一台数据库服务器。请输入其主机、用户和密码，然后测试连接。表格中列出了各数据库。“创建”会添加缺少的数据库及其表。如果数据库分布在多台服务器上，请添加连接。密码不会保存在方案中，但可以保存到密钥环。测试不做任何更改。</translation>
     </message>
     <message>
         <source>Each node has its own registry database, such as %1. Change the names on the Nodes page.</source>
-        <translation type="unfinished"></translation>
+        <translation>每个节点都有自己的注册表数据库，例如 %1。可在“节点”页面更改名称。</translation>
     </message>
     <message>
         <source>%1. Empty databases get the tables from the product pack, if it has them. Nothing else changes on the server.</source>
-        <translation type="unfinished"></translation>
+        <translation>%1。如果产品包中有表定义，将在空数据库中创建这些表。服务器上的其他内容不会更改。</translation>
     </message>
     <message>
         <source>Choose the product pack first. It contains the scripts that create the tables.</source>
-        <translation type="unfinished"></translation>
+        <translation>请先选择产品包，其中包含用于创建表的脚本。</translation>
     </message>
     <message>
         <source>Create the tables?</source>
-        <translation type="unfinished"></translation>
+        <translation>是否创建表？</translation>
     </message>
     <message>
         <source>Missing databases are created, and empty databases get the tables from the product pack. Tables without a primary key get an invisible one. Nothing else changes on the server.</source>
-        <translation type="unfinished"></translation>
+        <translation>将创建缺少的数据库，并在空数据库中创建产品包定义的表。没有主键的表会添加不可见主键。服务器上的其他内容不会更改。</translation>
     </message>
 </context>
 <context>
@@ -10789,7 +10626,7 @@ before: %2</source>
     </message>
     <message>
         <source>done</source>
-        <translation>完成</translation>
+        <translation>已完成</translation>
     </message>
     <message>
         <source>skipped</source>
@@ -10808,11 +10645,11 @@ before: %2</source>
     </message>
     <message>
         <source>Deploy to the nodes, or create files for someone else to deploy.</source>
-        <translation>部署到节点，或创建供他人部署的文件。</translation>
+        <translation>部署到节点，或创建文件交由他人部署。</translation>
     </message>
     <message>
         <source>%1 of %2</source>
-        <translation>%1 / %2</translation>
+        <translation>%1/%2</translation>
     </message>
     <message>
         <source>%1, today %2</source>
@@ -10828,7 +10665,7 @@ before: %2</source>
     </message>
     <message>
         <source>Enter the %1 password</source>
-        <translation>请输入 %1 的密码</translation>
+        <translation>请输入 %1 密码</translation>
     </message>
     <message>
         <source>S&amp;ubversion password</source>
@@ -10849,7 +10686,7 @@ before: %2</source>
     <message numerus="yes">
         <source>Fix %n errors in the plan</source>
         <translation>
-            <numerusform>请修复计划中的 %n 个错误</numerusform>
+            <numerusform>请修复方案中的 %n 个错误</numerusform>
         </translation>
     </message>
     <message>
@@ -10859,12 +10696,12 @@ before: %2</source>
     <message numerus="yes">
         <source>Fix %n errors in the plan to deploy it</source>
         <translation>
-            <numerusform>请修复计划中的 %n 个错误以进行部署</numerusform>
+            <numerusform>修复方案中的 %n 个错误后才能部署</numerusform>
         </translation>
     </message>
     <message>
         <source>View</source>
-        <translation>页面显示的内容</translation>
+        <translation>视图</translation>
     </message>
     <message>
         <source>Backups</source>
@@ -10872,50 +10709,50 @@ before: %2</source>
     </message>
     <message>
         <source>Up to date</source>
-        <translation>最新</translation>
+        <translation>已是最新</translation>
     </message>
     <message>
         <source>Over SSH, Ansible on this computer configures all nodes or none, then starts them in order. It signs in with your SSH key or password. You can stop and resume at any time.</source>
-        <translation type="unfinished"></translation>
+        <translation>选择“通过 SSH”时，本机上的 Ansible 要么配置全部节点，要么全不配置，然后按顺序启动节点。它使用您的 SSH 密钥或密码登录。您可以随时停止和继续。</translation>
     </message>
     <message>
         <source>No pending changes</source>
-        <translation type="unfinished"></translation>
+        <translation>没有待部署的更改</translation>
     </message>
     <message>
         <source>Comparing the files...</source>
-        <translation type="unfinished"></translation>
+        <translation>正在比较文件...</translation>
     </message>
     <message>
         <source>Into DAS_HOME folders, DAS Setup writes directly on this computer. Press Enter in a row to choose its folder. DAS Setup keeps a backup. Either all nodes change or none. A node bundle is a zip with the changed files, a script that deploys them, and one that restores the previous files. The cluster folder contains the runbook and the SQL. Bundles contain passwords, so only you can read them.</source>
-        <translation type="unfinished"></translation>
+        <translation>选择“写入 DAS_HOME 目录”时，DAS Setup 直接在本机上写入。在某一行按 Enter 可选择其目录。DAS Setup 会保留备份。要么所有节点都更改，要么都不更改。节点包是一个 zip，内含已更改的文件、部署这些文件的脚本和还原之前文件的脚本。集群目录包含操作手册和 SQL。节点包包含密码，因此只有您能读取。</translation>
     </message>
     <message>
         <source>Enter or generate the administrator password</source>
-        <translation type="unfinished"></translation>
+        <translation>请输入或生成管理员密码</translation>
     </message>
     <message>
         <source>Enter the keystore password</source>
-        <translation type="unfinished"></translation>
+        <translation>请输入密钥库密码</translation>
     </message>
     <message>
         <source>The generated passwords are not saved, so nothing was deployed</source>
-        <translation type="unfinished"></translation>
+        <translation>生成的密码未保存，因此未进行部署</translation>
     </message>
     <message>
         <source>Administrator password</source>
-        <translation type="unfinished"></translation>
+        <translation>管理员密码</translation>
     </message>
     <message>
         <source>Keystore password</source>
-        <translation type="unfinished"></translation>
+        <translation>密钥库密码</translation>
     </message>
 </context>
 <context>
     <name>das::DeployPanel</name>
     <message>
         <source>&amp;Open folder</source>
-        <translation>打开文件夹(&amp;O)</translation>
+        <translation>打开目录(&amp;O)</translation>
     </message>
     <message>
         <source>&amp;Stop</source>
@@ -10930,7 +10767,7 @@ before: %2</source>
     <name>das::DeployTarget</name>
     <message>
         <source>If you stop, no incomplete files remain.</source>
-        <translation>如果停止，已开始的内容不会残留。</translation>
+        <translation>即使停止，也不会留下不完整的文件。</translation>
     </message>
     <message>
         <source>Cancel</source>
@@ -10951,7 +10788,7 @@ before: %2</source>
     </message>
     <message>
         <source>The current step finishes by itself, which can take some minutes. Then deploy again to resume.</source>
-        <translation>当前步骤会自行完成，可能需要几分钟。然后再次部署即可继续。</translation>
+        <translation>当前步骤会自行完成，这可能需要几分钟。之后重新部署即可继续。</translation>
     </message>
     <message>
         <source>&amp;Open %1</source>
@@ -10966,7 +10803,7 @@ before: %2</source>
     <name>das::DeploymentSyncPage</name>
     <message>
         <source>Keeps deployed artifacts in sync on all nodes, through a Subversion (SVN) repository.</source>
-        <translation>在一个节点上部署的内容通过 Subversion 存储库到达其他节点。</translation>
+        <translation>通过 Subversion（SVN）仓库，使已部署的工件在所有节点上保持同步。</translation>
     </message>
     <message>
         <source>None</source>
@@ -10978,11 +10815,11 @@ before: %2</source>
     </message>
     <message>
         <source>SVN, %1 commits</source>
-        <translation>SVN，%1 提交</translation>
+        <translation>SVN，由 %1 提交</translation>
     </message>
     <message>
         <source>Deploy your artifacts on one node. It commits them to Subversion, and the others check them out every minute. The password is not saved in the plan, but you can save it in the keyring.</source>
-        <translation>一个节点提交在其上部署的内容，所有其他节点每分钟检出一次。两个提交节点会互相干扰。密码保存在内存中；如果您选择，也会保存在桌面密钥环中。</translation>
+        <translation>请在一个节点上部署工件。该节点会将工件提交到 Subversion，其他节点每分钟检出一次。密码不会保存在方案中，但可以保存到密钥环。</translation>
     </message>
     <message>
         <source>&amp;Subversion</source>
@@ -10990,7 +10827,7 @@ before: %2</source>
     </message>
     <message>
         <source>One node commits, all others update every minute.</source>
-        <translation>一个节点提交，所有其他节点每分钟检出一次。</translation>
+        <translation>一个节点提交，其他节点每分钟更新一次。</translation>
     </message>
     <message>
         <source>N&amp;one</source>
@@ -11006,7 +10843,7 @@ before: %2</source>
     </message>
     <message>
         <source>Deploy artifacts on this node. It is usually a receiver.</source>
-        <translation>在此节点上部署构件。它通常是接收器。</translation>
+        <translation>请在此节点上部署工件。它通常是接收器。</translation>
     </message>
     <message>
         <source>Nothing was committed.</source>
@@ -11022,11 +10859,11 @@ before: %2</source>
     </message>
     <message>
         <source>Java archives (*.jar)</source>
-        <translation>Java 归档 (*.jar)</translation>
+        <translation>Java 归档文件 (*.jar)</translation>
     </message>
     <message>
         <source>new SVN client library</source>
-        <translation>新的 SVN 客户端库</translation>
+        <translation>添加 SVN 客户端库</translation>
     </message>
     <message>
         <source>SVN client libraries</source>
@@ -11042,7 +10879,7 @@ before: %2</source>
     </message>
     <message>
         <source>SVNKit and Trilead (jar files). Product packs do not include them.</source>
-        <translation>SVNKit 和 Trilead（jar 文件）。产品安装包不含它们。</translation>
+        <translation>SVNKit 和 Trilead（jar 文件）。产品包不含这些库。</translation>
     </message>
     <message>
         <source>removal of an SVN client library</source>
@@ -11050,11 +10887,11 @@ before: %2</source>
     </message>
     <message>
         <source>Simplest option. You deploy each artifact on every node.</source>
-        <translation type="unfinished"></translation>
+        <translation>最简单的选项。您需要在每个节点上部署每个工件。</translation>
     </message>
     <message>
         <source>The Review page downloads them. Without a network, choose them here.</source>
-        <translation type="unfinished"></translation>
+        <translation>可在“审阅”页面下载。没有网络时，请在此处选择。</translation>
     </message>
 </context>
 <context>
@@ -11069,7 +10906,7 @@ before: %2</source>
     </message>
     <message>
         <source>Test the connections of the whole plan (Ctrl+T)</source>
-        <translation>测试整个计划的连接 (Ctrl+T)</translation>
+        <translation>测试整个方案的连接（Ctrl+T）</translation>
     </message>
     <message>
         <source>&amp;Export...</source>
@@ -11085,7 +10922,7 @@ before: %2</source>
     </message>
     <message>
         <source>Includes all nodes and databases</source>
-        <translation>包含节点和数据库，用于交接</translation>
+        <translation>包含所有节点和数据库</translation>
     </message>
     <message>
         <source>&amp;Report as HTML...</source>
@@ -11096,18 +10933,18 @@ before: %2</source>
     <name>das::DiagramView</name>
     <message>
         <source>Drawing of the cluster</source>
-        <translation>集群图形</translation>
+        <translation>集群拓扑图</translation>
     </message>
     <message>
         <source>Use the arrow keys to select a node or a service.</source>
-        <translation type="unfinished"></translation>
+        <translation>使用方向键选择节点或服务。</translation>
     </message>
 </context>
 <context>
     <name>das::Dialogs</name>
     <message>
         <source>Save changes to %1 before closing?</source>
-        <translation>关闭前保存对 %1 的更改吗？</translation>
+        <translation>是否在关闭前保存对 %1 的更改？</translation>
     </message>
     <message>
         <source>&amp;Save</source>
@@ -11115,11 +10952,11 @@ before: %2</source>
     </message>
     <message>
         <source>&amp;Close without saving</source>
-        <translation>不保存并关闭(&amp;C)</translation>
+        <translation>关闭且不保存(&amp;C)</translation>
     </message>
     <message>
         <source>&amp;Keep editing</source>
-        <translation>继续编辑(&amp;G)</translation>
+        <translation>继续编辑(&amp;K)</translation>
     </message>
     <message>
         <source>User&apos;s guide</source>
@@ -11127,7 +10964,7 @@ before: %2</source>
     </message>
     <message>
         <source>&amp;Sign in</source>
-        <translation type="unfinished"></translation>
+        <translation>登录(&amp;S)</translation>
     </message>
 </context>
 <context>
@@ -11141,7 +10978,7 @@ before: %2</source>
     <name>das::EventStorePage</name>
     <message>
         <source>Where the cluster stores events.</source>
-        <translation>接收器存放事件的位置，供分析器和索引器读取。</translation>
+        <translation>集群存储事件的位置。</translation>
     </message>
     <message numerus="yes">
         <source>HBase, %n ZooKeepers</source>
@@ -11151,7 +10988,7 @@ before: %2</source>
     </message>
     <message>
         <source>&amp;HBase, with index files in HDFS</source>
-        <translation>HBase，索引文件位于 HDFS(&amp;H)</translation>
+        <translation>HBase，索引文件存于 HDFS(&amp;H)</translation>
     </message>
     <message>
         <source>&amp;HBase</source>
@@ -11159,23 +10996,23 @@ before: %2</source>
     </message>
     <message>
         <source>For large event volumes. Needs a running Hadoop cluster.</source>
-        <translation>适用于大量事件。需要正在运行的 Hadoop 集群。</translation>
+        <translation>适用于大量事件。需要运行中的 Hadoop 集群。</translation>
     </message>
     <message>
         <source>Uses the server from the Databases page.</source>
-        <translation>在上一页的服务器上再加一个数据库。</translation>
+        <translation>使用“数据库”页面中的服务器。</translation>
     </message>
     <message>
         <source>&amp;ZooKeeper quorum</source>
-        <translation>ZooKeeper 仲裁(&amp;Z)</translation>
+        <translation>ZooKeeper 仲裁组(&amp;Z)</translation>
     </message>
     <message>
         <source>change of the ZooKeeper quorum</source>
-        <translation>更改 ZooKeeper 仲裁</translation>
+        <translation>更改 ZooKeeper 仲裁组</translation>
     </message>
     <message>
         <source>Nothing was changed.</source>
-        <translation>未写入任何内容。</translation>
+        <translation>未做任何更改。</translation>
     </message>
     <message>
         <source>change of the event store</source>
@@ -11183,23 +11020,27 @@ before: %2</source>
     </message>
     <message>
         <source>Sets hbase.zookeeper.quorum in analytics-datasources.xml. Separate the hosts with commas.</source>
-        <translation>设置 analytics-datasources.xml 中的 hbase.zookeeper.quorum。用逗号分隔主机。</translation>
+        <translation>设置 analytics-datasources.xml 中的 hbase.zookeeper.quorum。各主机用英文逗号分隔。</translation>
     </message>
     <message>
         <source>Use HBase for large event volumes. It needs a running Hadoop cluster whose host names every node can resolve. %1 is sufficient for tests and few events.</source>
-        <translation>HBase 适合大量事件，需要正在运行的 Hadoop 集群；其主机以名称应答，每个节点都必须能解析这些名称。对于测试或少量事件，%1 就足够了。</translation>
+        <translation>事件量大时请使用 HBase。它需要一个运行中的 Hadoop 集群，且每个节点都能解析其主机名。用于测试或事件较少时，%1 即可满足需要。</translation>
     </message>
     <message>
         <source>All nodes share it. The servers create its tables at the first start.</source>
-        <translation>所有节点共享它。服务器在首次启动时创建其表。</translation>
+        <translation>所有节点共用。服务器在首次启动时创建其中的表。</translation>
     </message>
     <message>
         <source>The folder where the Hadoop hosts keep HDFS data.</source>
-        <translation>Hadoop 主机存放 HDFS 数据的文件夹。</translation>
+        <translation>Hadoop 主机存放 HDFS 数据的目录。</translation>
     </message>
     <message>
         <source>Not set</source>
-        <translation type="unfinished"></translation>
+        <translation>未设置</translation>
+    </message>
+    <message>
+        <source>The servers permanently delete older events every night.</source>
+        <translation>服务器每晚会永久删除更早的事件。</translation>
     </message>
 </context>
 <context>
@@ -11213,7 +11054,7 @@ before: %2</source>
     <name>das::Form</name>
     <message>
         <source>Advanced</source>
-        <translation type="unfinished">高级</translation>
+        <translation>高级</translation>
     </message>
 </context>
 <context>
@@ -11227,27 +11068,27 @@ before: %2</source>
     <name>das::GeneratedPasswords</name>
     <message>
         <source>Save the plan first. Its passwords are saved when the plan is.</source>
-        <translation type="unfinished"></translation>
+        <translation>请先保存方案。其密码会在保存方案时保存。</translation>
     </message>
     <message>
         <source>This password does not open the keystore, so it is not saved.</source>
-        <translation type="unfinished"></translation>
+        <translation>此密码无法打开密钥库，因此未保存。</translation>
     </message>
     <message>
         <source>The password is saved in the keyring, not in the plan.</source>
-        <translation type="unfinished">密码保存在密钥环中，而不是计划中。</translation>
+        <translation>密码保存在密钥环中，而不在方案中。</translation>
     </message>
     <message>
         <source>The password is saved in %1, which only you can read.</source>
-        <translation type="unfinished"></translation>
+        <translation>密码保存在 %1 中，只有您能读取。</translation>
     </message>
     <message>
         <source>The password will be saved in the keyring, or else in a private file beside the plan.</source>
-        <translation type="unfinished"></translation>
+        <translation>密码将保存到密钥环；若不可用，则保存到方案所在目录的私密文件中。</translation>
     </message>
     <message>
         <source>No password is saved for this plan. Enter the one that the cluster has, or generate one for a new cluster.</source>
-        <translation type="unfinished"></translation>
+        <translation>此方案没有已保存的密码。请输入集群现有的密码，或为新集群生成一个。</translation>
     </message>
 </context>
 <context>
@@ -11258,11 +11099,11 @@ before: %2</source>
     </message>
     <message>
         <source>They may have both old and new files. Restore the previous files.</source>
-        <translation>它们可能同时有旧文件和新文件。请恢复以前的文件。</translation>
+        <translation>这些节点上可能新旧文件并存。请还原之前的文件。</translation>
     </message>
     <message>
         <source>&amp;Restore</source>
-        <translation>恢复(&amp;R)</translation>
+        <translation>还原(&amp;R)</translation>
     </message>
     <message>
         <source>&amp;Later</source>
@@ -11270,15 +11111,15 @@ before: %2</source>
     </message>
     <message>
         <source>The files were not restored</source>
-        <translation>未恢复文件</translation>
+        <translation>文件未还原</translation>
     </message>
     <message>
         <source>If you restore the previous files, the edited ones are kept in the backup.</source>
-        <translation>如果恢复以前的文件，编辑过的文件会保留在备份中。</translation>
+        <translation>如果还原之前的文件，被编辑过的文件会保留在备份中。</translation>
     </message>
     <message>
         <source>&amp;Restore anyway</source>
-        <translation>仍然恢复(&amp;R)</translation>
+        <translation>仍然还原(&amp;R)</translation>
     </message>
     <message>
         <source>Cancel</source>
@@ -11287,13 +11128,13 @@ before: %2</source>
     <message numerus="yes">
         <source>The deployment to %n nodes was interrupted</source>
         <translation>
-            <numerusform>到 %n 个节点的部署已中断</numerusform>
+            <numerusform>对 %n 个节点的部署已中断</numerusform>
         </translation>
     </message>
     <message numerus="yes">
         <source>%n files were edited after the deployment</source>
         <translation>
-            <numerusform>%n 个文件在写入后被编辑过</numerusform>
+            <numerusform>有 %n 个文件在部署后被编辑过</numerusform>
         </translation>
     </message>
 </context>
@@ -11301,15 +11142,15 @@ before: %2</source>
     <name>das::HomesTarget</name>
     <message>
         <source>earlier deployment interrupted</source>
-        <translation>较早的部署已中断</translation>
+        <translation>之前的部署已中断</translation>
     </message>
     <message>
         <source>up to date</source>
-        <translation>最新</translation>
+        <translation>已是最新</translation>
     </message>
     <message>
         <source>server is running (process %1)</source>
-        <translation>该处有服务器正在运行：进程 %1</translation>
+        <translation>服务器正在运行（进程 %1）</translation>
     </message>
     <message>
         <source>will be changed</source>
@@ -11329,19 +11170,19 @@ before: %2</source>
     </message>
     <message>
         <source>Restoring the files</source>
-        <translation>正在恢复文件</translation>
+        <translation>正在还原文件</translation>
     </message>
     <message>
         <source>Restore the interrupted deployment first</source>
-        <translation>请先恢复中断的部署</translation>
+        <translation>请先还原中断的部署</translation>
     </message>
     <message>
         <source>An earlier deployment was interrupted</source>
-        <translation>较早的部署已中断</translation>
+        <translation>之前的部署已中断</translation>
     </message>
     <message>
         <source>&amp;Restore</source>
-        <translation>恢复(&amp;R)</translation>
+        <translation>还原(&amp;R)</translation>
     </message>
     <message>
         <source>%1 cannot be changed</source>
@@ -11349,11 +11190,11 @@ before: %2</source>
     </message>
     <message>
         <source>Chec&amp;k again</source>
-        <translation>重新检查(&amp;L)</translation>
+        <translation>重新检查(&amp;K)</translation>
     </message>
     <message>
         <source>A backup is kept in das-setup-backup of each installation folder.</source>
-        <translation>每个安装目录的 das-setup-backup 中会保留备份。</translation>
+        <translation>备份保留在各安装目录的 das-setup-backup 中。</translation>
     </message>
     <message>
         <source>&amp;Deploy</source>
@@ -11365,7 +11206,7 @@ before: %2</source>
     </message>
     <message>
         <source>%1. Stop them first: a running server would use old and new values at once.</source>
-        <translation>%1。请先停止它们：运行中的服务器会同时使用旧值和新值。</translation>
+        <translation>%1。请先将其停止：运行中的服务器会混用新旧值。</translation>
     </message>
     <message>
         <source>&amp;Continue anyway</source>
@@ -11373,7 +11214,7 @@ before: %2</source>
     </message>
     <message>
         <source>Preparing node %1 of %2: %3</source>
-        <translation>正在准备第 %1 个节点，共 %2 个：%3</translation>
+        <translation>正在准备节点 %1/%2：%3</translation>
     </message>
     <message>
         <source>The deployment failed</source>
@@ -11381,18 +11222,18 @@ before: %2</source>
     </message>
     <message>
         <source>&amp;Restore...</source>
-        <translation>恢复(&amp;R)...</translation>
+        <translation>还原(&amp;R)...</translation>
     </message>
     <message numerus="yes">
         <source>%n nodes cannot be changed</source>
         <translation>
-            <numerusform>%n 个节点无法更改</numerusform>
+            <numerusform>有 %n 个节点无法更改</numerusform>
         </translation>
     </message>
     <message numerus="yes">
         <source>%n nodes may have both old and new files. Restore the previous files first.</source>
         <translation>
-            <numerusform>%n 个节点可能同时有旧文件和新文件。请先恢复以前的文件。</numerusform>
+            <numerusform>有 %n 个节点上可能新旧文件并存。请先还原之前的文件。</numerusform>
         </translation>
     </message>
     <message numerus="yes">
@@ -11410,7 +11251,7 @@ before: %2</source>
     <message numerus="yes">
         <source>%n servers are running</source>
         <translation>
-            <numerusform>%n 台服务器正在运行</numerusform>
+            <numerusform>有 %n 个服务器正在运行</numerusform>
         </translation>
     </message>
     <message numerus="yes">
@@ -11421,143 +11262,143 @@ before: %2</source>
     </message>
     <message numerus="yes">
         <source>Restore %n nodes?</source>
-        <translation type="unfinished">
-            <numerusform>恢复 %n 个节点吗？</numerusform>
+        <translation>
+            <numerusform>是否还原 %n 个节点？</numerusform>
         </translation>
     </message>
     <message>
         <source>The nodes get the files that they had before the interrupted deployment.</source>
-        <translation type="unfinished"></translation>
+        <translation>节点将还原为中断的那次部署之前的文件。</translation>
     </message>
     <message>
         <source>Cancel</source>
-        <translation type="unfinished">取消</translation>
+        <translation>取消</translation>
     </message>
     <message>
         <source>Choose a folder that contains the configuration of this node</source>
-        <translation type="unfinished"></translation>
+        <translation>请选择包含此节点配置的目录</translation>
     </message>
     <message>
         <source>Choose the zip of the product pack, which is unpacked into this folder</source>
-        <translation type="unfinished"></translation>
+        <translation>请选择产品包的 zip，它将被解压到此目录</translation>
     </message>
     <message>
         <source>The folder has changed since the review</source>
-        <translation type="unfinished"></translation>
+        <translation>目录在审阅后已更改</translation>
     </message>
     <message>
         <source>no folder chosen</source>
-        <translation type="unfinished"></translation>
+        <translation>未选择目录</translation>
     </message>
     <message>
         <source>will be unpacked</source>
-        <translation type="unfinished"></translation>
+        <translation>将解压</translation>
     </message>
     <message>
         <source>Files</source>
-        <translation type="unfinished">文件</translation>
+        <translation>文件</translation>
     </message>
     <message>
         <source>Folder on this computer</source>
-        <translation type="unfinished"></translation>
+        <translation>本机上的目录</translation>
     </message>
     <message>
         <source>In&amp;to DAS_HOME folders</source>
-        <translation type="unfinished"></translation>
+        <translation>写入 DAS_HOME 目录(&amp;T)</translation>
     </message>
     <message>
         <source>Check the folders again</source>
-        <translation type="unfinished"></translation>
+        <translation>重新检查目录</translation>
     </message>
     <message>
         <source>Choose the folders</source>
-        <translation type="unfinished"></translation>
+        <translation>请选择目录</translation>
     </message>
     <message>
         <source>Choose a parent folder for all nodes, or a folder in each row. The paths on the hosts stay as they are in the plan.</source>
-        <translation type="unfinished"></translation>
+        <translation>请为所有节点选择一个上级目录，或在每一行中选择目录。主机上的路径仍以方案为准。</translation>
     </message>
     <message numerus="yes">
         <source>The product pack is unpacked into %n folders first.</source>
-        <translation type="unfinished">
-            <numerusform></numerusform>
+        <translation>
+            <numerusform>产品包将先解压到 %n 个目录。</numerusform>
         </translation>
     </message>
     <message>
         <source>The chosen folders match the plan.</source>
-        <translation type="unfinished"></translation>
+        <translation>所选目录与方案一致。</translation>
     </message>
     <message numerus="yes">
         <source>%n nodes have no folder and are skipped.</source>
-        <translation type="unfinished">
-            <numerusform></numerusform>
+        <translation>
+            <numerusform>有 %n 个节点没有目录，将被跳过。</numerusform>
         </translation>
     </message>
     <message>
         <source>No pending changes</source>
-        <translation type="unfinished"></translation>
+        <translation>没有待部署的更改</translation>
     </message>
     <message>
         <source>&amp;Review changes</source>
-        <translation type="unfinished"></translation>
+        <translation>审阅更改(&amp;R)</translation>
     </message>
     <message>
         <source>Choose &amp;parent folder...</source>
-        <translation type="unfinished"></translation>
+        <translation>选择上级目录(&amp;P)...</translation>
     </message>
     <message>
         <source>Each node uses the folder with its name in it. Missing folders are unpacked from the product pack.</source>
-        <translation type="unfinished"></translation>
+        <translation>每个节点使用其中与自己同名的目录。缺少的目录将从产品包解压。</translation>
     </message>
     <message>
         <source>Choose...</source>
-        <translation type="unfinished"></translation>
+        <translation>选择...</translation>
     </message>
     <message>
         <source>Installation folder (DAS_HOME) of %1</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 的安装目录（DAS_HOME）</translation>
     </message>
     <message>
         <source>change of %1</source>
-        <translation type="unfinished">更改 %1</translation>
+        <translation>更改 %1</translation>
     </message>
     <message>
         <source>Parent folder of the installation folders</source>
-        <translation type="unfinished"></translation>
+        <translation>安装目录的上级目录</translation>
     </message>
     <message>
         <source>change of the folders</source>
-        <translation type="unfinished"></translation>
+        <translation>更改目录</translation>
     </message>
     <message numerus="yes">
         <source>%n files changed. You can undo this deployment on the Backups tab.</source>
-        <translation type="unfinished">
-            <numerusform></numerusform>
+        <translation>
+            <numerusform>已更改 %n 个文件。可在“备份”选项卡中撤销此次部署。</numerusform>
         </translation>
     </message>
     <message>
         <source>Stopped. No node was configured</source>
-        <translation type="unfinished"></translation>
+        <translation>已停止。未配置任何节点</translation>
     </message>
     <message>
         <source>All nodes still have their previous files. Folders that were already unpacked remain.</source>
-        <translation type="unfinished"></translation>
+        <translation>所有节点仍使用之前的文件。已解压的目录会保留。</translation>
     </message>
     <message>
         <source>Stop the server in %1 before the node moves</source>
-        <translation type="unfinished"></translation>
+        <translation>迁移节点前，请停止 %1 中的服务器</translation>
     </message>
     <message>
         <source>moves from %1</source>
-        <translation type="unfinished"></translation>
+        <translation>从 %1 迁移</translation>
     </message>
     <message>
         <source>Changes installation folders on this computer.</source>
-        <translation type="unfinished"></translation>
+        <translation>更改本机上的安装目录。</translation>
     </message>
     <message>
         <source>A node that moves takes its settings, node ID, index and applications along. Its old folder remains for undo.</source>
-        <translation type="unfinished"></translation>
+        <translation>迁移的节点会带上其设置、节点 ID、索引和应用。旧目录保留以供撤销。</translation>
     </message>
 </context>
 <context>
@@ -11569,7 +11410,7 @@ before: %2</source>
     <message numerus="yes">
         <source>%n new hosts</source>
         <translation>
-            <numerusform>新增 %n 台主机</numerusform>
+            <numerusform>添加 %n 台主机</numerusform>
         </translation>
     </message>
     <message>
@@ -11598,11 +11439,11 @@ before: %2</source>
     </message>
     <message>
         <source>The host name that Hadoop uses. Every node gets it in its hosts file.</source>
-        <translation>Hadoop 为主机指定的名称。它会写入每个部署包的 hosts 文件；无法解析它的节点无法连接事件存储。</translation>
+        <translation>Hadoop 使用的主机名。每个节点的 hosts 文件中都会加入它。</translation>
     </message>
     <message>
         <source>The host&apos;s IP address, as seen from the nodes.</source>
-        <translation>该主机的地址，节点必须能访问它。</translation>
+        <translation>节点访问该主机所用的 IP 地址。</translation>
     </message>
 </context>
 <context>
@@ -11613,7 +11454,7 @@ before: %2</source>
     </message>
     <message>
         <source>No host names</source>
-        <translation>尚无主机名</translation>
+        <translation>没有主机名</translation>
     </message>
     <message>
         <source>Every node must resolve every Hadoop host, through DNS or its hosts file.</source>
@@ -11621,7 +11462,7 @@ before: %2</source>
     </message>
     <message>
         <source>Every node must resolve these names. The runbook lists them for its hosts file.</source>
-        <translation>每个节点都必须能解析这些名称。运行手册列出了要写入 hosts 文件的内容。</translation>
+        <translation>每个节点都必须能解析这些名称。操作手册会列出它们，供添加到节点的 hosts 文件。</translation>
     </message>
     <message>
         <source>&amp;Add host</source>
@@ -11633,7 +11474,7 @@ before: %2</source>
     </message>
     <message>
         <source>Paste lines of a hosts file, or names and addresses from a spreadsheet</source>
-        <translation>hosts 文件的行，或电子表格中的名称和地址</translation>
+        <translation>粘贴 hosts 文件中的行，或电子表格中的名称和地址</translation>
     </message>
     <message>
         <source>&amp;Remove</source>
@@ -11642,7 +11483,7 @@ before: %2</source>
     <message numerus="yes">
         <source>Add %n &amp;missing names</source>
         <translation>
-            <numerusform>添加缺少的 %n 个名称(&amp;M)</numerusform>
+            <numerusform>添加 %n 个缺少的名称(&amp;M)</numerusform>
         </translation>
     </message>
 </context>
@@ -11678,11 +11519,11 @@ before: %2</source>
     </message>
     <message>
         <source>%1. Check the plan, then save it.</source>
-        <translation>%1。请检查计划，然后保存。</translation>
+        <translation>%1。请检查方案，然后保存。</translation>
     </message>
     <message>
         <source>DAS Setup does not manage these settings and never changes them.</source>
-        <translation>DAS Setup 不管理这些设置，也从不更改它们。</translation>
+        <translation>DAS Setup 不管理这些设置，也绝不会更改它们。</translation>
     </message>
     <message>
         <source>Setting</source>
@@ -11702,11 +11543,11 @@ before: %2</source>
     </message>
     <message>
         <source>Settings that are not managed</source>
-        <translation type="unfinished"></translation>
+        <translation>不受管理的设置</translation>
     </message>
     <message>
         <source>&amp;Review</source>
-        <translation type="unfinished"></translation>
+        <translation>审阅(&amp;R)</translation>
     </message>
 </context>
 <context>
@@ -11714,7 +11555,7 @@ before: %2</source>
     <message numerus="yes">
         <source>%n more</source>
         <translation>
-            <numerusform>还有 %n 项</numerusform>
+            <numerusform>另有 %n 个</numerusform>
         </translation>
     </message>
     <message numerus="yes">
@@ -11725,7 +11566,7 @@ before: %2</source>
     </message>
     <message>
         <source>Issues on this page</source>
-        <translation>本页的问题</translation>
+        <translation>此页面的问题</translation>
     </message>
 </context>
 <context>
@@ -11733,7 +11574,7 @@ before: %2</source>
     <message>
         <source>%1, the first of %2</source>
         <comment>file and line, number of times</comment>
-        <translation>%1，共 %2 次，此为首次</translation>
+        <translation>%1，共 %2 次中的第一次</translation>
     </message>
     <message>
         <source>Issues</source>
@@ -11744,7 +11585,7 @@ before: %2</source>
     <name>das::JarButton</name>
     <message>
         <source>Save these jars in your Downloads folder</source>
-        <translation>请将这些 jar 保存到“下载”文件夹</translation>
+        <translation>请将这些 jar 保存到您的“下载”目录</translation>
     </message>
     <message>
         <source>&amp;Open in browser</source>
@@ -11764,117 +11605,117 @@ before: %2</source>
     </message>
     <message>
         <source>Downloads the missing JDBC drivers and SVN client libraries.</source>
-        <translation type="unfinished"></translation>
+        <translation>下载缺少的 JDBC 驱动和 SVN 客户端库。</translation>
     </message>
     <message>
         <source>Download</source>
-        <translation type="unfinished"></translation>
+        <translation>下载</translation>
     </message>
 </context>
 <context>
     <name>das::KeyPairRows</name>
     <message>
         <source>Give the cluster its own ke&amp;y pair</source>
-        <translation type="unfinished"></translation>
+        <translation>为集群配置专用密钥对(&amp;Y)</translation>
     </message>
     <message>
         <source>Otherwise each node keeps the key that it has. Every product pack contains the same one.</source>
-        <translation type="unfinished"></translation>
+        <translation>否则各节点保留现有的密钥。所有产品包中的密钥都相同。</translation>
     </message>
     <message>
         <source>Optional: your own JKS or PKCS12 file</source>
-        <translation type="unfinished"></translation>
+        <translation>可选：您自己的 JKS 或 PKCS12 文件</translation>
     </message>
     <message>
         <source>Choose...</source>
-        <translation type="unfinished"></translation>
+        <translation>选择...</translation>
     </message>
     <message>
         <source>Uses a keystore that you already have.</source>
-        <translation type="unfinished"></translation>
+        <translation>使用您已有的密钥库。</translation>
     </message>
     <message>
         <source>Choose a keystore</source>
-        <translation type="unfinished"></translation>
+        <translation>选择密钥库</translation>
     </message>
     <message>
         <source>Keystores (*.jks *.p12 *.pfx *.keystore);;All files (*)</source>
-        <translation type="unfinished"></translation>
+        <translation>密钥库 (*.jks *.p12 *.pfx *.keystore);;所有文件 (*)</translation>
     </message>
     <message>
         <source>Renew certificate</source>
-        <translation type="unfinished"></translation>
+        <translation>续期证书</translation>
     </message>
     <message>
         <source>Creates a new certificate for the same key, with the names of all nodes. The next deployment installs it.</source>
-        <translation type="unfinished"></translation>
+        <translation>为同一密钥创建新证书，其中包含所有节点的名称。下次部署时安装。</translation>
     </message>
     <message>
         <source>Certificate</source>
-        <translation type="unfinished">证书</translation>
+        <translation>证书</translation>
     </message>
     <message>
         <source>Writes the certificate file for publishers beside the keystore. A PKCS12 keystore is first copied into the JKS format.</source>
-        <translation type="unfinished"></translation>
+        <translation>在密钥库所在目录写入供发布端使用的证书文件。PKCS12 密钥库会先复制为 JKS 格式。</translation>
     </message>
     <message>
         <source>change of the keystore</source>
-        <translation type="unfinished"></translation>
+        <translation>更改密钥库</translation>
     </message>
     <message>
         <source>Convert to JKS</source>
-        <translation type="unfinished"></translation>
+        <translation>转换为 JKS</translation>
     </message>
     <message>
         <source>Export certificate</source>
-        <translation type="unfinished"></translation>
+        <translation>导出证书</translation>
     </message>
     <message>
         <source>All nodes get this keystore. Keep it private, and back it up.</source>
-        <translation type="unfinished"></translation>
+        <translation>所有节点都将使用此密钥库。请对其保密并做好备份。</translation>
     </message>
     <message>
         <source>Each node keeps the key that it has.</source>
-        <translation type="unfinished"></translation>
+        <translation>各节点保留现有的密钥。</translation>
     </message>
     <message>
         <source>The key pair is created beside the plan when you reach the Review page.</source>
-        <translation type="unfinished"></translation>
+        <translation>进入“审阅”页面时，将在方案所在目录创建密钥对。</translation>
     </message>
     <message>
         <source>It is valid until %1.</source>
-        <translation type="unfinished"></translation>
+        <translation>有效期至 %1。</translation>
     </message>
     <message>
         <source>Copy %1 to each publisher, and import it there:</source>
-        <translation type="unfinished"></translation>
+        <translation>请将 %1 复制到每个发布端并导入：</translation>
     </message>
 </context>
 <context>
     <name>das::LiveCluster</name>
     <message>
         <source>%1 was not started</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 未启动</translation>
     </message>
     <message>
         <source>The log of %1 cannot be read</source>
-        <translation type="unfinished"></translation>
+        <translation>无法读取 %1 的日志</translation>
     </message>
     <message>
         <source>Password of the DAS user %1</source>
-        <translation type="unfinished"></translation>
+        <translation>DAS 用户 %1 的密码</translation>
     </message>
     <message>
         <source>Send a test event?</source>
-        <translation type="unfinished"></translation>
+        <translation>是否发送测试事件？</translation>
     </message>
     <message>
         <source>&amp;Send test event</source>
-        <translation type="unfinished"></translation>
+        <translation>发送测试事件(&amp;S)</translation>
     </message>
     <message>
         <source>Cancel</source>
-        <translation type="unfinished">取消</translation>
+        <translation>取消</translation>
     </message>
 </context>
 <context>
@@ -11885,7 +11726,7 @@ before: %2</source>
     </message>
     <message>
         <source>Duplicate the selected nodes</source>
-        <translation>创建所选节点的副本</translation>
+        <translation>克隆所选节点</translation>
     </message>
     <message>
         <source>Remove the selected nodes</source>
@@ -11901,7 +11742,7 @@ before: %2</source>
     </message>
     <message>
         <source>Fill series</source>
-        <translation>向下递增填充</translation>
+        <translation>填充序列</translation>
     </message>
     <message>
         <source>Paste rows</source>
@@ -11918,7 +11759,7 @@ before: %2</source>
     <message numerus="yes">
         <source>duplicate %n nodes</source>
         <translation>
-            <numerusform>创建 %n 个节点的副本</numerusform>
+            <numerusform>克隆 %n 个节点</numerusform>
         </translation>
     </message>
     <message>
@@ -11943,7 +11784,7 @@ before: %2</source>
     </message>
     <message>
         <source>fill series</source>
-        <translation>向下填充</translation>
+        <translation>填充序列</translation>
     </message>
     <message numerus="yes">
         <source>paste %n rows</source>
@@ -11963,7 +11804,7 @@ before: %2</source>
     </message>
     <message>
         <source>Clear the selected cells</source>
-        <translation type="unfinished"></translation>
+        <translation>清空所选单元格</translation>
     </message>
 </context>
 <context>
@@ -11983,7 +11824,7 @@ before: %2</source>
     <message numerus="yes">
         <source>%n nodes cannot be reached</source>
         <translation>
-            <numerusform>%n 个节点无法访问</numerusform>
+            <numerusform>无法访问 %n 个节点</numerusform>
         </translation>
     </message>
     <message numerus="yes">
@@ -11994,11 +11835,11 @@ before: %2</source>
     </message>
     <message>
         <source>Checks the requirements and connections of each node. Nothing is changed.</source>
-        <translation>检查每个节点的要求和连接。不会更改任何内容。</translation>
+        <translation>检查每个节点的运行条件和连接。不做任何更改。</translation>
     </message>
     <message>
         <source>Chec&amp;k again</source>
-        <translation>重新检查(&amp;L)</translation>
+        <translation>重新检查(&amp;K)</translation>
     </message>
     <message numerus="yes">
         <source>%n unknown host keys</source>
@@ -12008,11 +11849,11 @@ before: %2</source>
     </message>
     <message>
         <source>Compare the fingerprints in the table with those of the hosts.</source>
-        <translation>请将表中的指纹与主机的指纹进行比较。</translation>
+        <translation>请将表中的指纹与主机的指纹核对。</translation>
     </message>
     <message>
         <source>Tr&amp;ust</source>
-        <translation>信任(&amp;Y)</translation>
+        <translation>信任(&amp;U)</translation>
     </message>
     <message>
         <source>Skip th&amp;ose nodes</source>
@@ -12026,7 +11867,7 @@ before: %2</source>
     </message>
     <message>
         <source>Select a node and press Enter for details.</source>
-        <translation>选择节点并按 Enter 键查看详细信息。</translation>
+        <translation>选择节点并按 Enter 可查看详细信息。</translation>
     </message>
     <message numerus="yes">
         <source>%n nodes are ready</source>
@@ -12036,7 +11877,7 @@ before: %2</source>
     </message>
     <message>
         <source>Servers start in groups. Each group starts when the one before has joined.</source>
-        <translation>服务器会逐组启动，前一组加入后才启动下一组。</translation>
+        <translation>服务器分组启动。前一组加入后，下一组才会启动。</translation>
     </message>
     <message numerus="yes">
         <source>This takes about %n minutes.</source>
@@ -12054,18 +11895,18 @@ before: %2</source>
     </message>
     <message>
         <source>Nodes not checked yet</source>
-        <translation type="unfinished"></translation>
+        <translation>尚未检查节点</translation>
     </message>
     <message numerus="yes">
         <source>This affects %n nodes.</source>
-        <translation type="unfinished">
-            <numerusform></numerusform>
+        <translation>
+            <numerusform>这会影响 %n 个节点。</numerusform>
         </translation>
     </message>
     <message numerus="yes">
         <source>Cannot sign in to %n nodes</source>
-        <translation type="unfinished">
-            <numerusform></numerusform>
+        <translation>
+            <numerusform>无法登录 %n 个节点</numerusform>
         </translation>
     </message>
 </context>
@@ -12077,7 +11918,7 @@ before: %2</source>
     </message>
     <message>
         <source>Drag a number to move its row</source>
-        <translation>拖动行号可移动该行</translation>
+        <translation>拖动编号可移动该行</translation>
     </message>
 </context>
 <context>
@@ -12088,14 +11929,14 @@ before: %2</source>
     </message>
     <message>
         <source>%1 of %2</source>
-        <translation>%2 的%1</translation>
+        <translation>%2 的 %1</translation>
     </message>
 </context>
 <context>
     <name>das::NodesPage</name>
     <message>
         <source>No nodes</source>
-        <translation>尚无节点</translation>
+        <translation>没有节点</translation>
     </message>
     <message numerus="yes">
         <source>%n nodes</source>
@@ -12105,7 +11946,7 @@ before: %2</source>
     </message>
     <message>
         <source>The table has one row per server. Enter addresses that all nodes can reach, not localhost. The cluster port is Hazelcast&apos;s; nodes on one host need different ones. The port offset is added to the server&apos;s ports, such as HTTPS 9443. The installation folder (DAS_HOME) contains the unpacked product pack. To change several nodes at once, select their rows and type. You can also paste rows from a spreadsheet.</source>
-        <translation>每台服务器一行。地址会写入所有其他节点的成员列表，因此请使用所有节点都能访问的地址，而不是 localhost。集群端口是 Hazelcast 的端口；同一地址上的两个节点需要不同的端口。偏移量会加到服务器的端口上，例如 HTTPS 9443。安装目录是产品在该节点上解压到的文件夹。可同时在所选的多行中输入，或从电子表格粘贴。</translation>
+        <translation>表格中每个服务器占一行。请输入所有节点都能访问的地址，不要使用 localhost。集群端口是 Hazelcast 的端口；同一主机上的节点须使用不同的端口。端口偏移量会加到服务器的各端口上，例如 HTTPS 9443。安装目录（DAS_HOME）存放已解压的产品包。若要同时更改多个节点，请选中这些行后直接输入。也可以从电子表格粘贴行。</translation>
     </message>
     <message>
         <source>Roles and ports</source>
@@ -12113,11 +11954,11 @@ before: %2</source>
     </message>
     <message>
         <source>Names and paths</source>
-        <translation>名称和文件夹</translation>
+        <translation>名称和路径</translation>
     </message>
     <message>
         <source>View</source>
-        <translation>页面显示的内容</translation>
+        <translation>视图</translation>
     </message>
     <message>
         <source>Advanced</source>
@@ -12126,24 +11967,24 @@ before: %2</source>
     <message numerus="yes">
         <source>of %n analyzers</source>
         <translation>
-            <numerusform>共 %n 个分析器</numerusform>
+            <numerusform>（共 %n 个分析器）</numerusform>
         </translation>
     </message>
     <message>
         <source>Nodes with the same domain form one cluster.</source>
-        <translation>节点只与同一域的成员组成集群。</translation>
+        <translation>集群域相同的节点组成一个集群。</translation>
     </message>
     <message>
         <source>One master is active, the others are on standby. Use at most one per analyzer.</source>
-        <translation>一个工作，另一个负责接管。master 多于分析器时，Spark 无法启动。</translation>
+        <translation>一个 Master 为主用，其余为备用。每个分析器最多一个。</translation>
     </message>
     <message>
         <source>On every node, this link leads to the installation folder.</source>
-        <translation>在每个节点上路径相同，各自指向自己的安装目录。</translation>
+        <translation>在每个节点上，此链接都指向安装目录。</translation>
     </message>
     <message>
         <source>Receivers in HA mode resume their queries after a restart.</source>
-        <translation>HA 模式下的接收器在重启后继续其查询。</translation>
+        <translation>HA 模式下的接收器重启后会继续执行其查询。</translation>
     </message>
     <message>
         <source>Encrypts the passwords in configuration files. Each start requires the keystore password.</source>
@@ -12151,62 +11992,62 @@ before: %2</source>
     </message>
     <message>
         <source>One row per node. A range such as 192.0.2.[21-27] in a cell fills the rows below it.</source>
-        <translation type="unfinished"></translation>
+        <translation>每个节点一行。在单元格中输入 192.0.2.[21-27] 这样的范围，可填充下方各行。</translation>
     </message>
     <message>
         <source>Add a node, or paste rows from a spreadsheet.</source>
-        <translation type="unfinished"></translation>
+        <translation>请添加节点，或从电子表格粘贴行。</translation>
     </message>
     <message>
         <source>Security</source>
-        <translation type="unfinished"></translation>
+        <translation>安全</translation>
     </message>
     <message>
         <source>No load balancer</source>
-        <translation type="unfinished"></translation>
+        <translation>无负载均衡器</translation>
     </message>
     <message>
         <source>The host name of a load balancer in front of the dashboards.</source>
-        <translation type="unfinished"></translation>
+        <translation>仪表板前端负载均衡器的主机名。</translation>
     </message>
     <message>
         <source>seconds</source>
-        <translation type="unfinished"></translation>
+        <translation>秒</translation>
     </message>
     <message>
         <source>If a host stops responding, the other nodes take over after this time.</source>
-        <translation type="unfinished"></translation>
+        <translation>如果某台主机停止响应，其他节点将在此时间后接管。</translation>
     </message>
 </context>
 <context>
     <name>das::PackChoice</name>
     <message>
         <source>Choose a product pack</source>
-        <translation>请选择产品安装包</translation>
+        <translation>请选择产品包</translation>
     </message>
     <message>
         <source>Wrong pack version</source>
-        <translation>安装包版本不同</translation>
+        <translation>产品包版本不符</translation>
     </message>
     <message>
         <source>Reading the product pack</source>
-        <translation>正在读取产品安装包</translation>
+        <translation>正在读取产品包</translation>
     </message>
     <message>
         <source>Choose a pack of the planned version</source>
-        <translation>请选择计划版本的安装包</translation>
+        <translation>请选择与方案版本一致的产品包</translation>
     </message>
     <message>
         <source>The product pack as downloaded, in the version that runs on the nodes.</source>
-        <translation>下载的原始产品安装包，版本与节点相同。</translation>
+        <translation>下载后未经修改的产品包，版本须与节点上运行的一致。</translation>
     </message>
     <message>
         <source>The zip or folder from WSO2</source>
-        <translation>WSO2 的 zip 或文件夹</translation>
+        <translation>WSO2 提供的 zip 或目录</translation>
     </message>
     <message>
         <source>Product &amp;pack</source>
-        <translation>产品安装包(&amp;P)</translation>
+        <translation>产品包(&amp;P)</translation>
     </message>
     <message>
         <source>Choose &amp;zip...</source>
@@ -12214,11 +12055,11 @@ before: %2</source>
     </message>
     <message>
         <source>Choose folder...</source>
-        <translation>选择文件夹...</translation>
+        <translation>选择目录...</translation>
     </message>
     <message>
         <source>Choose the product pack</source>
-        <translation>选择产品安装包</translation>
+        <translation>选择产品包</translation>
     </message>
     <message>
         <source>Zip files (*.zip);;All files (*)</source>
@@ -12226,15 +12067,15 @@ before: %2</source>
     </message>
     <message>
         <source>Choose the folder of the product pack</source>
-        <translation>选择产品安装包的文件夹</translation>
+        <translation>选择产品包所在目录</translation>
     </message>
     <message>
         <source>choice of the product pack</source>
-        <translation>选择产品安装包</translation>
+        <translation>选择产品包</translation>
     </message>
     <message>
         <source>Detected pack</source>
-        <translation>已识别</translation>
+        <translation>识别到的产品包</translation>
     </message>
 </context>
 <context>
@@ -12249,11 +12090,11 @@ before: %2</source>
     </message>
     <message>
         <source>The plan is for %1, but the pack is %2</source>
-        <translation>计划针对 %1，而安装包是 %2</translation>
+        <translation>方案针对的是 %1，但产品包是 %2</translation>
     </message>
     <message>
         <source>Choose another pack, or change the version in the plan.</source>
-        <translation>选择其他安装包，或更改计划中的版本。</translation>
+        <translation>请选择其他产品包，或更改方案中的版本。</translation>
     </message>
     <message>
         <source>&amp;Use %1</source>
@@ -12264,47 +12105,47 @@ before: %2</source>
     <name>das::PasswordChange</name>
     <message>
         <source>Test and use</source>
-        <translation type="unfinished"></translation>
+        <translation>测试并使用</translation>
     </message>
     <message>
         <source>The service whose password has changed.</source>
-        <translation type="unfinished"></translation>
+        <translation>密码已更改的服务。</translation>
     </message>
     <message>
         <source>Service</source>
-        <translation type="unfinished"></translation>
+        <translation>服务</translation>
     </message>
     <message>
         <source>New password</source>
-        <translation type="unfinished"></translation>
+        <translation>新密码</translation>
     </message>
     <message>
         <source>Cancel</source>
-        <translation type="unfinished">取消</translation>
+        <translation>取消</translation>
     </message>
     <message>
         <source>Change password</source>
-        <translation type="unfinished"></translation>
+        <translation>更改密码</translation>
     </message>
     <message>
         <source>Enter the %1 password too. The test needs it.</source>
-        <translation type="unfinished"></translation>
+        <translation>测试还需要 %1 密码，请一并输入。</translation>
     </message>
     <message>
         <source>Testing the password...</source>
-        <translation type="unfinished"></translation>
+        <translation>正在测试密码...</translation>
     </message>
     <message>
         <source>Change the password on its server first. DAS Setup signs in with it, and the next deployment writes it to the nodes.</source>
-        <translation type="unfinished"></translation>
+        <translation>请先在相应的服务器上更改密码。DAS Setup 会用它登录，并在下次部署时将其写入节点。</translation>
     </message>
     <message>
         <source>The test failed, so the nodes keep their password. %1</source>
-        <translation type="unfinished"></translation>
+        <translation>测试失败，因此节点保留现有密码。%1</translation>
     </message>
     <message>
         <source>This computer could not sign in, so the nodes keep their password.</source>
-        <translation type="unfinished"></translation>
+        <translation>本机未能登录，因此节点保留现有密码。</translation>
     </message>
 </context>
 <context>
@@ -12319,27 +12160,27 @@ before: %2</source>
     </message>
     <message>
         <source>The password in every datasource, or in Secure Vault. It is not saved in the plan. Press Ctrl+E to show it.</source>
-        <translation>每个数据源或 Secure Vault 中的密码。它不会保存在计划中。按 Ctrl+E 显示。</translation>
+        <translation>各数据源或 Secure Vault 中的密码。不会保存在方案中。按 Ctrl+E 可显示。</translation>
     </message>
     <message>
         <source>Sets SvnPassword in carbon.xml or in Secure Vault. It is not saved in the plan. Press Ctrl+E to show it.</source>
-        <translation>设置 carbon.xml 或 Secure Vault 中的 SvnPassword。它不会保存在计划中。按 Ctrl+E 显示。</translation>
+        <translation>设置 carbon.xml 或 Secure Vault 中的 SvnPassword。不会保存在方案中。按 Ctrl+E 可显示。</translation>
     </message>
     <message>
         <source>Sets the password of AdminUser in user-mgt.xml. Press Ctrl+E to show it, or Ctrl+G in the empty field to generate one.</source>
-        <translation type="unfinished"></translation>
+        <translation>设置 user-mgt.xml 中 AdminUser 的密码。按 Ctrl+E 可显示；字段为空时按 Ctrl+G 可生成密码。</translation>
     </message>
     <message>
         <source>The password of the keystore and of its key. It is not saved in the plan. Press Ctrl+E to show it.</source>
-        <translation type="unfinished"></translation>
+        <translation>密钥库及其密钥的密码。不会保存在方案中。按 Ctrl+E 可显示。</translation>
     </message>
     <message>
         <source>Generate a password</source>
-        <translation type="unfinished"></translation>
+        <translation>生成密码</translation>
     </message>
     <message>
         <source>Enter it, or click + to generate one</source>
-        <translation type="unfinished"></translation>
+        <translation>请输入，或点击 + 生成</translation>
     </message>
 </context>
 <context>
@@ -12360,11 +12201,11 @@ before: %2</source>
     </message>
     <message>
         <source>The first row you copied names the columns. Nothing changes until you paste.</source>
-        <translation>所复制内容的第一行是列名。在您确认之前不会更改任何内容。</translation>
+        <translation>所复制的第一行是列名。粘贴之前不会做任何更改。</translation>
     </message>
     <message>
         <source>In the first row, choose what each column contains. Nothing changes until you paste.</source>
-        <translation>第一行说明每列对应的位置。在您确认之前不会更改任何内容。</translation>
+        <translation>请在第一行选择各列的内容。粘贴之前不会做任何更改。</translation>
     </message>
     <message>
         <source>Chan&amp;ge the node</source>
@@ -12376,7 +12217,7 @@ before: %2</source>
     </message>
     <message>
         <source>Values in italics were generated from the name and the other nodes.</source>
-        <translation>斜体值根据名称和其他节点生成。</translation>
+        <translation>斜体的值是根据名称和其他节点生成的。</translation>
     </message>
     <message>
         <source>Cancel</source>
@@ -12392,11 +12233,11 @@ before: %2</source>
     </message>
     <message>
         <source>Generated</source>
-        <translation>自动推算</translation>
+        <translation>自动生成</translation>
     </message>
     <message>
         <source>Unchanged</source>
-        <translation>不变</translation>
+        <translation>未更改</translation>
     </message>
     <message>
         <source>Skip</source>
@@ -12408,7 +12249,7 @@ before: %2</source>
     </message>
     <message>
         <source>Changed</source>
-        <translation>更改</translation>
+        <translation>已更改</translation>
     </message>
     <message>
         <source>A&amp;dd %1, change %2</source>
@@ -12428,11 +12269,11 @@ before: %2</source>
     </message>
     <message>
         <source>If a name exists:</source>
-        <translation>如果名称已存在：</translation>
+        <translation>名称已存在时：</translation>
     </message>
     <message>
         <source>If a node exists:</source>
-        <translation>如果节点已存在：</translation>
+        <translation>节点已存在时：</translation>
     </message>
 </context>
 <context>
@@ -12446,102 +12287,102 @@ before: %2</source>
     <name>das::PlanDrawing</name>
     <message>
         <source>Nothing was changed.</source>
-        <translation type="unfinished">未写入任何内容。</translation>
+        <translation>未做任何更改。</translation>
     </message>
     <message>
         <source>%1 to %2</source>
-        <translation type="unfinished"></translation>
+        <translation>%1，涉及 %2</translation>
     </message>
     <message numerus="yes">
         <source>%n connections</source>
-        <translation type="unfinished">
+        <translation>
             <numerusform>%n 个连接</numerusform>
         </translation>
     </message>
     <message numerus="yes">
         <source>%n services</source>
-        <translation type="unfinished">
+        <translation>
             <numerusform>%n 项服务</numerusform>
         </translation>
     </message>
     <message>
         <source>%1 Password missing: %2.</source>
-        <translation type="unfinished">%1 因没有密码而未测试：%2。</translation>
+        <translation>%1 缺少密码：%2。</translation>
     </message>
     <message>
         <source>&amp;Go to node</source>
-        <translation type="unfinished">转到节点(&amp;G)</translation>
+        <translation>转到节点(&amp;G)</translation>
     </message>
     <message>
         <source>%1, used by all nodes.</source>
-        <translation type="unfinished"></translation>
+        <translation>%1，所有节点共用。</translation>
     </message>
     <message>
         <source>&amp;Go to service</source>
-        <translation type="unfinished">转到服务(&amp;G)</translation>
+        <translation>转到服务(&amp;G)</translation>
     </message>
     <message>
         <source>Made by %1 %2, %3</source>
-        <translation type="unfinished">由 %1 %2 生成，%3</translation>
+        <translation>由 %1 %2 生成，%3</translation>
     </message>
     <message>
         <source>Export report</source>
-        <translation type="unfinished">导出报告</translation>
+        <translation>导出报告</translation>
     </message>
     <message>
         <source>Export drawing</source>
-        <translation type="unfinished">导出图形</translation>
+        <translation>导出拓扑图</translation>
     </message>
     <message>
         <source>%1 file (*.%2)</source>
-        <translation type="unfinished">%1 文件 (*.%2)</translation>
+        <translation>%1 文件 (*.%2)</translation>
     </message>
     <message>
         <source>Exporting</source>
-        <translation type="unfinished">正在导出</translation>
+        <translation>正在导出</translation>
     </message>
     <message>
         <source>Exported as %1</source>
-        <translation type="unfinished">已导出为 %1</translation>
+        <translation>已导出为 %1</translation>
     </message>
     <message>
         <source>%1 cannot be written</source>
-        <translation type="unfinished">%1 无法写入</translation>
+        <translation>无法写入 %1</translation>
     </message>
     <message>
         <source>Load balancer</source>
-        <translation type="unfinished"></translation>
+        <translation>负载均衡器</translation>
     </message>
     <message>
         <source>Publishes the dashboards on port 443. DAS Setup does not test it.</source>
-        <translation type="unfinished"></translation>
+        <translation>在端口 443 上发布仪表板。DAS Setup 不对其进行测试。</translation>
     </message>
 </context>
 <context>
     <name>das::PlanFiles</name>
     <message>
         <source>Plans (*.dasplan)</source>
-        <translation>计划 (*.dasplan)</translation>
+        <translation>方案 (*.dasplan)</translation>
     </message>
     <message>
         <source>Cannot open the plan</source>
-        <translation>无法打开计划</translation>
+        <translation>无法打开方案</translation>
     </message>
     <message>
         <source>Open plan</source>
-        <translation>打开计划</translation>
+        <translation>打开方案</translation>
     </message>
     <message>
         <source>Cannot save the plan</source>
-        <translation>无法保存计划</translation>
+        <translation>无法保存方案</translation>
     </message>
     <message>
         <source>Save plan</source>
-        <translation>保存计划</translation>
+        <translation>保存方案</translation>
     </message>
     <message>
         <source>A new plan</source>
-        <translation>新计划</translation>
+        <translation>新方案</translation>
     </message>
     <message>
         <source>%1 has unsaved changes</source>
@@ -12549,7 +12390,7 @@ before: %2</source>
     </message>
     <message>
         <source>DAS Setup closed before you saved them.</source>
-        <translation>程序在将更改写入文件之前已结束。</translation>
+        <translation>DAS Setup 在您保存这些更改之前已关闭。</translation>
     </message>
     <message>
         <source>&amp;Recover</source>
@@ -12561,15 +12402,11 @@ before: %2</source>
     </message>
     <message>
         <source>%1 has changed on disk</source>
-        <translation>%1 在打开后已在磁盘上被更改</translation>
-    </message>
-    <message>
-        <source>Saving overwrites these changes. To keep both versions, use &quot;Save as&quot;.</source>
-        <translation>保存会覆盖这些更改。要保留两个版本，请使用“另存为”。</translation>
+        <translation>磁盘上的 %1 已更改</translation>
     </message>
     <message>
         <source>&amp;Overwrite</source>
-        <translation>替换(&amp;R)</translation>
+        <translation>覆盖(&amp;O)</translation>
     </message>
     <message>
         <source>Cancel</source>
@@ -12577,18 +12414,22 @@ before: %2</source>
     </message>
     <message>
         <source>full path of the product pack</source>
-        <translation type="unfinished"></translation>
+        <translation>产品包的完整路径</translation>
+    </message>
+    <message>
+        <source>Saving overwrites these changes. To keep both versions, use &quot;Save plan as&quot;.</source>
+        <translation>保存会覆盖这些更改。若要保留两个版本，请使用“方案另存为”。</translation>
     </message>
 </context>
 <context>
     <name>das::PlanSession</name>
     <message>
         <source>New plan</source>
-        <translation>新计划</translation>
+        <translation>新方案</translation>
     </message>
     <message>
         <source>Unsaved changes</source>
-        <translation>已更改，未保存</translation>
+        <translation>有未保存的更改</translation>
     </message>
     <message>
         <source>Saved %1</source>
@@ -12596,7 +12437,7 @@ before: %2</source>
     </message>
     <message>
         <source>Not saved</source>
-        <translation>尚未保存</translation>
+        <translation>未保存</translation>
     </message>
     <message>
         <source>Saved</source>
@@ -12604,42 +12445,42 @@ before: %2</source>
     </message>
     <message>
         <source>domain named after the plan</source>
-        <translation>按计划名称设置域</translation>
+        <translation>按方案命名集群域</translation>
     </message>
     <message>
         <source>Click Download on the Review page</source>
-        <translation type="unfinished"></translation>
+        <translation>请在“审阅”页面点击“下载”</translation>
     </message>
     <message>
         <source>change of the cluster name</source>
-        <translation type="unfinished"></translation>
+        <translation>更改集群名称</translation>
     </message>
     <message>
         <source>With the keystore in the plan, click Renew certificate on the Security tab of the Nodes page</source>
-        <translation type="unfinished"></translation>
+        <translation>将密钥库填入方案后，在“节点”页面的“安全”选项卡中点击“续期证书”</translation>
     </message>
     <message>
         <source>With the keystore in the plan, click Convert to JKS on the Security tab of the Nodes page</source>
-        <translation type="unfinished"></translation>
+        <translation>将密钥库填入方案后，在“节点”页面的“安全”选项卡中点击“转换为 JKS”</translation>
     </message>
     <message>
         <source>Give the cluster its own key pair</source>
-        <translation type="unfinished"></translation>
+        <translation>为集群配置专用密钥对</translation>
     </message>
 </context>
 <context>
     <name>das::PlannedChanges</name>
     <message>
         <source>Choose a supported product</source>
-        <translation>请选择受支持的产品</translation>
+        <translation>请选择支持的产品</translation>
     </message>
     <message>
         <source>Choose a product pack</source>
-        <translation>请选择产品安装包</translation>
+        <translation>请选择产品包</translation>
     </message>
     <message>
         <source>Add nodes to the plan</source>
-        <translation>请向计划添加节点</translation>
+        <translation>请向方案添加节点</translation>
     </message>
 </context>
 <context>
@@ -12650,7 +12491,7 @@ before: %2</source>
     </message>
     <message>
         <source>Standalone analytics</source>
-        <translation>独立的分析服务器</translation>
+        <translation>独立的分析产品</translation>
     </message>
     <message>
         <source>API Manager Analytics</source>
@@ -12658,7 +12499,7 @@ before: %2</source>
     </message>
     <message>
         <source>Analytics of another product</source>
-        <translation>其他产品的分析服务器</translation>
+        <translation>其他产品的分析组件</translation>
     </message>
     <message>
         <source>Identity Server Analytics</source>
@@ -12686,11 +12527,11 @@ before: %2</source>
     </message>
     <message>
         <source>The product on the nodes. It determines which files change and which deployment patterns are available.</source>
-        <translation>节点上运行的产品。它决定更改哪些文件，以及各节点如何分工。</translation>
+        <translation>节点上的产品。它决定要更改哪些文件，以及可用的部署模式。</translation>
     </message>
     <message>
         <source>The version that is installed on the nodes.</source>
-        <translation>节点上的版本。</translation>
+        <translation>节点上安装的版本。</translation>
     </message>
     <message>
         <source>choice of the product</source>
@@ -12709,11 +12550,11 @@ before: %2</source>
     </message>
     <message>
         <source>Importing. You can keep working.</source>
-        <translation>正在读取。您可以继续工作。</translation>
+        <translation>正在导入。您可以继续操作。</translation>
     </message>
     <message>
         <source>The plan takes the value that most nodes have. Differences are listed for review.</source>
-        <translation>计划采用大多数节点的值。差异会列出供检查。</translation>
+        <translation>方案采用多数节点使用的值。差异会列出供您审阅。</translation>
     </message>
     <message>
         <source>Import</source>
@@ -12731,7 +12572,7 @@ before: %2</source>
     </message>
     <message>
         <source>&amp;Add folder...</source>
-        <translation>添加文件夹(&amp;A)...</translation>
+        <translation>添加目录(&amp;A)...</translation>
     </message>
     <message>
         <source>DAS Setup changes nothing on the nodes and does not import passwords.</source>
@@ -12739,11 +12580,11 @@ before: %2</source>
     </message>
     <message>
         <source>Or add the installation folder of each node. You can also drop folders or snapshots here.</source>
-        <translation>或添加每个节点的安装目录。也可以将文件夹或快照拖放到此处。</translation>
+        <translation>或者添加每个节点的安装目录。也可以将目录或快照拖放到此处。</translation>
     </message>
     <message>
         <source>The SSH user and the address of one node. DAS Setup finds the others. If its server is stopped, add the folder: admin@192.0.2.11:/opt/das</source>
-        <translation>SSH 用户和一个节点的地址。DAS Setup 会找到其他节点。如果其服务器已停止，请加上目录：admin@192.0.2.11:/opt/das</translation>
+        <translation>SSH 用户和某个节点的地址。DAS Setup 会找到其他节点。如果其服务器已停止，请加上目录：admin@192.0.2.11:/opt/das</translation>
     </message>
     <message>
         <source>Password for sudo</source>
@@ -12763,12 +12604,12 @@ before: %2</source>
     </message>
     <message>
         <source>Enter the password for sudo on %1.</source>
-        <translation>请输入 %1 上的 sudo 密码。</translation>
+        <translation>请输入 %1 的 sudo 密码。</translation>
     </message>
     <message numerus="yes">
         <source>%n unknown host keys. Trust them?</source>
         <translation>
-            <numerusform>%n 个未知的主机密钥。是否信任？</numerusform>
+            <numerusform>有 %n 个未知的主机密钥。是否信任？</numerusform>
         </translation>
     </message>
     <message numerus="yes">
@@ -12791,15 +12632,15 @@ before: %2</source>
     </message>
     <message>
         <source>SSH password</source>
-        <translation type="unfinished"></translation>
+        <translation>SSH 密码</translation>
     </message>
     <message>
         <source>The password of the SSH user. It is not saved.</source>
-        <translation type="unfinished"></translation>
+        <translation>SSH 用户的密码。不会保存。</translation>
     </message>
     <message>
         <source>Enter the SSH password for %1.</source>
-        <translation type="unfinished"></translation>
+        <translation>请输入 %1 的 SSH 密码。</translation>
     </message>
 </context>
 <context>
@@ -12810,7 +12651,7 @@ before: %2</source>
     </message>
     <message>
         <source>Saved for this user and server.</source>
-        <translation>为此用户和服务器保存。</translation>
+        <translation>已为此用户和服务器保存。</translation>
     </message>
     <message>
         <source>The keyring is locked or unavailable. The password was not saved.</source>
@@ -12818,50 +12659,50 @@ before: %2</source>
     </message>
     <message>
         <source>The password is saved in the keyring, not in the plan.</source>
-        <translation>密码保存在密钥环中，而不是计划中。</translation>
+        <translation>密码保存在密钥环中，而不在方案中。</translation>
     </message>
     <message>
         <source>Passwords are not stored in the plan.</source>
-        <translation type="unfinished"></translation>
+        <translation>密码不会存储在方案中。</translation>
     </message>
 </context>
 <context>
     <name>das::ReviewPage</name>
     <message>
         <source>Check what the next deployment will change.</source>
-        <translation type="unfinished"></translation>
+        <translation>查看下次部署将更改的内容。</translation>
     </message>
     <message>
         <source>Comparing</source>
-        <translation type="unfinished">正在比较</translation>
+        <translation>正在比较</translation>
     </message>
     <message numerus="yes">
         <source>%n files will change</source>
-        <translation type="unfinished">
-            <numerusform></numerusform>
+        <translation>
+            <numerusform>将更改 %n 个文件</numerusform>
         </translation>
     </message>
     <message>
         <source>The drawing shows the plan, and its arrows show the flow of events. Select a card with the mouse or the arrow keys to see its issues. To change its values, press Enter or double-click. Test all tests the connections to all services and changes nothing. Export creates an SVG or PNG picture, or an HTML report.</source>
-        <translation type="unfinished"></translation>
+        <translation>拓扑图展示方案，箭头表示事件的流向。用鼠标或方向键选择卡片可查看其问题。若要更改其值，请按 Enter 或双击。“全部测试”会测试与所有服务的连接，不做任何更改。“导出”可创建 SVG 或 PNG 图片，或 HTML 报告。</translation>
     </message>
     <message>
         <source>Show changes lists every line that will change, with the reason. Press F8 for the next change, Shift+F8 for the previous one, and Ctrl+F to search. Nodes keep their passwords unless you choose Change password.</source>
-        <translation type="unfinished"></translation>
+        <translation>“显示更改”会列出将更改的每一行及其原因。按 F8 转到下一处更改，按 Shift+F8 转到上一处，按 Ctrl+F 搜索。除非选择“更改密码”，否则节点保留现有密码。</translation>
     </message>
     <message numerus="yes">
         <source>Drivers: %n files are missing.</source>
-        <translation type="unfinished">
-            <numerusform></numerusform>
+        <translation>
+            <numerusform>驱动：缺少 %n 个文件。</numerusform>
         </translation>
     </message>
     <message>
         <source>&amp;Show drawing</source>
-        <translation type="unfinished"></translation>
+        <translation>显示拓扑图(&amp;S)</translation>
     </message>
     <message>
         <source>&amp;Show changes</source>
-        <translation type="unfinished"></translation>
+        <translation>显示更改(&amp;S)</translation>
     </message>
 </context>
 <context>
@@ -12884,7 +12725,7 @@ before: %2</source>
     </message>
     <message>
         <source>restored</source>
-        <translation>已恢复</translation>
+        <translation>已还原</translation>
     </message>
     <message>
         <source>Node</source>
@@ -12892,7 +12733,7 @@ before: %2</source>
     </message>
     <message>
         <source>Reached</source>
-        <translation>可访问</translation>
+        <translation>已连通</translation>
     </message>
     <message>
         <source>Configured</source>
@@ -12916,11 +12757,11 @@ before: %2</source>
     </message>
     <message>
         <source>removed from the cluster</source>
-        <translation>已不属于集群</translation>
+        <translation>已从集群中移除</translation>
     </message>
     <message>
         <source>waits for other nodes</source>
-        <translation type="unfinished"></translation>
+        <translation>正在等待其他节点</translation>
     </message>
 </context>
 <context>
@@ -12935,11 +12776,11 @@ before: %2</source>
     </message>
     <message>
         <source>Add nodes to the plan</source>
-        <translation>请向计划添加节点</translation>
+        <translation>请向方案添加节点</translation>
     </message>
     <message>
         <source>Choose a product pack</source>
-        <translation>请选择产品安装包</translation>
+        <translation>请选择产品包</translation>
     </message>
     <message>
         <source>Not available with Secure Vault</source>
@@ -12947,19 +12788,19 @@ before: %2</source>
     </message>
     <message>
         <source>Install Ansible on this computer</source>
-        <translation>请在本机上安装 Ansible</translation>
+        <translation>请在本机安装 Ansible</translation>
     </message>
     <message>
         <source>This plan cannot be deployed over SSH</source>
-        <translation>此计划无法通过 SSH 部署</translation>
+        <translation>此方案无法通过 SSH 部署</translation>
     </message>
     <message>
         <source>Ansible is not installed on this computer</source>
-        <translation>本机上未安装 Ansible</translation>
+        <translation>本机未安装 Ansible</translation>
     </message>
     <message>
         <source>Chec&amp;k again</source>
-        <translation>重新检查(&amp;L)</translation>
+        <translation>重新检查(&amp;K)</translation>
     </message>
     <message numerus="yes">
         <source>%n nodes will be configured and started</source>
@@ -12970,12 +12811,12 @@ before: %2</source>
     <message numerus="yes">
         <source>Restore %n nodes?</source>
         <translation>
-            <numerusform>恢复 %n 个节点吗？</numerusform>
+            <numerusform>是否还原 %n 个节点？</numerusform>
         </translation>
     </message>
     <message>
         <source>&amp;Restore</source>
-        <translation>恢复(&amp;R)</translation>
+        <translation>还原(&amp;R)</translation>
     </message>
     <message>
         <source>Cancel</source>
@@ -12989,15 +12830,15 @@ before: %2</source>
     </message>
     <message>
         <source>&amp;Resume from %1</source>
-        <translation>从 %1 继续(&amp;G)</translation>
+        <translation>从 %1 继续(&amp;R)</translation>
     </message>
     <message>
         <source>Stopping after the current step</source>
-        <translation>当前步骤完成后停止</translation>
+        <translation>将在当前步骤完成后停止</translation>
     </message>
     <message>
         <source>Stopping the servers and restoring the files</source>
-        <translation>正在停止服务器并恢复文件</translation>
+        <translation>正在停止服务器并还原文件</translation>
     </message>
     <message>
         <source>Starting group %1 of %2</source>
@@ -13005,7 +12846,7 @@ before: %2</source>
     </message>
     <message>
         <source>Stops after the current step. Running servers keep running.</source>
-        <translation>在当前步骤后停止。正在运行的服务器继续运行。</translation>
+        <translation>在当前步骤完成后停止。正在运行的服务器继续运行。</translation>
     </message>
     <message>
         <source>SSH us&amp;er</source>
@@ -13013,54 +12854,54 @@ before: %2</source>
     </message>
     <message>
         <source>from your SSH configuration</source>
-        <translation>按本机的 SSH 设置</translation>
+        <translation>取自您的 SSH 配置</translation>
     </message>
     <message>
         <source>Run ser&amp;vers as</source>
-        <translation>服务器运行账户(&amp;V)</translation>
+        <translation>服务器运行用户(&amp;V)</translation>
     </message>
     <message>
         <source>Deployment not started</source>
-        <translation>未开始任何操作</translation>
+        <translation>部署未开始</translation>
     </message>
     <message numerus="yes">
         <source>%n nodes have joined the cluster</source>
         <translation>
-            <numerusform>%n 个节点作为一个集群运行</numerusform>
+            <numerusform>%n 个节点已加入集群</numerusform>
         </translation>
     </message>
     <message>
         <source>A backup is kept on each node.</source>
-        <translation>每个节点上都保留备份。</translation>
+        <translation>每个节点上都保留了备份。</translation>
     </message>
     <message>
         <source>Restore all no&amp;des...</source>
-        <translation>全部恢复(&amp;P)...</translation>
+        <translation>还原所有节点(&amp;D)...</translation>
     </message>
     <message numerus="yes">
         <source>%n nodes restored</source>
         <translation>
-            <numerusform>已恢复 %n 个节点</numerusform>
+            <numerusform>已还原 %n 个节点</numerusform>
         </translation>
     </message>
     <message>
         <source>Their servers are stopped.</source>
-        <translation>它们的服务器已停止。</translation>
+        <translation>其服务器已停止。</translation>
     </message>
     <message numerus="yes">
         <source>Stopped: %n nodes are running</source>
         <translation>
-            <numerusform>已停止；%n 个节点正在运行</numerusform>
+            <numerusform>已停止：%n 个节点正在运行</numerusform>
         </translation>
     </message>
     <message>
         <source>They keep running. You can resume the deployment at any time.</source>
-        <translation>它们继续运行。您可以随时继续部署。</translation>
+        <translation>它们将继续运行。您可以随时继续部署。</translation>
     </message>
     <message numerus="yes">
         <source>%n nodes keep running.</source>
         <translation>
-            <numerusform>%n 个节点正在运行，并保持原样。</numerusform>
+            <numerusform>%n 个节点继续运行。</numerusform>
         </translation>
     </message>
     <message>
@@ -13075,7 +12916,7 @@ before: %2</source>
     </message>
     <message>
         <source>Servers may fail to start or to join.</source>
-        <translation>其服务器可能无法启动，或无法找到彼此。</translation>
+        <translation>服务器可能无法启动或加入。</translation>
     </message>
     <message>
         <source>&amp;Deploy</source>
@@ -13083,7 +12924,7 @@ before: %2</source>
     </message>
     <message>
         <source>Restores the previous files. Servers that ran before are restarted, the others are stopped. If a file was edited later, nothing changes.</source>
-        <translation>所有被替换的文件都会恢复原状。由部署启动的服务器会停止，之前已在运行的服务器会重新启动。如果之后有人编辑过文件，则不会更改任何内容。</translation>
+        <translation>还原之前的文件。之前在运行的服务器将重启，其余的将停止。如果有文件此后被编辑过，则不做任何更改。</translation>
     </message>
     <message numerus="yes">
         <source>&amp;Change %n nodes</source>
@@ -13093,7 +12934,7 @@ before: %2</source>
     </message>
     <message>
         <source>Changing %1: %2 of %3</source>
-        <translation>正在更改 %1：第 %2 个，共 %3 个</translation>
+        <translation>正在更改 %1：%2/%3</translation>
     </message>
     <message>
         <source>Creates missing databases and tables before the first start. This computer must reach the database server.</source>
@@ -13107,230 +12948,230 @@ before: %2</source>
     </message>
     <message>
         <source>The table shows the order. Each node joins before the next one stops.</source>
-        <translation>表格显示顺序。每个节点加入后，下一个节点才停止。</translation>
+        <translation>顺序如表所示。每个节点加入后，才会停止下一个节点。</translation>
     </message>
     <message>
         <source>Servers that ran before are running again.</source>
-        <translation>之前已在运行的服务器正使用旧文件运行。</translation>
+        <translation>之前在运行的服务器已恢复运行。</translation>
     </message>
     <message>
         <source>The other nodes keep running.</source>
-        <translation>其他节点正在运行，并保持原样。</translation>
+        <translation>其他节点继续运行。</translation>
     </message>
     <message>
         <source>Another deployment has not finished: %1</source>
-        <translation>另一个部署尚未完成：%1</translation>
+        <translation>另一次部署尚未完成：%1</translation>
     </message>
     <message>
         <source>Nothing was changed. If someone is deploying now, wait. Otherwise, this deployment can replace it.</source>
-        <translation>未更改任何内容。如果有人正在部署，请等待。否则可用此部署替换它。</translation>
+        <translation>未做任何更改。如果有人正在部署，请等待。否则可以用本次部署取代它。</translation>
     </message>
     <message numerus="yes">
         <source>About %n minutes left.</source>
         <translation>
-            <numerusform>大约还剩 %n 分钟。</numerusform>
+            <numerusform>大约还需 %n 分钟。</numerusform>
         </translation>
     </message>
     <message>
         <source>owner of the folder</source>
-        <translation type="unfinished"></translation>
+        <translation>目录所有者</translation>
     </message>
     <message>
         <source>The user who owns the installation folders and runs the servers. DAS Setup changes to this user with sudo. Leave it empty if the SSH user owns the folders or is root: each server then runs as the owner of its folder.</source>
-        <translation type="unfinished"></translation>
+        <translation>拥有安装目录并运行服务器的用户。DAS Setup 通过 sudo 切换到此用户。如果 SSH 用户是目录的所有者或 root，请留空：此时各服务器以其目录所有者的身份运行。</translation>
     </message>
     <message>
         <source>Replace the unfinished deployment?</source>
-        <translation type="unfinished"></translation>
+        <translation>是否取代未完成的部署？</translation>
     </message>
     <message>
         <source>Continue only if nobody else is deploying to these nodes now.</source>
-        <translation type="unfinished"></translation>
+        <translation>仅当现在没有其他人向这些节点部署时才可继续。</translation>
     </message>
     <message>
         <source>&amp;Replace deployment</source>
-        <translation type="unfinished"></translation>
+        <translation>取代部署(&amp;R)</translation>
     </message>
     <message numerus="yes">
         <source>Remove %n nodes from the cluster?</source>
-        <translation type="unfinished">
-            <numerusform></numerusform>
+        <translation>
+            <numerusform>是否从集群中移除 %n 个节点？</numerusform>
         </translation>
     </message>
     <message>
         <source>The servers of nodes that are not in the plan are stopped, and their original files are restored.</source>
-        <translation type="unfinished"></translation>
+        <translation>对于不在方案中的节点，将停止其服务器并还原其原始文件。</translation>
     </message>
     <message>
         <source>&amp;Remove nodes</source>
-        <translation type="unfinished"></translation>
+        <translation>移除节点(&amp;R)</translation>
     </message>
     <message>
         <source>The user who signs in to the hosts. Leave it empty to use your SSH configuration.</source>
-        <translation type="unfinished"></translation>
+        <translation>用于登录主机的用户。留空则使用您的 SSH 配置。</translation>
     </message>
     <message>
         <source>Key &amp;file</source>
-        <translation type="unfinished"></translation>
+        <translation>密钥文件(&amp;F)</translation>
     </message>
     <message>
         <source>The path of your private SSH key. It may be relative to the plan file. Leave it empty to use your SSH agent and configuration.</source>
-        <translation type="unfinished"></translation>
+        <translation>SSH 私钥的路径，可以是相对于方案文件的路径。留空则使用您的 SSH 代理和配置。</translation>
     </message>
     <message>
         <source>SSH pass&amp;word</source>
-        <translation type="unfinished"></translation>
+        <translation>SSH 密码(&amp;W)</translation>
     </message>
     <message>
         <source>if SSH or sudo needs one</source>
-        <translation type="unfinished"></translation>
+        <translation>SSH 或 sudo 需要时填写</translation>
     </message>
     <message>
         <source>The password of the SSH user, for signing in and for sudo. It is not saved.</source>
-        <translation type="unfinished"></translation>
+        <translation>SSH 用户的密码，用于登录和 sudo。不会保存。</translation>
     </message>
     <message>
         <source>&amp;Jump host</source>
-        <translation type="unfinished"></translation>
+        <translation>跳板机(&amp;J)</translation>
     </message>
     <message>
         <source>optional</source>
-        <translation type="unfinished"></translation>
+        <translation>可选</translation>
     </message>
     <message>
         <source>The host through which this computer reaches the nodes, such as admin@gateway:2222. Leave it empty to use your SSH configuration.</source>
-        <translation type="unfinished"></translation>
+        <translation>本机访问节点时经过的主机，例如 admin@gateway:2222。留空则使用您的 SSH 配置。</translation>
     </message>
     <message>
         <source>SS&amp;H port</source>
-        <translation type="unfinished"></translation>
+        <translation>SSH 端口(&amp;H)</translation>
     </message>
     <message>
         <source>The SSH port of the nodes&apos; hosts. Leave it empty to use your SSH configuration.</source>
-        <translation type="unfinished"></translation>
+        <translation>节点所在主机的 SSH 端口。留空则使用您的 SSH 配置。</translation>
     </message>
     <message>
         <source>Create d&amp;atabases and tables</source>
-        <translation type="unfinished"></translation>
+        <translation>创建数据库和表(&amp;A)</translation>
     </message>
     <message>
         <source>change of the SSH settings</source>
-        <translation type="unfinished"></translation>
+        <translation>更改 SSH 设置</translation>
     </message>
     <message>
         <source>Some host keys are unknown</source>
-        <translation type="unfinished"></translation>
+        <translation>部分主机密钥未知</translation>
     </message>
     <message>
         <source>Nothing was changed. Check the nodes to trust their keys.</source>
-        <translation type="unfinished"></translation>
+        <translation>未做任何更改。请检查节点以信任其密钥。</translation>
     </message>
     <message>
         <source>Show lo&amp;g</source>
-        <translation type="unfinished"></translation>
+        <translation>显示日志(&amp;G)</translation>
     </message>
     <message>
         <source>Files that were not in the review</source>
-        <translation type="unfinished"></translation>
+        <translation>未经审阅的文件</translation>
     </message>
     <message numerus="yes">
         <source>%n files that you have not reviewed would change</source>
-        <translation type="unfinished">
-            <numerusform></numerusform>
+        <translation>
+            <numerusform>有 %n 个您未审阅的文件将被更改</numerusform>
         </translation>
     </message>
     <message>
         <source>Nothing was changed. The nodes have other files or passwords than this computer expected. If you continue, running servers restart as the table shows.</source>
-        <translation type="unfinished"></translation>
+        <translation>未做任何更改。节点上的文件或密码与本机的预期不同。如果继续，运行中的服务器将按表中所示重启。</translation>
     </message>
     <message>
         <source>Show f&amp;iles</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>C&amp;lose the event ports with a firewall rule while a receiver restarts</source>
-        <translation type="unfinished"></translation>
+        <translation>显示文件(&amp;I)</translation>
     </message>
     <message>
         <source>A restarting receiver accepts events and loses them. This temporary rule keeps clients away until it stores events again. It needs root, and nft or iptables on the host.</source>
-        <translation type="unfinished"></translation>
+        <translation>正在重启的接收器会接受事件却将其丢失。此临时规则会阻止客户端连接，直到它恢复存储事件。需要 root 权限，且主机上须有 nft 或 iptables。</translation>
     </message>
     <message>
         <source>Configures the nodes and starts their servers.</source>
-        <translation type="unfinished"></translation>
+        <translation>配置节点并启动其服务器。</translation>
     </message>
     <message>
         <source>Events can be lost while a receiver restarts.</source>
-        <translation type="unfinished"></translation>
+        <translation>接收器重启期间可能丢失事件。</translation>
     </message>
     <message>
         <source>Starting the deployment</source>
-        <translation type="unfinished"></translation>
+        <translation>正在开始部署</translation>
     </message>
     <message>
         <source>Starting the servers</source>
-        <translation type="unfinished"></translation>
+        <translation>正在启动服务器</translation>
+    </message>
+    <message>
+        <source>Close the event &amp;ports with a firewall rule while a receiver restarts</source>
+        <translation>接收器重启期间用防火墙规则关闭事件端口(&amp;P)</translation>
     </message>
 </context>
 <context>
     <name>das::SandboxBanner</name>
     <message>
         <source>Cancel</source>
-        <translation type="unfinished">取消</translation>
+        <translation>取消</translation>
     </message>
     <message>
         <source>Close</source>
-        <translation type="unfinished">关闭</translation>
+        <translation>关闭</translation>
     </message>
     <message>
         <source>The sandbox is ready.</source>
-        <translation type="unfinished"></translation>
+        <translation>沙盒已就绪。</translation>
     </message>
     <message>
         <source>Open the sandbox</source>
-        <translation type="unfinished"></translation>
+        <translation>打开沙盒</translation>
     </message>
     <message>
         <source>This sandbox runs on this computer. Deploy the plan, then start the nodes on the last page.</source>
-        <translation type="unfinished"></translation>
+        <translation>此沙盒运行在本机上。请部署方案，然后在最后一个页面启动节点。</translation>
     </message>
     <message>
         <source>This sandbox runs MariaDB and Subversion on this computer. Its sample pack contains no server, so the nodes need no jars and cannot start.</source>
-        <translation type="unfinished"></translation>
+        <translation>此沙盒在本机上运行 MariaDB 和 Subversion。其示例产品包不含服务器，因此节点不需要 jar，也无法启动。</translation>
     </message>
     <message>
         <source>Set up my own cluster</source>
-        <translation type="unfinished"></translation>
+        <translation>搭建我自己的集群</translation>
     </message>
 </context>
 <context>
     <name>das::SandboxRun</name>
     <message>
         <source>Starting the sandbox...</source>
-        <translation type="unfinished"></translation>
+        <translation>正在启动沙盒...</translation>
     </message>
 </context>
 <context>
     <name>das::SecurityForm</name>
     <message>
         <source>The servers take the password at the cluster&apos;s first start. After that, change it in the management console first, and then here.</source>
-        <translation type="unfinished"></translation>
+        <translation>服务器在集群首次启动时采用此密码。此后请先在管理控制台中更改，再在此处更改。</translation>
     </message>
     <message>
         <source>&amp;Password</source>
-        <translation type="unfinished"></translation>
+        <translation>密码(&amp;P)</translation>
     </message>
     <message>
         <source>Keystore password</source>
-        <translation type="unfinished"></translation>
+        <translation>密钥库密码</translation>
     </message>
     <message>
         <source>Copy</source>
-        <translation type="unfinished"></translation>
+        <translation>复制</translation>
     </message>
     <message>
         <source>Copies the password to the clipboard.</source>
-        <translation type="unfinished"></translation>
+        <translation>将密码复制到剪贴板。</translation>
     </message>
 </context>
 <context>
@@ -13341,7 +13182,7 @@ before: %2</source>
     </message>
     <message>
         <source>{database} is replaced by each name in the table below.</source>
-        <translation>{database} 代表下表中的名称。</translation>
+        <translation>{database} 会被替换为下表中的各个名称。</translation>
     </message>
     <message>
         <source>&lt;host&gt;</source>
@@ -13357,11 +13198,11 @@ before: %2</source>
     </message>
     <message>
         <source>Choose &amp;driver...</source>
-        <translation>选择驱动程序(&amp;D)...</translation>
+        <translation>选择驱动(&amp;D)...</translation>
     </message>
     <message>
         <source>The JDBC driver (a jar file). Product packs do not include it.</source>
-        <translation>JDBC 驱动程序的 jar，安装包中不包含。它会放入每个安装目录。</translation>
+        <translation>JDBC 驱动（jar 文件）。产品包不含该驱动。</translation>
     </message>
     <message>
         <source>Use host and po&amp;rt</source>
@@ -13369,7 +13210,7 @@ before: %2</source>
     </message>
     <message>
         <source>for all users</source>
-        <translation>适用于所有用户</translation>
+        <translation>用于所有用户</translation>
     </message>
     <message>
         <source>URL</source>
@@ -13381,7 +13222,7 @@ before: %2</source>
     </message>
     <message>
         <source>Add URL parameters, or paste a JDBC URL</source>
-        <translation>用于设置驱动程序的选项，或粘贴 URL</translation>
+        <translation>添加 URL 参数，或粘贴 JDBC URL</translation>
     </message>
     <message>
         <source>change to host and port</source>
@@ -13389,27 +13230,27 @@ before: %2</source>
     </message>
     <message>
         <source>JDBC driver included in the pack</source>
-        <translation>安装包中的驱动程序</translation>
+        <translation>产品包已含 JDBC 驱动</translation>
     </message>
     <message>
         <source>Choose the JDBC driver</source>
-        <translation>选择驱动程序 jar</translation>
+        <translation>选择 JDBC 驱动</translation>
     </message>
     <message>
         <source>Java archives (*.jar)</source>
-        <translation>Java 归档 (*.jar)</translation>
+        <translation>Java 归档文件 (*.jar)</translation>
     </message>
     <message>
         <source>change of the JDBC driver</source>
-        <translation>更改驱动程序 jar</translation>
+        <translation>更改 JDBC 驱动</translation>
     </message>
     <message>
         <source>Driver: %1</source>
-        <translation type="unfinished"></translation>
+        <translation>驱动：%1</translation>
     </message>
     <message>
         <source>No JDBC driver yet</source>
-        <translation type="unfinished"></translation>
+        <translation>尚无 JDBC 驱动</translation>
     </message>
 </context>
 <context>
@@ -13424,27 +13265,27 @@ before: %2</source>
     </message>
     <message>
         <source>Sets up clusters of WSO2 DAS and EI Analytics.</source>
-        <translation>设置 WSO2 DAS 和 EI Analytics 集群。</translation>
+        <translation>搭建 WSO2 DAS 和 EI Analytics 集群。</translation>
     </message>
     <message>
         <source>&amp;New plan</source>
-        <translation>新建计划(&amp;N)</translation>
+        <translation>新建方案(&amp;N)</translation>
     </message>
     <message>
         <source>&amp;Open plan...</source>
-        <translation>打开计划(&amp;O)...</translation>
+        <translation>打开方案(&amp;O)...</translation>
     </message>
     <message>
         <source>Open &amp;recent plan</source>
-        <translation>打开最近的计划(&amp;R)</translation>
+        <translation>打开最近的方案(&amp;R)</translation>
     </message>
     <message>
         <source>&amp;Save plan</source>
-        <translation>保存计划(&amp;S)</translation>
+        <translation>保存方案(&amp;S)</translation>
     </message>
     <message>
         <source>Save plan &amp;as...</source>
-        <translation>计划另存为(&amp;A)...</translation>
+        <translation>方案另存为(&amp;A)...</translation>
     </message>
     <message>
         <source>&amp;Help</source>
@@ -13460,7 +13301,7 @@ before: %2</source>
     </message>
     <message>
         <source>Same as &amp;system</source>
-        <translation>与系统相同(&amp;S)</translation>
+        <translation>跟随系统(&amp;S)</translation>
     </message>
     <message>
         <source>&amp;Language</source>
@@ -13491,11 +13332,7 @@ before: %2</source>
     </message>
     <message>
         <source>Plan %1</source>
-        <translation>计划 %1</translation>
-    </message>
-    <message>
-        <source>%1 errors, %2 warnings, %3 hints</source>
-        <translation>%1 个错误，%2 个警告，%3 条提示</translation>
+        <translation>方案 %1</translation>
     </message>
     <message>
         <source>All issues</source>
@@ -13504,6 +13341,10 @@ before: %2</source>
     <message>
         <source>Deployment synchronizer</source>
         <translation>部署同步器</translation>
+    </message>
+    <message>
+        <source>errors: %1, warnings: %2, hints: %3</source>
+        <translation>错误：%1，警告：%2，提示：%3</translation>
     </message>
 </context>
 <context>
@@ -13514,19 +13355,19 @@ before: %2</source>
     </message>
     <message>
         <source>SQL that creates the databases</source>
-        <translation>创建数据库的语句</translation>
+        <translation>用于创建数据库的 SQL</translation>
     </message>
     <message>
         <source>Choose a product to see the SQL.</source>
-        <translation>选择产品后可看到 SQL。</translation>
+        <translation>请选择产品以查看 SQL。</translation>
     </message>
     <message>
         <source>Run it once, as a user who can create databases. It contains no password.</source>
-        <translation>以有权创建数据库的用户身份运行一次。其中不含密码。</translation>
+        <translation>请以有权创建数据库的用户运行一次。其中不含密码。</translation>
     </message>
     <message>
         <source>Copied to the clipboard.</source>
-        <translation>语句已复制到剪贴板。</translation>
+        <translation>已复制到剪贴板。</translation>
     </message>
 </context>
 <context>
@@ -13537,7 +13378,7 @@ before: %2</source>
     </message>
     <message>
         <source>Separate nodes for receiving, analysis, indexing and dashboards.</source>
-        <translation>接收器、分析器、索引器和仪表板各自使用单独的节点。</translation>
+        <translation>接收、分析、索引和仪表板各用单独的节点。</translation>
     </message>
     <message>
         <source>&amp;Minimum high availability</source>
@@ -13545,7 +13386,7 @@ before: %2</source>
     </message>
     <message>
         <source>Two identical nodes. If one fails, the other takes over.</source>
-        <translation>两个相同的节点。一个发生故障时，另一个接管。</translation>
+        <translation>两个相同的节点。一个发生故障时，由另一个接管。</translation>
     </message>
     <message>
         <source>&amp;Custom</source>
@@ -13553,7 +13394,7 @@ before: %2</source>
     </message>
     <message>
         <source>Any number of nodes with any mix of roles.</source>
-        <translation>任意数量的节点，任意组合的角色。</translation>
+        <translation>节点数量不限，角色任意组合。</translation>
     </message>
     <message>
         <source>S&amp;how issues</source>
@@ -13561,11 +13402,11 @@ before: %2</source>
     </message>
     <message>
         <source>Recent plans</source>
-        <translation>最近的计划</translation>
+        <translation>最近的方案</translation>
     </message>
     <message>
         <source>&amp;Open plan...</source>
-        <translation>打开计划(&amp;O)...</translation>
+        <translation>打开方案(&amp;O)...</translation>
     </message>
     <message>
         <source>&amp;Import existing cluster...</source>
@@ -13582,12 +13423,12 @@ before: %2</source>
     <message numerus="yes">
         <source>This plan was imported from %n installation folders: %1.</source>
         <translation>
-            <numerusform>此计划从 %n 个安装目录导入：%1。</numerusform>
+            <numerusform>此方案导入自 %n 个安装目录：%1。</numerusform>
         </translation>
     </message>
     <message>
         <source>Existing plan or cluster</source>
-        <translation>或从现有计划或集群开始</translation>
+        <translation>现有方案或集群</translation>
     </message>
     <message>
         <source>%1 does not support this deployment pattern.</source>
@@ -13595,11 +13436,11 @@ before: %2</source>
     </message>
     <message>
         <source>Choose the product pack: the zip that you downloaded from WSO2, or the folder it was unpacked to. DAS Setup only reads it. The version in bin/version.txt determines which files change. Do not use a pack that has been started: all nodes would share its node ID. You can plan without a pack, but not create bundles.</source>
-        <translation>输入下载的安装包 zip，或其解压后的文件夹。它只会被读取，绝不会被更改。bin/version.txt 说明它是哪种产品，由此决定部署包更改哪些文件。启动过的安装包含有那次运行的数据，例如会被所有节点共用的节点 ID。没有安装包时，可以针对某个版本制定计划；制作部署包则需要安装包。</translation>
+        <translation>请选择产品包：从 WSO2 下载的 zip，或其解压目录。DAS Setup 只会读取它。bin/version.txt 中的版本决定要更改哪些文件。请勿使用启动过的产品包，否则所有节点会共用它的节点 ID。没有产品包也可以编写方案，但无法创建节点包。</translation>
     </message>
     <message>
         <source>Recent plan</source>
-        <translation>最近的计划</translation>
+        <translation>最近的方案</translation>
     </message>
     <message>
         <source>Product</source>
@@ -13615,51 +13456,51 @@ before: %2</source>
     </message>
     <message>
         <source>Name the cluster and choose its product, or open an existing plan.</source>
-        <translation type="unfinished"></translation>
+        <translation>为集群命名并选择其产品，或打开现有方案。</translation>
     </message>
     <message>
         <source>Enter a name for the cluster</source>
-        <translation type="unfinished"></translation>
+        <translation>请输入集群名称</translation>
     </message>
     <message>
         <source>Choose the product on the nodes and how the roles are spread over them. You can change everything later. A plan is one file without passwords. Open plan opens a saved plan. Import existing cluster creates a plan from installation folders that were configured by hand, and lists their differences. Another pattern does not overwrite the values that you have entered.</source>
-        <translation type="unfinished"></translation>
+        <translation>请选择节点上的产品，以及角色在各节点间的分配方式。所有内容之后都可以更改。方案是一个不含密码的文件。“打开方案”可打开已保存的方案。“导入现有集群”可根据手动配置的安装目录创建方案，并列出它们的差异。改选其他模式不会覆盖您已输入的值。</translation>
     </message>
     <message>
         <source>such as Orders</source>
-        <translation type="unfinished"></translation>
+        <translation>例如 Orders</translation>
     </message>
     <message>
         <source>&amp;Try it on this computer</source>
-        <translation type="unfinished"></translation>
+        <translation>在本机上试用(&amp;T)</translation>
     </message>
     <message>
         <source>Starts MariaDB and Subversion on this computer, and opens a plan with two nodes in ~/das-setup. If you have chosen the zip from WSO2, the nodes can start too.</source>
-        <translation type="unfinished"></translation>
+        <translation>在本机上启动 MariaDB 和 Subversion，并打开 ~/das-setup 中一个包含两个节点的方案。如果已选择 WSO2 提供的 zip，节点也可以启动。</translation>
     </message>
     <message>
         <source>Open e&amp;xample</source>
-        <translation type="unfinished"></translation>
+        <translation>打开示例(&amp;X)</translation>
     </message>
     <message>
         <source>Opens the plan of WSO2&apos;s guide, with seven nodes and HBase. Its hosts do not exist.</source>
-        <translation type="unfinished"></translation>
+        <translation>打开 WSO2 指南中的方案，包含七个节点和 HBase。其中的主机并不存在。</translation>
     </message>
     <message>
         <source>New to DAS Setup?</source>
-        <translation type="unfinished"></translation>
+        <translation>初次使用 DAS Setup？</translation>
     </message>
     <message>
         <source>Cannot create the sample pack</source>
-        <translation type="unfinished">未写入示例安装包</translation>
+        <translation>无法创建示例产品包</translation>
     </message>
     <message>
         <source>Example</source>
-        <translation type="unfinished"></translation>
+        <translation>示例</translation>
     </message>
     <message>
         <source>Enter a name for the cluster. The plan then saves itself in the folder ~/das-setup.</source>
-        <translation type="unfinished"></translation>
+        <translation>请输入集群名称。之后方案会自动保存到目录 ~/das-setup。</translation>
     </message>
 </context>
 <context>
@@ -13696,23 +13537,23 @@ before: %2</source>
     </message>
     <message>
         <source>Review</source>
-        <translation>检查</translation>
+        <translation>审阅</translation>
     </message>
     <message>
         <source>Product</source>
-        <translation type="unfinished">产品</translation>
+        <translation>产品</translation>
     </message>
     <message>
         <source>Nodes</source>
-        <translation type="unfinished">节点</translation>
+        <translation>节点</translation>
     </message>
     <message>
         <source>Synchronizer</source>
-        <translation type="unfinished"></translation>
+        <translation>同步器</translation>
     </message>
     <message>
         <source>Cluster</source>
-        <translation type="unfinished">集群</translation>
+        <translation>集群</translation>
     </message>
 </context>
 <context>
@@ -13726,7 +13567,7 @@ before: %2</source>
     <name>das::WizardFooter</name>
     <message>
         <source>%1 (you can continue)</source>
-        <translation>%1；可以继续</translation>
+        <translation>%1（可以继续）</translation>
     </message>
     <message>
         <source>&amp;Back</source>
@@ -13743,7 +13584,7 @@ before: %2</source>
     <message numerus="yes">
         <source>Fix %n errors to continue</source>
         <translation>
-            <numerusform>请修复 %n 个错误以继续</numerusform>
+            <numerusform>修复 %n 个错误后才能继续</numerusform>
         </translation>
     </message>
     <message>
@@ -13755,14 +13596,14 @@ before: %2</source>
     <name>das::WizardPages</name>
     <message>
         <source>Incomplete</source>
-        <translation type="unfinished"></translation>
+        <translation>未完成</translation>
     </message>
 </context>
 <context>
     <name>profile</name>
     <message>
         <source>0.0.0.0 would be announced to the other nodes</source>
-        <translation>0.0.0.0 会原样告知其他节点</translation>
+        <translation>否则会向其他节点通告 0.0.0.0</translation>
     </message>
     <message>
         <source>A dashboard node runs no receivers, analyzers or indexers</source>
@@ -13770,35 +13611,35 @@ before: %2</source>
     </message>
     <message>
         <source>SVN client library</source>
-        <translation>Subversion 客户端的库</translation>
+        <translation>SVN 客户端库</translation>
     </message>
     <message>
         <source>All nodes share one config registry</source>
-        <translation>所有节点看到同一配置注册表</translation>
+        <translation>所有节点共用一个配置注册表</translation>
     </message>
     <message>
         <source>All nodes share one governance registry</source>
-        <translation>所有节点看到同一治理注册表</translation>
+        <translation>所有节点共用一个治理注册表</translation>
     </message>
     <message>
         <source>Binary events (TLS)</source>
-        <translation>Binary 事件（TLS）</translation>
+        <translation>二进制事件（TLS）</translation>
     </message>
     <message>
         <source>Binary events (TLS), unused here</source>
-        <translation>Binary 事件（TLS），此处未使用</translation>
+        <translation>二进制事件（TLS），此处未使用</translation>
     </message>
     <message>
         <source>Binary events</source>
-        <translation>Binary 事件</translation>
+        <translation>二进制事件</translation>
     </message>
     <message>
         <source>Binary events, unused here</source>
-        <translation>Binary 事件，此处未使用</translation>
+        <translation>二进制事件，此处未使用</translation>
     </message>
     <message>
         <source>Both nodes, as in WSO2&apos;s guide</source>
-        <translation>两个节点；按指南，列表在两者上相同</translation>
+        <translation>两个节点，与 WSO2 指南一致</translation>
     </message>
     <message>
         <source>Declares the prefix of the aliases</source>
@@ -13806,35 +13647,35 @@ before: %2</source>
     </message>
     <message>
         <source>EVENT_STORE is in HBase</source>
-        <translation>EVENT_STORE 写入 HBase</translation>
+        <translation>EVENT_STORE 位于 HBase 中</translation>
     </message>
     <message>
         <source>EVENT_STORE_WO is in HBase</source>
-        <translation>EVENT_STORE_WO 写入 HBase</translation>
+        <translation>EVENT_STORE_WO 位于 HBase 中</translation>
     </message>
     <message>
         <source>Separate folder for each tenant</source>
-        <translation>每个租户在存储库中有自己的文件夹</translation>
+        <translation>每个租户使用单独的目录</translation>
     </message>
     <message>
         <source>Embedded Kerberos, if enabled</source>
-        <translation>嵌入式 Kerberos（启用时）</translation>
+        <translation>内置 Kerberos（如已启用）</translation>
     </message>
     <message>
         <source>Embedded LDAP, if enabled</source>
-        <translation>嵌入式 LDAP（启用时）</translation>
+        <translation>内置 LDAP（如已启用）</translation>
     </message>
     <message>
         <source>Every node checks out the artifacts</source>
-        <translation>每个节点都取得已提交的内容</translation>
+        <translation>每个节点都检出工件</translation>
     </message>
     <message>
         <source>Every other node of the cluster</source>
-        <translation>集群中的所有其他节点</translation>
+        <translation>集群中的其他所有节点</translation>
     </message>
     <message>
         <source>Only one node commits</source>
-        <translation>只有一个节点提交</translation>
+        <translation>只有一个节点负责提交</translation>
     </message>
     <message>
         <source>HA event synchronisation</source>
@@ -13846,19 +13687,19 @@ before: %2</source>
     </message>
     <message>
         <source>HBase, through its ZooKeeper quorum</source>
-        <translation>HBase，通过其 ZooKeeper 仲裁查找</translation>
+        <translation>HBase，通过其 ZooKeeper 仲裁组访问</translation>
     </message>
     <message>
         <source>INDEX_STAGING_STORE is in HBase</source>
-        <translation>INDEX_STAGING_STORE 写入 HBase</translation>
+        <translation>INDEX_STAGING_STORE 位于 HBase 中</translation>
     </message>
     <message>
         <source>Requires a Storm cluster</source>
-        <translation>它需要 Storm 集群，而此集群不是</translation>
+        <translation>需要 Storm 集群</translation>
     </message>
     <message>
         <source>The first enabled mode wins, and HA comes later</source>
-        <translation>它位于 HA 之前，而第一个启用的模式生效</translation>
+        <translation>以第一个启用的模式为准，而 HA 排在后面</translation>
     </message>
     <message>
         <source>JMX registry</source>
@@ -13870,11 +13711,11 @@ before: %2</source>
     </message>
     <message>
         <source>Port offset, for several nodes on one host</source>
-        <translation>移动此节点的端口，使一台计算机可容纳多个节点</translation>
+        <translation>端口偏移量，用于同一主机上的多个节点</translation>
     </message>
     <message>
         <source>One receiver is active, the other is on standby</source>
-        <translation>两个接收器中一个为主动，另一个负责接管</translation>
+        <translation>一个接收器为主用，另一个为备用</translation>
     </message>
     <message>
         <source>One mode must be enabled</source>
@@ -13882,23 +13723,23 @@ before: %2</source>
     </message>
     <message>
         <source>Same path to the installation folder on every node</source>
-        <translation>每个节点上指向安装目录的同一路径</translation>
+        <translation>在每个节点上通过相同的路径访问安装目录</translation>
     </message>
     <message>
         <source>HA mode supports two receivers</source>
-        <translation>HA 模式下只运行两个接收器</translation>
+        <translation>HA 模式支持两个接收器</translation>
     </message>
     <message>
         <source>Loads the HBase datasource</source>
-        <translation>读取 HBase 数据源</translation>
+        <translation>加载 HBase 数据源</translation>
     </message>
     <message>
         <source>Loads the HDFS datasource</source>
-        <translation>读取 HDFS 数据源</translation>
+        <translation>加载 HDFS 数据源</translation>
     </message>
     <message>
         <source>Spark application page</source>
-        <translation>Spark 应用程序页面</translation>
+        <translation>Spark 应用页面</translation>
     </message>
     <message>
         <source>Spark blocks</source>
@@ -13914,11 +13755,11 @@ before: %2</source>
     </message>
     <message>
         <source>Spark driver</source>
-        <translation>Spark 驱动程序</translation>
+        <translation>Spark Driver</translation>
     </message>
     <message>
         <source>Spark executor</source>
-        <translation>Spark 执行器</translation>
+        <translation>Spark Executor</translation>
     </message>
     <message>
         <source>Spark files</source>
@@ -13926,23 +13767,23 @@ before: %2</source>
     </message>
     <message>
         <source>JDBC driver, through the symbolic link</source>
-        <translation>Spark 在该链接之下查找 JDBC 驱动程序</translation>
+        <translation>JDBC 驱动，通过符号链接访问</translation>
     </message>
     <message>
         <source>Added OSGi bundles, through the symbolic link</source>
-        <translation>Spark 在该链接之下查找添加的 bundle</translation>
+        <translation>添加的 OSGi bundle，通过符号链接访问</translation>
     </message>
     <message>
         <source>Data folder, through the symbolic link</source>
-        <translation>Spark 在该链接之下查找数据文件夹</translation>
+        <translation>数据目录，通过符号链接访问</translation>
     </message>
     <message>
         <source>The server&apos;s OSGi bundles, through the symbolic link</source>
-        <translation>Spark 在该链接之下查找服务器的 bundle</translation>
+        <translation>服务器的 OSGi bundle，通过符号链接访问</translation>
     </message>
     <message>
         <source>The server&apos;s libraries, through the symbolic link</source>
-        <translation>Spark 在该链接之下查找服务器的库</translation>
+        <translation>服务器的库，通过符号链接访问</translation>
     </message>
     <message>
         <source>Spark history page</source>
@@ -13950,35 +13791,35 @@ before: %2</source>
     </message>
     <message>
         <source>Spark master (REST)</source>
-        <translation>Spark master（REST）</translation>
+        <translation>Spark Master（REST）</translation>
     </message>
     <message>
         <source>Spark master page</source>
-        <translation>Spark master 页面</translation>
+        <translation>Spark Master 页面</translation>
     </message>
     <message>
         <source>Spark master</source>
-        <translation>Spark master</translation>
+        <translation>Spark Master</translation>
     </message>
     <message>
         <source>Configuration, through the symbolic link</source>
-        <translation>Spark 从该链接之下读取配置</translation>
+        <translation>配置，通过符号链接访问</translation>
     </message>
     <message>
         <source>Configuration, through the symbolic link. The launcher overrides load-spark-env-vars.sh</source>
-        <translation>Spark 从该链接之下读取配置；在此处设置，因为启动程序会在 load-spark-env-vars.sh 之后重新设置</translation>
+        <translation>配置，通过符号链接访问。启动器会覆盖 load-spark-env-vars.sh</translation>
     </message>
     <message>
         <source>Spark starts when this many masters are running</source>
-        <translation>达到此数量的 master 后 Spark 启动</translation>
+        <translation>运行的 Master 达到此数量时 Spark 才启动</translation>
     </message>
     <message>
         <source>Spark worker page</source>
-        <translation>Spark worker 页面</translation>
+        <translation>Spark Worker 页面</translation>
     </message>
     <message>
         <source>Spark worker</source>
-        <translation>Spark worker</translation>
+        <translation>Spark Worker</translation>
     </message>
     <message>
         <source>The HBase datasource</source>
@@ -13990,7 +13831,7 @@ before: %2</source>
     </message>
     <message>
         <source>SVN client library (SVNKit)</source>
-        <translation>Subversion 客户端</translation>
+        <translation>SVN 客户端库（SVNKit）</translation>
     </message>
     <message>
         <source>The Subversion password</source>
@@ -13998,23 +13839,23 @@ before: %2</source>
     </message>
     <message>
         <source>The Subversion password, before ciphertool.sh encrypts it</source>
-        <translation>Subversion 密码，由 ciphertool.sh 加密之前</translation>
+        <translation>Subversion 密码（尚未经 ciphertool.sh 加密）</translation>
     </message>
     <message>
         <source>The address that this node announces to the others</source>
-        <translation>此节点告知其他节点的访问地址</translation>
+        <translation>此节点向其他节点通告的地址</translation>
     </message>
     <message>
         <source>The password&apos;s alias in Secure Vault</source>
-        <translation>Secure Vault 保存该密码时所用的别名</translation>
+        <translation>密码在 Secure Vault 中的别名</translation>
     </message>
     <message>
         <source>The analyzers create their own Spark cluster</source>
-        <translation>各分析器通过 Hazelcast 组成自己的 Spark 集群</translation>
+        <translation>分析器自行组建 Spark 集群</translation>
     </message>
     <message>
         <source>Artifacts are in Subversion</source>
-        <translation>构件位于 Subversion 中</translation>
+        <translation>工件存放在 Subversion 中</translation>
     </message>
     <message>
         <source>The event store&apos;s datasource</source>
@@ -14030,47 +13871,47 @@ before: %2</source>
     </message>
     <message>
         <source>The member list requires wka</source>
-        <translation>仅在使用 wka 时，下面的成员列表才有效</translation>
+        <translation>成员列表需要 wka</translation>
     </message>
     <message>
         <source>Host name of the management console</source>
-        <translation>此节点管理控制台的名称</translation>
+        <translation>管理控制台的主机名</translation>
     </message>
     <message>
         <source>Host name for users and clients</source>
-        <translation>用户和客户端访问此节点时所用的名称</translation>
+        <translation>供用户和客户端使用的主机名</translation>
     </message>
     <message>
         <source>The alias that the server expects</source>
-        <translation>服务器查找它时所用的唯一别名</translation>
+        <translation>服务器所需的别名</translation>
     </message>
     <message>
         <source>Port for cluster members, without port offset</source>
-        <translation>此节点的集群端口；不受偏移量影响</translation>
+        <translation>集群成员使用的端口，不叠加端口偏移量</translation>
     </message>
     <message>
         <source>The shared registry</source>
-        <translation>所有节点挂载的注册表</translation>
+        <translation>共享注册表</translation>
     </message>
     <message>
         <source>The shared registry. Its cacheId is user@URL of the database</source>
-        <translation>挂载所指向的注册表；其 cacheId 为数据库的 user@URL</translation>
+        <translation>共享注册表。其 cacheId 是数据库的 user@URL</translation>
     </message>
     <message>
         <source>The original 11000 is also the port of the Spark worker</source>
-        <translation>原始值 11000 也是 Spark worker 的端口</translation>
+        <translation>原值 11000 也是 Spark Worker 的端口</translation>
     </message>
     <message>
         <source>The original path does not exist</source>
-        <translation>原始行中的路径没有实际指向</translation>
+        <translation>原路径不存在</translation>
     </message>
     <message>
         <source>Shared users and roles</source>
-        <translation>所有节点共享的用户和角色</translation>
+        <translation>共享的用户和角色</translation>
     </message>
     <message>
         <source>Thrift authentication, if enabled</source>
-        <translation>Thrift 认证（启用时）</translation>
+        <translation>Thrift 身份验证（如已启用）</translation>
     </message>
     <message>
         <source>Thrift events (TLS)</source>
@@ -14094,7 +13935,7 @@ before: %2</source>
     </message>
     <message>
         <source>Users and roles are in the shared database</source>
-        <translation>用户和角色来自共享数据库</translation>
+        <translation>用户和角色位于共享数据库中</translation>
     </message>
     <message>
         <source>Web console and services (HTTP)</source>
@@ -14106,51 +13947,51 @@ before: %2</source>
     </message>
     <message>
         <source>The location of the password, for ciphertool.sh</source>
-        <translation>ciphertool.sh 查找该别名的位置</translation>
+        <translation>密码所在位置，供 ciphertool.sh 使用</translation>
     </message>
     <message>
         <source>Address for state requests of the other receiver</source>
-        <translation>另一接收器到此处查询状态</translation>
+        <translation>接收另一个接收器状态请求的地址</translation>
     </message>
     <message>
         <source>Address for event sync with the other receiver</source>
-        <translation>另一接收器将事件发送到此处以保持同步</translation>
+        <translation>与另一个接收器同步事件的地址</translation>
     </message>
     <message>
         <source>Turns the deployment synchronizer on or off</source>
-        <translation>节点是否通过 Subversion 共享构件</translation>
+        <translation>启用或停用部署同步器</translation>
     </message>
     <message>
         <source>Persists event-processing state</source>
-        <translation>是否将运行中查询的状态保存到磁盘</translation>
+        <translation>持久化事件处理状态</translation>
     </message>
     <message>
         <source>The server waits for this many nodes</source>
-        <translation>如果大于此类节点的数量，启动将永远无法完成</translation>
+        <translation>服务器等待的节点数</translation>
     </message>
     <message>
         <source>EVENT_STORE is in a database</source>
-        <translation>EVENT_STORE 写入数据库</translation>
+        <translation>EVENT_STORE 位于数据库中</translation>
     </message>
     <message>
         <source>EVENT_STORE_WO is in a database</source>
-        <translation>EVENT_STORE_WO 写入数据库</translation>
+        <translation>EVENT_STORE_WO 位于数据库中</translation>
     </message>
     <message>
         <source>The ZooKeeper quorum of HBase</source>
-        <translation>HBase 通过其 ZooKeeper 仲裁查找</translation>
+        <translation>HBase 的 ZooKeeper 仲裁组</translation>
     </message>
     <message>
         <source>INDEX_STAGING_STORE is in a database</source>
-        <translation>INDEX_STAGING_STORE 写入数据库</translation>
+        <translation>INDEX_STAGING_STORE 位于数据库中</translation>
     </message>
     <message>
         <source>Consists of the database&apos;s user and URL</source>
-        <translation>随数据库的用户和 URL 而定</translation>
+        <translation>由数据库的用户和 URL 组成</translation>
     </message>
     <message>
         <source>The HBase master</source>
-        <translation>HBase master</translation>
+        <translation>HBase Master</translation>
     </message>
     <message>
         <source>The NameNode of HDFS</source>
@@ -14158,23 +13999,23 @@ before: %2</source>
     </message>
     <message>
         <source>The shared config registry</source>
-        <translation>所有节点挂载的配置注册表</translation>
+        <translation>共享配置注册表</translation>
     </message>
     <message>
         <source>The database of the config registry</source>
-        <translation>配置注册表所在的数据库</translation>
+        <translation>配置注册表的数据库</translation>
     </message>
     <message>
         <source>The class of the JDBC driver</source>
-        <translation>与驱动程序 jar 匹配的驱动程序类</translation>
+        <translation>JDBC 驱动类</translation>
     </message>
     <message>
         <source>The JDBC driver</source>
-        <translation>数据库的驱动程序</translation>
+        <translation>JDBC 驱动</translation>
     </message>
     <message>
         <source>The data folder</source>
-        <translation>数据文件夹</translation>
+        <translation>数据目录</translation>
     </message>
     <message>
         <source>The index data is in a database</source>
@@ -14182,59 +14023,59 @@ before: %2</source>
     </message>
     <message>
         <source>The password of the database</source>
-        <translation>数据库的密码</translation>
+        <translation>数据库密码</translation>
     </message>
     <message>
         <source>The password, before ciphertool.sh encrypts it</source>
-        <translation>密码，由 ciphertool.sh 加密之前</translation>
+        <translation>密码（尚未经 ciphertool.sh 加密）</translation>
     </message>
     <message>
         <source>The port of the ZooKeeper quorum</source>
-        <translation>仲裁的端口</translation>
+        <translation>ZooKeeper 仲裁组的端口</translation>
     </message>
     <message>
         <source>The user of the database</source>
-        <translation>数据库的用户</translation>
+        <translation>数据库用户</translation>
     </message>
     <message>
         <source>How the local config registry is replaced</source>
-        <translation>节点自己的配置注册表的处理方式</translation>
+        <translation>本地配置注册表的替换方式</translation>
     </message>
     <message>
         <source>How the local governance registry is replaced</source>
-        <translation>节点自己的治理注册表的处理方式</translation>
+        <translation>本地治理注册表的替换方式</translation>
     </message>
     <message>
         <source>Test query for this type of database</source>
-        <translation>此类服务器能应答且不留下任何未关闭内容的查询</translation>
+        <translation>适用于此类数据库的测试查询</translation>
     </message>
     <message>
         <source>HBase&apos;s znode in ZooKeeper</source>
-        <translation>HBase 在 ZooKeeper 中保存状态的位置</translation>
+        <translation>HBase 在 ZooKeeper 中的 znode</translation>
     </message>
     <message>
         <source>The path of the config registry</source>
-        <translation>配置注册表在其中的位置</translation>
+        <translation>配置注册表的路径</translation>
     </message>
     <message>
         <source>The JDBC URL</source>
-        <translation>数据库的位置</translation>
+        <translation>JDBC URL</translation>
     </message>
     <message>
         <source>SQL Server supports only one clustered index for each table</source>
-        <translation>SQL Server 拒绝第二个聚集索引</translation>
+        <translation>SQL Server 的每个表只支持一个聚集索引</translation>
     </message>
     <message>
         <source>SQL Server supports only one clustered index for each table, also for Spark&apos;s tables</source>
-        <translation>SQL Server 拒绝第二个聚集索引：Spark 的脚本将无法创建其表</translation>
+        <translation>SQL Server 的每个表只支持一个聚集索引，Spark 的表也是如此</translation>
     </message>
     <message>
         <source>SQL Server supports only one clustered index for each table. Events need it for their time</source>
-        <translation>SQL Server 拒绝第二个聚集索引：事件将没有时间索引</translation>
+        <translation>SQL Server 的每个表只支持一个聚集索引。事件需要将它用于时间</translation>
     </message>
     <message>
         <source>Faster updates from PostgreSQL 9.5 on</source>
-        <translation>一次性写入已存在的记录，适用于 PostgreSQL 9.5 及更高版本</translation>
+        <translation>从 PostgreSQL 9.5 起可加快更新</translation>
     </message>
     <message>
         <source>The most memory that the server may use</source>
@@ -14242,7 +14083,7 @@ before: %2</source>
     </message>
     <message>
         <source>the HBase master</source>
-        <translation>HBase master</translation>
+        <translation>HBase Master</translation>
     </message>
     <message>
         <source>the HDFS address</source>
@@ -14250,11 +14091,11 @@ before: %2</source>
     </message>
     <message>
         <source>the HDFS data folder</source>
-        <translation>HDFS 数据文件夹</translation>
+        <translation>HDFS 数据目录</translation>
     </message>
     <message>
         <source>the Subversion repository</source>
-        <translation>Subversion 存储库</translation>
+        <translation>Subversion 仓库</translation>
     </message>
     <message>
         <source>the Subversion user</source>
@@ -14270,7 +14111,7 @@ before: %2</source>
     </message>
     <message>
         <source>the ZooKeeper quorum</source>
-        <translation>ZooKeeper 仲裁</translation>
+        <translation>ZooKeeper 仲裁组</translation>
     </message>
     <message>
         <source>the administrator</source>
@@ -14290,11 +14131,11 @@ before: %2</source>
     </message>
     <message>
         <source>the membership scheme</source>
-        <translation>成员方案</translation>
+        <translation>成员发现方式</translation>
     </message>
     <message>
         <source>the number of Spark masters</source>
-        <translation>Spark master 数量</translation>
+        <translation>Spark Master 数</translation>
     </message>
     <message>
         <source>the persistence of HA mode</source>
@@ -14310,7 +14151,7 @@ before: %2</source>
     </message>
     <message>
         <source>the use of a folder for each tenant</source>
-        <translation>是否为每个租户使用单独的文件夹</translation>
+        <translation>是否为每个租户使用单独的目录</translation>
     </message>
     <message>
         <source>the user store</source>
@@ -14318,7 +14159,7 @@ before: %2</source>
     </message>
     <message>
         <source>the use of Storm</source>
-        <translation>Storm 的使用</translation>
+        <translation>是否使用 Storm</translation>
     </message>
     <message>
         <source>the kind of store</source>
@@ -14334,71 +14175,71 @@ before: %2</source>
     </message>
     <message>
         <source>the target of the mount</source>
-        <translation>挂载的目标</translation>
+        <translation>挂载目标</translation>
     </message>
     <message>
         <source>the use of the deployment synchronizer</source>
-        <translation>部署同步器的使用</translation>
+        <translation>是否使用部署同步器</translation>
     </message>
     <message>
         <source>Clients stay with the other receiver while this one starts</source>
-        <translation type="unfinished"></translation>
+        <translation>此接收器启动期间，客户端继续使用另一个接收器</translation>
     </message>
     <message>
         <source>Deletes old events at midnight</source>
-        <translation type="unfinished"></translation>
+        <translation>在午夜删除旧事件</translation>
     </message>
     <message>
         <source>Deletes old events</source>
-        <translation type="unfinished"></translation>
+        <translation>删除旧事件</translation>
     </message>
     <message>
         <source>In the mode REMOTE, the data API signs in as the administrator</source>
-        <translation type="unfinished"></translation>
+        <translation>在 REMOTE 模式下，数据 API 以管理员身份登录</translation>
     </message>
     <message>
         <source>Links use the port of the load balancer</source>
-        <translation type="unfinished"></translation>
+        <translation>链接使用负载均衡器的端口</translation>
     </message>
     <message>
         <source>Purges all tables</source>
-        <translation type="unfinished"></translation>
+        <translation>清除所有表</translation>
     </message>
     <message>
         <source>Purges only raw events, and keeps the summaries</source>
-        <translation type="unfinished"></translation>
+        <translation>仅清除原始事件，保留汇总数据</translation>
     </message>
     <message>
         <source>The administrator&apos;s password for the first start. After that, only the management console can change it</source>
-        <translation type="unfinished"></translation>
+        <translation>首次启动时使用的管理员密码。此后只能在管理控制台中更改</translation>
     </message>
     <message>
         <source>The alias of the cluster&apos;s key</source>
-        <translation type="unfinished"></translation>
+        <translation>集群密钥的别名</translation>
     </message>
     <message>
         <source>The cluster&apos;s keystore</source>
-        <translation type="unfinished"></translation>
+        <translation>集群的密钥库</translation>
     </message>
     <message>
         <source>The number of days for which events are kept</source>
-        <translation type="unfinished"></translation>
+        <translation>事件保留天数</translation>
     </message>
     <message>
         <source>The password of the cluster&apos;s keystore</source>
-        <translation type="unfinished"></translation>
+        <translation>集群密钥库的密码</translation>
     </message>
     <message>
         <source>The portal calls itself through the load balancer</source>
-        <translation type="unfinished"></translation>
+        <translation>门户通过负载均衡器调用自身</translation>
     </message>
     <message>
         <source>The store creates InnoDB tables</source>
-        <translation type="unfinished"></translation>
+        <translation>该存储创建 InnoDB 表</translation>
     </message>
     <message>
         <source>the failover time</source>
-        <translation type="unfinished"></translation>
+        <translation>故障转移时间</translation>
     </message>
 </context>
 </TS>
