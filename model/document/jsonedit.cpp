@@ -14,10 +14,11 @@ namespace {
 struct OpenJsonContainer {
     QString path;
     bool isArray = false;
-    std::optional<QString> key = {}; ///< The key whose value comes next in an object.
-    int index = 0;                   ///< The index of the current element of an array.
+    QString key = {};    ///< The key whose value comes next in an object.
+    bool hasKey = false; ///< False while the next token of an object is a key.
+    int index = 0;       ///< The index of the current element of an array.
 
-    QString childPath() const { return path + u'/' + key.value_or(QString::number(index)); }
+    QString childPath() const { return path + u'/' + (hasKey ? key : QString::number(index)); }
 };
 
 QString textOfJsonToken(const QString &token)
@@ -69,10 +70,11 @@ QList<JsonLeaf> parseJsonLeaves(const SourceText &source)
         if (token == u'}' || token == u']') {
             containers.removeLast();
         } else if (token == u',') {
-            container.key.reset();
+            container.hasKey = false;
             ++container.index;
-        } else if (!container.isArray && !container.key) {
+        } else if (!container.isArray && !container.hasKey) {
             container.key = textOfJsonToken(token);
+            container.hasKey = true;
         } else {
             leaves.append({container.childPath(),
                            textOfJsonToken(token),
