@@ -329,15 +329,14 @@ private slots:
     }
 
     /// DAS_SETUP_PLANS sets the number of random plans per product, and DAS_SETUP_SEED sets the
-    /// seed of the first one.
+    /// seed of the first one. The default seed is fixed, so that every run has the same result.
     void random_plans_round_trip_through_deploy_and_import_data()
     {
         QTest::addColumn<QString>("product");
         QTest::addColumn<quint32>("seed");
-        const quint32 first =
-            numberFromEnvironment("DAS_SETUP_SEED", QRandomGenerator::global()->bounded(1000000U));
+        const quint32 first = numberFromEnvironment("DAS_SETUP_SEED", 1);
         for (const ProductProfile &profile : builtInProfiles())
-            for (quint32 i = 0; i < numberFromEnvironment("DAS_SETUP_PLANS", 1); ++i)
+            for (quint32 i = 0; i < numberFromEnvironment("DAS_SETUP_PLANS", 4); ++i)
                 QTest::addRow("%s, DAS_SETUP_SEED=%u", qPrintable(profile.id), first + i)
                     << profile.id << first + i;
         QTest::newRow("own registries with another driver class than the first connection")

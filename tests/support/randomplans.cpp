@@ -193,8 +193,10 @@ void randomizeNodeHosts(ClusterPlan &plan, RandomChooser &chooser)
             areAllNodesOnOneHost ? 4000 + int(i) : (chooser.isTrueOneTimeIn(4) ? 4100 : 4000);
         node.portOffset +=
             areAllNodesOnOneHost ? int(i) * 10 : (chooser.isTrueOneTimeIn(4) ? 5 : 0);
-        node.hostName =
-            chooser.isTrueOneTimeIn(4) ? u"das.example.com"_s : node.id + u".example.com"_s;
+        // An import takes a host name that all dashboards share for the name of a load balancer.
+        const bool sharesHostName =
+            chooser.isTrueOneTimeIn(4) && !node.roles.testFlag(Role::Dashboard);
+        node.hostName = sharesHostName ? u"das.example.com"_s : node.id + u".example.com"_s;
         node.managementHostName = u"mgt."_s + node.hostName;
     }
 }
