@@ -10924,10 +10924,6 @@ before: %2</source>
             <numerusform>أصلح %n خطأ في الخطة</numerusform>
         </translation>
     </message>
-    <message>
-        <source>&amp;%1 password</source>
-        <translation>كلمة مرور &amp;%1</translation>
-    </message>
     <message numerus="yes">
         <source>Fix %n errors in the plan to deploy it</source>
         <translation>
@@ -10986,6 +10982,10 @@ before: %2</source>
     <message>
         <source>Keystore password</source>
         <translation>كلمة مرور مخزن المفاتيح</translation>
+    </message>
+    <message>
+        <source>%1 password</source>
+        <translation>كلمة مرور %1</translation>
     </message>
 </context>
 <context>

@@ -5887,7 +5887,7 @@
     </message>
     <message>
         <source>P&amp;ort</source>
-        <translation>P&amp;ort</translation>
+        <translation>Po&amp;rt</translation>
     </message>
     <message>
         <source>The port of the database server in every JDBC URL.</source>
@@ -5947,7 +5947,7 @@
     </message>
     <message>
         <source>HDFS NameNod&amp;e</source>
-        <translation>HDFS-Na&amp;meNode</translation>
+        <translation>HD&amp;FS-NameNode</translation>
     </message>
     <message>
         <source>Sets fs.default.name in analytics-datasources.xml: hdfs://, host and port of the NameNode.</source>
@@ -5955,7 +5955,7 @@
     </message>
     <message>
         <source>&amp;Data folder</source>
-        <translation>Dat&amp;enordner</translation>
+        <translation>Daten&amp;ordner</translation>
     </message>
     <message>
         <source>Sets dfs.data.dir in analytics-datasources.xml. Use the value from Hadoop&apos;s own configuration.</source>
@@ -5963,7 +5963,7 @@
     </message>
     <message>
         <source>Repository &amp;URL</source>
-        <translation>Repository-UR&amp;L</translation>
+        <translation>Reposi&amp;tory-URL</translation>
     </message>
     <message>
         <source>Sets SvnUrl in carbon.xml. All nodes must reach this URL.</source>
@@ -5991,7 +5991,7 @@
     </message>
     <message>
         <source>Cluster &amp;domain</source>
-        <translation>Clus&amp;ter-Domäne</translation>
+        <translation>Cluster-D&amp;omäne</translation>
     </message>
     <message>
         <source>Sets the cluster domain in axis2.xml. Nodes with another domain do not join.</source>
@@ -7842,7 +7842,7 @@
     </message>
     <message>
         <source>Cluster n&amp;ame</source>
-        <translation>Cl&amp;ustername</translation>
+        <translation>Clust&amp;ername</translation>
     </message>
     <message>
         <source>Names the plan file, the folder of the bundles and the cluster domain.</source>
@@ -7850,7 +7850,7 @@
     </message>
     <message>
         <source>Committing no&amp;de</source>
-        <translation>Commi&amp;t-Knoten</translation>
+        <translation>Co&amp;mmit-Knoten</translation>
     </message>
     <message>
         <source>The cluster needs up to %2 connections; the server allows %1, of which other clients use %3</source>
@@ -9691,7 +9691,7 @@
     </message>
     <message>
         <source>Show &amp;changes</source>
-        <translation>Änderungen anze&amp;igen</translation>
+        <translation>Änd&amp;erungen anzeigen</translation>
     </message>
     <message>
         <source>Reading the backups</source>
@@ -9707,7 +9707,7 @@
     </message>
     <message>
         <source>Re&amp;fresh</source>
-        <translation>Akt&amp;ualisieren</translation>
+        <translation>Aktual&amp;isieren</translation>
     </message>
     <message>
         <source>DAS Setup creates a backup before each deployment.</source>
@@ -9723,7 +9723,7 @@
     </message>
     <message>
         <source>&amp;Skip %1</source>
-        <translation>%1 übers&amp;pringen</translation>
+        <translation>%1 übersprin&amp;gen</translation>
     </message>
     <message>
         <source>&amp;Skip edited nodes</source>
@@ -9767,8 +9767,8 @@
     <message numerus="yes">
         <source>&amp;Restore %n nodes...</source>
         <translation>
-            <numerusform>%n Knot&amp;en wiederherstellen...</numerusform>
-            <numerusform>%n Knot&amp;en wiederherstellen...</numerusform>
+            <numerusform>%n Knoten wiede&amp;rherstellen...</numerusform>
+            <numerusform>%n Knoten wiede&amp;rherstellen...</numerusform>
         </translation>
     </message>
     <message numerus="yes">
@@ -9843,8 +9843,8 @@
     <message numerus="yes">
         <source>&amp;Create %n bundles</source>
         <translation>
-            <numerusform>%n Bundle ers&amp;tellen</numerusform>
-            <numerusform>%n Bundles ers&amp;tellen</numerusform>
+            <numerusform>%n Bundle &amp;erstellen</numerusform>
+            <numerusform>%n Bundles &amp;erstellen</numerusform>
         </translation>
     </message>
     <message numerus="yes">
@@ -9938,7 +9938,7 @@
     </message>
     <message>
         <source>&amp;Replace files</source>
-        <translation>Dateien &amp;ersetzen</translation>
+        <translation>Dateien e&amp;rsetzen</translation>
     </message>
     <message>
         <source>Cancel</source>
@@ -9954,7 +9954,7 @@
     </message>
     <message>
         <source>&amp;Folder</source>
-        <translation>Or&amp;dner</translation>
+        <translation>&amp;Ordner</translation>
     </message>
     <message>
         <source>Stopped. Nothing was created</source>
@@ -10248,7 +10248,7 @@ vorher: %2</translation>
     </message>
     <message>
         <source>&amp;Restart</source>
-        <translation>Ne&amp;u starten</translation>
+        <translation>&amp;Neu starten</translation>
     </message>
     <message>
         <source>Cancel</source>
@@ -10376,7 +10376,7 @@ vorher: %2</translation>
     <name>das::ConnectionPanel</name>
     <message>
         <source>Test connect&amp;ion</source>
-        <translation>Verb&amp;indung testen</translation>
+        <translation>&amp;Verbindung testen</translation>
     </message>
     <message>
         <source>Ctrl+T</source>
@@ -10564,7 +10564,7 @@ vorher: %2</translation>
     </message>
     <message>
         <source>&amp;Add connection</source>
-        <translation>&amp;Verbindung hinzufügen</translation>
+        <translation>Verbindung hinzu&amp;fügen</translation>
     </message>
     <message>
         <source>For databases on another server</source>
@@ -10727,7 +10727,7 @@ vorher: %2</translation>
     </message>
     <message>
         <source>&amp;Close</source>
-        <translation>Schl&amp;ießen</translation>
+        <translation>Schli&amp;eßen</translation>
     </message>
     <message numerus="yes">
         <source>Fix %n errors in the plan</source>
@@ -10735,10 +10735,6 @@ vorher: %2</translation>
             <numerusform>Beheben Sie %n Fehler im Plan</numerusform>
             <numerusform>Beheben Sie %n Fehler im Plan</numerusform>
         </translation>
-    </message>
-    <message>
-        <source>&amp;%1 password</source>
-        <translation>&amp;%1-Passwort</translation>
     </message>
     <message numerus="yes">
         <source>Fix %n errors in the plan to deploy it</source>
@@ -10794,6 +10790,10 @@ vorher: %2</translation>
     <message>
         <source>Keystore password</source>
         <translation>Keystore-Passwort</translation>
+    </message>
+    <message>
+        <source>%1 password</source>
+        <translation>%1-Passwort</translation>
     </message>
 </context>
 <context>
@@ -10872,7 +10872,7 @@ vorher: %2</translation>
     </message>
     <message>
         <source>&amp;Subversion</source>
-        <translation>Subve&amp;rsion</translation>
+        <translation>&amp;Subversion</translation>
     </message>
     <message>
         <source>One node commits, all others update every minute.</source>
@@ -10888,7 +10888,7 @@ vorher: %2</translation>
     </message>
     <message>
         <source>SVN client &amp;libraries</source>
-        <translation>&amp;SVN-Clientbibliotheken</translation>
+        <translation>SV&amp;N-Clientbibliotheken</translation>
     </message>
     <message>
         <source>Deploy artifacts on this node. It is usually a receiver.</source>
@@ -11038,11 +11038,11 @@ vorher: %2</translation>
     </message>
     <message>
         <source>&amp;HBase, with index files in HDFS</source>
-        <translation>&amp;HBase, mit Indexdateien in HDFS</translation>
+        <translation>HBase, mit &amp;Indexdateien in HDFS</translation>
     </message>
     <message>
         <source>&amp;HBase</source>
-        <translation>&amp;HBase</translation>
+        <translation>HBa&amp;se</translation>
     </message>
     <message>
         <source>For large event volumes. Needs a running Hadoop cluster.</source>
@@ -11153,7 +11153,7 @@ vorher: %2</translation>
     </message>
     <message>
         <source>&amp;Restore</source>
-        <translation>Wi&amp;ederherstellen</translation>
+        <translation>Wiede&amp;rherstellen</translation>
     </message>
     <message>
         <source>&amp;Later</source>
@@ -11234,7 +11234,7 @@ vorher: %2</translation>
     </message>
     <message>
         <source>&amp;Restore</source>
-        <translation>Wi&amp;ederherstellen</translation>
+        <translation>Wiede&amp;rherstellen</translation>
     </message>
     <message>
         <source>%1 cannot be changed</source>
@@ -11250,7 +11250,7 @@ vorher: %2</translation>
     </message>
     <message>
         <source>&amp;Deploy</source>
-        <translation>&amp;Bereitstellen</translation>
+        <translation>Berei&amp;tstellen</translation>
     </message>
     <message>
         <source>%1, process %2</source>
@@ -11262,7 +11262,7 @@ vorher: %2</translation>
     </message>
     <message>
         <source>&amp;Continue anyway</source>
-        <translation>&amp;Trotzdem fortfahren</translation>
+        <translation>Trotzd&amp;em fortfahren</translation>
     </message>
     <message>
         <source>Preparing node %1 of %2: %3</source>
@@ -11300,8 +11300,8 @@ vorher: %2</translation>
     <message numerus="yes">
         <source>&amp;Deploy to %n nodes</source>
         <translation>
-            <numerusform>Auf %n Knoten &amp;bereitstellen</numerusform>
-            <numerusform>Auf %n Knoten &amp;bereitstellen</numerusform>
+            <numerusform>Auf %n Kno&amp;ten bereitstellen</numerusform>
+            <numerusform>Auf %n Kno&amp;ten bereitstellen</numerusform>
         </translation>
     </message>
     <message numerus="yes">
@@ -11405,7 +11405,7 @@ vorher: %2</translation>
     </message>
     <message>
         <source>Choose &amp;parent folder...</source>
-        <translation>Über&amp;geordneten Ordner wählen...</translation>
+        <translation>Ü&amp;bergeordneten Ordner wählen...</translation>
     </message>
     <message>
         <source>Each node uses the folder with its name in it. Missing folders are unpacked from the product pack.</source>
@@ -11529,7 +11529,7 @@ vorher: %2</translation>
     </message>
     <message>
         <source>&amp;Add host</source>
-        <translation>Hos&amp;t hinzufügen</translation>
+        <translation>&amp;Host hinzufügen</translation>
     </message>
     <message>
         <source>Pas&amp;te</source>
@@ -11541,7 +11541,7 @@ vorher: %2</translation>
     </message>
     <message>
         <source>&amp;Remove</source>
-        <translation>Ent&amp;fernen</translation>
+        <translation>En&amp;tfernen</translation>
     </message>
     <message numerus="yes">
         <source>Add %n &amp;missing names</source>
@@ -11570,7 +11570,7 @@ vorher: %2</translation>
     </message>
     <message>
         <source>C&amp;opy all</source>
-        <translation>&amp;Alle kopieren</translation>
+        <translation>Alle &amp;kopieren</translation>
     </message>
     <message>
         <source>Close</source>
@@ -11613,7 +11613,7 @@ vorher: %2</translation>
     </message>
     <message>
         <source>&amp;Review</source>
-        <translation>Übe&amp;rprüfen</translation>
+        <translation>Überprü&amp;fen</translation>
     </message>
 </context>
 <context>
@@ -11970,7 +11970,7 @@ vorher: %2</translation>
     </message>
     <message>
         <source>Chec&amp;k nodes</source>
-        <translation>Knoten prü&amp;fen</translation>
+        <translation>&amp;Knoten prüfen</translation>
     </message>
     <message>
         <source>Nodes not checked yet</source>
@@ -12032,11 +12032,11 @@ vorher: %2</translation>
     </message>
     <message>
         <source>Roles and ports</source>
-        <translation>Rollen und Ports</translation>
+        <translation>Rollen</translation>
     </message>
     <message>
         <source>Names and paths</source>
-        <translation>Namen und Pfade</translation>
+        <translation>Namen</translation>
     </message>
     <message>
         <source>View</source>
@@ -12130,7 +12130,7 @@ vorher: %2</translation>
     </message>
     <message>
         <source>Product &amp;pack</source>
-        <translation>&amp;Produktpaket</translation>
+        <translation>Produk&amp;tpaket</translation>
     </message>
     <message>
         <source>Choose &amp;zip...</source>
@@ -12486,7 +12486,7 @@ vorher: %2</translation>
     </message>
     <message>
         <source>&amp;Discard</source>
-        <translation>&amp;Verwerfen</translation>
+        <translation>Ve&amp;rwerfen</translation>
     </message>
     <message>
         <source>%1 has changed on disk</source>
@@ -12494,7 +12494,7 @@ vorher: %2</translation>
     </message>
     <message>
         <source>&amp;Overwrite</source>
-        <translation>Üb&amp;erschreiben</translation>
+        <translation>Überschreibe&amp;n</translation>
     </message>
     <message>
         <source>Cancel</source>
@@ -12607,11 +12607,11 @@ vorher: %2</translation>
     </message>
     <message>
         <source>Pro&amp;duct</source>
-        <translation>Produ&amp;kt</translation>
+        <translation>Prod&amp;ukt</translation>
     </message>
     <message>
         <source>&amp;Version</source>
-        <translation>&amp;Version</translation>
+        <translation>Versio&amp;n</translation>
     </message>
     <message>
         <source>The product on the nodes. It determines which files change and which deployment patterns are available.</source>
@@ -12685,11 +12685,11 @@ vorher: %2</translation>
     </message>
     <message>
         <source>One &amp;node, over SSH</source>
-        <translation>&amp;Ein Knoten, über SSH</translation>
+        <translation>Ein Knoten, über &amp;SSH</translation>
     </message>
     <message>
         <source>&amp;Skip</source>
-        <translation>Über&amp;springen</translation>
+        <translation>Übe&amp;rspringen</translation>
     </message>
     <message>
         <source>Enter the password for sudo on %1.</source>
@@ -12920,8 +12920,8 @@ vorher: %2</translation>
     <message numerus="yes">
         <source>&amp;Deploy to %n nodes</source>
         <translation>
-            <numerusform>Auf %n Knoten &amp;bereitstellen</numerusform>
-            <numerusform>Auf %n Knoten &amp;bereitstellen</numerusform>
+            <numerusform>Auf %n Kno&amp;ten bereitstellen</numerusform>
+            <numerusform>Auf %n Kno&amp;ten bereitstellen</numerusform>
         </translation>
     </message>
     <message>
@@ -12954,7 +12954,7 @@ vorher: %2</translation>
     </message>
     <message>
         <source>Run ser&amp;vers as</source>
-        <translation>Server a&amp;usführen als</translation>
+        <translation>Server ausführen a&amp;ls</translation>
     </message>
     <message>
         <source>Deployment not started</source>
@@ -12973,7 +12973,7 @@ vorher: %2</translation>
     </message>
     <message>
         <source>Restore all no&amp;des...</source>
-        <translation>Alle &amp;Knoten wiederherstellen...</translation>
+        <translation>Alle Kno&amp;ten wiederherstellen...</translation>
     </message>
     <message numerus="yes">
         <source>%n nodes restored</source>
@@ -13021,7 +13021,7 @@ vorher: %2</translation>
     </message>
     <message>
         <source>&amp;Deploy</source>
-        <translation>&amp;Bereitstellen</translation>
+        <translation>Berei&amp;tstellen</translation>
     </message>
     <message>
         <source>Restores the previous files. Servers that ran before are restarted, the others are stopped. If a file was edited later, nothing changes.</source>
@@ -13030,8 +13030,8 @@ vorher: %2</translation>
     <message numerus="yes">
         <source>&amp;Change %n nodes</source>
         <translation>
-            <numerusform>%n Kno&amp;ten ändern</numerusform>
-            <numerusform>%n Kno&amp;ten ändern</numerusform>
+            <numerusform>%n Knot&amp;en ändern</numerusform>
+            <numerusform>%n Knot&amp;en ändern</numerusform>
         </translation>
     </message>
     <message>
@@ -13094,7 +13094,7 @@ vorher: %2</translation>
     </message>
     <message>
         <source>&amp;Replace deployment</source>
-        <translation>Bereitstellung &amp;ersetzen</translation>
+        <translation>Be&amp;reitstellung ersetzen</translation>
     </message>
     <message numerus="yes">
         <source>Remove %n nodes from the cluster?</source>
@@ -13109,7 +13109,7 @@ vorher: %2</translation>
     </message>
     <message>
         <source>&amp;Remove nodes</source>
-        <translation>Knoten &amp;entfernen</translation>
+        <translation>Knoten entfe&amp;rnen</translation>
     </message>
     <message>
         <source>The user who signs in to the hosts. Leave it empty to use your SSH configuration.</source>
@@ -13117,7 +13117,7 @@ vorher: %2</translation>
     </message>
     <message>
         <source>Key &amp;file</source>
-        <translation>Schlüssel&amp;datei</translation>
+        <translation>Schlüsseldate&amp;i</translation>
     </message>
     <message>
         <source>The path of your private SSH key. It may be relative to the plan file. Leave it empty to use your SSH agent and configuration.</source>
@@ -13125,7 +13125,7 @@ vorher: %2</translation>
     </message>
     <message>
         <source>SSH pass&amp;word</source>
-        <translation>SSH-Passw&amp;ort</translation>
+        <translation>SSH-&amp;Passwort</translation>
     </message>
     <message>
         <source>if SSH or sudo needs one</source>
@@ -13149,7 +13149,7 @@ vorher: %2</translation>
     </message>
     <message>
         <source>SS&amp;H port</source>
-        <translation>SSH-&amp;Port</translation>
+        <translation>SSH-P&amp;ort</translation>
     </message>
     <message>
         <source>The SSH port of the nodes&apos; hosts. Leave it empty to use your SSH configuration.</source>
@@ -13157,7 +13157,7 @@ vorher: %2</translation>
     </message>
     <message>
         <source>Create d&amp;atabases and tables</source>
-        <translation>Datenban&amp;ken und Tabellen erstellen</translation>
+        <translation>Datenbanken &amp;und Tabellen erstellen</translation>
     </message>
     <message>
         <source>change of the SSH settings</source>
@@ -13173,7 +13173,7 @@ vorher: %2</translation>
     </message>
     <message>
         <source>Show lo&amp;g</source>
-        <translation>&amp;Log anzeigen</translation>
+        <translation>Log an&amp;zeigen</translation>
     </message>
     <message>
         <source>Files that were not in the review</source>
@@ -13192,7 +13192,7 @@ vorher: %2</translation>
     </message>
     <message>
         <source>Show f&amp;iles</source>
-        <translation>Dateien an&amp;zeigen</translation>
+        <translation>&amp;Dateien anzeigen</translation>
     </message>
     <message>
         <source>A restarting receiver accepts events and loses them. This temporary rule keeps clients away until it stores events again. It needs root, and nft or iptables on the host.</source>
@@ -13216,7 +13216,7 @@ vorher: %2</translation>
     </message>
     <message>
         <source>Close the event &amp;ports with a firewall rule while a receiver restarts</source>
-        <translation>Erei&amp;gnisports beim Neustart eines Receivers per Firewall-Regel schließen</translation>
+        <translation>Ereignisports &amp;beim Neustart eines Receivers per Firewall-Regel schließen</translation>
     </message>
 </context>
 <context>
@@ -13324,7 +13324,7 @@ vorher: %2</translation>
     </message>
     <message>
         <source>Edit UR&amp;L</source>
-        <translation>U&amp;RL bearbeiten</translation>
+        <translation>URL bearbe&amp;iten</translation>
     </message>
     <message>
         <source>Add URL parameters, or paste a JDBC URL</source>
@@ -13379,7 +13379,7 @@ vorher: %2</translation>
     </message>
     <message>
         <source>&amp;Open plan...</source>
-        <translation>Plan öffn&amp;en...</translation>
+        <translation>Pla&amp;n öffnen...</translation>
     </message>
     <message>
         <source>Open &amp;recent plan</source>
@@ -13403,7 +13403,7 @@ vorher: %2</translation>
     </message>
     <message>
         <source>&amp;Close</source>
-        <translation>Schließe&amp;n</translation>
+        <translation>Sch&amp;ließen</translation>
     </message>
     <message>
         <source>Same as &amp;system</source>
@@ -13423,7 +13423,7 @@ vorher: %2</translation>
     </message>
     <message>
         <source>A&amp;ppearance</source>
-        <translation>Erscheinun&amp;gsbild</translation>
+        <translation>&amp;Erscheinungsbild</translation>
     </message>
 </context>
 <context>
@@ -13480,7 +13480,7 @@ vorher: %2</translation>
     <name>das::StartPage</name>
     <message>
         <source>&amp;Fully distributed</source>
-        <translation>Vollstä&amp;ndig verteilt</translation>
+        <translation>Vollstän&amp;dig verteilt</translation>
     </message>
     <message>
         <source>Separate nodes for receiving, analysis, indexing and dashboards.</source>
@@ -13488,7 +13488,7 @@ vorher: %2</translation>
     </message>
     <message>
         <source>&amp;Minimum high availability</source>
-        <translation>&amp;Minimale Hochverfügbarkeit</translation>
+        <translation>Minimale &amp;Hochverfügbarkeit</translation>
     </message>
     <message>
         <source>Two identical nodes. If one fails, the other takes over.</source>
@@ -13504,7 +13504,7 @@ vorher: %2</translation>
     </message>
     <message>
         <source>S&amp;how issues</source>
-        <translation>Probleme anze&amp;igen</translation>
+        <translation>Proble&amp;me anzeigen</translation>
     </message>
     <message>
         <source>Recent plans</source>
@@ -13512,11 +13512,11 @@ vorher: %2</translation>
     </message>
     <message>
         <source>&amp;Open plan...</source>
-        <translation>Pl&amp;an öffnen...</translation>
+        <translation>&amp;Plan öffnen...</translation>
     </message>
     <message>
         <source>&amp;Import existing cluster...</source>
-        <translation>Vor&amp;handenen Cluster importieren...</translation>
+        <translation>&amp;Vorhandenen Cluster importieren...</translation>
     </message>
     <message>
         <source>choice of the pattern</source>
@@ -13579,7 +13579,7 @@ vorher: %2</translation>
     </message>
     <message>
         <source>&amp;Try it on this computer</source>
-        <translation>Auf &amp;diesem Computer ausprobieren</translation>
+        <translation>&amp;Auf diesem Computer ausprobieren</translation>
     </message>
     <message>
         <source>Starts MariaDB and Subversion on this computer, and opens a plan with two nodes in ~/das-setup. If you have chosen the zip from WSO2, the nodes can start too.</source>
@@ -13587,7 +13587,7 @@ vorher: %2</translation>
     </message>
     <message>
         <source>Open e&amp;xample</source>
-        <translation>Beispiel ö&amp;ffnen</translation>
+        <translation>Beispie&amp;l öffnen</translation>
     </message>
     <message>
         <source>Opens the plan of WSO2&apos;s guide, with seven nodes and HBase. Its hosts do not exist.</source>
@@ -13686,7 +13686,7 @@ vorher: %2</translation>
     </message>
     <message>
         <source>&amp;Close</source>
-        <translation>Schließe&amp;n</translation>
+        <translation>Schl&amp;ießen</translation>
     </message>
     <message numerus="yes">
         <source>Fix %n errors to continue</source>

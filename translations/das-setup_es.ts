@@ -5871,7 +5871,7 @@
     </message>
     <message>
         <source>&amp;Server</source>
-        <translation>Ser&amp;vidor</translation>
+        <translation>&amp;Servidor</translation>
     </message>
     <message>
         <source>The type of database server. It determines the JDBC URL, the driver and the SQL.</source>
@@ -5887,7 +5887,7 @@
     </message>
     <message>
         <source>P&amp;ort</source>
-        <translation>Puert&amp;o</translation>
+        <translation>Puer&amp;to</translation>
     </message>
     <message>
         <source>The port of the database server in every JDBC URL.</source>
@@ -5895,7 +5895,7 @@
     </message>
     <message>
         <source>&amp;User</source>
-        <translation>Usua&amp;rio</translation>
+        <translation>&amp;Usuario</translation>
     </message>
     <message>
         <source>Needs all privileges on these databases, from every node.</source>
@@ -5903,7 +5903,7 @@
     </message>
     <message>
         <source>Ser&amp;vice</source>
-        <translation>Servici&amp;o</translation>
+        <translation>&amp;Servicio</translation>
     </message>
     <message>
         <source>The Oracle service name in every JDBC URL. Enter a SID as :SID.</source>
@@ -5971,7 +5971,7 @@
     </message>
     <message>
         <source>Use&amp;r</source>
-        <translation>Usua&amp;rio</translation>
+        <translation>Usuari&amp;o</translation>
     </message>
     <message>
         <source>Sets SvnUser in carbon.xml. This user needs write access to the repository.</source>
@@ -5979,7 +5979,7 @@
     </message>
     <message>
         <source>Append the &amp;tenant ID to the URL</source>
-        <translation>&amp;Agregar el ID del tenant a la URL</translation>
+        <translation>Agregar el &amp;ID del tenant a la URL</translation>
     </message>
     <message>
         <source>Sets SvnUrlAppendTenantId in carbon.xml. Otherwise all tenants share one folder.</source>
@@ -5999,7 +5999,7 @@
     </message>
     <message>
         <source>Encrypt passwords (Secure &amp;Vault)</source>
-        <translation>&amp;Cifrar contraseñas (Secure Vault)</translation>
+        <translation>Cifrar contraseñas (Secure &amp;Vault)</translation>
     </message>
     <message>
         <source>Configuration files then contain aliases instead of passwords. Run ciphertool.sh on each node before its first start.</source>
@@ -7842,7 +7842,7 @@
     </message>
     <message>
         <source>Cluster n&amp;ame</source>
-        <translation>Nombre del clús&amp;ter</translation>
+        <translation>Nombre del &amp;clúster</translation>
     </message>
     <message>
         <source>Names the plan file, the folder of the bundles and the cluster domain.</source>
@@ -9707,7 +9707,7 @@
     </message>
     <message>
         <source>Re&amp;fresh</source>
-        <translation>&amp;Actualizar</translation>
+        <translation>Actuali&amp;zar</translation>
     </message>
     <message>
         <source>DAS Setup creates a backup before each deployment.</source>
@@ -9822,7 +9822,7 @@
     </message>
     <message>
         <source>Node bund&amp;les</source>
-        <translation>Pa&amp;quetes de nodo</translation>
+        <translation>Paquete&amp;s de nodo</translation>
     </message>
     <message>
         <source>Bundles contain passwords. Share them only over a secure channel.</source>
@@ -9954,7 +9954,7 @@
     </message>
     <message>
         <source>&amp;Folder</source>
-        <translation>C&amp;arpeta</translation>
+        <translation>Carp&amp;eta</translation>
     </message>
     <message>
         <source>Stopped. Nothing was created</source>
@@ -9996,7 +9996,7 @@
     </message>
     <message>
         <source>Keep old &amp;password</source>
-        <translation>Mantener contraseña &amp;anterior</translation>
+        <translation>Mantener &amp;contraseña anterior</translation>
     </message>
     <message>
         <source>Change &amp;password...</source>
@@ -10196,7 +10196,7 @@ antes: %2</translation>
     </message>
     <message>
         <source>Send &amp;test event</source>
-        <translation>Enviar evento &amp;de prueba</translation>
+        <translation>Enviar even&amp;to de prueba</translation>
     </message>
     <message>
         <source>Open &amp;dashboard</source>
@@ -10228,7 +10228,7 @@ antes: %2</translation>
     </message>
     <message>
         <source>Chec&amp;k nodes</source>
-        <translation>Comprobar &amp;nodos</translation>
+        <translation>Comprobar nodo&amp;s</translation>
     </message>
     <message>
         <source>Starting</source>
@@ -10248,7 +10248,7 @@ antes: %2</translation>
     </message>
     <message>
         <source>&amp;Restart</source>
-        <translation>R&amp;einiciar</translation>
+        <translation>&amp;Reiniciar</translation>
     </message>
     <message>
         <source>Cancel</source>
@@ -10295,7 +10295,7 @@ antes: %2</translation>
     </message>
     <message>
         <source>Copy settings for &amp;publishers</source>
-        <translation>Copiar &amp;ajustes para publicadores</translation>
+        <translation>Copiar ajustes &amp;para publicadores</translation>
     </message>
     <message>
         <source>%1 (%2): %3</source>
@@ -10307,7 +10307,7 @@ antes: %2</translation>
     </message>
     <message>
         <source>Re&amp;start...</source>
-        <translation>&amp;Reiniciar...</translation>
+        <translation>Rei&amp;niciar...</translation>
     </message>
     <message>
         <source>Reading log...</source>
@@ -10357,7 +10357,7 @@ antes: %2</translation>
     </message>
     <message>
         <source>&amp;Trust</source>
-        <translation>C&amp;onfiar</translation>
+        <translation>&amp;Confiar</translation>
     </message>
     <message>
         <source>Cancel</source>
@@ -10564,7 +10564,7 @@ antes: %2</translation>
     </message>
     <message>
         <source>&amp;Add connection</source>
-        <translation>&amp;Agregar conexión</translation>
+        <translation>Ag&amp;regar conexión</translation>
     </message>
     <message>
         <source>For databases on another server</source>
@@ -10715,7 +10715,7 @@ antes: %2</translation>
     </message>
     <message>
         <source>S&amp;ubversion password</source>
-        <translation>Contraseña de S&amp;ubversion</translation>
+        <translation>Co&amp;ntraseña de Subversion</translation>
     </message>
     <message>
         <source>&amp;Show</source>
@@ -10735,10 +10735,6 @@ antes: %2</translation>
             <numerusform>Corrija %n error del plan</numerusform>
             <numerusform>Corrija %n errores del plan</numerusform>
         </translation>
-    </message>
-    <message>
-        <source>&amp;%1 password</source>
-        <translation>C&amp;ontraseña de %1</translation>
     </message>
     <message numerus="yes">
         <source>Fix %n errors in the plan to deploy it</source>
@@ -10795,6 +10791,10 @@ antes: %2</translation>
         <source>Keystore password</source>
         <translation>Contraseña del keystore</translation>
     </message>
+    <message>
+        <source>%1 password</source>
+        <translation>Contraseña de %1</translation>
+    </message>
 </context>
 <context>
     <name>das::DeployPanel</name>
@@ -10845,7 +10845,7 @@ antes: %2</translation>
     </message>
     <message>
         <source>&amp;Later</source>
-        <translation>&amp;Más tarde</translation>
+        <translation>Má&amp;s tarde</translation>
     </message>
 </context>
 <context>
@@ -10872,7 +10872,7 @@ antes: %2</translation>
     </message>
     <message>
         <source>&amp;Subversion</source>
-        <translation>Subv&amp;ersion</translation>
+        <translation>&amp;Subversion</translation>
     </message>
     <message>
         <source>One node commits, all others update every minute.</source>
@@ -10880,11 +10880,11 @@ antes: %2</translation>
     </message>
     <message>
         <source>N&amp;one</source>
-        <translation>Ning&amp;uno</translation>
+        <translation>&amp;Ninguno</translation>
     </message>
     <message>
         <source>Pass&amp;word</source>
-        <translation>Co&amp;ntraseña</translation>
+        <translation>Con&amp;traseña</translation>
     </message>
     <message>
         <source>SVN client &amp;libraries</source>
@@ -10920,7 +10920,7 @@ antes: %2</translation>
     </message>
     <message>
         <source>&amp;Choose...</source>
-        <translation>Eleg&amp;ir...</translation>
+        <translation>&amp;Elegir...</translation>
     </message>
     <message>
         <source>Choose an SVN client library to add</source>
@@ -10963,7 +10963,7 @@ antes: %2</translation>
     </message>
     <message>
         <source>&amp;SVG, for web pages and editors...</source>
-        <translation>SVG, para páginas web &amp;y editores...</translation>
+        <translation>&amp;SVG, para páginas web y editores...</translation>
     </message>
     <message>
         <source>&amp;PNG, for documents and mail...</source>
@@ -11005,7 +11005,7 @@ antes: %2</translation>
     </message>
     <message>
         <source>&amp;Keep editing</source>
-        <translation>Seguir &amp;editando</translation>
+        <translation>&amp;Seguir editando</translation>
     </message>
     <message>
         <source>User&apos;s guide</source>
@@ -11157,7 +11157,7 @@ antes: %2</translation>
     </message>
     <message>
         <source>&amp;Later</source>
-        <translation>&amp;Más tarde</translation>
+        <translation>Má&amp;s tarde</translation>
     </message>
     <message>
         <source>The files were not restored</source>
@@ -11250,7 +11250,7 @@ antes: %2</translation>
     </message>
     <message>
         <source>&amp;Deploy</source>
-        <translation>&amp;Desplegar</translation>
+        <translation>Desp&amp;legar</translation>
     </message>
     <message>
         <source>%1, process %2</source>
@@ -11300,8 +11300,8 @@ antes: %2</translation>
     <message numerus="yes">
         <source>&amp;Deploy to %n nodes</source>
         <translation>
-            <numerusform>&amp;Desplegar en %n nodo</numerusform>
-            <numerusform>&amp;Desplegar en %n nodos</numerusform>
+            <numerusform>Desp&amp;legar en %n nodo</numerusform>
+            <numerusform>Desp&amp;legar en %n nodos</numerusform>
         </translation>
     </message>
     <message numerus="yes">
@@ -11363,7 +11363,7 @@ antes: %2</translation>
     </message>
     <message>
         <source>In&amp;to DAS_HOME folders</source>
-        <translation>En carpetas DAS_H&amp;OME</translation>
+        <translation>En carpetas &amp;DAS_HOME</translation>
     </message>
     <message>
         <source>Check the folders again</source>
@@ -11405,7 +11405,7 @@ antes: %2</translation>
     </message>
     <message>
         <source>Choose &amp;parent folder...</source>
-        <translation>&amp;Elegir carpeta superior...</translation>
+        <translation>Elegir carpeta s&amp;uperior...</translation>
     </message>
     <message>
         <source>Each node uses the folder with its name in it. Missing folders are unpacked from the product pack.</source>
@@ -11529,7 +11529,7 @@ antes: %2</translation>
     </message>
     <message>
         <source>&amp;Add host</source>
-        <translation>&amp;Agregar host</translation>
+        <translation>Agr&amp;egar host</translation>
     </message>
     <message>
         <source>Pas&amp;te</source>
@@ -11570,7 +11570,7 @@ antes: %2</translation>
     </message>
     <message>
         <source>C&amp;opy all</source>
-        <translation>&amp;Copiar todo</translation>
+        <translation>Cop&amp;iar todo</translation>
     </message>
     <message>
         <source>Close</source>
@@ -11657,7 +11657,7 @@ antes: %2</translation>
     </message>
     <message>
         <source>&amp;Open in browser</source>
-        <translation>&amp;Abrir en el navegador</translation>
+        <translation>Abrir en el &amp;navegador</translation>
     </message>
     <message>
         <source>Cancel</source>
@@ -11779,7 +11779,7 @@ antes: %2</translation>
     </message>
     <message>
         <source>&amp;Send test event</source>
-        <translation>Enviar evento de &amp;prueba</translation>
+        <translation>Enviar evento &amp;de prueba</translation>
     </message>
     <message>
         <source>Cancel</source>
@@ -11790,7 +11790,7 @@ antes: %2</translation>
     <name>das::NodeActions</name>
     <message>
         <source>&amp;Add node</source>
-        <translation>Agregar &amp;nodo</translation>
+        <translation>Ag&amp;regar nodo</translation>
     </message>
     <message>
         <source>Duplicate the selected nodes</source>
@@ -12032,11 +12032,11 @@ antes: %2</translation>
     </message>
     <message>
         <source>Roles and ports</source>
-        <translation>Roles y puertos</translation>
+        <translation>Roles</translation>
     </message>
     <message>
         <source>Names and paths</source>
-        <translation>Nombres y rutas</translation>
+        <translation>Nombres</translation>
     </message>
     <message>
         <source>View</source>
@@ -12130,7 +12130,7 @@ antes: %2</translation>
     </message>
     <message>
         <source>Product &amp;pack</source>
-        <translation>Distri&amp;bución</translation>
+        <translation>Di&amp;stribución</translation>
     </message>
     <message>
         <source>Choose &amp;zip...</source>
@@ -12337,7 +12337,7 @@ antes: %2</translation>
     </message>
     <message>
         <source>A&amp;dd %1, change %2</source>
-        <translation>&amp;Agregar %1, cambiar %2</translation>
+        <translation>Agregar %1, ca&amp;mbiar %2</translation>
     </message>
     <message numerus="yes">
         <source>&amp;Change %n nodes</source>
@@ -12349,8 +12349,8 @@ antes: %2</translation>
     <message numerus="yes">
         <source>A&amp;dd %n nodes</source>
         <translation>
-            <numerusform>&amp;Agregar %n nodo</numerusform>
-            <numerusform>&amp;Agregar %n nodos</numerusform>
+            <numerusform>Agregar %n &amp;nodo</numerusform>
+            <numerusform>Agregar %n &amp;nodos</numerusform>
         </translation>
     </message>
     <message>
@@ -12486,7 +12486,7 @@ antes: %2</translation>
     </message>
     <message>
         <source>&amp;Discard</source>
-        <translation>Descar&amp;tar</translation>
+        <translation>&amp;Descartar</translation>
     </message>
     <message>
         <source>%1 has changed on disk</source>
@@ -12661,7 +12661,7 @@ antes: %2</translation>
     </message>
     <message>
         <source>&amp;Add folder...</source>
-        <translation>Agregar carpe&amp;ta...</translation>
+        <translation>Agregar &amp;carpeta...</translation>
     </message>
     <message>
         <source>DAS Setup changes nothing on the nodes and does not import passwords.</source>
@@ -12920,8 +12920,8 @@ antes: %2</translation>
     <message numerus="yes">
         <source>&amp;Deploy to %n nodes</source>
         <translation>
-            <numerusform>&amp;Desplegar en %n nodo</numerusform>
-            <numerusform>&amp;Desplegar en %n nodos</numerusform>
+            <numerusform>Desp&amp;legar en %n nodo</numerusform>
+            <numerusform>Desp&amp;legar en %n nodos</numerusform>
         </translation>
     </message>
     <message>
@@ -12973,7 +12973,7 @@ antes: %2</translation>
     </message>
     <message>
         <source>Restore all no&amp;des...</source>
-        <translation>Restaurar to&amp;dos los nodos...</translation>
+        <translation>Restaurar todos &amp;los nodos...</translation>
     </message>
     <message numerus="yes">
         <source>%n nodes restored</source>
@@ -13021,7 +13021,7 @@ antes: %2</translation>
     </message>
     <message>
         <source>&amp;Deploy</source>
-        <translation>&amp;Desplegar</translation>
+        <translation>Desp&amp;legar</translation>
     </message>
     <message>
         <source>Restores the previous files. Servers that ran before are restarted, the others are stopped. If a file was edited later, nothing changes.</source>
@@ -13109,7 +13109,7 @@ antes: %2</translation>
     </message>
     <message>
         <source>&amp;Remove nodes</source>
-        <translation>Quita&amp;r nodos</translation>
+        <translation>&amp;Quitar nodos</translation>
     </message>
     <message>
         <source>The user who signs in to the hosts. Leave it empty to use your SSH configuration.</source>
@@ -13117,7 +13117,7 @@ antes: %2</translation>
     </message>
     <message>
         <source>Key &amp;file</source>
-        <translation>&amp;Archivo de clave</translation>
+        <translation>Archivo d&amp;e clave</translation>
     </message>
     <message>
         <source>The path of your private SSH key. It may be relative to the plan file. Leave it empty to use your SSH agent and configuration.</source>
@@ -13125,7 +13125,7 @@ antes: %2</translation>
     </message>
     <message>
         <source>SSH pass&amp;word</source>
-        <translation>Co&amp;ntraseña de SSH</translation>
+        <translation>Contraseña &amp;de SSH</translation>
     </message>
     <message>
         <source>if SSH or sudo needs one</source>
@@ -13173,7 +13173,7 @@ antes: %2</translation>
     </message>
     <message>
         <source>Show lo&amp;g</source>
-        <translation>Mostrar &amp;log</translation>
+        <translation>&amp;Mostrar log</translation>
     </message>
     <message>
         <source>Files that were not in the review</source>
@@ -13216,7 +13216,7 @@ antes: %2</translation>
     </message>
     <message>
         <source>Close the event &amp;ports with a firewall rule while a receiver restarts</source>
-        <translation>Cerrar los puertos de &amp;eventos con una regla de firewall al reiniciar un receptor</translation>
+        <translation>Cerrar los puertos de eventos con &amp;una regla de firewall al reiniciar un receptor</translation>
     </message>
 </context>
 <context>
@@ -13265,7 +13265,7 @@ antes: %2</translation>
     </message>
     <message>
         <source>&amp;Password</source>
-        <translation>Cont&amp;raseña</translation>
+        <translation>Contra&amp;seña</translation>
     </message>
     <message>
         <source>Keystore password</source>
@@ -13304,7 +13304,7 @@ antes: %2</translation>
     </message>
     <message>
         <source>Choose &amp;driver...</source>
-        <translation>&amp;Elegir controlador...</translation>
+        <translation>E&amp;legir controlador...</translation>
     </message>
     <message>
         <source>The JDBC driver (a jar file). Product packs do not include it.</source>
@@ -13324,7 +13324,7 @@ antes: %2</translation>
     </message>
     <message>
         <source>Edit UR&amp;L</source>
-        <translation>Editar &amp;URL</translation>
+        <translation>&amp;Editar URL</translation>
     </message>
     <message>
         <source>Add URL parameters, or paste a JDBC URL</source>
@@ -13387,7 +13387,7 @@ antes: %2</translation>
     </message>
     <message>
         <source>&amp;Save plan</source>
-        <translation>Guardar &amp;plan</translation>
+        <translation>G&amp;uardar plan</translation>
     </message>
     <message>
         <source>Save plan &amp;as...</source>
@@ -13399,15 +13399,15 @@ antes: %2</translation>
     </message>
     <message>
         <source>A&amp;bout DAS Setup</source>
-        <translation>Acerca de DAS &amp;Setup</translation>
+        <translation>&amp;Acerca de DAS Setup</translation>
     </message>
     <message>
         <source>&amp;Close</source>
-        <translation>&amp;Cerrar</translation>
+        <translation>C&amp;errar</translation>
     </message>
     <message>
         <source>Same as &amp;system</source>
-        <translation>Igual que &amp;el sistema</translation>
+        <translation>Igual &amp;que el sistema</translation>
     </message>
     <message>
         <source>&amp;Language</source>
@@ -13415,15 +13415,15 @@ antes: %2</translation>
     </message>
     <message>
         <source>&amp;Light</source>
-        <translation>Clar&amp;o</translation>
+        <translation>&amp;Claro</translation>
     </message>
     <message>
         <source>Da&amp;rk</source>
-        <translation>Oscu&amp;ro</translation>
+        <translation>&amp;Oscuro</translation>
     </message>
     <message>
         <source>A&amp;ppearance</source>
-        <translation>&amp;Apariencia</translation>
+        <translation>A&amp;pariencia</translation>
     </message>
 </context>
 <context>
@@ -13457,7 +13457,7 @@ antes: %2</translation>
     <name>das::SqlView</name>
     <message>
         <source>Cop&amp;y</source>
-        <translation>Co&amp;piar</translation>
+        <translation>C&amp;opiar</translation>
     </message>
     <message>
         <source>SQL that creates the databases</source>
@@ -13480,7 +13480,7 @@ antes: %2</translation>
     <name>das::StartPage</name>
     <message>
         <source>&amp;Fully distributed</source>
-        <translation>Total&amp;mente distribuido</translation>
+        <translation>&amp;Totalmente distribuido</translation>
     </message>
     <message>
         <source>Separate nodes for receiving, analysis, indexing and dashboards.</source>
@@ -13496,7 +13496,7 @@ antes: %2</translation>
     </message>
     <message>
         <source>&amp;Custom</source>
-        <translation>Perso&amp;nalizado</translation>
+        <translation>Persona&amp;lizado</translation>
     </message>
     <message>
         <source>Any number of nodes with any mix of roles.</source>
@@ -13504,7 +13504,7 @@ antes: %2</translation>
     </message>
     <message>
         <source>S&amp;how issues</source>
-        <translation>Mostrar prob&amp;lemas</translation>
+        <translation>&amp;Mostrar problemas</translation>
     </message>
     <message>
         <source>Recent plans</source>
@@ -13512,11 +13512,11 @@ antes: %2</translation>
     </message>
     <message>
         <source>&amp;Open plan...</source>
-        <translation>&amp;Abrir plan...</translation>
+        <translation>Abrir pla&amp;n...</translation>
     </message>
     <message>
         <source>&amp;Import existing cluster...</source>
-        <translation>&amp;Importar clúster existente...</translation>
+        <translation>Importar clúster e&amp;xistente...</translation>
     </message>
     <message>
         <source>choice of the pattern</source>
@@ -13579,7 +13579,7 @@ antes: %2</translation>
     </message>
     <message>
         <source>&amp;Try it on this computer</source>
-        <translation>Probar en este e&amp;quipo</translation>
+        <translation>Pro&amp;bar en este equipo</translation>
     </message>
     <message>
         <source>Starts MariaDB and Subversion on this computer, and opens a plan with two nodes in ~/das-setup. If you have chosen the zip from WSO2, the nodes can start too.</source>
@@ -13678,7 +13678,7 @@ antes: %2</translation>
     </message>
     <message>
         <source>&amp;Back</source>
-        <translation>Atrá&amp;s</translation>
+        <translation>&amp;Atrás</translation>
     </message>
     <message>
         <source>&amp;Next</source>
@@ -13686,7 +13686,7 @@ antes: %2</translation>
     </message>
     <message>
         <source>&amp;Close</source>
-        <translation>&amp;Cerrar</translation>
+        <translation>C&amp;errar</translation>
     </message>
     <message numerus="yes">
         <source>Fix %n errors to continue</source>

@@ -5887,7 +5887,7 @@
     </message>
     <message>
         <source>P&amp;ort</source>
-        <translation>Po&amp;rta</translation>
+        <translation>Por&amp;ta</translation>
     </message>
     <message>
         <source>The port of the database server in every JDBC URL.</source>
@@ -5947,7 +5947,7 @@
     </message>
     <message>
         <source>HDFS NameNod&amp;e</source>
-        <translation>Nam&amp;eNode do HDFS</translation>
+        <translation>NameNode do HD&amp;FS</translation>
     </message>
     <message>
         <source>Sets fs.default.name in analytics-datasources.xml: hdfs://, host and port of the NameNode.</source>
@@ -5963,7 +5963,7 @@
     </message>
     <message>
         <source>Repository &amp;URL</source>
-        <translation>URL d&amp;o repositório</translation>
+        <translation>&amp;URL do repositório</translation>
     </message>
     <message>
         <source>Sets SvnUrl in carbon.xml. All nodes must reach this URL.</source>
@@ -5979,7 +5979,7 @@
     </message>
     <message>
         <source>Append the &amp;tenant ID to the URL</source>
-        <translation>Acrescentar o &amp;ID do tenant à URL</translation>
+        <translation>Acrescentar &amp;o ID do tenant à URL</translation>
     </message>
     <message>
         <source>Sets SvnUrlAppendTenantId in carbon.xml. Otherwise all tenants share one folder.</source>
@@ -6023,7 +6023,7 @@
     </message>
     <message>
         <source>Persist event-processing stat&amp;e</source>
-        <translation>Persistir o &amp;estado do processamento de eventos</translation>
+        <translation>&amp;Persistir o estado do processamento de eventos</translation>
     </message>
     <message>
         <source>Sets persistence in event-processor.xml of the receivers. The server never deletes its files in cep_persistence.</source>
@@ -7850,7 +7850,7 @@
     </message>
     <message>
         <source>Committing no&amp;de</source>
-        <translation>Nó &amp;de commit</translation>
+        <translation>Nó de &amp;commit</translation>
     </message>
     <message>
         <source>The cluster needs up to %2 connections; the server allows %1, of which other clients use %3</source>
@@ -8948,7 +8948,7 @@
     </message>
     <message>
         <source>Days to &amp;keep events</source>
-        <translation>&amp;Dias de retenção</translation>
+        <translation>Dias d&amp;e retenção</translation>
     </message>
     <message>
         <source>Turns on purging in analytics-config.xml, which deletes older events every night. If it is not set, the nodes keep the purging settings that they have.</source>
@@ -8976,7 +8976,7 @@
     </message>
     <message>
         <source>Set the administrator&apos;s pass&amp;word</source>
-        <translation>Definir a &amp;senha do administrador</translation>
+        <translation>&amp;Definir a senha do administrador</translation>
     </message>
     <message>
         <source>Otherwise new nodes have the password of the product pack, which is admin.</source>
@@ -9691,7 +9691,7 @@
     </message>
     <message>
         <source>Show &amp;changes</source>
-        <translation>Mostrar a&amp;lterações</translation>
+        <translation>&amp;Mostrar alterações</translation>
     </message>
     <message>
         <source>Reading the backups</source>
@@ -9822,7 +9822,7 @@
     </message>
     <message>
         <source>Node bund&amp;les</source>
-        <translation>&amp;Bundles dos nós</translation>
+        <translation>Bundle&amp;s dos nós</translation>
     </message>
     <message>
         <source>Bundles contain passwords. Share them only over a secure channel.</source>
@@ -9843,8 +9843,8 @@
     <message numerus="yes">
         <source>&amp;Create %n bundles</source>
         <translation>
-            <numerusform>&amp;Criar %n bundle</numerusform>
-            <numerusform>&amp;Criar %n bundles</numerusform>
+            <numerusform>Criar %n bund&amp;le</numerusform>
+            <numerusform>Criar %n bund&amp;les</numerusform>
         </translation>
     </message>
     <message numerus="yes">
@@ -9950,7 +9950,7 @@
     </message>
     <message>
         <source>Choos&amp;e...</source>
-        <translation>E&amp;scolher...</translation>
+        <translation>Esc&amp;olher...</translation>
     </message>
     <message>
         <source>&amp;Folder</source>
@@ -10099,7 +10099,7 @@ antes: %2</translation>
     </message>
     <message>
         <source>Show pass&amp;words</source>
-        <translation>Most&amp;rar senhas</translation>
+        <translation>Mostrar se&amp;nhas</translation>
     </message>
     <message>
         <source>Passwords are hidden again when you leave the page.</source>
@@ -10196,7 +10196,7 @@ antes: %2</translation>
     </message>
     <message>
         <source>Send &amp;test event</source>
-        <translation>Enviar evento de &amp;teste</translation>
+        <translation>&amp;Enviar evento de teste</translation>
     </message>
     <message>
         <source>Open &amp;dashboard</source>
@@ -10248,7 +10248,7 @@ antes: %2</translation>
     </message>
     <message>
         <source>&amp;Restart</source>
-        <translation>R&amp;einiciar</translation>
+        <translation>Reini&amp;ciar</translation>
     </message>
     <message>
         <source>Cancel</source>
@@ -10357,7 +10357,7 @@ antes: %2</translation>
     </message>
     <message>
         <source>&amp;Trust</source>
-        <translation>&amp;Confiar</translation>
+        <translation>C&amp;onfiar</translation>
     </message>
     <message>
         <source>Cancel</source>
@@ -10376,7 +10376,7 @@ antes: %2</translation>
     <name>das::ConnectionPanel</name>
     <message>
         <source>Test connect&amp;ion</source>
-        <translation>&amp;Testar conexão</translation>
+        <translation>Testar cone&amp;xão</translation>
     </message>
     <message>
         <source>Ctrl+T</source>
@@ -10388,7 +10388,7 @@ antes: %2</translation>
     </message>
     <message>
         <source>Test aga&amp;in</source>
-        <translation>&amp;Testar de novo</translation>
+        <translation>Testar &amp;de novo</translation>
     </message>
     <message>
         <source>Nothing to test</source>
@@ -10556,7 +10556,7 @@ antes: %2</translation>
     </message>
     <message>
         <source>Re&amp;move connection</source>
-        <translation>Remover cone&amp;xão</translation>
+        <translation>&amp;Remover conexão</translation>
     </message>
     <message>
         <source>Its databases move to the first connection</source>
@@ -10715,7 +10715,7 @@ antes: %2</translation>
     </message>
     <message>
         <source>S&amp;ubversion password</source>
-        <translation>Senha d&amp;o Subversion</translation>
+        <translation>Senha do Su&amp;bversion</translation>
     </message>
     <message>
         <source>&amp;Show</source>
@@ -10727,7 +10727,7 @@ antes: %2</translation>
     </message>
     <message>
         <source>&amp;Close</source>
-        <translation>Fe&amp;char</translation>
+        <translation>Fec&amp;har</translation>
     </message>
     <message numerus="yes">
         <source>Fix %n errors in the plan</source>
@@ -10735,10 +10735,6 @@ antes: %2</translation>
             <numerusform>Corrija %n erro no plano</numerusform>
             <numerusform>Corrija %n erros no plano</numerusform>
         </translation>
-    </message>
-    <message>
-        <source>&amp;%1 password</source>
-        <translation>Senha do &amp;%1</translation>
     </message>
     <message numerus="yes">
         <source>Fix %n errors in the plan to deploy it</source>
@@ -10795,6 +10791,10 @@ antes: %2</translation>
         <source>Keystore password</source>
         <translation>Senha do keystore</translation>
     </message>
+    <message>
+        <source>%1 password</source>
+        <translation>Senha do %1</translation>
+    </message>
 </context>
 <context>
     <name>das::DeployPanel</name>
@@ -10845,7 +10845,7 @@ antes: %2</translation>
     </message>
     <message>
         <source>&amp;Later</source>
-        <translation>&amp;Mais tarde</translation>
+        <translation>Mai&amp;s tarde</translation>
     </message>
 </context>
 <context>
@@ -10872,7 +10872,7 @@ antes: %2</translation>
     </message>
     <message>
         <source>&amp;Subversion</source>
-        <translation>&amp;Subversion</translation>
+        <translation>Subversi&amp;on</translation>
     </message>
     <message>
         <source>One node commits, all others update every minute.</source>
@@ -11157,7 +11157,7 @@ antes: %2</translation>
     </message>
     <message>
         <source>&amp;Later</source>
-        <translation>&amp;Mais tarde</translation>
+        <translation>Mai&amp;s tarde</translation>
     </message>
     <message>
         <source>The files were not restored</source>
@@ -11250,7 +11250,7 @@ antes: %2</translation>
     </message>
     <message>
         <source>&amp;Deploy</source>
-        <translation>Implan&amp;tar</translation>
+        <translation>Impla&amp;ntar</translation>
     </message>
     <message>
         <source>%1, process %2</source>
@@ -11262,7 +11262,7 @@ antes: %2</translation>
     </message>
     <message>
         <source>&amp;Continue anyway</source>
-        <translation>&amp;Continuar mesmo assim</translation>
+        <translation>Continuar &amp;mesmo assim</translation>
     </message>
     <message>
         <source>Preparing node %1 of %2: %3</source>
@@ -11274,7 +11274,7 @@ antes: %2</translation>
     </message>
     <message>
         <source>&amp;Restore...</source>
-        <translation>R&amp;estaurar...</translation>
+        <translation>Resta&amp;urar...</translation>
     </message>
     <message numerus="yes">
         <source>%n nodes cannot be changed</source>
@@ -11300,8 +11300,8 @@ antes: %2</translation>
     <message numerus="yes">
         <source>&amp;Deploy to %n nodes</source>
         <translation>
-            <numerusform>Implan&amp;tar em %n nó</numerusform>
-            <numerusform>Implan&amp;tar em %n nós</numerusform>
+            <numerusform>Implantar em %n &amp;nó</numerusform>
+            <numerusform>Implantar em %n &amp;nós</numerusform>
         </translation>
     </message>
     <message numerus="yes">
@@ -11405,7 +11405,7 @@ antes: %2</translation>
     </message>
     <message>
         <source>Choose &amp;parent folder...</source>
-        <translation>Escol&amp;her pasta pai...</translation>
+        <translation>Escolher pas&amp;ta pai...</translation>
     </message>
     <message>
         <source>Each node uses the folder with its name in it. Missing folders are unpacked from the product pack.</source>
@@ -11529,7 +11529,7 @@ antes: %2</translation>
     </message>
     <message>
         <source>&amp;Add host</source>
-        <translation>Adicionar ho&amp;st</translation>
+        <translation>Ad&amp;icionar host</translation>
     </message>
     <message>
         <source>Pas&amp;te</source>
@@ -11541,7 +11541,7 @@ antes: %2</translation>
     </message>
     <message>
         <source>&amp;Remove</source>
-        <translation>Rem&amp;over</translation>
+        <translation>&amp;Remover</translation>
     </message>
     <message numerus="yes">
         <source>Add %n &amp;missing names</source>
@@ -11570,7 +11570,7 @@ antes: %2</translation>
     </message>
     <message>
         <source>C&amp;opy all</source>
-        <translation>&amp;Copiar tudo</translation>
+        <translation>Copiar t&amp;udo</translation>
     </message>
     <message>
         <source>Close</source>
@@ -11613,7 +11613,7 @@ antes: %2</translation>
     </message>
     <message>
         <source>&amp;Review</source>
-        <translation>R&amp;evisar</translation>
+        <translation>&amp;Revisar</translation>
     </message>
 </context>
 <context>
@@ -11657,7 +11657,7 @@ antes: %2</translation>
     </message>
     <message>
         <source>&amp;Open in browser</source>
-        <translation>Abrir no nave&amp;gador</translation>
+        <translation>Abr&amp;ir no navegador</translation>
     </message>
     <message>
         <source>Cancel</source>
@@ -11779,7 +11779,7 @@ antes: %2</translation>
     </message>
     <message>
         <source>&amp;Send test event</source>
-        <translation>Enviar event&amp;o de teste</translation>
+        <translation>Enviar evento de &amp;teste</translation>
     </message>
     <message>
         <source>Cancel</source>
@@ -11929,7 +11929,7 @@ antes: %2</translation>
     </message>
     <message>
         <source>Tr&amp;ust</source>
-        <translation>C&amp;onfiar</translation>
+        <translation>&amp;Confiar</translation>
     </message>
     <message>
         <source>Skip th&amp;ose nodes</source>
@@ -12032,11 +12032,11 @@ antes: %2</translation>
     </message>
     <message>
         <source>Roles and ports</source>
-        <translation>Funções e portas</translation>
+        <translation>Funções</translation>
     </message>
     <message>
         <source>Names and paths</source>
-        <translation>Nomes e caminhos</translation>
+        <translation>Nomes</translation>
     </message>
     <message>
         <source>View</source>
@@ -12130,7 +12130,7 @@ antes: %2</translation>
     </message>
     <message>
         <source>Product &amp;pack</source>
-        <translation>Pacote do p&amp;roduto</translation>
+        <translation>Pacote &amp;do produto</translation>
     </message>
     <message>
         <source>Choose &amp;zip...</source>
@@ -12337,7 +12337,7 @@ antes: %2</translation>
     </message>
     <message>
         <source>A&amp;dd %1, change %2</source>
-        <translation>A&amp;dicionar %1, alterar %2</translation>
+        <translation>Adicionar %1, al&amp;terar %2</translation>
     </message>
     <message numerus="yes">
         <source>&amp;Change %n nodes</source>
@@ -12607,11 +12607,11 @@ antes: %2</translation>
     </message>
     <message>
         <source>Pro&amp;duct</source>
-        <translation>&amp;Produto</translation>
+        <translation>Produ&amp;to</translation>
     </message>
     <message>
         <source>&amp;Version</source>
-        <translation>Ver&amp;são</translation>
+        <translation>Versã&amp;o</translation>
     </message>
     <message>
         <source>The product on the nodes. It determines which files change and which deployment patterns are available.</source>
@@ -12685,11 +12685,11 @@ antes: %2</translation>
     </message>
     <message>
         <source>One &amp;node, over SSH</source>
-        <translation>&amp;Um nó, via SSH</translation>
+        <translation>Um nó, via SS&amp;H</translation>
     </message>
     <message>
         <source>&amp;Skip</source>
-        <translation>I&amp;gnorar</translation>
+        <translation>&amp;Ignorar</translation>
     </message>
     <message>
         <source>Enter the password for sudo on %1.</source>
@@ -12911,7 +12911,7 @@ antes: %2</translation>
     </message>
     <message>
         <source>&amp;Restore</source>
-        <translation>R&amp;estaurar</translation>
+        <translation>Resta&amp;urar</translation>
     </message>
     <message>
         <source>Cancel</source>
@@ -12920,8 +12920,8 @@ antes: %2</translation>
     <message numerus="yes">
         <source>&amp;Deploy to %n nodes</source>
         <translation>
-            <numerusform>Implan&amp;tar em %n nó</numerusform>
-            <numerusform>Implan&amp;tar em %n nós</numerusform>
+            <numerusform>Implantar em %n &amp;nó</numerusform>
+            <numerusform>Implantar em %n &amp;nós</numerusform>
         </translation>
     </message>
     <message>
@@ -12946,7 +12946,7 @@ antes: %2</translation>
     </message>
     <message>
         <source>SSH us&amp;er</source>
-        <translation>Usuário &amp;SSH</translation>
+        <translation>Usuári&amp;o SSH</translation>
     </message>
     <message>
         <source>from your SSH configuration</source>
@@ -12973,7 +12973,7 @@ antes: %2</translation>
     </message>
     <message>
         <source>Restore all no&amp;des...</source>
-        <translation>Restaurar &amp;todos os nós...</translation>
+        <translation>Restaurar todos os &amp;nós...</translation>
     </message>
     <message numerus="yes">
         <source>%n nodes restored</source>
@@ -13021,7 +13021,7 @@ antes: %2</translation>
     </message>
     <message>
         <source>&amp;Deploy</source>
-        <translation>Implan&amp;tar</translation>
+        <translation>Impla&amp;ntar</translation>
     </message>
     <message>
         <source>Restores the previous files. Servers that ran before are restarted, the others are stopped. If a file was edited later, nothing changes.</source>
@@ -13117,7 +13117,7 @@ antes: %2</translation>
     </message>
     <message>
         <source>Key &amp;file</source>
-        <translation>Arquivo &amp;de chave</translation>
+        <translation>Arquivo de &amp;chave</translation>
     </message>
     <message>
         <source>The path of your private SSH key. It may be relative to the plan file. Leave it empty to use your SSH agent and configuration.</source>
@@ -13125,7 +13125,7 @@ antes: %2</translation>
     </message>
     <message>
         <source>SSH pass&amp;word</source>
-        <translation>Se&amp;nha SSH</translation>
+        <translation>Sen&amp;ha SSH</translation>
     </message>
     <message>
         <source>if SSH or sudo needs one</source>
@@ -13157,7 +13157,7 @@ antes: %2</translation>
     </message>
     <message>
         <source>Create d&amp;atabases and tables</source>
-        <translation>Criar &amp;bancos de dados e tabelas</translation>
+        <translation>Criar bancos &amp;de dados e tabelas</translation>
     </message>
     <message>
         <source>change of the SSH settings</source>
@@ -13216,7 +13216,7 @@ antes: %2</translation>
     </message>
     <message>
         <source>Close the event &amp;ports with a firewall rule while a receiver restarts</source>
-        <translation>Fec&amp;har as portas de eventos no firewall enquanto um receptor reinicia</translation>
+        <translation>Fechar as portas de eventos no fire&amp;wall enquanto um receptor reinicia</translation>
     </message>
 </context>
 <context>
@@ -13304,7 +13304,7 @@ antes: %2</translation>
     </message>
     <message>
         <source>Choose &amp;driver...</source>
-        <translation>&amp;Escolher driver...</translation>
+        <translation>Esco&amp;lher driver...</translation>
     </message>
     <message>
         <source>The JDBC driver (a jar file). Product packs do not include it.</source>
@@ -13324,7 +13324,7 @@ antes: %2</translation>
     </message>
     <message>
         <source>Edit UR&amp;L</source>
-        <translation>E&amp;ditar URL</translation>
+        <translation>&amp;Editar URL</translation>
     </message>
     <message>
         <source>Add URL parameters, or paste a JDBC URL</source>
@@ -13387,11 +13387,11 @@ antes: %2</translation>
     </message>
     <message>
         <source>&amp;Save plan</source>
-        <translation>&amp;Salvar plano</translation>
+        <translation>Salvar plan&amp;o</translation>
     </message>
     <message>
         <source>Save plan &amp;as...</source>
-        <translation>Salvar plano co&amp;mo...</translation>
+        <translation>&amp;Salvar plano como...</translation>
     </message>
     <message>
         <source>&amp;Help</source>
@@ -13399,7 +13399,7 @@ antes: %2</translation>
     </message>
     <message>
         <source>A&amp;bout DAS Setup</source>
-        <translation>Sobre o DAS Set&amp;up</translation>
+        <translation>Sobre o DAS Se&amp;tup</translation>
     </message>
     <message>
         <source>&amp;Close</source>
@@ -13407,7 +13407,7 @@ antes: %2</translation>
     </message>
     <message>
         <source>Same as &amp;system</source>
-        <translation>Igual ao &amp;sistema</translation>
+        <translation>Igual a&amp;o sistema</translation>
     </message>
     <message>
         <source>&amp;Language</source>
@@ -13415,11 +13415,11 @@ antes: %2</translation>
     </message>
     <message>
         <source>&amp;Light</source>
-        <translation>&amp;Clara</translation>
+        <translation>C&amp;lara</translation>
     </message>
     <message>
         <source>Da&amp;rk</source>
-        <translation>&amp;Escura</translation>
+        <translation>Escu&amp;ra</translation>
     </message>
     <message>
         <source>A&amp;ppearance</source>
@@ -13480,7 +13480,7 @@ antes: %2</translation>
     <name>das::StartPage</name>
     <message>
         <source>&amp;Fully distributed</source>
-        <translation>&amp;Totalmente distribuído</translation>
+        <translation>Totalm&amp;ente distribuído</translation>
     </message>
     <message>
         <source>Separate nodes for receiving, analysis, indexing and dashboards.</source>
@@ -13488,7 +13488,7 @@ antes: %2</translation>
     </message>
     <message>
         <source>&amp;Minimum high availability</source>
-        <translation>A&amp;lta disponibilidade mínima</translation>
+        <translation>Alta di&amp;sponibilidade mínima</translation>
     </message>
     <message>
         <source>Two identical nodes. If one fails, the other takes over.</source>
@@ -13496,7 +13496,7 @@ antes: %2</translation>
     </message>
     <message>
         <source>&amp;Custom</source>
-        <translation>Personaliza&amp;do</translation>
+        <translation>&amp;Personalizado</translation>
     </message>
     <message>
         <source>Any number of nodes with any mix of roles.</source>
@@ -13512,11 +13512,11 @@ antes: %2</translation>
     </message>
     <message>
         <source>&amp;Open plan...</source>
-        <translation>Abrir plan&amp;o...</translation>
+        <translation>A&amp;brir plano...</translation>
     </message>
     <message>
         <source>&amp;Import existing cluster...</source>
-        <translation>&amp;Importar cluster existente...</translation>
+        <translation>Importar c&amp;luster existente...</translation>
     </message>
     <message>
         <source>choice of the pattern</source>
@@ -13579,7 +13579,7 @@ antes: %2</translation>
     </message>
     <message>
         <source>&amp;Try it on this computer</source>
-        <translation>E&amp;xperimentar neste computador</translation>
+        <translation>Experimentar neste &amp;computador</translation>
     </message>
     <message>
         <source>Starts MariaDB and Subversion on this computer, and opens a plan with two nodes in ~/das-setup. If you have chosen the zip from WSO2, the nodes can start too.</source>
@@ -13587,7 +13587,7 @@ antes: %2</translation>
     </message>
     <message>
         <source>Open e&amp;xample</source>
-        <translation>A&amp;brir exemplo</translation>
+        <translation>Abrir e&amp;xemplo</translation>
     </message>
     <message>
         <source>Opens the plan of WSO2&apos;s guide, with seven nodes and HBase. Its hosts do not exist.</source>

@@ -10689,10 +10689,6 @@ before: %2</source>
             <numerusform>请修复方案中的 %n 个错误</numerusform>
         </translation>
     </message>
-    <message>
-        <source>&amp;%1 password</source>
-        <translation>&amp;%1 密码</translation>
-    </message>
     <message numerus="yes">
         <source>Fix %n errors in the plan to deploy it</source>
         <translation>
@@ -10746,6 +10742,10 @@ before: %2</source>
     <message>
         <source>Keystore password</source>
         <translation>密钥库密码</translation>
+    </message>
+    <message>
+        <source>%1 password</source>
+        <translation>%1 密码</translation>
     </message>
 </context>
 <context>

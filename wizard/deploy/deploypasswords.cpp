@@ -34,7 +34,7 @@ DeployPasswords::DeployPasswords(PlanSession &session) : m_session(session)
 void DeployPasswords::showMissingPasswordFields(const QStringList &names)
 {
     m_labels[kDatabasePasswordName]->setText(
-        DeployPage::tr("&%1 password").arg(m_session.plan().connection().type->title));
+        DeployPage::tr("%1 password").arg(m_session.plan().connection().type->title));
     for (const QString &name : names) {
         if (QLabel *label = m_labels.value(name)) {
             label->show();
