@@ -172,7 +172,7 @@ private slots:
             << u"plain"_s << failedStatus << u"settings"_s << u"read-only"_s;
         QTest::newRow("too few connections")
             << QStringList{u"SET GLOBAL max_connections = 151"_s} << u"das"_s << warnedStatus
-            << u"connections"_s << u"up to 1,750 connections; the server allows 151"_s;
+            << u"connections"_s << u"up to 1750 connections; the server allows 151"_s;
         QTest::newRow("an account with few connections")
             << createUserStatements(u"few"_s, u"ALL PRIVILEGES ON *.*"_s,
                                     u"WITH MAX_USER_CONNECTIONS 7"_s)

@@ -176,7 +176,7 @@ private slots:
             << u"das"_s << warned << u"encoding"_s << u"userdb (LATIN1)"_s;
         QTest::newRow("an account with few connections")
             << QStringList{u"ALTER ROLE das CONNECTION LIMIT 20"_s} << u"das"_s << warned
-            << u"connections"_s << u"up to 1,750 connections; das is limited to 20"_s;
+            << u"connections"_s << u"up to 1750 connections; das is limited to 20"_s;
         QTest::newRow("a database with few connections")
             << QStringList{u"ALTER DATABASE userdb CONNECTION LIMIT 30"_s} << u"das"_s << warned
             << u"connections"_s << u"up to 350 connections; userdb is limited to 30"_s;

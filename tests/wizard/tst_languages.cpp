@@ -220,12 +220,16 @@ private slots:
         PageWalker walker;
         QSettings().setValue(u"window/language"_s, u"ar"_s);
         applySavedLanguage();
-        walker.visitPages([](SetupWizard &wizard, const QString & /*page*/) {
-            const auto *diff = wizard.findChild<DiffView *>();
+        const DiffView *diff = nullptr;
+        walker.visitPages([&diff](SetupWizard &wizard, const QString &page) {
+            if (page != "review"_L1)
+                return;
+            diff = wizard.findChild<DiffView *>();
             QVERIFY(diff != nullptr);
             QCOMPARE(diff->layoutDirection(), Qt::LeftToRight);
             QCOMPARE(wizard.layoutDirection(), Qt::RightToLeft);
         });
+        QVERIFY2(diff != nullptr, "the Review page was not visited");
     }
 
 private:

@@ -1,6 +1,7 @@
 #!/bin/sh
 # Creates the databases and tables of the cluster. Run it once, before the first start.
-# Usage: sh databases.sh HOME    an installation folder or unpacked pack
+# Usage: sh databases.sh HOME
+# HOME is an installation folder or an unpacked product pack. Its SQL scripts create the tables.
 set -e
 here=$(CDPATH='' cd -- "$(dirname -- "$0")" && pwd -P)
 cd -- "${1:?enter an installation folder or unpacked pack}"

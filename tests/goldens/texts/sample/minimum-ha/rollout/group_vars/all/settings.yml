@@ -1,5 +1,5 @@
 ---
-# This file is yours: DAS Setup creates it once and does not replace it. Put the settings of a single host, such as ansible_port or
+# You can edit this file: DAS Setup creates it once and never replaces it. Put the settings of a single host, such as ansible_port or
 # ansible_user, into host_vars/HOST/settings.yml.
 
 # The user who owns the installation folders and runs the servers; by default, ssh.owner of the plan. Ansible then becomes root.
