@@ -11289,8 +11289,8 @@ before: %2</source>
         <translation>غير معيَّن</translation>
     </message>
     <message>
-        <source>The servers permanently delete older events every night.</source>
-        <translation>تحذف الخوادم الأحداث الأقدم نهائيًا كل ليلة.</translation>
+        <source>If you enter a number, the servers permanently delete older events every night.</source>
+        <translation>إذا أدخلت عددًا، تحذف الخوادم الأحداث الأقدم نهائيًا كل ليلة.</translation>
     </message>
 </context>
 <context>
@@ -12407,7 +12407,7 @@ before: %2</source>
     </message>
     <message>
         <source>One row per node. A range such as 192.0.2.[21-27] in a cell fills the rows below it.</source>
-        <translation>صف لكل عقدة. إدخال مدى مثل 192.0.2.[21-27] في خلية يملأ الصفوف التي تحتها.</translation>
+        <translation>صف لكل عقدة. إدخال مدى مثل ⁦192.0.2.[21-27]⁩ في خلية يملأ الصفوف التي تحتها.</translation>
     </message>
     <message>
         <source>Add a node, or paste rows from a spreadsheet.</source>

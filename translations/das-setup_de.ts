@@ -11089,8 +11089,8 @@ vorher: %2</translation>
         <translation>Nicht festgelegt</translation>
     </message>
     <message>
-        <source>The servers permanently delete older events every night.</source>
-        <translation>Die Server löschen ältere Ereignisse jede Nacht endgültig.</translation>
+        <source>If you enter a number, the servers permanently delete older events every night.</source>
+        <translation>Wenn Sie eine Zahl eingeben, löschen die Server ältere Ereignisse jede Nacht endgültig.</translation>
     </message>
 </context>
 <context>

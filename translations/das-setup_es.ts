@@ -11089,8 +11089,8 @@ antes: %2</translation>
         <translation>Sin definir</translation>
     </message>
     <message>
-        <source>The servers permanently delete older events every night.</source>
-        <translation>Cada noche, los servidores eliminan definitivamente los eventos más antiguos.</translation>
+        <source>If you enter a number, the servers permanently delete older events every night.</source>
+        <translation>Si introduce un número, los servidores eliminan cada noche definitivamente los eventos más antiguos.</translation>
     </message>
 </context>
 <context>

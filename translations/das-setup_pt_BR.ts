@@ -11089,8 +11089,8 @@ antes: %2</translation>
         <translation>Não definido</translation>
     </message>
     <message>
-        <source>The servers permanently delete older events every night.</source>
-        <translation>Os servidores excluem permanentemente os eventos mais antigos todas as noites.</translation>
+        <source>If you enter a number, the servers permanently delete older events every night.</source>
+        <translation>Se você informar um número, os servidores excluem permanentemente os eventos mais antigos todas as noites.</translation>
     </message>
 </context>
 <context>

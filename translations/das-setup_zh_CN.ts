@@ -11039,8 +11039,8 @@ before: %2</source>
         <translation>未设置</translation>
     </message>
     <message>
-        <source>The servers permanently delete older events every night.</source>
-        <translation>服务器每晚会永久删除更早的事件。</translation>
+        <source>If you enter a number, the servers permanently delete older events every night.</source>
+        <translation>如果输入天数，服务器每晚会永久删除更早的事件。</translation>
     </message>
 </context>
 <context>

@@ -48,7 +48,7 @@ EventStorePage::EventStorePage(PlanSession &session)
     retentionDaysRow->addSpinBox(u"eventStore/keepDays"_s, u"keepDaysEdit"_s)
         ->setSpecialValueText(tr("Not set"));
     retentionDaysRow->setExplanation(
-        tr("The servers permanently delete older events every night."));
+        tr("If you enter a number, the servers permanently delete older events every night."));
     addAdvancedRows();
     m_form->addGap();
     m_form->addWidget(m_hostsPanel);
