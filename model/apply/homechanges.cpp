@@ -1,6 +1,7 @@
 #include "apply/homechanges.h"
 
 #include "apply/writtenfiles.h"
+#include "change/clusterkey.h"
 #include "pack/packfiles.h"
 
 #include <QFileInfo>
@@ -93,6 +94,13 @@ Result<NodeChanges> changesOfHome(NodeChangeCalculator &changeCalculator, const 
     Result<QList<DeployedFile>> deployedFiles = readDeployedFiles(node.folderOnThisComputer());
     if (!deployedFiles)
         return tl::unexpected(deployedFiles.error());
+    // A plan without a keystore, such as an imported one, must not bring back WSO2's default key.
+    // The keystore password is in several deployed files, so all of them stay as they are.
+    const QString keystorePath = deployedKeystorePaths(changeCalculator.profile()).first();
+    if (!hasKeystoreFile(changeCalculator.plan()) &&
+        std::ranges::find(*deployedFiles, keystorePath, &DeployedFile::path) !=
+            deployedFiles->end())
+        deployedFiles->clear();
     // Do not restore the original keystore after ciphertool.sh has encrypted the passwords with the
     // deployed key, because they could no longer be decrypted (facts: vault, new key).
     PackFiles currentFiles(home, changeCalculator.profile());

@@ -9,7 +9,9 @@ namespace das {
 ///
 /// The changes start from the original files in the backups, so that edits of an earlier plan are
 /// reverted. Added jars, and files that a user edited after their deployment, are not reverted. A
-/// change with empty new content removes the file.
+/// change with empty new content removes the file. If an earlier plan has installed a keystore and
+/// this plan has none, the changes start from the current files instead, and the node keeps its
+/// key.
 ///
 /// This function replaces the pack of `changeCalculator`, so call setPack() before reusing it.
 Result<NodeChanges> changesOfHome(NodeChangeCalculator &changeCalculator, const NodePlan &node,

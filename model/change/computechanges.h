@@ -31,6 +31,7 @@ public:
     Q_DISABLE_COPY_MOVE(NodeChangeCalculator)
 
     const ProductProfile &profile() const { return m_profile; }
+    const ClusterPlan &plan() const { return m_plan; }
 
     /// Sets the zip file or installation folder from which changesFor() reads the current files.
     /// `pack` must stay alive while changesFor() is used.
