@@ -1,5 +1,7 @@
 #include "cli/commands.h"
 
+#include "apply/restore.h"
+#include "apply/restorehomes.h"
 #include "cli/fetchjars.h"
 #include "cli/interruption.h"
 #include "cli/secretsource.h"
@@ -265,6 +267,23 @@ void runDeploy(CommandContext &context)
     }
 }
 
+/// Returns the installation folders among `folders` that the last deployment has changed. If that
+/// is unknown, all are returned, and the restore reports or repairs the cause.
+QStringList foldersOfLastDeployment(const QStringList &folders)
+{
+    const Result<LocalDeployment> deployment = lastDeployment(folders);
+    const auto exists = [](const QString &folder) { return QFileInfo(folder).isDir(); };
+    if (!deployment || deployment->sets.isEmpty() || !std::ranges::all_of(folders, exists) ||
+        !interruptedHomes(folders).value_or(folders).isEmpty())
+        return folders;
+    QStringList changedFolders = folders;
+    changedFolders.removeIf([&deployment](const QString &folder) {
+        return std::ranges::find(deployment->sets, folder, &BackupSet::home) ==
+               deployment->sets.end();
+    });
+    return changedFolders;
+}
+
 void runUndo(CommandContext &context)
 {
     QStringList folders = context.optionValues(u"PLAN"_s);
@@ -284,6 +303,8 @@ void runUndo(CommandContext &context)
             folders.append(node.folderOnThisComputer());
         folders.removeAll(QString());
         folders.removeDuplicates();
+        if (!context.hasFlag(u"--list"_s) && !context.hasFlag(u"--remove-restored"_s))
+            folders = foldersOfLastDeployment(folders);
     }
     context.arguments[u"HOME"_s] = folders;
     restoreCommand().run(context);

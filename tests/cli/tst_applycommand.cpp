@@ -86,6 +86,22 @@ private slots:
                  QString());
     }
 
+    void undo_of_a_plan_leaves_folders_that_the_last_deployment_did_not_change()
+    {
+        QCOMPARE(runApply().exitCode, int(ExitDone));
+        const test::FolderSnapshot receiverFiles = test::snapshotTree(home(u"receiver1"_s));
+        const test::FolderSnapshot dashboardFiles = test::snapshotTree(home(u"dashboard"_s));
+        m_plan.nodes.last().hostName = u"renamed.example.com"_s;
+        QVERIFY(writeFile(planFile(), planToJson(m_plan), kPublicFileMode));
+        QCOMPARE(runApply().exitCode, int(ExitDone));
+        QVERIFY(test::snapshotTree(home(u"dashboard"_s)) != dashboardFiles);
+        QCOMPARE(runCliCommand({u"undo"_s, planFile(), u"--local"_s}).exitCode, int(ExitDone));
+        QCOMPARE(test::firstDifference(test::snapshotTree(home(u"dashboard"_s)), dashboardFiles),
+                 QString());
+        QCOMPARE(test::firstDifference(test::snapshotTree(home(u"receiver1"_s)), receiverFiles),
+                 QString());
+    }
+
     void one_missing_home_prevents_writing_any_home()
     {
         QVERIFY(QDir(home(u"dashboard"_s)).removeRecursively());
