@@ -20,6 +20,8 @@ namespace das {
 
 namespace {
 
+const QString kCheckOnlyOption = u"--check"_s;
+
 /// Runs a command of node.sh for `node` on this computer, and returns its output.
 Result<QList<PorcelainLine>> runLocalCommand(const ProductProfile &profile, const ClusterPlan &plan,
                                              const NodePlan &node, const QStringList &arguments)
@@ -32,9 +34,21 @@ Result<QList<PorcelainLine>> runLocalCommand(const ProductProfile &profile, cons
                            .script = NodeScripts(profile, plan).shortScriptFor(node, changes),
                            .arguments = arguments + QStringList{u"--porcelain"_s, node.home}},
                           [] { return false; });
-    if (result.failure)
+    const bool hasFoundWorkToDo = arguments.contains(kCheckOnlyOption) && result.exitCode == 1;
+    if (result.failure && !hasFoundWorkToDo)
         return fail(result.failure->cause, node.home);
     return parsePorcelain(result.output);
+}
+
+/// Fails if a server runs in the folder that a node is about to leave.
+Result<> checkServerIsStopped(const ProductProfile &profile, const QString &nodeId,
+                              const FolderMove &move)
+{
+    const Result<std::unique_ptr<PackSource>> folder = openPack(move.from);
+    if (folder && serverProcessId(**folder, profile) != 0)
+        return fail(Text::tr("stop the server of %1 first: it runs in %2, and moves to %3")
+                        .arg(nodeId, move.from, move.to));
+    return {};
 }
 
 Result<> checkLocalFolders(const DeploymentInput &work, const QList<LocalFolder> &folders)
@@ -51,10 +65,10 @@ Result<> checkLocalFolders(const DeploymentInput &work, const QList<LocalFolder>
             return fail(Text::tr("%1: unpack the product pack there, or choose its zip")
                             .arg(changes.nodeId),
                         changes.home);
-        const Result<std::unique_ptr<PackSource>> previous = openPack(previousHome);
-        if (previous && serverProcessId(**previous, *work.profile) != 0)
-            return fail(Text::tr("stop the server of %1 first: it runs in %2, and moves to %3")
-                            .arg(changes.nodeId, previousHome, changes.home));
+        if (Result<> checked =
+                checkServerIsStopped(*work.profile, changes.nodeId, {previousHome, changes.home});
+            !checked)
+            return checked;
     }
     return {};
 }
@@ -136,18 +150,20 @@ std::optional<FolderMoveUndoInfo> findLastMoveIntoFolder(const QString &home)
 
 /// Moves a node back to its previous installation folder, using the plan saved in the backup. It is
 /// safe to trust that plan although the folder's owner can edit it, because node.sh changes only
-/// links and systemd units that already point to this folder.
+/// links and systemd units that already point to this folder. `options` are further options of
+/// node.sh.
 Result<> undoLocalMove(const QString &home, const FolderMoveUndoInfo &move,
-                       EditedFilePolicy editedFilePolicy)
+                       const QStringList &options)
 {
-    QStringList arguments{u"undo"_s, u"--to"_s, move.restoreTo};
-    if (editedFilePolicy == EditedFilePolicy::Replace)
-        arguments.append(u"--force"_s);
+    const QStringList arguments = QStringList{u"undo"_s, u"--to"_s, move.restoreTo} + options;
     const ProductProfile *profile = move.plan ? profileById(move.plan->product) : nullptr;
     for (NodePlan node : profile == nullptr ? QList<NodePlan>() : move.plan->nodes) {
         if (QFileInfo(node.home) != QFileInfo(home))
             continue;
         node.home = QFileInfo(home).absoluteFilePath();
+        if (Result<> checked = checkServerIsStopped(*profile, node.id, {home, move.previousHome});
+            !checked)
+            return checked;
         return runLocalCommand(*profile, *move.plan, node, arguments).map([](const auto &) {});
     }
     return fail(Text::tr("the node has moved here from %1; undo that over SSH, or run \"sh "
@@ -218,11 +234,21 @@ Result<RestoreOutcome> undoLocally(const QStringList &homes, EditedFilePolicy ed
         else
             homesWithoutFolderMove.append(home);
     }
+    QStringList options;
+    if (editedFilePolicy == EditedFilePolicy::Replace)
+        options.append(u"--force"_s);
+    // Find a node that cannot move back before any other folder is restored.
+    for (const auto &[home, move] : moves.asKeyValueRange()) {
+        if (const Result<> checked =
+                undoLocalMove(home, move, options + QStringList(kCheckOnlyOption));
+            !checked)
+            return tl::unexpected(checked.error());
+    }
     Result<RestoreOutcome> outcome = restoreHomes(homesWithoutFolderMove, editedFilePolicy);
     if (!outcome || !outcome->edited.isEmpty())
         return outcome;
     for (const auto &[home, move] : moves.asKeyValueRange()) {
-        if (const Result<> undone = undoLocalMove(home, move, editedFilePolicy); !undone)
+        if (const Result<> undone = undoLocalMove(home, move, options); !undone)
             return tl::unexpected(undone.error());
         outcome->homes.append(
             {.home = move.previousHome, .backup = {}, .files = {}, .movedBackFromHome = home});

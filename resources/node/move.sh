@@ -281,14 +281,22 @@ note_patches() {
 }
 
 # Copies the server's data to the new installation folder: the search index, the indexing queue, the embedded databases and the
-# event processor's state. A target folder that is a mount point is emptied and reused.
+# event processor's state. A target folder that is a mount point is emptied and reused. Data that a symbolic link keeps outside the
+# installation folder stays there, and the new folder gets an absolute link to it.
 copy_data() {
     for data in "$server_home"/repository/data* "$server_home/cep_persistence"; do
         copy=$next_home${data#"$home"}
         # shellcheck disable=SC3013 # Every current shell has -ef.
         if [ ! -e "$data" ] || [ "$data" -ef "$copy" ]; then continue; fi
         rm -rf -- "$copy" 2>/dev/null
-        if [ -d "$copy" ]; then [ -z "$(ls -A -- "$copy")" ] && cp -a -- "$data/." "$copy"; else cp -a -- "$data" "$copy"; fi && continue
+        real_data=$(readlink -f -- "$data")
+        if [ -d "$copy" ]; then
+            [ -z "$(ls -A -- "$copy")" ] && cp -a -- "$data/." "$copy"
+        elif [ -h "$data" ] && [ "$real_data" = "${real_data#"$home"/}" ]; then
+            ln -s -- "$real_data" "$copy"
+        else
+            cp -a -- "$real_data" "$copy"
+        fi && continue
         rm -rf -- "$copy" # The server needs the disk space to start again.
         return 1
     done

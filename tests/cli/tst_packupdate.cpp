@@ -237,9 +237,33 @@ private slots:
         node().home = m_newHome;
         VERIFY_RUN(run(u"deploy"_s), ExitDone);
         QVERIFY(QDir(m_oldHome).removeRecursively());
-        VERIFY_RUN(runCliCommand({u"undo"_s, m_newHome}), ExitFailure);
+        const QString otherHome = node(u"receiver1"_s).home;
+        const QByteArray otherCarbonXml = fileContent(otherHome + kCarbonXml);
+        VERIFY_RUN(runCliCommand({u"undo"_s, otherHome, m_newHome}), ExitFailure);
         VERIFY_OUTPUT("cannot return to");
         verifyNodeIsIn(m_newHome);
+        QCOMPARE(fileContent(otherHome + kCarbonXml), otherCarbonXml);
+    }
+
+    void index_behind_a_symbolic_link_outlives_the_old_folder_data()
+    {
+        QTest::addColumn<QString>("linkTarget");
+        QTest::newRow("inside the installation folder") << u"../index"_s;
+        QTest::newRow("outside of it") << u"../../../index"_s;
+    }
+    void index_behind_a_symbolic_link_outlives_the_old_folder()
+    {
+        QFETCH(QString, linkTarget);
+        const QString dataFolder = m_oldHome + u"/repository/data"_s;
+        QVERIFY(QDir().rename(dataFolder, m_oldHome + u"/repository/"_s + linkTarget));
+        QVERIFY(QFile::link(linkTarget, dataFolder));
+        m_newHome = path(u"homes/deeper/updated"_s);
+        node().home = m_newHome;
+        unpackUpdatedPack();
+        unzipBundle();
+        VERIFY_RUN(runNodeScript({u"install"_s, u"--from"_s, m_oldHome}), 0);
+        QVERIFY(QDir(m_oldHome).removeRecursively());
+        QCOMPARE(fileContent(m_newHome + kIndexFile), "index");
     }
 
     void running_server_prevents_a_local_move()
