@@ -515,13 +515,13 @@ private slots:
 
     void plan_without_a_keystore_does_not_bring_back_the_default_key()
     {
-        useKeystore(u"own.jks"_s);
+        useKeystore(u"usage.jks"_s);
         QVERIFY_EXIT(run(u"deploy --local"_s), ExitDone);
         m_plan.security.keystore.clear();
         m_plan.cluster.domain = u"changed.domain"_s;
         savePlan();
         QVERIFY_EXIT(run(u"deploy --local"_s), ExitDone);
-        verifyNodeUses(u"own.jks"_s);
+        verifyNodeUses(u"usage.jks"_s);
         QVERIFY(
             fileContent(home() + u"/repository/conf/axis2/axis2.xml"_s).contains("changed.domain"));
     }
