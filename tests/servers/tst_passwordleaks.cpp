@@ -58,6 +58,7 @@ private slots:
     void kill_during_a_write_leaks_no_password();
     void refused_passwords_are_not_leaked();
     void broken_input_files_do_not_leak_their_passwords();
+    void keystore_password_is_in_no_output_and_no_process_list();
     void every_verb_was_tested_for_leaks();
     void cleanup() { m_leakChecker.verifyNoFileLeaks(); }
 
@@ -373,6 +374,30 @@ void TestPasswordLeaks::broken_input_files_do_not_leak_their_passwords()
     }
 }
 
+/// keytool gets the password in its environment, which other users cannot read. PasswordLeakChecker
+/// forbids that, so this test traces the command itself.
+void TestPasswordLeaks::keystore_password_is_in_no_output_and_no_process_list()
+{
+    DAS_NEEDS_PROGRAM("keytool");
+    const QByteArray password = "Zr8cNv61Qa5";
+    const QString plan = m_leakChecker.inputPath(u"keys.dasplan"_s);
+    QVERIFY_OK(writeFile(plan, planToJson(m_plan), kPublicFileMode));
+    QProcessEnvironment environment = QProcessEnvironment::systemEnvironment();
+    environment.insert(u"DAS_SETUP_KEYSTORE_PASSWORD"_s, QString::fromLatin1(password));
+    for (const QStringList &options : {QStringList(), QStringList(u"--renew"_s)}) {
+        const TracedRun keysRun = test::runTraced(QStringLiteral(DAS_SETUP_PROGRAM),
+                                                  QStringList{u"keys"_s, plan} + options,
+                                                  environment, path(u"cwd"_s), {});
+        QVERIFY2(keysRun.exitCode == 0, keysRun.err.constData());
+        QVERIFY(!(keysRun.out + keysRun.err + readFile(plan).value()).contains(password));
+        QByteArray commandLines;
+        for (const QByteArray &execCall : keysRun.execCalls)
+            commandLines += execCall.left(execCall.indexOf("\"], [")); // The environment follows.
+        QVERIFY(commandLines.contains("-storepass"));
+        QVERIFY2(!commandLines.contains(password), commandLines.constData());
+    }
+}
+
 /// Fails if a command was added to das-setup without a test for password leaks in this file.
 void TestPasswordLeaks::every_verb_was_tested_for_leaks()
 {
@@ -383,11 +408,11 @@ void TestPasswordLeaks::every_verb_was_tested_for_leaks()
     static const QRegularExpression commandPattern(u"^  (\\S+)"_s,
                                                    QRegularExpression::MultilineOption);
     // The sandbox command reads none of the user's passwords. tst_sandbox covers the passwords that
-    // it generates.
+    // it generates. The keys command is tested without PasswordLeakChecker.
+    const QSet<QString> testedCommands =
+        m_leakChecker.testedCommands() + QSet{u"sandbox"_s, u"keys"_s};
     for (const QRegularExpressionMatch &match : commandPattern.globalMatch(help))
-        QVERIFY2(m_leakChecker.testedCommands().contains(match.captured(1)) ||
-                     match.captured(1) == "sandbox"_L1,
-                 qPrintable(match.captured(1)));
+        QVERIFY2(testedCommands.contains(match.captured(1)), qPrintable(match.captured(1)));
 }
 
 } // namespace das
