@@ -219,7 +219,12 @@ private slots:
             driver().saveScreenshot(u"windowrollout"_s);
     }
 
-    void cluster_is_planned() { m_keyboardUser->planCluster(m_inputValues); }
+    void cluster_is_planned()
+    {
+        m_keyboardUser->planCluster(m_inputValues);
+        // The new key pair changes the plan, which would outdate an earlier check of the nodes.
+        QTRY_VERIFY_WITH_TIMEOUT(hasKeystoreFile(driver().session().plan()), kDeploymentTimeoutMs);
+    }
 
     void host_keys_are_trusted_and_nodes_are_checked()
     {
