@@ -19,12 +19,9 @@ servers() { sh tests/realservers/run.sh build/release/app/das-setup; }
 # Deploys a cluster of seven real servers, and checks that it stores and summarizes events.
 cluster() { sh packaging/testcluster.sh seven; }
 
-# Deploys two real servers, changes their configuration, and undoes the deployments.
-pair() { sh packaging/testcluster.sh pair; }
-
-# Runs further end-to-end scenarios on real WSO2 servers, such as updating the product pack and importing an existing cluster.
+# Runs the real-server scenarios that the step "cluster" does not cover.
 more_clusters() {
-    for scenario in seven-one-folder keys update imported-pair first-hour sandbox administrator; do
+    for scenario in pair seven-one-folder keys update imported-pair first-hour sandbox administrator; do
         sh packaging/testcluster.sh "$scenario"
     done
 }
@@ -125,8 +122,8 @@ fi
 run style
 # The step "cluster" starts seven real servers, which need the whole machine, so it runs alone.
 run cluster
-# The steps "packages", "pair" and "slow" leave the processor partly idle, so build the sanitizer tests meanwhile.
+# The steps "packages" and "slow" leave the processor partly idle, so build the sanitizer tests meanwhile.
 build_with asan das_unit_tests >build/ahead.log 2>&1 &
-run packages hosts pair slow
+run packages hosts slow
 wait $! || { cat build/ahead.log; exit 1; }
 run sanitizers lint
