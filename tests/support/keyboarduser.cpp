@@ -4,6 +4,7 @@
 
 #include <QApplication>
 #include <QClipboard>
+#include <QTest>
 
 namespace das::test {
 
@@ -15,25 +16,24 @@ void KeyboardUser::planCluster(const WizardInputValues &inputValues)
 {
     const QList<std::function<void()>> steps{
 
-        [&] { replaceFocusedText(u"Orders"_s); },
-        [&] { tabTo(u"sourceEdit"_s); },
-        [&] { replaceFocusedText(inputValues.pack); },
-        [&] { advanceToPage(u"nodes"_s); },
+        [&] { replaceFocusedText(u"Orders"_s); }, [&] { tabTo(u"sourceEdit"_s); },
+        [&] { replaceFocusedText(inputValues.pack); }, [&] { advanceToPage(u"nodes"_s); },
+        // New nodes get their installation folder from the product, which the pack determines.
+        [&] {
+            QTRY_VERIFY_WITH_TIMEOUT(m_user.driver().session().packs().source.has_value(),
+                                     kBackgroundWorkTimeoutMs);
+        },
         [&] { paste(inputValues.addresses.join(u'\n')); },
         [&] { m_user.press(Qt::Key_Return); }, // Accept the preview of the pasted addresses.
         [&] { advanceToPage(u"databases"_s); },
         [&] { replaceFocusedText(inputValues.databaseHost); },
         [&] { tabTo(u"mysqlPasswordEdit"_s); },
         [&] { replaceFocusedText(inputValues.databasePassword); },
-        [&] { advanceToPage(u"event-store"_s); },
-        [&] { paste(inputValues.hbaseHostsEntries); },
+        [&] { advanceToPage(u"event-store"_s); }, [&] { paste(inputValues.hbaseHostsEntries); },
         [&] { advanceToPage(u"deployment-synchronizer"_s); },
-        [&] { replaceFocusedText(inputValues.repository); },
-        [&] { tabTo(u"svnUserEdit"_s); },
-        [&] { replaceFocusedText(inputValues.svnUser); },
-        [&] { tabTo(u"svnPasswordEdit"_s); },
-        [&] { replaceFocusedText(inputValues.svnPassword); },
-        [&] { advanceToPage(u"review"_s); },
+        [&] { replaceFocusedText(inputValues.repository); }, [&] { tabTo(u"svnUserEdit"_s); },
+        [&] { replaceFocusedText(inputValues.svnUser); }, [&] { tabTo(u"svnPasswordEdit"_s); },
+        [&] { replaceFocusedText(inputValues.svnPassword); }, [&] { advanceToPage(u"review"_s); },
         [&] { advanceToPage(u"write"_s); }};
     for (const std::function<void()> &step : steps) {
         step();
