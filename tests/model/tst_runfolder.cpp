@@ -57,6 +57,9 @@ private slots:
     {
         const QTemporaryDir temporaryFolder(QDir::currentPath() + u"/runfolder-XXXXXX"_s);
         qputenv("TMPDIR", temporaryFolder.path().toLocal8Bit());
+        // The undefined-behaviour sanitizer needs free file descriptors for its first check of a
+        // type. Let it check the translator now, which the error message will use.
+        QCOMPARE(QCoreApplication::translate("das", "a text"), u"a text"_s);
         rlimit originalLimit{};
         QCOMPARE(::getrlimit(RLIMIT_NOFILE, &originalLimit), 0);
         // The lock takes the last free file descriptor, so the marker file cannot be created.
