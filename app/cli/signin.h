@@ -17,7 +17,7 @@ QList<CommandOption> signInOptions();
 Result<SshAccess> plannedSshAccess(const ClusterPlan &plan, const CommandContext &context);
 
 /// Returns the callbacks that ask on the terminal for passwords and whether to trust SSH host keys.
-/// They refer to `context`, which must outlive them.
+/// The callbacks keep a reference to `context`, which must outlive them.
 SignInQuestions terminalSignInQuestions(const CommandContext &context);
 
 } // namespace das
