@@ -163,7 +163,7 @@ set(sources
     import/homedatabases.cpp
     import/homemembers.cpp
     import/homepurging.cpp
-    import/homereading.cpp
+    import/importedhome.cpp
     import/homeroles.cpp
     import/homesettings.cpp
     import/importhomes.cpp
@@ -183,8 +183,8 @@ set(sources
     cluster/diagnosis.cpp
     cluster/diagnosismarks.cpp
     cluster/eventclient.cpp
-    cluster/eventhop.cpp
-    cluster/hoplog.cpp
+    cluster/testeventstep.cpp
+    cluster/testeventrecorder.cpp
     cluster/hostchecks.cpp
     cluster/hostsettings.cpp
     cluster/nodecontrol.cpp
@@ -205,7 +205,7 @@ set(sources
     deploy/progressmarks.cpp
     deploy/runidentity.cpp
     deploy/schedule.cpp
-    deploy/waves.cpp
+    deploy/batches.cpp
 )
 
 # Each folder becomes a library das_<folder> that links the libraries of the folders listed before it.

@@ -11342,7 +11342,7 @@ before: %2</source>
     </message>
 </context>
 <context>
-    <name>das::HomeRestore</name>
+    <name>das::LocalUndo</name>
     <message>
         <source>and %1 more</source>
         <translation>و%1 أخرى</translation>
@@ -11399,7 +11399,7 @@ before: %2</source>
     </message>
 </context>
 <context>
-    <name>das::HomesTarget</name>
+    <name>das::LocalDeployTarget</name>
     <message>
         <source>earlier deployment interrupted</source>
         <translation>انقطع نشر سابق</translation>
@@ -13099,7 +13099,7 @@ before: %2</source>
     </message>
 </context>
 <context>
-    <name>das::RememberCheck</name>
+    <name>das::RememberPasswordCheckBox</name>
     <message>
         <source>Save in &amp;keyring</source>
         <translation>حفظ في حلقة المفاتيح(&amp;K)</translation>
@@ -13171,7 +13171,7 @@ before: %2</source>
     </message>
 </context>
 <context>
-    <name>das::RolloutModel</name>
+    <name>das::NodeProgressModel</name>
     <message>
         <source>yes</source>
         <translation>نعم</translation>
@@ -13230,7 +13230,7 @@ before: %2</source>
     </message>
 </context>
 <context>
-    <name>das::RolloutTarget</name>
+    <name>das::SshDeployTarget</name>
     <message>
         <source>Over SSH</source>
         <translation>عبر SSH</translation>

@@ -11142,7 +11142,7 @@ vorher: %2</translation>
     </message>
 </context>
 <context>
-    <name>das::HomeRestore</name>
+    <name>das::LocalUndo</name>
     <message>
         <source>and %1 more</source>
         <translation>und %1 weitere</translation>
@@ -11191,7 +11191,7 @@ vorher: %2</translation>
     </message>
 </context>
 <context>
-    <name>das::HomesTarget</name>
+    <name>das::LocalDeployTarget</name>
     <message>
         <source>earlier deployment interrupted</source>
         <translation>frühere Bereitstellung unterbrochen</translation>
@@ -12735,7 +12735,7 @@ vorher: %2</translation>
     </message>
 </context>
 <context>
-    <name>das::RememberCheck</name>
+    <name>das::RememberPasswordCheckBox</name>
     <message>
         <source>Save in &amp;keyring</source>
         <translation>&amp;Im Schlüsselbund speichern</translation>
@@ -12799,7 +12799,7 @@ vorher: %2</translation>
     </message>
 </context>
 <context>
-    <name>das::RolloutModel</name>
+    <name>das::NodeProgressModel</name>
     <message>
         <source>yes</source>
         <translation>ja</translation>
@@ -12858,7 +12858,7 @@ vorher: %2</translation>
     </message>
 </context>
 <context>
-    <name>das::RolloutTarget</name>
+    <name>das::SshDeployTarget</name>
     <message>
         <source>Over SSH</source>
         <translation>Über SSH</translation>

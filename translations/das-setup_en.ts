@@ -385,7 +385,7 @@
     </message>
 </context>
 <context>
-    <name>das::HomeRestore</name>
+    <name>das::LocalUndo</name>
     <message numerus="yes">
         <source>The deployment to %n nodes was interrupted</source>
         <translation>
@@ -402,7 +402,7 @@
     </message>
 </context>
 <context>
-    <name>das::HomesTarget</name>
+    <name>das::LocalDeployTarget</name>
     <message numerus="yes">
         <source>%n nodes cannot be changed</source>
         <translation>
@@ -725,7 +725,7 @@
     </message>
 </context>
 <context>
-    <name>das::RolloutTarget</name>
+    <name>das::SshDeployTarget</name>
     <message numerus="yes">
         <source>%n nodes will be configured and started</source>
         <translation>

@@ -11142,7 +11142,7 @@ antes: %2</translation>
     </message>
 </context>
 <context>
-    <name>das::HomeRestore</name>
+    <name>das::LocalUndo</name>
     <message>
         <source>and %1 more</source>
         <translation>y %1 más</translation>
@@ -11191,7 +11191,7 @@ antes: %2</translation>
     </message>
 </context>
 <context>
-    <name>das::HomesTarget</name>
+    <name>das::LocalDeployTarget</name>
     <message>
         <source>earlier deployment interrupted</source>
         <translation>despliegue anterior interrumpido</translation>
@@ -12735,7 +12735,7 @@ antes: %2</translation>
     </message>
 </context>
 <context>
-    <name>das::RememberCheck</name>
+    <name>das::RememberPasswordCheckBox</name>
     <message>
         <source>Save in &amp;keyring</source>
         <translation>Guardar &amp;en el llavero</translation>
@@ -12799,7 +12799,7 @@ antes: %2</translation>
     </message>
 </context>
 <context>
-    <name>das::RolloutModel</name>
+    <name>das::NodeProgressModel</name>
     <message>
         <source>yes</source>
         <translation>sí</translation>
@@ -12858,7 +12858,7 @@ antes: %2</translation>
     </message>
 </context>
 <context>
-    <name>das::RolloutTarget</name>
+    <name>das::SshDeployTarget</name>
     <message>
         <source>Over SSH</source>
         <translation>Por SSH</translation>

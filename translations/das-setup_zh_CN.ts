@@ -11092,7 +11092,7 @@ before: %2</source>
     </message>
 </context>
 <context>
-    <name>das::HomeRestore</name>
+    <name>das::LocalUndo</name>
     <message>
         <source>and %1 more</source>
         <translation>及另外 %1 个</translation>
@@ -11139,7 +11139,7 @@ before: %2</source>
     </message>
 </context>
 <context>
-    <name>das::HomesTarget</name>
+    <name>das::LocalDeployTarget</name>
     <message>
         <source>earlier deployment interrupted</source>
         <translation>之前的部署已中断</translation>
@@ -12644,7 +12644,7 @@ before: %2</source>
     </message>
 </context>
 <context>
-    <name>das::RememberCheck</name>
+    <name>das::RememberPasswordCheckBox</name>
     <message>
         <source>Save in &amp;keyring</source>
         <translation>保存到密钥环(&amp;K)</translation>
@@ -12706,7 +12706,7 @@ before: %2</source>
     </message>
 </context>
 <context>
-    <name>das::RolloutModel</name>
+    <name>das::NodeProgressModel</name>
     <message>
         <source>yes</source>
         <translation>是</translation>
@@ -12765,7 +12765,7 @@ before: %2</source>
     </message>
 </context>
 <context>
-    <name>das::RolloutTarget</name>
+    <name>das::SshDeployTarget</name>
     <message>
         <source>Over SSH</source>
         <translation>通过 SSH</translation>

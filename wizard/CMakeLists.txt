@@ -24,14 +24,14 @@ add_library(das_wizard STATIC
     deploy/deploytarget.cpp
     deploy/deploytargets.cpp
     deploy/foundbackups.cpp
-    deploy/homerestore.cpp
+    deploy/localundo.cpp
     deploy/homereviews.cpp
-    deploy/homestarget.cpp
+    deploy/localdeploytarget.cpp
     deploy/nodecheckrun.cpp
-    deploy/rolloutfields.cpp
-    deploy/rolloutmarker.cpp
-    deploy/rolloutmodel.cpp
-    deploy/rollouttarget.cpp
+    deploy/sshfields.cpp
+    deploy/interruptionmarker.cpp
+    deploy/nodeprogressmodel.cpp
+    deploy/sshdeploytarget.cpp
     deploymentsync/deploymentsyncpage.cpp
     diagram/accessiblediagram.cpp
     diagram/diagramexport.cpp
@@ -64,7 +64,7 @@ add_library(das_wizard STATIC
     nodes/suggestions.cpp
     page/dialogs.cpp
     page/planpage.cpp
-    product/homewatch.cpp
+    product/packwatcher.cpp
     product/jarbutton.cpp
     product/packchoice.cpp
     product/packinspection.cpp
@@ -122,8 +122,8 @@ add_library(das_wizard STATIC
     widgets/pathlist.cpp
     widgets/plantable.cpp
     widgets/popover.cpp
-    widgets/reader.cpp
-    widgets/remembercheck.cpp
+    widgets/textviewer.cpp
+    widgets/rememberpasswordcheckbox.cpp
     widgets/screenreader.cpp
     widgets/secondarylabel.cpp
     widgets/sidepanel.cpp

@@ -203,7 +203,7 @@ std::optional<PackInspectionResults> inspectNodeSources(const QList<NodeSource> 
 {
     PackInspectionResults packs;
     CachingPack packReadCache;
-    PackInspectionResult packSurvey;
+    PackInspectionResult packInspectionResult;
     for (const auto &[node, path] : nodeSources) {
         const bool startsFromProductPack = path == work.source && path != node.snapshotOrHomePath();
         if (startsFromProductPack ? packs.source.has_value() : packs.homes.contains(path))
@@ -212,13 +212,13 @@ std::optional<PackInspectionResults> inspectNodeSources(const QList<NodeSource> 
         if (!pack)
             return std::nullopt;
         if (packReadCache.setPack(*pack))
-            packSurvey.isRunning = serverProcessId(*pack, *work.profile) != 0;
+            packInspectionResult.isRunning = serverProcessId(*pack, *work.profile) != 0;
         else
-            packSurvey = inspectPackFiles(packReadCache, *work.profile);
+            packInspectionResult = inspectPackFiles(packReadCache, *work.profile);
         if (startsFromProductPack)
-            packs.source = packSurvey;
+            packs.source = packInspectionResult;
         else
-            packs.homes.insert(path, packSurvey);
+            packs.homes.insert(path, packInspectionResult);
     }
     // If the plan keeps the nodes' existing Hazelcast membership settings, validation needs those
     // settings. So also inspect the installation folders of nodes that start from the product pack.

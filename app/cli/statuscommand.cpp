@@ -160,7 +160,7 @@ void printStatusWithEvent(const ClusterDiagnosis &diagnosis, ClusterMonitor &mon
         return context.reportError(ExitUsage, result.error());
     for (const NodeDiagnosis &node : diagnosis.nodes) {
         QJsonObject object = nodeStatusToJson(node);
-        object.insert(u"event"_s, eventHopsToJson(*result, node.node));
+        object.insert(u"event"_s, testEventStepsToJson(*result, node.node));
         context.jsonItems.append(object);
     }
     context.printJsonItems();

@@ -12,27 +12,27 @@ constexpr int kEventStepColumnWidth = 15;
 constexpr int kDurationColumnWidth = 5;
 
 /// Returns a line such as "passed  Store  dashboard  0.6 s  The event store has the event".
-QString formatEventStepLine(const EventHop &hop, qsizetype nodeColumnWidth)
+QString formatEventStepLine(const TestEventStep &eventStep, qsizetype nodeColumnWidth)
 {
-    const QString line =
-        u"%1%2%3 %4 s  %5"_s.arg(hopOutcomeName(hop.outcome).leftJustified(kEventStepColumnWidth),
-                                 (hopTitle(hop.kind) + u' ').leftJustified(kEventStepColumnWidth),
-                                 hop.node.leftJustified(nodeColumnWidth),
-                                 QString::number(double(hop.milliseconds) / 1000, 'f', 1)
-                                     .rightJustified(kDurationColumnWidth),
-                                 hop.message);
-    return hop.remedy.isEmpty() ? line : line + u". "_s + hop.remedy;
+    const QString line = u"%1%2%3 %4 s  %5"_s.arg(
+        eventStepOutcomeName(eventStep.outcome).leftJustified(kEventStepColumnWidth),
+        (eventStepTitle(eventStep.kind) + u' ').leftJustified(kEventStepColumnWidth),
+        eventStep.node.leftJustified(nodeColumnWidth),
+        QString::number(double(eventStep.milliseconds) / 1000, 'f', 1)
+            .rightJustified(kDurationColumnWidth),
+        eventStep.message);
+    return eventStep.remedy.isEmpty() ? line : line + u". "_s + eventStep.remedy;
 }
 
-std::function<void(const EventHop &)> hopPrinter(const ClusterPlan &plan,
-                                                 const CommandContext &context)
+std::function<void(const TestEventStep &)> eventStepPrinter(const ClusterPlan &plan,
+                                                            const CommandContext &context)
 {
     qsizetype nodeColumnWidth = 0;
     for (const NodePlan &node : plan.nodes)
         nodeColumnWidth = std::max(nodeColumnWidth, node.id.size());
-    return [&context, nodeColumnWidth](const EventHop &hop) {
-        if (hop.outcome != HopOutcome::Running && !context.wantsJson())
-            context.print(formatEventStepLine(hop, nodeColumnWidth));
+    return [&context, nodeColumnWidth](const TestEventStep &eventStep) {
+        if (eventStep.outcome != TestEventStepOutcome::Running && !context.wantsJson())
+            context.print(formatEventStepLine(eventStep, nodeColumnWidth));
         context.streams.out.flush();
     };
 }
@@ -69,26 +69,26 @@ Result<TestEventResult> runTestEvent(ClusterMonitor &monitor, const CancelCheck 
          .askPassword = askPassword,
          .confirmDeployment =
              [&context](const QString &question) { return confirmTestStream(question, context); },
-         .reportHop = hopPrinter(plan, context),
+         .reportStep = eventStepPrinter(plan, context),
          .isCancelled = isCancelled});
     if (!context.wantsJson())
         context.print(result.summary);
     return result;
 }
 
-QJsonArray eventHopsToJson(const TestEventResult &result, const QString &node)
+QJsonArray testEventStepsToJson(const TestEventResult &result, const QString &node)
 {
-    QJsonArray hops;
-    for (const EventHop &hop : result.hops) {
-        if (hop.node == node)
-            hops.append(QJsonObject{{u"step"_s, hopKindName(hop.kind)},
-                                    {u"receiver"_s, hop.receiver},
-                                    {u"outcome"_s, hopOutcomeName(hop.outcome)},
-                                    {u"milliseconds"_s, hop.milliseconds},
-                                    {u"message"_s, hop.message},
-                                    {u"remedy"_s, hop.remedy}});
+    QJsonArray eventSteps;
+    for (const TestEventStep &eventStep : result.eventSteps) {
+        if (eventStep.node == node)
+            eventSteps.append(QJsonObject{{u"step"_s, eventStepKindName(eventStep.kind)},
+                                          {u"receiver"_s, eventStep.receiver},
+                                          {u"outcome"_s, eventStepOutcomeName(eventStep.outcome)},
+                                          {u"milliseconds"_s, eventStep.milliseconds},
+                                          {u"message"_s, eventStep.message},
+                                          {u"remedy"_s, eventStep.remedy}});
     }
-    return hops;
+    return eventSteps;
 }
 
 } // namespace das

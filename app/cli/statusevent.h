@@ -12,6 +12,6 @@ Result<TestEventResult> runTestEvent(ClusterMonitor &monitor, const CancelCheck 
                                      const CommandContext &context);
 
 /// Returns the steps of the test event that ran on `node`, for the output of --json.
-QJsonArray eventHopsToJson(const TestEventResult &result, const QString &node);
+QJsonArray testEventStepsToJson(const TestEventResult &result, const QString &node);
 
 } // namespace das

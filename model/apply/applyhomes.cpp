@@ -136,7 +136,7 @@ HomeChanges::HomeChanges(QString node, QString folder, const QList<FileChange> &
 }
 
 Result<QList<AppliedHome>> applyToHomes(const QList<HomeChanges> &homes, const QByteArray &planJson,
-                                        const Progress &progress)
+                                        const ProgressCallback &progress)
 {
     const Result<QList<HomeChanges>> changedHomes = resolveChangedHomes(homes);
     if (!changedHomes)

@@ -6,7 +6,7 @@
 
 #include "apply/backupset.h"
 #include "change/nodechanges.h"
-#include "support/longwork.h"
+#include "support/progresscallbacks.h"
 #include "support/result.h"
 
 #include <QList>
@@ -54,6 +54,6 @@ struct AppliedHome {
 /// links are broken, so that a linked file of another node does not change. node.sh follows the
 /// same rules, which tst_bothwriters verifies.
 Result<QList<AppliedHome>> applyToHomes(const QList<HomeChanges> &homes, const QByteArray &planJson,
-                                        const Progress &progress = {});
+                                        const ProgressCallback &progress = {});
 
 } // namespace das

@@ -60,7 +60,8 @@ QStringList foldersToCreate(const BackupSet &backup)
 }
 
 Result<> createBackup(BackupSet &backup, qsizetype homeIndex,
-                      const QList<MetadataFile> &metadataFiles, const BackupFiller &fillBackup)
+                      const QList<MetadataFile> &metadataFiles,
+                      const BackupContentWriter &fillBackup)
 {
     // Remove the unfinished backup that a crashed das-setup process may have left.
     QDir(backup.folder()).removeRecursively();
@@ -87,7 +88,8 @@ Result<> createBackup(BackupSet &backup, qsizetype homeIndex,
 /// Creates the backups, then writes the new files into the installation folders. The caller must
 /// lock the folders first, and must roll back if this function fails.
 Result<> backUpAndDeploy(QList<BackupSet> &backups, const QStringList &homes,
-                         const QList<MetadataFile> &metadataFiles, const BackupFiller &fillBackup)
+                         const QList<MetadataFile> &metadataFiles,
+                         const BackupContentWriter &fillBackup)
 {
     for (qsizetype i = 0; i < backups.size(); ++i) {
         if (const Result<> createResult = createBackup(backups[i], i, metadataFiles, fillBackup);
@@ -132,7 +134,7 @@ Error rollBackDeployment(QList<BackupSet> &backups, Error error)
 
 Result<QList<BackupSet>> deployWithBackups(const QStringList &homes,
                                            const QList<MetadataFile> &metadataFiles,
-                                           const BackupFiller &fillBackup)
+                                           const BackupContentWriter &fillBackup)
 {
     const Result<std::vector<HomeLock>> locks = lockAllHomes(homes);
     if (!locks)

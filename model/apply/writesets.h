@@ -8,7 +8,7 @@ namespace das {
 
 /// A callback that stores the old and the new version of each changed file in `backup`. It is
 /// called once per installation folder, and `homeIndex` is the index of that folder.
-using BackupFiller = std::function<Result<>(BackupSet &backup, qsizetype homeIndex)>;
+using BackupContentWriter = std::function<Result<>(BackupSet &backup, qsizetype homeIndex)>;
 
 /// A metadata file that is stored in every backup of one deployment.
 struct MetadataFile {
@@ -21,7 +21,7 @@ struct MetadataFile {
 /// Fails if a folder is locked, has an interrupted deployment or cannot be written.
 Result<QList<BackupSet>> deployWithBackups(const QStringList &homes,
                                            const QList<MetadataFile> &metadataFiles,
-                                           const BackupFiller &fillBackup);
+                                           const BackupContentWriter &fillBackup);
 
 /// Creates the parent folders for both backup copies of `file`. Fails if one cannot be created.
 Result<> createBackupCopyFolders(const BackupSet &backup, const BackupFileRecord &file);

@@ -87,7 +87,7 @@ Result<> checkVaultKeyIsUnchanged(const ProductProfile &profile, const PackSourc
     if (!isVaultEncrypted(profile, files))
         return {};
     const std::optional<ServerCertificate> installed =
-        inspectInstalledKeystore(pack, profile, files).survey.certificate;
+        inspectInstalledKeystore(pack, profile, files).inspection.certificate;
     if (installed && installed->publicKey == certificate.publicKey)
         return {};
     return failAtPlanSetting(
@@ -107,15 +107,15 @@ Result<ClusterKey> readClusterKey(const ClusterPlan &plan, const Secrets &secret
     if (!bytes)
         return failAtPlanSetting(kKeystorePlanKey, bytes.error());
     const QString password = secrets.value(kKeystorePasswordName);
-    const KeystoreInspectionResult survey = inspectKeystoreCached(
+    const KeystoreInspectionResult inspection = inspectKeystoreCached(
         *bytes, password.startsWith(kPasswordPlaceholderPrefix) ? QString() : password);
-    QList<KeystoreDefect> defects = keystoreDefects(survey);
-    if (const std::optional<KeystoreDefect> defect = vaultKeyDefect(survey);
+    QList<KeystoreDefect> defects = keystoreDefects(inspection);
+    if (const std::optional<KeystoreDefect> defect = vaultKeyDefect(inspection);
         defect && plan.cluster.secureVault)
         defects.append(*defect);
     if (!defects.isEmpty())
         return failAtPlanSetting(kKeystorePlanKey, {defects.first().text(), path});
-    return ClusterKey{*bytes, survey};
+    return ClusterKey{*bytes, inspection};
 }
 
 QStringList deployedKeystorePaths(const ProductProfile &profile)
@@ -148,16 +148,16 @@ Result<> addKeystoreFiles(const ProductProfile &profile, const PackSource &pack,
     if (!isKeystoreInstalled && !secrets.contains(kKeystorePasswordName))
         changes.refusalReason =
             Text::tr("%1 is missing; use --secrets FILE").arg(kKeystorePasswordName);
-    else if (!isKeystoreInstalled && !key.survey.certificate)
+    else if (!isKeystoreInstalled && !key.inspection.certificate)
         changes.refusalReason = Text::tr("A keystore in the PKCS12 format cannot be read without "
                                          "its password; convert it with `das-setup keys`");
-    if (!key.survey.certificate)
+    if (!key.inspection.certificate)
         return {};
-    changes.certificatePem = key.survey.certificate->toPem();
+    changes.certificatePem = key.inspection.certificate->toPem();
     PackFiles files(pack, profile);
     if (!isKeystoreInstalled) {
         if (Result<> vaultKeyCheck =
-                checkVaultKeyIsUnchanged(profile, pack, files, *key.survey.certificate);
+                checkVaultKeyIsUnchanged(profile, pack, files, *key.inspection.certificate);
             !vaultKeyCheck)
             return vaultKeyCheck;
         if (!files.value(u"keystore.password"_s).alias.isEmpty())
@@ -167,7 +167,7 @@ Result<> addKeystoreFiles(const ProductProfile &profile, const PackSource &pack,
         changes.files.append(binaryFileChange(path, *installed, key.bytes, kPrivateKeyMode,
                                               Text::tr("The cluster's key pair")));
     }
-    return addTruststore(profile, pack, files, *key.survey.certificate, changes);
+    return addTruststore(profile, pack, files, *key.inspection.certificate, changes);
 }
 
 } // namespace das

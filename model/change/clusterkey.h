@@ -19,7 +19,7 @@ struct ClusterKey {
     QByteArray bytes;
     /// The keystore's key aliases and certificate. The certificate is missing if the keystore is a
     /// PKCS #12 file whose password is unknown.
-    KeystoreInspectionResult survey;
+    KeystoreInspectionResult inspection;
 };
 
 /// Reads the keystore of `plan`, which must have one. Fails if it is unreadable, if its password in

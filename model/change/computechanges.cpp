@@ -385,9 +385,10 @@ Result<> NodeChangeCalculator::prepareKeystoreEdits(TemplateVariables &templateV
             return tl::unexpected(key.error());
         m_clusterKey = std::move(*key);
     }
-    templateVariables.flags[u"keystore.isPlanned"_s] = m_clusterKey->survey.certificate.has_value();
+    templateVariables.flags[u"keystore.isPlanned"_s] =
+        m_clusterKey->inspection.certificate.has_value();
     templateVariables.texts[u"keystore.location"_s] = kKeystoreLocation;
-    templateVariables.texts[u"keystore.alias"_s] = m_clusterKey->survey.alias;
+    templateVariables.texts[u"keystore.alias"_s] = m_clusterKey->inspection.alias;
     return {};
 }
 

@@ -66,10 +66,9 @@ private:
 /// applications are not copied.
 QStringList applicationsToCopy(const ProductProfile &profile, const Snapshot &files)
 {
-    QStringList paths = files.applications.value_or(Applications()).keys();
+    QStringList paths = files.applications.value_or(ArtifactHashes()).keys();
     paths.removeIf([&profile](const QString &path) {
-        return !path.startsWith(applicationFolder(profile) + u'/') ||
-               isWebApplication(profile, path);
+        return !path.startsWith(artifactFolder(profile) + u'/') || isWebApplication(profile, path);
     });
     return paths;
 }
@@ -91,7 +90,7 @@ Result<Snapshot> readInstallationFolder(const ProductProfile &profile, const QSt
             paths.append(root.relativeFilePath(files.next()));
     }
     Snapshot snapshot;
-    snapshot.applications = readApplications(**pack, profile);
+    snapshot.applications = readArtifactHashes(**pack, profile);
     paths += applicationsToCopy(profile, snapshot);
     snapshot.host = u"localhost"_s;
     snapshot.home = root.path();
@@ -212,7 +211,7 @@ QStringList missingApplicationNotes(const ProductProfile &profile,
         return {
             Text::tr("The applications in %1 are not copied, because the snapshot of %2 does not "
                      "list them; create it again")
-                .arg(applicationFolder(profile), templateNodeId)};
+                .arg(artifactFolder(profile), templateNodeId)};
     QStringList notes;
     for (QString path : templateNodeFiles.applications->keys()) {
         if (isWebApplication(profile, path) &&

@@ -71,7 +71,7 @@ ServerState determineServerState(const NodeState &state, const Result<LogFacts> 
 
 /// Adds the startup time and the cluster duties that the log shows, such as "coordinator" or
 /// "active", to the displayed details of `node`. Do not call it for a stopped server.
-void addClusterDutyDetails(const LogFacts &log, NodeDiagnosis &node)
+void addFailoverDetails(const LogFacts &log, NodeDiagnosis &node)
 {
     const auto addDetail = [&node](const LogFact &fact, const QString &text) {
         node.details.append(text.arg(fact.time.left(kLogTimeLength)));
@@ -82,15 +82,15 @@ void addClusterDutyDetails(const LogFacts &log, NodeDiagnosis &node)
         node.details.append(Text::tr("coordinator"));
     if (log.haRole.isKnown()) {
         const bool isActive = storesEvents(log);
-        node.receiverDuty = isActive ? Duty::Active : Duty::Standby;
+        node.receiverFailoverState = isActive ? FailoverState::Active : FailoverState::Standby;
         addDetail(log.haRole, isActive ? Text::tr("active receiver since %1")
                                        : Text::tr("standby receiver since %1"));
     }
     if (log.sparkClient.isKnown() && !log.clusteringDisabled.isKnown()) {
-        node.sparkDuty = Duty::Active;
+        node.sparkFailoverState = FailoverState::Active;
         addDetail(log.sparkClient, Text::tr("Spark leader since %1"));
     } else if (log.sparkMaster.isKnown()) {
-        node.sparkDuty = Duty::Standby;
+        node.sparkFailoverState = FailoverState::Standby;
         addDetail(log.sparkMaster, Text::tr("standby Spark master since %1"));
     }
     const auto shardCount = std::ranges::count_if(log.shards, [&log](const auto &owners) {
@@ -137,7 +137,7 @@ NodeDiagnosis diagnoseNode(const ProductProfile &profile, const ClusterPlan &pla
             checkHostObservations(profile, plan, state, node.state, log.value_or(LogFacts()));
     }
     if (log && !verdict.isDown)
-        addClusterDutyDetails(*log, node);
+        addFailoverDetails(*log, node);
     std::ranges::stable_sort(node.issues, std::greater{}, &Issue::severity);
     return node;
 }

@@ -24,7 +24,7 @@ QString serverStateName(ServerState state);
 
 /// Says whether a redundant server is active or on standby, according to the log of its running
 /// process.
-enum class Duty : quint8 { Unknown, Active, Standby };
+enum class FailoverState : quint8 { Unknown, Active, Standby };
 
 /// The state of one node, and its issues. All texts are translated.
 struct NodeDiagnosis {
@@ -34,8 +34,9 @@ struct NodeDiagnosis {
     /// taken as local time. It is invalid if nothing was observed.
     QDateTime observedAt = {};
     QStringList members = {}; ///< The other nodes that are known to be in one cluster with it.
-    Duty receiverDuty = Duty::Unknown;
-    Duty sparkDuty = Duty::Unknown; ///< Active for the analyzer that leads Spark.
+    FailoverState receiverFailoverState = FailoverState::Unknown;
+    FailoverState sparkFailoverState =
+        FailoverState::Unknown; ///< Active for the analyzer that leads Spark.
     /// Short facts for display, such as "started in 40 s" or "active since 2026-05-04 11:15".
     QStringList details = {};
     /// Errors come first, and a cause comes before its consequences. An issue of the whole cluster

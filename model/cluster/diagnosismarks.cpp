@@ -8,27 +8,28 @@ namespace das {
 
 namespace {
 
-/// Returns the most important of the status icons `marks`. An error ranks highest, and Mark::Passed
-/// lowest.
-Mark mostImportantStatusMark(const QList<Mark> &marks)
+/// Returns the most important of the status icons `marks`. An error ranks highest, and
+/// StatusMark::Passed lowest.
+StatusMark mostImportantStatusMark(const QList<StatusMark> &marks)
 {
-    for (const Mark mark : {Mark::Error, Mark::Busy, Mark::Unknown, Mark::Warning, Mark::Passed}) {
+    for (const StatusMark mark : {StatusMark::Error, StatusMark::Busy, StatusMark::Unknown,
+                                  StatusMark::Warning, StatusMark::Passed}) {
         if (marks.contains(mark))
             return mark;
     }
-    return Mark::None;
+    return StatusMark::None;
 }
 
 QList<Badge> activeOrStandbyBadges(const NodeDiagnosis &node)
 {
     QList<Badge> badges;
-    if (node.receiverDuty == Duty::Active)
+    if (node.receiverFailoverState == FailoverState::Active)
         badges.append({Text::tr("Active"), true});
-    else if (node.receiverDuty == Duty::Standby)
+    else if (node.receiverFailoverState == FailoverState::Standby)
         badges.append({Text::tr("Standby")});
-    if (node.sparkDuty == Duty::Active)
+    if (node.sparkFailoverState == FailoverState::Active)
         badges.append({Text::tr("Spark master"), true});
-    else if (node.sparkDuty == Duty::Standby)
+    else if (node.sparkFailoverState == FailoverState::Standby)
         badges.append({Text::tr("Spark standby")});
     return badges;
 }
@@ -38,26 +39,27 @@ ElementState runningCardState(const NodeDiagnosis &node)
     const auto count = [&node](Severity severity) {
         return static_cast<int>(std::ranges::count(node.issues, severity, &Issue::severity));
     };
-    ElementState state{.mark = Mark::Passed, .status = Text::tr("Running")};
+    ElementState state{.mark = StatusMark::Passed, .status = Text::tr("Running")};
     if (const int errors = count(Severity::Error); errors > 0)
-        state = {Mark::Error, Text::tr("Running, %n errors", nullptr, errors)};
+        state = {StatusMark::Error, Text::tr("Running, %n errors", nullptr, errors)};
     else if (const int warnings = count(Severity::Warning); warnings > 0)
-        state = {Mark::Warning, Text::tr("Running, %n warnings", nullptr, warnings)};
+        state = {StatusMark::Warning, Text::tr("Running, %n warnings", nullptr, warnings)};
     state.badges = activeOrStandbyBadges(node);
     return state;
 }
 
-Mark statusMarkForEventStep(const QList<EventHop> &hops, HopKind kind)
+StatusMark statusMarkForEventStep(const QList<TestEventStep> &eventSteps, TestEventStepKind kind)
 {
-    QList<Mark> marks;
-    for (const EventHop &hop : hops) {
+    QList<StatusMark> marks;
+    for (const TestEventStep &eventStep : eventSteps) {
         // The diagram has no arrow for the sign-in, so a running or failed sign-in is shown on the
         // arrow for sending. A passed sign-in is not shown, because it does not mean that an event
         // was sent.
-        const bool isUnfinishedSignIn = hop.kind == HopKind::SignIn && kind == HopKind::Send &&
-                                        hop.outcome != HopOutcome::Passed;
-        if (hop.kind == kind || isUnfinishedSignIn)
-            marks.append(markForHopOutcome(hop.outcome));
+        const bool isUnfinishedSignIn = eventStep.kind == TestEventStepKind::SignIn &&
+                                        kind == TestEventStepKind::Send &&
+                                        eventStep.outcome != TestEventStepOutcome::Passed;
+        if (eventStep.kind == kind || isUnfinishedSignIn)
+            marks.append(markForEventStepOutcome(eventStep.outcome));
     }
     return mostImportantStatusMark(marks);
 }
@@ -69,16 +71,16 @@ ElementState nodeCardState(const NodeDiagnosis &node)
     ElementState state;
     switch (node.state) {
     case ServerState::Unknown:
-        state = {node.hasError() ? Mark::Error : Mark::Unknown, Text::tr("Unknown")};
+        state = {node.hasError() ? StatusMark::Error : StatusMark::Unknown, Text::tr("Unknown")};
         break;
     case ServerState::Unreachable:
-        state = {Mark::Error, Text::tr("Unreachable")};
+        state = {StatusMark::Error, Text::tr("Unreachable")};
         break;
     case ServerState::Stopped:
-        state = {Mark::Error, Text::tr("Stopped")};
+        state = {StatusMark::Error, Text::tr("Stopped")};
         break;
     case ServerState::Starting:
-        state = {node.hasError() ? Mark::Error : Mark::Busy, Text::tr("Starting")};
+        state = {node.hasError() ? StatusMark::Error : StatusMark::Busy, Text::tr("Starting")};
         break;
     case ServerState::Running:
         state = runningCardState(node);
@@ -89,32 +91,32 @@ ElementState nodeCardState(const NodeDiagnosis &node)
     return state;
 }
 
-Mark overallClusterMark(const ClusterDiagnosis &diagnosis)
+StatusMark overallClusterMark(const ClusterDiagnosis &diagnosis)
 {
-    QList<Mark> marks;
+    QList<StatusMark> marks;
     for (const NodeDiagnosis &node : diagnosis.nodes)
         marks.append(nodeCardState(node).mark);
-    return marks.isEmpty() ? Mark::Unknown : mostImportantStatusMark(marks);
+    return marks.isEmpty() ? StatusMark::Unknown : mostImportantStatusMark(marks);
 }
 
-Mark markForHopOutcome(HopOutcome outcome)
+StatusMark markForEventStepOutcome(TestEventStepOutcome outcome)
 {
     switch (outcome) {
-    case HopOutcome::Running:
-        return Mark::Busy;
-    case HopOutcome::Passed:
-        return Mark::Passed;
-    case HopOutcome::Failed:
-        return Mark::Error;
-    case HopOutcome::NotReadBack:
-    case HopOutcome::Skipped:
+    case TestEventStepOutcome::Running:
+        return StatusMark::Busy;
+    case TestEventStepOutcome::Passed:
+        return StatusMark::Passed;
+    case TestEventStepOutcome::Failed:
+        return StatusMark::Error;
+    case TestEventStepOutcome::NotReadBack:
+    case TestEventStepOutcome::Skipped:
         break;
     }
-    return Mark::Unknown;
+    return StatusMark::Unknown;
 }
 
 TopologyState observedTopologyState(const ClusterPlan &plan, const ClusterDiagnosis &diagnosis,
-                                    const QList<EventHop> &hops)
+                                    const QList<TestEventStep> &eventSteps)
 {
     TopologyState state;
     const QStringList boxIds = nodeBoxIds(plan);
@@ -122,11 +124,14 @@ TopologyState observedTopologyState(const ClusterPlan &plan, const ClusterDiagno
         const NodeDiagnosis *node = diagnosis.find(plan.nodes[i].id);
         state.elements[boxIds[i]] = nodeCardState(node == nullptr ? NodeDiagnosis() : *node);
     }
-    state.elements[kPublishArrowId].mark = statusMarkForEventStep(hops, HopKind::Send);
-    state.elements[kStoreArrowId].mark = statusMarkForEventStep(hops, HopKind::Store);
-    state.elements[kIndexArrowId].mark = statusMarkForEventStep(hops, HopKind::Index);
-    if (state.element(kStoreArrowId).mark == Mark::Passed)
-        state.elements[eventStoreBox(plan)] = {Mark::Passed, Text::tr("Test event stored")};
+    state.elements[kPublishArrowId].mark =
+        statusMarkForEventStep(eventSteps, TestEventStepKind::Send);
+    state.elements[kStoreArrowId].mark =
+        statusMarkForEventStep(eventSteps, TestEventStepKind::Store);
+    state.elements[kIndexArrowId].mark =
+        statusMarkForEventStep(eventSteps, TestEventStepKind::Index);
+    if (state.element(kStoreArrowId).mark == StatusMark::Passed)
+        state.elements[eventStoreBox(plan)] = {StatusMark::Passed, Text::tr("Test event stored")};
     return state;
 }
 

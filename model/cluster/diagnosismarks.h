@@ -10,18 +10,19 @@
 namespace das {
 
 /// Returns how a node's box is shown in the topology diagram. Only a working node without warnings
-/// gets the status icon Mark::Passed.
+/// gets the status icon StatusMark::Passed.
 ElementState nodeCardState(const NodeDiagnosis &node);
 
-/// Returns the status icon for the whole cluster. It is Mark::Passed only if every node has passed.
-Mark overallClusterMark(const ClusterDiagnosis &diagnosis);
+/// Returns the status icon for the whole cluster. It is StatusMark::Passed only if every node has
+/// passed.
+StatusMark overallClusterMark(const ClusterDiagnosis &diagnosis);
 
-Mark markForHopOutcome(HopOutcome outcome);
+StatusMark markForEventStepOutcome(TestEventStepOutcome outcome);
 
 /// Returns the status icons of the topology diagram for a running cluster. A node that is missing
 /// from `diagnosis` is shown as unknown. External services get no icon, because a diagnosis does
-/// not contact them. The arrows show the results of `hops`, the steps of a test event.
+/// not contact them. The arrows show the results of `eventSteps`, the steps of a test event.
 TopologyState observedTopologyState(const ClusterPlan &plan, const ClusterDiagnosis &diagnosis,
-                                    const QList<EventHop> &hops);
+                                    const QList<TestEventStep> &eventSteps);
 
 } // namespace das

@@ -5,7 +5,7 @@
 /// whether a server may receive the administrator's password.
 
 #include "cluster/clusterstate.h"
-#include "support/longwork.h"
+#include "support/progresscallbacks.h"
 
 #include <QDeadlineTimer>
 #include <QSslSocket>

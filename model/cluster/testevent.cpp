@@ -35,8 +35,8 @@ private:
     NodeFailure accessDeniedFailure() const;
 
     void sendAndTraceEvent(const QString &receiver);
-    bool waitForStore(const EventHop &hop, const QString &token);
-    void waitForIndex(const EventHop &hop, const QString &token);
+    bool waitForStore(const TestEventStep &eventStep, const QString &token);
+    void waitForIndex(const TestEventStep &eventStep, const QString &token);
     NodeResult<bool> waitForArrival(std::chrono::seconds timeout,
                                     const std::function<NodeResult<bool>()> &hasArrived) const;
 
@@ -48,7 +48,7 @@ private:
     const TestEventOptions &m_options;
     AdminCredentials m_credentials;
     bool m_usesDefaultPassword;
-    HopLog m_log{m_options};
+    TestEventRecorder m_log{m_options};
 };
 
 TestEventResult TestEventRun::run()
@@ -75,24 +75,24 @@ QStringList TestEventRun::signInAtReceivers()
         readAdministratorName(running.first());
     QStringList signedInReceivers;
     for (const NodePlan &receiver : m_plan.nodesWith(Role::Receiver)) {
-        const EventHop hop{HopKind::SignIn, receiver.id, receiver.id};
+        const TestEventStep eventStep{TestEventStepKind::SignIn, receiver.id, receiver.id};
         const NodeState *state = m_monitor.state().find(receiver.id);
         m_log.restartClock();
         if (state == nullptr || state->failure) {
-            m_log.end(hop, HopOutcome::Skipped,
+            m_log.end(eventStep, TestEventStepOutcome::Skipped,
                       {Text::tr("The node could not be inspected, so its certificate is unknown"),
                        state == nullptr ? QString() : state->failure->remedy});
         } else if (!state->isRunning()) {
-            m_log.end(hop, HopOutcome::Failed,
+            m_log.end(eventStep, TestEventStepOutcome::Failed,
                       {Text::tr("The server is stopped"), Text::tr("Start it")});
         } else if (const NodeResult<bool> isPasswordAccepted = signIn(receiver.id);
                    !isPasswordAccepted) {
-            m_log.end(hop, HopOutcome::Failed, isPasswordAccepted.error());
+            m_log.end(eventStep, TestEventStepOutcome::Failed, isPasswordAccepted.error());
         } else if (*isPasswordAccepted) {
-            m_log.pass(hop, Text::tr("Signed in as %1").arg(m_credentials.user));
+            m_log.pass(eventStep, Text::tr("Signed in as %1").arg(m_credentials.user));
             signedInReceivers.append(receiver.id);
         } else {
-            m_log.end(hop, HopOutcome::Failed, accessDeniedFailure());
+            m_log.end(eventStep, TestEventStepOutcome::Failed, accessDeniedFailure());
             break; // Further attempts could lock the user out.
         }
         if (m_log.isCancelled())
@@ -116,7 +116,7 @@ void TestEventRun::readAdministratorName(const QString &node)
 
 NodeResult<bool> TestEventRun::signIn(const QString &receiver)
 {
-    m_log.begin({HopKind::SignIn, receiver, receiver},
+    m_log.begin({TestEventStepKind::SignIn, receiver, receiver},
                 Text::tr("Signing in as %1").arg(m_credentials.user));
     NodeResult<bool> isPasswordAccepted = clientFor(receiver).canSignIn();
     if (!isPasswordAccepted || *isPasswordAccepted || !m_usesDefaultPassword ||
@@ -146,68 +146,71 @@ NodeFailure TestEventRun::accessDeniedFailure() const
 void TestEventRun::sendAndTraceEvent(const QString &receiver)
 {
     const QString token = QUuid::createUuid().toString(QUuid::Id128);
-    const EventHop hop{HopKind::Send, receiver, receiver};
+    const TestEventStep eventStep{TestEventStepKind::Send, receiver, receiver};
     m_log.restartClock();
-    m_log.begin(hop, Text::tr("Sending the event"));
+    m_log.begin(eventStep, Text::tr("Sending the event"));
     if (const NodeResult<> sent = clientFor(receiver).send(receiver, token); !sent) {
-        m_log.end(hop, HopOutcome::Failed, sent.error());
+        m_log.end(eventStep, TestEventStepOutcome::Failed, sent.error());
         return;
     }
-    m_log.pass(hop, Text::tr("The server has acknowledged the event"));
+    m_log.pass(eventStep, Text::tr("The server has acknowledged the event"));
     const QString reader = runningNodesWith(Role::Dashboard).value(0, receiver);
-    if (waitForStore({HopKind::Store, reader, receiver}, token) &&
+    if (waitForStore({TestEventStepKind::Store, reader, receiver}, token) &&
         !m_plan.nodesWith(Role::Indexer).isEmpty())
-        waitForIndex({HopKind::Index, reader, receiver}, token);
+        waitForIndex({TestEventStepKind::Index, reader, receiver}, token);
 }
 
-bool TestEventRun::waitForStore(const EventHop &hop, const QString &token)
+bool TestEventRun::waitForStore(const TestEventStep &eventStep, const QString &token)
 {
-    m_log.begin(hop, Text::tr("Reading the event of %1 from the event store").arg(hop.receiver));
-    const EventClient client = clientFor(hop.node);
+    m_log.begin(eventStep,
+                Text::tr("Reading the event of %1 from the event store").arg(eventStep.receiver));
+    const EventClient client = clientFor(eventStep.node);
     const NodeResult<bool> isStored =
         waitForArrival(m_options.arrivalTimeout, [&] { return client.isStored(token); });
     if (!isStored)
-        m_log.end(hop, HopOutcome::NotReadBack, isStored.error());
+        m_log.end(eventStep, TestEventStepOutcome::NotReadBack, isStored.error());
     else if (*isStored)
-        m_log.pass(hop, Text::tr("The event store has the event of %1").arg(hop.receiver));
+        m_log.pass(eventStep,
+                   Text::tr("The event store has the event of %1").arg(eventStep.receiver));
     else
         m_log.end(
-            hop, HopOutcome::Failed,
+            eventStep, TestEventStepOutcome::Failed,
             {Text::tr("%1 has acknowledged the event, but the event store does not have it after "
                       "%2 s")
-                 .arg(hop.receiver, QString::number(m_options.arrivalTimeout.count())),
+                 .arg(eventStep.receiver, QString::number(m_options.arrivalTimeout.count())),
              Text::tr("Read the logs of the receivers, test their connection to the event store, "
                       "and check that %1 uses the same event store")
-                 .arg(hop.node)});
+                 .arg(eventStep.node)});
     return isStored.value_or(false);
 }
 
-void TestEventRun::waitForIndex(const EventHop &hop, const QString &token)
+void TestEventRun::waitForIndex(const TestEventStep &eventStep, const QString &token)
 {
-    m_log.begin(hop, Text::tr("Searching for the event of %1").arg(hop.receiver));
+    m_log.begin(eventStep, Text::tr("Searching for the event of %1").arg(eventStep.receiver));
     const bool areAllStopped =
         std::ranges::all_of(m_plan.nodesWith(Role::Indexer), [this](const NodePlan &node) {
             const NodeState *state = m_monitor.state().find(node.id);
             return state != nullptr && !state->failure && !state->isRunning();
         });
-    const EventClient client = clientFor(hop.node);
+    const EventClient client = clientFor(eventStep.node);
     const NodeResult<bool> isEventFound =
         waitForArrival(areAllStopped ? std::chrono::seconds(0) : m_options.arrivalTimeout,
                        [&] { return client.isIndexed(token); });
     const QString startIndexersAdvice = Text::tr("Start the indexers. All of them are stopped");
     if (!isEventFound)
-        m_log.end(hop, HopOutcome::NotReadBack,
+        m_log.end(eventStep, TestEventStepOutcome::NotReadBack,
                   {isEventFound.error().cause,
                    areAllStopped ? startIndexersAdvice : isEventFound.error().remedy});
     else if (*isEventFound)
-        m_log.pass(hop, Text::tr("A search finds the event of %1").arg(hop.receiver));
+        m_log.pass(eventStep, Text::tr("A search finds the event of %1").arg(eventStep.receiver));
     else
-        m_log.end(
-            hop, HopOutcome::Failed,
-            {Text::tr("The event of %1 is stored, but a search does not find it").arg(hop.receiver),
-             areAllStopped ? startIndexersAdvice
-                           : Text::tr("Restart an indexer that has dropped out of its group. If "
-                                      "the indexers have a backlog, test again later")});
+        m_log.end(eventStep, TestEventStepOutcome::Failed,
+                  {Text::tr("The event of %1 is stored, but a search does not find it")
+                       .arg(eventStep.receiver),
+                   areAllStopped
+                       ? startIndexersAdvice
+                       : Text::tr("Restart an indexer that has dropped out of its group. If "
+                                  "the indexers have a backlog, test again later")});
 }
 
 /// Polls `hasArrived` until it returns true or `timeout` passes. A failure ends the wait at once,

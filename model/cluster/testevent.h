@@ -6,7 +6,7 @@
 /// (facts: clients, acknowledgements), so only an event that was read back counts as arrived.
 
 #include "cluster/clustermonitor.h"
-#include "cluster/eventhop.h"
+#include "cluster/testeventstep.h"
 
 #include <chrono>
 
@@ -23,8 +23,9 @@ struct TestEventOptions {
     /// names the nodes and the data that remains afterwards. Without this callback, the test ends
     /// after signing in.
     std::function<bool(const QString &question)> confirmDeployment = {};
-    /// Receives each step when it begins, as HopOutcome::Running, and again when it has ended.
-    std::function<void(const EventHop &hop)> reportHop = {};
+    /// Receives each step when it begins, as TestEventStepOutcome::Running, and again when it has
+    /// ended.
+    std::function<void(const TestEventStep &eventStep)> reportStep = {};
     /// Cancels the test. The test stream is removed even then.
     CancelCheck isCancelled = {};
     /// The time limit for the receivers to deploy or remove the test stream, including the transfer

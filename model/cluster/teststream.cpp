@@ -18,7 +18,7 @@ constexpr QLatin1StringView kEventReceiverFolder{"eventreceivers"};
 } // namespace
 
 TestStream::TestStream(ClusterMonitor &monitor, QStringList receivers,
-                       const TestEventOptions &options, HopLog &log)
+                       const TestEventOptions &options, TestEventRecorder &log)
     : m_monitor(monitor),
       m_options(options),
       m_log(log),
@@ -37,17 +37,17 @@ bool TestStream::checkAndConfirmDeployment()
     for (const NodePlan &receiver : m_monitor.work().plan.nodesWith(Role::Receiver)) {
         const NodeState *state = m_monitor.state().find(receiver.id);
         if (state == nullptr || state->failure) {
-            m_log.end({HopKind::DeployStream, receiver.id}, HopOutcome::Skipped,
+            m_log.end({TestEventStepKind::DeployStream, receiver.id}, TestEventStepOutcome::Skipped,
                       {Text::tr("No event is sent while the state of a receiver is unknown, "
                                 "because each running receiver needs the test stream")});
             return false;
         }
     }
-    const EventHop hop{HopKind::DeployStream, m_targetNodes.first()};
+    const TestEventStep eventStep{TestEventStepKind::DeployStream, m_targetNodes.first()};
     const NodeState *state = m_monitor.state().find(m_targetNodes.first());
     if (state == nullptr || !state->isRunning()) {
         m_log.end(
-            hop, HopOutcome::Failed,
+            eventStep, TestEventStepOutcome::Failed,
             {Text::tr("This node commits the artifacts to Subversion, and was not seen running"),
              Text::tr("Start it, because only this node can deploy the test stream")});
         return false;
@@ -61,7 +61,8 @@ bool TestStream::checkAndConfirmDeployment()
         !m_log.isCancelled())
         return true;
     m_log.restartClock();
-    m_log.end(hop, HopOutcome::Skipped, {Text::tr("Deploying the test stream was not confirmed")});
+    m_log.end(eventStep, TestEventStepOutcome::Skipped,
+              {Text::tr("Deploying the test stream was not confirmed")});
     return false;
 }
 
@@ -69,7 +70,8 @@ bool TestStream::deploy()
 {
     m_log.restartClock();
     for (const QString &node : std::as_const(m_receivers))
-        m_log.begin({HopKind::DeployStream, node}, Text::tr("Waiting for the test stream"));
+        m_log.begin({TestEventStepKind::DeployStream, node},
+                    Text::tr("Waiting for the test stream"));
     removeEarlierStream();
     const QString id = QUuid::createUuid().toString(QUuid::Id128).left(8);
     const QList<NodeOutput> outputs =
@@ -78,7 +80,8 @@ bool TestStream::deploy()
     QStringList failedNodes;
     for (qsizetype i = 0; i < outputs.size(); ++i) {
         if (const std::optional<NodeFailure> &failure = outputs[i].failure) {
-            m_log.end({HopKind::DeployStream, m_targetNodes[i]}, HopOutcome::Failed, *failure);
+            m_log.end({TestEventStepKind::DeployStream, m_targetNodes[i]},
+                      TestEventStepOutcome::Failed, *failure);
             failedNodes.append(m_targetNodes[i]);
         }
     }
@@ -87,7 +90,7 @@ bool TestStream::deploy()
     for (const QString &node : std::as_const(m_receivers)) {
         if (!failedNodes.contains(node))
             m_log.end(
-                {HopKind::DeployStream, node}, HopOutcome::Skipped,
+                {TestEventStepKind::DeployStream, node}, TestEventStepOutcome::Skipped,
                 {Text::tr("The test stream could not be written to %1").arg(failedNodes.first())});
     }
     return false;
@@ -116,13 +119,13 @@ bool TestStream::waitForStream()
         const QStringList polledNodes = waiting;
         const QList<State> states = inspect(polledNodes);
         for (qsizetype i = 0; i < polledNodes.size(); ++i) {
-            const EventHop hop{HopKind::DeployStream, polledNodes[i]};
+            const TestEventStep eventStep{TestEventStepKind::DeployStream, polledNodes[i]};
             lastStreamStateByNode.insert(polledNodes[i], states[i]);
             if (const std::optional<NodeFailure> &failure = states[i].failure) {
-                m_log.end(hop, HopOutcome::Failed, *failure);
+                m_log.end(eventStep, TestEventStepOutcome::Failed, *failure);
                 waiting.removeOne(polledNodes[i]);
             } else if (states[i].deployed.size() == kTestStreamFileCount) {
-                m_log.pass(hop,
+                m_log.pass(eventStep,
                            Text::tr("The server has deployed the stream %1").arg(kTestStreamName));
                 waiting.removeOne(polledNodes[i]);
                 ++readyReceiverCount;
@@ -131,7 +134,7 @@ bool TestStream::waitForStream()
         return waiting.isEmpty();
     });
     for (const QString &node : std::as_const(waiting))
-        m_log.end({HopKind::DeployStream, node}, HopOutcome::Failed,
+        m_log.end({TestEventStepKind::DeployStream, node}, TestEventStepOutcome::Failed,
                   streamNotDeployedFailure(node, lastStreamStateByNode.value(node)));
     return readyReceiverCount == m_receivers.size();
 }
@@ -154,17 +157,17 @@ void TestStream::cleanUp()
 {
     m_log.restartClock();
     for (const QString &node : std::as_const(m_targetNodes))
-        m_log.begin({HopKind::CleanUp, node}, Text::tr("Removing the test stream"));
+        m_log.begin({TestEventStepKind::CleanUp, node}, Text::tr("Removing the test stream"));
     const QList<NodeOutput> outputs = removeFiles();
     for (qsizetype i = 0; i < m_targetNodes.size(); ++i) {
-        const EventHop hop{HopKind::CleanUp, m_targetNodes[i]};
+        const TestEventStep eventStep{TestEventStepKind::CleanUp, m_targetNodes[i]};
         if (const std::optional<NodeFailure> &failure = outputs[i].failure)
-            m_log.end(hop, HopOutcome::Failed,
+            m_log.end(eventStep, TestEventStepOutcome::Failed,
                       {failure->cause, Text::tr("Delete the three files named %1 below "
                                                 "repository/deployment/server on this node")
                                            .arg(kTestStreamName)});
         else
-            m_log.pass(hop, Text::tr("The files of the test stream are removed"));
+            m_log.pass(eventStep, Text::tr("The files of the test stream are removed"));
     }
 }
 

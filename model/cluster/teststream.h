@@ -1,6 +1,6 @@
 #pragma once
 
-#include "cluster/hoplog.h"
+#include "cluster/testeventrecorder.h"
 
 namespace das {
 
@@ -11,7 +11,7 @@ class TestStream {
 public:
     /// Prepares the test stream for `receivers`, which are the IDs of the running receivers.
     TestStream(ClusterMonitor &monitor, QStringList receivers, const TestEventOptions &options,
-               HopLog &log);
+               TestEventRecorder &log);
 
     /// Returns true if the stream can be deployed and the user agrees.
     bool checkAndConfirmDeployment();
@@ -40,7 +40,7 @@ private:
 
     ClusterMonitor &m_monitor;
     const TestEventOptions &m_options;
-    HopLog &m_log;
+    TestEventRecorder &m_log;
     QStringList m_receivers;
     /// The nodes to which the stream's files are written. A node that only reads the event does not
     /// need them (facts: clients, test stream).

@@ -25,10 +25,10 @@ namespace {
 
 constexpr int kPollIntervalMs = 200;
 constexpr int kExitTimeoutMs = 5000;
-/// The number of waves (batches of parallel steps) that one ansible-playbook process can run. The
+/// The number of batches of parallel steps that one ansible-playbook process can run. The
 /// process needs all its playbooks when it starts, so it is restarted after this number.
 constexpr qsizetype kMaxBatchesPerAnsibleProcess = 32;
-/// das_progress.py prints this line when a wave has ended and the process waits for the next one.
+/// das_progress.py prints this line when a batch has ended and the process waits for the next one.
 constexpr QByteArrayView kAnsibleReadyLine = "ready\n";
 
 QString stepHostName(qsizetype index)
@@ -83,8 +83,8 @@ void addInventoryHost(YAML::Emitter &yaml, const SshConnection &connection, cons
     yaml << YAML::EndMap;
 }
 
-Result<> writeWaveFiles(const QList<AnsibleStep> &steps, const SshSession &ssh,
-                        const QString &folder)
+Result<> writeBatchFiles(const QList<AnsibleStep> &steps, const SshSession &ssh,
+                         const QString &folder)
 {
     QDir().mkpath(folder); // If this fails, writeFile() reports the reason.
     YAML::Emitter yaml;
@@ -161,10 +161,10 @@ Result<QList<NodeOutput>> AnsibleRunner::run(const QList<AnsibleStep> &steps,
 {
     // The input files for Ansible contain passwords, so they are deleted as soon as these steps
     // end.
-    QDir waveFolder(m_folder + u"/wave"_s);
-    const auto removeWaveFiles = qScopeGuard([&waveFolder] { waveFolder.removeRecursively(); });
+    QDir batchFolder(m_folder + u"/batch"_s);
+    const auto removeBatchFiles = qScopeGuard([&batchFolder] { batchFolder.removeRecursively(); });
     const Result<> started =
-        writeWaveFiles(steps, m_ssh, waveFolder.path()).and_then([this] { return startWave(); });
+        writeBatchFiles(steps, m_ssh, batchFolder.path()).and_then([this] { return startBatch(); });
     if (!started)
         return tl::unexpected(started.error());
     QByteArray output;
@@ -191,7 +191,7 @@ Result<QList<NodeOutput>> AnsibleRunner::run(const QList<AnsibleStep> &steps,
     return outputs;
 }
 
-Result<> AnsibleRunner::startWave()
+Result<> AnsibleRunner::startBatch()
 {
     // Check whether ansible-playbook has exited in the meantime. Without an event loop, QProcess
     // notices that only in waitForFinished().
@@ -199,7 +199,7 @@ Result<> AnsibleRunner::startWave()
         return writeAnsibleStepRunnerFiles(m_folder)
             .and_then(findAnsible)
             .and_then([this](const QString &program) { return startProcess(program); });
-    m_process.readAllStandardError(); // Discards the warnings of earlier waves.
+    m_process.readAllStandardError(); // Discards the warnings of earlier batches.
     m_process.write("\n");
     return {};
 }
@@ -216,7 +216,7 @@ Result<> AnsibleRunner::startProcess(const QString &program)
     m_process.setWorkingDirectory(m_folder);
     // Ctrl-C must not end Ansible and ssh in the middle of a step.
     m_process.setChildProcessModifier([] { ::setsid(); });
-    m_process.start(program, QStringList(u"--inventory=wave/inventory.yml"_s) +
+    m_process.start(program, QStringList(u"--inventory=batch/inventory.yml"_s) +
                                  QStringList(kMaxBatchesPerAnsibleProcess, u"step.yml"_s));
     if (!m_process.waitForStarted())
         return fail(m_process.errorString(), program);

@@ -15,7 +15,7 @@ struct AnsibleStep {
     QString pack = {}; ///< The zip of the product pack, if the host needs it.
 };
 
-/// Runs the steps of a deployment with ansible-playbook, one batch of parallel steps (a "wave") at
+/// Runs the steps of a deployment with ansible-playbook, one batch of parallel steps at
 /// a time. Ansible is slow to start, so its process is kept alive between batches until the runner
 /// is destroyed.
 class AnsibleRunner {
@@ -33,7 +33,7 @@ public:
     Result<QList<NodeOutput>> run(const QList<AnsibleStep> &steps, const CancelCheck &mustAbort);
 
 private:
-    Result<> startWave();
+    Result<> startBatch();
     Result<> startProcess(const QString &program);
     void killProcess();
 

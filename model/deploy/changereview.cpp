@@ -117,38 +117,39 @@ void ChangeReview::selectNodesWithLocalFiles()
         m_sources.removeIf(needsPack);
 }
 
-Baseline ChangeReview::baseline(qsizetype index) const
+DiffBaseline ChangeReview::baseline(qsizetype index) const
 {
     const auto &[node, path] = m_sources[index];
     if (path == node.folderOnThisComputer())
-        return Baseline::Folder;
+        return DiffBaseline::Folder;
     if (path == node.snapshot)
-        return Baseline::Snapshot;
+        return DiffBaseline::Snapshot;
     return node.localFolder.isEmpty() && lastDeploymentOf(node) != nullptr
-               ? Baseline::LastDeployment
-               : Baseline::OriginalFiles;
+               ? DiffBaseline::LastDeployment
+               : DiffBaseline::OriginalFiles;
 }
 
 std::optional<FolderMove> ChangeReview::move(qsizetype index) const
 {
     const NodePlan &node = m_sources[index].node;
     switch (baseline(index)) {
-    case Baseline::Folder:
+    case DiffBaseline::Folder:
         return localFolderMove(m_sources[index], m_work.plan);
-    case Baseline::Snapshot:
+    case DiffBaseline::Snapshot:
         return plannedFolderMove(node);
-    case Baseline::LastDeployment:
+    case DiffBaseline::LastDeployment:
         if (const QString &from = lastDeploymentOf(node)->plan.node(node.id)->home;
             from != node.home)
             return FolderMove{from, node.home};
         break;
-    case Baseline::OriginalFiles:
+    case DiffBaseline::OriginalFiles:
         break;
     }
     return std::nullopt;
 }
 
-Result<> ChangeReview::run(const std::function<NodeTask()> &newTask, const Progress &progress) const
+Result<> ChangeReview::run(const std::function<NodeTask()> &newTask,
+                           const ProgressCallback &progress) const
 {
     const auto newReviewTask = [&]() -> NodeTask {
         return [this, task = newTask()](int index, const NodeChanges &changes,
@@ -175,7 +176,7 @@ NodeChanges ChangeReview::changesNotYetDeployed(const NodeChanges &changes, qsiz
 {
     const NodeSource &source = m_sources[index];
     NodeChanges pending = changes;
-    if (baseline(index) == Baseline::LastDeployment) {
+    if (baseline(index) == DiffBaseline::LastDeployment) {
         const DeploymentRecord &record = *lastDeploymentOf(source.node);
         const DeploymentInput previous =
             inputForPreviousDeployment(record.plan, m_work, m_previousSecrets);
@@ -186,7 +187,7 @@ NodeChanges ChangeReview::changesNotYetDeployed(const NodeChanges &changes, qsiz
                 [](const FileChange &file) { return file.path.endsWith(".jks"_L1); });
         if (deployed) // If the earlier changes cannot be computed, all files count as pending.
             pending.files = fileChangesSinceDeployment(deployed->files, changes.files);
-    } else if (baseline(index) == Baseline::Folder && !changes.files.isEmpty() &&
+    } else if (baseline(index) == DiffBaseline::Folder && !changes.files.isEmpty() &&
                QFileInfo::exists(backupFolder(source.path))) {
         recomputeSettingChangesAgainstFolder(pending, source, m_work);
     }

@@ -11,7 +11,7 @@
 namespace das {
 
 /// The files with which a node's planned configuration is compared.
-enum class Baseline : quint8 {
+enum class DiffBaseline : quint8 {
     OriginalFiles,  ///< The product pack. Nothing is known about the node.
     Folder,         ///< The node's installation folder on this computer.
     Snapshot,       ///< The copy of the node's configuration that an import has saved.
@@ -35,7 +35,7 @@ public:
     /// snapshot.
     const QList<NodeSource> &sources() const { return m_sources; }
     /// Returns which files the plan is compared with for the node at `index` in sources().
-    Baseline baseline(qsizetype index) const;
+    DiffBaseline baseline(qsizetype index) const;
     /// Returns the old and the new installation folder of the node at `index`, or std::nullopt if
     /// the plan does not change that folder.
     std::optional<FolderMove> move(qsizetype index) const;
@@ -43,7 +43,8 @@ public:
     /// Computes the file changes that each node still needs, and passes them to a callback that
     /// `newTask` creates. Only the values that differ from the node's known files are listed. Fails
     /// if a file cannot be read or edited.
-    Result<> run(const std::function<NodeTask()> &newTask, const Progress &progress = {}) const;
+    Result<> run(const std::function<NodeTask()> &newTask,
+                 const ProgressCallback &progress = {}) const;
 
 private:
     const DeploymentRecord *lastDeploymentOf(const NodePlan &node) const;

@@ -202,8 +202,8 @@ NodeCommandLine hostCheckCommand(const DeploymentRun &run, const QString &node)
 QList<NodeCommandLine> hostCheckCommands(const DeploymentRun &run)
 {
     QList<NodeCommandLine> checks;
-    for (const Wave &wave : run.schedule.waves) {
-        for (const auto &[node, action] : wave) {
+    for (const StepBatch &batch : run.schedule.batches) {
+        for (const auto &[node, action] : batch) {
             const QString restoreTo = restoreTargetBackup(action);
             if (!restoreTo.isEmpty())
                 checks.append({node, {u"undo"_s, u"--check"_s, u"--to"_s, restoreTo}});
@@ -291,8 +291,8 @@ template <typename Action>
 QStringList receiversWithAction(const DeploymentRun &run)
 {
     QStringList receivers;
-    for (const Wave &wave : run.schedule.waves) {
-        for (const auto &[node, action] : wave) {
+    for (const StepBatch &batch : run.schedule.batches) {
+        for (const auto &[node, action] : batch) {
             if (std::holds_alternative<Action>(action) &&
                 run.inspector.node(node).roles.testFlag(Role::Receiver))
                 receivers.append(node);
@@ -368,10 +368,11 @@ Result<> reviewChanges(DeploymentRun &run)
         if (pending.move)
             review.movingNodes.append(pending.bundle.nodeId);
     }
-    for (const Wave &wave : std::as_const(run.schedule.waves))
+    for (const StepBatch &batch : std::as_const(run.schedule.batches))
         review.removedNodeCount += int(std::ranges::count_if(
-            wave, [&run](const NodeStep &step) { return !run.work.plan.node(step.node); }));
-    if (!run.schedule.waves.isEmpty() && options.confirmChanges && !options.confirmChanges(review))
+            batch, [&run](const NodeStep &step) { return !run.work.plan.node(step.node); }));
+    if (!run.schedule.batches.isEmpty() && options.confirmChanges &&
+        !options.confirmChanges(review))
         run.result.outcome = Outcome::Declined;
     return {};
 }
@@ -380,9 +381,9 @@ Result<> reviewChanges(DeploymentRun &run)
 /// password that the database refuses.
 Result<> createDatabases(DeploymentRun &run)
 {
-    if (run.isUndo() || !run.options.prepareDatabases || run.schedule.waves.isEmpty())
+    if (run.isUndo() || !run.options.prepareDatabases || run.schedule.batches.isEmpty())
         return {};
-    const QString node = run.schedule.waves.first().first().node;
+    const QString node = run.schedule.batches.first().first().node;
     run.showActivity({node}, Text::tr("creating databases and tables"));
     const Result<QString> summary =
         run.options.prepareDatabases([&run] { return run.stopRequest() != StopRequest::None; });
@@ -420,7 +421,7 @@ Result<> diagnoseCluster(DeploymentRun &run)
     if (run.isUndo())
         return {};
     const auto inspectAndDiagnose = [&run] {
-        if (!run.schedule.waves.isEmpty())
+        if (!run.schedule.batches.isEmpty())
             run.inspect(run.nodeIds());
         run.result.diagnosis = diagnose(*run.work.profile, run.work.plan, run.state);
     };
@@ -428,7 +429,7 @@ Result<> diagnoseCluster(DeploymentRun &run)
     const auto isDroppedIndexer = [](const NodeDiagnosis &node) {
         return node.hasIssue(kDroppedIndexerIssueId);
     };
-    if (run.schedule.waves.isEmpty() ||
+    if (run.schedule.batches.isEmpty() ||
         std::ranges::none_of(run.result.diagnosis.nodes, isDroppedIndexer))
         return {};
     return rejoinDroppedIndexers(run, run.nodeIds()).map(inspectAndDiagnose);
@@ -478,7 +479,7 @@ Result<> updateSnapshotFiles(DeploymentRun &run)
 {
     QStringList nodes = run.nodeIds();
     nodes.removeIf([&run](const QString &node) {
-        return run.schedule.waves.isEmpty() || !isSnapshotFile(run.inspector.node(node).snapshot);
+        return run.schedule.batches.isEmpty() || !isSnapshotFile(run.inspector.node(node).snapshot);
     });
     // An undo may have moved nodes back to their previous installation folders. Inspect them again,
     // so that the configuration is copied from the right folder.
@@ -517,7 +518,7 @@ constexpr Phase kReviewPhases[]{
 constexpr Phase kChangePhases[]{
     {QT_TRANSLATE_NOOP("das", "Checking the running servers"), checkRunningNodesFormOneCluster},
     {QT_TRANSLATE_NOOP("das", "Preparing the databases"), createDatabases},
-    {QT_TRANSLATE_NOOP("das", "Configuring the nodes"), runWaves},
+    {QT_TRANSLATE_NOOP("das", "Configuring the nodes"), runBatches},
     {QT_TRANSLATE_NOOP("das", "Checking the cluster"), diagnoseCluster},
     {QT_TRANSLATE_NOOP("das", "Checking the cluster"), checkCluster},
     {QT_TRANSLATE_NOOP("das", "Recording the deployment"), recordHistory},

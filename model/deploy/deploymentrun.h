@@ -33,7 +33,7 @@ struct DeploymentRun {
     QStringList unreachableNodes;
     bool hasReleasedLocks = false;
     bool closesEventPorts = false; ///< True if the user allows the temporary firewall rule.
-    int waveCount = 0;             ///< The number of waves so far, which makes job IDs unique.
+    int batchCount = 0;            ///< The number of batches so far, which makes job IDs unique.
     DeploymentResult result;
 
     bool isUndo() const { return options.kind == DeploymentKind::Undo; }
@@ -69,10 +69,10 @@ NodeFailure notInClusterFailure(const QString &member);
 /// The function itself fails only if Ansible cannot be run.
 Result<> rejoinDroppedIndexers(DeploymentRun &run, const QStringList &witnesses);
 
-/// Runs the scheduled waves (batches of parallel steps), and checks the cluster between them. Stops
-/// at the first wave in which a node fails. The function itself fails only if Ansible cannot be
+/// Runs the scheduled batches of parallel steps, and checks the cluster between them. Stops
+/// at the first batch in which a node fails. The function itself fails only if Ansible cannot be
 /// run.
-Result<> runWaves(DeploymentRun &run);
+Result<> runBatches(DeploymentRun &run);
 
 /// Releases the lock on all nodes that can be reached. If `isFinished` is true, their history
 /// records that the deployment is complete. Fails if Ansible cannot be run.

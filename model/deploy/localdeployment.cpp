@@ -195,7 +195,7 @@ std::optional<FolderMove> localFolderMove(const NodeSource &source, const Cluste
 }
 
 Result<LocalResult> deployLocally(const DeploymentInput &work, const QList<LocalFolder> &folders,
-                                  const Progress &progress)
+                                  const ProgressCallback &progress)
 {
     if (const Result<> checked = checkLocalFolders(work, folders); !checked)
         return tl::unexpected(checked.error());

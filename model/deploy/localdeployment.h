@@ -34,7 +34,7 @@ std::optional<FolderMove> localFolderMove(const NodeSource &source, const Cluste
 /// Fails before the first change if the pack is needed and is not a zip, or if the server of a
 /// moving node runs. After a later failure, unpacked folders remain and moved nodes stay moved.
 Result<LocalResult> deployLocally(const DeploymentInput &work, const QList<LocalFolder> &folders,
-                                  const Progress &progress = {});
+                                  const ProgressCallback &progress = {});
 
 /// Undoes the last deployment like restoreHomes(). If that deployment has moved a node, the node
 /// returns to its previous folder, which RestoredHome::home then names. Also fails if the server of

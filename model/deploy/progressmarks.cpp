@@ -34,10 +34,10 @@ QString completedStepText(DeploymentStep step)
 ElementState progressCardState(const NodeProgress &node)
 {
     if (node.hasFailed)
-        return {Mark::Error, Text::tr("Failed"), node.message};
+        return {StatusMark::Error, Text::tr("Failed"), node.message};
     if (node.isBusy())
-        return {Mark::Busy, Text::tr("In progress"), node.activity};
-    return {node.step == DeploymentStep::Joined ? Mark::Passed : Mark::Unknown,
+        return {StatusMark::Busy, Text::tr("In progress"), node.activity};
+    return {node.step == DeploymentStep::Joined ? StatusMark::Passed : StatusMark::Unknown,
             completedStepText(node.step), node.message};
 }
 

@@ -71,13 +71,14 @@ public:
             found->text = text;
     }
 
-    void addWave(const QStringList &nodes, const std::function<NodeAction(const QString &)> &action)
+    void addBatch(const QStringList &nodes,
+                  const std::function<NodeAction(const QString &)> &action)
     {
-        Wave wave;
+        StepBatch batch;
         for (const QString &node : nodes)
-            wave.append({node, action(node)});
-        if (!wave.isEmpty())
-            m_schedule.waves.append(wave);
+            batch.append({node, action(node)});
+        if (!batch.isEmpty())
+            m_schedule.batches.append(batch);
     }
 
     void start(const QStringList &nodes)
@@ -92,18 +93,18 @@ public:
                     nodesToStart.append(node.id);
             }
             if (!nodesToStart.isEmpty() && m_runningNodes.isEmpty() && nodes.size() > 1)
-                m_schedule.waves.append(
+                m_schedule.batches.append(
                     {{nodesToStart.first(), StartServer{true, m_indexOwners.inheritedIndexNodeId(
                                                                   nodesToStart.first())}}});
             for (qsizetype i = 0; i < nodesToStart.size(); i += kMaxParallelStarts)
-                addWave(nodesToStart.mid(i, kMaxParallelStarts), startServer);
+                addBatch(nodesToStart.mid(i, kMaxParallelStarts), startServer);
             m_runningNodes += nodesToStart;
         }
     }
 
     void stop(const QStringList &nodes)
     {
-        addWave(nodes, [](const QString &) { return StopServer{}; });
+        addBatch(nodes, [](const QString &) { return StopServer{}; });
         m_runningNodes.removeIf([&nodes](const QString &node) { return nodes.contains(node); });
         m_schedule.stopsServers = true;
     }
@@ -124,7 +125,7 @@ public:
         announce({node}, isOnlyNodeWithRole
                              ? Text::tr("%1; no other node takes over meanwhile").arg(reason)
                              : reason);
-        m_schedule.waves.append({{node, RestartServer{nodesTakingOverRoles, restoreTo}}});
+        m_schedule.batches.append({{node, RestartServer{nodesTakingOverRoles, restoreTo}}});
         m_schedule.stopsServers = true;
     }
 
@@ -143,11 +144,11 @@ public:
             announce({name}, Text::tr("%1: it hands its index shards to the other indexers and "
                                       "stops, and its original files are restored")
                                  .arg(reason));
-            m_schedule.waves.append({{name, RemoveNode{u"-"_s, true, true}}});
+            m_schedule.batches.append({{name, RemoveNode{u"-"_s, true, true}}});
         }
         announce(names,
                  Text::tr("%1: its server stops, and its original files are restored").arg(reason));
-        addWave(names, [](const QString &) { return RemoveNode{u"-"_s, true}; });
+        addBatch(names, [](const QString &) { return RemoveNode{u"-"_s, true}; });
         m_schedule.stopsServers = m_schedule.stopsServers || !nodes.isEmpty();
     }
 
@@ -159,14 +160,14 @@ public:
         const auto isPlannedNode = [this](const NodeStep &step) {
             return m_nodesInStartOrder.contains(step.node);
         };
-        const Wave first = m_schedule.waves.value(0);
-        const bool firstWaveLocksAllNodes =
+        const StepBatch first = m_schedule.batches.value(0);
+        const bool firstBatchLocksAllNodes =
             std::ranges::count_if(first, isPlannedNode) == m_nodesInStartOrder.size() &&
             std::holds_alternative<InstallFiles>(first.value(0).action);
-        if (!firstWaveLocksAllNodes && (!first.isEmpty() || locksWithoutChanges)) {
-            const QList<Wave> changes = std::exchange(m_schedule.waves, {});
-            addWave(m_nodesInStartOrder, [](const QString &) { return LockNode{}; });
-            m_schedule.waves += changes;
+        if (!firstBatchLocksAllNodes && (!first.isEmpty() || locksWithoutChanges)) {
+            const QList<StepBatch> changes = std::exchange(m_schedule.batches, {});
+            addBatch(m_nodesInStartOrder, [](const QString &) { return LockNode{}; });
+            m_schedule.batches += changes;
         }
         std::ranges::stable_sort(m_schedule.announcements, {}, &Announcement::turn);
         return std::move(m_schedule);
@@ -294,7 +295,7 @@ Result<NodesByAction> groupNodesByAction(ScheduleBuilder &builder,
 void scheduleInstallation(ScheduleBuilder &builder, const QStringList &targets,
                           const NodesByAction &nodes)
 {
-    builder.addWave(targets, [&nodes](const QString &node) {
+    builder.addBatch(targets, [&nodes](const QString &node) {
         return InstallFiles{!nodes.nodesToUpdateWithoutRestart.contains(node)};
     });
 }
@@ -587,14 +588,14 @@ Schedule scheduleUndo(const ClusterPlan &plan, const ClusterState &state, bool m
                          Text::tr("restarts together with all others; the database must accept the "
                                   "previous password"));
         builder.stop(nodes.nodesToRestart);
-        builder.addWave(nodes.nodesToRestart, restoreFiles);
+        builder.addBatch(nodes.nodesToRestart, restoreFiles);
     }
     for (const QString &node :
          restartsAllServersAtOnce ? QStringList() : builder.restartOrder(nodes.nodesToRestart))
         builder.restart(node, Text::tr("restarts with its previous files"), nodes.restoreTo[node]);
-    builder.addWave(nodes.nodesToRestoreWithoutRestart, restoreFiles);
+    builder.addBatch(nodes.nodesToRestoreWithoutRestart, restoreFiles);
     builder.announce(nodes.nodesToStop, Text::tr("stops, and its previous files are restored"));
-    builder.addWave(nodes.nodesToStop, [&](const QString &node) {
+    builder.addBatch(nodes.nodesToStop, [&](const QString &node) {
         return RemoveNode{.restoreTo = nodes.restoreTo[node],
                           .releasesShards =
                               !restartsAllServersAtOnce && nodes.indexersToStop.contains(node)};

@@ -66,7 +66,7 @@ struct NodeStep {
 
 /// A batch of deployment steps that run in parallel on different nodes. All have the same kind of
 /// action. The cluster's health is checked before the next batch starts.
-using Wave = QList<NodeStep>;
+using StepBatch = QList<NodeStep>;
 
 /// A message that tells the user what a deployment will do with a node.
 struct Announcement {
@@ -77,7 +77,8 @@ struct Announcement {
 };
 
 struct Schedule {
-    QList<Wave> waves = {}; ///< The waves in order. The list is empty if there is nothing to do.
+    QList<StepBatch> batches =
+        {}; ///< The batches in order. The list is empty if there is nothing to do.
     /// The planned action of each node for display, in deployment order. Empty for a first
     /// deployment, in which all nodes simply start in order.
     QList<Announcement> announcements = {};

@@ -107,7 +107,7 @@ public:
         stagePlaybooksAndVariables();
     }
 
-    Result<> stageBundles(DeploymentInput work, const Progress &progress)
+    Result<> stageBundles(DeploymentInput work, const ProgressCallback &progress)
     {
         // A node that was imported from a snapshot (a copy of its configuration) already has its
         // optional passwords. Use placeholders only for those that the user has entered again.
@@ -246,7 +246,7 @@ Result<> writeAnsibleStepRunnerFiles(const QString &folder)
 }
 
 Result<ExportResult> writeAnsible(const DeploymentInput &work, const QString &folder,
-                                  const Progress &progress, ForeignExportPolicy otherPlan)
+                                  const ProgressCallback &progress, ForeignExportPolicy otherPlan)
 {
     if (const Result<> supported = checkAnsibleSupport(work.plan); !supported)
         return tl::unexpected(supported.error());

@@ -5,7 +5,7 @@
 /// uses.
 
 #include "export/bundle.h"
-#include "support/longwork.h"
+#include "support/progresscallbacks.h"
 
 namespace das {
 
@@ -19,7 +19,7 @@ Result<> checkAnsibleSupport(const ClusterPlan &plan);
 /// or cancelled export leaves nothing behind. The settings and the vault of an earlier export of
 /// the same plan are kept.
 Result<ExportResult> writeAnsible(const DeploymentInput &work, const QString &folder,
-                                  const Progress &progress = {},
+                                  const ProgressCallback &progress = {},
                                   ForeignExportPolicy otherPlan = ForeignExportPolicy::Refuse);
 
 /// Writes the files that run one step of node.sh on many hosts: ansible.cfg, step.yml and the two

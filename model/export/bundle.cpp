@@ -128,7 +128,7 @@ QStringList notesOfNodes(const QList<NodeChanges> &changes)
 }
 
 Result<ExportResult> writeBundles(const DeploymentInput &work, const QString &folder,
-                                  const Progress &progress, BundleKind kind,
+                                  const ProgressCallback &progress, BundleKind kind,
                                   ForeignExportPolicy otherPlan)
 {
     std::optional<ProductPackZip> pack;

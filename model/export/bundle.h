@@ -11,7 +11,7 @@
 #include "export/stagedfolder.h"
 #include "plan/clusterplan.h"
 #include "profile/ports.h"
-#include "support/longwork.h"
+#include "support/progresscallbacks.h"
 #include "support/result.h"
 #include "work/deploymentinput.h"
 
@@ -81,7 +81,7 @@ enum class BundleKind : quint8 { ChangedFiles, WholePack };
 /// BundleKind::WholePack fails if the product pack is not a zip, or if a node's files come from a
 /// snapshot (an imported copy of its configuration).
 Result<ExportResult> writeBundles(const DeploymentInput &work, const QString &folder,
-                                  const Progress &progress = {},
+                                  const ProgressCallback &progress = {},
                                   BundleKind kind = BundleKind::ChangedFiles,
                                   ForeignExportPolicy otherPlan = ForeignExportPolicy::Refuse);
 

@@ -178,10 +178,10 @@ QString productVariables(const ProductProfile &profile)
 /// installation folder to the new one in a product update (facts: files, updated pack).
 QString folderMoveShellVariables(const ProductProfile &profile, const ClusterPlan &plan)
 {
-    const QString server = applicationFolder(profile) + u"/../../../"_s;
+    const QString server = artifactFolder(profile) + u"/../../../"_s;
     const QString patches = QDir::cleanPath(profile.osgiBundleFolder + u"/../patches"_s);
     const QStringList userAddedPaths{profile.driverFolder, profile.osgiBundleFolder,
-                                     applicationFolder(profile),
+                                     artifactFolder(profile),
                                      QDir::cleanPath(server + u"repository/tenants"_s)};
     QStringList settings =
         pathsCopiedFromTemplateNode(profile) + pathsChangedByDeployment(profile, plan);

@@ -3,7 +3,7 @@
 /// \file
 /// Opens and verifies the product pack for bundles that contain all of it (`bundle --full`).
 
-#include "support/longwork.h"
+#include "support/progresscallbacks.h"
 #include "support/result.h"
 
 #include <QHash>

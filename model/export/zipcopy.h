@@ -1,7 +1,7 @@
 #pragma once
 
 #include "export/bundle.h"
-#include "support/longwork.h"
+#include "support/progresscallbacks.h"
 
 namespace das {
 

@@ -37,7 +37,7 @@ QStringList applicationFilesIn(const QDir &artifactTypeFolder)
 
 } // namespace
 
-QString applicationFolder(const ProductProfile &profile)
+QString artifactFolder(const ProductProfile &profile)
 {
     const QString serverFolder = profile.analyticsFolder();
     return (serverFolder.isEmpty() ? serverFolder : serverFolder + u'/') +
@@ -46,19 +46,20 @@ QString applicationFolder(const ProductProfile &profile)
 
 bool isWebApplication(const ProductProfile &profile, const QString &path)
 {
-    const QString folder = applicationFolder(profile);
+    const QString folder = artifactFolder(profile);
     return path.startsWith(folder + u"/webapps/"_s) || path.startsWith(folder + u"/jaggeryapps/"_s);
 }
 
-std::optional<Applications> readApplications(const PackSource &home, const ProductProfile &profile)
+std::optional<ArtifactHashes> readArtifactHashes(const PackSource &home,
+                                                 const ProductProfile &profile)
 {
     if (const auto *snapshot = dynamic_cast<const Snapshot *>(&home))
         return snapshot->applications;
     const QDir root(home.describe({}));
     if (!root.exists())
         return std::nullopt;
-    const QDir folder(root.filePath(applicationFolder(profile)));
-    Applications applications;
+    const QDir folder(root.filePath(artifactFolder(profile)));
+    ArtifactHashes applications;
     for (const QString &artifactTypeFolder : folder.entryList(QDir::Dirs | QDir::NoDotAndDotDot)) {
         for (const QString &file : applicationFilesIn(folder.filePath(artifactTypeFolder))) {
             const QString path = root.relativeFilePath(file);

@@ -14,10 +14,10 @@ namespace das {
 
 /// Maps the path of each deployed artifact, relative to the installation folder, to its SHA-256
 /// hash in hexadecimal. The hash is empty if the file was not read.
-using Applications = QMap<QString, QByteArray>;
+using ArtifactHashes = QMap<QString, QByteArray>;
 
 /// Returns the folder of the deployed artifacts, relative to the installation folder.
-QString applicationFolder(const ProductProfile &profile);
+QString artifactFolder(const ProductProfile &profile);
 
 /// Returns true if `path` belongs to a web application. DAS Setup neither reads nor copies web
 /// applications, because those in the product pack are large.
@@ -25,6 +25,7 @@ bool isWebApplication(const ProductProfile &profile, const QString &path);
 
 /// Returns the deployed artifacts of an installation folder or snapshot. Returns nullopt if they
 /// cannot be listed, as for a snapshot that an earlier version of DAS Setup created.
-std::optional<Applications> readApplications(const PackSource &home, const ProductProfile &profile);
+std::optional<ArtifactHashes> readArtifactHashes(const PackSource &home,
+                                                 const ProductProfile &profile);
 
 } // namespace das

@@ -1,4 +1,4 @@
-#include "import/homereading.h"
+#include "import/importedhome.h"
 
 #include "support/text.h"
 #include "validate/ruletools.h"
@@ -16,11 +16,11 @@ struct ReferenceApplication {
 
 /// Returns the deployed artifacts of all nodes, keyed by path. Each entry refers to the first node
 /// that has the artifact, preferring a node on which its hash is known.
-QMap<QString, ReferenceApplication> applicationsOfCluster(const QList<HomeReading> &homes)
+QMap<QString, ReferenceApplication> applicationsOfCluster(const QList<ImportedHome> &homes)
 {
     QMap<QString, ReferenceApplication> applicationsByPath;
-    for (const HomeReading &home : homes) {
-        const Applications applications = home.applications.value_or(Applications());
+    for (const ImportedHome &home : homes) {
+        const ArtifactHashes applications = home.applications.value_or(ArtifactHashes());
         for (const auto &[path, hash] : applications.asKeyValueRange()) {
             if (!applicationsByPath.contains(path) ||
                 (applicationsByPath[path].hash.isEmpty() && !hash.isEmpty()))
@@ -36,13 +36,13 @@ void compareApplications(ImportState &state)
 {
     if (state.plan.deploymentSync.kind == SyncKind::Svn)
         return;
-    const QString folder = applicationFolder(state.profile);
+    const QString folder = artifactFolder(state.profile);
     const auto displayNameOf = [&folder](const QString &path) {
         return path.mid(folder.size() + 1);
     };
     const QMap<QString, ReferenceApplication> applicationsByPath =
         applicationsOfCluster(state.homes);
-    for (const HomeReading &home : std::as_const(state.homes)) {
+    for (const ImportedHome &home : std::as_const(state.homes)) {
         if (!home.applications)
             continue;
         QMap<QString, QStringList> missingArtifactsByReferenceNode;

@@ -1,4 +1,4 @@
-#include "import/homereading.h"
+#include "import/importedhome.h"
 
 #include "support/text.h"
 
@@ -33,7 +33,7 @@ bool wouldEditChangeValue(const ConfigValue &value, const EditOp &op, const QStr
            (op.verb == EditVerb::Uncomment || (op.verb == EditVerb::Set && value.exists));
 }
 
-IssueDraft plannedChangeIssue(const EditRule &editRule, const HomeReading &home,
+IssueDraft plannedChangeIssue(const EditRule &editRule, const ImportedHome &home,
                               const QString &currentValue, const QString &plannedValue)
 {
     const QString reason = translateProfileText(editRule.op.reason);
@@ -76,7 +76,7 @@ bool isUnanimous(const NodeValues &nodeValues)
            nodeIdsWithValue(nodeValues.first().value.text, nodeValues).size() == nodeValues.size();
 }
 
-void ImportState::addIssue(const HomeReading &home, const FileLocation &place,
+void ImportState::addIssue(const ImportedHome &home, const FileLocation &place,
                            const IssueDraft &draft)
 {
     issues.append({draft.id, draft.severity, home.nodePlanKey(), draft.message, draft.detail,
@@ -92,7 +92,7 @@ bool ImportState::hasIssueAt(const FileLocation &place) const
 NodeValues ImportState::collectNodeValues(const QString &settingId) const
 {
     NodeValues nodeValues;
-    for (const HomeReading &home : homes) {
+    for (const ImportedHome &home : homes) {
         ConfigValue value = home.settingValue(settingId);
         value.text = withoutUrlPassword(value.text);
         if (!home.isSettingUnused(settingId))
@@ -159,7 +159,7 @@ void ImportState::addImportSummaryRows(const QString &settingName, const NodeVal
 
 void reportPlannedChanges(ImportState &state)
 {
-    for (const HomeReading &home : std::as_const(state.homes)) {
+    for (const ImportedHome &home : std::as_const(state.homes)) {
         const TemplateVariables templateVariables =
             TemplateVariableBuilder(state.profile, state.plan, {}, home.names)
                 .forNode(state.plan.nodes[home.nodeIndex]);

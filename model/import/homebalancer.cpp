@@ -1,4 +1,4 @@
-#include "import/homereading.h"
+#include "import/importedhome.h"
 
 #include "plan/hostnames.h"
 #include "support/text.h"
@@ -33,7 +33,7 @@ ConfigValue findPublicName(const ImportState &state)
 
 /// Reports a dashboard node whose Tomcat proxyPort is not 443, the load balancer port that DAS
 /// Setup uses in its links.
-void checkProxyPort(ImportState &state, const HomeReading &home)
+void checkProxyPort(ImportState &state, const ImportedHome &home)
 {
     const ConfigValue proxyPort = home.settingValue(u"balancer.port"_s);
     const QString expectedPort = QString::number(kPublicHttpsPort);
@@ -51,7 +51,7 @@ void checkProxyPort(ImportState &state, const HomeReading &home)
 
 /// Reports a dashboard portal whose address combines the node's own host with the load balancer's
 /// port. Nothing listens at that address (facts: clients, public name).
-void checkPortalAddress(ImportState &state, const HomeReading &home)
+void checkPortalAddress(ImportState &state, const ImportedHome &home)
 {
     const ConfigValue host = home.settingValue(u"portal.hostName"_s);
     const ConfigValue port = home.settingValue(u"portal.port"_s);
@@ -75,7 +75,7 @@ void importPublicName(ImportState &state)
         state.plan.cluster.publicName = name.text;
         state.sourcePlacesByPlanKey.insert(u"cluster/publicName"_s, name.place);
     }
-    for (const HomeReading &home : std::as_const(state.homes)) {
+    for (const ImportedHome &home : std::as_const(state.homes)) {
         if (!home.roles.testFlag(Role::Dashboard))
             continue;
         checkPortalAddress(state, home);

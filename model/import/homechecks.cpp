@@ -1,4 +1,4 @@
-#include "import/homereading.h"
+#include "import/importedhome.h"
 
 #include "plan/databases.h"
 #include "support/text.h"
@@ -11,9 +11,9 @@ namespace {
 
 /// Reports missing configuration files, malformed Spark settings, and XML elements or datasources
 /// that are defined twice (facts: files, datasource files).
-void checkConfigurationFiles(ImportState &state, const HomeReading &home)
+void checkConfigurationFiles(ImportState &state, const ImportedHome &home)
 {
-    for (const QString &path : home.survey.missingFiles)
+    for (const QString &path : home.inspection.missingFiles)
         state.addIssue(home, {home.path + u'/' + path, 0},
                        {u"import.file.missing"_s, Text::tr("%1 has no %2").arg(home.id, path),
                         Text::tr("Every pack of %1 contains it.").arg(state.profile.title),
@@ -52,7 +52,7 @@ void checkConfigurationFiles(ImportState &state, const HomeReading &home)
 
 /// Reports a missing or empty datasource reference. `referrer` is the display name of the component
 /// that needs the datasource, such as "the mounted registry".
-void reportMissingDatasource(ImportState &state, const HomeReading &home,
+void reportMissingDatasource(ImportState &state, const ImportedHome &home,
                              const QString &dependentComponentName, const ConfigValue &name)
 {
     state.addIssue(
@@ -69,7 +69,7 @@ void reportMissingDatasource(ImportState &state, const HomeReading &home,
                          Text::tr("Enter an existing datasource")});
 }
 
-QString sharedDatasourceAdvice(const HomeReading &home, const QString &databaseKey)
+QString sharedDatasourceAdvice(const ImportedHome &home, const QString &databaseKey)
 {
     const InstalledDatasource *unusedDatasource =
         databaseKey == "users"_L1 ? home.unusedUserDatasource() : nullptr;
@@ -80,7 +80,7 @@ QString sharedDatasourceAdvice(const HomeReading &home, const QString &databaseK
         .arg(unusedDatasource->jndiName, unusedDatasource->name);
 }
 
-void checkDatasourceReferences(ImportState &state, const HomeReading &home)
+void checkDatasourceReferences(ImportState &state, const ImportedHome &home)
 {
     const InstalledDatasource *localRegistryDatasource =
         home.datasourceForDatabase(kLocalRegistryJsonKey);
@@ -104,7 +104,7 @@ void checkDatasourceReferences(ImportState &state, const HomeReading &home)
 
 /// Reports event stores whose datasource is missing or is an embedded database. Also reports HBase
 /// datasources that analytics-config.xml does not use (facts: event store, stores).
-void checkRecordStores(ImportState &state, const HomeReading &home)
+void checkRecordStores(ImportState &state, const ImportedHome &home)
 {
     for (const auto &[store, reference] : home.datasourceNamesByStore.asKeyValueRange()) {
         const InstalledDatasource *source =
@@ -128,7 +128,7 @@ void checkRecordStores(ImportState &state, const HomeReading &home)
     }
 }
 
-void checkMount(ImportState &state, const HomeReading &home, const QString &path)
+void checkMount(ImportState &state, const ImportedHome &home, const QString &path)
 {
     const Mount mount = home.mountAt(path);
     if (!mount.path.exists)
@@ -151,7 +151,7 @@ void checkMount(ImportState &state, const HomeReading &home, const QString &path
              Text::tr("Use the same name for both. Data in the local registry stays there")});
 }
 
-void checkMounts(ImportState &state, const HomeReading &home)
+void checkMounts(ImportState &state, const ImportedHome &home)
 {
     checkMount(state, home, kGovernanceMountPath);
     checkMount(state, home, kConfigMountPath);
@@ -186,9 +186,9 @@ void checkMounts(ImportState &state, const HomeReading &home)
 /// receivers must use HA mode, and no other node (facts: event processing, two receivers).
 void checkHaMode(ImportState &state)
 {
-    QList<const HomeReading *> receiversWithoutHighAvailability;
+    QList<const ImportedHome *> receiversWithoutHighAvailability;
     qsizetype highAvailabilityReceiverCount = 0;
-    for (const HomeReading &home : std::as_const(state.homes)) {
+    for (const ImportedHome &home : std::as_const(state.homes)) {
         const bool isReceiver = home.roles.testFlag(Role::Receiver);
         if (!home.isHaWorker && isReceiver && home.rolesAreKnown)
             receiversWithoutHighAvailability.append(&home);
@@ -205,12 +205,12 @@ void checkHaMode(ImportState &state)
                             Text::tr("It publishes each event again."),
                             Text::tr("Turn off HA mode there")});
     }
-    const auto usesApacheStorm = [](const HomeReading *home) { return home->names.usesStorm; };
+    const auto usesApacheStorm = [](const ImportedHome *home) { return home->names.usesStorm; };
     if ((highAvailabilityReceiverCount == 0 &&
          std::ranges::all_of(receiversWithoutHighAvailability, usesApacheStorm)) ||
         highAvailabilityReceiverCount >= 2 || state.plan.nodesWith(Role::Receiver).size() < 2)
         return;
-    for (const HomeReading *home : std::as_const(receiversWithoutHighAvailability))
+    for (const ImportedHome *home : std::as_const(receiversWithoutHighAvailability))
         state.addIssue(
             *home, home->eventProcessorMode.place,
             {u"import.ha.off"_s, Text::tr("%1 is a receiver without HA mode").arg(home->id),
@@ -224,7 +224,7 @@ void checkHaMode(ImportState &state)
 
 } // namespace
 
-IssueDraft embeddedDatabaseIssue(const HomeReading &home, const QString &datasourceName,
+IssueDraft embeddedDatabaseIssue(const ImportedHome &home, const QString &datasourceName,
                                  bool mustDatabaseBeShared)
 {
     return {mustDatabaseBeShared ? u"import.database.embedded"_s : u"import.database.own-file"_s,
@@ -239,7 +239,7 @@ IssueDraft embeddedDatabaseIssue(const HomeReading &home, const QString &datasou
 void checkHomes(ImportState &state)
 {
     checkHaMode(state);
-    for (const HomeReading &home : std::as_const(state.homes)) {
+    for (const ImportedHome &home : std::as_const(state.homes)) {
         checkDatasourceReferences(state, home);
         checkRecordStores(state, home);
         checkMounts(state, home);

@@ -1,4 +1,4 @@
-#include "import/homereading.h"
+#include "import/importedhome.h"
 
 #include "plan/databaseurls.h"
 #include "plan/planvalues.h"
@@ -69,7 +69,8 @@ TextMap datasourceFields(const InstalledDatasource &source)
 
 /// Reports problems with the datasource's URL and user, and returns true if the URL can be
 /// imported.
-bool checkUrlAndUser(ImportState &state, const HomeReading &home, const InstalledDatasource &source)
+bool checkUrlAndUser(ImportState &state, const ImportedHome &home,
+                     const InstalledDatasource &source)
 {
     for (const ConfigValue &value : {source.urlValue, source.userValue}) {
         if (!value.alias.isEmpty())
@@ -128,7 +129,7 @@ void collectDatasourceFields(ImportState &state, ImportedDatabase &importedDatab
                              bool mayBeEmbedded, bool isDatabaseMandatory)
 {
     NodeValues embeddedDatasources;
-    for (const HomeReading &home : std::as_const(state.homes)) {
+    for (const ImportedHome &home : std::as_const(state.homes)) {
         const InstalledDatasource *unusedDatasource =
             importedDatabase.key == "users"_L1 ? home.unusedUserDatasource() : nullptr;
         const InstalledDatasource *source = unusedDatasource != nullptr

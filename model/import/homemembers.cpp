@@ -1,4 +1,4 @@
-#include "import/homereading.h"
+#include "import/importedhome.h"
 
 #include "support/text.h"
 #include "validate/ruletools.h"
@@ -9,7 +9,7 @@ namespace das {
 
 namespace {
 
-bool usesStaticMemberList(const HomeReading &home)
+bool usesStaticMemberList(const ImportedHome &home)
 {
     return home.settingValue(u"clustering.scheme"_s).text == "wka"_L1 &&
            !home.hasCustomMemberDiscovery;
@@ -20,10 +20,10 @@ bool usesStaticMemberList(const HomeReading &home)
 /// or all nodes have the role.
 bool isWellKnownMemberRole(Role role, const ImportState &state)
 {
-    const auto hasRole = [role](const HomeReading &home) { return home.roles.testFlag(role); };
-    const auto memberListMatchesRole = [&](const HomeReading &home) {
+    const auto hasRole = [role](const ImportedHome &home) { return home.roles.testFlag(role); };
+    const auto memberListMatchesRole = [&](const ImportedHome &home) {
         return usesStaticMemberList(home) &&
-               std::ranges::all_of(state.homes, [&](const HomeReading &otherHome) {
+               std::ranges::all_of(state.homes, [&](const ImportedHome &otherHome) {
                    return &otherHome == &home ||
                           home.listsMember(otherHome.endpoint) == hasRole(otherHome);
                });
@@ -42,7 +42,7 @@ bool isWellKnownMemberRole(Role role, const ImportState &state)
 void checkAnnouncedAddress(ImportState &state, QSet<QString> &importedEndpoints)
 {
     QSet<QString> memberListEndpoints;
-    for (const HomeReading &home : std::as_const(state.homes))
+    for (const ImportedHome &home : std::as_const(state.homes))
         memberListEndpoints += QSet(home.names.members.keyBegin(), home.names.members.keyEnd());
     const QSet<QString> unknownMemberEndpoints = memberListEndpoints - importedEndpoints;
     const QString unmatchedMemberEndpoint =
@@ -51,21 +51,21 @@ void checkAnnouncedAddress(ImportState &state, QSet<QString> &importedEndpoints)
     // `host` appears in a cluster member list, but no node announces it as its address. Returns
     // true if this node uses `host` in its high-availability settings, which suggests that the
     // member list entry refers to this node.
-    const auto usesListedHostForEventSync = [&](const HomeReading &home) {
+    const auto usesListedHostForEventSync = [&](const ImportedHome &home) {
         return home.names.address != host && home.settingValue(u"ha.eventSync"_s).text == host;
     };
-    const auto isAbsentFromMemberLists = [&](const HomeReading &home) {
+    const auto isAbsentFromMemberLists = [&](const ImportedHome &home) {
         return isIpv4(home.names.address) &&
                (!memberListEndpoints.contains(home.endpoint) || usesListedHostForEventSync(home));
     };
-    const auto listsUnmatchedEndpoint = [&unmatchedMemberEndpoint](const HomeReading &home) {
+    const auto listsUnmatchedEndpoint = [&unmatchedMemberEndpoint](const ImportedHome &home) {
         return home.listsMember(unmatchedMemberEndpoint);
     };
     if (!isIpv4(host) || isLoopback(host) ||
         std::ranges::count_if(state.homes, isAbsentFromMemberLists) != 1 ||
         std::ranges::count_if(state.homes, listsUnmatchedEndpoint) < 2)
         return;
-    HomeReading &home = *std::ranges::find_if(state.homes, isAbsentFromMemberLists);
+    ImportedHome &home = *std::ranges::find_if(state.homes, isAbsentFromMemberLists);
     NodePlan &node = state.plan.nodes[home.nodeIndex];
     state.addIssue(
         home,
@@ -98,7 +98,7 @@ IssueDraft unknownMemberIssue(const QString &id, const QString &endpoint)
             Text::tr("Import its installation folder too, or remove the member")};
 }
 
-void checkMemberList(ImportState &state, const HomeReading &home,
+void checkMemberList(ImportState &state, const ImportedHome &home,
                      const QSet<QString> &importedEndpoints)
 {
     const FileLocation memberListPlace = home.settingValue(u"clustering.members"_s).place;
@@ -110,9 +110,9 @@ void checkMemberList(ImportState &state, const HomeReading &home,
         state.addIssue(home, {memberListPlace.file, home.names.members[member]},
                        unknownMemberIssue(home.id, member));
     const std::optional<Role> wellKnownMemberRole = state.plan.cluster.wellKnownMembers;
-    QList<const HomeReading *> nodesAbsentFromMemberList;
+    QList<const ImportedHome *> nodesAbsentFromMemberList;
     bool listsAnyOtherNode = false;
-    for (const HomeReading &otherHome : std::as_const(state.homes)) {
+    for (const ImportedHome &otherHome : std::as_const(state.homes)) {
         if (&otherHome == &home ||
             (wellKnownMemberRole && !otherHome.roles.testFlag(*wellKnownMemberRole)))
             continue;
@@ -121,7 +121,7 @@ void checkMemberList(ImportState &state, const HomeReading &home,
         else
             nodesAbsentFromMemberList.append(&otherHome);
     }
-    for (const HomeReading *otherHome : std::as_const(nodesAbsentFromMemberList))
+    for (const ImportedHome *otherHome : std::as_const(nodesAbsentFromMemberList))
         state.addIssue(home, memberListPlace,
                        {u"import.member.missing"_s,
                         Text::tr("%1 does not list %2 (%3) as a member")
@@ -146,11 +146,11 @@ void importMembers(ImportState &state)
     if (wellKnownMemberRole != allRoles().end())
         state.plan.cluster.wellKnownMembers = *wellKnownMemberRole;
     QSet<QString> importedEndpoints{state.tieBreakerServerEndpoint};
-    for (const HomeReading &home : std::as_const(state.homes))
+    for (const ImportedHome &home : std::as_const(state.homes))
         importedEndpoints.insert(home.endpoint);
     if (!isCustomMembership)
         checkAnnouncedAddress(state, importedEndpoints);
-    for (const HomeReading &home : std::as_const(state.homes)) {
+    for (const ImportedHome &home : std::as_const(state.homes)) {
         if (usesStaticMemberList(home))
             checkMemberList(state, home, importedEndpoints);
     }

@@ -1,4 +1,4 @@
-#include "import/homereading.h"
+#include "import/importedhome.h"
 
 #include "profile/purging.h"
 #include "support/text.h"
@@ -22,7 +22,7 @@ NodeValues valuesOfPurgingNodes(const ImportState &state, const QString &setting
 
 /// Reports a node on which purging is enabled but lists no table, or also deletes the product's
 /// summary tables.
-void checkPurgedTables(ImportState &state, const HomeReading &home)
+void checkPurgedTables(ImportState &state, const ImportedHome &home)
 {
     const QStringList &tables = home.names.purgedTables;
     const FileLocation place = home.settingValue(u"purging.tables"_s).place;
@@ -65,7 +65,7 @@ void importPurging(ImportState &state)
     // that DAS Setup would write. Otherwise a deployment could delete more events than the nodes do
     // now.
     const QStringList plannedTables = plannedPurgedTables(state.profile);
-    const auto purgesAsPlanned = [&](const HomeReading &home) {
+    const auto purgesAsPlanned = [&](const ImportedHome &home) {
         return home.names.isPurgingOn && home.names.purgedTables == plannedTables &&
                home.settingValue(u"purging.days"_s).text == majorityDays.text &&
                home.settingValue(u"purging.schedule"_s).exists;

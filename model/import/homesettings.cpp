@@ -1,4 +1,4 @@
-#include "import/homereading.h"
+#include "import/importedhome.h"
 
 #include "plan/planvalues.h"
 #include "support/text.h"
@@ -135,7 +135,7 @@ void importDatasourceSettings(ImportState &state)
 {
     NodeValues vaultSettingOfEachNode;
     QMap<QString, NodeValues> poolSizesByDatasource;
-    for (const HomeReading &home : std::as_const(state.homes)) {
+    for (const ImportedHome &home : std::as_const(state.homes)) {
         ConfigValue vaultSetting{valueToText(false), home.datasources.value(0).place};
         for (const InstalledDatasource &source : home.datasources) {
             poolSizesByDatasource[source.name].append(
@@ -186,7 +186,7 @@ void importSettings(ImportState &state)
     state.plan.eventStore.innoDb = usesInnoDbInAllStores(state);
     importDatasourceSettings(state);
     importSvnCommitterNode(state);
-    for (const HomeReading &home : std::as_const(state.homes)) {
+    for (const ImportedHome &home : std::as_const(state.homes)) {
         NodePlan &node = state.plan.nodes[home.nodeIndex];
         // Ignore the product's default heap size and any size below the plan's minimum.
         if (node.heapSize == state.profile.traits.heapSize ||

@@ -1,7 +1,7 @@
 #include "import/importhomes.h"
 
 #include "apply/backupset.h"
-#include "import/homereading.h"
+#include "import/importedhome.h"
 #include "pack/packproduct.h"
 #include "plan/planjson.h"
 #include "support/fileio.h"
@@ -33,9 +33,9 @@ struct DeployedPlanCache {
 
 /// Reads the node's roles from the plan that the latest deployment saved in the node's backup
 /// folder. `planCache` avoids parsing the same plan again for each node.
-void readDeployedRoles(HomeReading &home, DeployedPlanCache &planCache)
+void readDeployedRoles(ImportedHome &home, DeployedPlanCache &planCache)
 {
-    QList<BackupSet> backups = listBackups(home.survey.path).value_or(QList<BackupSet>());
+    QList<BackupSet> backups = listBackups(home.inspection.path).value_or(QList<BackupSet>());
     backups.removeIf([](const BackupSet &backup) { return backup.state != BackupState::Applied; });
     if (backups.isEmpty())
         return;
@@ -54,19 +54,19 @@ void readDeployedRoles(HomeReading &home, DeployedPlanCache &planCache)
 /// the plan, it would wrongly receive shards of the search index.
 void omitTieBreakerServer(ImportState &state)
 {
-    const auto tieBreaker = std::ranges::find_if(state.homes, [](const HomeReading &home) {
+    const auto tieBreaker = std::ranges::find_if(state.homes, [](const ImportedHome &home) {
         return home.isClustered &&
                std::ranges::all_of(home.datasources, isEmbeddedUrl, &InstalledDatasource::url);
     });
     if (tieBreaker == state.homes.end() || state.homes.size() < 3 ||
-        !(state.homes[0].survey.isQuorumEnabled || state.homes[1].survey.isQuorumEnabled))
+        !(state.homes[0].inspection.isQuorumEnabled || state.homes[1].inspection.isQuorumEnabled))
         return;
     state.tieBreakerServerEndpoint = tieBreaker->endpoint;
     state.issues.append(
         {u"import.member.quorum"_s, Severity::Hint, u"nodes"_s,
          Text::tr("%1 only counts for the quorum").arg(state.tieBreakerServerEndpoint),
          Text::tr("DAS Setup does not change this server or the member lists."),
-         Fix{Text::tr("Nothing to do")}, FileLocation{tieBreaker->survey.path}});
+         Fix{Text::tr("Nothing to do")}, FileLocation{tieBreaker->inspection.path}});
     state.homes.erase(tieBreaker);
 }
 
@@ -79,25 +79,26 @@ PackInspectionResults addNodes(ImportState &state)
     assignNodeIds(state.homes);
     state.plan.pattern = assignRoles(state.homes, state.profile);
     PackInspectionResults folderInspections;
-    for (HomeReading &home : state.homes) {
+    for (ImportedHome &home : state.homes) {
         home.nodeIndex = state.plan.nodes.size();
         NodePlan &node = state.plan.nodes.emplaceBack();
         node.id = home.id;
         node.roles = home.roles;
         node.portOffset = state.profile.traits.portOffset;
         node.home = home.path;
-        node.snapshot = home.snapshot == nullptr ? QString() : home.survey.path;
-        home.survey.path = home.path;
-        folderInspections.homes.insert(node.snapshotOrHomePath(), home.survey);
+        node.snapshot = home.snapshot == nullptr ? QString() : home.inspection.path;
+        home.inspection.path = home.path;
+        folderInspections.homes.insert(node.snapshotOrHomePath(), home.inspection);
         state.sourcePlacesByPlanKey.insert(home.nodePlanKey() + u"/home"_s, {home.path});
-        if (home.survey.editedFiles.isEmpty())
+        if (home.inspection.editedFiles.isEmpty())
             state.addIssue(home, {home.path},
                            {u"import.home.stock"_s,
                             Text::tr("%1 is an original %2").arg(home.id, state.profile.title),
                             Text::tr("It is not configured for a cluster."),
                             Text::tr("Configure it, or do not import it")});
     }
-    state.homes.removeIf([](const HomeReading &home) { return home.survey.editedFiles.isEmpty(); });
+    state.homes.removeIf(
+        [](const ImportedHome &home) { return home.inspection.editedFiles.isEmpty(); });
     return folderInspections;
 }
 
@@ -137,7 +138,7 @@ void addValidationIssues(ImportState &state, const PackInspectionResults &folder
 /// Removes the cluster-related issues if the import consists of a single standalone server.
 void dropClusterIssuesIfStandalone(ImportState &state)
 {
-    const HomeReading &home = state.homes.first();
+    const ImportedHome &home = state.homes.first();
     if (state.plan.nodes.size() > 1 || home.isHaWorker || home.isClustered)
         return;
     // A plan marks a standalone server by the address 127.0.0.1 (see isStandalone()).
@@ -215,7 +216,7 @@ Result<ImportedCluster> importHomes(const OpenedHomes &opened)
     // Most values are equal on all nodes, so equal strings share one copy to save memory.
     QSet<QString> sharedStrings;
     for (const OpenedHome &openedHome : opened.homes) {
-        Result<HomeReading> home = readHomeForImport(openedHome, state.profile);
+        Result<ImportedHome> home = readHomeForImport(openedHome, state.profile);
         if (!home)
             return tl::unexpected(home.error());
         for (const auto &[member, line] : std::exchange(home->names.members, {}).asKeyValueRange())

@@ -1,4 +1,4 @@
-#include "import/homereading.h"
+#include "import/importedhome.h"
 
 #include "change/peerfiles.h"
 #include "export/snapshotscript.h"
@@ -30,7 +30,7 @@ enum class SecretMasking : quint8 {
     NumberedPlaceholders, ///< Secrets have numbered placeholders, which cannot be compared.
 };
 
-SecretMasking secretMaskingOf(const HomeReading &home)
+SecretMasking secretMaskingOf(const ImportedHome &home)
 {
     if (home.snapshot == nullptr || home.snapshot->hasSecrets)
         return SecretMasking::Unmasked;
@@ -38,15 +38,15 @@ SecretMasking secretMaskingOf(const HomeReading &home)
                                                            : SecretMasking::ChecksumPlaceholders;
 }
 
-using PeerNodes = QList<const HomeReading *>;
+using PeerNodes = QList<const ImportedHome *>;
 
 /// Returns the groups of nodes whose configuration files are compared with each other. If
 /// `needsEqualRoles` is true, the nodes of a group have exactly the same roles. Otherwise they have
 /// one role in common.
-QList<PeerNodes> groupNodesByRoles(const QList<HomeReading> &homes, bool needsEqualRoles)
+QList<PeerNodes> groupNodesByRoles(const QList<ImportedHome> &homes, bool needsEqualRoles)
 {
     QMap<std::pair<Roles::Int, SecretMasking>, PeerNodes> peersByRoles;
-    for (const HomeReading &home : homes) {
+    for (const ImportedHome &home : homes) {
         for (const Role role : rolesAsList(home.roles)) {
             PeerNodes &peers = peersByRoles[{(needsEqualRoles ? home.roles : Roles(role)).toInt(),
                                              secretMaskingOf(home)}];
@@ -71,7 +71,7 @@ bool dependsOnRoles(const QString &path)
 }
 
 /// Returns the paths of the node's configuration files that are compared with other nodes.
-QStringList comparedFilePaths(const HomeReading &home, const ProductProfile &profile)
+QStringList comparedFilePaths(const ImportedHome &home, const ProductProfile &profile)
 {
     if (secretMaskingOf(home) == SecretMasking::ChecksumPlaceholders)
         return home.snapshot->filesForNodeComparison.keys();
@@ -89,7 +89,7 @@ QStringList comparedFilePaths(const HomeReading &home, const ProductProfile &pro
     return paths;
 }
 
-std::optional<QByteArray> readComparedFile(const HomeReading &home, const QString &path)
+std::optional<QByteArray> readComparedFile(const ImportedHome &home, const QString &path)
 {
     if (secretMaskingOf(home) == SecretMasking::ChecksumPlaceholders)
         return home.snapshot->filesForNodeComparison.value(path);
@@ -113,7 +113,7 @@ bool isNodeSpecificSetting(const QString &key)
 
 /// The settings in one configuration file of one node, for comparison with other nodes.
 struct ComparedNodeFile {
-    const HomeReading *home = nullptr;
+    const ImportedHome *home = nullptr;
     FileLocation file;
     QHash<QString, FileSetting> settingsByKey = {};
 
@@ -127,7 +127,7 @@ struct ComparedNodeFile {
 
 /// Returns a regular expression that matches the node's address, host names and installation
 /// folder.
-QRegularExpression nodeIdentifiersPattern(const ImportState &state, const HomeReading &home)
+QRegularExpression nodeIdentifiersPattern(const ImportState &state, const ImportedHome &home)
 {
     const NodePlan &node = state.plan.nodes[home.nodeIndex];
     QStringList patterns{addressPattern(home.path)};
@@ -147,7 +147,7 @@ public:
     }
 
     /// Adds one node's version of the file to the comparison. A malformed file is ignored.
-    void addNodeFile(const HomeReading &home, const QByteArray &bytes)
+    void addNodeFile(const ImportedHome &home, const QByteArray &bytes)
     {
         std::optional<QList<FileSetting>> settings = parseFileSettings(m_path, bytes);
         if (!settings)
@@ -296,13 +296,13 @@ private:
     QList<ComparedNodeFile> m_files;
     /// Every setting that any node has, in the order in which it was first found.
     QList<FileSetting> m_allSettings;
-    QHash<const HomeReading *, int> m_differenceCountByNode;
+    QHash<const ImportedHome *, int> m_differenceCountByNode;
 };
 
-void reportMissingFile(ImportState &state, const HomeReading &home, const HomeReading &peer,
+void reportMissingFile(ImportState &state, const ImportedHome &home, const ImportedHome &peer,
                        const QString &path)
 {
-    if (!home.survey.missingFiles.contains(path))
+    if (!home.inspection.missingFiles.contains(path))
         state.addIssue(home, {home.pack->describe(path)},
                        {u"import.setting.differs"_s,
                         Text::tr("%1: %2 is missing, but %3 has it")
@@ -315,11 +315,11 @@ void reportMissingFile(ImportState &state, const HomeReading &home, const HomeRe
 /// Compares the file at `path` across `peers` and reports the differences. `nodesWithFile` contains
 /// the nodes that have this file.
 void compareFileAcrossNodes(ImportState &state, const QString &path, const PeerNodes &peers,
-                            const QSet<const HomeReading *> &nodesWithFile)
+                            const QSet<const ImportedHome *> &nodesWithFile)
 {
     PeerNodes readablePeers;
     QList<QByteArray> contents;
-    for (const HomeReading *home : peers) {
+    for (const ImportedHome *home : peers) {
         if (const auto bytes =
                 nodesWithFile.contains(home) ? readComparedFile(*home, path) : std::nullopt) {
             readablePeers.append(home);
@@ -328,7 +328,7 @@ void compareFileAcrossNodes(ImportState &state, const QString &path, const PeerN
     }
     if (contents.isEmpty())
         return;
-    for (const HomeReading *home : peers) {
+    for (const ImportedHome *home : peers) {
         if (!nodesWithFile.contains(home) && !state.hasIssueAt({home->pack->describe(path)}))
             reportMissingFile(state, *home, *readablePeers.first(), path);
     }
@@ -344,8 +344,8 @@ void compareFileAcrossNodes(ImportState &state, const QString &path, const PeerN
 
 void reportDifferingSettings(ImportState &state)
 {
-    QMap<QString, QSet<const HomeReading *>> nodesByFilePath;
-    for (const HomeReading &home : std::as_const(state.homes)) {
+    QMap<QString, QSet<const ImportedHome *>> nodesByFilePath;
+    for (const ImportedHome &home : std::as_const(state.homes)) {
         for (const QString &path : comparedFilePaths(home, state.profile))
             nodesByFilePath[path].insert(&home);
     }

@@ -1,4 +1,4 @@
-#include "import/homereading.h"
+#include "import/importedhome.h"
 
 #include "apply/backupset.h"
 #include "document/secretvalues.h"
@@ -20,7 +20,7 @@ bool changesMoreThanPasswords(const FileChange &file)
                                 withPasswordsMasked(QString::fromUtf8(file.after));
 }
 
-void reportFileChange(ImportState &state, const HomeReading &home, const FileChange &file)
+void reportFileChange(ImportState &state, const ImportedHome &home, const FileChange &file)
 {
     const QString path = home.snapshot == nullptr ? home.path + u'/' + file.path
                                                   : home.snapshot->describe(file.path);
@@ -68,7 +68,7 @@ void reportRemainingChanges(ImportState &state)
     const QList<NodeSource> sources = currentNodeSources(input);
     input.secrets = choosePasswords(input, sources, {}).secrets;
     DeploymentChangeCalculator changeCalculator(input);
-    for (const HomeReading &home : std::as_const(state.homes)) {
+    for (const ImportedHome &home : std::as_const(state.homes)) {
         // Ignore a node whose changes cannot be computed, because a deployment would fail too and
         // change nothing.
         const NodeChanges changes =

@@ -52,7 +52,7 @@ QByteArray mavenProjectFor(const QList<JarSource> &jars)
 /// Runs Maven to download `jars` into `folder`, and returns whether it succeeded. Fails if Maven is
 /// not installed or cannot reach its repository, or if the folder cannot be written.
 Result<bool> runMaven(const QList<JarSource> &jars, const QTemporaryDir &folder,
-                      const Progress &progress)
+                      const ProgressCallback &progress)
 {
     const QString mavenExecutable = QStandardPaths::findExecutable(u"mvn"_s);
     if (mavenExecutable.isEmpty())
@@ -195,7 +195,7 @@ bool isJarDownloaded(const JarSource &jar)
     return readVerifiedJar(jar, downloadedJarPath(jar)).has_value();
 }
 
-QList<Result<QString>> downloadJars(const QList<JarSource> &jars, const Progress &progress)
+QList<Result<QString>> downloadJars(const QList<JarSource> &jars, const ProgressCallback &progress)
 {
     QList<JarSource> jarsToDownload = jars;
     jarsToDownload.removeIf(isJarDownloaded);

@@ -2,7 +2,7 @@
 
 #include "pack/packinspection.h"
 #include "plan/clusterplan.h"
-#include "support/longwork.h"
+#include "support/progresscallbacks.h"
 
 namespace das {
 
@@ -22,7 +22,7 @@ QList<JarSource> missingJars(const ClusterPlan &plan, const PackInspectionResult
 /// of each jar, in the same order. One run of Maven does the download, so the user's mirrors and
 /// proxies apply. A jar fails if Maven is missing or fails, if its SHA-256 hash is wrong, or if
 /// `progress` cancels the download.
-QList<Result<QString>> downloadJars(const QList<JarSource> &jars, const Progress &progress);
+QList<Result<QString>> downloadJars(const QList<JarSource> &jars, const ProgressCallback &progress);
 
 /// Returns true if `jar` is in jarDownloadFolder() and has the right SHA-256 hash.
 bool isJarDownloaded(const JarSource &jar);

@@ -133,9 +133,9 @@ KeystoreInspectionResult inspectKeystoreCached(const QByteArray &keystore, const
     static QHash<QString, KeystoreInspectionResult> inspectionCache;
     const QString cacheKey = sha256Of(keystore) + sha256Of(password.toUtf8()) + alias;
     const QMutexLocker locker(&cacheMutex);
-    if (const auto cachedSurvey = inspectionCache.constFind(cacheKey);
-        cachedSurvey != inspectionCache.cend())
-        return *cachedSurvey;
+    if (const auto cachedInspection = inspectionCache.constFind(cacheKey);
+        cachedInspection != inspectionCache.cend())
+        return *cachedInspection;
     const KeystoreInspectionResult inspection = inspectKeystore(keystore, password, alias);
     if (inspection.keyHasKeystorePassword && inspection.problem.isEmpty())
         inspectionCache.insert(cacheKey, inspection);
@@ -211,14 +211,14 @@ InstalledKeystore inspectInstalledKeystore(const PackSource &pack, const Product
     const std::optional<PackFile> keystore = readKeystoreAt(pack, profile, location);
     if (!keystore)
         return installedKeystore;
-    installedKeystore.survey =
+    installedKeystore.inspection =
         inspectKeystoreCached(keystore->bytes, visiblePassword(files.value(u"keystore.password"_s)),
                               files.value(u"keystore.alias"_s).text.trimmed());
     const std::optional<QList<KeystoreEntry>> truststoreEntries =
         readJksEntries(readKeystoreAt(pack, profile, files.value(u"truststore.location"_s).text)
                            .value_or(PackFile())
                            .bytes);
-    const std::optional<ServerCertificate> &certificate = installedKeystore.survey.certificate;
+    const std::optional<ServerCertificate> &certificate = installedKeystore.inspection.certificate;
     installedKeystore.isMissingFromTruststore =
         truststoreEntries && certificate && !isTrustedBy(*certificate, *truststoreEntries);
     return installedKeystore;

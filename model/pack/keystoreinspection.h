@@ -70,7 +70,7 @@ std::optional<KeystoreDefect> vaultKeyDefect(const KeystoreInspectionResult &ins
 /// Describes the keystore of an installation folder, and whether the configuration files and the
 /// truststore match it.
 struct InstalledKeystore {
-    KeystoreInspectionResult survey = {};
+    KeystoreInspectionResult inspection = {};
     /// The names of the configuration files that refer to a different keystore than carbon.xml.
     QStringList filesWithOtherKeystore = {};
     /// True if the truststore was read and does not accept the server's own certificate.

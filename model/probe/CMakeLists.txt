@@ -15,7 +15,7 @@ add_library(das_probe STATIC
     relay.cpp
     databases/databasecheck.cpp
     databases/databasefixes.cpp
-    databases/databaseplaces.cpp
+    databases/databasehosts.cpp
     databases/databaseprobe.cpp
     databases/preparation.cpp
     hadoop/hadooprpc.cpp

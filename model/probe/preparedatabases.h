@@ -1,7 +1,7 @@
 #pragma once
 
 #include "deploy/deployment.h"
-#include "support/longwork.h"
+#include "support/progresscallbacks.h"
 
 namespace das {
 

@@ -10,7 +10,7 @@
 #include "plan/clusterplan.h"
 #include "plan/secrets.h"
 #include "profile/productprofile.h"
-#include "support/longwork.h"
+#include "support/progresscallbacks.h"
 #include "support/result.h"
 
 #include <QElapsedTimer>

@@ -8,19 +8,19 @@ namespace das {
 
 namespace {
 
-Mark toDiagramMark(ProbeStatus status)
+StatusMark toDiagramMark(ProbeStatus status)
 {
     switch (status) {
     case ProbeStatus::Skipped:
-        return Mark::Unknown;
+        return StatusMark::Unknown;
     case ProbeStatus::Passed:
-        return Mark::Passed;
+        return StatusMark::Passed;
     case ProbeStatus::Warned:
-        return Mark::Warning;
+        return StatusMark::Warning;
     case ProbeStatus::Failed:
         break;
     }
-    return Mark::Error;
+    return StatusMark::Error;
 }
 
 /// Returns the host of a target of the form "host:port", without the brackets of an IPv6 address.
@@ -84,10 +84,10 @@ QString findServerVersion(const QList<ProbeReport> &reports)
 /// passed "hosts" test leaves the icon unchanged, because free ports say nothing about the server.
 void applyReportToElement(ElementState &element, const ProbeReport &worstTargetReport)
 {
-    const Mark mark = toDiagramMark(worstTargetReport.status);
-    if (worstTargetReport.probe == "hosts"_L1 && mark <= Mark::Passed)
+    const StatusMark mark = toDiagramMark(worstTargetReport.status);
+    if (worstTargetReport.probe == "hosts"_L1 && mark <= StatusMark::Passed)
         return;
-    if (mark > element.mark && mark >= Mark::Warning)
+    if (mark > element.mark && mark >= StatusMark::Warning)
         element.issue = worstTargetReport.summary;
     element.mark = std::max(element.mark, mark);
 }

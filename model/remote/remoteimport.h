@@ -3,7 +3,7 @@
 #include "import/importhomes.h"
 #include "pack/snapshot.h"
 #include "remote/sshsession.h"
-#include "support/longwork.h"
+#include "support/progresscallbacks.h"
 
 namespace das {
 

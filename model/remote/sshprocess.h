@@ -4,7 +4,7 @@
 /// Starts ssh processes in parallel and collects their output. It needs no event loop, so it works
 /// in any thread.
 
-#include "support/longwork.h"
+#include "support/progresscallbacks.h"
 
 #include <QByteArray>
 #include <QStringList>

@@ -7,7 +7,7 @@
 #include "remote/runfolder.h"
 #include "remote/sshaccess.h"
 #include "remote/sshrefusal.h"
-#include "support/longwork.h"
+#include "support/progresscallbacks.h"
 
 #include <QHash>
 #include <QProcessEnvironment>

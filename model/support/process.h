@@ -1,6 +1,6 @@
 #pragma once
 
-#include "support/longwork.h"
+#include "support/progresscallbacks.h"
 
 #include <QString>
 

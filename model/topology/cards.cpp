@@ -35,16 +35,16 @@ QString cardStatus(const ElementState &state)
     if (!state.status.isEmpty())
         return state.status;
     switch (state.mark) {
-    case Mark::None:
-    case Mark::Busy:
+    case StatusMark::None:
+    case StatusMark::Busy:
         break;
-    case Mark::Unknown:
+    case StatusMark::Unknown:
         return Text::tr("Not tested");
-    case Mark::Passed:
+    case StatusMark::Passed:
         return Text::tr("Test passed");
-    case Mark::Warning:
+    case StatusMark::Warning:
         return Text::tr("Warning");
-    case Mark::Error:
+    case StatusMark::Error:
         return state.reachable ? Text::tr("Error") : Text::tr("No response");
     }
     return {};
@@ -62,8 +62,9 @@ DiagramBox cardBox(const Card &card, const QRectF &rect)
         if (!detail.isEmpty())
             box.details.append(toDrawableText(detail));
     }
-    if (card.state.mark >= Mark::Warning) {
-        box.fill = card.state.mark == Mark::Error ? ColourRole::ErrorTint : ColourRole::WarningTint;
+    if (card.state.mark >= StatusMark::Warning) {
+        box.fill =
+            card.state.mark == StatusMark::Error ? ColourRole::ErrorTint : ColourRole::WarningTint;
         box.edge = statusMarkColour(card.state.mark);
         box.edgeWidth = 1.5;
     }
@@ -139,8 +140,8 @@ void addCard(TopologyDiagram &diagram, const Card &card, CardStyle style, const 
 {
     const CardMetrics &metrics = cardMetrics(style);
     diagram.boxes.append(cardBox(card, rect));
-    const Mark mark = card.state.mark;
-    addIcon(diagram, card.boxId, mark == Mark::None ? card.icon : statusMarkIconName(mark),
+    const StatusMark mark = card.state.mark;
+    addIcon(diagram, card.boxId, mark == StatusMark::None ? card.icon : statusMarkIconName(mark),
             {rect.left() + metrics.textIndent / 2 + 1, rect.center().y()}, metrics.iconSize,
             statusMarkColour(mark));
 

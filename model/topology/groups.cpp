@@ -113,8 +113,8 @@ QString zooKeeperStatusCaption(const ClusterPlan &plan, const TopologyState &sta
     int respondingServerCount = 0;
     for (const QString &host : plan.eventStore.zookeeperQuorum) {
         const ElementState server = state.element(quorumKey(host));
-        testedServerCount += server.mark >= Mark::Passed ? 1 : 0;
-        respondingServerCount += server.mark >= Mark::Passed && server.reachable ? 1 : 0;
+        testedServerCount += server.mark >= StatusMark::Passed ? 1 : 0;
+        respondingServerCount += server.mark >= StatusMark::Passed && server.reachable ? 1 : 0;
     }
     if (testedServerCount == 0)
         return {};

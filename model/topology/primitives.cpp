@@ -23,10 +23,10 @@ void addIcon(TopologyDiagram &diagram, const QString &boxId, const QString &name
         {name, {centre.x() - size / 2, centre.y() - size / 2, size, size}, colour, boxId});
 }
 
-void addArrow(TopologyDiagram &diagram, const QString &id, const QLineF &line, Mark mark)
+void addArrow(TopologyDiagram &diagram, const QString &id, const QLineF &line, StatusMark mark)
 {
     constexpr qreal kArrowTipGap = 2;
-    const bool hasStatus = mark != Mark::None;
+    const bool hasStatus = mark != StatusMark::None;
     const qreal headLength = hasStatus ? 10 : 8;
     const QPointF unitDirection = (line.p2() - line.p1()) / line.length();
     const QPointF normal(-unitDirection.y(), unitDirection.x());
@@ -43,38 +43,38 @@ void addArrow(TopologyDiagram &diagram, const QString &id, const QLineF &line, M
                 statusMarkColour(mark));
 }
 
-QString statusMarkIconName(Mark mark)
+QString statusMarkIconName(StatusMark mark)
 {
     switch (mark) {
-    case Mark::None:
+    case StatusMark::None:
         break;
-    case Mark::Unknown:
+    case StatusMark::Unknown:
         return u"todo"_s;
-    case Mark::Busy:
+    case StatusMark::Busy:
         return u"running"_s;
-    case Mark::Passed:
+    case StatusMark::Passed:
         return u"ok"_s;
-    case Mark::Warning:
+    case StatusMark::Warning:
         return u"warning"_s;
-    case Mark::Error:
+    case StatusMark::Error:
         return u"error"_s;
     }
     return {};
 }
 
-ColourRole statusMarkColour(Mark mark)
+ColourRole statusMarkColour(StatusMark mark)
 {
     switch (mark) {
-    case Mark::None:
-    case Mark::Unknown:
+    case StatusMark::None:
+    case StatusMark::Unknown:
         break;
-    case Mark::Busy:
+    case StatusMark::Busy:
         return ColourRole::Busy;
-    case Mark::Passed:
+    case StatusMark::Passed:
         return ColourRole::Passed;
-    case Mark::Warning:
+    case StatusMark::Warning:
         return ColourRole::Warning;
-    case Mark::Error:
+    case StatusMark::Error:
         return ColourRole::Error;
     }
     return ColourRole::Secondary;

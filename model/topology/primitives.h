@@ -22,15 +22,16 @@ void addText(TopologyDiagram &diagram, const QString &boxId, const QString &text
 void addIcon(TopologyDiagram &diagram, const QString &boxId, const QString &name, QPointF centre,
              qreal size, ColourRole colour);
 
-/// Adds an arrow along `line`. A status `mark`, such as Mark::Error, gives the arrow its colour and
-/// an icon.
+/// Adds an arrow along `line`. A status `mark`, such as StatusMark::Error, gives the arrow its
+/// colour and an icon.
 void addArrow(TopologyDiagram &diagram, const QString &id, const QLineF &line,
-              Mark mark = Mark::None);
+              StatusMark mark = StatusMark::None);
 
-/// Returns the name of the icon for a status such as Mark::Error, or an empty string for
-/// Mark::None.
-QString statusMarkIconName(Mark mark);
-/// Returns the colour for a status such as Mark::Error. Mark::None and Mark::Unknown are grey.
-ColourRole statusMarkColour(Mark mark);
+/// Returns the name of the icon for a status such as StatusMark::Error, or an empty string for
+/// StatusMark::None.
+QString statusMarkIconName(StatusMark mark);
+/// Returns the colour for a status such as StatusMark::Error. StatusMark::None and
+/// StatusMark::Unknown are grey.
+ColourRole statusMarkColour(StatusMark mark);
 
 } // namespace das

@@ -117,7 +117,8 @@ void addPortLabel(TopologyDiagram &diagram, const QLineF &line, const QString &p
                 {line.center() + QPointF(10, -2), 80}, {11, false, ColourRole::Secondary});
 }
 
-void addPublishers(TopologyDiagram &diagram, const CardGroup &group, const QRectF &rect, Mark mark)
+void addPublishers(TopologyDiagram &diagram, const CardGroup &group, const QRectF &rect,
+                   StatusMark mark)
 {
     const qreal x = rect.center().x();
     const QLineF line(x, rect.top() - kClientArrowLength, x, rect.top());
@@ -165,7 +166,8 @@ void addReceiverArrows(TopologyDiagram &diagram, const ClusterGroups &groups,
     addArrow(diagram, kStoreArrowId, {left, y, right, y}, state.element(kStoreArrowId).mark);
     if (receiversAlsoReadStore)
         addArrow(diagram, u"flow:read"_s, {right, -y, left, -y},
-                 arrangement.indexers.isEmpty() ? state.element(kIndexArrowId).mark : Mark::None);
+                 arrangement.indexers.isEmpty() ? state.element(kIndexArrowId).mark
+                                                : StatusMark::None);
 }
 
 void addEventFlowArrows(TopologyDiagram &diagram, const ClusterGroups &groups,

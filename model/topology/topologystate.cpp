@@ -33,11 +33,11 @@ QString findBoxForKey(const QString &where, const ClusterPlan &plan, const QStri
     return key == "hdfs"_L1 || key == "dfsDataDir"_L1 ? kHdfsCardId : kHBaseCardId;
 }
 
-Mark markForSeverity(Severity severity)
+StatusMark markForSeverity(Severity severity)
 {
     if (severity == Severity::Hint)
-        return Mark::None;
-    return severity == Severity::Warning ? Mark::Warning : Mark::Error;
+        return StatusMark::None;
+    return severity == Severity::Warning ? StatusMark::Warning : StatusMark::Error;
 }
 
 } // namespace
@@ -90,11 +90,11 @@ TopologyState topologyState(const ClusterPlan &plan, const QList<Issue> &issues)
     TopologyState state;
     const ClusterPlan allConnections = withConnectionsForUrls(plan);
     for (const DatabaseConnection &connection : allConnections.connections)
-        state.elements[databaseCardId(plan, connection.name)].mark = Mark::Unknown;
+        state.elements[databaseCardId(plan, connection.name)].mark = StatusMark::Unknown;
     for (const QLatin1StringView service : {kHBaseCardId, kHdfsCardId, kSubversionCardId})
-        state.elements[service].mark = Mark::Unknown;
+        state.elements[service].mark = StatusMark::Unknown;
     for (const QString &host : plan.eventStore.zookeeperQuorum)
-        state.elements[quorumKey(host)].mark = Mark::Unknown;
+        state.elements[quorumKey(host)].mark = StatusMark::Unknown;
 
     state.errors = int(std::ranges::count(issues, Severity::Error, &Issue::severity));
     state.warnings = int(std::ranges::count(issues, Severity::Warning, &Issue::severity));
@@ -105,7 +105,7 @@ TopologyState topologyState(const ClusterPlan &plan, const QList<Issue> &issues)
         if (box.isEmpty())
             continue;
         ElementState &element = state.elements[box];
-        const Mark mark = markForSeverity(issue.severity);
+        const StatusMark mark = markForSeverity(issue.severity);
         if (element.issue.isEmpty() || mark > element.mark)
             element.issue = issue.message;
         element.mark = std::max(element.mark, mark);

@@ -13,7 +13,7 @@ namespace das {
 
 /// The status of a card or an arrow in the drawing, shown as an icon and a colour. If several
 /// apply, the one that is listed last here is shown.
-enum class Mark : quint8 { None, Unknown, Busy, Passed, Warning, Error };
+enum class StatusMark : quint8 { None, Unknown, Busy, Passed, Warning, Error };
 
 /// A short label on the edge of a card, such as "Active".
 struct Badge {
@@ -23,7 +23,7 @@ struct Badge {
 
 /// The state of a node, a service, a ZooKeeper server or an arrow.
 struct ElementState {
-    Mark mark = Mark::None;
+    StatusMark mark = StatusMark::None;
     /// The status text on the card, such as "Running". If it is empty, the card shows a standard
     /// text for the test result in `mark`.
     QString status = {};

@@ -166,8 +166,8 @@ void checkInstalledKeystores(const RuleInput &input, Issues &issues)
     addKeystoreIssuesForNodes(input, issues, [&input](const PackInspectionResult &home) {
         const InstalledKeystore &keystore = home.keystore;
         KeystoreDefects defects =
-            keystoreDefects(keystore.survey) + findFormatDefects(input, keystore.survey);
-        if (keystore.survey.isPkcs12 && !keystore.survey.keyAliases && defects.size() == 1)
+            keystoreDefects(keystore.inspection) + findFormatDefects(input, keystore.inspection);
+        if (keystore.inspection.isPkcs12 && !keystore.inspection.keyAliases && defects.size() == 1)
             defects.append({Text::tr("The contents of the keystore are not checked"),
                             Text::tr("Its password is in Secure Vault, or has stayed on the node."),
                             Text::tr("Read its expiry date on the node with keytool -list -v")});
@@ -192,14 +192,14 @@ void checkInstalledVaultKeys(const RuleInput &input, Issues &issues)
 {
     addKeystoreIssuesForNodes(input, issues, [&input](const PackInspectionResult &home) {
         return home.keystore.isVaultEncrypted ? KeystoreDefects()
-                                              : findVaultDefects(input, home.keystore.survey);
+                                              : findVaultDefects(input, home.keystore.inspection);
     });
 }
 
 void checkInstalledCertificates(const RuleInput &input, Issues &issues)
 {
     addKeystoreIssuesForNodes(input, issues, [&input](const PackInspectionResult &home) {
-        return findExpiryDefects(input, home.keystore.survey);
+        return findExpiryDefects(input, home.keystore.inspection);
     });
 }
 
@@ -214,7 +214,7 @@ bool installsDefaultKey(const RuleInput &input)
 {
     const std::optional<PackInspectionResult> &pack = input.packs.source;
     if (!pack || !pack->isUsable() ||
-        (pack->keystore.survey.certificate && !hasDefaultKey(pack->keystore.survey)))
+        (pack->keystore.inspection.certificate && !hasDefaultKey(pack->keystore.inspection)))
         return false;
     for (qsizetype i = 0; i < input.plan.nodes.size(); ++i) {
         const NodePlan &node = input.plan.nodes[i];
@@ -237,7 +237,7 @@ void checkDefaultPrivateKey(const RuleInput &input, Issues &issues)
             kKeystoreSettingKey, message, defaultKeyConsequence(),
             manualFix(Text::tr("Remove this keystore from the plan, and create a key pair")));
     addKeystoreIssuesForNodes(input, issues, [](const PackInspectionResult &home) {
-        if (!hasDefaultKey(home.keystore.survey))
+        if (!hasDefaultKey(home.keystore.inspection))
             return KeystoreDefects();
         return KeystoreDefects{{Text::tr("The server still has WSO2's default private key"),
                                 defaultKeyConsequence(), createKeyPairInstruction()}};
@@ -247,7 +247,7 @@ void checkDefaultPrivateKey(const RuleInput &input, Issues &issues)
 void checkDefaultKeystorePassword(const RuleInput &input, Issues &issues)
 {
     addKeystoreIssuesForNodes(input, issues, [](const PackInspectionResult &home) {
-        if (!home.hasDefaultKeystorePassword || hasDefaultKey(home.keystore.survey))
+        if (!home.hasDefaultKeystorePassword || hasDefaultKey(home.keystore.inspection))
             return KeystoreDefects();
         return KeystoreDefects{{Text::tr("The keystore still has the default password, wso2carbon"),
                                 Text::tr("Only the file permissions protect the key."),

@@ -101,8 +101,8 @@ JarInfo RuleInput::jar(const QString &path) const
 
 bool RuleInput::areInstalledJarsKnown() const
 {
-    const auto containsProduct = [this](const PackInspectionResult &survey) {
-        return survey.isUsable() && survey.productId == plan.product;
+    const auto containsProduct = [this](const PackInspectionResult &inspection) {
+        return inspection.isUsable() && inspection.productId == plan.product;
     };
     if (packs.source && containsProduct(*packs.source))
         return true;

@@ -200,7 +200,7 @@ bool allNodesHavePasswords(const QList<NodeSource> &nodeSources, const ProductPr
 }
 
 Result<> forEachNode(const DeploymentInput &input, const QList<NodeSource> &nodes,
-                     const std::function<NodeTask()> &createTask, const Progress &progress)
+                     const std::function<NodeTask()> &createTask, const ProgressCallback &progress)
 {
     return runJobs(static_cast<int>(nodes.size()), progress, [&]() -> JobWorker {
         return [&nodes, task = createTask(),

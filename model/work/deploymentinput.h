@@ -10,7 +10,7 @@
 #include "plan/clusterplan.h"
 #include "plan/secrets.h"
 #include "profile/productprofile.h"
-#include "support/longwork.h"
+#include "support/progresscallbacks.h"
 #include "support/result.h"
 #include "work/jobrun.h"
 
@@ -109,6 +109,7 @@ using NodeTask = std::function<Result<JobCompletion>(int index, const NodeChange
 /// thread to create that task. The changes are not kept, so memory use does not grow with the
 /// number of nodes. Progress, cancellation and failures are handled as in runJobs().
 Result<> forEachNode(const DeploymentInput &input, const QList<NodeSource> &nodes,
-                     const std::function<NodeTask()> &createTask, const Progress &progress = {});
+                     const std::function<NodeTask()> &createTask,
+                     const ProgressCallback &progress = {});
 
 } // namespace das

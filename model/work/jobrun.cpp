@@ -18,7 +18,7 @@ constexpr int kMaxWorkerThreads = 2;
 
 class ParallelJobRunner {
 public:
-    ParallelJobRunner(int count, const Progress &progress,
+    ParallelJobRunner(int count, const ProgressCallback &progress,
                       const std::function<JobWorker()> &createWorker)
         : m_jobCount(count),
           m_progress(progress),
@@ -87,7 +87,7 @@ private:
     }
 
     int m_jobCount;
-    const Progress &m_progress;
+    const ProgressCallback &m_progress;
     const std::function<JobWorker()> &m_createWorker;
     std::mutex m_mutex;
     std::condition_variable m_completionCondition;
@@ -98,7 +98,7 @@ private:
 
 } // namespace
 
-Result<> runJobs(int count, const Progress &progress,
+Result<> runJobs(int count, const ProgressCallback &progress,
                  const std::function<JobWorker()> &createWorker)
 {
     return ParallelJobRunner(count, progress, createWorker).run();

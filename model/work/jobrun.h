@@ -4,7 +4,7 @@
 /// Runs numbered jobs on worker threads and completes them in order. forEachNode() uses it to
 /// process the nodes of a plan in parallel.
 
-#include "support/longwork.h"
+#include "support/progresscallbacks.h"
 #include "support/result.h"
 
 #include <functional>
@@ -25,7 +25,7 @@ using JobWorker = std::function<Result<JobCompletion>(int job, const CancelCheck
 /// a job checks for cancellation. Return false to cancel all jobs. The completion callbacks are
 /// called in job order, and none is called after a failure. These callbacks and `progress` are
 /// never called concurrently.
-Result<> runJobs(int count, const Progress &progress,
+Result<> runJobs(int count, const ProgressCallback &progress,
                  const std::function<JobWorker()> &createWorker);
 
 } // namespace das

@@ -41,8 +41,8 @@ QString unusedKeystorePath(const QString &planFile)
 Result<QByteArray> renewedKeystore(const ClusterPlan &plan, const QByteArray &keystore,
                                    const QString &password)
 {
-    const KeystoreInspectionResult survey = inspectKeystoreCached(keystore, {});
-    const ServerCertificate certificate = survey.certificate.value_or(ServerCertificate());
+    const KeystoreInspectionResult inspection = inspectKeystoreCached(keystore, {});
+    const ServerCertificate certificate = inspection.certificate.value_or(ServerCertificate());
     if (!certificate.isSelfSigned())
         return fail(Text::tr("An authority has issued this certificate. Request a new one for the "
                              "same key with keytool -certreq, and import it with keytool "
@@ -50,7 +50,7 @@ Result<QByteArray> renewedKeystore(const ClusterPlan &plan, const QByteArray &ke
                     plan.security.keystore);
     QStringList names = certificate.names + validCertificateNames(plan);
     names.removeDuplicates();
-    return withRenewedCertificate(keystore, survey.alias, names, password);
+    return withRenewedCertificate(keystore, inspection.alias, names, password);
 }
 
 /// Writes the certificate of the JKS `keystore` to a PEM file next to `path`, the keystore's path.
@@ -157,11 +157,11 @@ Result<KeyPair> ensureKeyPairExists(const ClusterPlan &plan, const QString &plan
     if (!key)
         return tl::unexpected(key.error());
     Result<QByteArray> keystore =
-        key->survey.isPkcs12 ? convertedToJks(key->bytes, password) : key->bytes;
+        key->inspection.isPkcs12 ? convertedToJks(key->bytes, password) : key->bytes;
     if (keystore && renewal == CertificateRenewal::Renew)
         keystore = renewedKeystore(plan, *keystore, password);
     return keystore.and_then([&](const QByteArray &bytes) {
-        if (key->survey.isPkcs12)
+        if (key->inspection.isPkcs12)
             return saveBesidePlan(bytes);
         return bytes == key->bytes ? exportCertificate(plan.security.keystore, bytes)
                                    : saveKeyPair(plan.security.keystore, bytes);

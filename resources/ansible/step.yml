@@ -1,7 +1,7 @@
 ---
-# DAS Setup runs this playbook for each wave of a deployment, several times in one process (see das_progress.py).
+# DAS Setup runs this playbook for each batch of a deployment, several times in one process (see das_progress.py).
 # Its inventory names a JSON file with the step of each host.
-- name: Read the hosts of this wave
+- name: Read the hosts of this batch
   hosts: localhost
   gather_facts: false
   tasks:

@@ -196,16 +196,16 @@ class TestKeysCommand : public QObject {
         QCOMPARE(fileContent(home() + kCarbonXml).count(kPassword), 2);
         QVERIFY(fileContent(home() + kTomcatXml).contains("keystorePass=\"" + kPassword + '"'));
         QVERIFY(fileContent(home() + kDataBridgeConfigXml).contains('>' + kPassword + '<'));
-        const KeystoreInspectionResult survey =
+        const KeystoreInspectionResult inspection =
             inspectKeystoreCached(expected, QString::fromUtf8(kPassword));
-        QVERIFY(
-            fileContent(home() + kCarbonXml).contains("<KeyAlias>" + survey.alias.toUtf8() + '<'));
+        QVERIFY(fileContent(home() + kCarbonXml)
+                    .contains("<KeyAlias>" + inspection.alias.toUtf8() + '<'));
         const QByteArray truststoreListing = describeKeystore(home() + kTruststore, "wso2carbon");
         QVERIFY2(truststoreListing.contains("Alias name: partner") &&
                      !truststoreListing.contains("O=WSO2"),
                  truststoreListing.constData());
         QVERIFY(truststoreListing.contains(
-            QCryptographicHash::hash(survey.certificate.value().der, QCryptographicHash::Sha256)
+            QCryptographicHash::hash(inspection.certificate.value().der, QCryptographicHash::Sha256)
                 .toHex(':')
                 .toUpper()));
     }

@@ -69,7 +69,7 @@ class TestAnsibleExport : public QObject {
     static const ProductProfile &profile() { return *profileById(kSamplePackProductId); }
     QString outputFolder() const { return m_folder.filePath(u"out"_s); }
 
-    Result<ExportResult> writeExport(const Progress &progress = {}) const
+    Result<ExportResult> writeExport(const ProgressCallback &progress = {}) const
     {
         return writeAnsible(
             {m_plan, {}, test::projectRootFolder() + u"/resources/samplepack"_s, &profile()},

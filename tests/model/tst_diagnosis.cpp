@@ -76,9 +76,9 @@ private slots:
         QCOMPARE(issueSummaries(diagnosis), QStringList());
         QVERIFY(diagnosis.isWorking());
         QCOMPARE(diagnosis.summary(), u"All 7 nodes are running."_s);
-        QCOMPARE(diagnosis.find(u"receiver1"_s)->receiverDuty, Duty::Active);
-        QCOMPARE(diagnosis.find(u"receiver2"_s)->receiverDuty, Duty::Standby);
-        QCOMPARE(diagnosis.find(u"analyzer1"_s)->sparkDuty, Duty::Active);
+        QCOMPARE(diagnosis.find(u"receiver1"_s)->receiverFailoverState, FailoverState::Active);
+        QCOMPARE(diagnosis.find(u"receiver2"_s)->receiverFailoverState, FailoverState::Standby);
+        QCOMPARE(diagnosis.find(u"analyzer1"_s)->sparkFailoverState, FailoverState::Active);
         QCOMPARE(diagnosis.find(u"dashboard"_s)->members.size(), 6);
         QCOMPARE(diagnosis.find(u"dashboard"_s)->observedAt, kNow);
     }
@@ -94,7 +94,7 @@ private slots:
             QCOMPARE(node.state, ServerState::Stopped);
             QCOMPARE(node.issues.size(), 1);
             QVERIFY(node.members.isEmpty() && node.details.isEmpty());
-            QCOMPARE(node.receiverDuty, Duty::Unknown);
+            QCOMPARE(node.receiverFailoverState, FailoverState::Unknown);
         }
     }
 

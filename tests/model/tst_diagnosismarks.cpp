@@ -24,14 +24,14 @@ NodeDiagnosis nodeWithState(ServerState state, std::optional<Severity> severity 
 
 /// Returns the status marks (such as passed or error) that the cluster diagram shows on its three
 /// arrows: to the receivers, to the event store and to the index.
-QList<Mark> arrowMarks(const QList<EventHop> &hops)
+QList<StatusMark> arrowMarks(const QList<TestEventStep> &eventSteps)
 {
-    const TopologyState state = observedTopologyState(twoNodePlan(), {}, hops);
+    const TopologyState state = observedTopologyState(twoNodePlan(), {}, eventSteps);
     return {state.element(kPublishArrowId).mark, state.element(kStoreArrowId).mark,
             state.element(kIndexArrowId).mark};
 }
 
-EventHop hop(HopKind kind, HopOutcome outcome)
+TestEventStep eventStep(TestEventStepKind kind, TestEventStepOutcome outcome)
 {
     return {.kind = kind, .outcome = outcome};
 }
@@ -46,16 +46,17 @@ private slots:
     {
         using enum ServerState;
         QTest::addColumn<NodeDiagnosis>("node");
-        QTest::addColumn<Mark>("mark");
-        QTest::newRow("unknown") << nodeWithState(Unknown) << Mark::Unknown;
-        QTest::newRow("unreachable") << nodeWithState(Unreachable) << Mark::Error;
-        QTest::newRow("stopped") << nodeWithState(Stopped) << Mark::Error;
-        QTest::newRow("starting") << nodeWithState(Starting) << Mark::Busy;
+        QTest::addColumn<StatusMark>("mark");
+        QTest::newRow("unknown") << nodeWithState(Unknown) << StatusMark::Unknown;
+        QTest::newRow("unreachable") << nodeWithState(Unreachable) << StatusMark::Error;
+        QTest::newRow("stopped") << nodeWithState(Stopped) << StatusMark::Error;
+        QTest::newRow("starting") << nodeWithState(Starting) << StatusMark::Busy;
         QTest::newRow("start has failed")
-            << nodeWithState(Starting, Severity::Error) << Mark::Error;
-        QTest::newRow("error") << nodeWithState(Running, Severity::Error) << Mark::Error;
-        QTest::newRow("warning") << nodeWithState(Running, Severity::Warning) << Mark::Warning;
-        QTest::newRow("hint") << nodeWithState(Running, Severity::Hint) << Mark::Passed;
+            << nodeWithState(Starting, Severity::Error) << StatusMark::Error;
+        QTest::newRow("error") << nodeWithState(Running, Severity::Error) << StatusMark::Error;
+        QTest::newRow("warning") << nodeWithState(Running, Severity::Warning)
+                                 << StatusMark::Warning;
+        QTest::newRow("hint") << nodeWithState(Running, Severity::Hint) << StatusMark::Passed;
     }
     void only_a_running_node_without_issues_passes()
     {
@@ -66,16 +67,16 @@ private slots:
 
     void marks_are_unknown_without_a_diagnosis()
     {
-        QCOMPARE(overallClusterMark({}), Mark::Unknown);
+        QCOMPARE(overallClusterMark({}), StatusMark::Unknown);
         const TopologyState state = observedTopologyState(twoNodePlan(), {}, {});
-        QCOMPARE(state.element(u"node:node2"_s).mark, Mark::Unknown);
-        QCOMPARE(state.element(kDatabaseCardId).mark, Mark::None);
+        QCOMPARE(state.element(u"node:node2"_s).mark, StatusMark::Unknown);
+        QCOMPARE(state.element(kDatabaseCardId).mark, StatusMark::None);
     }
 
-    void only_a_running_node_shows_its_duty()
+    void only_a_running_node_is_shown_as_active_or_standby()
     {
         NodeDiagnosis node = nodeWithState(ServerState::Running);
-        node.receiverDuty = Duty::Standby;
+        node.receiverFailoverState = FailoverState::Standby;
         QCOMPARE(nodeCardState(node).badges.value(0).text, u"Standby"_s);
         node.state = ServerState::Stopped;
         QVERIFY(nodeCardState(node).badges.isEmpty());
@@ -83,14 +84,17 @@ private slots:
 
     void arrows_show_how_far_the_event_has_come()
     {
-        using enum HopKind;
-        using enum HopOutcome;
-        QCOMPARE(arrowMarks({hop(SignIn, Passed)}), QList<Mark>(3, Mark::None));
-        QCOMPARE(arrowMarks({hop(SignIn, Failed)}), (QList{Mark::Error, Mark::None, Mark::None}));
-        QCOMPARE(arrowMarks({hop(Send, Passed), hop(Store, Passed), hop(Index, Running)}),
-                 (QList{Mark::Passed, Mark::Passed, Mark::Busy}));
-        QCOMPARE(arrowMarks({hop(Send, Passed), hop(Store, Passed), hop(Store, NotReadBack)}),
-                 (QList{Mark::Passed, Mark::Unknown, Mark::None}));
+        using enum TestEventStepKind;
+        using enum TestEventStepOutcome;
+        QCOMPARE(arrowMarks({eventStep(SignIn, Passed)}), QList<StatusMark>(3, StatusMark::None));
+        QCOMPARE(arrowMarks({eventStep(SignIn, Failed)}),
+                 (QList{StatusMark::Error, StatusMark::None, StatusMark::None}));
+        QCOMPARE(arrowMarks({eventStep(Send, Passed), eventStep(Store, Passed),
+                             eventStep(Index, Running)}),
+                 (QList{StatusMark::Passed, StatusMark::Passed, StatusMark::Busy}));
+        QCOMPARE(arrowMarks({eventStep(Send, Passed), eventStep(Store, Passed),
+                             eventStep(Store, NotReadBack)}),
+                 (QList{StatusMark::Passed, StatusMark::Unknown, StatusMark::None}));
     }
 
     void deployed_node_passes_only_when_it_has_joined()
@@ -99,12 +103,13 @@ private slots:
             node.node = u"node1"_s;
             return progressTopologyState(twoNodePlan(), {node}).element(u"node:node1"_s).mark;
         };
-        QCOMPARE(markForProgress({.step = DeploymentStep::Started}), Mark::Unknown);
+        QCOMPARE(markForProgress({.step = DeploymentStep::Started}), StatusMark::Unknown);
         QCOMPARE(markForProgress({.step = DeploymentStep::Started, .activity = u"joins"_s}),
-                 Mark::Busy);
-        QCOMPARE(markForProgress({.step = DeploymentStep::Joined}), Mark::Passed);
-        QCOMPARE(markForProgress({.step = DeploymentStep::Joined, .hasFailed = true}), Mark::Error);
-        QCOMPARE(markForProgress({.step = DeploymentStep::Restored}), Mark::Unknown);
+                 StatusMark::Busy);
+        QCOMPARE(markForProgress({.step = DeploymentStep::Joined}), StatusMark::Passed);
+        QCOMPARE(markForProgress({.step = DeploymentStep::Joined, .hasFailed = true}),
+                 StatusMark::Error);
+        QCOMPARE(markForProgress({.step = DeploymentStep::Restored}), StatusMark::Unknown);
     }
 };
 

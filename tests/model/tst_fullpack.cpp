@@ -101,7 +101,8 @@ class TestFullPack : public QObject {
         return changes;
     }
 
-    Result<ExportResult> writeFullPacks(const QString &zip, const Progress &progress = {}) const
+    Result<ExportResult> writeFullPacks(const QString &zip,
+                                        const ProgressCallback &progress = {}) const
     {
         return writeBundles({m_plan,
                              {{kDatabasePasswordName, u"db"_s}, {kSvnPasswordName, u"svn"_s}},

@@ -38,7 +38,7 @@ public:
             changes.files.append({file.key(), {}, file.value(), 0644, true, false, {}});
         m_pack = std::make_unique<test::OverlayPack>(*m_sample, changes);
     }
-    PackInspectionResult survey(const QString &product) const
+    PackInspectionResult inspect(const QString &product) const
     {
         return inspectPackFiles(*m_pack, *profileById(product));
     }
@@ -51,13 +51,13 @@ private:
 /// Returns the inspection result of a product pack for which validation reports no issue.
 PackInspectionResult inspectionWithoutIssues()
 {
-    PackInspectionResult survey;
-    survey.productId = kProductId;
-    survey.driverJarByDatabaseType = {{u"mysql"_s, u"mysql-connector-java-5.1.49-bin.jar"_s}};
-    survey.installedJarNames = QStringList{kSvnKitBundleJar.name, kTrileadSshJar.name};
-    survey.keystore.survey.certificate =
+    PackInspectionResult inspection;
+    inspection.productId = kProductId;
+    inspection.driverJarByDatabaseType = {{u"mysql"_s, u"mysql-connector-java-5.1.49-bin.jar"_s}};
+    inspection.installedJarNames = QStringList{kSvnKitBundleJar.name, kTrileadSshJar.name};
+    inspection.keystore.inspection.certificate =
         ServerCertificate{QDateTime::currentDateTimeUtc().addYears(1)};
-    return survey;
+    return inspection;
 }
 
 ClusterPlan customPlan()
@@ -122,22 +122,22 @@ void TestPackRules::original_pack_shows_no_traces_of_use_data()
 void TestPackRules::original_pack_shows_no_traces_of_use()
 {
     QFETCH(QString, packName);
-    PackInspectionResult survey;
+    PackInspectionResult inspection;
     if (packName.isEmpty())
-        survey = inspectPackFiles(*samplePack(), *profileById(kSamplePackProductId));
+        inspection = inspectPackFiles(*samplePack(), *profileById(kSamplePackProductId));
     else
-        survey =
-            inspectPackAtPath(test::unpackedPacksFolder() + u'/' + packName, {}).value_or(survey);
+        inspection = inspectPackAtPath(test::unpackedPacksFolder() + u'/' + packName, {})
+                         .value_or(inspection);
     PackInspectionResult expectedInspection;
-    expectedInspection.path = survey.path;
+    expectedInspection.path = inspection.path;
     expectedInspection.productId = packName.isEmpty() ? kSamplePackProductId : packName;
     expectedInspection.hasDefaultAdminPassword =
         true; // Every original pack has the default password.
     expectedInspection.isPurgingOff = true;
     expectedInspection.hasDefaultKeystorePassword = !packName.isEmpty();
-    QCOMPARE(survey.missingFiles, QStringList());
-    QCOMPARE(survey.editedFiles, QStringList());
-    QVERIFY(survey == expectedInspection);
+    QCOMPARE(inspection.missingFiles, QStringList());
+    QCOMPARE(inspection.editedFiles, QStringList());
+    QVERIFY(inspection == expectedInspection);
 }
 
 void TestPackRules::traces_of_earlier_use_are_found_data()
@@ -172,11 +172,11 @@ void TestPackRules::traces_of_earlier_use_are_found()
     QFETCH(QString, product);
     QFETCH(QString, file);
     QFETCH(QString, found);
-    const PackInspectionResult survey = FakePack({{file, "7"}}).survey(product);
-    QCOMPARE(survey.nodeId.has_value(), found == u"id"_s);
-    QCOMPARE(!survey.hazelcastXml.isEmpty(), found == u"hazelcast"_s);
-    QCOMPARE(survey.processId.has_value(), found == u"pid"_s);
-    QCOMPARE(survey.containsNodeBundle, found == u"bundle"_s);
+    const PackInspectionResult inspection = FakePack({{file, "7"}}).inspect(product);
+    QCOMPARE(inspection.nodeId.has_value(), found == u"id"_s);
+    QCOMPARE(!inspection.hazelcastXml.isEmpty(), found == u"hazelcast"_s);
+    QCOMPARE(inspection.processId.has_value(), found == u"pid"_s);
+    QCOMPARE(inspection.containsNodeBundle, found == u"bundle"_s);
 }
 
 void TestPackRules::configured_files_are_detected_data()
@@ -258,18 +258,20 @@ void TestPackRules::copies_of_datasource_files_are_found()
     if (content.isNull())
         content = (*samplePack()->read(folder + u"master-datasources.xml"_s))->bytes;
     QVERIFY(
-        FakePack({{folder + name, content}}).survey(u"wso2das-3.0.0"_s).invalidDatasourceFiles ==
+        FakePack({{folder + name, content}}).inspect(u"wso2das-3.0.0"_s).invalidDatasourceFiles ==
         copies);
 }
 
 void TestPackRules::pid_file_is_matched_to_a_running_server()
 {
-    const auto survey = [](const QByteArray &pid) {
-        return FakePack({{u"wso2carbon.pid"_s, pid}}).survey(kProductId);
+    const auto inspectWithPidFile = [](const QByteArray &pid) {
+        return FakePack({{u"wso2carbon.pid"_s, pid}}).inspect(kProductId);
     };
-    QCOMPARE(survey(QByteArray("4711\n").leftJustified(100, '\0')).processId, 4711);
+    QCOMPARE(inspectWithPidFile(QByteArray("4711\n").leftJustified(100, '\0')).processId, 4711);
     for (const char *pid : {"", "abc", "-1", "0"})
-        QVERIFY2(survey(pid).processId.has_value() && !survey(pid).isRunning, pid);
+        QVERIFY2(inspectWithPidFile(pid).processId.has_value() &&
+                     !inspectWithPidFile(pid).isRunning,
+                 pid);
 
     const QTemporaryDir home;
     const QTemporaryDir copiedHome;
@@ -296,7 +298,7 @@ void TestPackRules::jars_are_looked_for_in_the_folders_of_each_version()
             FakePack({{profile.driverFolder + driver, "j"},
                       {profile.osgiBundleFolder + svnKit, "j"},
                       {profile.driverFolder + trilead, "j"}})
-                .survey(profile.id);
+                .inspect(profile.id);
         QCOMPARE(u'/' + inspectionWithJarsInPlace.driverJarByDatabaseType.value(u"mysql"_s),
                  driver);
         QVERIFY(missingSvnJars(inspectionWithJarsInPlace.installedJarNames).isEmpty());
@@ -305,7 +307,7 @@ void TestPackRules::jars_are_looked_for_in_the_folders_of_each_version()
                       {profile.osgiBundleFolder + u"/svnkit_1.8.9_1.0.0.jar"_s, "j"},
                       {profile.osgiBundleFolder + trilead, "j"},
                       {profile.driverFolder + driver + u".txt"_s, "j"}})
-                .survey(profile.id);
+                .inspect(profile.id);
         QCOMPARE(inspectionWithMisplacedJars.driverJarByDatabaseType.value(u"mysql"_s) +
                      inspectionWithMisplacedJars.installedJarNames.join(u' '),
                  QString());
@@ -425,38 +427,39 @@ void TestPackRules::each_trace_of_earlier_use_gives_an_issue_data()
            u"default administrator"_s, [](ClusterPlan &, PackInspectionResults &packs) {
                packs.source->hasDefaultAdminPassword = true;
            });
-    addRow(
-        "key store as it came",
-        {u"warning pack.key nodes/1/home"_s, u"hint pack.key-password nodes/2/home"_s},
-        u"intake2"_s, [addHomeInspection](ClusterPlan &plan, PackInspectionResults &packs) {
-            const QDateTime futureExpiry = QDateTime::currentDateTimeUtc().addYears(1);
-            addHomeInspection(plan, packs, 0).keystore.survey.certificate = {futureExpiry, false};
-            PackInspectionResult &defaultKeystore = addHomeInspection(plan, packs, 1);
-            defaultKeystore.keystore.survey.certificate = {futureExpiry, true};
-            // This node's default keystore password gets no hint of its own, because the node
-            // already gets the warning about the default key.
-            defaultKeystore.hasDefaultKeystorePassword = true;
-            addHomeInspection(plan, packs, 2).hasDefaultKeystorePassword = true;
-        });
+    addRow("key store as it came",
+           {u"warning pack.key nodes/1/home"_s, u"hint pack.key-password nodes/2/home"_s},
+           u"intake2"_s, [addHomeInspection](ClusterPlan &plan, PackInspectionResults &packs) {
+               const QDateTime futureExpiry = QDateTime::currentDateTimeUtc().addYears(1);
+               addHomeInspection(plan, packs, 0).keystore.inspection.certificate = {futureExpiry,
+                                                                                    false};
+               PackInspectionResult &defaultKeystore = addHomeInspection(plan, packs, 1);
+               defaultKeystore.keystore.inspection.certificate = {futureExpiry, true};
+               // This node's default keystore password gets no hint of its own, because the node
+               // already gets the warning about the default key.
+               defaultKeystore.hasDefaultKeystorePassword = true;
+               addHomeInspection(plan, packs, 2).hasDefaultKeystorePassword = true;
+           });
     addRow("keystores with defects",
            {u"error pack.vault-key nodes/1/home"_s, u"warning pack.keystore nodes/0/home"_s,
             u"hint cluster.vault.executors cluster/secureVault"_s},
            u"RSA key"_s, [addHomeInspection](ClusterPlan &plan, PackInspectionResults &packs) {
                plan.cluster.secureVault = true;
                addHomeInspection(plan, packs, 0).keystore.isMissingFromTruststore = true;
-               addHomeInspection(plan, packs, 1).keystore.survey.certificate = ServerCertificate{
-                   .expiryTime = QDateTime::currentDateTimeUtc().addYears(1), .hasRsaKey = false};
+               addHomeInspection(plan, packs, 1).keystore.inspection.certificate =
+                   ServerCertificate{.expiryTime = QDateTime::currentDateTimeUtc().addYears(1),
+                                     .hasRsaKey = false};
            });
     addRow("certificates that end",
            {u"warning pack.certificate nodes/1/home"_s, u"warning pack.certificate nodes/2/home"_s},
            u"(on intake2)"_s, [addHomeInspection](ClusterPlan &plan, PackInspectionResults &packs) {
                const QDateTime now = QDateTime::currentDateTimeUtc();
-               addHomeInspection(plan, packs, 0).keystore.survey.certificate = {now.addDays(100),
-                                                                                false};
-               addHomeInspection(plan, packs, 1).keystore.survey.certificate = {now.addDays(-1),
-                                                                                false};
-               addHomeInspection(plan, packs, 2).keystore.survey.certificate = {now.addDays(80),
-                                                                                false};
+               addHomeInspection(plan, packs, 0).keystore.inspection.certificate = {
+                   now.addDays(100), false};
+               addHomeInspection(plan, packs, 1).keystore.inspection.certificate = {now.addDays(-1),
+                                                                                    false};
+               addHomeInspection(plan, packs, 2).keystore.inspection.certificate = {now.addDays(80),
+                                                                                    false};
            });
     addRow("older store queries", {u"warning pack.store-queries source"_s}, u"recordMergeQuery"_s,
            [](ClusterPlan &, PackInspectionResults &packs) {
@@ -465,7 +468,7 @@ void TestPackRules::each_trace_of_earlier_use_gives_an_issue_data()
                                      "name='h2'><recordMergeQuery/></database><database "
                                      "name='mysql'/></rdbms-configuration>"}});
                packs.source->databasesWithoutInsertSql =
-                   pack.survey(kProductId).databasesWithoutInsertSql;
+                   pack.inspect(kProductId).databasesWithoutInsertSql;
                QCOMPARE(packs.source->databasesWithoutInsertSql, {u"mysql"_s});
            });
     addRow("a scheme that only the nodes have", {u"warning pack.membership source"_s},
@@ -481,9 +484,9 @@ void TestPackRules::each_trace_of_earlier_use_gives_an_issue_data()
            {u"warning pack.mount databases/configRegistry/name"_s}, u"old database"_s,
            [addHomeInspection](ClusterPlan &plan, PackInspectionResults &packs) {
                plan.databases.configRegistry.name = u"configdb"_s;
-               PackInspectionResult &survey = addHomeInspection(plan, packs, 0);
-               survey.registryMountsShareInstance = true;
-               survey.processId = 1;
+               PackInspectionResult &inspection = addHomeInspection(plan, packs, 0);
+               inspection.registryMountsShareInstance = true;
+               inspection.processId = 1;
            });
     addRow("hazelcast.xml",
            {u"warning pack.hazelcast source"_s, u"warning pack.hazelcast nodes/0/home"_s},
@@ -599,7 +602,7 @@ void TestPackRules::expired_certificate_is_renewed_with_the_same_key()
 {
     PackInspectionResults packs{inspectionWithoutIssues(), {}};
     packs.homes.insert(customPlan().nodes[0].home, inspectionWithoutIssues())
-        ->keystore.survey.certificate =
+        ->keystore.inspection.certificate =
         ServerCertificate{.expiryTime = QDateTime::currentDateTimeUtc().addDays(-1)};
     const QList<Issue> issues = validateWithPacks(customPlan(), packs);
     const auto issue = std::ranges::find(issues, u"pack.certificate"_s, &Issue::id);

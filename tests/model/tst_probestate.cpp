@@ -79,23 +79,23 @@ private slots:
     void reports_mark_the_box_of_their_service_data()
     {
         QTest::addColumn<QList<ProbeReport>>("reports");
-        QTest::addColumn<Mark>("mark");
+        QTest::addColumn<StatusMark>("mark");
         QTest::addColumn<bool>("reachable");
-        QTest::newRow("none: not tested") << QList<ProbeReport>() << Mark::Unknown << true;
-        QTest::newRow("passed") << QList{mySqlReport(Passed), mySqlReport(Passed)} << Mark::Passed
-                                << true;
+        QTest::newRow("none: not tested") << QList<ProbeReport>() << StatusMark::Unknown << true;
+        QTest::newRow("passed") << QList{mySqlReport(Passed), mySqlReport(Passed)}
+                                << StatusMark::Passed << true;
         QTest::newRow("the worst counts")
-            << QList{mySqlReport(Passed), mySqlReport(Failed), mySqlReport(Warned)} << Mark::Error
-            << true;
+            << QList{mySqlReport(Passed), mySqlReport(Failed), mySqlReport(Warned)}
+            << StatusMark::Error << true;
         QTest::newRow("a warning")
-            << QList{mySqlReport(Passed), mySqlReport(Warned)} << Mark::Warning << true;
+            << QList{mySqlReport(Passed), mySqlReport(Warned)} << StatusMark::Warning << true;
         QTest::newRow("no answer at all: cannot be reached")
-            << QList{mySqlReport(Failed), mySqlReport(Skipped)} << Mark::Error << false;
+            << QList{mySqlReport(Failed), mySqlReport(Skipped)} << StatusMark::Error << false;
         QTest::newRow("nothing was asked: not tested")
-            << QList{mySqlReport(Skipped)} << Mark::Unknown << true;
+            << QList{mySqlReport(Skipped)} << StatusMark::Unknown << true;
         QTest::newRow("the name resolves: no proof")
             << QList{makeReport(u"hosts"_s, u"192.0.2.53"_s, u"connections/main/host"_s, Passed)}
-            << Mark::Unknown << true;
+            << StatusMark::Unknown << true;
     }
     void reports_mark_the_box_of_their_service()
     {
@@ -112,11 +112,11 @@ private slots:
              makeReport(u"hdfs"_s, u"m:9000"_s, u"eventStore/hdfs"_s, Warned),
              makeReport(u"svn"_s, u"http://svn"_s, u"deploymentSync/url"_s, Failed),
              makeReport(u"hosts"_s, u"receiver2"_s, u"nodes/1/ip"_s, Warned)});
-        QVERIFY(state.element(kHBaseCardId).mark == Mark::Passed);
-        QVERIFY(state.element(kHdfsCardId).mark == Mark::Warning);
-        QVERIFY(state.element(kSubversionCardId).mark == Mark::Error);
-        QVERIFY(state.element(u"node:receiver2"_s).mark == Mark::Warning);
-        QVERIFY(state.element(u"node:receiver1"_s).mark == Mark::None);
+        QVERIFY(state.element(kHBaseCardId).mark == StatusMark::Passed);
+        QVERIFY(state.element(kHdfsCardId).mark == StatusMark::Warning);
+        QVERIFY(state.element(kSubversionCardId).mark == StatusMark::Error);
+        QVERIFY(state.element(u"node:receiver2"_s).mark == StatusMark::Warning);
+        QVERIFY(state.element(u"node:receiver1"_s).mark == StatusMark::None);
     }
 
     void reported_version_is_stored_for_the_box()
@@ -130,22 +130,23 @@ private slots:
     {
         const QStringList members = sevenNodePlan().eventStore.zookeeperQuorum;
         const TopologyState state = topologyWithReports(quorumReports({Passed, Passed, Failed}));
-        QVERIFY(state.element(quorumKey(members[0])).mark == Mark::Passed);
-        QVERIFY(state.element(quorumKey(members[2])).mark == Mark::Error);
+        QVERIFY(state.element(quorumKey(members[0])).mark == StatusMark::Passed);
+        QVERIFY(state.element(quorumKey(members[2])).mark == StatusMark::Error);
     }
 
     void quorum_state_marks_the_hbase_box_data()
     {
         QTest::addColumn<QList<ProbeStatus>>("members");
-        QTest::addColumn<Mark>("mark");
+        QTest::addColumn<StatusMark>("mark");
         QTest::addColumn<bool>("reachable");
         QTest::newRow("all answer: HBase itself is not proved")
-            << QList{Passed, Passed, Passed} << Mark::Unknown << true;
+            << QList{Passed, Passed, Passed} << StatusMark::Unknown << true;
         QTest::newRow("two of three hold")
-            << QList{Passed, Passed, Failed} << Mark::Warning << true;
+            << QList{Passed, Passed, Failed} << StatusMark::Warning << true;
         QTest::newRow("one of three does not")
-            << QList{Passed, Failed, Failed} << Mark::Error << true;
-        QTest::newRow("none answers") << QList{Failed, Failed, Failed} << Mark::Error << false;
+            << QList{Passed, Failed, Failed} << StatusMark::Error << true;
+        QTest::newRow("none answers")
+            << QList{Failed, Failed, Failed} << StatusMark::Error << false;
     }
     void quorum_state_marks_the_hbase_box()
     {
@@ -166,7 +167,7 @@ private slots:
         QCOMPARE(topologyWithReports({mySqlReport(Failed)}, {issue}).element(kDatabaseCardId).issue,
                  u"databases failed"_s);
         QVERIFY(topologyWithReports({mySqlReport(Passed)}, {issue}).element(kDatabaseCardId).mark ==
-                Mark::Warning);
+                StatusMark::Warning);
     }
 
     void scope_changes_only_with_values_that_the_probe_uses_data()

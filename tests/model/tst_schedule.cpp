@@ -10,19 +10,19 @@ const QString kFirstDeployment = u"20260101T100000000Z"_s;
 const QString kSecondDeployment = u"20260202T100000000Z"_s;
 
 /// Returns the schedule as a text such as "lock r1 r2, restart r2". Each comma-separated item is a
-/// wave: an action and the nodes that perform it together.
-QString describeWaves(const Schedule &schedule)
+/// batch: an action and the nodes that perform it together.
+QString describeBatches(const Schedule &schedule)
 {
     const QStringList names =
         u"lock install start stop restart rejoin restore remove"_s.split(u' ');
-    QStringList waves;
-    for (const Wave &wave : schedule.waves) {
-        QString text = names[qsizetype(wave.first().action.index())];
-        for (const NodeStep &step : wave)
+    QStringList batches;
+    for (const StepBatch &batch : schedule.batches) {
+        QString text = names[qsizetype(batch.first().action.index())];
+        for (const NodeStep &step : batch)
             text += u' ' + step.node;
-        waves.append(text);
+        batches.append(text);
     }
-    return waves.join(u", "_s);
+    return batches.join(u", "_s);
 }
 
 } // namespace
@@ -79,7 +79,7 @@ class TestSchedule : public QObject {
 
     QString inheritedIndexNodeId() const
     {
-        return std::get<StartServer>(currentSchedule().waves.last()[0].action).indexId;
+        return std::get<StartServer>(currentSchedule().batches.last()[0].action).indexId;
     }
 
     Schedule currentSchedule() const { return schedule(m_plan, m_state, m_input).value(); }
@@ -107,19 +107,19 @@ private slots:
     {
         for (NodeState &state : m_state.nodes)
             state = {.node = state.node};
-        QCOMPARE(describeWaves(currentSchedule()),
+        QCOMPARE(describeBatches(currentSchedule()),
                  u"install r1 r2 i1, start r1, start r1 r2, start i1"_s);
-        QVERIFY(std::get<StartServer>(currentSchedule().waves[1][0].action).isFirstMember);
+        QVERIFY(std::get<StartServer>(currentSchedule().batches[1][0].action).isFirstMember);
     }
 
-    void unchanged_cluster_needs_no_wave() { QVERIFY(currentSchedule().waves.isEmpty()); }
+    void unchanged_cluster_needs_no_steps() { QVERIFY(currentSchedule().batches.isEmpty()); }
 
     void changed_nodes_restart_one_at_a_time_and_the_first_node_last()
     {
         changeFileOnAllNodes({u"carbon.xml"_s});
-        QCOMPARE(describeWaves(currentSchedule()),
+        QCOMPARE(describeBatches(currentSchedule()),
                  u"lock r1 r2 i1, restart i1, restart r2, restart r1"_s);
-        QCOMPARE(std::get<RestartServer>(currentSchedule().waves[2][0].action).takeoverNodeIds,
+        QCOMPARE(std::get<RestartServer>(currentSchedule().batches[2][0].action).takeoverNodeIds,
                  QStringList{u"r1"_s});
         QVERIFY(currentSchedule().announcements[0].text.contains("no other node takes over"_L1));
     }
@@ -128,7 +128,7 @@ private slots:
     {
         changeFileOnAllNodes({u"axis2.xml"_s, EditEffect::NextStart});
         addNode(u"i2"_s, Role::Indexer, u"192.0.2.14"_s);
-        QCOMPARE(describeWaves(currentSchedule()), u"install r1 r2 i1 i2, start i2"_s);
+        QCOMPARE(describeBatches(currentSchedule()), u"install r1 r2 i1 i2, start i2"_s);
         QVERIFY(!currentSchedule().stopsServers);
     }
 
@@ -137,16 +137,17 @@ private slots:
         m_state.nodes[2] = {.node = u"i1"_s};
         m_state.nodes[0].history.indexIds = {{u"i1"_s, u"abc"_s}};
         addFormerNode(u"i1"_s);
-        QCOMPARE(describeWaves(currentSchedule()),
+        QCOMPARE(describeBatches(currentSchedule()),
                  u"lock r1 r2 i1, remove i1 (192.0.2.99), install i1, start i1"_s);
-        QCOMPARE(std::get<StartServer>(currentSchedule().waves.last()[0].action).indexId, u"abc"_s);
+        QCOMPARE(std::get<StartServer>(currentSchedule().batches.last()[0].action).indexId,
+                 u"abc"_s);
     }
 
     void active_receiver_restarts_last()
     {
         changeFileOnAllNodes({u"carbon.xml"_s});
         m_state.nodes[1].log->haRole.value = u"Active"_s;
-        QCOMPARE(describeWaves(currentSchedule()),
+        QCOMPARE(describeBatches(currentSchedule()),
                  u"lock r1 r2 i1, restart i1, restart r1, restart r2"_s);
     }
 
@@ -155,9 +156,9 @@ private slots:
         addFormerNode(u"old"_s);
         addShardOwner(3, u"abc"_s);
         addNode(u"i2"_s, Role::Indexer, u"192.0.2.14"_s);
-        QCOMPARE(describeWaves(currentSchedule()),
+        QCOMPARE(describeBatches(currentSchedule()),
                  u"lock r1 r2 i1 i2, remove old (192.0.2.99), install i2, start i2"_s);
-        QVERIFY(!std::get<RemoveNode>(currentSchedule().waves[1][0].action).releasesShards);
+        QVERIFY(!std::get<RemoveNode>(currentSchedule().batches[1][0].action).releasesShards);
         QCOMPARE(inheritedIndexNodeId(), u"abc"_s);
     }
 
@@ -179,9 +180,9 @@ private slots:
     {
         addFormerNode(u"old"_s);
         m_state.nodes[3].indexId = u"abc"_s;
-        QVERIFY(!std::get<RemoveNode>(currentSchedule().waves[1][0].action).releasesShards);
+        QVERIFY(!std::get<RemoveNode>(currentSchedule().batches[1][0].action).releasesShards);
         addShardOwner(3, u"abc"_s);
-        QVERIFY(std::get<RemoveNode>(currentSchedule().waves[1][0].action).releasesShards);
+        QVERIFY(std::get<RemoveNode>(currentSchedule().batches[1][0].action).releasesShards);
     }
 
     void inherited_id_is_never_used_twice()
@@ -200,7 +201,7 @@ private slots:
     {
         const auto releasesShards = [this] {
             const Schedule undo = scheduleUndo(m_plan, m_state, true);
-            return std::get<RemoveNode>(undo.waves.last().last().action).releasesShards;
+            return std::get<RemoveNode>(undo.batches.last().last().action).releasesShards;
         };
         addShardOwner(2, u"abc"_s);
         QVERIFY(!releasesShards());
@@ -213,15 +214,15 @@ private slots:
     {
         addFormerNode(u"i2"_s);
         m_state.nodes.last().history = {};
-        QCOMPARE(describeWaves(currentSchedule()), u"lock r1 r2 i1"_s);
+        QCOMPARE(describeBatches(currentSchedule()), u"lock r1 r2 i1"_s);
     }
 
     void tested_new_password_restarts_all_nodes_together()
     {
         changeFileOnAllNodes({u"master-datasources.xml"_s, EditEffect::NeedsRestart, true});
-        QVERIFY(describeWaves(currentSchedule()).contains("restart i1"_L1));
+        QVERIFY(describeBatches(currentSchedule()).contains("restart i1"_L1));
         m_input.areDatabasePasswordsTested = true;
-        QCOMPARE(describeWaves(currentSchedule()),
+        QCOMPARE(describeBatches(currentSchedule()),
                  u"install r1 r2 i1, stop r1 r2 i1, start r1, start r1 r2, start i1"_s);
     }
 
@@ -234,7 +235,7 @@ private slots:
     void server_that_predates_its_files_restarts_and_the_deployment_resumes()
     {
         addSecondBackup(1, u"running"_s);
-        QCOMPARE(describeWaves(currentSchedule()), u"lock r1 r2 i1, restart r2"_s);
+        QCOMPARE(describeBatches(currentSchedule()), u"lock r1 r2 i1, restart r2"_s);
         QCOMPARE(currentSchedule().deployment, kSecondDeployment);
     }
 
@@ -248,13 +249,13 @@ private slots:
     {
         addSecondBackup(1);
         const Schedule undo = scheduleUndo(m_plan, m_state, true);
-        QCOMPARE(describeWaves(undo), u"lock r1 r2 i1, restart r2"_s);
-        QCOMPARE(restoreTargetBackup(undo.waves[1][0].action), u"20260101T100005Z-101"_s);
+        QCOMPARE(describeBatches(undo), u"lock r1 r2 i1, restart r2"_s);
+        QCOMPARE(restoreTargetBackup(undo.batches[1][0].action), u"20260101T100005Z-101"_s);
     }
 
     void undo_of_the_first_deployment_removes_all_nodes()
     {
-        QCOMPARE(describeWaves(scheduleUndo(m_plan, m_state, true)),
+        QCOMPARE(describeBatches(scheduleUndo(m_plan, m_state, true)),
                  u"lock r1 r2 i1, remove r1 r2 i1"_s);
     }
 
@@ -264,7 +265,7 @@ private slots:
             addSecondBackup(node);
             m_state.nodes[node].history.lastBackupChangesPassword = true;
         }
-        QCOMPARE(describeWaves(scheduleUndo(m_plan, m_state, true)),
+        QCOMPARE(describeBatches(scheduleUndo(m_plan, m_state, true)),
                  u"lock r1 r2 i1, stop r1 r2, restore r1 r2, start r1 r2"_s);
     }
 
@@ -272,7 +273,7 @@ private slots:
     {
         m_state.nodes[2].history.backups.append(
             {.name = u"20260303T100005Z-101"_s, .previousServerProcessId = u"earlier"_s});
-        QCOMPARE(describeWaves(scheduleUndo(m_plan, m_state, true)),
+        QCOMPARE(describeBatches(scheduleUndo(m_plan, m_state, true)),
                  u"lock r1 r2 i1, restart i1"_s);
     }
 };

@@ -28,23 +28,24 @@ const QString kPassword = u"s3cret: pässword"_s;
 QStringList stepSummaries(const TestEventResult &result)
 {
     QStringList steps;
-    for (const EventHop &hop : result.hops)
-        steps.append(
-            u"%1 %2 %3"_s.arg(hopKindName(hop.kind), hop.node, hopOutcomeName(hop.outcome)));
+    for (const TestEventStep &eventStep : result.eventSteps)
+        steps.append(u"%1 %2 %3"_s.arg(eventStepKindName(eventStep.kind), eventStep.node,
+                                       eventStepOutcomeName(eventStep.outcome)));
     return steps;
 }
 
-EventHop firstHopThatDidNotPass(const TestEventResult &result)
+TestEventStep firstStepThatDidNotPass(const TestEventResult &result)
 {
-    const auto hop = std::ranges::find_if(result.hops, [](const EventHop &candidate) {
-        return candidate.outcome != HopOutcome::Passed;
-    });
-    return hop == result.hops.end() ? EventHop() : *hop;
+    const auto eventStep =
+        std::ranges::find_if(result.eventSteps, [](const TestEventStep &candidate) {
+            return candidate.outcome != TestEventStepOutcome::Passed;
+        });
+    return eventStep == result.eventSteps.end() ? TestEventStep() : *eventStep;
 }
 
 QString firstStepThatDidNotPass(const TestEventResult &result)
 {
-    return stepSummaries({{firstHopThatDidNotPass(result)}}).first();
+    return stepSummaries({{firstStepThatDidNotPass(result)}}).first();
 }
 
 /// Two receivers, an indexer and a dashboard, whose servers are stand-ins on loopback addresses.
@@ -168,7 +169,7 @@ private slots:
         cluster.options.askPassword = [](const QString &) { return u"admin"_s; };
         const TestEventResult result = cluster.send();
         QCOMPARE(stepSummaries(result), QStringList{u"sign-in receiver1 failed"_s});
-        QVERIFY(result.summary.contains(hopTitle(HopKind::SignIn)));
+        QVERIFY(result.summary.contains(eventStepTitle(TestEventStepKind::SignIn)));
         QCOMPARE(cluster.backend.signInCount, 1);
     }
 
@@ -194,7 +195,7 @@ private slots:
         EventCluster cluster(m_localhostTls);
         cluster.options.password = kPassword;
         cluster.backend.signInException = "LDAP has refused " + kPassword.toUtf8();
-        const QString message = firstHopThatDidNotPass(cluster.send()).message;
+        const QString message = firstStepThatDidNotPass(cluster.send()).message;
         QVERIFY2(message.endsWith(u"LDAP has refused ***"_s), qPrintable(message));
     }
 
@@ -208,8 +209,8 @@ private slots:
         const TestEventResult result = cluster.send();
         QCOMPARE(stepSummaries(result),
                  QStringList({u"sign-in receiver1 failed"_s, u"sign-in receiver2 failed"_s}));
-        QVERIFY(result.hops[0].message.contains(u"is not the one in the node's keystore"_s));
-        QVERIFY(result.hops[1].message.contains(u"keystore could not be read"_s));
+        QVERIFY(result.eventSteps[0].message.contains(u"is not the one in the node's keystore"_s));
+        QVERIFY(result.eventSteps[1].message.contains(u"keystore could not be read"_s));
         QCOMPARE(cluster.backend.receivedBytes, QByteArray());
     }
 
@@ -235,7 +236,7 @@ private slots:
         cluster.servers[u"receiver1"_s]->eventServer.close();
         const TestEventResult result = cluster.send();
         QCOMPARE(firstStepThatDidNotPass(result), u"send receiver1 failed"_s);
-        QVERIFY(firstHopThatDidNotPass(result).message.contains(u":21611 "_s));
+        QVERIFY(firstStepThatDidNotPass(result).message.contains(u":21611 "_s));
         QVERIFY(stepSummaries(result).contains(u"index dashboard passed"_s));
         QVERIFY(!result.hasPassed);
     }
@@ -255,7 +256,7 @@ private slots:
         cluster.nodeWithoutDeployer = u"receiver2"_s;
         const TestEventResult result = cluster.send();
         QCOMPARE(firstStepThatDidNotPass(result), u"deploy-stream receiver2 failed"_s);
-        QVERIFY(firstHopThatDidNotPass(result).remedy.contains(u"Subversion"_s));
+        QVERIFY(firstStepThatDidNotPass(result).remedy.contains(u"Subversion"_s));
         QCOMPARE(cluster.backend.unencryptedBytes, QByteArray());
         QCOMPARE(cluster.remainingFiles(), QStringList());
     }
@@ -299,7 +300,7 @@ private slots:
         cluster.options.arrivalTimeout = 1h;
         const TestEventResult result = cluster.send();
         QCOMPARE(firstStepThatDidNotPass(result), u"index dashboard failed"_s);
-        QVERIFY(firstHopThatDidNotPass(result).remedy.startsWith(u"Start the indexers"_s));
+        QVERIFY(firstStepThatDidNotPass(result).remedy.startsWith(u"Start the indexers"_s));
     }
 
     void unexpected_response_is_not_a_lost_event_data()
@@ -338,8 +339,9 @@ private slots:
     {
         EventCluster cluster(m_localhostTls);
         qsizetype fileCount = 0;
-        cluster.options.reportHop = [&](const EventHop &hop) {
-            if (hop.kind == HopKind::Store && !std::exchange(cluster.isCancelled, true))
+        cluster.options.reportStep = [&](const TestEventStep &eventStep) {
+            if (eventStep.kind == TestEventStepKind::Store &&
+                !std::exchange(cluster.isCancelled, true))
                 fileCount = cluster.remainingFiles().size();
         };
         const TestEventResult result = cluster.send();
@@ -358,7 +360,7 @@ private slots:
         QVERIFY(writeFile(blockingFilePath, {}, kPublicFileMode));
         const TestEventResult result = cluster.send();
         QCOMPARE(firstStepThatDidNotPass(result), u"deploy-stream receiver1 failed"_s);
-        QVERIFY(firstHopThatDidNotPass(result).message.contains(blockingFilePath));
+        QVERIFY(firstStepThatDidNotPass(result).message.contains(blockingFilePath));
         QCOMPARE(cluster.remainingFiles(), QStringList{blockingFilePath});
     }
 
@@ -385,7 +387,7 @@ private slots:
         EventCluster cluster(m_localhostTls);
         QCOMPARE(QProcess::execute(u"chown"_s, {u"-R"_s, u"nobody"_s, cluster.folder.path()}), 0);
         QStringList owners;
-        cluster.options.reportHop = [&](const EventHop &) {
+        cluster.options.reportStep = [&](const TestEventStep &) {
             for (const QString &file : cluster.remainingFiles())
                 owners.append(QFileInfo(file).owner());
         };

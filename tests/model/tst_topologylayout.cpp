@@ -275,7 +275,7 @@ private slots:
     {
         TopologyState state;
         state.elements[u"node:receiver1"_s] = {
-            .mark = Mark::Passed, .status = u"Running"_s, .badges = {{u"Active"_s, true}}};
+            .mark = StatusMark::Passed, .status = u"Running"_s, .badges = {{u"Active"_s, true}}};
         state.elements[kDatabaseCardId] = {.product = u"MariaDB"_s, .version = u"10.11.19"_s};
         const TopologyDiagram diagram =
             layoutTopology(sevenNodePlan(), profileById(sevenNodePlan().product), state);
@@ -292,7 +292,8 @@ private slots:
     void cards_do_not_move_when_a_state_changes()
     {
         TopologyState state;
-        state.elements[u"node:indexer1"_s] = {.mark = Mark::Error, .status = u"x"_s.repeated(80)};
+        state.elements[u"node:indexer1"_s] = {.mark = StatusMark::Error,
+                                              .status = u"x"_s.repeated(80)};
         const ProductProfile *profile = profileById(sevenNodePlan().product);
         QCOMPARE(
             boxNamed(layoutTopology(sevenNodePlan(), profile, state), u"node:indexer2"_s)->rect,
@@ -312,8 +313,9 @@ private slots:
     {
         const ClusterPlan plan = sevenNodePlan();
         TopologyState state = topologyState(plan, {});
-        state.elements[kHBaseCardId] = {.mark = Mark::Error, .reachable = false};
-        state.elements[quorumKey(plan.eventStore.zookeeperQuorum.first())].mark = Mark::Passed;
+        state.elements[kHBaseCardId] = {.mark = StatusMark::Error, .reachable = false};
+        state.elements[quorumKey(plan.eventStore.zookeeperQuorum.first())].mark =
+            StatusMark::Passed;
         const TopologyDiagram diagram = layoutTopology(plan, profileById(plan.product), state);
         QVERIFY(hasText(diagram, kHBaseCardId, u"No response"_s));
         QVERIFY(hasText(diagram, u"group:event-store"_s, u"ZooKeeper: 1 of 3 responded"_s));
@@ -379,7 +381,7 @@ private slots:
         const TopologyState state = topologyState(
             sevenNodePlan(), {makeIssue(Severity::Hint, where), makeIssue(Severity::Error, where),
                               makeIssue(Severity::Warning, where)});
-        QCOMPARE(state.element(box).mark, Mark::Error);
+        QCOMPARE(state.element(box).mark, StatusMark::Error);
         QCOMPARE(state.element(box).issue, u"message of "_s + where);
         QCOMPARE(state.errors + state.warnings + state.hints, 3);
         const TopologyDiagram diagram =

@@ -88,8 +88,8 @@ exec "$@"
 constexpr char kFakeNodeAnsible[] = R"py(#!/usr/bin/env python3
 import json, os, re, subprocess
 node = os.path.join(os.path.dirname(__file__), 'node')
-for i, address in enumerate(re.findall(r'ansible_host: .*"(.*)"', open('wave/inventory.yml').read())):
-    arguments = json.load(open(f'wave/step{i}.json'))['arguments']
+for i, address in enumerate(re.findall(r'ansible_host: .*"(.*)"', open('batch/inventory.yml').read())):
+    arguments = json.load(open(f'batch/step{i}.json'))['arguments']
     run = subprocess.run([node, address] + arguments, capture_output=True, text=True)
     print(json.dumps(dict(host=f'step{i}', rc=run.returncode, output=run.stdout)))
 )py";

@@ -238,7 +238,8 @@ private slots:
                                     .kind = JarKind::ConnectorJ,
                                     .version = QVersionNumber(5, 1, 49),
                                     .wasManifestRead = true};
-        session.setHomeAndJarSurveys({}, {.jarByPlanPath = {{driverJarInfo.path, driverJarInfo}},
+        session.setHomeAndJarInspections({},
+                                         {.jarByPlanPath = {{driverJarInfo.path, driverJarInfo}},
                                           .discoveredJars = {driverJarInfo}});
         QCOMPARE(session.plan().connection().driverJar, driverJarInfo.path);
         QVERIFY(!session.isModified());

@@ -179,7 +179,7 @@ public:
 } // namespace
 
 /// Verifies that a deployment to local folders or node bundles writes exactly the files that the
-/// Review page has shown. The test tst_windowrollout covers deployments over SSH.
+/// Review page has shown. The test tst_windowdeployment covers deployments over SSH.
 class TestReviewedFiles : public QObject {
     Q_OBJECT
 

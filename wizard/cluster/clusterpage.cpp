@@ -9,9 +9,9 @@
 #include "topology/topologylayout.h"
 #include "widgets/controls.h"
 #include "widgets/elidedlabel.h"
-#include "widgets/reader.h"
 #include "widgets/screenreader.h"
 #include "widgets/stateicon.h"
+#include "widgets/textviewer.h"
 
 #include <QDesktopServices>
 #include <QHBoxLayout>
@@ -26,19 +26,19 @@ namespace das {
 
 namespace {
 
-StepState stepStateForStatusIcon(Mark mark)
+StepState stepStateForStatusIcon(StatusMark mark)
 {
     switch (mark) {
-    case Mark::None:
-    case Mark::Unknown:
+    case StatusMark::None:
+    case StatusMark::Unknown:
         break;
-    case Mark::Busy:
+    case StatusMark::Busy:
         return StepState::Running;
-    case Mark::Passed:
+    case StatusMark::Passed:
         return StepState::Complete;
-    case Mark::Warning:
+    case StatusMark::Warning:
         return StepState::Warning;
-    case Mark::Error:
+    case StatusMark::Error:
         return StepState::Error;
     }
     return StepState::NotVisited;
@@ -75,13 +75,13 @@ StepStatus ClusterPage::status() const
     const auto runningCount =
         std::ranges::count(lastResult.nodes, ServerState::Running, &NodeDiagnosis::state);
     const QString summary = tr("%1 of %2 running").arg(runningCount).arg(lastResult.nodes.size());
-    const Mark mark = overallClusterMark(lastResult);
+    const StatusMark mark = overallClusterMark(lastResult);
     if (!m_cluster->diagnosis().nodes.isEmpty())
         return {.summary = summary, .state = stepStateForStatusIcon(mark)};
     // The nodes have not been checked recently. Show the time of the last check, and no success
     // icon, because their state may have changed since.
     return {.summary = tr("%1 at %2").arg(summary, m_cluster->observedAt().toString(u"HH:mm"_s)),
-            .state = mark == Mark::Error ? StepState::Error : StepState::NotVisited};
+            .state = mark == StatusMark::Error ? StepState::Error : StepState::NotVisited};
 }
 
 QString ClusterPage::helpText() const
@@ -103,7 +103,7 @@ bool ClusterPage::goToNextItem(bool forward)
     for (qsizetype attempt = 0; attempt < cards.size(); ++attempt) {
         index =
             (forward ? index + 1 : std::max<qsizetype>(index, 0) + cards.size() - 1) % cards.size();
-        if (state.element(cards[index].id).mark >= Mark::Warning) {
+        if (state.element(cards[index].id).mark >= StatusMark::Warning) {
             m_view->setFocus(Qt::ShortcutFocusReason);
             m_view->selectCard(cards[index].id);
             return true;
@@ -189,7 +189,7 @@ void ClusterPage::showSummary()
 {
     const ClusterDiagnosis &diagnosis = m_cluster->diagnosis();
     const bool canConnect = m_cluster->canConnect();
-    Mark mark = overallClusterMark(diagnosis);
+    StatusMark mark = overallClusterMark(diagnosis);
     QString headline = tr("Nodes not checked yet");
     QString detail = canConnect ? tr("Checking connects over SSH and changes nothing.")
                                 : tr("Enter the address and folder of each node first.");
@@ -197,7 +197,7 @@ void ClusterPage::showSummary()
         headline = diagnosis.summary();
         detail = tr("Observed at %1").arg(m_cluster->observedAt().toString(u"HH:mm:ss"_s));
     } else if (m_cluster->isWatching()) {
-        mark = Mark::Busy;
+        mark = StatusMark::Busy;
         headline = tr("Checking the nodes...");
         detail.clear();
     }
@@ -221,14 +221,15 @@ void ClusterPage::showSummary()
 void ClusterPage::updateDiagram()
 {
     const std::optional<TestEventState> &event = m_cluster->testEvent();
-    TopologyState state = observedTopologyState(plan(), m_cluster->diagnosis(),
-                                                event ? event->result.hops : QList<EventHop>());
+    TopologyState state = observedTopologyState(
+        plan(), m_cluster->diagnosis(), event ? event->result.eventSteps : QList<TestEventStep>());
     const QStringList boxIds = nodeBoxIds(plan());
     const QHash<QString, NodeControl> &commands = m_cluster->runningCommands();
     for (qsizetype i = 0; i < boxIds.size(); ++i) {
         if (const auto command = commands.find(plan().nodes[i].id); command != commands.end())
-            state.elements[boxIds[i]] = {
-                Mark::Busy, *command == NodeControl::Start ? tr("Starting") : tr("Restarting")};
+            state.elements[boxIds[i]] = {StatusMark::Busy, *command == NodeControl::Start
+                                                               ? tr("Starting")
+                                                               : tr("Restarting")};
     }
     m_view->setDiagram(layoutTopology(plan(), session().profile(), state));
 }
@@ -242,7 +243,7 @@ void ClusterPage::selectNewlyFailedNode()
         return;
     const QStringList previouslyFailedNodes = std::exchange(m_failedNodes, {});
     for (qsizetype i = 0; i < nodes.size(); ++i) {
-        if (nodeCardState(nodes[i]).mark != Mark::Error)
+        if (nodeCardState(nodes[i]).mark != StatusMark::Error)
             continue;
         m_failedNodes.append(nodes[i].node);
         if (!previouslyFailedNodes.contains(nodes[i].node) && m_view->selectedCard().id.isEmpty() &&

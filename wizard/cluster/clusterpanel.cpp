@@ -38,7 +38,7 @@ QList<IssueRow> nodeDiagnosisRows(const NodeDiagnosis &node)
     for (const Issue &issue : node.issues)
         rows.append(toIssueRow(issue));
     if (node.state == ServerState::Unknown && rows.isEmpty())
-        return {createIssueRow(statusMarkIconName(Mark::Unknown),
+        return {createIssueRow(statusMarkIconName(StatusMark::Unknown),
                                ClusterPanel::tr("The state is not known"))};
     const QString details = node.details.join(u" · "_s);
     if (rows.isEmpty())
@@ -52,17 +52,18 @@ QList<IssueRow> nodeDiagnosisRows(const NodeDiagnosis &node)
 /// Returns one list row for each step of the end-to-end test that sends an event through the
 /// cluster. Steps that have not passed come before those that have. Each of these two groups is
 /// sorted newest first, except that the test's clean-up step comes last.
-QList<IssueRow> testEventRows(QList<EventHop> hops)
+QList<IssueRow> testEventRows(QList<TestEventStep> eventSteps)
 {
-    std::ranges::reverse(hops);
-    std::ranges::stable_sort(hops, {}, [](const EventHop &hop) {
-        return std::pair(hop.outcome == HopOutcome::Passed, hop.kind == HopKind::CleanUp);
+    std::ranges::reverse(eventSteps);
+    std::ranges::stable_sort(eventSteps, {}, [](const TestEventStep &eventStep) {
+        return std::pair(eventStep.outcome == TestEventStepOutcome::Passed,
+                         eventStep.kind == TestEventStepKind::CleanUp);
     });
     QList<IssueRow> rows;
-    for (const EventHop &hop : std::as_const(hops)) {
-        rows.append(createIssueRow(statusMarkIconName(markForHopOutcome(hop.outcome)),
-                                   u"%1 (%2)"_s.arg(hopTitle(hop.kind), hop.node),
-                                   withAdvice(hop.message, {hop.remedy})));
+    for (const TestEventStep &eventStep : std::as_const(eventSteps)) {
+        rows.append(createIssueRow(statusMarkIconName(markForEventStepOutcome(eventStep.outcome)),
+                                   u"%1 (%2)"_s.arg(eventStepTitle(eventStep.kind), eventStep.node),
+                                   withAdvice(eventStep.message, {eventStep.remedy})));
     }
     return rows;
 }
@@ -158,7 +159,7 @@ void ClusterPanel::showCluster()
     QList<IssueRow> rows;
     QString title = tr("Addresses");
     if (const std::optional<TestEventState> &event = m_cluster.testEvent()) {
-        rows = testEventRows(event->result.hops);
+        rows = testEventRows(event->result.eventSteps);
         title = event->isRunning
                     ? tr("Sending a test event...")
                     : tr("Test event at %1: %2")

@@ -214,8 +214,8 @@ TestEventOptions LiveCluster::createTestEventOptions(ClusterTask &task, const QS
                                   tr("Cancel"), answer);
         });
     };
-    options.reportHop = [this, &task](const EventHop &hop) {
-        task.post([this, hop] { recordTestEventStep(hop); });
+    options.reportStep = [this, &task](const TestEventStep &eventStep) {
+        task.post([this, eventStep] { recordTestEventStep(eventStep); });
     };
     options.isCancelled = [&task] { return task.isCancelled(); };
     return options;
@@ -223,14 +223,14 @@ TestEventOptions LiveCluster::createTestEventOptions(ClusterTask &task, const QS
 
 /// Records the progress of one step of the end-to-end event test. The new report replaces an
 /// earlier "running" report for that step.
-void LiveCluster::recordTestEventStep(const EventHop &hop)
+void LiveCluster::recordTestEventStep(const TestEventStep &eventStep)
 {
-    m_testEvent->result.hops.removeIf([&hop](const EventHop &other) {
-        return other.outcome == HopOutcome::Running && other.kind == hop.kind &&
-               other.receiver == hop.receiver &&
-               (!hop.receiver.isEmpty() || other.node == hop.node);
+    m_testEvent->result.eventSteps.removeIf([&eventStep](const TestEventStep &other) {
+        return other.outcome == TestEventStepOutcome::Running && other.kind == eventStep.kind &&
+               other.receiver == eventStep.receiver &&
+               (!eventStep.receiver.isEmpty() || other.node == eventStep.node);
     });
-    m_testEvent->result.hops.append(hop);
+    m_testEvent->result.eventSteps.append(eventStep);
     emit changed();
 }
 

@@ -11,7 +11,7 @@ namespace das {
 /// The state of an end-to-end test, running or finished, that sends one event through the cluster.
 struct TestEventState {
     QDateTime startedAt;
-    TestEventResult result = {}; ///< Until the test ends, only its list of steps (`hops`) is set.
+    TestEventResult result = {}; ///< Until the test ends, only its list of steps is set.
     bool isRunning = true;
 };
 
@@ -65,7 +65,7 @@ private:
     void storeDiagnosis(const ClusterDiagnosis &diagnosis);
     void discardNodeStatus();
     TestEventOptions createTestEventOptions(ClusterTask &task, const QString &password);
-    void recordTestEventStep(const EventHop &hop);
+    void recordTestEventStep(const TestEventStep &eventStep);
 
     PlanSession &m_session;
     ClusterPlan m_plan; ///< The plan whose nodes are polled.

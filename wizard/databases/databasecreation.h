@@ -1,7 +1,7 @@
 #pragma once
 
 #include "probe/probe.h"
-#include "support/longwork.h"
+#include "support/progresscallbacks.h"
 #include "support/result.h"
 
 #include <QFutureWatcher>

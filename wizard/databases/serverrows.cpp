@@ -8,7 +8,7 @@
 #include "widgets/fieldhelp.h"
 #include "widgets/form.h"
 #include "widgets/passwordfield.h"
-#include "widgets/remembercheck.h"
+#include "widgets/rememberpasswordcheckbox.h"
 
 #include <QFileInfo>
 #include <QLabel>
@@ -209,15 +209,15 @@ void ServerRows::addCredentialRows()
 void ServerRows::addRememberPasswordRow()
 {
     FormRow *row = m_form.addRow();
-    m_rememberPasswordCheckBox =
-        new RememberCheck(m_session, kDatabasePasswordName, u"mysqlRememberCheck"_s, row);
+    m_rememberPasswordCheckBox = new RememberPasswordCheckBox(m_session, kDatabasePasswordName,
+                                                              u"mysqlRememberCheck"_s, row);
     m_rememberPasswordCheckBox->setSizePolicy(QSizePolicy::Maximum, QSizePolicy::Fixed);
     row->addField({}, m_rememberPasswordCheckBox, connectionPlanKey("remember"_L1));
     QLabel *passwordStorageLabel = row->addSecondaryLabel(u"passwordKeptLabel"_s);
     const auto updateExplanation = [this, passwordStorageLabel] {
         passwordStorageLabel->setText(m_rememberPasswordCheckBox->explanation());
     };
-    connect(m_rememberPasswordCheckBox, &RememberCheck::changed, passwordStorageLabel,
+    connect(m_rememberPasswordCheckBox, &RememberPasswordCheckBox::changed, passwordStorageLabel,
             updateExplanation);
     updateExplanation();
 }

@@ -14,7 +14,7 @@ struct Issue;
 class PasswordField;
 class PlanPage;
 class PlanSession;
-class RememberCheck;
+class RememberPasswordCheckBox;
 
 /// The form rows that edit one database connection: type, host and port or JDBC URL, user and
 /// password.
@@ -61,7 +61,7 @@ private:
     FormRow *m_urlPreviewRow = nullptr;
     ElidedLabel *m_urlPreview = nullptr;
     QList<PasswordField *> m_passwordFields;
-    RememberCheck *m_rememberPasswordCheckBox = nullptr;
+    RememberPasswordCheckBox *m_rememberPasswordCheckBox = nullptr;
 };
 
 } // namespace das

@@ -1,9 +1,9 @@
 #include "deploy/backupstarget.h"
 
 #include "deploy/backupsmodel.h"
-#include "deploy/homerestore.h"
 #include "deploy/homereviews.h"
 #include "deploy/localdeployment.h"
+#include "deploy/localundo.h"
 #include "review/diffview.h"
 #include "support/text.h"
 #include "widgets/controls.h"
@@ -193,7 +193,7 @@ void BackupsTarget::start()
     sets.removeIf([&homes](const BackupSet &set) { return !homes.contains(set.home); });
     markFoldersInProgress(homes);
     m_fields->setEnabled(false);
-    startWriting([sets, edited](const Progress & /*progress*/) {
+    startWriting([sets, edited](const ProgressCallback & /*progress*/) {
         return undoDeployment(sets, edited, undoLocally);
     });
 }

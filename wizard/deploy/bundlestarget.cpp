@@ -7,7 +7,7 @@
 #include "widgets/controls.h"
 #include "widgets/fieldhelp.h"
 #include "widgets/plantable.h"
-#include "widgets/reader.h"
+#include "widgets/textviewer.h"
 
 #include <QCheckBox>
 #include <QDateTime>
@@ -171,7 +171,7 @@ void BundlesTarget::start()
         m_includeProductCheckBox->isChecked() && m_includeProductCheckBox->isEnabled();
     startWriting([work = changes().bundleInput(), path = folder(), otherPlan = m_foreignFilePolicy,
                   kind = includesProductFiles ? BundleKind::WholePack : BundleKind::ChangedFiles](
-                     const Progress &progress) -> Result<QStringList> {
+                     const ProgressCallback &progress) -> Result<QStringList> {
         return writeBundles(work, path, progress, kind, otherPlan)
             .map([](const ExportResult &written) { return written.paths; });
     });

@@ -6,8 +6,8 @@
 #include "deploy/deploypanel.h"
 #include "deploy/deploypasswords.h"
 #include "deploy/deploytargets.h"
-#include "deploy/homestarget.h"
-#include "deploy/rollouttarget.h"
+#include "deploy/localdeploytarget.h"
+#include "deploy/sshdeploytarget.h"
 #include "diagram/diagramview.h"
 #include "look/grid.h"
 #include "review/plannedchanges.h"
@@ -213,9 +213,9 @@ DeployTarget *DeployPage::defaultTarget() const
 
 void DeployPage::addTargets()
 {
-    m_foldersTarget = new HomesTarget(*this, session());
+    m_foldersTarget = new LocalDeployTarget(*this, session());
     m_bundlesTarget = new BundlesTarget(*this, session());
-    m_sshTarget = new RolloutTarget(*this, session());
+    m_sshTarget = new SshDeployTarget(*this, session());
     m_backupsTarget = new BackupsTarget(*this, session());
     m_methodChooser = new DeployTargets({m_sshTarget, m_foldersTarget, m_bundlesTarget});
     body()->addWidget(m_methodChooser);

@@ -14,7 +14,7 @@ class QTabBar;
 namespace das {
 
 class BackupsTarget;
-class RolloutTarget;
+class SshDeployTarget;
 class DeployPanel;
 class DeployPasswords;
 class DeployTargets;
@@ -93,7 +93,7 @@ private:
     bool m_hasUserChosenMethod = false;
     DeployTarget *m_foldersTarget = nullptr;
     DeployTarget *m_bundlesTarget = nullptr;
-    RolloutTarget *m_sshTarget = nullptr;
+    SshDeployTarget *m_sshTarget = nullptr;
     BackupsTarget *m_backupsTarget = nullptr;
 };
 

@@ -2,7 +2,7 @@
 
 #include "page/planpage.h"
 #include "session/plansession.h"
-#include "support/longwork.h"
+#include "support/progresscallbacks.h"
 
 #include <QFutureWatcher>
 #include <QObject>
@@ -127,7 +127,7 @@ signals:
 protected:
     /// A function that writes files and returns their paths. It runs in a worker thread, so it must
     /// capture everything by value.
-    using WriteFunction = std::function<Result<QStringList>(const Progress &progress)>;
+    using WriteFunction = std::function<Result<QStringList>(const ProgressCallback &progress)>;
 
     /// Runs `work` in a worker thread, and then calls finishWriting() with its result.
     void startWriting(const WriteFunction &work);

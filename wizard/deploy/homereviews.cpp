@@ -1,7 +1,7 @@
 #include "deploy/homereviews.h"
 
 #include "apply/restorehomes.h"
-#include "deploy/homestarget.h"
+#include "deploy/localdeploytarget.h"
 #include "pack/packinspection.h"
 
 #include <QDir>
@@ -29,9 +29,9 @@ Result<> checkCanUnpack(const NodePlan &node, const DeploymentInput &work)
 {
     if (!node.snapshot.isEmpty())
         return fail(
-            HomesTarget::tr("Choose a folder that contains the configuration of this node"));
+            LocalDeployTarget::tr("Choose a folder that contains the configuration of this node"));
     if (!QFileInfo(work.source).isFile())
-        return fail(HomesTarget::tr(
+        return fail(LocalDeployTarget::tr(
             "Choose the zip of the product pack, which is unpacked into this folder"));
     return {};
 }
@@ -40,8 +40,8 @@ Result<> copyPreviewChanges(FolderReview &review, const ClusterPreview &preview)
 {
     const auto found =
         std::ranges::find(preview.nodes, review.changes.nodeId, &NodePreview::nodeId);
-    if (found == preview.nodes.end() || (found->baseline == Baseline::Folder) != review.exists)
-        return fail(HomesTarget::tr("The folder has changed since the review"));
+    if (found == preview.nodes.end() || (found->baseline == DiffBaseline::Folder) != review.exists)
+        return fail(LocalDeployTarget::tr("The folder has changed since the review"));
     const NodePreview &node = *found;
     QList<FileChange> files;
     for (const FilePreview &file : node.files)
@@ -59,9 +59,9 @@ void applyFolderMove(FolderReview &review, const FolderMove &move, const Deploym
     review.needsUnpacking = isMissingOrEmpty(move.to);
     if (review.serverPid != 0)
         review.problem = {
-            HomesTarget::tr("Stop the server in %1 before the node moves").arg(move.from)};
+            LocalDeployTarget::tr("Stop the server in %1 before the node moves").arg(move.from)};
     else if (review.needsUnpacking && !QFileInfo(work.source).isFile())
-        review.problem = {HomesTarget::tr(
+        review.problem = {LocalDeployTarget::tr(
             "Choose the zip of the product pack, which is unpacked into this folder")};
 }
 
@@ -128,17 +128,18 @@ void confirmIfServersRunning(const QList<NodeFolder> &folders, const ProductProf
         const Result<std::unique_ptr<PackSource>> pack = openPack(folder.path);
         const qint64 process = pack ? serverProcessId(**pack, *profile) : 0;
         if (process != 0)
-            runningServers.append(
-                HomesTarget::tr("%1, process %2").arg(folder.nodeId, QString::number(process)));
+            runningServers.append(LocalDeployTarget::tr("%1, process %2")
+                                      .arg(folder.nodeId, QString::number(process)));
     }
     if (runningServers.isEmpty())
         return answer(true);
     dialogs.confirm(
-        HomesTarget::tr("%n servers are running", nullptr, static_cast<int>(runningServers.size())),
-        HomesTarget::tr(
+        LocalDeployTarget::tr("%n servers are running", nullptr,
+                              static_cast<int>(runningServers.size())),
+        LocalDeployTarget::tr(
             "%1. Stop them first: a running server would use old and new values at once.")
             .arg(runningServers.join(u"; "_s)),
-        HomesTarget::tr("&Continue anyway"), DeployTarget::tr("Cancel"), answer);
+        LocalDeployTarget::tr("&Continue anyway"), DeployTarget::tr("Cancel"), answer);
 }
 
 } // namespace das

@@ -8,7 +8,7 @@
 #include "widgets/issuestrip.h"
 #include "widgets/passwordfield.h"
 #include "widgets/pathlist.h"
-#include "widgets/remembercheck.h"
+#include "widgets/rememberpasswordcheckbox.h"
 
 #include <QHBoxLayout>
 #include <QPushButton>

@@ -124,7 +124,7 @@ void DiagramPainter::icon(const DiagramIcon &icon)
     m_painter.save();
     m_painter.setWorldTransform({});
     m_painter.translate((deviceRect.center() - halfSize).toPoint() + halfSize);
-    if (icon.name == statusMarkIconName(Mark::Busy))
+    if (icon.name == statusMarkIconName(StatusMark::Busy))
         m_painter.rotate(m_appearance.spinnerAngle);
     m_painter.drawPixmap(-halfSize, iconPixmap(icon.name, colour(icon.colour), symbolColour,
                                                {sideLength, sideLength},

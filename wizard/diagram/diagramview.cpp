@@ -134,8 +134,8 @@ void DiagramView::paintEvent(QPaintEvent * /*event*/)
     paintCard(painter, *this, viewport()->rect(), palette().color(QPalette::Active, QPalette::Base),
               hasFocus() && selected.id.isEmpty());
     painter.setTransform(transform());
-    const bool isBusy =
-        std::ranges::count(m_diagram.icons, statusMarkIconName(Mark::Busy), &DiagramIcon::name) > 0;
+    const bool isBusy = std::ranges::count(m_diagram.icons, statusMarkIconName(StatusMark::Busy),
+                                           &DiagramIcon::name) > 0;
     DiagramPainter(painter,
                    {diagramPalette(palette()), font(), true, isBusy ? spinnerAngle(viewport()) : 0})
         .diagram(m_diagram, selected.id, palette().color(QPalette::Active, QPalette::Highlight));

@@ -106,11 +106,11 @@ void KeyPairRows::refresh()
     m_ownKeyPairCheckBox->setEnabled(isKeyPairEnabled || !m_keystorePathBeforeDisabling.isEmpty() ||
                                      findKeytool().has_value());
     m_ownKeyPairRow->setExplanation(keyPairExplanation());
-    const KeystoreInspectionResult survey =
+    const KeystoreInspectionResult inspection =
         m_session.packs().keystore.value_or(KeystoreInspectionResult());
-    m_certificateRow->setVisible(hasKeystoreFile(m_session.plan()) && survey.certificate &&
-                                 survey.keyHasKeystorePassword.value_or(false));
-    m_exportButton->setText(survey.isPkcs12 ? tr("Convert to JKS") : tr("Export certificate"));
+    m_certificateRow->setVisible(hasKeystoreFile(m_session.plan()) && inspection.certificate &&
+                                 inspection.keyHasKeystorePassword.value_or(false));
+    m_exportButton->setText(inspection.isPkcs12 ? tr("Convert to JKS") : tr("Export certificate"));
     m_certificateRow->setExplanation(certificateExplanation());
 }
 

@@ -1,6 +1,6 @@
 #include "page/dialogs.h"
 
-#include "widgets/reader.h"
+#include "widgets/textviewer.h"
 
 #include <QDir>
 #include <QFileDialog>

@@ -185,7 +185,7 @@ void PackChoice::inspectIfPathChanged()
 void PackChoice::startPackInspection()
 {
     m_inspection.reset();
-    m_session.setProductPackSurvey(std::nullopt);
+    m_session.setProductPackInspection(std::nullopt);
     m_displayedPathAndProduct.clear();
     m_inspectionWatcher.setFuture({}); // Discard the result of an inspection that is still running.
     if (m_inspectedPath.isEmpty()) {
@@ -208,7 +208,7 @@ void PackChoice::onInspectionFinished(const PackInspection &inspection)
         m_session.endUndoMerging();
         m_shouldUseDetectedProduct = false;
     }
-    m_session.setProductPackSurvey(inspection.survey);
+    m_session.setProductPackInspection(inspection.result);
     showInspectionState();
     emit m_page.statusChanged();
 }
@@ -229,7 +229,7 @@ void PackChoice::showInspectionState()
     m_statusIconAction->setVisible(m_inspection.has_value());
     if (m_inspection) {
         const bool isRecognised = m_inspection->profile != nullptr;
-        const bool isPackFileMissing = !m_inspection->survey;
+        const bool isPackFileMissing = !m_inspection->result;
         m_statusIconAction->setIcon(icon(isRecognised        ? u"ok"_s
                                          : isPackFileMissing ? u"warning"_s
                                                              : u"error"_s));

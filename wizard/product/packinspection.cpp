@@ -14,10 +14,10 @@ PackInspection unusablePackResult(const QString &path, const QString &reason,
                                   const QString &summary, const QString &advice,
                                   const Issue &problem)
 {
-    PackInspectionResult survey;
-    survey.path = path;
-    survey.problem = reason;
-    return {.survey = survey,
+    PackInspectionResult inspection;
+    inspection.path = path;
+    inspection.problem = reason;
+    return {.result = inspection,
             .problem = problem,
             .status = {.summary = summary, .state = StepState::Error},
             .reasonNotReady = advice};
@@ -73,9 +73,9 @@ PackInspection inspectPack(const QString &path, const QString &assumedProductId)
         return unreadablePackResult(path, recognisedPack.error());
     if (recognisedPack->profile == nullptr)
         return unrecognisedPackResult(path, *recognisedPack);
-    PackInspectionResult survey = inspectPackFiles(**pack, *recognisedPack->profile);
-    survey.path = path;
-    return {recognisedPack->profile, survey};
+    PackInspectionResult inspection = inspectPackFiles(**pack, *recognisedPack->profile);
+    inspection.path = path;
+    return {recognisedPack->profile, inspection};
 }
 
 QString productNameWithoutVersion(const ProductProfile &profile)

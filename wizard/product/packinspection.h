@@ -18,7 +18,7 @@ struct PackInspection {
     /// Information about the pack's files, used to validate the plan. It is std::nullopt if the
     /// path does not exist. If the pack is unusable, PackInspectionResult::problem gives the
     /// reason.
-    std::optional<PackInspectionResult> survey = {};
+    std::optional<PackInspectionResult> result = {};
 
     // The reason why the product pack (the zip from WSO2) was not recognised as a supported product
     // version. If the pack was recognised, this member and those below it are empty.

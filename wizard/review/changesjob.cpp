@@ -36,7 +36,7 @@ NodeTask createNodeDiffTask(ClusterPreview &preview, const ChangeReview &review)
 
 Result<ClusterPreview> computeClusterPreview(DeploymentInput work,
                                              const QStringList &replacedPasswords,
-                                             const Progress &progress)
+                                             const ProgressCallback &progress)
 {
     const bool productPackExists = QFileInfo::exists(work.source);
     const auto createChangeReview = [&] {

@@ -26,7 +26,7 @@ struct FilePreview {
 /// The changes that the next deployment will make to the files of one node.
 struct NodePreview {
     QString nodeId;
-    Baseline baseline = Baseline::OriginalFiles;
+    DiffBaseline baseline = DiffBaseline::OriginalFiles;
     QList<FilePreview> files;
     QString refusalReason; ///< The reason why the changes cannot be deployed, if there is one.
     /// The node's old and new installation folder, if the deployment will change that folder.

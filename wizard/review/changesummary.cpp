@@ -75,7 +75,7 @@ void ChangeSummary::refresh()
         return showText(u"running"_s, tr("Comparing the files..."), {}, {});
     const ClusterPreview &preview = m_changes.preview();
     const bool isReplacingPasswords = !m_changes.replacedPasswords().isEmpty();
-    const bool wasDeployed = std::ranges::find(preview.nodes, Baseline::LastDeployment,
+    const bool wasDeployed = std::ranges::find(preview.nodes, DiffBaseline::LastDeployment,
                                                &NodePreview::baseline) != preview.nodes.end();
     m_passwordButton->setText(isReplacingPasswords ? tr("Keep old &password")
                                                    : tr("Change &password..."));

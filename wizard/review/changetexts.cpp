@@ -23,7 +23,7 @@ QList<Change> settingChangesInAllFiles(const NodePreview &node)
 bool isConfiguredForFirstTime(const NodePreview &node)
 {
     const QList<Change> edits = settingChangesInAllFiles(node);
-    return node.baseline == Baseline::OriginalFiles ||
+    return node.baseline == DiffBaseline::OriginalFiles ||
            std::ranges::find(edits, u"clustering.enable"_s, &Change::editId) != edits.end();
 }
 
@@ -91,16 +91,16 @@ QStringList describeInstallationFolderMoves(const ClusterPreview &preview)
     return lines;
 }
 
-QString describeComparisonBaseline(Baseline baseline)
+QString describeComparisonBaseline(DiffBaseline baseline)
 {
     switch (baseline) {
-    case Baseline::Folder:
+    case DiffBaseline::Folder:
         return Text::tr("Compared with the installation folders on this computer.");
-    case Baseline::Snapshot:
+    case DiffBaseline::Snapshot:
         return Text::tr("Compared with the files that were last read from the nodes.");
-    case Baseline::LastDeployment:
+    case DiffBaseline::LastDeployment:
         return Text::tr("Compared with the last deployment from this computer.");
-    case Baseline::OriginalFiles:
+    case DiffBaseline::OriginalFiles:
         break;
     }
     return Text::tr("Compared with the original files of the product pack.");

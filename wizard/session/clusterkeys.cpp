@@ -27,7 +27,7 @@ ClusterKeys::ClusterKeys(PlanSession &session) : QObject(&session), m_session(se
     connect(&m_inspectionDelayTimer, &QTimer::timeout, this, &ClusterKeys::startKeystoreInspection);
     connect(&m_inspectionWatcher, &QFutureWatcherBase::finished, this, [this] {
         if (!m_inspectionWatcher.isCanceled())
-            m_session.setKeystoreSurvey(m_inspectionWatcher.result());
+            m_session.setKeystoreInspection(m_inspectionWatcher.result());
         emit changed();
     });
     connect(&m_keytoolWatcher, &QFutureWatcherBase::finished, this, [this] {
@@ -119,7 +119,7 @@ void ClusterKeys::scheduleInspectionIfChanged()
     m_inspectionWatcher.setFuture({});
     m_errorText.clear();
     if (std::exchange(m_inspectedKeystorePath, keystore) != keystore)
-        m_session.setKeystoreSurvey(std::nullopt);
+        m_session.setKeystoreInspection(std::nullopt);
     if (hasKeystoreFile(m_session.plan()))
         m_inspectionDelayTimer.start();
     emit changed();

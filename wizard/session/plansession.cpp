@@ -280,23 +280,23 @@ const ProductProfile *PlanSession::profile() const
     return profileById(m_plan.product);
 }
 
-void PlanSession::setProductPackSurvey(const std::optional<PackInspectionResult> &survey)
+void PlanSession::setProductPackInspection(const std::optional<PackInspectionResult> &inspection)
 {
-    setPackInspectionResults({survey, m_packInspectionResults.homes, m_packInspectionResults.jars,
+    setPackInspectionResults({inspection, m_packInspectionResults.homes,
+                              m_packInspectionResults.jars, m_packInspectionResults.keystore});
+}
+
+void PlanSession::setHomeAndJarInspections(
+    const QHash<QString, PackInspectionResult> &inspectionsByHomePath, const JarInventory &jars)
+{
+    setPackInspectionResults({m_packInspectionResults.source, inspectionsByHomePath, jars,
                               m_packInspectionResults.keystore});
 }
 
-void PlanSession::setHomeAndJarSurveys(
-    const QHash<QString, PackInspectionResult> &surveysByHomePath, const JarInventory &jars)
-{
-    setPackInspectionResults({m_packInspectionResults.source, surveysByHomePath, jars,
-                              m_packInspectionResults.keystore});
-}
-
-void PlanSession::setKeystoreSurvey(const std::optional<KeystoreInspectionResult> &survey)
+void PlanSession::setKeystoreInspection(const std::optional<KeystoreInspectionResult> &inspection)
 {
     setPackInspectionResults({m_packInspectionResults.source, m_packInspectionResults.homes,
-                              m_packInspectionResults.jars, survey});
+                              m_packInspectionResults.jars, inspection});
 }
 
 void PlanSession::setSecrets(const Secrets &secrets)

@@ -39,12 +39,12 @@ public:
 
     /// Returns the latest results of inspecting the product pack, installation folders and jars.
     const PackInspectionResults &packs() const { return m_packInspectionResults; }
-    void setProductPackSurvey(const std::optional<PackInspectionResult> &survey);
+    void setProductPackInspection(const std::optional<PackInspectionResult> &inspection);
     /// Stores the results of inspecting the installation folders (keyed by path) and the jars.
-    void setHomeAndJarSurveys(const QHash<QString, PackInspectionResult> &surveysByHomePath,
-                              const JarInventory &jars);
+    void setHomeAndJarInspections(const QHash<QString, PackInspectionResult> &inspectionsByHomePath,
+                                  const JarInventory &jars);
     /// Stores the result of inspecting the plan's keystore.
-    void setKeystoreSurvey(const std::optional<KeystoreInspectionResult> &survey);
+    void setKeystoreInspection(const std::optional<KeystoreInspectionResult> &inspection);
 
     /// Returns the validation issues, errors first. In a new plan, issues about fields that the
     /// user has not filled in yet are left out; missingValueIssues() returns those.

@@ -2,7 +2,7 @@
 
 #include "support/literals.h"
 #include "validate/rulefacts.h"
-#include "widgets/reader.h"
+#include "widgets/textviewer.h"
 
 #include <QTextBrowser>
 

@@ -1,9 +1,9 @@
 #include "window/setupwizard.h"
 
 #include "connections/connectiontests.h"
-#include "deploy/homerestore.h"
-#include "deploy/rolloutmarker.h"
-#include "product/homewatch.h"
+#include "deploy/interruptionmarker.h"
+#include "deploy/localundo.h"
+#include "product/packwatcher.h"
 #include "session/deploymentstate.h"
 #include "session/startplan.h"
 #include "widgets/fieldhelp.h"
@@ -32,8 +32,8 @@ SetupWizard::SetupWizard(PlanSession &session, const QList<PageEntry> &pages)
       m_defaultDialogs(std::make_unique<Dialogs>(this)),
       m_dialogs(m_defaultDialogs.get()),
       m_planFiles(new PlanFiles(session, *m_dialogs, this)),
-      m_homeWatch(std::make_unique<HomeWatch>(session)),
-      m_homeRestore(new HomeRestore(this)),
+      m_homeWatch(std::make_unique<PackWatcher>(session)),
+      m_homeRestore(new LocalUndo(this)),
       m_pages(new WizardPages(*this, session, pages)),
       m_stepModel(new StepModel(this))
 {
@@ -139,7 +139,7 @@ void SetupWizard::offerRecovery()
 {
     // Open the dialogs about interrupted deployments first. The dialog about an unsaved plan then
     // opens on top of them, so the user answers it first.
-    RolloutMarker::reportInterruptedDeployment(*m_dialogs, [this](const QString &planFile) {
+    InterruptionMarker::reportInterruptedDeployment(*m_dialogs, [this](const QString &planFile) {
         if (m_session.filePath() != planFile)
             m_planFiles->open(planFile);
         // Go to the Deploy page only if the interrupted plan is open now. It is not open yet if

@@ -14,8 +14,8 @@
 namespace das {
 
 class AllIssues;
-class HomeRestore;
-class HomeWatch;
+class LocalUndo;
+class PackWatcher;
 class PlanFiles;
 class PlanPage;
 class SidePanel;
@@ -109,8 +109,8 @@ private:
     std::unique_ptr<Dialogs> m_defaultDialogs;
     Dialogs *m_dialogs;
     PlanFiles *m_planFiles;
-    std::unique_ptr<HomeWatch> m_homeWatch;
-    HomeRestore *m_homeRestore;
+    std::unique_ptr<PackWatcher> m_homeWatch;
+    LocalUndo *m_homeRestore;
     WizardPages *m_pages;
     StepModel *m_stepModel;
     SidePanel *m_sidePanel = nullptr;

@@ -5,7 +5,7 @@
 /// creating databases and creating tables. databaseProbe() and preparation.h call them.
 
 #include "probe/databases/databasecheck.h"
-#include "probe/databases/databaseplaces.h"
+#include "probe/databases/databasehosts.h"
 
 #include <optional>
 

@@ -1,6 +1,6 @@
 #include "probe/databases/databaseclient.h"
 
-#include "probe/databases/databaseplaces.h"
+#include "probe/databases/databasehosts.h"
 #include "probe/jdbc/jdbcclient.h"
 #include "probe/probecatalog.h"
 #include "support/text.h"

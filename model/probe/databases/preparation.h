@@ -5,7 +5,7 @@
 /// prepareDatabases() calls these functions.
 
 #include "probe/proberunner.h"
-#include "support/longwork.h"
+#include "support/progresscallbacks.h"
 #include "support/result.h"
 
 namespace das {

@@ -1,7 +1,7 @@
 #include "probe/jdbc/jdbcclient.h"
 
 #include "probe/blocking.h"
-#include "probe/databases/databaseplaces.h"
+#include "probe/databases/databasehosts.h"
 #include "probe/helperpath.h"
 #include "support/text.h"
 

@@ -1,6 +1,6 @@
 #include "probe/mysql/mysqlserver.h"
 
-#include "probe/databases/databaseplaces.h"
+#include "probe/databases/databasehosts.h"
 #include "probe/mysql/mysqlwrites.h"
 #include "support/text.h"
 #include "validate/ruletools.h"

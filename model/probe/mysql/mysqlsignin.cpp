@@ -1,6 +1,6 @@
 #include "probe/mysql/mysqlsignin.h"
 
-#include "probe/databases/databaseplaces.h"
+#include "probe/databases/databasehosts.h"
 #include "probe/probesocket.h"
 #include "support/text.h"
 

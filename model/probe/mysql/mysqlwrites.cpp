@@ -1,7 +1,7 @@
 #include "probe/mysql/mysqlwrites.h"
 
 #include "probe/databases/databasefixes.h"
-#include "probe/databases/databaseplaces.h"
+#include "probe/databases/databasehosts.h"
 #include "probe/mysql/mysqlsession.h"
 #include "probe/mysql/mysqlsignin.h"
 #include "support/text.h"

@@ -6,7 +6,7 @@
 
 #include "export/databasesql.h"
 #include "probe/databases/databasecheck.h"
-#include "probe/databases/databaseplaces.h"
+#include "probe/databases/databasehosts.h"
 
 #include <optional>
 

@@ -5,7 +5,7 @@
 /// test uses the handshake to find out whether a password can be sent safely.
 
 #include "probe/databases/databasecheck.h"
-#include "probe/databases/databaseplaces.h"
+#include "probe/databases/databasehosts.h"
 #include "support/result.h"
 
 #include <QByteArray>

@@ -1,5 +1,5 @@
 #include "probe/databases/databaseclient.h"
-#include "probe/databases/databaseplaces.h"
+#include "probe/databases/databasehosts.h"
 #include "probe/jdbc/jdbcclient.h"
 #include "probe/sql/sqlclient.h"
 #include "support/text.h"

@@ -7,7 +7,7 @@ short_description: Prints the result of each host as one line of JSON
 description:
   - A line has the keys C(host), C(rc) and C(output) if node.sh has run to its end. Otherwise it has C(host) and C(error).
   - Before each playbook but the first, it prints C(ready) and waits for a line on the standard input. If the input has ended,
-    Ansible exits. This lets one process run many waves, because starting Ansible costs more than running a wave.
+    Ansible exits. This lets one process run many batches, because starting Ansible costs more than running a batch.
 """
 
 import gc

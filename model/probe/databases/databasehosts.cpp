@@ -1,4 +1,4 @@
-#include "probe/databases/databaseplaces.h"
+#include "probe/databases/databasehosts.h"
 
 #include "plan/databaseservers.h"
 #include "validate/ruletools.h"

@@ -1,12 +1,13 @@
-#include "widgets/remembercheck.h"
+#include "widgets/rememberpasswordcheckbox.h"
 
 #include "widgets/fieldhelp.h"
 #include "widgets/formrow.h"
 
 namespace das {
 
-RememberCheck::RememberCheck(PlanSession &session, const QString &passwordName,
-                             const QString &objectName, QWidget *parent)
+RememberPasswordCheckBox::RememberPasswordCheckBox(PlanSession &session,
+                                                   const QString &passwordName,
+                                                   const QString &objectName, QWidget *parent)
     : QCheckBox(tr("Save in &keyring"), parent),
       m_rememberedPasswords(RememberedPasswords::of(session)),
       m_passwordName(passwordName)
@@ -19,17 +20,18 @@ RememberCheck::RememberCheck(PlanSession &session, const QString &passwordName,
         else
             m_rememberedPasswords.removeFromKeyring(m_passwordName);
     });
-    connect(&m_rememberedPasswords, &RememberedPasswords::changed, this, &RememberCheck::load);
+    connect(&m_rememberedPasswords, &RememberedPasswords::changed, this,
+            &RememberPasswordCheckBox::load);
     load();
 }
 
-void RememberCheck::setPasswordName(const QString &name)
+void RememberPasswordCheckBox::setPasswordName(const QString &name)
 {
     m_passwordName = name;
     load();
 }
 
-QString RememberCheck::explanation() const
+QString RememberPasswordCheckBox::explanation() const
 {
     if (m_rememberedPasswords.hasRequestFailed(m_passwordName))
         return tr("The keyring is locked or unavailable. The password was not saved.");
@@ -38,7 +40,7 @@ QString RememberCheck::explanation() const
                : tr("Passwords are not stored in the plan.");
 }
 
-void RememberCheck::load()
+void RememberPasswordCheckBox::load()
 {
     setVisible(m_rememberedPasswords.isKeyringAvailable());
     setEnabled(m_rememberedPasswords.canRemember(m_passwordName));
@@ -49,12 +51,12 @@ void RememberCheck::load()
 void addRememberPasswordBox(FormRow &row, PlanSession &session, const QString &passwordName,
                             const QString &objectName)
 {
-    auto *checkBox = new RememberCheck(session, passwordName, objectName, &row);
+    auto *checkBox = new RememberPasswordCheckBox(session, passwordName, objectName, &row);
     row.addWidgetBelow(checkBox);
     const auto updateExplanation = [&row, checkBox] {
         row.setExplanation(checkBox->explanation());
     };
-    QObject::connect(checkBox, &RememberCheck::changed, &row, updateExplanation);
+    QObject::connect(checkBox, &RememberPasswordCheckBox::changed, &row, updateExplanation);
     updateExplanation();
 }
 

@@ -1,7 +1,7 @@
-#include "deploy/homestarget.h"
+#include "deploy/localdeploytarget.h"
 
 #include "deploy/deploymodel.h"
-#include "deploy/homerestore.h"
+#include "deploy/localundo.h"
 #include "pack/packinspection.h"
 #include "review/plannedchanges.h"
 #include "widgets/controls.h"
@@ -34,24 +34,26 @@ DeployRow plannedFolderRow(const FolderReview &review)
 {
     const HomeChanges &changes = review.changes;
     if (!review.isChosen())
-        return {changes.nodeId, HomesTarget::tr("no folder chosen"), {}, 0, DeployState::LeftOut};
+        return {
+            changes.nodeId, LocalDeployTarget::tr("no folder chosen"), {}, 0, DeployState::LeftOut};
     const auto row = [&changes](DeployState state, const QString &text) {
         return DeployRow{changes.nodeId, text, changes.home, changes.files.size(), state};
     };
     if (review.isInterrupted)
-        return row(DeployState::Failed, HomesTarget::tr("earlier deployment interrupted"));
+        return row(DeployState::Failed, LocalDeployTarget::tr("earlier deployment interrupted"));
     if (review.problem)
         return row(DeployState::Failed, review.problem->text());
     if (!review.previousHome.isEmpty())
-        return row(DeployState::Planned, HomesTarget::tr("moves from %1").arg(review.previousHome));
+        return row(DeployState::Planned,
+                   LocalDeployTarget::tr("moves from %1").arg(review.previousHome));
     if (review.needsUnpacking)
-        return row(DeployState::Planned, HomesTarget::tr("will be unpacked"));
+        return row(DeployState::Planned, LocalDeployTarget::tr("will be unpacked"));
     if (changes.files.isEmpty())
-        return row(DeployState::LeftOut, HomesTarget::tr("up to date"));
+        return row(DeployState::LeftOut, LocalDeployTarget::tr("up to date"));
     if (review.serverPid != 0)
         return row(DeployState::Warned,
-                   HomesTarget::tr("server is running (process %1)").arg(review.serverPid));
-    return row(DeployState::Planned, HomesTarget::tr("will be changed"));
+                   LocalDeployTarget::tr("server is running (process %1)").arg(review.serverPid));
+    return row(DeployState::Planned, LocalDeployTarget::tr("will be changed"));
 }
 
 QList<RowColumn<DeployRow>> folderColumns()
@@ -59,8 +61,8 @@ QList<RowColumn<DeployRow>> folderColumns()
     const auto fileCount = [](const DeployRow &row) {
         return row.files > 0 ? QString::number(row.files) : QString();
     };
-    return {{.title = HomesTarget::tr("Files"), .text = fileCount},
-            {.title = HomesTarget::tr("Folder on this computer"),
+    return {{.title = LocalDeployTarget::tr("Files"), .text = fileCount},
+            {.title = LocalDeployTarget::tr("Folder on this computer"),
              .text = &DeployRow::sizeOrPath,
              .toolTip = &DeployRow::sizeOrPath},
             {.title = {}}};
@@ -69,7 +71,7 @@ QList<RowColumn<DeployRow>> folderColumns()
 /// Deploys to the installation folders, and returns the paths of the written files. `notes`
 /// receives any messages for the user.
 Result<QStringList> writeFolders(const QList<FolderReview> &folders, const DeploymentInput &work,
-                                 const Progress &progress, QStringList &notes)
+                                 const ProgressCallback &progress, QStringList &notes)
 {
     QList<LocalFolder> localFolders;
     for (const FolderReview &folder : folders)
@@ -87,11 +89,11 @@ Result<QStringList> writeFolders(const QList<FolderReview> &folders, const Deplo
 
 } // namespace
 
-HomesTarget::HomesTarget(PlanPage &page, PlanSession &session)
+LocalDeployTarget::LocalDeployTarget(PlanPage &page, PlanSession &session)
     : DeployTarget(page, session,
                    {u"homes"_s, tr("In&to DAS_HOME folders"),
                     tr("Changes installation folders on this computer.")}),
-      m_restore(new HomeRestore(this)),
+      m_restore(new LocalUndo(this)),
       m_model(new DeployModel(tr("Node"), folderColumns(), this)),
       m_fields(new QWidget),
       m_table(newReadOnlyTable(m_model, u"homesTable"_s, tr("Nodes"), {14, 22, 7, 0, 13}, 3))
@@ -99,7 +101,7 @@ HomesTarget::HomesTarget(PlanPage &page, PlanSession &session)
     addFields();
     connect(m_table, &PlanTable::activated, this,
             [this](const QModelIndex &index) { chooseFolder(index.row()); });
-    connect(m_restore, &HomeRestore::finished, this, [this] {
+    connect(m_restore, &LocalUndo::finished, this, [this] {
         changes().invalidate();
         emit resultOutdated();
     });
@@ -107,15 +109,16 @@ HomesTarget::HomesTarget(PlanPage &page, PlanSession &session)
         if (m_reviewState == ReviewState::Running && !m_watcher.isCanceled())
             showFolderReviews(m_watcher.result());
     });
-    connect(&changes(), &PlannedChanges::changed, this, &HomesTarget::invalidateFolderReviews);
+    connect(&changes(), &PlannedChanges::changed, this,
+            &LocalDeployTarget::invalidateFolderReviews);
 }
 
-HomesTarget::~HomesTarget()
+LocalDeployTarget::~LocalDeployTarget()
 {
     m_watcher.cancel();
 }
 
-void HomesTarget::refresh()
+void LocalDeployTarget::refresh()
 {
     using enum PlannedChanges::State;
     m_isResultShown = false;
@@ -131,7 +134,7 @@ void HomesTarget::refresh()
                                                    : tl::unexpected(changes().error())));
 }
 
-QString HomesTarget::reasonNotReady() const
+QString LocalDeployTarget::reasonNotReady() const
 {
     if (m_reviewState == ReviewState::Outdated && changes().state() == PlannedChanges::State::Ready)
         return tr("Check the folders again");
@@ -148,7 +151,7 @@ QString HomesTarget::reasonNotReady() const
     return m_foldersToWrite.isEmpty() ? tr("Choose the folders") : QString();
 }
 
-DeployMessage HomesTarget::readyMessage() const
+DeployMessage LocalDeployTarget::readyMessage() const
 {
     if (m_reviewState != ReviewState::Done)
         return {u"running"_s, tr("Reading the installation folders")};
@@ -168,7 +171,7 @@ DeployMessage HomesTarget::readyMessage() const
     return plannedChangesMessage();
 }
 
-DeployMessage HomesTarget::plannedChangesMessage() const
+DeployMessage LocalDeployTarget::plannedChangesMessage() const
 {
     QStringList sentences;
     if (const auto unpacked =
@@ -193,17 +196,17 @@ DeployMessage HomesTarget::plannedChangesMessage() const
             tr("&Review changes")};
 }
 
-void HomesTarget::alternative()
+void LocalDeployTarget::alternative()
 {
     emit page().stepRequested(u"review"_s);
 }
 
-QStringList HomesTarget::missingPasswords() const
+QStringList LocalDeployTarget::missingPasswords() const
 {
     return changes().preview().passwords.missing;
 }
 
-void HomesTarget::remedy()
+void LocalDeployTarget::remedy()
 {
     if (m_isResultShown)
         return emit backupsRequested();
@@ -222,19 +225,19 @@ void HomesTarget::remedy()
     emit resultOutdated();
 }
 
-bool HomesTarget::isDone() const
+bool LocalDeployTarget::isDone() const
 {
     return m_reviewState == ReviewState::Done && std::ranges::any_of(m_folderReviews, isUpToDate) &&
            m_foldersToWrite.isEmpty() &&
            std::ranges::none_of(m_folderReviews, isChosenButNotWritable);
 }
 
-QString HomesTarget::actionText() const
+QString LocalDeployTarget::actionText() const
 {
     return count() == 0 ? tr("&Deploy") : tr("&Deploy to %n nodes", nullptr, count());
 }
 
-void HomesTarget::confirm(const std::function<void(bool)> &answer)
+void LocalDeployTarget::confirm(const std::function<void(bool)> &answer)
 {
     QList<NodeFolder> homes;
     for (const FolderReview &folder : std::as_const(m_foldersToWrite))
@@ -242,7 +245,7 @@ void HomesTarget::confirm(const std::function<void(bool)> &answer)
     confirmIfServersRunning(homes, session().profile(), page().dialogs(), answer);
 }
 
-void HomesTarget::start()
+void LocalDeployTarget::start()
 {
     QStringList homes;
     for (const FolderReview &folder : std::as_const(m_foldersToWrite))
@@ -250,12 +253,12 @@ void HomesTarget::start()
     markFoldersInProgress(homes);
     m_fields->setEnabled(false);
     startWriting([folders = m_foldersToWrite, work = sessionDeploymentInput(session()),
-                  notes = m_deploymentNotes](const Progress &progress) {
+                  notes = m_deploymentNotes](const ProgressCallback &progress) {
         return writeFolders(folders, work, progress, *notes);
     });
 }
 
-QString HomesTarget::showProgress(int completedCount)
+QString LocalDeployTarget::showProgress(int completedCount)
 {
     m_model->setRowInProgress(completedCount);
     return tr("Preparing node %1 of %2: %3")
@@ -264,11 +267,11 @@ QString HomesTarget::showProgress(int completedCount)
         .arg(m_foldersToWrite.value(completedCount).changes.nodeId);
 }
 
-void HomesTarget::addFields()
+void LocalDeployTarget::addFields()
 {
     QPushButton *chooseButton =
         newButton(tr("Choose &parent folder..."), u"chooseParentFolderButton"_s, u"folder"_s);
-    connect(chooseButton, &QPushButton::clicked, this, &HomesTarget::chooseParentFolder);
+    connect(chooseButton, &QPushButton::clicked, this, &LocalDeployTarget::chooseParentFolder);
     auto *row = newLayout<QHBoxLayout>(m_fields);
     row->addWidget(chooseButton);
     row->addWidget(new SecondaryLabel(tr("Each node uses the folder with its name in it. Missing "
@@ -278,7 +281,7 @@ void HomesTarget::addFields()
 
 /// Adds a "Choose..." button to each row. The buttons take no focus, because Enter in the table has
 /// the same effect.
-void HomesTarget::addChooseButtons()
+void LocalDeployTarget::addChooseButtons()
 {
     for (int row = 0; row < m_model->rowCount(); ++row) {
         const QModelIndex cell = m_model->index(row, kChooseFolderColumn);
@@ -291,7 +294,7 @@ void HomesTarget::addChooseButtons()
     }
 }
 
-void HomesTarget::chooseFolder(int row)
+void LocalDeployTarget::chooseFolder(int row)
 {
     if (page().blocksNavigation())
         return;
@@ -307,7 +310,7 @@ void HomesTarget::chooseFolder(int row)
         });
 }
 
-void HomesTarget::chooseParentFolder()
+void LocalDeployTarget::chooseParentFolder()
 {
     page().dialogs().chooseFolder(
         tr("Parent folder of the installation folders"), u"homes"_s, [this](const QString &path) {
@@ -316,13 +319,13 @@ void HomesTarget::chooseParentFolder()
         });
 }
 
-void HomesTarget::invalidateFolderReviews()
+void LocalDeployTarget::invalidateFolderReviews()
 {
     m_watcher.cancel();
     m_reviewState = ReviewState::Outdated;
 }
 
-void HomesTarget::showFolderReviews(const QList<FolderReview> &reviews)
+void LocalDeployTarget::showFolderReviews(const QList<FolderReview> &reviews)
 {
     m_reviewState = ReviewState::Done;
     m_folderReviews = reviews;
@@ -338,7 +341,7 @@ void HomesTarget::showFolderReviews(const QList<FolderReview> &reviews)
     emit changed();
 }
 
-void HomesTarget::finishWriting(const Result<QStringList> &paths)
+void LocalDeployTarget::finishWriting(const Result<QStringList> &paths)
 {
     clearFoldersInProgress();
     m_fields->setEnabled(true);
@@ -365,7 +368,7 @@ void HomesTarget::finishWriting(const Result<QStringList> &paths)
                                         paths.error().text(), tr("Chec&k again")});
 }
 
-QStringList HomesTarget::interruptedFolders() const
+QStringList LocalDeployTarget::interruptedFolders() const
 {
     QStringList homes;
     for (const FolderReview &review : m_folderReviews) {

@@ -297,4 +297,4 @@ void WholeWayTest::verifyNoPasswordLeaks()
 
 QTEST_MAIN(das::WholeWayTest)
 
-#include "tst_wholeway.moc"
+#include "tst_walkthrough.moc"

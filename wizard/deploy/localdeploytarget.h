@@ -8,17 +8,17 @@
 
 namespace das {
 
-class HomeRestore;
+class LocalUndo;
 
 /// The deployment method that writes the reviewed changes into installation folders on this
 /// computer, as `das-setup deploy --local` does. The deployment fails if a file was edited after
 /// the user reviewed it.
-class HomesTarget : public DeployTarget {
+class LocalDeployTarget : public DeployTarget {
     Q_OBJECT
 
 public:
-    HomesTarget(PlanPage &page, PlanSession &session);
-    ~HomesTarget() override;
+    LocalDeployTarget(PlanPage &page, PlanSession &session);
+    ~LocalDeployTarget() override;
 
     QWidget *fields() override { return m_fields; }
     PlanTable *table() override { return m_table; }
@@ -48,7 +48,7 @@ private:
     void finishWriting(const Result<QStringList> &paths) override;
     QStringList interruptedFolders() const;
 
-    HomeRestore *m_restore;
+    LocalUndo *m_restore;
     DeployModel *m_model;
     QWidget *m_fields;
     PlanTable *m_table;

@@ -1,4 +1,4 @@
-#include "product/homewatch.h"
+#include "product/packwatcher.h"
 
 #include "session/plansession.h"
 
@@ -10,22 +10,24 @@ using namespace std::chrono_literals;
 
 namespace das {
 
-HomeWatch::HomeWatch(PlanSession &session, QObject *parent) : QObject(parent), m_session(session)
+PackWatcher::PackWatcher(PlanSession &session, QObject *parent)
+    : QObject(parent),
+      m_session(session)
 {
     m_scanDelayTimer.setSingleShot(true);
     m_scanDelayTimer.setInterval(500ms);
-    connect(&m_scanDelayTimer, &QTimer::timeout, this, &HomeWatch::startScan);
+    connect(&m_scanDelayTimer, &QTimer::timeout, this, &PackWatcher::startScan);
     connect(&m_scanWatcher, &QFutureWatcherBase::finished, this, [this] {
         if (!m_scanWatcher.isCanceled())
-            m_session.setHomeAndJarSurveys(m_scanWatcher.result().homes,
-                                           m_scanWatcher.result().jars);
+            m_session.setHomeAndJarInspections(m_scanWatcher.result().homes,
+                                               m_scanWatcher.result().jars);
     });
     connect(&session, &PlanSession::planReplaced, this, [this] { m_lastScannedPaths.reset(); });
-    connect(&session, &PlanSession::planChanged, this, &HomeWatch::scheduleFolderScanIfNeeded);
+    connect(&session, &PlanSession::planChanged, this, &PackWatcher::scheduleFolderScanIfNeeded);
     scheduleFolderScanIfNeeded();
 }
 
-JarSearchPaths HomeWatch::pathsToScan() const
+JarSearchPaths PackWatcher::pathsToScan() const
 {
     const ClusterPlan &plan = m_session.plan();
     JarSearchPaths searchPaths{{}, m_session.resolvePath(plan.source), {}};
@@ -40,13 +42,13 @@ JarSearchPaths HomeWatch::pathsToScan() const
     return searchPaths;
 }
 
-void HomeWatch::scheduleFolderScanIfNeeded()
+void PackWatcher::scheduleFolderScanIfNeeded()
 {
     if (pathsToScan() != m_lastScannedPaths || m_session.plan().product != m_lastScannedProductId)
         m_scanDelayTimer.start();
 }
 
-void HomeWatch::startScan()
+void PackWatcher::startScan()
 {
     const QString downloadsFolder =
         QStandardPaths::writableLocation(QStandardPaths::DownloadLocation);

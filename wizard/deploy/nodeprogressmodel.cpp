@@ -1,4 +1,4 @@
-#include "deploy/rolloutmodel.h"
+#include "deploy/nodeprogressmodel.h"
 
 #include "look/colours.h"
 #include "widgets/statedelegate.h"
@@ -34,33 +34,34 @@ RowColumn<NodeProgress> stepColumn(const QString &title, DeploymentStep step)
 QString accessibleStepText(const QString &icon)
 {
     if (icon == "ok"_L1)
-        return RolloutModel::tr("yes");
+        return NodeProgressModel::tr("yes");
     if (icon == "error"_L1)
-        return RolloutModel::tr("failed");
-    return icon == "running"_L1 ? RolloutModel::tr("in progress") : RolloutModel::tr("no");
+        return NodeProgressModel::tr("failed");
+    return icon == "running"_L1 ? NodeProgressModel::tr("in progress")
+                                : NodeProgressModel::tr("no");
 }
 
 QString latestNodeMessage(const NodeProgress &node)
 {
     if (node.hasNewHostKey())
-        return RolloutModel::tr("new key: %1").arg(node.newHostKey);
+        return NodeProgressModel::tr("new key: %1").arg(node.newHostKey);
     if (node.isBusy())
         return node.activity;
     if (!node.message.isEmpty())
         return node.message;
     if (node.step == DeploymentStep::Restored)
-        return RolloutModel::tr("restored");
+        return NodeProgressModel::tr("restored");
     if (node.step == DeploymentStep::Removed)
-        return RolloutModel::tr("removed from the cluster");
+        return NodeProgressModel::tr("removed from the cluster");
     if (!node.plannedAction.isEmpty())
         return node.step < DeploymentStep::Joined ? node.plannedAction : QString();
     const bool isWaiting = node.step == DeploymentStep::Configured && !node.isBusy();
-    return isWaiting && node.group > 1 ? RolloutModel::tr("waits for other nodes") : QString();
+    return isWaiting && node.group > 1 ? NodeProgressModel::tr("waits for other nodes") : QString();
 }
 
 } // namespace
 
-RolloutModel::RolloutModel(QObject *parent)
+NodeProgressModel::NodeProgressModel(QObject *parent)
     : RowsModel(
           {{.title = tr("Node"), .text = &NodeProgress::node},
            stepColumn(tr("Reached"), DeploymentStep::Reached),
@@ -72,7 +73,7 @@ RolloutModel::RolloutModel(QObject *parent)
 {
 }
 
-QString RolloutModel::detailsText(const NodeProgress &node)
+QString NodeProgressModel::detailsText(const NodeProgress &node)
 {
     constexpr qsizetype kMaxLogLines = 20;
     QStringList lines{latestNodeMessage(node), node.remedy};
@@ -80,7 +81,7 @@ QString RolloutModel::detailsText(const NodeProgress &node)
     return (lines + node.details.last(qMin(kMaxLogLines, node.details.size()))).join(u'\n');
 }
 
-QVariant RolloutModel::data(const QModelIndex &index, int role) const
+QVariant NodeProgressModel::data(const QModelIndex &index, int role) const
 {
     if (!index.isValid())
         return {};

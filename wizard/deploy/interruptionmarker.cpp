@@ -1,4 +1,4 @@
-#include "deploy/rolloutmarker.h"
+#include "deploy/interruptionmarker.h"
 
 #include "session/deploymentstate.h"
 
@@ -20,12 +20,12 @@ QString deploymentLockFilePath()
 
 } // namespace
 
-RolloutMarker::RolloutMarker() : m_lock(deploymentLockFilePath())
+InterruptionMarker::InterruptionMarker() : m_lock(deploymentLockFilePath())
 {
     m_lock.setStaleLockTime(0);
 }
 
-void RolloutMarker::begin(const QString &planFile)
+void InterruptionMarker::begin(const QString &planFile)
 {
     QDir().mkpath(QFileInfo(deploymentLockFilePath()).path());
     m_lock.tryLock(0);
@@ -34,16 +34,16 @@ void RolloutMarker::begin(const QString &planFile)
     settings.sync(); // Save the "in progress" flag now, so that it survives a crash.
 }
 
-void RolloutMarker::end()
+void InterruptionMarker::end()
 {
     QSettings().remove(kSshDeploymentInProgressKey);
     m_lock.unlock();
 }
 
-void RolloutMarker::reportInterruptedDeployment(Dialogs &dialogs,
-                                                const std::function<void(const QString &)> &open)
+void InterruptionMarker::reportInterruptedDeployment(
+    Dialogs &dialogs, const std::function<void(const QString &)> &open)
 {
-    RolloutMarker interruptedDeploymentMarker;
+    InterruptionMarker interruptedDeploymentMarker;
     if (!QSettings().contains(kSshDeploymentInProgressKey) ||
         !interruptedDeploymentMarker.m_lock.tryLock(0))
         return; // No deployment was interrupted, or another window is still deploying.

@@ -10,12 +10,12 @@ class FormRow;
 
 /// A "remember password" check box. Checking it saves the password in the desktop's keyring, and
 /// unchecking it deletes the password there. It is hidden if no keyring is available.
-class RememberCheck : public QCheckBox {
+class RememberPasswordCheckBox : public QCheckBox {
     Q_OBJECT
 
 public:
-    RememberCheck(PlanSession &session, const QString &passwordName, const QString &objectName,
-                  QWidget *parent);
+    RememberPasswordCheckBox(PlanSession &session, const QString &passwordName,
+                             const QString &objectName, QWidget *parent);
 
     /// Selects which password the check box saves in the keyring (see plan/secrets.h for names).
     void setPasswordName(const QString &name);
@@ -32,8 +32,8 @@ private:
     QString m_passwordName;
 };
 
-/// Adds a RememberCheck below the password field in `row`, and keeps the row's explanation up to
-/// date with whether the password is saved.
+/// Adds a RememberPasswordCheckBox below the password field in `row`, and keeps the row's
+/// explanation up to date with whether the password is saved.
 void addRememberPasswordBox(FormRow &row, PlanSession &session, const QString &passwordName,
                             const QString &objectName);
 

@@ -95,10 +95,10 @@ ActionDetails actionDetails(const NodeStep &step)
     return std::visit(ActionDetailsVisitor(), step.action);
 }
 
-QStringList nodesOfWave(const Wave &wave)
+QStringList nodesOfBatch(const StepBatch &batch)
 {
     QStringList nodes;
-    for (const NodeStep &step : wave)
+    for (const NodeStep &step : batch)
         nodes.append(step.node);
     return nodes;
 }
@@ -143,7 +143,7 @@ AnsibleStep createAnsibleStep(DeploymentRun &run, const QString &node, const Act
     AnsibleStep step{run.inspector.node(node).ip, {}, details.arguments};
     step.arguments += lockArguments(run, node);
     step.arguments += {u"--job"_s,
-                       u"%1.%2"_s.arg(run.identity.id()).arg(run.waveCount),
+                       u"%1.%2"_s.arg(run.identity.id()).arg(run.batchCount),
                        u"--deployment"_s,
                        run.schedule.deployment,
                        u"--previous-start"_s,
@@ -163,7 +163,7 @@ AnsibleStep createAnsibleStep(DeploymentRun &run, const QString &node, const Act
 
 Result<QList<NodeOutput>> performSteps(DeploymentRun &run, const QList<AnsibleStep> &steps)
 {
-    ++run.waveCount;
+    ++run.batchCount;
     return run.ansible.run(steps, [&run] { return run.stopRequest() == StopRequest::Now; });
 }
 
@@ -182,20 +182,21 @@ QString findPartnerReceiver(const DeploymentRun &run, const QString &node)
     return {};
 }
 
-/// Runs the steps of `wave` (a group of steps that run in parallel), and returns their outputs in
+/// Runs the steps of `batch` (a group of steps that run in parallel), and returns their outputs in
 /// the same order.
 ///
 /// When an event receiver restarts, a step may be appended that waits until its partner has taken
 /// over. If that step fails, only some events are lost, so the deployment continues.
-Result<QList<NodeOutput>> runStepsInParallel(DeploymentRun &run, const Wave &wave)
+Result<QList<NodeOutput>> runStepsInParallel(DeploymentRun &run, const StepBatch &batch)
 {
-    run.showActivity(nodesOfWave(wave), actionDetails(wave.first()).activity);
+    run.showActivity(nodesOfBatch(batch), actionDetails(batch.first()).activity);
     QList<AnsibleStep> steps;
-    for (const NodeStep &step : wave)
+    for (const NodeStep &step : batch)
         steps.append(createAnsibleStep(run, step.node, actionDetails(step)));
     if (run.closesEventPorts && steps.first().arguments.first() == "restart"_L1) {
         steps.first().arguments.insert(1, u"--close-event-ports"_s);
-        if (const QString partner = findPartnerReceiver(run, wave.first().node); !partner.isEmpty())
+        if (const QString partner = findPartnerReceiver(run, batch.first().node);
+            !partner.isEmpty())
             steps.append(
                 createAnsibleStep(run, partner, actionDetails({partner, AwaitTakeover{}})));
     }
@@ -275,13 +276,14 @@ void recordOutput(DeploymentRun &run, const NodeStep &step, const NodeOutput &ou
     run.state.update(state);
 }
 
-/// Rolls back the nodes on which `wave` has changed files, after the installation has failed on one
-/// of its nodes.
-Result<> revertInstallation(DeploymentRun &run, const Wave &wave, const QList<NodeOutput> &outputs)
+/// Rolls back the nodes on which `batch` has changed files, after the installation has failed on
+/// one of its nodes.
+Result<> revertInstallation(DeploymentRun &run, const StepBatch &batch,
+                            const QList<NodeOutput> &outputs)
 {
-    Wave rollbackSteps;
-    for (qsizetype i = 0; i < wave.size(); ++i) {
-        const QString &node = wave[i].node;
+    StepBatch rollbackSteps;
+    for (qsizetype i = 0; i < batch.size(); ++i) {
+        const QString &node = batch[i].node;
         const NodeState &before = *run.clusterStateAtReview.find(node);
         const QString restoreTo = before.history.lastBackupName();
         if (!porcelainValues(parsePorcelain(outputs[i].output), "changed"_L1).isEmpty())
@@ -363,9 +365,9 @@ QStringList waitUntilJoined(DeploymentRun &run, const QStringList &started,
     return nodesToWaitFor;
 }
 
-Result<> checkJoined(DeploymentRun &run, const Wave &wave)
+Result<> checkJoined(DeploymentRun &run, const StepBatch &batch)
 {
-    const QStringList started = nodesOfWave(wave);
+    const QStringList started = nodesOfBatch(batch);
     const QString observerNode = chooseNodeToWatchJoins(run, started);
     const QStringList unjoinedNodes = waitUntilJoined(run, started, observerNode);
     const bool isObserved = run.result.outcome != DeploymentResult::Outcome::Failed;
@@ -377,9 +379,9 @@ Result<> checkJoined(DeploymentRun &run, const Wave &wave)
             progress.step = std::max(progress.step, DeploymentStep::Joined);
     }
     if (unjoinedNodes.isEmpty() || run.isUndo() ||
-        !std::holds_alternative<RestartServer>(wave.first().action))
+        !std::holds_alternative<RestartServer>(batch.first().action))
         return {};
-    const QString &node = wave.first().node;
+    const QString &node = batch.first().node;
     const RestartServer restore{.restoreTo =
                                     run.clusterStateAtReview.find(node)->history.lastBackupName()};
     return runStepsInParallel(run, {{node, restore}}).map([&](const QList<NodeOutput> &outputs) {
@@ -388,19 +390,19 @@ Result<> checkJoined(DeploymentRun &run, const Wave &wave)
     });
 }
 
-Result<> runWave(DeploymentRun &run, const Wave &wave)
+Result<> runBatch(DeploymentRun &run, const StepBatch &batch)
 {
-    if (!areTakeoverNodesRunning(run, wave.first()))
+    if (!areTakeoverNodesRunning(run, batch.first()))
         return {};
-    const Result<QList<NodeOutput>> outputs = runStepsInParallel(run, wave);
+    const Result<QList<NodeOutput>> outputs = runStepsInParallel(run, batch);
     if (!outputs)
         return tl::unexpected(outputs.error());
-    for (qsizetype i = 0; i < wave.size(); ++i)
-        recordOutput(run, wave[i], outputs->at(i));
+    for (qsizetype i = 0; i < batch.size(); ++i)
+        recordOutput(run, batch[i], outputs->at(i));
     if (run.result.outcome != DeploymentResult::Outcome::Failed)
-        return actionDetails(wave.first()).startsServer ? checkJoined(run, wave) : Result<>();
-    return std::holds_alternative<InstallFiles>(wave.first().action)
-               ? revertInstallation(run, wave, *outputs)
+        return actionDetails(batch.first()).startsServer ? checkJoined(run, batch) : Result<>();
+    return std::holds_alternative<InstallFiles>(batch.first().action)
+               ? revertInstallation(run, batch, *outputs)
                : Result<>();
 }
 
@@ -472,14 +474,14 @@ Result<> rejoinDroppedIndexers(DeploymentRun &run, const QStringList &witnesses)
     return {};
 }
 
-Result<> runWaves(DeploymentRun &run)
+Result<> runBatches(DeploymentRun &run)
 {
-    for (const Wave &wave : std::as_const(run.schedule.waves)) {
+    for (const StepBatch &batch : std::as_const(run.schedule.batches)) {
         if (!run.canContinue())
             break;
-        const Result<> restartResult = runWave(run, wave).and_then([&] {
-            return std::holds_alternative<RestartServer>(wave.first().action)
-                       ? rejoinDroppedIndexers(run, nodesOfWave(wave))
+        const Result<> restartResult = runBatch(run, batch).and_then([&] {
+            return std::holds_alternative<RestartServer>(batch.first().action)
+                       ? rejoinDroppedIndexers(run, nodesOfBatch(batch))
                        : Result<>();
         });
         if (!restartResult)

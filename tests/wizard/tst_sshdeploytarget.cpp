@@ -1,8 +1,8 @@
 #include "deploy/deployment.h"
 #include "deploy/deploymentrecords.h"
 #include "deploy/deploypage.h"
-#include "deploy/rolloutmarker.h"
-#include "deploy/rolloutmodel.h"
+#include "deploy/interruptionmarker.h"
+#include "deploy/nodeprogressmodel.h"
 #include "diagram/diagramview.h"
 #include "review/plannedchanges.h"
 #include "session/deploymentstate.h"
@@ -40,9 +40,9 @@ public:
         QVERIFY_OK(driver.session().open(path(u"sample.dasplan"_s)));
         driver.wizard().resize(1180, 800);
         QVERIFY(driver.wizard().goToStep(u"write"_s));
-        driver.click(u"rolloutTargetRadio"_s);
+        driver.click(u"sshDeployTargetRadio"_s);
         // Clear the check box that creates the databases, because the test has no database server.
-        driver.click(u"rolloutDatabasesCheck"_s);
+        driver.click(u"sshDeployDatabasesCheck"_s);
         if (checksNodes)
             driver.click(u"writeRemedyButton"_s);
     }
@@ -85,11 +85,11 @@ public:
     DeployPage *page() { return qobject_cast<DeployPage *>(driver.wizard().page(u"write"_s)); }
     QString headline() { return driver.find<QLabel>(u"writeHeadline"_s)->text(); }
     QString detail() { return driver.find<QLabel>(u"writeDetail"_s)->text(); }
-    QModelIndex cell(int row, RolloutModel::Column column)
+    QModelIndex cell(int row, NodeProgressModel::Column column)
     {
-        return driver.find<QTableView>(u"rolloutTable"_s)->model()->index(row, column);
+        return driver.find<QTableView>(u"sshDeployTable"_s)->model()->index(row, column);
     }
-    QString cellIconName(int row, RolloutModel::Column column)
+    QString cellIconName(int row, NodeProgressModel::Column column)
     {
         return cell(row, column).data(StateDelegate::IconNameRole).toString();
     }
@@ -101,7 +101,7 @@ public:
 
 } // namespace
 
-class TestRolloutTarget : public QObject {
+class TestSshDeployTarget : public QObject {
     Q_OBJECT
 
 private slots:
@@ -140,7 +140,7 @@ private slots:
         QTRY_VERIFY_WITH_TIMEOUT(!fixture.page()->blocksNavigation(),
                                  test::kBackgroundWorkTimeoutMs);
         QVERIFY2(fixture.headline().contains(u"not reviewed"_s), qPrintable(fixture.headline()));
-        QCOMPARE(fixture.cellIconName(0, RolloutModel::ConfiguredColumn), u"todo"_s);
+        QCOMPARE(fixture.cellIconName(0, NodeProgressModel::ConfiguredColumn), u"todo"_s);
         fixture.driver.saveScreenshot(u"rollout-not-reviewed"_s);
         fixture.driver.click(u"writeAlternativeButton"_s);
         QVERIFY(fixture.driver.dialogs().shownTexts.last().contains(
@@ -152,22 +152,23 @@ private slots:
     {
         WizardWithFakeNodes fixture;
         const QAbstractItemModelTester tester(
-            fixture.driver.find<QTableView>(u"rolloutTable"_s)->model());
+            fixture.driver.find<QTableView>(u"sshDeployTable"_s)->model());
         QCOMPARE(fixture.headline(), u"Checking 7 nodes"_s);
         QVERIFY(!fixture.page()->blocksNavigation());
         fixture.waitUntilNodesAreReady();
-        QCOMPARE(fixture.cell(6, RolloutModel::TextColumn).data().toString(),
+        QCOMPARE(fixture.cell(6, NodeProgressModel::TextColumn).data().toString(),
                  u"Debian 12, Java 8, 41 GB free"_s);
-        QCOMPARE(fixture.cellIconName(6, RolloutModel::ReachedColumn), u"ok"_s);
-        QCOMPARE(fixture.cellIconName(6, RolloutModel::ConfiguredColumn), u"todo"_s);
+        QCOMPARE(fixture.cellIconName(6, NodeProgressModel::ReachedColumn), u"ok"_s);
+        QCOMPARE(fixture.cellIconName(6, NodeProgressModel::ConfiguredColumn), u"todo"_s);
         fixture.driver.saveScreenshot(u"rollout-ready"_s);
 
         fixture.enterPasswords();
         QVERIFY(!fixture.page()->validatePage());
         QTRY_COMPARE_WITH_TIMEOUT(fixture.headline(), u"7 nodes have joined the cluster"_s,
                                   test::kBackgroundWorkTimeoutMs);
-        QCOMPARE(fixture.cellIconName(0, RolloutModel::JoinedColumn), u"ok"_s);
-        QCOMPARE(fixture.cell(0, RolloutModel::TextColumn).data().toString(), u"started in 49 s"_s);
+        QCOMPARE(fixture.cellIconName(0, NodeProgressModel::JoinedColumn), u"ok"_s);
+        QCOMPARE(fixture.cell(0, NodeProgressModel::TextColumn).data().toString(),
+                 u"started in 49 s"_s);
         fixture.driver.saveScreenshot(u"rollout-done"_s);
         QVERIFY(fixture.page()->validatePage());
 
@@ -189,7 +190,7 @@ private slots:
         fixture.driver.click(u"writeRemedyButton"_s);
         QTRY_COMPARE_WITH_TIMEOUT(fixture.headline(), u"2 unknown host keys"_s,
                                   test::kBackgroundWorkTimeoutMs);
-        QCOMPARE(fixture.cell(1, RolloutModel::TextColumn).data().toString(),
+        QCOMPARE(fixture.cell(1, NodeProgressModel::TextColumn).data().toString(),
                  u"new key: SHA256:second"_s);
         QVERIFY(!fixture.page()->isComplete());
         fixture.driver.saveScreenshot(u"rollout-new-hosts"_s);
@@ -210,11 +211,11 @@ private slots:
         QTRY_COMPARE_WITH_TIMEOUT(fixture.headline(), u"2 nodes cannot be reached"_s,
                                   test::kBackgroundWorkTimeoutMs);
         QVERIFY(!fixture.page()->isComplete());
-        QCOMPARE(fixture.cellIconName(4, RolloutModel::ReachedColumn), u"error"_s);
-        QTRY_COMPARE(fixture.driver.find<QTableView>(u"rolloutTable"_s)->currentIndex().row(), 4);
+        QCOMPARE(fixture.cellIconName(4, NodeProgressModel::ReachedColumn), u"error"_s);
+        QTRY_COMPARE(fixture.driver.find<QTableView>(u"sshDeployTable"_s)->currentIndex().row(), 4);
         fixture.driver.saveScreenshot(u"rollout-not-reached"_s);
-        emit fixture.driver.find<QTableView>(u"rolloutTable"_s)
-            ->activated(fixture.cell(4, RolloutModel::TextColumn));
+        emit fixture.driver.find<QTableView>(u"sshDeployTable"_s)
+            ->activated(fixture.cell(4, NodeProgressModel::TextColumn));
         // The details dialog suggests ssh-add as the fix.
         QVERIFY(fixture.driver.dialogs().shownTexts.last().contains(u"ssh-add"_s));
         fixture.driver.click(u"writeAlternativeButton"_s);
@@ -228,7 +229,7 @@ private slots:
         WizardWithFakeNodes fixture(false);
         for (const NodePlan &node : fixture.plan().nodes)
             fixture.nodes.setSshError(node.ip, "admin@host: Permission denied (publickey).");
-        fixture.driver.fill(u"rolloutUserEdit"_s, u"admin"_s);
+        fixture.driver.fill(u"sshDeployUserEdit"_s, u"admin"_s);
         fixture.driver.click(u"writeRemedyButton"_s);
         QTRY_COMPARE_WITH_TIMEOUT(fixture.headline(), u"Access denied for admin"_s,
                                   test::kBackgroundWorkTimeoutMs);
@@ -261,8 +262,8 @@ private slots:
         QTRY_COMPARE_WITH_TIMEOUT(fixture.headline(), u"2 nodes have issues"_s,
                                   test::kBackgroundWorkTimeoutMs);
         fixture.driver.saveScreenshot(u"rollout-not-ready"_s);
-        emit fixture.driver.find<QTableView>(u"rolloutTable"_s)
-            ->activated(fixture.cell(2, RolloutModel::NodeColumn));
+        emit fixture.driver.find<QTableView>(u"sshDeployTable"_s)
+            ->activated(fixture.cell(2, NodeProgressModel::NodeColumn));
         QCOMPARE(fixture.driver.dialogs().shownTexts.size(), 1);
         fixture.page()->validatePage();
         QCOMPARE(fixture.driver.dialogs().shownTexts.size(), 2);
@@ -308,9 +309,9 @@ private slots:
                                   test::kBackgroundWorkTimeoutMs);
         QVERIFY2(fixture.detail().contains(u"2 nodes keep running"_s),
                  qPrintable(fixture.detail()));
-        QCOMPARE(fixture.cellIconName(2, RolloutModel::StartedColumn), u"error"_s);
-        QCOMPARE(fixture.cellIconName(4, RolloutModel::StartedColumn), u"todo"_s);
-        QCOMPARE(fixture.cell(6, RolloutModel::TextColumn).data().toString(),
+        QCOMPARE(fixture.cellIconName(2, NodeProgressModel::StartedColumn), u"error"_s);
+        QCOMPARE(fixture.cellIconName(4, NodeProgressModel::StartedColumn), u"todo"_s);
+        QCOMPARE(fixture.cell(6, NodeProgressModel::TextColumn).data().toString(),
                  u"waits for other nodes"_s);
         QCOMPARE(fixture.page()->buttonText(QWizard::NextButton), u"&Resume from analyzer1"_s);
         QVERIFY(test::duplicateMnemonics(fixture.driver.wizard()).isEmpty());
@@ -330,12 +331,12 @@ private slots:
         fixture.waitUntilNodesAreReady();
         fixture.nodes.setCommandBlocked(fixture.nodeAddress(u"analyzer1"_s), u"start"_s, true);
         fixture.page()->validatePage();
-        QTRY_COMPARE_WITH_TIMEOUT(fixture.cellIconName(2, RolloutModel::StartedColumn),
+        QTRY_COMPARE_WITH_TIMEOUT(fixture.cellIconName(2, NodeProgressModel::StartedColumn),
                                   u"running"_s, test::kBackgroundWorkTimeoutMs);
         QVERIFY(fixture.page()->blocksNavigation());
         QTRY_VERIFY(fixture.driver.find(u"stopWritingButton"_s)->isVisible());
         fixture.driver.saveScreenshot(u"rollout-progress"_s);
-        const auto *diagramView = fixture.driver.find<DiagramView>(u"rolloutView"_s);
+        const auto *diagramView = fixture.driver.find<DiagramView>(u"sshDeployView"_s);
         QVERIFY(diagramView->isVisible());
         QVERIFY(diagramView->hasFocus());
         QCOMPARE(diagramView->card(u"node:receiver1"_s).label, u"receiver1, Joined"_s);
@@ -349,7 +350,7 @@ private slots:
         QTRY_COMPARE_WITH_TIMEOUT(fixture.headline(), u"Stopped: 4 nodes are running"_s,
                                   test::kBackgroundWorkTimeoutMs);
         QCOMPARE(fixture.page()->buttonText(QWizard::NextButton), u"&Resume from indexer1"_s);
-        QVERIFY(fixture.driver.find(u"rolloutTable"_s)->isVisible());
+        QVERIFY(fixture.driver.find(u"sshDeployTable"_s)->isVisible());
     }
 
     void next_start_reports_an_interrupted_deployment()
@@ -357,7 +358,7 @@ private slots:
         WizardWithFakeNodes fixture;
         const QString plan = fixture.path(u"sample.dasplan"_s);
         QStringList &shownTexts = fixture.driver.dialogs().shownTexts;
-        RolloutMarker runningDeploymentMarker;
+        InterruptionMarker runningDeploymentMarker;
         runningDeploymentMarker.begin(plan);
         fixture.driver.wizard().offerRecovery();
         QCOMPARE(shownTexts, QStringList()); // A deployment that is still running is not reported.
@@ -393,8 +394,8 @@ private slots:
         QTRY_COMPARE_WITH_TIMEOUT(fixture.headline(), u"7 nodes will change, one after another"_s,
                                   test::kBackgroundWorkTimeoutMs);
         QCOMPARE(fixture.page()->buttonText(QWizard::NextButton), u"&Change 7 nodes"_s);
-        QCOMPARE(fixture.cell(0, RolloutModel::NodeColumn).data().toString(), u"dashboard"_s);
-        QVERIFY(fixture.cell(6, RolloutModel::TextColumn)
+        QCOMPARE(fixture.cell(0, NodeProgressModel::NodeColumn).data().toString(), u"dashboard"_s);
+        QVERIFY(fixture.cell(6, NodeProgressModel::TextColumn)
                     .data()
                     .toString()
                     .startsWith(u"restarts, because its files have changed"_s));
@@ -433,19 +434,19 @@ private slots:
     {
         WizardWithFakeNodes fixture(false);
         PlanSession &session = fixture.driver.session();
-        fixture.driver.fill(u"rolloutUserEdit"_s, u"admin"_s);
-        fixture.driver.fill(u"rolloutKeyFileEdit"_s, u"key"_s);
-        fixture.driver.fill(u"rolloutJumpHostEdit"_s, u"gateway"_s);
-        fixture.driver.fill(u"rolloutPortEdit"_s, u"2222"_s);
-        fixture.driver.fill(u"rolloutOwnerEdit"_s, u"wso2"_s);
-        fixture.driver.fill(u"rolloutPasswordEdit"_s, u"secret"_s);
+        fixture.driver.fill(u"sshDeployUserEdit"_s, u"admin"_s);
+        fixture.driver.fill(u"sshDeployKeyFileEdit"_s, u"key"_s);
+        fixture.driver.fill(u"sshDeployJumpHostEdit"_s, u"gateway"_s);
+        fixture.driver.fill(u"sshDeployPortEdit"_s, u"2222"_s);
+        fixture.driver.fill(u"sshDeployOwnerEdit"_s, u"wso2"_s);
+        fixture.driver.fill(u"sshDeployPasswordEdit"_s, u"secret"_s);
         QVERIFY(fixture.plan().ssh ==
                 SshPlan({u"admin"_s, 2222, u"key"_s, u"gateway"_s, u"wso2"_s, {}}));
         const SshAccess access = DeploymentState::of(session).access();
         QCOMPARE(access.keyFile, fixture.path(u"key"_s));
         QCOMPARE(access.password, u"secret"_s);
         session.undoStack().undo();
-        QCOMPARE(fixture.driver.find<QLineEdit>(u"rolloutOwnerEdit"_s)->text(), QString());
+        QCOMPARE(fixture.driver.find<QLineEdit>(u"sshDeployOwnerEdit"_s)->text(), QString());
     }
 
     void failure_to_update_the_snapshots_is_reported()
@@ -470,7 +471,7 @@ private slots:
         WizardWithFakeNodes fixture;
         fixture.waitUntilNodesAreReady();
         qputenv("PATH", fixture.path(u"nothing"_s).toUtf8());
-        fixture.driver.click(u"rolloutTargetRadio"_s);
+        fixture.driver.click(u"sshDeployTargetRadio"_s);
         QCOMPARE(fixture.headline(), u"Ansible is not installed on this computer"_s);
         QVERIFY(fixture.detail().contains(u"program ansible-playbook"_s));
         QVERIFY(!fixture.driver.isNextEnabled());
@@ -479,5 +480,5 @@ private slots:
 
 } // namespace das
 
-QTEST_MAIN(das::TestRolloutTarget)
-#include "tst_rollouttarget.moc"
+QTEST_MAIN(das::TestSshDeployTarget)
+#include "tst_sshdeploytarget.moc"

@@ -49,7 +49,7 @@ constexpr std::array<quint16, 4> kServicePorts{80, 2181, 9000, 60000};
 /// Plans, deploys and restores a cluster of seven nodes in the wizard. The simulated user has no
 /// saved settings and starts with the keyboard only. The hosts accept SSH, and the services that
 /// the guide requires are available.
-class TestWindowRollout : public QObject {
+class TestWindowDeployment : public QObject {
     Q_OBJECT
 
     test::NetworkSandbox m_network;
@@ -276,7 +276,7 @@ private slots:
 
     void second_deployment_writes_only_the_reviewed_files()
     {
-        driver().click(u"rolloutTargetRadio"_s);
+        driver().click(u"sshDeployTargetRadio"_s);
         driver().session().update({},
                                   [](ClusterPlan &plan) { plan.nodes[2].heapSize = u"512m"_s; });
         driver().click(u"writeRemedyButton"_s);
@@ -313,7 +313,7 @@ private slots:
         QVERIFY2(reviewedPaths.contains(u"indexer2/bin/wso2server.sh"_s),
                  qPrintable(reviewedPaths.join(u' ')));
         QVERIFY(driver().wizard().goToStep(u"write"_s));
-        driver().click(u"rolloutTargetRadio"_s);
+        driver().click(u"sshDeployTargetRadio"_s);
         driver().click(u"writeRemedyButton"_s);
         deployAll(); // The first click only shows a warning that nodes will restart.
         QCOMPARE(filesWrittenSince(snapshotBeforeImport), QStringList());
@@ -324,5 +324,5 @@ private slots:
 
 } // namespace das
 
-QTEST_MAIN(das::TestWindowRollout)
-#include "tst_windowrollout.moc"
+QTEST_MAIN(das::TestWindowDeployment)
+#include "tst_windowdeployment.moc"

@@ -12,11 +12,11 @@ class PlanSession;
 
 /// The input fields for a deployment over SSH. They edit the plan's SSH settings. The password is
 /// not stored in the plan; DeploymentState keeps it in memory.
-class RolloutFields : public QWidget {
+class SshFields : public QWidget {
     Q_OBJECT
 
 public:
-    explicit RolloutFields(PlanSession &session);
+    explicit SshFields(PlanSession &session);
 
     /// Shows or hides the option to create databases, which needs the database password.
     void setCanCreateDatabases(bool canCreateDatabases);

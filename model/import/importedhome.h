@@ -16,7 +16,7 @@ struct RepeatedElement {
 };
 
 /// Everything that the import has read from one installation folder.
-struct HomeReading : Home {
+struct ImportedHome : Home {
     qsizetype nodeIndex = 0; ///< The index of the corresponding node in ClusterPlan::nodes.
     QString id = {};
     QString path = {};
@@ -32,9 +32,9 @@ struct HomeReading : Home {
     /// The roles that the node gets in the plan. They are based on `declaredRoles` if that is set.
     Roles roles = {};
     bool rolesAreKnown = true; ///< False if `roles` was guessed from the configuration.
-    PackInspectionResult survey = {};
+    PackInspectionResult inspection = {};
     /// The node's deployed artifacts, or nullopt if they could not be listed.
-    std::optional<Applications> applications = {};
+    std::optional<ArtifactHashes> applications = {};
 
     /// Returns the node's value for the setting with the ID `settingId`, such as "clustering.port".
     ConfigValue settingValue(const QString &settingId) const { return values.value(settingId); }
@@ -50,7 +50,7 @@ struct HomeReading : Home {
 
 /// The value that one installation folder has for a setting.
 struct NodeValue {
-    const HomeReading *home = nullptr;
+    const ImportedHome *home = nullptr;
     ConfigValue value;
 };
 using NodeValues = QList<NodeValue>;
@@ -69,7 +69,7 @@ struct ImportState : ImportedCluster {
     const ProductProfile &profile;
     /// The installation folders being imported. Unconfigured folders (freshly unpacked product
     /// packs) are removed from this list after the node roles have been assigned.
-    QList<HomeReading> homes = {};
+    QList<ImportedHome> homes = {};
     /// The file and line from which each value was imported. The key is the value's path in the
     /// plan, such as "databases/users/name".
     QMap<QString, FileLocation> sourcePlacesByPlanKey = {};
@@ -84,7 +84,7 @@ struct ImportState : ImportedCluster {
     QString tieBreakerServerEndpoint = {};
 
     /// Adds an issue for a node at the given file position.
-    void addIssue(const HomeReading &home, const FileLocation &place, const IssueDraft &draft);
+    void addIssue(const ImportedHome &home, const FileLocation &place, const IssueDraft &draft);
     /// Returns true if an issue already mentions this file position.
     bool hasIssueAt(const FileLocation &place) const;
     /// Returns the value of a setting on each node that uses it, with URL passwords removed.
@@ -106,22 +106,22 @@ ConfigValue mostCommonValue(const NodeValues &nodeValues);
 bool isUnanimous(const NodeValues &nodeValues);
 /// Returns the issue for a datasource that uses an embedded H2 database. The issue is an error if
 /// other nodes must be able to read that database, and a warning otherwise.
-IssueDraft embeddedDatabaseIssue(const HomeReading &home, const QString &datasourceName,
+IssueDraft embeddedDatabaseIssue(const ImportedHome &home, const QString &datasourceName,
                                  bool mustDatabaseBeShared);
 
 // The following functions are the steps of the import, in the order in which they run.
 
 /// Reads one installation folder, without assigning its node ID, index or roles. Fails if a file
 /// cannot be read or parsed.
-Result<HomeReading> readHomeForImport(const OpenedHome &opened, const ProductProfile &profile);
+Result<ImportedHome> readHomeForImport(const OpenedHome &opened, const ProductProfile &profile);
 /// Assigns a unique node ID to each installation folder. Uses the folder names if they are unique.
 /// Otherwise tries the host names, then the parent folder names, and finally "node1", "node2", ...
-void assignNodeIds(QList<HomeReading> &homes);
+void assignNodeIds(QList<ImportedHome> &homes);
 /// Assigns roles to each node and returns the resulting deployment pattern.
 ///
 /// Roles are set by the start command, which is not stored in the installation folder. They are
 /// therefore inferred from Java options, node IDs and role-specific settings.
-Pattern assignRoles(QList<HomeReading> &homes, const ProductProfile &profile);
+Pattern assignRoles(QList<ImportedHome> &homes, const ProductProfile &profile);
 /// Fills the plan's settings, such as the cluster domain, from the nodes' configuration files.
 void importSettings(ImportState &state);
 /// Sets the plan's public name if the nodes are behind a load balancer, and reports settings that

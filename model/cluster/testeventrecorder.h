@@ -8,17 +8,20 @@ namespace das {
 
 /// Records the outcome and duration of each step of the test that sends an event through the
 /// cluster, and reports the steps to the caller. `options` must outlive the object.
-class HopLog {
+class TestEventRecorder {
 public:
-    explicit HopLog(const TestEventOptions &options) : m_options(options) {}
+    explicit TestEventRecorder(const TestEventOptions &options) : m_options(options) {}
 
     /// Sets the moment from which the times of the next steps are measured.
     void restartClock() { m_clock.start(); }
-    void begin(EventHop hop, const QString &activity) const;
+    void begin(TestEventStep eventStep, const QString &activity) const;
     /// Records the end of a step. A step that fails after the user has cancelled counts as skipped.
-    void end(EventHop hop, HopOutcome outcome, const NodeFailure &texts);
-    void pass(const EventHop &hop, const QString &text) { end(hop, HopOutcome::Passed, {text}); }
-    TestEventResult result() const { return summarizeTestEvent(m_hops, isCancelled()); }
+    void end(TestEventStep eventStep, TestEventStepOutcome outcome, const NodeFailure &texts);
+    void pass(const TestEventStep &eventStep, const QString &text)
+    {
+        end(eventStep, TestEventStepOutcome::Passed, {text});
+    }
+    TestEventResult result() const { return summarizeTestEvent(m_eventSteps, isCancelled()); }
 
     bool isCancelled() const { return m_options.isCancelled && m_options.isCancelled(); }
     /// Calls `isDone` until it returns true, the time is over or the user cancels. A `timeout` of
@@ -28,7 +31,7 @@ public:
 private:
     const TestEventOptions &m_options;
     QElapsedTimer m_clock;
-    QList<EventHop> m_hops;
+    QList<TestEventStep> m_eventSteps;
 };
 
 } // namespace das

@@ -25,7 +25,7 @@ namespace das {
 
 /// Tests the maintenance of a running cluster: changed passwords, added, replaced and removed
 /// nodes, and a reboot. Each node has its own SSH server.
-class TestClusterYear : public QObject {
+class TestClusterLifecycle : public QObject {
     Q_OBJECT
 
     test::NetworkSandbox m_network;
@@ -317,5 +317,5 @@ private slots:
 
 } // namespace das
 
-QTEST_GUILESS_MAIN(das::TestClusterYear)
-#include "tst_clusteryear.moc"
+QTEST_GUILESS_MAIN(das::TestClusterLifecycle)
+#include "tst_clusterlifecycle.moc"

@@ -1,4 +1,4 @@
-#include "widgets/reader.h"
+#include "widgets/textviewer.h"
 
 #include "look/grid.h"
 #include "support/literals.h"

@@ -1,6 +1,6 @@
 #include "deploy/deploymodel.h"
 #include "deploy/deploypage.h"
-#include "deploy/homerestore.h"
+#include "deploy/localundo.h"
 #include "support/clirun.h"
 #include "support/fileio.h"
 #include "support/resultmacros.h"
@@ -99,7 +99,7 @@ public:
 
 } // namespace
 
-class TestHomesTarget : public QObject {
+class TestLocalDeployTarget : public QObject {
     Q_OBJECT
 
 private slots:
@@ -372,7 +372,7 @@ private slots:
         for (const NodePlan &node : fixture.plan.nodes)
             homes.append(node.home);
         markFoldersInProgress(homes);
-        HomeRestore restore;
+        LocalUndo restore;
         restore.offerRestoreAfterInterruption(fixture.driver.dialogs());
         QVERIFY(fixture.driver.dialogs().confirmations.value(0).contains(u"7 nodes"_s));
         QTRY_VERIFY(!restore.isRunning());
@@ -412,6 +412,6 @@ private slots:
 
 } // namespace das
 
-QTEST_MAIN(das::TestHomesTarget)
+QTEST_MAIN(das::TestLocalDeployTarget)
 
-#include "tst_homestarget.moc"
+#include "tst_localdeploytarget.moc"

@@ -1,4 +1,4 @@
-#include "import/homereading.h"
+#include "import/importedhome.h"
 
 #include "document/propertiesedit.h"
 #include "plan/databases.h"
@@ -13,7 +13,7 @@ namespace {
 
 /// Follows the XML path of `editRule` from the root, and adds the outermost element that occurs
 /// more than once to `home.duplicateElements`.
-void findDuplicateElements(PackFiles &files, const EditRule &editRule, HomeReading &home)
+void findDuplicateElements(PackFiles &files, const EditRule &editRule, ImportedHome &home)
 {
     const XmlPath path = parseXmlPath(editRule.op.location).value_or(XmlPath());
     const ConfigElement documentRoot{&files.document(editRule.path, editRule.kind)};
@@ -38,7 +38,7 @@ void findDuplicateElements(PackFiles &files, const EditRule &editRule, HomeReadi
 
 /// Finds lines of Spark's configuration in which the space between a key and its value is missing,
 /// and adds them to `home.sparkKeysWithoutSeparator`.
-void findSparkKeysWithoutSeparator(PackFiles &files, const EditRule &editRule, HomeReading &home)
+void findSparkKeysWithoutSeparator(PackFiles &files, const EditRule &editRule, ImportedHome &home)
 {
     const ConfigDocument &file = files.document(editRule.path, editRule.kind);
     const QString &key = editRule.op.location;
@@ -52,7 +52,7 @@ void findSparkKeysWithoutSeparator(PackFiles &files, const EditRule &editRule, H
 
 } // namespace
 
-bool HomeReading::isSettingUnused(const QString &settingId) const
+bool ImportedHome::isSettingUnused(const QString &settingId) const
 {
     const QString settingIdPrefix = settingId.section(u'.', 0, 0);
     if (settingIdPrefix == "sync"_L1)
@@ -68,7 +68,7 @@ bool HomeReading::isSettingUnused(const QString &settingId) const
            (settingIdPrefix == "spark"_L1 && !roles.testFlag(Role::Analyzer));
 }
 
-const InstalledDatasource *HomeReading::unusedUserDatasource() const
+const InstalledDatasource *ImportedHome::unusedUserDatasource() const
 {
     const InstalledDatasource *currentDatasource = datasourceForDatabase(u"users"_s);
     if (currentDatasource == nullptr ||
@@ -90,10 +90,10 @@ const InstalledDatasource *HomeReading::unusedUserDatasource() const
     return candidates.size() == 1 ? candidates.first() : nullptr;
 }
 
-Result<HomeReading> readHomeForImport(const OpenedHome &opened, const ProductProfile &profile)
+Result<ImportedHome> readHomeForImport(const OpenedHome &opened, const ProductProfile &profile)
 {
     PackFiles files(*opened.pack, profile);
-    HomeReading home{readHome(files, profile)};
+    ImportedHome home{readHome(files, profile)};
     home.pack = opened.pack.get();
     home.snapshot = dynamic_cast<const Snapshot *>(opened.pack.get());
     home.path = home.snapshot == nullptr ? opened.path : home.snapshot->home;
@@ -114,9 +114,9 @@ Result<HomeReading> readHomeForImport(const OpenedHome &opened, const ProductPro
         return tl::unexpected(*files.error());
     home.endpoint = u"%1:%2"_s.arg(home.names.address)
                         .arg(home.settingValue(u"clustering.port"_s).text.toInt());
-    home.survey = inspectPackFiles(*opened.pack, profile);
-    home.survey.path = opened.path;
-    home.applications = readApplications(*opened.pack, profile);
+    home.inspection = inspectPackFiles(*opened.pack, profile);
+    home.inspection.path = opened.path;
+    home.applications = readArtifactHashes(*opened.pack, profile);
     return home;
 }
 

@@ -1,8 +1,8 @@
-#include "deploy/rollouttarget.h"
+#include "deploy/sshdeploytarget.h"
 
 #include "deploy/nodecheckrun.h"
+#include "deploy/nodeprogressmodel.h"
 #include "deploy/progressmarks.h"
-#include "deploy/rolloutmodel.h"
 #include "diagram/diagramview.h"
 #include "export/ansible.h"
 #include "probe/preparedatabases.h"
@@ -48,41 +48,41 @@ QStringList findUnreviewedFiles(const QSet<QString> &reviewedFiles, const Deploy
 
 } // namespace
 
-RolloutTarget::RolloutTarget(PlanPage &page, PlanSession &session)
+SshDeployTarget::SshDeployTarget(PlanPage &page, PlanSession &session)
     : DeployTarget(
           page, session,
           {u"rollout"_s, tr("Over SSH"), tr("Configures the nodes and starts their servers.")}),
-      m_model(new RolloutModel(this)),
+      m_model(new NodeProgressModel(this)),
       m_hostCheck(new NodeCheckRun(this)),
-      m_fields(new RolloutFields(session)),
-      m_table(newReadOnlyTable(m_model, u"rolloutTable"_s, tr("Nodes"), {14, 9, 9, 9, 9, 20},
-                               RolloutModel::TextColumn)),
+      m_fields(new SshFields(session)),
+      m_table(newReadOnlyTable(m_model, u"sshDeployTable"_s, tr("Nodes"), {14, 9, 9, 9, 9, 20},
+                               NodeProgressModel::TextColumn)),
       m_drawing(new DiagramView)
 {
-    m_drawing->setObjectName(u"rolloutView"_s);
+    m_drawing->setObjectName(u"sshDeployView"_s);
     connect(m_table, &QAbstractItemView::activated, this,
             [this](const QModelIndex &index) { showLog(index.row()); });
-    connect(m_fields, &RolloutFields::passwordEdited, this, &DeployTarget::changed);
+    connect(m_fields, &SshFields::passwordEdited, this, &DeployTarget::changed);
     connect(m_hostCheck, &NodeCheckRun::changed, this, &DeployTarget::changed);
     connect(&m_watcher, &QFutureWatcherBase::resultReadyAt, this, [this](int index) {
         if (const Result<DeploymentResult> progress = m_watcher.resultAt(index); progress)
             showNodeProgress(progress->nodes);
     });
-    connect(&m_watcher, &QFutureWatcherBase::finished, this, &RolloutTarget::finish);
+    connect(&m_watcher, &QFutureWatcherBase::finished, this, &SshDeployTarget::finish);
     // The scrolling is queued, because the page has to fill and show the table first.
-    connect(m_hostCheck, &NodeCheckRun::changed, this, &RolloutTarget::scrollToFailedNode,
+    connect(m_hostCheck, &NodeCheckRun::changed, this, &SshDeployTarget::scrollToFailedNode,
             Qt::QueuedConnection);
-    connect(this, &DeployTarget::finished, this, &RolloutTarget::scrollToFailedNode,
+    connect(this, &DeployTarget::finished, this, &SshDeployTarget::scrollToFailedNode,
             Qt::QueuedConnection);
 }
 
-RolloutTarget::~RolloutTarget()
+SshDeployTarget::~SshDeployTarget()
 {
     DeployTarget::stop();
     m_watcher.waitForFinished(); // Wait until Ansible has finished its current step.
 }
 
-void RolloutTarget::refresh()
+void SshDeployTarget::refresh()
 {
     m_resumeAtNodeId.clear();
     m_canRestore = false;
@@ -101,14 +101,14 @@ void RolloutTarget::refresh()
     m_model->setRows(canCheckHosts() ? m_hostCheck->nodes() : initialProgress(plan()));
 }
 
-bool RolloutTarget::canCheckHosts() const
+bool SshDeployTarget::canCheckHosts() const
 {
     return !plan().nodes.isEmpty() && (!plan().source.isEmpty() || !needsProductPack(plan())) &&
            checkAnsibleSupport(plan()) && findAnsible() &&
            countIssues(session().issues()).errors == 0;
 }
 
-QString RolloutTarget::reasonNotReady() const
+QString SshDeployTarget::reasonNotReady() const
 {
     if (plan().nodes.isEmpty())
         return tr("Add nodes to the plan");
@@ -120,7 +120,7 @@ QString RolloutTarget::reasonNotReady() const
     return findAnsible() ? m_hostCheck->reasonNotReady() : tr("Install Ansible on this computer");
 }
 
-DeployMessage RolloutTarget::readyMessage() const
+DeployMessage SshDeployTarget::readyMessage() const
 {
     if (const Result<> supported = checkAnsibleSupport(plan()); !supported)
         return {u"error"_s, tr("This plan cannot be deployed over SSH"), supported.error().text()};
@@ -132,7 +132,7 @@ DeployMessage RolloutTarget::readyMessage() const
     return m_hostCheck->message();
 }
 
-void RolloutTarget::remedy()
+void SshDeployTarget::remedy()
 {
     if (!findAnsible())
         return emit changed();
@@ -146,7 +146,7 @@ void RolloutTarget::remedy()
     emit resultOutdated();
 }
 
-void RolloutTarget::alternative()
+void SshDeployTarget::alternative()
 {
     if (m_pendingConfirmations.review && !m_unreviewedFiles.isEmpty())
         return page().dialogs().showText(tr("Files that were not in the review"),
@@ -158,14 +158,14 @@ void RolloutTarget::alternative()
     emit resultOutdated();
 }
 
-void RolloutTarget::showLog(int row)
+void SshDeployTarget::showLog(int row)
 {
     const NodeProgress &node = m_model->rows()[row];
-    if (const QString details = RolloutModel::detailsText(node); !details.isEmpty())
+    if (const QString details = NodeProgressModel::detailsText(node); !details.isEmpty())
         page().dialogs().showText(node.node, details);
 }
 
-void RolloutTarget::scrollToFailedNode()
+void SshDeployTarget::scrollToFailedNode()
 {
     const auto failedRow = std::ranges::find_if(m_model->rows(), &NodeProgress::hasFailed);
     if (failedRow == m_model->rows().end())
@@ -175,7 +175,7 @@ void RolloutTarget::scrollToFailedNode()
     m_table->scrollTo(index, QAbstractItemView::PositionAtTop);
 }
 
-void RolloutTarget::confirm(const std::function<void(bool)> &answer)
+void SshDeployTarget::confirm(const std::function<void(bool)> &answer)
 {
     if (!m_pendingConfirmations.deploymentOwner.isEmpty())
         return page().dialogs().confirm(
@@ -196,13 +196,13 @@ void RolloutTarget::confirm(const std::function<void(bool)> &answer)
                              tr("Cancel"), answer);
 }
 
-void RolloutTarget::restoreNodes(const ClusterPlan &plan)
+void SshDeployTarget::restoreNodes(const ClusterPlan &plan)
 {
     m_planToRestore = plan;
     confirmRestore();
 }
 
-void RolloutTarget::confirmRestore()
+void SshDeployTarget::confirmRestore()
 {
     const auto nodes = static_cast<int>(m_planToRestore.value_or(plan()).nodes.size());
     page().dialogs().confirm(
@@ -218,7 +218,7 @@ void RolloutTarget::confirmRestore()
         });
 }
 
-QString RolloutTarget::actionText() const
+QString SshDeployTarget::actionText() const
 {
     if (m_hasShownRestartOrder && m_resumeAtNodeId.isEmpty() && changingNodeCount() > 0)
         return tr("&Change %n nodes", nullptr, changingNodeCount());
@@ -228,7 +228,7 @@ QString RolloutTarget::actionText() const
 
 /// Returns the files, as "node: path", whose changes the user has already been told about: either
 /// on the Review page, or in the warning after an earlier deployment attempt.
-QSet<QString> RolloutTarget::filesShownToUser() const
+QSet<QString> SshDeployTarget::filesShownToUser() const
 {
     QSet<QString> files(m_unreviewedFiles.begin(), m_unreviewedFiles.end());
     for (const NodePreview &node : changes().preview().nodes) {
@@ -238,7 +238,7 @@ QSet<QString> RolloutTarget::filesShownToUser() const
     return files;
 }
 
-DeploymentOptions RolloutTarget::takeDeploymentOptions()
+DeploymentOptions SshDeployTarget::takeDeploymentOptions()
 {
     DeploymentOptions options =
         m_hostCheck->optionsFor(m_kind, DeploymentState::of(session()).access());
@@ -288,7 +288,7 @@ DeploymentOptions RolloutTarget::takeDeploymentOptions()
     return options;
 }
 
-void RolloutTarget::start()
+void SshDeployTarget::start()
 {
     m_drawing->setDiagram(
         layoutTopology(plan(), session().profile(), progressTopologyState(plan(), {})));
@@ -310,13 +310,13 @@ void RolloutTarget::start()
         }));
 }
 
-void RolloutTarget::stop()
+void SshDeployTarget::stop()
 {
     DeployTarget::stop();
     showNodeProgress(m_model->rows()); // Show at once that the deployment is stopping.
 }
 
-QString RolloutTarget::showProgress(int /*done*/)
+QString SshDeployTarget::showProgress(int /*done*/)
 {
     if (isStopRequested())
         return tr("Stopping after the current step");
@@ -339,12 +339,12 @@ QString RolloutTarget::showProgress(int /*done*/)
     return tr("Starting group %1 of %2").arg(starting->group).arg(nodes.last().group);
 }
 
-QString RolloutTarget::stopButtonToolTip() const
+QString SshDeployTarget::stopButtonToolTip() const
 {
     return tr("Stops after the current step. Running servers keep running.");
 }
 
-QString RolloutTarget::progressDetail() const
+QString SshDeployTarget::progressDetail() const
 {
     QSet<int> groups;
     for (const NodeProgress &node : m_model->rows()) {
@@ -357,12 +357,12 @@ QString RolloutTarget::progressDetail() const
                     int(groups.size()) * kStartMinutesPerServerGroup);
 }
 
-int RolloutTarget::count() const
+int SshDeployTarget::count() const
 {
     return int(plan().nodes.size() - m_hostCheck->skippedNodeIds().size());
 }
 
-void RolloutTarget::showNodeProgress(const QList<NodeProgress> &nodes)
+void SshDeployTarget::showNodeProgress(const QList<NodeProgress> &nodes)
 {
     m_model->setRows(nodes);
     m_drawing->setDiagram(
@@ -371,7 +371,7 @@ void RolloutTarget::showNodeProgress(const QList<NodeProgress> &nodes)
         m_kind == DeploymentKind::Undo ? DeploymentStep::Restored : DeploymentStep::Joined));
 }
 
-void RolloutTarget::finish()
+void SshDeployTarget::finish()
 {
     m_fields->setEnabled(true);
     m_inProgressMarker.end();
@@ -400,7 +400,8 @@ void RolloutTarget::finish()
     emit finished(DeployPhase::Stopped, withWarning(restoredMessage(), runResult->warning));
 }
 
-void RolloutTarget::finishIncompleteDeployment(const DeploymentResult &result, DeploymentKind kind)
+void SshDeployTarget::finishIncompleteDeployment(const DeploymentResult &result,
+                                                 DeploymentKind kind)
 {
     if (!m_pendingConfirmations.deploymentOwner.isEmpty())
         return emit finished(DeployPhase::Stopped,
@@ -439,7 +440,7 @@ void RolloutTarget::finishIncompleteDeployment(const DeploymentResult &result, D
 
 /// Returns the message that the user must see before the deployment continues. It warns about
 /// unreviewed files that would change, or announces that running servers will be stopped.
-DeployMessage RolloutTarget::pendingConfirmationMessage() const
+DeployMessage SshDeployTarget::pendingConfirmationMessage() const
 {
     if (!m_unreviewedFiles.isEmpty())
         return {
@@ -454,7 +455,7 @@ DeployMessage RolloutTarget::pendingConfirmationMessage() const
             tr("The table shows the order. Each node joins before the next one stops.")};
 }
 
-DeployMessage RolloutTarget::unfinishedDeploymentWarning(const QString &deploymentOwner) const
+DeployMessage SshDeployTarget::unfinishedDeploymentWarning(const QString &deploymentOwner) const
 {
     return {u"warning"_s, tr("Another deployment has not finished: %1").arg(deploymentOwner),
             tr("Nothing was changed. If someone is deploying now, wait. Otherwise, this deployment "
@@ -462,13 +463,13 @@ DeployMessage RolloutTarget::unfinishedDeploymentWarning(const QString &deployme
             nextActionButtonText()};
 }
 
-DeployMessage RolloutTarget::deployedMessage() const
+DeployMessage SshDeployTarget::deployedMessage() const
 {
     return {u"ok"_s, tr("%n nodes have joined the cluster", nullptr, count()),
             tr("A backup is kept on each node."), tr("Restore all no&des...")};
 }
 
-DeployMessage RolloutTarget::restoredMessage() const
+DeployMessage SshDeployTarget::restoredMessage() const
 {
     return {u"ok"_s,
             tr("%n nodes restored", nullptr, countNodesThatReachedStep(DeploymentStep::Restored)),
@@ -476,7 +477,7 @@ DeployMessage RolloutTarget::restoredMessage() const
                                       : tr("Their servers are stopped.")};
 }
 
-DeployMessage RolloutTarget::stoppedMessage() const
+DeployMessage SshDeployTarget::stoppedMessage() const
 {
     return {u"hint"_s,
             tr("Stopped: %n nodes are running", nullptr,
@@ -485,7 +486,7 @@ DeployMessage RolloutTarget::stoppedMessage() const
             nextActionButtonText()};
 }
 
-DeployMessage RolloutTarget::failureMessage(const NodeProgress &node) const
+DeployMessage SshDeployTarget::failureMessage(const NodeProgress &node) const
 {
     const QString otherNodesText = isClusterAlreadyRunning()
                                        ? tr("The other nodes keep running.")
@@ -498,25 +499,25 @@ DeployMessage RolloutTarget::failureMessage(const NodeProgress &node) const
 }
 
 /// Returns the text of the button that offers the next action after a stopped or failed deployment.
-QString RolloutTarget::nextActionButtonText() const
+QString SshDeployTarget::nextActionButtonText() const
 {
     return m_canRestore ? tr("Restore all no&des...") : tr("Chec&k again");
 }
 
-bool RolloutTarget::isClusterAlreadyRunning() const
+bool SshDeployTarget::isClusterAlreadyRunning() const
 {
     return std::ranges::any_of(
         m_model->rows(), [](const NodeProgress &node) { return !node.plannedAction.isEmpty(); });
 }
 
-int RolloutTarget::changingNodeCount() const
+int SshDeployTarget::changingNodeCount() const
 {
     return int(std::ranges::count_if(m_model->rows(), [](const NodeProgress &node) {
         return !node.plannedAction.isEmpty() && node.group > 0;
     }));
 }
 
-int RolloutTarget::countNodesThatReachedStep(DeploymentStep step) const
+int SshDeployTarget::countNodesThatReachedStep(DeploymentStep step) const
 {
     // Count the nodes from `step` up to Joined. The later enum values, Restored and Removed, do not
     // mean that a node has progressed further.

@@ -2,8 +2,8 @@
 
 #include "deploy/deployment.h"
 #include "deploy/deploytarget.h"
-#include "deploy/rolloutfields.h"
-#include "deploy/rolloutmarker.h"
+#include "deploy/interruptionmarker.h"
+#include "deploy/sshfields.h"
 #include "session/deploymentstate.h"
 
 #include <QFutureWatcher>
@@ -12,19 +12,19 @@ namespace das {
 
 class DiagramView;
 class NodeCheckRun;
-class RolloutModel;
+class NodeProgressModel;
 
 /// Deploys to the nodes over SSH, and undoes such a deployment, as the command line does.
 ///
 /// deploy() asks for confirmations in a worker thread, where no dialog can be shown. This class
 /// therefore answers "no", which ends the run, and then asks the user. If the user agrees, the next
 /// run answers "yes".
-class RolloutTarget : public DeployTarget {
+class SshDeployTarget : public DeployTarget {
     Q_OBJECT
 
 public:
-    RolloutTarget(PlanPage &page, PlanSession &session);
-    ~RolloutTarget() override;
+    SshDeployTarget(PlanPage &page, PlanSession &session);
+    ~SshDeployTarget() override;
 
     /// Asks for confirmation, and then undoes the last deployment of `plan` on its nodes.
     void restoreNodes(const ClusterPlan &plan);
@@ -32,7 +32,7 @@ public:
     /// Returns the drawing that shows the progress of the nodes. The page owns the widget.
     DiagramView *drawing() const { return m_drawing; }
 
-    RolloutFields *fields() override { return m_fields; }
+    SshFields *fields() override { return m_fields; }
     PlanTable *table() override { return m_table; }
     void refresh() override;
     QString reasonNotReady() const override;
@@ -78,9 +78,9 @@ private:
     int changingNodeCount() const;
     int countNodesThatReachedStep(DeploymentStep step) const;
 
-    RolloutModel *m_model;
+    NodeProgressModel *m_model;
     NodeCheckRun *m_hostCheck;
-    RolloutFields *m_fields;
+    SshFields *m_fields;
     PlanTable *m_table;
     DiagramView *m_drawing;
     /// The deployed plan to undo. If it is not set, the session's plan is used.
@@ -101,7 +101,7 @@ private:
     int m_countOfNodesToRemove = 0; ///< Nodes that the next run removes from the cluster.
     QString m_resumeAtNodeId;       ///< The node at which a stopped deployment resumes.
     QString m_phaseTitle;           ///< The title of the phase that the present run has reached.
-    RolloutMarker m_inProgressMarker;
+    InterruptionMarker m_inProgressMarker;
     QFutureWatcher<Result<DeploymentResult>> m_watcher;
 };
 

@@ -1,4 +1,4 @@
-#include "deploy/homerestore.h"
+#include "deploy/localundo.h"
 
 #include "deploy/localdeployment.h"
 
@@ -16,27 +16,26 @@ QString truncatedNameList(const QStringList &names)
 {
     QStringList listedNames = names.mid(0, kMaxFileNamesInMessage);
     if (names.size() > kMaxFileNamesInMessage)
-        listedNames.append(
-            HomeRestore::tr("and %1 more").arg(names.size() - kMaxFileNamesInMessage));
+        listedNames.append(LocalUndo::tr("and %1 more").arg(names.size() - kMaxFileNamesInMessage));
     return listedNames.join(u'\n');
 }
 
 } // namespace
 
-HomeRestore::HomeRestore(QObject *parent) : QObject(parent)
+LocalUndo::LocalUndo(QObject *parent) : QObject(parent)
 {
     connect(&m_watcher, &QFutureWatcherBase::finished, this,
             [this] { handleRestoreOutcome(m_watcher.result()); });
 }
 
-void HomeRestore::start(const QStringList &homes, Dialogs &dialogs)
+void LocalUndo::start(const QStringList &homes, Dialogs &dialogs)
 {
     m_foldersToRestore = homes;
     m_dialogs = &dialogs;
     run(EditedFilePolicy::Refuse);
 }
 
-void HomeRestore::offerRestoreAfterInterruption(Dialogs &dialogs)
+void LocalUndo::offerRestoreAfterInterruption(Dialogs &dialogs)
 {
     const QStringList foldersInProgress = QSettings().value(kFoldersInProgressKey).toStringList();
     const QStringList homes = interruptedHomes(foldersInProgress).value_or(foldersInProgress);
@@ -52,12 +51,12 @@ void HomeRestore::offerRestoreAfterInterruption(Dialogs &dialogs)
         });
 }
 
-void HomeRestore::run(EditedFilePolicy edited)
+void LocalUndo::run(EditedFilePolicy edited)
 {
     m_watcher.setFuture(QtConcurrent::run(undoLocally, m_foldersToRestore, edited));
 }
 
-void HomeRestore::handleRestoreOutcome(const Result<RestoreOutcome> &outcome)
+void LocalUndo::handleRestoreOutcome(const Result<RestoreOutcome> &outcome)
 {
     if (outcome && !outcome->edited.isEmpty())
         return confirmReplacingEditedFiles(outcome->edited);
@@ -71,7 +70,7 @@ void HomeRestore::handleRestoreOutcome(const Result<RestoreOutcome> &outcome)
     emit finished(homes);
 }
 
-void HomeRestore::confirmReplacingEditedFiles(const QList<EditedFile> &files)
+void LocalUndo::confirmReplacingEditedFiles(const QList<EditedFile> &files)
 {
     if (m_dialogs == nullptr)
         return emit finished({});

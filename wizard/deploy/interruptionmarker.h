@@ -8,9 +8,9 @@ namespace das {
 
 /// Records that a deployment over SSH is in progress, so that the next start of the program can
 /// detect that the window closed during it.
-class RolloutMarker {
+class InterruptionMarker {
 public:
-    RolloutMarker();
+    InterruptionMarker();
 
     void begin(const QString &planFile);
     void end();

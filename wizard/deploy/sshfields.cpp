@@ -1,6 +1,6 @@
-#include "deploy/rolloutfields.h"
+#include "deploy/sshfields.h"
 
-#include "deploy/rollouttarget.h"
+#include "deploy/sshdeploytarget.h"
 #include "look/grid.h"
 #include "widgets/fieldhelp.h"
 
@@ -27,7 +27,7 @@ QMap<QString, QString SshPlan::*> sshTextSettings()
 
 } // namespace
 
-struct RolloutFields::Field {
+struct SshFields::Field {
     /// The path of the edited plan setting, such as "ssh/user". Empty for a value that is not
     /// stored in the plan.
     QString planKey;
@@ -38,7 +38,7 @@ struct RolloutFields::Field {
     int columnSpan = 1;
 };
 
-RolloutFields::RolloutFields(PlanSession &session) : m_session(session)
+SshFields::SshFields(PlanSession &session) : m_session(session)
 {
     QGridLayout *grid = DeployTarget::newFieldGrid(this);
     grid->setColumnStretch(1, 4);
@@ -46,11 +46,11 @@ RolloutFields::RolloutFields(PlanSession &session) : m_session(session)
     addSignInFields();
     addJumpHostAndPortFields();
     addServerFields();
-    connect(&session, &PlanSession::planChanged, this, &RolloutFields::load);
+    connect(&session, &PlanSession::planChanged, this, &SshFields::load);
     load();
 }
 
-QLineEdit *RolloutFields::addEdit(int row, int column, const Field &field)
+QLineEdit *SshFields::addEdit(int row, int column, const Field &field)
 {
     auto *edit = new QLineEdit;
     edit->setObjectName(field.objectName);
@@ -72,26 +72,27 @@ QLineEdit *RolloutFields::addEdit(int row, int column, const Field &field)
     return edit;
 }
 
-void RolloutFields::addSignInFields()
+void SshFields::addSignInFields()
 {
-    const QString defaultPlaceholder = RolloutTarget::tr("from your SSH configuration");
-    addEdit(0, 0,
-            {u"ssh/user"_s, u"rolloutUserEdit"_s, RolloutTarget::tr("SSH us&er"),
-             defaultPlaceholder,
-             RolloutTarget::tr("The user who signs in to the hosts. Leave it empty to use your SSH "
-                               "configuration.")});
+    const QString defaultPlaceholder = SshDeployTarget::tr("from your SSH configuration");
+    addEdit(
+        0, 0,
+        {u"ssh/user"_s, u"sshDeployUserEdit"_s, SshDeployTarget::tr("SSH us&er"),
+         defaultPlaceholder,
+         SshDeployTarget::tr("The user who signs in to the hosts. Leave it empty to use your SSH "
+                             "configuration.")});
     addEdit(0, 2,
-            {u"ssh/keyFile"_s, u"rolloutKeyFileEdit"_s, RolloutTarget::tr("Key &file"),
+            {u"ssh/keyFile"_s, u"sshDeployKeyFileEdit"_s, SshDeployTarget::tr("Key &file"),
              defaultPlaceholder,
-             RolloutTarget::tr("The path of your private SSH key. It may be relative to the plan "
-                               "file. Leave it empty to use your SSH agent and configuration."),
+             SshDeployTarget::tr("The path of your private SSH key. It may be relative to the plan "
+                                 "file. Leave it empty to use your SSH agent and configuration."),
              3});
     QLineEdit *password = addEdit(
         1, 0,
-        {QString(), u"rolloutPasswordEdit"_s, RolloutTarget::tr("SSH pass&word"),
-         RolloutTarget::tr("if SSH or sudo needs one"),
-         RolloutTarget::tr("The password of the SSH user, for signing in and for sudo. It is not "
-                           "saved.")});
+        {QString(), u"sshDeployPasswordEdit"_s, SshDeployTarget::tr("SSH pass&word"),
+         SshDeployTarget::tr("if SSH or sudo needs one"),
+         SshDeployTarget::tr("The password of the SSH user, for signing in and for sudo. It is not "
+                             "saved.")});
     password->setEchoMode(QLineEdit::Password);
     connect(password, &QLineEdit::textEdited, this, [this](const QString &text) {
         DeploymentState::of(m_session).setSshPassword(text);
@@ -99,52 +100,53 @@ void RolloutFields::addSignInFields()
     });
 }
 
-void RolloutFields::addJumpHostAndPortFields()
+void SshFields::addJumpHostAndPortFields()
 {
     addEdit(1, 2,
-            {u"ssh/jumpHost"_s, u"rolloutJumpHostEdit"_s, RolloutTarget::tr("&Jump host"),
-             RolloutTarget::tr("optional"),
-             RolloutTarget::tr("The host through which this computer reaches the nodes, such as "
-                               "admin@gateway:2222. Leave it empty to use your SSH "
-                               "configuration.")});
+            {u"ssh/jumpHost"_s, u"sshDeployJumpHostEdit"_s, SshDeployTarget::tr("&Jump host"),
+             SshDeployTarget::tr("optional"),
+             SshDeployTarget::tr("The host through which this computer reaches the nodes, such as "
+                                 "admin@gateway:2222. Leave it empty to use your SSH "
+                                 "configuration.")});
     QLineEdit *port =
         addEdit(1, 4,
-                {kSshPortKey, u"rolloutPortEdit"_s, RolloutTarget::tr("SS&H port"), u"22"_s,
-                 RolloutTarget::tr("The SSH port of the nodes' hosts. Leave it empty to use your "
-                                   "SSH configuration.")});
+                {kSshPortKey, u"sshDeployPortEdit"_s, SshDeployTarget::tr("SS&H port"), u"22"_s,
+                 SshDeployTarget::tr("The SSH port of the nodes' hosts. Leave it empty to use your "
+                                     "SSH configuration.")});
     port->setValidator(new QRegularExpressionValidator(QRegularExpression(u"[0-9]{0,5}"_s), port));
     port->setMaximumWidth(Grid(this).chars(8));
 }
 
-void RolloutFields::addServerFields()
+void SshFields::addServerFields()
 {
     addEdit(
         2, 0,
-        {u"ssh/owner"_s, u"rolloutOwnerEdit"_s, RolloutTarget::tr("Run ser&vers as"),
-         RolloutTarget::tr("owner of the folder"),
-         RolloutTarget::tr(
+        {u"ssh/owner"_s, u"sshDeployOwnerEdit"_s, SshDeployTarget::tr("Run ser&vers as"),
+         SshDeployTarget::tr("owner of the folder"),
+         SshDeployTarget::tr(
              "The user who owns the installation folders and runs the "
              "servers. DAS Setup changes to this user with sudo. Leave it empty if the SSH user "
              "owns the folders or is root: each server then runs as the owner of its folder.")});
-    m_createDatabasesCheck = new QCheckBox(RolloutTarget::tr("Create d&atabases and tables"));
-    m_createDatabasesCheck->setObjectName(u"rolloutDatabasesCheck"_s);
+    m_createDatabasesCheck = new QCheckBox(SshDeployTarget::tr("Create d&atabases and tables"));
+    m_createDatabasesCheck->setObjectName(u"sshDeployDatabasesCheck"_s);
     m_createDatabasesCheck->setChecked(true);
     setHelp(*m_createDatabasesCheck,
-            RolloutTarget::tr("Creates missing databases and tables before the first start. This "
-                              "computer must reach the database server."));
+            SshDeployTarget::tr("Creates missing databases and tables before the first start. This "
+                                "computer must reach the database server."));
     auto *grid = qobject_cast<QGridLayout *>(layout());
     grid->addWidget(m_createDatabasesCheck, 2, 2, 1, 4, Qt::AlignLeft);
-    m_closeEventPortsCheck = new QCheckBox(
-        RolloutTarget::tr("Close the event &ports with a firewall rule while a receiver restarts"));
-    m_closeEventPortsCheck->setObjectName(u"rolloutEventPortsCheck"_s);
-    setHelp(*m_closeEventPortsCheck,
-            RolloutTarget::tr("A restarting receiver accepts events and loses them. This temporary "
-                              "rule keeps clients away until it stores events again. It needs "
-                              "root, and nft or iptables on the host."));
+    m_closeEventPortsCheck = new QCheckBox(SshDeployTarget::tr(
+        "Close the event &ports with a firewall rule while a receiver restarts"));
+    m_closeEventPortsCheck->setObjectName(u"sshDeployEventPortsCheck"_s);
+    setHelp(
+        *m_closeEventPortsCheck,
+        SshDeployTarget::tr("A restarting receiver accepts events and loses them. This temporary "
+                            "rule keeps clients away until it stores events again. It needs "
+                            "root, and nft or iptables on the host."));
     grid->addWidget(m_closeEventPortsCheck, 3, 1, 1, 5, Qt::AlignLeft);
 }
 
-void RolloutFields::load()
+void SshFields::load()
 {
     const SshPlan &ssh = m_session.plan().ssh;
     const auto settings = sshTextSettings();
@@ -156,7 +158,7 @@ void RolloutFields::load()
         port->setText(ssh.port == 0 ? QString() : QString::number(ssh.port));
 }
 
-void RolloutFields::store(const QString &planKey)
+void SshFields::store(const QString &planKey)
 {
     const QString text = m_edits[planKey]->text().trimmed();
     const auto change = [&](ClusterPlan &plan) {
@@ -165,26 +167,26 @@ void RolloutFields::store(const QString &planKey)
         else
             plan.ssh.*sshTextSettings().value(planKey) = text;
     };
-    m_session.update(RolloutTarget::tr("change of the SSH settings"), change, planKey);
+    m_session.update(SshDeployTarget::tr("change of the SSH settings"), change, planKey);
 }
 
-void RolloutFields::setCanCreateDatabases(bool canCreateDatabases)
+void SshFields::setCanCreateDatabases(bool canCreateDatabases)
 {
     m_canCreateDatabases = canCreateDatabases;
     m_createDatabasesCheck->setVisible(canCreateDatabases);
 }
 
-bool RolloutFields::createsDatabases() const
+bool SshFields::createsDatabases() const
 {
     return m_canCreateDatabases && m_createDatabasesCheck->isChecked();
 }
 
-bool RolloutFields::closesEventPorts() const
+bool SshFields::closesEventPorts() const
 {
     return m_closeEventPortsCheck->isChecked();
 }
 
-QWidget *RolloutFields::fieldFor(const QString &planKey) const
+QWidget *SshFields::fieldFor(const QString &planKey) const
 {
     return m_edits.value(planKey);
 }

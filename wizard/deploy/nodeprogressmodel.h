@@ -6,7 +6,7 @@
 namespace das {
 
 /// The table model of a deployment over SSH. It shows the progress and latest message of each node.
-class RolloutModel : public RowsModel<NodeProgress> {
+class NodeProgressModel : public RowsModel<NodeProgress> {
     Q_OBJECT
 
 public:
@@ -19,7 +19,7 @@ public:
         TextColumn
     };
 
-    explicit RolloutModel(QObject *parent = nullptr);
+    explicit NodeProgressModel(QObject *parent = nullptr);
 
     /// Returns the node's message and remedy, followed by as many log lines as fit into a tooltip.
     static QString detailsText(const NodeProgress &node);
