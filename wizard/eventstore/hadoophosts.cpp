@@ -83,7 +83,8 @@ QList<HostEntry> parseHostEntries(const QString &text)
             if (!startsWithIpAddress)
                 addCollectedHostNames();
         }
-        // Add the names at the end of the line, such as "a" and "b" in "192.0.2.1 a b".
+        // Add the host names that follow the last IP address on the line, such as "a" and "b" in
+        // "192.0.2.1 a b".
         addCollectedHostNames();
     }
     return hosts;

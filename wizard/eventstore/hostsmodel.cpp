@@ -29,9 +29,10 @@ bool HostsModel::setData(const QModelIndex &index, const QVariant &value, int ro
 {
     if (!index.isValid() || role != Qt::EditRole || index.column() == ServicesColumn)
         return false;
-    const auto editedMember = index.column() == NameColumn ? &HostEntry::name : &HostEntry::address;
+    const auto editedHostField =
+        index.column() == NameColumn ? &HostEntry::name : &HostEntry::address;
     m_session.update(tr("change of a host"), [&](ClusterPlan &plan) {
-        plan.hosts[index.row()].*editedMember = value.toString().trimmed();
+        plan.hosts[index.row()].*editedHostField = value.toString().trimmed();
     });
     return true;
 }

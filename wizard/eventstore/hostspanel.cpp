@@ -25,8 +25,8 @@ namespace {
 /// The minimum and maximum number of visible table rows. A table with more rows scrolls.
 constexpr int kMinHostRows = 3;
 constexpr int kMaxHostRows = 6;
-/// The table height, in rows, that fits the "No host names" placeholder.
-constexpr int kEmptyStateHeightRows = 4;
+/// The height, in table rows, that the empty table needs to show its "No host names" message.
+constexpr int kEmptyTableHeightInRows = 4;
 
 } // namespace
 
@@ -37,7 +37,7 @@ HostsPanel::HostsPanel(PlanSession &session)
     auto *layout = newLayout<QVBoxLayout>(this);
     layout->addWidget(createHeadingRow());
     m_table->setAccessibleName(tr("Host names"));
-    m_table->setMinColumnChars({22, 19.5, 20});
+    m_table->setMinColumnWidthsInChars({22, 19.5, 20});
     m_table->setModel(m_model);
     layout->addWidget(m_table);
     layout->addWidget(createButtonRow());
@@ -156,7 +156,7 @@ void HostsPanel::updateControls()
     m_removeButton->setEnabled(m_table->selectionModel()->hasSelection());
     const bool isEmpty = m_model->rowCount() == 0;
     m_emptyState->setVisible(isEmpty);
-    m_table->setVisibleRowRange(isEmpty ? kEmptyStateHeightRows : kMinHostRows, kMaxHostRows);
+    m_table->setVisibleRowRange(isEmpty ? kEmptyTableHeightInRows : kMinHostRows, kMaxHostRows);
 }
 
 } // namespace das
