@@ -49,7 +49,8 @@ QString withBidiIsolates(const QString &text)
     if (!QApplication::isRightToLeft() || text.isEmpty())
         return text;
     const QString bidiIsolateReplacementText = u"\u2066\\1\u2069"_s;
-    static const QRegularExpression noRtlLettersPattern(u"\\A([^\\p{Arabic}\\p{Hebrew}]+)\\z"_s);
+    static const QRegularExpression textWithoutRtlLettersPattern(
+        u"\\A([^\\p{Arabic}\\p{Hebrew}]+)\\z"_s);
     // Matches a piece of left-to-right text, such as "/dfs/data" or "+25", inside a right-to-left
     // sentence. Trailing punctuation and enclosing brackets belong to the sentence and are not
     // matched.
@@ -57,14 +58,14 @@ QString withBidiIsolates(const QString &text)
         u"([-+\u2212/~.&$<{]*[A-Za-z0-9]"
         "(?:(?:[!-'*+/0-9<-~\u2212 -]|[.,:;](?! [^0-9])|\\([!-'*-~ ]*\\))*"
         "(?:[A-Za-z0-9/%}>*+]|\\([!-'*-~ ]*\\)))?)"_s);
-    // Remove the direction marks (bidi isolates) that the translation already contains, so that a
-    // phrase such as "7611 Thrift" is wrapped as a whole. If each word were wrapped on its own,
-    // right-to-left text would show "Thrift 7611".
+    // Remove any Unicode bidi isolate characters from the translation, because they are added again
+    // below around whole phrases. With isolates around single words, the phrase "7611 Thrift" would
+    // appear as "Thrift 7611" in right-to-left text.
     static const QRegularExpression bidiIsolatePattern(u"[\u2066-\u2069]"_s);
     const QString textWithoutDirectionMarks = QString(text).remove(bidiIsolatePattern);
     return QString(textWithoutDirectionMarks)
-        .replace(noRtlLettersPattern.match(textWithoutDirectionMarks).hasMatch()
-                     ? noRtlLettersPattern
+        .replace(textWithoutRtlLettersPattern.match(textWithoutDirectionMarks).hasMatch()
+                     ? textWithoutRtlLettersPattern
                      : leftToRightPhrasePattern,
                  bidiIsolateReplacementText);
 }

@@ -13,10 +13,10 @@ QColor colourForTheme(const QPalette &palette, QRgb light, QRgb dark)
 
 } // namespace
 
-QColor mixColours(const QColor &from, const QColor &to, qreal fractionOfTo)
+QColor mixColours(const QColor &from, const QColor &to, qreal ratio)
 {
-    const auto mixChannel = [fractionOfTo](int start, int end) {
-        return qRound(start + (end - start) * fractionOfTo);
+    const auto mixChannel = [ratio](int start, int end) {
+        return qRound(start + (end - start) * ratio);
     };
     return {mixChannel(from.red(), to.red()), mixChannel(from.green(), to.green()),
             mixChannel(from.blue(), to.blue())};
@@ -40,7 +40,7 @@ QColor hairlineColour(const QPalette &palette, QPalette::ColorRole background)
                       isDark(palette) ? 0.20 : 0.17);
 }
 
-QColor selectionTint(const QPalette &palette)
+QColor selectionBackgroundColour(const QPalette &palette)
 {
     return mixColours(palette.color(QPalette::Active, QPalette::Base),
                       QApplication::palette().color(QPalette::Active, QPalette::Highlight),
@@ -115,7 +115,7 @@ QColor diffColour(DiffColour colour, const QPalette &palette)
 
 QPalette itemViewPalette(QPalette palette)
 {
-    const QColor selectionColour = selectionTint(palette);
+    const QColor selectionColour = selectionBackgroundColour(palette);
     for (const QPalette::ColorGroup group : {QPalette::Active, QPalette::Inactive}) {
         palette.setColor(group, QPalette::Highlight, selectionColour);
         palette.setColor(group, QPalette::HighlightedText, palette.color(group, QPalette::Text));

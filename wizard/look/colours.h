@@ -11,9 +11,8 @@
 
 namespace das {
 
-/// Interpolates linearly between two colours. A `fractionOfTo` of 0 yields `from` and 1 yields
-/// `to`.
-QColor mixColours(const QColor &from, const QColor &to, qreal fractionOfTo);
+/// Interpolates linearly between two colours. A `ratio` of 0 yields `from`, and 1 yields `to`.
+QColor mixColours(const QColor &from, const QColor &to, qreal ratio);
 /// Returns whether `palette` is a dark theme: the lightness of its Window colour is below 128.
 bool isDark(const QPalette &palette);
 
@@ -23,7 +22,7 @@ QColor secondaryTextColour(const QPalette &palette,
 /// Returns the colour of one-pixel separator lines and borders on `background`.
 QColor hairlineColour(const QPalette &palette, QPalette::ColorRole background = QPalette::Window);
 /// Returns the background colour of a selected row, the current step or a pressed button.
-QColor selectionTint(const QPalette &palette);
+QColor selectionBackgroundColour(const QPalette &palette);
 QColor hoverBackgroundColour(const QPalette &palette);
 /// Returns the border colour of an unchecked check box that is painted by hand.
 QColor checkBoxBorderColour(const QPalette &palette);
