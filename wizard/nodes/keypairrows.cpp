@@ -49,9 +49,9 @@ void KeyPairRows::addKeystoreRow(const PlanPage &page)
                           },
                       .write =
                           [](ClusterPlan &plan, const QString &text) {
-                              // The special value kKeystoreToBeCreated means "create a new
-                              // keystore". If the user's file has that name, prefix "./" so that it
-                              // is read as a path.
+                              // If the user types a file name that equals the reserved word in
+                              // kKeystoreToBeCreated, prefix "./". The plan would otherwise read
+                              // the name as a request to create a new keystore.
                               plan.security.keystore =
                                   text == kKeystoreToBeCreated ? u"./"_s + text : text;
                           }});
@@ -78,9 +78,9 @@ void KeyPairRows::addCertificateRow()
                                 "A PKCS12 keystore is first copied into the JKS format."));
     m_certificateRow->explanation()->setTextInteractionFlags(Qt::TextSelectableByMouse);
     connect(renewButton, &QPushButton::clicked, this,
-            [this] { m_clusterKeys.provideKeystore(CertificateRenewal::Renew); });
+            [this] { m_clusterKeys.createOrRenewKeystore(CertificateRenewal::Renew); });
     connect(m_exportButton, &QPushButton::clicked, this,
-            [this] { m_clusterKeys.provideKeystore(CertificateRenewal::Keep); });
+            [this] { m_clusterKeys.createOrRenewKeystore(CertificateRenewal::Keep); });
 }
 
 void KeyPairRows::setKeystore(const QString &keystore)

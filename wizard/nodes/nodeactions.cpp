@@ -146,13 +146,13 @@ void NodeActions::moveRow(int from, int to)
     m_table.selectRows({to});
 }
 
-void NodeActions::fillDown(bool repeatsFirstValue)
+void NodeActions::fillDown(bool shouldRepeatFirstValue)
 {
     const QList<int> rows = m_table.selectedRows();
     const NodeColumn column = m_table.currentColumn();
     if (rows.size() > 1)
         m_session.update(tr("fill series"), [&](ClusterPlan &plan) {
-            das::fillDown(plan, rows, column, repeatsFirstValue);
+            das::fillDown(plan, rows, column, shouldRepeatFirstValue);
         });
 }
 
@@ -188,7 +188,7 @@ void NodeActions::applyTypedText(int row, NodeColumn column, const QString &text
 {
     if (const QStringList values = expandCellRange(column, text); values.size() > 1)
         return m_session.update(tr("fill series"), [&](ClusterPlan &plan) {
-            setCellsDownwards(plan, m_session.profile(), row, column, values);
+            writeValuesDownColumn(plan, m_session.profile(), row, column, values);
         });
     const QList<int> rows = rowsAffectedByEdit(row);
     m_session.update(undoTextForEdit(rows),
@@ -197,7 +197,7 @@ void NodeActions::applyTypedText(int row, NodeColumn column, const QString &text
 
 void NodeActions::toggleRole(int row, NodeColumn column)
 {
-    const std::optional<Role> role = roleOf(column);
+    const std::optional<Role> role = roleForColumn(column);
     if (!role)
         return;
     const QList<int> rows = rowsAffectedByEdit(row);

@@ -29,9 +29,9 @@ public:
     QAction *pasteAction() const { return m_pasteAction; }
 
     /// Fills the current column downwards through the selected rows, as a spreadsheet does: "das1"
-    /// continues as "das2", "das3". If `repeatsFirstValue` is true, every row gets the first
+    /// continues as "das2", "das3". If `shouldRepeatFirstValue` is true, every row gets the first
     /// value.
-    void fillDown(bool repeatsFirstValue);
+    void fillDown(bool shouldRepeatFirstValue);
     void applyPastedNodes(const QList<PastedNode> &nodes);
     void updateActionsEnabled();
 

@@ -127,7 +127,7 @@ QString columnWidthSample(NodeColumn column)
     return QLatin1StringView(columnInfo(column).widthSampleText);
 }
 
-std::optional<NodeColumn> columnNamed(QStringView name)
+std::optional<NodeColumn> findColumnByName(QStringView name)
 {
     const QString trimmedName = name.trimmed().toString();
     if (trimmedName.isEmpty())
@@ -139,13 +139,13 @@ std::optional<NodeColumn> columnNamed(QStringView name)
         const auto column = static_cast<NodeColumn>(i);
         if (equalsRequestedName(columnTitle(column)) ||
             equalsRequestedName(QLatin1StringView(englishTitle(column))) ||
-            (!roleOf(column) && equalsRequestedName(planFileKey(column))))
+            (!roleForColumn(column) && equalsRequestedName(planFileKey(column))))
             return column;
     }
     return std::nullopt;
 }
 
-std::optional<Role> roleOf(NodeColumn column)
+std::optional<Role> roleForColumn(NodeColumn column)
 {
     return columnInfo(column).role;
 }
@@ -163,7 +163,7 @@ bool isNameOrPathColumn(NodeColumn column)
 
 QString cellText(const NodePlan &node, NodeColumn column)
 {
-    const std::optional<Role> role = roleOf(column);
+    const std::optional<Role> role = roleForColumn(column);
     return role && node.roles.testFlag(*role) ? u"yes"_s : cellValue(node, column).toString();
 }
 
@@ -177,7 +177,7 @@ std::optional<QString> setCellText(NodePlan &node, NodeColumn column, const QStr
         setting->accessor.write(&node, value);
         return std::nullopt;
     }
-    const std::optional<Role> role = roleOf(column);
+    const std::optional<Role> role = roleForColumn(column);
     if (!role)
         return Text::tr("%1 is computed and cannot be changed").arg(columnTitle(column));
     const std::optional<bool> isChecked = parseCheckState(text);

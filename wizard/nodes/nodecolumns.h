@@ -28,7 +28,8 @@ enum class NodeColumn : quint8 {
     Database,
     Home,
     HeapSize,
-    /// The ID of another node whose configuration this node copies ("like" in the plan file).
+    /// The column for the ID of a template node, whose configuration files the node in this row
+    /// starts from. The plan file stores this ID under the key "like".
     TemplateNodeId
 };
 inline constexpr int kNodeColumnCount = 15;
@@ -53,9 +54,9 @@ QString columnWidthSample(NodeColumn column);
 /// Returns the column called `name`, or std::nullopt if there is none. `name` may be the translated
 /// title, the English title or a key of the plan file such as "portOffset", in any letter case. The
 /// key "roles" matches no column, because four columns share it.
-std::optional<NodeColumn> columnNamed(QStringView name);
+std::optional<NodeColumn> findColumnByName(QStringView name);
 /// Returns the role that the column's check box represents, or std::nullopt for other columns.
-std::optional<Role> roleOf(NodeColumn column);
+std::optional<Role> roleForColumn(NodeColumn column);
 bool isNumberColumn(NodeColumn column);
 /// Returns true if the column holds a node ID, a host name, a database name or a folder.
 bool isNameOrPathColumn(NodeColumn column);

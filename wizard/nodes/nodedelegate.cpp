@@ -21,7 +21,7 @@ constexpr int kFocusFrameWidth = 2;
 /// The check mark is drawn on a 16 x 16 grid, like the one in resources/icons/ok.svg.
 constexpr qreal kCheckMarkViewBoxSize = 16;
 
-std::optional<Severity> severityOf(const QModelIndex &index)
+std::optional<Severity> cellIssueSeverity(const QModelIndex &index)
 {
     const QVariant severity = index.data(NodeTableModel::SeverityRole);
     if (!severity.isValid())
@@ -131,15 +131,16 @@ void NodeDelegate::paint(QPainter *painter, const QStyleOptionViewItem &option,
     QStyleOptionViewItem cellOption(option);
     initStyleOption(&cellOption, index);
     cellOption.palette.setCurrentColorGroup(QPalette::Active);
-    const std::optional<Severity> severity = severityOf(index);
+    const std::optional<Severity> severity = cellIssueSeverity(index);
     painter->save();
     painter->fillRect(cellOption.rect, cellBackground(cellOption, severity));
     const int margin = Grid(cellOption.font).lines(1.0 / 3) + 1;
     QRect rect = cellOption.rect.adjusted(margin, 0, -margin, 0);
     const NodeColumn column = NodeTableModel::columnAt(index.column());
-    // An issue with a node's roles belongs to all four role columns. Draw its icon only once, in
-    // the last role column (Dashboard).
-    const std::optional<Role> role = roleOf(column);
+    // A validation issue about a node's roles applies to all four role check box columns. Draw the
+    // issue's icon only in the last of these columns, Dashboard, so that it does not appear four
+    // times.
+    const std::optional<Role> role = roleForColumn(column);
     if (severity && (!role || column == NodeColumn::Dashboard))
         rect = paintIssueIcon(painter, cellOption, *severity, rect);
     if (role)
@@ -202,7 +203,7 @@ bool NodeDelegate::editorEvent(QEvent *event, QAbstractItemModel * /*model*/,
                                const QStyleOptionViewItem &option, const QModelIndex &index)
 {
     const NodeColumn column = NodeTableModel::columnAt(index.column());
-    if (!roleOf(column))
+    if (!roleForColumn(column))
         return false;
     switch (event->type()) {
     case QEvent::MouseButtonRelease: {

@@ -42,7 +42,8 @@ void renameNodesInSeries(ClusterPlan &plan, const QList<int> &rows, const QStrin
         renameNode(plan, rows[i], newNodeIds[i]);
 }
 
-/// Adapts `text`, the value in `firstRow`, to the node in `row` when a column is filled downwards.
+/// Returns the value for `row` when the user fills a column downwards, as in a spreadsheet. `text`
+/// is the value in `firstRow`.
 ///
 /// If `text` contains the first node's ID, that ID is replaced: "db_node1" becomes "db_node2" for
 /// the node "node2". Otherwise, the number in `text` is increased by `increment`.
@@ -80,22 +81,23 @@ void setRole(ClusterPlan &plan, const QList<int> &rows, Role role, bool hasRole)
         plan.nodes[row].roles.setFlag(role, hasRole);
 }
 
-void fillDown(ClusterPlan &plan, const QList<int> &rows, NodeColumn column, bool repeatsFirstValue)
+void fillDown(ClusterPlan &plan, const QList<int> &rows, NodeColumn column,
+              bool shouldRepeatFirstValue)
 {
     if (rows.isEmpty())
         return;
     const QString firstCellText = cellText(plan.nodes[rows.first()], column);
-    if (column == NodeColumn::Id && !repeatsFirstValue) {
+    if (column == NodeColumn::Id && !shouldRepeatFirstValue) {
         renameNodesInSeries(plan, rows, firstCellText);
         return;
     }
     for (int i = 1; i < rows.size(); ++i) {
         QString text = firstCellText;
-        if (!repeatsFirstValue && isNameOrPathColumn(column))
+        if (!shouldRepeatFirstValue && isNameOrPathColumn(column))
             text = nextNameInSeries(plan, rows.first(), rows[i], column, firstCellText, i);
-        else if (!repeatsFirstValue && column == NodeColumn::Address)
+        else if (!shouldRepeatFirstValue && column == NodeColumn::Address)
             text = incrementedAddress(firstCellText, i);
-        else if (!repeatsFirstValue && isNumberColumn(column))
+        else if (!shouldRepeatFirstValue && isNumberColumn(column))
             text = QString::number(firstCellText.toInt() + i);
         if (column == NodeColumn::Id)
             renameNode(plan, rows[i], text);
@@ -147,13 +149,13 @@ void removeRows(ClusterPlan &plan, const QList<int> &rows)
 
 void moveRowsOneStep(ClusterPlan &plan, const QList<int> &rows, int direction)
 {
-    // blockedRow is the row that cannot move any further. It starts at the edge of the table, and
-    // moves inwards as selected rows pile up against that edge.
-    qsizetype blockedRow = direction < 0 ? 0 : plan.nodes.size() - 1;
+    // A selected row does not move if it is at the edge of the table, or if only selected rows lie
+    // between it and the edge. This variable holds the index that such a row would have.
+    qsizetype immovableRowIndex = direction < 0 ? 0 : plan.nodes.size() - 1;
     for (const int row : direction < 0 ? rows : QList<int>(rows.crbegin(), rows.crend())) {
-        if (row != blockedRow)
+        if (row != immovableRowIndex)
             plan.nodes.swapItemsAt(row, row + direction);
-        blockedRow -= direction;
+        immovableRowIndex -= direction;
     }
 }
 
@@ -164,8 +166,8 @@ QStringList expandCellRange(NodeColumn column, const QString &text)
     return mayBeRange ? expandRangePatterns(text).value_or(QStringList()) : QStringList();
 }
 
-void setCellsDownwards(ClusterPlan &plan, const ProductProfile *profile, int firstRow,
-                       NodeColumn column, const QStringList &values)
+void writeValuesDownColumn(ClusterPlan &plan, const ProductProfile *profile, int firstRow,
+                           NodeColumn column, const QStringList &values)
 {
     const qsizetype valueCountForExistingRows =
         std::min(values.size(), plan.nodes.size() - firstRow);

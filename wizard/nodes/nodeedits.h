@@ -16,8 +16,9 @@ namespace das {
 void setCells(ClusterPlan &plan, const QList<int> &rows, NodeColumn column, const QString &text);
 void setRole(ClusterPlan &plan, const QList<int> &rows, Role role, bool hasRole);
 /// Copies the value of the first row into the other `rows`. Addresses, names and numbers are
-/// incremented from row to row unless `repeatsFirstValue` is true.
-void fillDown(ClusterPlan &plan, const QList<int> &rows, NodeColumn column, bool repeatsFirstValue);
+/// incremented from row to row unless `shouldRepeatFirstValue` is true.
+void fillDown(ClusterPlan &plan, const QList<int> &rows, NodeColumn column,
+              bool shouldRepeatFirstValue);
 
 /// Inserts a new node below `row` and returns the new node's row. The new node gets the roles of
 /// the node in `row` and the next free ID, such as "das2" after "das1". If `row` is out of range,
@@ -36,7 +37,7 @@ void moveRowsOneStep(ClusterPlan &plan, const QList<int> &rows, int direction);
 QStringList expandCellRange(NodeColumn column, const QString &text);
 /// Writes `values` into consecutive cells of `column`, from `firstRow` downwards. If there are more
 /// values than rows, new nodes are appended, which get the roles of the last node.
-void setCellsDownwards(ClusterPlan &plan, const ProductProfile *profile, int firstRow,
-                       NodeColumn column, const QStringList &values);
+void writeValuesDownColumn(ClusterPlan &plan, const ProductProfile *profile, int firstRow,
+                           NodeColumn column, const QStringList &values);
 
 } // namespace das

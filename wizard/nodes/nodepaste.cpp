@@ -42,7 +42,7 @@ std::optional<PasteTarget> pasteTargetForHeader(const QString &title)
     if (const auto matchingHeader = targetByHeader.find(title.trimmed().toLower());
         matchingHeader != targetByHeader.end())
         return *matchingHeader;
-    const std::optional<NodeColumn> column = columnNamed(title);
+    const std::optional<NodeColumn> column = findColumnByName(title);
     return column ? std::optional(PasteTarget{column}) : std::nullopt;
 }
 
@@ -59,7 +59,8 @@ bool allCellsMatch(const PastedTable &paste, qsizetype column, const auto &predi
 bool looksLikeYesOrNo(const QString &cell)
 {
     bool isInteger = false;
-    // Do not treat 0 and 1 as yes/no values, because they are more likely port offsets.
+    // A column of the numbers 0 and 1 is more likely to hold port offsets than yes/no values, so
+    // integers are not accepted here.
     cell.toInt(&isInteger);
     NodePlan scratchNode;
     return !isInteger && !setCellText(scratchNode, NodeColumn::Receiver, cell);
@@ -360,8 +361,9 @@ PastedTable detectPastedColumns(const ClusterPlan &plan, QList<QStringList> cell
     }
     if (!paste.hasTitleRow)
         paste.targets = guessPasteTargets(plan, paste);
-    // Preselect "update" if the rows seem to describe the existing nodes: they contain node names,
-    // there is one row per node, or a node still lacks its address. Otherwise, preselect "append".
+    // Choose whether the pasted rows update existing nodes or add new ones by default. They update
+    // nodes if they contain node names, if there is one row per node, or if a node has no address
+    // yet.
     paste.updatesExistingNodes =
         paste.hasColumn(NodeColumn::Id) || paste.rows.size() == plan.nodes.size() ||
         std::ranges::any_of(plan.nodes, [](const NodePlan &node) { return node.ip.isEmpty(); });

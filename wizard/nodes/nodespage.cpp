@@ -141,8 +141,8 @@ void NodesPage::load(const ClusterPlan &plan)
     m_nodeActions->updateActionsEnabled();
     m_securityForm->load(plan);
     m_advancedForm->load(plan);
-    // Some DAS versions cannot save the event processor's state in a high-availability cluster, so
-    // hide that option for them (facts: event processing, state).
+    // Hide the option to persist the event processor's state if this DAS version does not support
+    // persistence in a high-availability cluster (facts: event processing, state).
     const ProductProfile *profile = session().profile();
     m_eventProcessorPersistenceRow->setVisible(profile != nullptr &&
                                                profile->traits.supportsHaPersistence);
@@ -171,9 +171,9 @@ QWidget *NodesPage::buildToolRow()
     for (QAction *action : m_nodeActions->actionsOnSelectedRows())
         addToolButton(toolLayout, action, false);
     QToolButton *fillButton = addToolButton(toolLayout, m_nodeActions->fillSeriesAction(), false);
-    // Disconnect the Fill button from its QAction, so that the button can have its own click
-    // handler. That handler treats Ctrl+click as "copy without incrementing". The QAction cannot
-    // check for Ctrl itself, because its shortcut, Ctrl+D, also holds that key down.
+    // Give the Fill button its own click handler, so that Ctrl+click can copy a value down without
+    // incrementing it. The button's QAction cannot test for the Ctrl key, because the action's
+    // shortcut, Ctrl+D, would then never increment.
     disconnect(fillButton, nullptr, m_nodeActions->fillSeriesAction(), nullptr);
     connect(fillButton, &QToolButton::clicked, this, [this] {
         m_nodeActions->fillDown(QApplication::keyboardModifiers().testFlag(Qt::ControlModifier));

@@ -20,8 +20,8 @@ namespace {
 
 bool needsSpaceForIssueIcon(NodeColumn column)
 {
-    // Only the address and port columns are widened so that an issue icon fits beside the full
-    // text. In other columns, an icon shortens the visible text.
+    // Only the address and port columns reserve extra width for an error or warning icon. In the
+    // other columns, the icon takes its space from the text.
     return column == NodeColumn::Address || column == NodeColumn::Port;
 }
 
@@ -141,7 +141,8 @@ QString NodeTable::selectedText() const
             if (!isSelected(row, column))
                 return QString();
             const bool isChecked = cell.data(Qt::CheckStateRole).toInt() == Qt::Checked;
-            return roleOf(column) ? (isChecked ? u"yes"_s : u"no"_s) : cell.data().toString();
+            return roleForColumn(column) ? (isChecked ? u"yes"_s : u"no"_s)
+                                         : cell.data().toString();
         });
     }
     return lines.join(u'\n');
@@ -197,7 +198,8 @@ QItemSelectionModel::SelectionFlags NodeTable::selectionCommand(const QModelInde
     const bool isMouseButtonEvent =
         event != nullptr &&
         (event->type() == QEvent::MouseButtonPress || event->type() == QEvent::MouseButtonRelease);
-    if (isMouseButtonEvent && index.isValid() && roleOf(NodeTableModel::columnAt(index.column()))) {
+    if (isMouseButtonEvent && index.isValid() &&
+        roleForColumn(NodeTableModel::columnAt(index.column()))) {
         const auto *mouseEvent = static_cast<const QMouseEvent *>(event);
         const QList<int> rows = selectedRows();
         if (mouseEvent->modifiers() == Qt::NoModifier && rows.size() > 1 &&

@@ -23,14 +23,17 @@ bool isSubsequence(const QList<NodePlan> &subsequence, const QList<NodePlan> &fu
     return matchedNodeCount == subsequence.size();
 }
 
-/// Helps to find the table rows that were inserted or removed. `nodeSubset` is `allNodes` with some
-/// nodes left out. Starting at `row`, this function skips the nodes that were left out, and returns
-/// the next index in `allNodes`. Returns `row` if the node at `row` was not left out.
-int findMissingBlockEnd(const QList<NodePlan> &allNodes, const QList<NodePlan> &nodeSubset, int row)
+/// Returns the index of the first node in `allNodes`, at or after `row`, that is also in
+/// `nodeSubset`. The nodes from `row` up to that index are the table rows to insert or remove.
+/// Returns the size of `allNodes` if there is no such node.
+///
+/// `nodeSubset` must be a subsequence of `allNodes`, and both lists must be equal before `row`.
+int findNextCommonNodeIndex(const QList<NodePlan> &allNodes, const QList<NodePlan> &nodeSubset,
+                            int row)
 {
-    const qsizetype blockEnd =
+    const qsizetype nextCommonNodeIndex =
         row < nodeSubset.size() ? allNodes.indexOf(nodeSubset[row], row) : -1;
-    return static_cast<int>(blockEnd < 0 ? allNodes.size() : blockEnd);
+    return static_cast<int>(nextCommonNodeIndex < 0 ? allNodes.size() : nextCommonNodeIndex);
 }
 
 /// Returns the table columns that show the plan setting at a path such as "nodes/1/port".
@@ -44,11 +47,11 @@ QList<NodeColumn> columnsForPlanKey(const QString &planKey)
     return columns;
 }
 
-int alignmentOf(NodeColumn column)
+int textAlignmentForColumn(NodeColumn column)
 {
-    const Qt::Alignment horizontalAlignment = isNumberColumn(column) ? Qt::AlignRight
-                                              : roleOf(column)       ? Qt::AlignHCenter
-                                                                     : Qt::AlignLeft;
+    const Qt::Alignment horizontalAlignment = isNumberColumn(column)  ? Qt::AlignRight
+                                              : roleForColumn(column) ? Qt::AlignHCenter
+                                                                      : Qt::AlignLeft;
     return static_cast<int>(horizontalAlignment | Qt::AlignVCenter);
 }
 
@@ -84,11 +87,11 @@ QVariant NodeTableModel::data(const QModelIndex &index, int role) const
     case Qt::EditRole:
         return displayTextAt(index);
     case Qt::CheckStateRole:
-        if (const std::optional<Role> nodeRole = roleOf(column))
+        if (const std::optional<Role> nodeRole = roleForColumn(column))
             return m_nodes[index.row()].roles.testFlag(*nodeRole) ? Qt::Checked : Qt::Unchecked;
         return {};
     case Qt::TextAlignmentRole:
-        return alignmentOf(column);
+        return textAlignmentForColumn(column);
     case Qt::ToolTipRole:
         if (issue != nullptr)
             return issue->detail.isEmpty() ? issue->message
@@ -121,7 +124,7 @@ bool NodeTableModel::setData(const QModelIndex &index, const QVariant &value, in
     const NodeColumn column = columnAt(index.column());
     const QString undoText = tr("change of %1").arg(m_nodes[row].id);
     if (role == Qt::CheckStateRole) {
-        const std::optional<Role> nodeRole = roleOf(column);
+        const std::optional<Role> nodeRole = roleForColumn(column);
         if (!nodeRole)
             return false;
         const bool hasRole = value.toInt() == Qt::Checked;
@@ -150,7 +153,7 @@ QVariant NodeTableModel::headerData(int section, Qt::Orientation orientation, in
     if (role == Qt::DisplayRole)
         return columnTitle(column);
     if (role == Qt::TextAlignmentRole)
-        return alignmentOf(column);
+        return textAlignmentForColumn(column);
     return headerDataForHelp(columnHelp(column), role);
 }
 
@@ -160,7 +163,7 @@ Qt::ItemFlags NodeTableModel::flags(const QModelIndex &index) const
         return Qt::NoItemFlags;
     Qt::ItemFlags flags = Qt::ItemIsEnabled | Qt::ItemIsSelectable | Qt::ItemNeverHasChildren;
     const NodeColumn column = columnAt(index.column());
-    if (roleOf(column))
+    if (roleForColumn(column))
         return flags | Qt::ItemIsUserCheckable;
     return column == NodeColumn::HttpsPort ? flags : flags | Qt::ItemIsEditable;
 }
@@ -222,9 +225,10 @@ void NodeTableModel::updateRowsToMatch(const QList<NodePlan> &nodes)
 void NodeTableModel::insertRowsToMatch(const QList<NodePlan> &nodes)
 {
     for (int row = 0; row < nodes.size(); ++row) {
-        if (const int blockEnd = findMissingBlockEnd(nodes, m_nodes, row); blockEnd > row) {
-            beginInsertRows({}, row, blockEnd - 1);
-            m_nodes = nodes.first(blockEnd) + m_nodes.sliced(row);
+        if (const int nextCommonNodeIndex = findNextCommonNodeIndex(nodes, m_nodes, row);
+            nextCommonNodeIndex > row) {
+            beginInsertRows({}, row, nextCommonNodeIndex - 1);
+            m_nodes = nodes.first(nextCommonNodeIndex) + m_nodes.sliced(row);
             endInsertRows();
         }
     }
@@ -233,9 +237,10 @@ void NodeTableModel::insertRowsToMatch(const QList<NodePlan> &nodes)
 void NodeTableModel::removeRowsToMatch(const QList<NodePlan> &nodes)
 {
     for (int row = 0; row < m_nodes.size(); ++row) {
-        if (const int blockEnd = findMissingBlockEnd(m_nodes, nodes, row); blockEnd > row) {
-            beginRemoveRows({}, row, blockEnd - 1);
-            m_nodes.remove(row, blockEnd - row);
+        if (const int nextCommonNodeIndex = findNextCommonNodeIndex(m_nodes, nodes, row);
+            nextCommonNodeIndex > row) {
+            beginRemoveRows({}, row, nextCommonNodeIndex - 1);
+            m_nodes.remove(row, nextCommonNodeIndex - row);
             endRemoveRows();
         }
     }
@@ -245,12 +250,12 @@ void NodeTableModel::reorderRowsToMatch(const QList<NodePlan> &nodes)
 {
     emit layoutAboutToBeChanged();
     QList<int> newRowByOldRow;
-    QList<bool> isNewRowMatched(nodes.size(), false);
+    QList<bool> isDestinationRowTaken(nodes.size(), false);
     for (const NodePlan &node : std::as_const(m_nodes)) {
         int row = 0;
-        while (isNewRowMatched[row] || nodes[row] != node)
+        while (isDestinationRowTaken[row] || nodes[row] != node)
             ++row;
-        isNewRowMatched[row] = true;
+        isDestinationRowTaken[row] = true;
         newRowByOldRow.append(row);
     }
     const QModelIndexList oldIndexes = persistentIndexList();
@@ -306,7 +311,7 @@ const Issue *NodeTableModel::issueAt(const QModelIndex &index) const
 QVariant NodeTableModel::displayTextAt(const QModelIndex &index) const
 {
     const NodeColumn column = columnAt(index.column());
-    if (roleOf(column))
+    if (roleForColumn(column))
         return {};
     return column == NodeColumn::HttpsPort ? httpsPortText(index.row())
                                            : cellText(m_nodes[index.row()], column);
@@ -331,7 +336,7 @@ bool NodeTableModel::showsAutoGeneratedValue(const QModelIndex &index) const
 QVariant NodeTableModel::accessibleText(const QModelIndex &index) const
 {
     const NodeColumn column = columnAt(index.column());
-    if (!roleOf(column))
+    if (!roleForColumn(column))
         return displayTextAt(index);
     return tr("%1 of %2").arg(columnTitle(column), m_nodes[index.row()].id);
 }

@@ -105,15 +105,14 @@ PastePopover::PastePopover(PlanSession &session, QWidget *coveredWidget)
                     Qt::QueuedConnection);
             });
     column->addWidget(m_table);
-    column->addLayout(buildUpdateOrAppendChoice());
+    column->addLayout(buildPasteModeRadioButtons());
     column->addLayout(buildFooter());
 }
 
 void PastePopover::openFor(const QList<QStringList> &cells, QWidget *anchor, int width)
 {
     m_pastedTable = detectPastedColumns(m_session.plan(), cells);
-    m_updateOrAppendButtonGroup->button(m_pastedTable.updatesExistingNodes ? 1 : 0)
-        ->setChecked(true);
+    m_pasteModeButtonGroup->button(m_pastedTable.updatesExistingNodes ? 1 : 0)->setChecked(true);
     m_titleLabel->setText(
         tr("Paste %n rows", nullptr, static_cast<int>(m_pastedTable.rows.size())));
     m_explanationLabel->setText(
@@ -127,27 +126,27 @@ void PastePopover::openFor(const QList<QStringList> &cells, QWidget *anchor, int
     m_table->setCurrentIndex(m_previewModel->index(0, 1));
 }
 
-QLayout *PastePopover::buildUpdateOrAppendChoice()
+QLayout *PastePopover::buildPasteModeRadioButtons()
 {
     auto *row = newLayout<QHBoxLayout>();
-    m_updateOrAppendWidget = new QWidget;
-    auto *updateOrAppendLayout = newLayout<QHBoxLayout>(m_updateOrAppendWidget);
-    m_updateOrAppendLabel = new QLabel;
-    updateOrAppendLayout->addWidget(m_updateOrAppendLabel);
-    m_updateOrAppendButtonGroup = new QButtonGroup(this);
+    m_pasteModeWidget = new QWidget;
+    auto *pasteModeLayout = newLayout<QHBoxLayout>(m_pasteModeWidget);
+    m_pasteModeLabel = new QLabel;
+    pasteModeLayout->addWidget(m_pasteModeLabel);
+    m_pasteModeButtonGroup = new QButtonGroup(this);
     const auto addRadioButton = [&](const QString &text, const QString &name, int id) {
         auto *button = new QRadioButton(text);
         button->setObjectName(name);
-        m_updateOrAppendButtonGroup->addButton(button, id);
-        updateOrAppendLayout->addWidget(button);
+        m_pasteModeButtonGroup->addButton(button, id);
+        pasteModeLayout->addWidget(button);
     };
     addRadioButton(tr("Chan&ge the node"), u"pasteChangesRadio"_s, 1);
     addRadioButton(tr("Add it under a new na&me"), u"pasteAddsRadio"_s, 0);
-    connect(m_updateOrAppendButtonGroup, &QButtonGroup::idClicked, this, [this](int id) {
+    connect(m_pasteModeButtonGroup, &QButtonGroup::idClicked, this, [this](int id) {
         m_pastedTable.updatesExistingNodes = id == 1;
         refresh();
     });
-    row->addWidget(m_updateOrAppendWidget);
+    row->addWidget(m_pasteModeWidget);
     row->addStretch();
     return row;
 }
@@ -279,9 +278,9 @@ void PastePopover::updateFooter()
     m_acceptButton->setEnabled(addedNodeCount + changedNodeCount > 0);
     m_generatedValuesLabel->setVisible(addedNodeCount > 0);
     const bool hasNodeNameColumn = m_pastedTable.hasColumn(NodeColumn::Id);
-    m_updateOrAppendLabel->setText(hasNodeNameColumn ? tr("If a name exists:")
-                                                     : tr("If a node exists:"));
-    m_updateOrAppendWidget->setVisible(!existingNodes.isEmpty());
+    m_pasteModeLabel->setText(hasNodeNameColumn ? tr("If a name exists:")
+                                                : tr("If a node exists:"));
+    m_pasteModeWidget->setVisible(!existingNodes.isEmpty());
 }
 
 void PastePopover::accept()

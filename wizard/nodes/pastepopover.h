@@ -32,7 +32,7 @@ protected:
     void accept() override;
 
 private:
-    QLayout *buildUpdateOrAppendChoice();
+    QLayout *buildPasteModeRadioButtons();
     QLayout *buildFooter();
     void setColumnTarget(int column, int comboBoxIndex);
     void refresh();
@@ -47,9 +47,9 @@ private:
     QLabel *m_explanationLabel = nullptr;
     QStandardItemModel *m_previewModel;
     PlanTable *m_table;
-    QWidget *m_updateOrAppendWidget = nullptr;
-    QLabel *m_updateOrAppendLabel = nullptr;
-    QButtonGroup *m_updateOrAppendButtonGroup = nullptr;
+    QWidget *m_pasteModeWidget = nullptr;
+    QLabel *m_pasteModeLabel = nullptr;
+    QButtonGroup *m_pasteModeButtonGroup = nullptr;
     QLabel *m_generatedValuesLabel = nullptr;
     QPushButton *m_acceptButton = nullptr;
 };

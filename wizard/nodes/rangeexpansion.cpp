@@ -18,7 +18,7 @@ tl::unexpected<Error> rangeError(const QString &message, qsizetype offsetInInput
 
 tl::unexpected<Error> tooManyValuesError(qsizetype offsetInInput)
 {
-    return rangeError(Text::tr("The range has more than %1 nodes").arg(kMaxRangeSize),
+    return rangeError(Text::tr("The range has more than %1 nodes").arg(kMaxExpandedValueCount),
                       offsetInInput);
 }
 
@@ -50,7 +50,7 @@ Result<QStringList> expandNumberRange(QStringView numberRange, qsizetype offsetI
         return rangeError(
             Text::tr("The range ends before it begins: %1 is less than %2").arg(to).arg(from),
             offsetInInput);
-    if (to - from >= kMaxRangeSize)
+    if (to - from >= kMaxExpandedValueCount)
         return tooManyValuesError(offsetInInput);
     // If the range starts with a zero, as in "01-12", pad all its numbers to the same length.
     const int width = first.startsWith(u'0') ? static_cast<int>(first.size()) : 0;
@@ -60,7 +60,7 @@ Result<QStringList> expandNumberRange(QStringView numberRange, qsizetype offsetI
     return values;
 }
 
-Result<QStringList> expandBracket(QStringView bracketContent, qsizetype offsetInInput)
+Result<QStringList> expandBracketedNumberList(QStringView bracketContent, qsizetype offsetInInput)
 {
     QStringList values;
     for (const QStringView numberRange : bracketContent.split(u',')) {
@@ -100,12 +100,12 @@ Result<QStringList> expandPattern(QStringView pattern, qsizetype offsetInInput)
         if (closeBracketIndex < 0)
             return rangeError(Text::tr("The bracket \"]\" is missing"),
                               offsetInInput + openBracketIndex);
-        const Result<QStringList> suffixes = expandBracket(
+        const Result<QStringList> suffixes = expandBracketedNumberList(
             pattern.sliced(openBracketIndex + 1, closeBracketIndex - openBracketIndex - 1),
             offsetInInput + openBracketIndex + 1);
         if (!suffixes)
             return suffixes;
-        if (values.size() * suffixes->size() > kMaxRangeSize)
+        if (values.size() * suffixes->size() > kMaxExpandedValueCount)
             return tooManyValuesError(offsetInInput + openBracketIndex);
         appendSuffixes(*suffixes);
         offset = closeBracketIndex + 1;
@@ -139,7 +139,7 @@ Result<QStringList> expandRangePatterns(const QString &text)
             if (!expandedValues)
                 return expandedValues;
             values += *expandedValues;
-            if (values.size() > kMaxRangeSize)
+            if (values.size() > kMaxExpandedValueCount)
                 return tooManyValuesError(patternStart);
         }
         patternStart = i + 1;

@@ -8,7 +8,7 @@
 namespace das {
 
 /// The maximum number of values that expandRangePatterns() returns.
-inline constexpr qsizetype kMaxRangeSize = 1000;
+inline constexpr qsizetype kMaxExpandedValueCount = 1000;
 
 /// Expands range patterns: "das[1-3].example.org" yields das1.example.org to das3.example.org.
 ///
@@ -16,8 +16,8 @@ inline constexpr qsizetype kMaxRangeSize = 1000;
 /// pattern has several brackets, the last one varies fastest. Patterns are separated by commas or
 /// whitespace, and empty text yields an empty list.
 ///
-/// Fails on a syntax error, a descending range or more than kMaxRangeSize values. The error message
-/// includes the character position.
+/// Fails on a syntax error, a descending range or more than kMaxExpandedValueCount values. The
+/// error message includes the character position.
 Result<QStringList> expandRangePatterns(const QString &text);
 
 } // namespace das

@@ -46,8 +46,8 @@ QString toDatabaseIdentifier(QString id)
 /// "node1" changes "dasnode1" but not "node10". Returns a null string if nothing was replaced.
 QString withWordSuffixReplaced(const QString &text, const QString &from, const QString &to)
 {
-    // If `from` is shorter than this, it must match a whole word, so that the node ID "a" does not
-    // match the end of "data".
+    // A search text with fewer characters than this must match a whole word. Otherwise, replacing
+    // the node ID "a" would also change the last letter of "data".
     constexpr qsizetype kMinPartialMatchLength = 3;
     const auto isAlphanumericAt = [&text](qsizetype position) {
         return position >= 0 && position < text.size() && text[position].isLetterOrNumber();
@@ -202,8 +202,9 @@ void fillNamesFromTemplate(const ClusterPlan &plan, const NodePlan &templateNode
         node.home = incrementedFolder(templateNode.home, 1);
     node.templateNodeId =
         templateNode.snapshot.isEmpty() ? templateNode.templateNodeId : templateNode.id;
-    // Derive any value that is still empty from the node's ID and address. Host names are never
-    // guessed by counting up ("web1" to "web2"), because that could name an unrelated host.
+    // Compute the values that are still empty, such as the host name, from this node's own ID and
+    // address. Incrementing the template's host name ("web1" to "web2") would be unsafe, because an
+    // unrelated host may have that name.
     fillDerivedValues(plan, node);
 }
 
