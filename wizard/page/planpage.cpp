@@ -28,7 +28,7 @@ constexpr qreal kTitleFontScale = 1.5;
 } // namespace
 
 PlanPage::PlanPage(PlanSession &session, const QString &stepId, const QString &subtitle)
-    : PlanPage(session, stepTitle(stepId), subtitle, stepKeys(stepId))
+    : PlanPage(session, stepTitle(stepId), subtitle, planKeysEditedByStep(stepId))
 {
 }
 
@@ -95,8 +95,8 @@ bool PlanPage::focusField(const QString &planKey)
 
 void PlanPage::focusInitialField()
 {
-    // Do not give the initial focus to an empty jar path field, because the Review page offers to
-    // download missing jars.
+    // Do not focus an empty field for a jar path, such as that of the JDBC driver. The user can
+    // leave it empty for now, because the Review page later offers to download the jar.
     const QStringList jarKeys = emptyJarSettingKeys(plan());
     QList<Issue> issues = missingValueIssues();
     issues.removeIf([&jarKeys](const Issue &issue) { return jarKeys.contains(issue.where); });
