@@ -24,7 +24,7 @@ namespace das {
 
 namespace {
 
-const QString kPackPathUndoMergeKey = u"source"_s;
+const QString kUndoMergeKeyForPackPath = u"source"_s;
 
 } // namespace
 
@@ -41,7 +41,7 @@ PackChoice::PackChoice(PlanPage &page, PlanSession &session) : m_page(page), m_s
     column->addWidget(m_packView);
     m_typingDelayTimer.setSingleShot(true);
     m_typingDelayTimer.setInterval(300ms);
-    connect(&m_typingDelayTimer, &QTimer::timeout, this, &PackChoice::inspectIfPathChanged);
+    connect(&m_typingDelayTimer, &QTimer::timeout, this, &PackChoice::inspectPackIfPathChanged);
     m_busyMessageDelayTimer.setSingleShot(true);
     m_busyMessageDelayTimer.setInterval(400ms);
     connect(&m_busyMessageDelayTimer, &QTimer::timeout, this,
@@ -49,7 +49,7 @@ PackChoice::PackChoice(PlanPage &page, PlanSession &session) : m_page(page), m_s
     connect(&session, &PlanSession::planReplaced, this, [this] { m_isOpeningPlan = true; });
     const auto onPlanChanged = [this] {
         if (!m_typingDelayTimer.isActive())
-            inspectIfPathChanged();
+            inspectPackIfPathChanged();
         m_isOpeningPlan = false;
     };
     connect(&session, &PlanSession::planChanged, this, onPlanChanged);
@@ -90,7 +90,7 @@ void PackChoice::load(const ClusterPlan &plan)
         m_pathEdit->setText(plan.source);
     }
     if (!m_typingDelayTimer.isActive())
-        inspectIfPathChanged();
+        inspectPackIfPathChanged();
     showInspectionState();
 }
 
@@ -110,7 +110,7 @@ QLayout *PackChoice::createPackPathRow()
     connect(m_pathEdit, &QLineEdit::textChanged, this, &PackChoice::onPathTyped);
     connect(m_pathEdit, &QLineEdit::editingFinished, this, [this] {
         if (m_typingDelayTimer.isActive())
-            inspectIfPathChanged();
+            inspectPackIfPathChanged();
         // Store the full path instead of "~/...", so that the plan still refers to the same pack
         // when another user opens it.
         if (plan().source.startsWith(u'~'))
@@ -153,7 +153,7 @@ void PackChoice::choosePack(const QString &path)
     m_session.endUndoMerging();
     m_inspectedPath.clear(); // Force a new inspection, even if the path is unchanged.
     setPackPath(QDir::cleanPath(path));
-    inspectIfPathChanged();
+    inspectPackIfPathChanged();
     m_pathEdit->setFocus(Qt::OtherFocusReason);
 }
 
@@ -168,10 +168,10 @@ void PackChoice::setPackPath(const QString &path)
 {
     m_session.update(
         tr("choice of the product pack"), [&](ClusterPlan &plan) { plan.source = path; },
-        kPackPathUndoMergeKey);
+        kUndoMergeKeyForPackPath);
 }
 
-void PackChoice::inspectIfPathChanged()
+void PackChoice::inspectPackIfPathChanged()
 {
     m_typingDelayTimer.stop();
     const QString path = m_session.resolvePath(plan().source);
@@ -217,7 +217,7 @@ void PackChoice::setPlanProduct(const QString &id)
 {
     m_session.update(
         tr("choice of the product pack"), [&id](ClusterPlan &plan) { changeProduct(plan, id); },
-        kPackPathUndoMergeKey);
+        kUndoMergeKeyForPackPath);
     if (!m_inspection->candidateProductIds.isEmpty()) {
         m_shouldUseDetectedProduct = false;
         startPackInspection();
@@ -243,8 +243,8 @@ void PackChoice::showInspectionState()
 QList<Issue> PackChoice::packIssues() const
 {
     QList<Issue> packIssues = m_session.issuesForSettings({u"source"_s});
-    // Remove the version mismatch issue ("pack.product"), because PackView already shows it in a
-    // separate panel.
+    // Remove the issue "pack.product", which says that the zip file contains a different product
+    // version than the plan expects. PackView already shows this mismatch in its own panel.
     packIssues.removeIf([](const Issue &issue) { return issue.id == "pack.product"_L1; });
     return packIssues;
 }

@@ -45,7 +45,7 @@ private:
     void onPathTyped(const QString &text);
     /// Starts detecting the version of the plan's product pack, unless the same path was inspected
     /// last time.
-    void inspectIfPathChanged();
+    void inspectPackIfPathChanged();
     void startPackInspection();
     void onInspectionFinished(const PackInspection &inspection);
     void setPlanProduct(const QString &id);
@@ -68,14 +68,15 @@ private:
     std::optional<PackInspection> m_inspection;
     /// Delivers the result of the most recent background inspection of the product pack.
     QFutureWatcher<PackInspection> m_inspectionWatcher;
-    /// The path of the product pack and the product ID that m_packView currently shows, joined by a
-    /// space. The view is rebuilt only when this text changes.
+    /// Identifies what m_packView currently shows: the path of the product pack, a space, and the
+    /// product ID. Comparing this text avoids rebuilding the view when nothing has changed.
     QString m_displayedPathAndProduct;
     /// Whether the plan switches to the product version that is detected in the pack. This is true
     /// if the user has just chosen the pack, and false if the pack came with an opened plan.
     bool m_shouldUseDetectedProduct = false;
-    /// True while a plan is being opened. The product pack's path then comes from that plan and not
-    /// from the user, so inspecting the pack must not change the plan's product version.
+    /// True while a saved plan is being opened. In that case, the wizard keeps the plan's product
+    /// version even if it detects a different version in the plan's product pack (the zip from
+    /// WSO2).
     bool m_isOpeningPlan = true;
 };
 

@@ -15,13 +15,12 @@ namespace das {
 struct PackInspection {
     /// The profile of the product version found in the pack, or nullptr if it is not recognised.
     const ProductProfile *profile = nullptr;
-    /// Information about the pack's files, used to validate the plan. It is std::nullopt if the
-    /// path does not exist. If the pack is unusable, PackInspectionResult::problem gives the
-    /// reason.
+    /// Information about the files in the product pack, which is used to validate the plan. It is
+    /// std::nullopt if the pack's path does not exist.
     std::optional<PackInspectionResult> result = {};
 
     // The reason why the product pack (the zip from WSO2) was not recognised as a supported product
-    // version. If the pack was recognised, this member and those below it are empty.
+    // version. It is empty if the pack was recognised.
     Issue problem = {};
     StepStatus status = {};
     QString reasonNotReady = {};
