@@ -12,8 +12,8 @@ namespace das {
 
 namespace {
 
-/// Returns the function that is run for each node to compute the diffs of the node's changed files.
-/// The results are appended to `preview`.
+/// Returns a function that computes the file diffs of one node and appends them to `preview`. The
+/// caller runs this function once for each node.
 NodeTask createNodeDiffTask(ClusterPreview &preview, const ChangeReview &review)
 {
     return [&preview, &review, maskedDiffs = NodeDiffCache(PasswordVisibility::Masked),
@@ -34,23 +34,25 @@ NodeTask createNodeDiffTask(ClusterPreview &preview, const ChangeReview &review)
     };
 }
 
-Result<ClusterPreview> computeClusterPreview(DeploymentInput work,
+Result<ClusterPreview> computeClusterPreview(DeploymentInput deploymentInput,
                                              const QStringList &replacedPasswords,
                                              const ProgressCallback &progress)
 {
-    const bool productPackExists = QFileInfo::exists(work.source);
+    const bool productPackExists = QFileInfo::exists(deploymentInput.source);
     const auto createChangeReview = [&] {
-        ChangeReview review(work, replacedPasswords);
+        ChangeReview review(deploymentInput, replacedPasswords);
         if (!productPackExists)
             review.selectNodesWithLocalFiles();
         return review;
     };
     ClusterPreview preview;
-    preview.passwords = choosePasswords(work, createChangeReview().sources(), replacedPasswords);
-    preview.bundlePasswords = productPackExists
-                                  ? choosePasswords(work, bundleSources(work), replacedPasswords)
-                                  : preview.passwords;
-    work.secrets = preview.passwords.secrets;
+    preview.passwords =
+        choosePasswords(deploymentInput, createChangeReview().sources(), replacedPasswords);
+    preview.bundlePasswords =
+        productPackExists
+            ? choosePasswords(deploymentInput, bundleSources(deploymentInput), replacedPasswords)
+            : preview.passwords;
+    deploymentInput.secrets = preview.passwords.secrets;
     const ChangeReview review = createChangeReview();
     return review.run([&] { return createNodeDiffTask(preview, review); }, progress)
         .map([&preview] { return preview; });
@@ -60,18 +62,19 @@ Result<ClusterPreview> computeClusterPreview(DeploymentInput work,
 
 DeploymentInput sessionDeploymentInput(const PlanSession &session)
 {
-    DeploymentInput work{session.plan(), session.secrets(),
-                         session.resolvePath(session.plan().source), session.profile(),
-                         session.filePath()};
-    work.draftId = session.openPlanId();
-    for (DatabaseConnection &connection : work.plan.connections)
+    DeploymentInput deploymentInput{session.plan(), session.secrets(),
+                                    session.resolvePath(session.plan().source), session.profile(),
+                                    session.filePath()};
+    deploymentInput.draftId = session.currentPlanId();
+    for (DatabaseConnection &connection : deploymentInput.plan.connections)
         connection.driverJar = session.resolvePath(connection.driverJar);
-    for (QString &jar : work.plan.deploymentSync.clientJars)
+    for (QString &jar : deploymentInput.plan.deploymentSync.clientJars)
         jar = session.resolvePath(jar);
-    work.plan.ssh.keyFile = session.resolvePath(work.plan.ssh.keyFile);
-    if (hasKeystoreFile(work.plan))
-        work.plan.security.keystore = session.resolvePath(work.plan.security.keystore);
-    return work;
+    deploymentInput.plan.ssh.keyFile = session.resolvePath(deploymentInput.plan.ssh.keyFile);
+    if (hasKeystoreFile(deploymentInput.plan))
+        deploymentInput.plan.security.keystore =
+            session.resolvePath(deploymentInput.plan.security.keystore);
+    return deploymentInput;
 }
 
 int ClusterPreview::fileCount() const
@@ -88,7 +91,7 @@ int ClusterPreview::changedNodeCount() const
         nodes, [](const NodePreview &node) { return !node.files.isEmpty(); }));
 }
 
-int ClusterPreview::movingNodeCount() const
+int ClusterPreview::nodeCountWithMovedFolder() const
 {
     return int(std::ranges::count_if(
         nodes, [](const NodePreview &node) { return node.move.has_value(); }));
@@ -104,13 +107,15 @@ int ClusterPreview::lineCount() const
     return count;
 }
 
-QFuture<Result<ClusterPreview>> computePreviewAsync(const DeploymentInput &work,
+QFuture<Result<ClusterPreview>> computePreviewAsync(const DeploymentInput &deploymentInput,
                                                     const QStringList &replacedPasswords)
 {
-    return QtConcurrent::run([work, replacedPasswords](QPromise<Result<ClusterPreview>> &promise) {
-        promise.addResult(computeClusterPreview(
-            work, replacedPasswords, [&promise](int /*node*/) { return !promise.isCanceled(); }));
-    });
+    return QtConcurrent::run(
+        [deploymentInput, replacedPasswords](QPromise<Result<ClusterPreview>> &promise) {
+            promise.addResult(
+                computeClusterPreview(deploymentInput, replacedPasswords,
+                                      [&promise](int /*node*/) { return !promise.isCanceled(); }));
+        });
 }
 
 } // namespace das

@@ -35,28 +35,29 @@ struct NodePreview {
 
 /// The changes that the next deployment will make to each node, in the order of the plan.
 ///
-/// A node's changes are found by comparison with its installation folder on this computer, a saved
-/// copy of its files, or the zip from WSO2. A node for which none of these exists is omitted.
+/// The planned files of a node are compared with its current files. These come from its
+/// installation folder on this computer, from a saved copy, or from the product zip. A node is
+/// omitted if none of these sources exists.
 struct ClusterPreview {
     QList<NodePreview> nodes;
     /// The passwords that were used to compute the file changes in `nodes`.
     DeploymentPasswords passwords;
-    /// The passwords to use when creating node bundles (zips for manual installation) or deploying
-    /// over SSH. They can differ from `passwords`, because bundles start from the zip from WSO2 or
-    /// a saved copy of the node's files, not from an installation folder on this computer.
+    /// The passwords for a deployment over SSH or with node bundles (zips for manual installation).
+    /// They can differ from `passwords`, which may include passwords that were read from
+    /// installation folders on this computer.
     DeploymentPasswords bundlePasswords;
 
     int fileCount() const;
     int changedNodeCount() const;
-    int movingNodeCount() const;
-    bool hasChanges() const { return fileCount() > 0 || movingNodeCount() > 0; }
+    int nodeCountWithMovedFolder() const;
+    bool hasChanges() const { return fileCount() > 0 || nodeCountWithMovedFolder() > 0; }
     int lineCount() const; ///< Returns the number of added and removed lines.
 };
 
 /// Computes in a worker thread which files the next deployment will change. `replacedPasswords`
-/// names the passwords for which the user's new value must overwrite the value on the nodes.
-/// Cancelling the future stops the work before the next node.
-QFuture<Result<ClusterPreview>> computePreviewAsync(const DeploymentInput &work,
+/// lists the passwords that the user wants to overwrite on the nodes. Cancelling the future stops
+/// the computation before the next node.
+QFuture<Result<ClusterPreview>> computePreviewAsync(const DeploymentInput &deploymentInput,
                                                     const QStringList &replacedPasswords);
 
 } // namespace das

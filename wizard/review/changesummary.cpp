@@ -90,8 +90,8 @@ void ChangeSummary::refresh()
              : !preview.hasChanges() ? u"ok"_s
                                      : QString(),
              pendingChangesHeadline(preview), values,
-             QStringList(restartSentence(preview)) + passwordSentences() +
-                 baselineSentences(preview));
+             QStringList(restartRequirementText(preview)) + describePasswordChanges() +
+                 describeComparisonBaselines(preview));
 }
 
 void ChangeSummary::showText(const QString &iconName, const QString &headline,
@@ -108,7 +108,7 @@ void ChangeSummary::showText(const QString &iconName, const QString &headline,
         announce(*m_headline, headline);
 }
 
-QStringList ChangeSummary::passwordSentences() const
+QStringList ChangeSummary::describePasswordChanges() const
 {
     const DeploymentPasswords &passwords = m_changes.preview().passwords;
     QStringList sentences;
@@ -132,7 +132,7 @@ QStringList ChangeSummary::passwordSentences() const
 void ChangeSummary::onPasswordButtonClicked()
 {
     if (!m_changes.replacedPasswords().isEmpty())
-        return m_changes.keepPasswords();
+        return m_changes.cancelPasswordReplacements();
     if (m_passwordChangePopover == nullptr)
         m_passwordChangePopover = new PasswordChange(m_session, &m_page);
     m_passwordChangePopover->open(m_passwordButton);

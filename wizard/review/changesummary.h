@@ -28,7 +28,7 @@ private:
     void refresh();
     void showText(const QString &iconName, const QString &headline, const QStringList &values,
                   const QStringList &notes);
-    QStringList passwordSentences() const;
+    QStringList describePasswordChanges() const;
     void onPasswordButtonClicked();
 
     PlanPage &m_page;

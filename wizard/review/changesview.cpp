@@ -64,9 +64,9 @@ void ChangesView::goToNextChange(bool forward)
 {
     const int next = m_diffView->currentChange() + (forward ? 1 : -1);
     if (m_selectedFileIndex >= 0 && next >= 0 && next < m_diffView->changeCount())
-        return m_diffView->setCurrentChange(next);
-    if (m_tree->goToNeighbourFile(m_selectedNodeIndex, m_selectedFileIndex, forward) && !forward)
-        m_diffView->setCurrentChange(m_diffView->changeCount() - 1);
+        return m_diffView->setCurrentHunkIndex(next);
+    if (m_tree->selectAdjacentFile(m_selectedNodeIndex, m_selectedFileIndex, forward) && !forward)
+        m_diffView->setCurrentHunkIndex(m_diffView->changeCount() - 1);
 }
 
 void ChangesView::hideEvent(QHideEvent *event)
@@ -168,8 +168,7 @@ QWidget *ChangesView::createDiffPane()
     m_diffView = new DiffView;
     m_diffView->setObjectName(u"changesDiff"_s);
     m_diffView->setAccessibleName(tr("Changes in the file"));
-    connect(m_diffView, &DiffView::currentChangeChanged, this,
-            &ChangesView::updateChangeNumberLabel);
+    connect(m_diffView, &DiffView::currentHunkChanged, this, &ChangesView::updateChangeNumberLabel);
     layout->addWidget(m_diffView, 1);
     return pane;
 }
@@ -228,7 +227,7 @@ void ChangesView::showSelectedFileDiff()
         {m_showPasswordsCheckBox->isChecked() ? file.unmaskedDiff : file.masked.unified,
          file.masked.addedLineCount, file.masked.removedLineCount});
     if (sender() == m_showPasswordsCheckBox && change > 0)
-        m_diffView->setCurrentChange(change);
+        m_diffView->setCurrentHunkIndex(change);
 }
 
 void ChangesView::updateChangeNumberLabel()

@@ -63,7 +63,7 @@ QStringList describeChanges(const NodePreview &node)
             continue;
         }
         for (const Change &edit : file.change.changes) {
-            const QString title = editTitle(edit.editId);
+            const QString title = changedSettingTitle(edit.editId);
             const QString difference = valueDifferenceText(edit);
             texts.append(difference.isEmpty() ? Text::tr("%1 in %2").arg(title, fileName)
                                               : Text::tr("%1: %2").arg(title, difference));
@@ -108,7 +108,7 @@ QString describeComparisonBaseline(DiffBaseline baseline)
 
 } // namespace
 
-QString editTitle(const QString &editId)
+QString changedSettingTitle(const QString &editId)
 {
     if (editId.endsWith("Db.url"_L1))
         return Text::tr("JDBC URL");
@@ -123,8 +123,9 @@ QString editTitle(const QString &editId)
 
 QString pendingChangesHeadline(const ClusterPreview &preview)
 {
-    if (preview.fileCount() == 0 && preview.movingNodeCount() > 0)
-        return Text::tr("%n nodes will move to new folders", nullptr, preview.movingNodeCount());
+    if (preview.fileCount() == 0 && preview.nodeCountWithMovedFolder() > 0)
+        return Text::tr("%n nodes will move to new folders", nullptr,
+                        preview.nodeCountWithMovedFolder());
     if (preview.fileCount() == 0)
         return Text::tr("No pending changes");
     return Text::tr("%1 on %2 will change", "28 files, 7 nodes")
@@ -162,7 +163,7 @@ QStringList changedValueLines(const ClusterPreview &preview)
     return lines;
 }
 
-QString restartSentence(const ClusterPreview &preview)
+QString restartRequirementText(const ClusterPreview &preview)
 {
     QList<EditEffect> effects;
     for (const NodePreview &node : preview.nodes) {
@@ -177,14 +178,14 @@ QString restartSentence(const ClusterPreview &preview)
     if (effects.contains(EditEffect::SplitsCluster))
         return Text::tr("Running servers must restart, and servers with the old and the new values "
                         "do not form one cluster.");
-    if (preview.movingNodeCount() > 0)
+    if (preview.nodeCountWithMovedFolder() > 0)
         return Text::tr("The server of a node stops while it moves, one node at a time.");
     if (effects.contains(EditEffect::NeedsRestart))
         return Text::tr("Running servers must restart to use the new values.");
     return effects.isEmpty() ? QString() : Text::tr("Running servers need no restart.");
 }
 
-QStringList baselineSentences(const ClusterPreview &preview)
+QStringList describeComparisonBaselines(const ClusterPreview &preview)
 {
     QStringList sentences;
     for (const NodePreview &node : preview.nodes)

@@ -8,7 +8,7 @@
 namespace das {
 
 /// Returns the display name of a changed setting, such as "Auto commit" for "sync.autoCommit".
-QString editTitle(const QString &editId);
+QString changedSettingTitle(const QString &editId);
 
 /// Returns "No pending changes" or a text such as "28 files on 7 nodes will change".
 QString pendingChangesHeadline(const ClusterPreview &preview);
@@ -20,10 +20,10 @@ QStringList changedValueLines(const ClusterPreview &preview);
 
 /// Returns a sentence that tells the user whether running servers must restart for the pending
 /// changes to take effect. It is empty if only nodes that were never configured will change.
-QString restartSentence(const ClusterPreview &preview);
+QString restartRequirementText(const ClusterPreview &preview);
 
 /// Returns sentences that tell the user what the plan was compared with, such as "Compared with the
 /// last deployment from this computer."
-QStringList baselineSentences(const ClusterPreview &preview);
+QStringList describeComparisonBaselines(const ClusterPreview &preview);
 
 } // namespace das

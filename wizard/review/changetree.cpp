@@ -40,10 +40,10 @@ public:
     }
     /// Draws `text`, elided if necessary, at the left end of the remaining free space.
     void drawLeft(const QString &text, const QFont &font, const QColor &colour,
-                  Qt::TextElideMode elision = Qt::ElideMiddle)
+                  Qt::TextElideMode elideMode = Qt::ElideMiddle)
     {
         const QFontMetrics metrics(font);
-        const QString visibleText = metrics.elidedText(text, elision, m_freeRect.width());
+        const QString visibleText = metrics.elidedText(text, elideMode, m_freeRect.width());
         draw(visibleText, m_freeRect, font, colour);
         m_freeRect.setLeft(m_freeRect.left() + metrics.horizontalAdvance(visibleText) +
                            Grid(m_option.font).lines(1.0 / 2));
@@ -155,7 +155,7 @@ void ChangeTree::goToFirstFile()
     setCurrentIndex(isFile ? top : m_changes.index(0, 0, top));
 }
 
-bool ChangeTree::goToNeighbourFile(int node, int file, bool forward)
+bool ChangeTree::selectAdjacentFile(int node, int file, bool forward)
 {
     QModelIndex index = currentIndex();
     if (!index.isValid())

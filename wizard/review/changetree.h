@@ -19,9 +19,10 @@ public:
     void search(const QString &text);
     /// Selects the first file in the tree.
     void goToFirstFile();
-    /// Selects the next row (or the previous one, if `forward` is false) that belongs to another
-    /// file than the one with the indexes `node` and `file`. Returns false if there is no such row.
-    bool goToNeighbourFile(int node, int file, bool forward);
+    /// Selects the first row of the next file in the tree, or a row of the previous file if
+    /// `forward` is false. The indexes `node` and `file` identify the current file. Returns false
+    /// if there is no further file.
+    bool selectAdjacentFile(int node, int file, bool forward);
 
 private:
     ChangeTreeModel &m_changes;

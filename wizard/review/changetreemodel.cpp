@@ -228,7 +228,7 @@ QString ChangeTreeModel::titleText(const Row &row) const
     if (row.kind == Kind::File)
         return filePreviewForRow(row).change.path.section(u'/', -1);
     const Change &change = settingChangeForRow(row);
-    const QString name = editTitle(change.editId);
+    const QString name = changedSettingTitle(change.editId);
     const QString value = change.after.contains(u'\n') ? QString() : change.after;
     const bool canShowValue = !value.isEmpty() && !value.startsWith(u'<') && !change.secret;
     return canShowValue ? name + u": "_s + value : name;

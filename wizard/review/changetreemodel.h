@@ -21,7 +21,8 @@ public:
         KindRole = Qt::UserRole,
         DetailRole, ///< The folder of a file, or the reason for a change.
         CountRole,  ///< The text at the right edge, such as "13 files" or "+7 −7".
-        /// The index of the row's node. If the row stands for several nodes, this is the first.
+        /// The item data role for the index of the cluster node that a tree row describes. If the
+        /// row describes several nodes, the index is that of the first node.
         NodeRole,
         FileRole, ///< The index of the file within its node, or -1 for a node row.
         LineRole, ///< The line number of a change in the new file, or 0.
@@ -45,8 +46,8 @@ public:
 private:
     struct Row {
         Kind kind = Kind::Node;
-        /// The index into ClusterPreview::nodes. If the row stands for several nodes, this is the
-        /// first.
+        /// The index of this row's cluster node in ClusterPreview::nodes. If the row describes
+        /// several nodes, the index is that of the first node.
         int node = 0;
         int file = -1;
         int change = -1;

@@ -15,7 +15,7 @@ namespace das {
 
 namespace {
 
-constexpr int kCurrentChangeBarWidth = 3;
+constexpr int kCurrentHunkBarWidth = 3;
 
 /// Replaces the asterisks of masked passwords in `text` with bullets.
 QString withPasswordBullets(QString text)
@@ -54,8 +54,8 @@ void DiffView::show(const FileDiff &diff)
     setPlainText(texts.join(u'\n'));
     updateGutterGeometry();
     highlightChangedLines();
-    m_currentChangeIndex = -1;
-    setCurrentChange(m_changes.isEmpty() ? -1 : 0);
+    m_currentHunkIndex = -1;
+    setCurrentHunkIndex(m_changes.isEmpty() ? -1 : 0);
 }
 
 void DiffView::showNote(const QString &text)
@@ -64,26 +64,27 @@ void DiffView::showNote(const QString &text)
     setPlainText(text);
 }
 
-void DiffView::setCurrentChange(int change)
+void DiffView::setCurrentHunkIndex(int change)
 {
-    m_currentChangeIndex = change >= 0 && change < changeCount() ? change : -1;
-    if (m_currentChangeIndex >= 0) {
-        const ChangedRowRange &span = m_changes[m_currentChangeIndex];
-        // Scroll so that the heading and the context lines above the change stay visible.
+    m_currentHunkIndex = change >= 0 && change < changeCount() ? change : -1;
+    if (m_currentHunkIndex >= 0) {
+        const ChangedRowRange &span = m_changes[m_currentHunkIndex];
+        // Scroll to four lines above the change, so that the heading of the diff hunk and its
+        // context lines stay visible.
         const QTextBlock top = document()->findBlockByNumber(std::max(0, span.first - 4));
         verticalScrollBar()->setValue(top.firstLineNumber());
         setTextCursor(QTextCursor(document()->findBlockByNumber(span.first)));
     }
     m_gutter->update();
-    emit currentChangeChanged(m_currentChangeIndex);
+    emit currentHunkChanged(m_currentHunkIndex);
 }
 
-void DiffView::goToLine(int lineAfter)
+void DiffView::goToLine(int lineNumberInNewFile)
 {
     for (int i = 0; i < changeCount(); ++i) {
         for (int row = m_changes[i].first; row <= m_changes[i].last; ++row) {
-            if (m_rows[row].after >= lineAfter)
-                return setCurrentChange(i);
+            if (m_rows[row].newLineNumber >= lineNumberInNewFile)
+                return setCurrentHunkIndex(i);
         }
     }
 }
@@ -115,37 +116,38 @@ void DiffView::setRows(const FileDiff &diff)
 {
     m_rows.clear();
     m_changes.clear();
-    m_currentChangeIndex = -1;
-    Row next;
+    m_currentHunkIndex = -1;
+    Row nextRow;
     for (const QStringView line : QStringTokenizer(diff.unified, u'\n')) {
         if (line.startsWith(u'@'))
-            addHeading(line, next);
+            addHeading(line, nextRow);
         else if (!m_changes.isEmpty() && !line.isEmpty() && !line.startsWith(u'\\'))
-            addLine(line, next); // File headers and "No newline" notes are not shown.
+            // The condition skips the file header and the "\ No newline at end of file" notes.
+            addLine(line, nextRow);
     }
 }
 
 /// Parses `hunkHeader`, the "@@ -1,3 +1,4 @@" line of a unified diff, and adds a heading row such
-/// as "Lines 1 to 4". Stores the hunk's first old and new line number in `next`.
-void DiffView::addHeading(QStringView hunkHeader, Row &next)
+/// as "Lines 1 to 4". Stores the hunk's first old and new line number in `nextRow`.
+void DiffView::addHeading(QStringView hunkHeader, Row &nextRow)
 {
     static const QRegularExpression hunkHeaderPattern(
         uR"(^@@ -(\d+)(?:,(\d+))? \+(\d+)(?:,(\d+))? @@)"_s);
     const QRegularExpressionMatch match = hunkHeaderPattern.match(hunkHeader);
-    next.before = match.captured(1).toInt();
-    next.after = match.captured(3).toInt();
+    nextRow.oldLineNumber = match.captured(1).toInt();
+    nextRow.newLineNumber = match.captured(3).toInt();
     // The heading shows line numbers of the new file, or of the old file if the file is deleted.
-    const int first = next.after > 0 ? next.after : next.before;
-    const int lineCountCaptureGroup = next.after > 0 ? 4 : 2;
-    const int lineCountAfterFirstLine = match.hasCaptured(lineCountCaptureGroup)
-                                            ? match.captured(lineCountCaptureGroup).toInt() - 1
-                                            : 0;
-    m_rows.append({RowKind::Heading, 0, 0,
-                   tr("Lines %1 to %2").arg(first).arg(first + lineCountAfterFirstLine)});
+    const int first = nextRow.newLineNumber > 0 ? nextRow.newLineNumber : nextRow.oldLineNumber;
+    const int lineCountCaptureGroup = nextRow.newLineNumber > 0 ? 4 : 2;
+    const int lastLineOffset = match.hasCaptured(lineCountCaptureGroup)
+                                   ? match.captured(lineCountCaptureGroup).toInt() - 1
+                                   : 0;
+    m_rows.append(
+        {RowKind::Heading, 0, 0, tr("Lines %1 to %2").arg(first).arg(first + lastLineOffset)});
     m_changes.append({-1, -1});
 }
 
-void DiffView::addLine(QStringView line, Row &next)
+void DiffView::addLine(QStringView line, Row &nextRow)
 {
     const RowKind kind = line.startsWith(u'+')   ? RowKind::Added
                          : line.startsWith(u'-') ? RowKind::Removed
@@ -157,8 +159,8 @@ void DiffView::addLine(QStringView line, Row &next)
     }
     if (line.endsWith(u'\r'))
         line.chop(1);
-    m_rows.append({kind, kind == RowKind::Added ? 0 : next.before++,
-                   kind == RowKind::Removed ? 0 : next.after++,
+    m_rows.append({kind, kind == RowKind::Added ? 0 : nextRow.oldLineNumber++,
+                   kind == RowKind::Removed ? 0 : nextRow.newLineNumber++,
                    withPasswordBullets(line.sliced(1).toString())});
 }
 
@@ -194,7 +196,8 @@ void DiffView::highlightChangedLines()
     setExtraSelections(m_highlightSelections);
 }
 
-/// Highlights the changed words by pairing the nth removed line with the nth added line.
+/// Highlights the changed words in the diff rows from `first` up to, but excluding, `end`. The
+/// first removed line is compared with the first added line, the second with the second, and so on.
 void DiffView::highlightChangedWords(int first, int end)
 {
     int middle = first;
@@ -247,14 +250,14 @@ int DiffView::lineNumberWidth() const
 {
     int highestLineNumber = 99;
     for (const Row &row : m_rows)
-        highestLineNumber = std::max({highestLineNumber, row.before, row.after});
+        highestLineNumber = std::max({highestLineNumber, row.oldLineNumber, row.newLineNumber});
     return fontMetrics().horizontalAdvance(QString::number(highestLineNumber)) +
            2 * Grid(this).chars(0.8);
 }
 
 int DiffView::gutterWidth() const
 {
-    return kCurrentChangeBarWidth + 2 * lineNumberWidth() + Grid(this).chars(2);
+    return kCurrentHunkBarWidth + 2 * lineNumberWidth() + Grid(this).chars(2);
 }
 
 void DiffView::updateGutterGeometry()
@@ -281,7 +284,7 @@ void DiffView::paintGutter(const QRect &dirty) const
                            blockBoundingRect(block).height());
     }
     painter.setPen(hairlineColour(palette(), QPalette::Base));
-    const int edge = kCurrentChangeBarWidth + 2 * lineNumberWidth();
+    const int edge = kCurrentHunkBarWidth + 2 * lineNumberWidth();
     painter.drawLine(edge, dirty.top(), edge, dirty.bottom());
 }
 
@@ -294,23 +297,25 @@ void DiffView::paintGutterRow(QPainter &painter, const QRect &row, int number) c
     else if (isChange(line.kind))
         painter.fillRect(
             row, diffColour(isAdded ? DiffColour::AddedLine : DiffColour::RemovedLine, palette()));
-    if (m_currentChangeIndex >= 0 && number >= m_changes[m_currentChangeIndex].first &&
-        number <= m_changes[m_currentChangeIndex].last)
-        painter.fillRect(0, row.top(), kCurrentChangeBarWidth, row.height(),
+    if (m_currentHunkIndex >= 0 && number >= m_changes[m_currentHunkIndex].first &&
+        number <= m_changes[m_currentHunkIndex].last)
+        painter.fillRect(0, row.top(), kCurrentHunkBarWidth, row.height(),
                          palette().color(QPalette::Highlight));
     const int width = lineNumberWidth();
-    QRect cell(kCurrentChangeBarWidth, row.top(), width - Grid(this).chars(0.8),
+    QRect cell(kCurrentHunkBarWidth, row.top(), width - Grid(this).chars(0.8),
                fontMetrics().height());
     painter.setPen(secondaryTextColour(palette(), QPalette::Base));
-    if (line.before > 0)
-        painter.drawText(cell, Qt::AlignRight | Qt::AlignVCenter, QString::number(line.before));
+    if (line.oldLineNumber > 0)
+        painter.drawText(cell, Qt::AlignRight | Qt::AlignVCenter,
+                         QString::number(line.oldLineNumber));
     cell.translate(width, 0);
-    if (line.after > 0)
-        painter.drawText(cell, Qt::AlignRight | Qt::AlignVCenter, QString::number(line.after));
+    if (line.newLineNumber > 0)
+        painter.drawText(cell, Qt::AlignRight | Qt::AlignVCenter,
+                         QString::number(line.newLineNumber));
     if (!isChange(line.kind))
         return;
     painter.setPen(isAdded ? successColour(palette()) : severityColour(Severity::Error, palette()));
-    const QRect plusMinusRect(kCurrentChangeBarWidth + 2 * width, row.top(), Grid(this).chars(2),
+    const QRect plusMinusRect(kCurrentHunkBarWidth + 2 * width, row.top(), Grid(this).chars(2),
                               cell.height());
     painter.drawText(plusMinusRect, Qt::AlignCenter, isAdded ? u"+"_s : u"\u2212"_s);
 }

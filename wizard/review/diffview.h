@@ -19,15 +19,15 @@ public:
     void showNote(const QString &text);
 
     int changeCount() const { return int(m_changes.size()); }
-    /// Returns the zero-based index of the current change, or -1 if there is none.
-    int currentChange() const { return m_currentChangeIndex; }
-    void setCurrentChange(int change);
-    /// Scrolls to the block of changed lines that contains line number `lineAfter` of the new file.
-    /// If that line is unchanged, scrolls to the next block of changed lines.
-    void goToLine(int lineAfter);
+    /// Returns the zero-based index of the selected hunk of the diff, or -1 if none is selected.
+    int currentChange() const { return m_currentHunkIndex; }
+    void setCurrentHunkIndex(int change);
+    /// Scrolls to the block of changed lines that contains line number `lineNumberInNewFile` of the
+    /// new file. If that line is unchanged, scrolls to the next block of changed lines.
+    void goToLine(int lineNumberInNewFile);
 
 signals:
-    void currentChangeChanged(int change);
+    void currentHunkChanged(int change);
 
 protected:
     void resizeEvent(QResizeEvent *event) override;
@@ -39,8 +39,8 @@ private:
     /// One displayed line of the diff.
     struct Row {
         RowKind kind = RowKind::Context;
-        int before = 0; ///< The line number in the old file, or 0 if there is none.
-        int after = 0;  ///< The line number in the new file, or 0 if there is none.
+        int oldLineNumber = 0; ///< The line number in the old file, or 0 if there is none.
+        int newLineNumber = 0; ///< The line number in the new file, or 0 if there is none.
         QString text;
     };
     /// The indexes of the first and last added or removed row in one hunk (section) of the diff.
@@ -54,8 +54,8 @@ private:
         return kind == RowKind::Removed || kind == RowKind::Added;
     }
     void setRows(const FileDiff &diff);
-    void addHeading(QStringView hunkHeader, Row &next);
-    void addLine(QStringView line, Row &next);
+    void addHeading(QStringView hunkHeader, Row &nextRow);
+    void addLine(QStringView line, Row &nextRow);
     void highlightChangedLines();
     void highlightChangedWords(int first, int end);
     void highlightRows(int first, int last, const QColor &colour);
@@ -72,7 +72,7 @@ private:
     QList<QTextEdit::ExtraSelection> m_highlightSelections;
     /// The strip to the left of the text that shows the line numbers and the plus and minus signs.
     QWidget *m_gutter;
-    int m_currentChangeIndex = -1;
+    int m_currentHunkIndex = -1;
 };
 
 } // namespace das

@@ -37,7 +37,7 @@ void PlannedChanges::request()
 {
     // Create the cluster's key pair if it is still missing. The call is queued, because it may edit
     // the plan, which must not happen in the middle of an undo or redo.
-    QMetaObject::invokeMethod(&ClusterKeys::of(m_session), &ClusterKeys::createIfPending,
+    QMetaObject::invokeMethod(&ClusterKeys::of(m_session), &ClusterKeys::createKeyPairIfMissing,
                               Qt::QueuedConnection);
     if (m_state != State::Outdated)
         return;
@@ -61,7 +61,7 @@ void PlannedChanges::replacePassword(const QString &name)
     invalidate();
 }
 
-void PlannedChanges::keepPasswords()
+void PlannedChanges::cancelPasswordReplacements()
 {
     m_replacementPasswords.clear();
     invalidate();
@@ -69,10 +69,10 @@ void PlannedChanges::keepPasswords()
 
 DeploymentInput PlannedChanges::bundleInput() const
 {
-    DeploymentInput work = sessionDeploymentInput(m_session);
+    DeploymentInput deploymentInput = sessionDeploymentInput(m_session);
     if (m_state == State::Ready)
-        work.secrets = m_preview.bundlePasswords.secrets;
-    return work;
+        deploymentInput.secrets = m_preview.bundlePasswords.secrets;
+    return deploymentInput;
 }
 
 void PlannedChanges::invalidate()
@@ -98,11 +98,11 @@ void PlannedChanges::finish()
     emit changed();
 }
 
-void PlannedChanges::setPreviewError(const Error &error, const QString &where)
+void PlannedChanges::setPreviewError(const Error &error, const QString &settingPath)
 {
     m_error = error;
-    const QString step = stepForPlanKey(where);
-    m_stepToFix = step.isEmpty() ? u"start"_s : step;
+    const QString step = stepForPlanKey(settingPath);
+    m_stepIdForFixingError = step.isEmpty() ? u"start"_s : step;
     m_state = State::NotPossible;
     emit changed();
 }

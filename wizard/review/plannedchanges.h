@@ -30,7 +30,7 @@ public:
     /// that the user has entered. This is cancelled if the user edits the password again.
     void replacePassword(const QString &name);
     /// Cancels all password replacements, so that the nodes keep their passwords.
-    void keepPasswords();
+    void cancelPasswordReplacements();
     QStringList replacedPasswords() const { return m_replacementPasswords.keys(); }
 
     State state() const { return m_state; }
@@ -43,7 +43,7 @@ public:
     const Error &error() const { return m_error; }
     /// Returns the ID of the wizard page, such as "start", on which the user can correct the
     /// problem that error() reports.
-    const QString &stepToFix() const { return m_stepToFix; }
+    const QString &stepToFix() const { return m_stepIdForFixingError; }
 
 signals:
     void changed();
@@ -51,7 +51,7 @@ signals:
 private:
     explicit PlannedChanges(PlanSession &session);
     void finish();
-    void setPreviewError(const Error &error, const QString &where);
+    void setPreviewError(const Error &error, const QString &settingPath);
 
     PlanSession &m_session;
     /// Delivers the result of the latest background computation of the file changes.
@@ -64,7 +64,7 @@ private:
     /// its relative paths change their meaning, so the changes must be computed again.
     QString m_planFile;
     Error m_error;
-    QString m_stepToFix;
+    QString m_stepIdForFixingError;
 };
 
 } // namespace das

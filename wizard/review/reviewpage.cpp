@@ -19,16 +19,16 @@ ReviewPage::ReviewPage(PlanSession &session)
       m_changes(PlannedChanges::of(session)),
       m_drawing(new PlanDrawing(session, *this)),
       m_changesView(new ChangesView(m_changes)),
-      m_diffButton(newButton({}, u"showChangesButton"_s))
+      m_toggleDiffButton(newButton({}, u"showChangesButton"_s))
 {
     headerButtonLayout()->addWidget(createMissingDriversRow(), 0, Qt::AlignBottom);
     auto *summary = new ChangeSummary(*this, session);
-    summary->addButton(m_diffButton);
+    summary->addButton(m_toggleDiffButton);
     body()->addWidget(summary);
     body()->addWidget(m_drawing, 1);
     body()->addWidget(m_changesView, 1);
     setDiffShown(false);
-    connect(m_diffButton, &QPushButton::clicked, this,
+    connect(m_toggleDiffButton, &QPushButton::clicked, this,
             [this] { setDiffShown(m_changesView->isHidden()); });
     connect(&m_changes, &PlannedChanges::changed, this, &ReviewPage::handlePendingChanges);
     connect(&session, &PlanSession::planReplaced, this, [this] { setDiffShown(false); });
@@ -113,7 +113,7 @@ void ReviewPage::handlePendingChanges()
         m_changes.request();
     if (m_changes.state() == Ready || m_changes.state() == NotPossible) {
         const bool hasDiff = m_changes.preview().fileCount() > 0;
-        m_diffButton->setVisible(hasDiff);
+        m_toggleDiffButton->setVisible(hasDiff);
         if (!hasDiff)
             setDiffShown(false);
     }
@@ -124,7 +124,7 @@ void ReviewPage::setDiffShown(bool isShown)
 {
     m_drawing->setVisible(!isShown);
     m_changesView->setVisible(isShown);
-    m_diffButton->setText(isShown ? tr("&Show drawing") : tr("&Show changes"));
+    m_toggleDiffButton->setText(isShown ? tr("&Show drawing") : tr("&Show changes"));
 }
 
 } // namespace das

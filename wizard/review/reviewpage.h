@@ -36,7 +36,7 @@ private:
     PlannedChanges &m_changes;
     PlanDrawing *m_drawing;
     ChangesView *m_changesView;
-    QPushButton *m_diffButton;
+    QPushButton *m_toggleDiffButton;
     QLabel *m_missingDriversLabel = nullptr;
 };
 
