@@ -46,7 +46,7 @@ ClusterKeys::ClusterKeys(PlanSession &session) : QObject(&session), m_session(se
     scheduleInspectionIfChanged();
 }
 
-void ClusterKeys::createIfPending()
+void ClusterKeys::createKeyPairIfMissing()
 {
     if (m_session.plan().security.keystore != kKeystoreToBeCreated || m_isBusy ||
         !m_errorText.isEmpty())
@@ -59,14 +59,15 @@ void ClusterKeys::createIfPending()
     const QString password = m_session.secrets().value(kKeystorePasswordName);
     if (!m_createdKeystorePath.isEmpty() &&
         hasJksPassword(readRegularFile(m_createdKeystorePath).value_or(QByteArray()), password))
-        // The keystore already exists, but the user has undone the edit that added it to the plan.
+        // This session has already created a keystore file, but the user has since removed its path
+        // from the plan, for example with Undo. Reuse that file instead of creating another.
         storeKeystoreInPlan(m_createdKeystorePath);
     else if (!m_session.filePath().isEmpty() &&
              std::ranges::none_of(issues, isNodeOrPublicNameError))
-        provideKeystore(CertificateRenewal::Keep);
+        createOrRenewKeystore(CertificateRenewal::Keep);
 }
 
-void ClusterKeys::provideKeystore(CertificateRenewal renewal)
+void ClusterKeys::createOrRenewKeystore(CertificateRenewal renewal)
 {
     if (m_isBusy)
         return;
@@ -77,7 +78,8 @@ void ClusterKeys::provideKeystore(CertificateRenewal renewal)
     if (!hasKeystoreFile(m_session.plan()) && !m_session.secrets().contains(kKeystorePasswordName))
         m_session.setSecret(kKeystorePasswordName, generatePassword());
     emit changed();
-    // A keystore is useless without its password, so the password is saved first.
+    // Save the keystore's password before creating the keystore. If the password were lost, nobody
+    // could open the keystore.
     passwords.saveThenCall([self = QPointer(this), renewal](const Result<> &saved) {
         if (!self.isNull() && saved)
             self->startKeytool(renewal);

@@ -21,17 +21,17 @@ public:
     /// Returns the instance for `session`, creating it on first use. The session owns it.
     static ClusterKeys &of(PlanSession &session);
 
-    /// Creates the cluster's key pair if the plan asks for one that does not exist yet. Waits until
-    /// the plan is saved and its nodes have no errors, because the certificate contains their
-    /// names.
-    void createIfPending();
+    /// Creates the cluster's key pair if the plan asks for one that does not exist yet. This is
+    /// postponed while the plan has no file or its nodes have errors, because the keystore is
+    /// stored next to the plan file and the certificate contains the names of the nodes.
+    void createKeyPairIfMissing();
     /// Creates the cluster's keystore, or renews its certificate if `renewal` says so, by running
     /// keytool in a worker thread. The keystore password is saved first, and the keystore's path is
     /// stored in the plan afterwards.
-    void provideKeystore(CertificateRenewal renewal);
+    void createOrRenewKeystore(CertificateRenewal renewal);
 
     bool isBusy() const { return m_isBusy; }
-    /// Returns why the last call of provideKeystore() has failed, or an empty string.
+    /// Returns why the last call of createOrRenewKeystore() has failed, or an empty string.
     const QString &errorText() const { return m_errorText; }
     /// Returns a message if the cluster's key pair is not ready, which blocks a deployment. Returns
     /// an empty string otherwise.
@@ -54,8 +54,9 @@ private:
     QString m_createdKeystorePath; ///< The keystore that was created for the open plan, if any.
     QString m_inspectedKeystorePath;
     QString m_inspectedKeystorePassword;
-    QString m_keystorePathBeforeKeytoolRun; ///< The plan's keystore setting when provideKeystore()
-                                            ///< was called.
+    /// The keystore path that the plan had when keytool was started. If the user changes the path
+    /// while keytool runs, the new keystore is not stored in the plan.
+    QString m_keystorePathBeforeKeytoolRun;
     QString m_errorText;
     bool m_isBusy = false;
     QTimer m_inspectionDelayTimer;

@@ -70,8 +70,9 @@ QString deriveSparkSymbolicLink(const ClusterPlan &plan)
 }
 
 /// Calls `visit` for each cluster-wide setting that has a computed default, such as the HDFS URL.
-/// `visit` receives two functions: one accesses the setting, and the other computes the default.
-/// The order matters, because a default may depend on an earlier setting.
+/// `visit` receives an accessor for the setting and a function that computes its default. The
+/// settings are visited in dependency order, because one default may be computed from another
+/// setting.
 void forEachDerivedClusterSetting(const auto &visit)
 {
     visit(
@@ -125,12 +126,14 @@ void fillDerivedValues(const ClusterPlan &plan, NodePlan &node)
     });
 }
 
-void updateDerivedValues(const ClusterPlan &before, ClusterPlan &after, bool mayChangeHomePaths)
+void updateDerivedValues(const ClusterPlan &before, ClusterPlan &after,
+                         bool mayChangeInstallationFolders)
 {
-    const bool hasOutgrownMinimumHa = before.pattern == Pattern::MinimumHa &&
-                                      after.pattern == before.pattern && before.nodes.size() <= 2 &&
-                                      after.nodes.size() > 2;
-    if (const ProductProfile *profile = hasOutgrownMinimumHa ? profileById(after.product) : nullptr;
+    const bool hasTooManyNodesForMinimumHa = before.pattern == Pattern::MinimumHa &&
+                                             after.pattern == before.pattern &&
+                                             before.nodes.size() <= 2 && after.nodes.size() > 2;
+    if (const ProductProfile *profile =
+            hasTooManyNodesForMinimumHa ? profileById(after.product) : nullptr;
         profile != nullptr && profile->patterns.contains(Pattern::Custom))
         after.pattern = Pattern::Custom;
     forEachDerivedClusterSetting([&](auto settingAccessor, auto computeDefault) {
@@ -143,11 +146,14 @@ void updateDerivedValues(const ClusterPlan &before, ClusterPlan &after, bool may
     for (qsizetype i = 0; i < std::min(before.nodes.size(), after.nodes.size()); ++i) {
         const NodePlan &oldNode = before.nodes[i];
         NodePlan node = std::as_const(after).nodes[i];
+        // If nodes were added or removed, a different ID at the same index means a different node
+        // rather than a renamed one. Leave its values alone.
         if (node.id != oldNode.id && !isNodeCountUnchanged)
-            continue; // A node was added or removed, so index i now refers to a different node.
+            continue;
         forEachDerivedNodeSetting([&](auto member, auto computeDefault) {
-            const bool mayUpdateMember = mayChangeHomePaths || member != &NodePlan::home;
-            if (mayUpdateMember && node.*member == oldNode.*member &&
+            const bool mayUpdateNodeSetting =
+                mayChangeInstallationFolders || member != &NodePlan::home;
+            if (mayUpdateNodeSetting && node.*member == oldNode.*member &&
                 oldNode.*member == computeDefault(before, oldNode))
                 node.*member = computeDefault(after, node);
         });

@@ -10,18 +10,19 @@
 
 namespace das {
 
-/// The Hazelcast cluster domain of a new plan. When the plan is first saved, this default is
-/// replaced with a domain that is based on the file name.
-inline constexpr QLatin1StringView kNewPlanDomain{"wso2.das.domain"};
+/// The default Hazelcast clustering domain of a new plan. It is replaced with a domain based on the
+/// cluster's name or file name when the user names the cluster or first saves the plan.
+inline constexpr QLatin1StringView kDefaultClusteringDomain{"wso2.das.domain"};
 
 /// Fills in each empty setting of the plan and its nodes that can be computed from other settings.
 void fillDerivedValues(ClusterPlan &plan);
 /// Fills in the empty host names and installation folder of a node that is not yet in the plan.
 void fillDerivedValues(const ClusterPlan &plan, NodePlan &node);
 /// Recomputes the default values in `after`, which is an edited copy of `before`. Values that the
-/// user entered are kept. If `mayChangeHomePaths` is false, installation folders keep their paths
-/// even if those are defaults, because the folders may already exist.
-void updateDerivedValues(const ClusterPlan &before, ClusterPlan &after, bool mayChangeHomePaths);
+/// user entered are kept. If `mayChangeInstallationFolders` is false, installation folders keep
+/// their paths even if those are defaults, because the folders may already exist.
+void updateDerivedValues(const ClusterPlan &before, ClusterPlan &after,
+                         bool mayChangeInstallationFolders);
 
 /// Returns the setting paths of the jar fields that are empty, such as
 /// "connections/main/driverJar".

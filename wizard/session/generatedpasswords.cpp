@@ -82,8 +82,9 @@ void GeneratedPasswords::saveThenCall(const std::function<void(const Result<> &)
         else
             onDone(result);
     };
-    // Save to the secrets file if there is no keyring, or if the file already contains this
-    // password. The file is read before the keyring, so an old value in it would hide the new one.
+    // Save the password in the secrets file instead of the keyring if there is no keyring, or if
+    // the file already holds this password. The file takes precedence when passwords are loaded, so
+    // its outdated value would otherwise be used.
     if (m_keyring == nullptr ||
         readSecretsFileOfPlan(m_planFile).value_or(Secrets()).contains(name))
         return finish({});
@@ -112,13 +113,13 @@ QString GeneratedPasswords::storageText(const QString &name) const
 
 /// Loads the saved administrator or keystore password when the plan starts to need it.
 ///
-/// If no administrator password is saved, one is generated for a new plan, or when the user has
-/// just asked for a custom password. None is generated on opening or importing a plan, because that
-/// cluster may already have a password.
+/// If no administrator password is saved, this function generates one for a new plan, or when the
+/// user has just asked for a custom password. It never generates one for an opened or imported
+/// plan, because that cluster may already have a password.
 void GeneratedPasswords::loadRequiredPasswords()
 {
     const bool isDifferentPlanOpen =
-        std::exchange(m_planId, m_session.openPlanId()) != m_session.openPlanId();
+        std::exchange(m_planId, m_session.currentPlanId()) != m_session.currentPlanId();
     if (isDifferentPlanOpen) {
         m_planFile = m_session.filePath();
         m_requiredPasswordNames.clear();
@@ -137,7 +138,7 @@ void GeneratedPasswords::loadRequiredPasswords()
 
 void GeneratedPasswords::savePasswordsIfPlanIsSaved()
 {
-    if (m_planId != m_session.openPlanId() || m_session.isModified())
+    if (m_planId != m_session.currentPlanId() || m_session.isModified())
         return;
     if (std::exchange(m_planFile, m_session.filePath()) != m_session.filePath())
         m_savedPasswords.clear();

@@ -41,9 +41,9 @@ bool matchesSettingPrefix(QStringView settingPath, QStringView prefix)
     return true;
 }
 
-/// Returns `secrets` with the keys of the database passwords updated for the edited plan `after`.
-/// The password of the first database connection is always stored under kDatabasePasswordName, so
-/// the keys change when another connection becomes the first.
+/// Returns `secrets` with the database passwords renamed to match the edited plan `after`. The
+/// password of the plan's first database connection is always called kDatabasePasswordName.
+/// Passwords must therefore be renamed when a different connection becomes the first.
 Secrets updateDatabasePasswordKeys(Secrets secrets, const ClusterPlan &before,
                                    const ClusterPlan &after)
 {
@@ -68,7 +68,7 @@ QString clusteringDomainForName(const QString &clusterName)
     const QString name = clusterName.toLower()
                              .replace(invalidCharacters, u"-"_s)
                              .remove(leadingOrTrailingPunctuation);
-    return name.isEmpty() ? QString(kNewPlanDomain) : name + u".das.domain"_s;
+    return name.isEmpty() ? QString(kDefaultClusteringDomain) : name + u".das.domain"_s;
 }
 
 /// Returns the index of the node to which `file` belongs, or -1 if there is none. The file may be
@@ -84,7 +84,7 @@ qsizetype indexOfNodeWithFile(const ClusterPlan &plan, const QString &file)
 
 /// Adapts the advice for correcting an issue to the graphical wizard. Advice to run a command, such
 /// as "das-setup keys --renew", is replaced with advice on which button to click.
-Fix fixWithGuiInstructions(const Fix &fix)
+Fix adaptFixAdviceToGui(const Fix &fix)
 {
     if (fix.label.contains("--fetch-jars"_L1))
         return {PlanSession::tr("Click Download on the Review page"), fix.apply};
@@ -153,7 +153,7 @@ void PlanSession::update(const QString &undoText, const PlanEdit &change, const 
     change(changed);
     if (changed == m_plan)
         return;
-    if (m_isAutoDeriveEnabled)
+    if (m_shouldRecomputeDefaults)
         updateDerivedValues(m_plan, changed, isNew());
     const QStringList previouslyEmptyJarKeys = emptyJarSettingKeys(m_plan);
     for (const QString &key : emptyJarSettingKeys(changed)) {
@@ -172,11 +172,12 @@ const QList<Issue> &PlanSession::issues() const
 {
     if (!m_isIssueCacheValid && !m_isValidationDeferred) {
         m_issues = validate(m_plan, profile(), m_packInspectionResults);
-        // Hide the issue that the keystore does not exist yet, because ClusterKeys creates it
-        // automatically.
+        // Hide the issue that reports that the keystore file has not been created yet. The user
+        // does not need to act, because the wizard creates the keystore automatically (see
+        // ClusterKeys).
         m_issues.removeIf([](const Issue &issue) { return issue.id == "keystore.pending"_L1; });
         for (Issue &issue : m_issues)
-            issue.fix = fixWithGuiInstructions(issue.fix);
+            issue.fix = adaptFixAdviceToGui(issue.fix);
         const auto missing =
             std::stable_partition(m_issues.begin(), m_issues.end(), [this](const Issue &issue) {
                 return !isMissingValueIssue(issue);
@@ -224,8 +225,9 @@ void PlanSession::setImportIssues(const QList<Issue> &issues)
     m_importIssues = issues;
     m_importIssues.removeIf([](const Issue &issue) { return !issue.id.startsWith("import."_L1); });
     m_importedPlan = m_plan;
-    // For a node that was imported over SSH, issues refer to files as "HOST:FOLDER/PATH". Store
-    // that prefix, so that each issue can be matched to its node later.
+    // Issues of a node that was imported over SSH name their file as "HOST:FOLDER/PATH". Record
+    // each node's "HOST:FOLDER" in this copy of the plan, so that indexOfNodeWithFile() can find
+    // the node to which an issue belongs.
     for (NodePlan &node : m_importedPlan.nodes) {
         if (node.snapshot.isEmpty() || m_importIssues.isEmpty())
             continue;
@@ -326,7 +328,7 @@ QString PlanSession::name() const
 
 void PlanSession::rename(const QString &clusterName)
 {
-    const auto change = [&, derivesDomain = shouldRenameUpdateDomain()](ClusterPlan &plan) {
+    const auto change = [&, derivesDomain = shouldDomainFollowClusterName()](ClusterPlan &plan) {
         plan.name = clusterName;
         if (derivesDomain)
             plan.cluster.domain = clusteringDomainForName(clusterName);
@@ -366,7 +368,7 @@ void PlanSession::start(const ClusterPlan &plan, bool hasUnsavedChanges, const Q
     if (hasUnsavedChanges)
         m_undoStack.resetClean();
     m_filePath = filePath;
-    m_openPlanId = QUuid::createUuid().toString(QUuid::WithoutBraces);
+    m_currentPlanId = QUuid::createUuid().toString(QUuid::WithoutBraces);
     m_savedFileContent =
         filePath.isEmpty() ? QByteArray() : readRegularFile(filePath).value_or(QByteArray());
     m_savedAt = {};
@@ -377,7 +379,7 @@ void PlanSession::start(const ClusterPlan &plan, bool hasUnsavedChanges, const Q
     m_importIssues.clear();
     m_shouldReportEmptyRequiredFields = false;
     m_areAllStepsVisited = !filePath.isEmpty() || hasUnsavedChanges;
-    m_isAutoDeriveEnabled =
+    m_shouldRecomputeDefaults =
         !m_areAllStepsVisited || wasCreatedInWizard(filePath, m_savedFileContent);
     setSecrets({});
     emit planReplaced();
@@ -411,7 +413,7 @@ Result<> PlanSession::open(const QString &path)
 Result<> PlanSession::save(const QString &path)
 {
     const QString absolutePath = QFileInfo(path).absoluteFilePath();
-    if (m_filePath.isEmpty() && m_plan.name.isEmpty() && shouldRenameUpdateDomain())
+    if (m_filePath.isEmpty() && m_plan.name.isEmpty() && shouldDomainFollowClusterName())
         update(tr("domain named after the plan"), [&path](ClusterPlan &plan) {
             plan.cluster.domain = clusteringDomainForName(QFileInfo(path).completeBaseName());
         });
@@ -424,25 +426,26 @@ Result<> PlanSession::save(const QString &path)
         return written;
     m_filePath = absolutePath;
     m_savedFileContent = bytes;
-    // The nodes' imported configuration files have just been copied next to the plan file. Point
-    // the plan at the copies, because later deployments update only the copies.
-    ClusterPlan planWithNewSnapshotPaths = m_plan;
-    for (qsizetype i = 0; i < planWithNewSnapshotPaths.nodes.size(); ++i)
-        planWithNewSnapshotPaths.nodes[i].snapshot = resolvePath(savedPlan->nodes[i].snapshot);
-    if (planWithNewSnapshotPaths != m_plan)
-        setPlan(planWithNewSnapshotPaths);
+    // Saving has copied the nodes' imported configuration files into the plan file's folder. Make
+    // the plan refer to these copies, because later deployments update the copies and not the
+    // originals.
+    ClusterPlan planReferringToCopiedFiles = m_plan;
+    for (qsizetype i = 0; i < planReferringToCopiedFiles.nodes.size(); ++i)
+        planReferringToCopiedFiles.nodes[i].snapshot = resolvePath(savedPlan->nodes[i].snapshot);
+    if (planReferringToCopiedFiles != m_plan)
+        setPlan(planReferringToCopiedFiles);
     m_savedAt = QDateTime::currentDateTime();
-    setCreatedInWizard(absolutePath, bytes, m_isAutoDeriveEnabled);
+    setCreatedInWizard(absolutePath, bytes, m_shouldRecomputeDefaults);
     endUndoMerging();
     m_undoStack.setClean();
     emit fileStateChanged();
     return {};
 }
 
-/// Returns whether renaming the cluster should also change its Hazelcast clustering domain. It
-/// should not if the user has edited the domain by hand, or has visited the Deploy page, because
-/// the nodes may then already use the current domain.
-bool PlanSession::shouldRenameUpdateDomain() const
+/// Returns whether renaming the cluster should also change its Hazelcast clustering domain. Returns
+/// false if the user has edited the domain by hand. Also returns false once the user has visited
+/// the Deploy page, because the nodes may already use the current domain.
+bool PlanSession::shouldDomainFollowClusterName() const
 {
     return !isVisited(u"write"_s) && m_plan.cluster.domain == clusteringDomainForName(m_plan.name);
 }
@@ -475,8 +478,9 @@ void PlanSession::recordNonEmptySettings()
 
 bool PlanSession::isMissingValueIssue(const Issue &issue) const
 {
-    // A "missing value" is an empty text field of a new plan that the user has never filled in.
-    // Issues about the contents of the product pack never count as missing values.
+    // An issue counts as a missing value if the plan is new and the issue concerns a text field
+    // that the user has never filled in. Issues about the files inside the product zip are real
+    // errors and never count.
     if (m_areAllStepsVisited || m_shouldReportEmptyRequiredFields ||
         m_settingsEverFilledIn.contains(issue.where) || isPackContentRule(issue.id))
         return false;

@@ -49,9 +49,9 @@ public:
     /// Returns the validation issues, errors first. In a new plan, issues about fields that the
     /// user has not filled in yet are left out; missingValueIssues() returns those.
     const QList<Issue> &issues() const;
-    /// Returns all issues that the window shows: issues(), importIssues() and the results of the
-    /// connection tests, with errors first. Only errors in issues() block a deployment, because the
-    /// others are not faults of the plan itself.
+    /// Returns all issues that the window shows, with errors first: the plan's validation issues,
+    /// the issues found during an import, and those from connection tests. Only errors from the
+    /// plan's validation block a deployment.
     QList<Issue> allIssues() const;
     /// Returns the issues that were found in the nodes' configuration files when the cluster was
     /// imported. An issue is left out once the user has edited the setting that it concerns.
@@ -59,8 +59,8 @@ public:
     /// Stores the issues that were found while importing a cluster. Only issues whose ID starts
     /// with "import." are kept. Pass an empty list to clear them after a deployment.
     void setImportIssues(const QList<Issue> &issues);
-    /// Stores the failures and warnings of the connection tests. No signal is emitted;
-    /// ConnectionTests::changed() reports the change.
+    /// Stores the failures and warnings of the connection tests. This function emits no signal,
+    /// because the caller, ConnectionTests, emits its own changed() signal.
     void setTestIssues(const QList<Issue> &issues) { m_connectionTestIssues = issues; }
     /// Returns the issues about required fields of a new plan that are still empty. They are kept
     /// apart from the other issues, so that a new plan does not start out full of errors.
@@ -97,7 +97,7 @@ public:
     const QString &filePath() const { return m_filePath; }
     /// Returns an ID that identifies the open plan even if it has no file. Starting or opening
     /// another plan generates a new ID.
-    QString openPlanId() const { return m_openPlanId; }
+    QString currentPlanId() const { return m_currentPlanId; }
     /// Returns the name of the cluster, or else that of the plan file, or else "New plan".
     QString name() const;
     /// Sets the name of the cluster. In a new plan, this also updates the Hazelcast clustering
@@ -110,12 +110,12 @@ public:
     bool isNew() const { return !m_areAllStepsVisited; }
     /// Returns whether computed defaults, such as node host names, are updated when the plan is
     /// edited. This is true for plans created in the wizard, and false for imported plans.
-    bool isAutoDeriveEnabled() const { return m_isAutoDeriveEnabled; }
+    bool isAutoDeriveEnabled() const { return m_shouldRecomputeDefaults; }
     /// Sets whether computed defaults, such as node host names, are updated when the plan is
     /// edited. Crash recovery calls this to restore the flag.
-    void setAutoDeriveEnabled(bool isAutoDeriveEnabled)
+    void setShouldRecomputeDefaults(bool isAutoDeriveEnabled)
     {
-        m_isAutoDeriveEnabled = isAutoDeriveEnabled;
+        m_shouldRecomputeDefaults = isAutoDeriveEnabled;
     }
     bool isModified() const { return !m_undoStack.isClean(); }
     /// Returns the save status for display, such as "Unsaved changes" or "Saved 14:02".
@@ -159,7 +159,7 @@ private:
     void setPlan(const ClusterPlan &plan);
     void recordNonEmptySettings();
     void fillInDiscoveredJars();
-    bool shouldRenameUpdateDomain() const;
+    bool shouldDomainFollowClusterName() const;
     bool isMissingValueIssue(const Issue &issue) const;
     void setPackInspectionResults(const PackInspectionResults &packs);
 
@@ -168,16 +168,16 @@ private:
     Secrets m_secrets;
     QUndoStack m_undoStack;
     QString m_filePath;
-    QString m_openPlanId;
+    QString m_currentPlanId;
     /// The content of the plan file when it was last read or written.
     QByteArray m_savedFileContent;
     QDateTime m_savedAt;
     QSet<QString> m_visitedStepIds;
     bool m_areAllStepsVisited = false;
-    bool m_isAutoDeriveEnabled = true;
+    bool m_shouldRecomputeDefaults = true;
     int m_undoMergeGroupId = 0;
-    /// The paths of the text settings that have had a value, such as "cluster/domain". Clearing
-    /// such a setting causes an issue immediately, even in a new plan.
+    /// The paths of the text settings that the user has filled in at some time, such as
+    /// "cluster/domain". A new plan hides errors about empty fields, but not for these settings.
     QSet<QString> m_settingsEverFilledIn;
     /// The jar path settings that the user has cleared, such as "connections/main/driverJar". They
     /// are remembered so that the automatic search for jars does not fill them in again.

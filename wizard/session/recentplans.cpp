@@ -52,12 +52,13 @@ RecentPlan describeRecentPlan(const QString &path, const QDateTime &now)
     const Result<QByteArray> fileContent = readFile(path);
     const Result<ClusterPlan> plan =
         fileContent ? planFromJson(*fileContent, path) : tl::unexpected(fileContent.error());
-    const QString saved = relativeDateText(QFileInfo(path).lastModified(), now);
+    const QString savedTimeText = relativeDateText(QFileInfo(path).lastModified(), now);
     if (!plan)
-        return {path, Text::tr("cannot be read"), {}, saved};
+        return {path, Text::tr("cannot be read"), {}, savedTimeText};
     const ProductProfile *profile = profileById(plan->product);
     const QString product = profile != nullptr ? profile->title : plan->product;
-    return {path, QString(product).remove(u"WSO2 "_s), QString::number(plan->nodes.size()), saved};
+    return {path, QString(product).remove(u"WSO2 "_s), QString::number(plan->nodes.size()),
+            savedTimeText};
 }
 
 bool wasCreatedInWizard(const QString &path, const QByteArray &fileContent)

@@ -19,7 +19,7 @@ struct RecentPlan {
     QString product;
     /// The number of nodes as display text. Empty if the plan file cannot be read.
     QString nodes;
-    QString saved; ///< The modification time of the plan file, such as "today 14:02".
+    QString savedTimeText; ///< The modification time of the plan file, such as "today 14:02".
 
     bool operator==(const RecentPlan &) const = default;
 };

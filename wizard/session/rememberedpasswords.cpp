@@ -34,13 +34,13 @@ void RememberedPasswords::setKeyring(Keyring &keyring)
     updateKeyringKeys();
 }
 
-bool RememberedPasswords::canRemember(const QString &name) const
+bool RememberedPasswords::canStoreInKeyring(const QString &name) const
 {
     return m_isKeyringAvailable && !m_entriesByPasswordName.value(name).key.isEmpty() &&
            sessionPassword(name).has_value();
 }
 
-bool RememberedPasswords::isRemembered(const QString &name) const
+bool RememberedPasswords::isStoredInKeyring(const QString &name) const
 {
     return m_entriesByPasswordName.value(name).storedPassword.has_value();
 }
@@ -52,21 +52,22 @@ bool RememberedPasswords::hasRequestFailed(const QString &name) const
 
 void RememberedPasswords::storeInKeyring(const QString &name)
 {
-    if (const std::optional<QString> value = sessionPassword(name); canRemember(name) && value)
+    if (const std::optional<QString> value = sessionPassword(name);
+        canStoreInKeyring(name) && value)
         m_keyring->write(m_entriesByPasswordName[name].key, *value,
-                         makeStoreReplyHandler(name, value));
+                         createKeyringWriteCallback(name, value));
 }
 
 void RememberedPasswords::removeFromKeyring(const QString &name)
 {
-    if (isRemembered(name))
+    if (isStoredInKeyring(name))
         m_keyring->remove(m_entriesByPasswordName[name].key,
-                          makeStoreReplyHandler(name, std::nullopt));
+                          createKeyringWriteCallback(name, std::nullopt));
 }
 
 void RememberedPasswords::updateKeyringAfterEdit(const QString &name)
 {
-    if (!isRemembered(name) ||
+    if (!isStoredInKeyring(name) ||
         m_entriesByPasswordName[name].storedPassword == sessionPassword(name))
         return;
     if (sessionPassword(name))
@@ -92,8 +93,8 @@ void RememberedPasswords::updateKeyringKeys()
         const KeyringEntry previousEntry = m_entriesByPasswordName.value(name);
         if (key == previousEntry.key)
             continue;
-        // The user name or server has changed. If the current password is the one stored in the
-        // keyring, it belongs to the old user or server, so clear it.
+        // The user name or server has changed. If the password in the wizard was loaded from or
+        // saved to the keyring, it belongs to the previous user or server, so clear it.
         if (previousEntry.storedPassword && previousEntry.storedPassword == sessionPassword(name))
             m_session.setSecret(name, std::nullopt);
         m_entriesByPasswordName.insert(name, {key});
@@ -110,7 +111,7 @@ void RememberedPasswords::lookUpPasswords()
         if (entry.key.isEmpty() || std::exchange(entry.wasLookedUpInKeyring, true))
             continue;
         m_keyring->read(entry.key,
-                        makeStaleReplyFilter(name, [this, name](const KeyringReply &reply) {
+                        wrapToIgnoreOutdatedReply(name, [this, name](const KeyringReply &reply) {
                             if (reply.kind == KeyringReply::Done)
                                 applyStoredPassword(name, reply.password);
                         }));
@@ -125,8 +126,8 @@ void RememberedPasswords::applyStoredPassword(const QString &name, const QString
 }
 
 Keyring::ReplyCallback
-RememberedPasswords::makeStaleReplyFilter(const QString &name,
-                                          const Keyring::ReplyCallback &onKeyringReply)
+RememberedPasswords::wrapToIgnoreOutdatedReply(const QString &name,
+                                               const Keyring::ReplyCallback &onKeyringReply)
 {
     return [self = QPointer(this), name, key = m_entriesByPasswordName.value(name).key,
             onKeyringReply](const KeyringReply &reply) {
@@ -140,10 +141,10 @@ RememberedPasswords::makeStaleReplyFilter(const QString &name,
 }
 
 Keyring::ReplyCallback
-RememberedPasswords::makeStoreReplyHandler(const QString &name,
-                                           const std::optional<QString> &storedPassword)
+RememberedPasswords::createKeyringWriteCallback(const QString &name,
+                                                const std::optional<QString> &storedPassword)
 {
-    return makeStaleReplyFilter(name, [this, name, storedPassword](const KeyringReply &reply) {
+    return wrapToIgnoreOutdatedReply(name, [this, name, storedPassword](const KeyringReply &reply) {
         KeyringEntry &entry = m_entriesByPasswordName[name];
         entry.hasRequestFailed = reply.kind != KeyringReply::Done;
         if (!entry.hasRequestFailed)

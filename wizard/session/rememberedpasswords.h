@@ -30,8 +30,8 @@ public:
     bool isKeyringAvailable() const { return m_isKeyringAvailable; }
     /// Returns whether a password can be stored in the keyring. This requires an available keyring,
     /// and the user must have entered both the password and its user name.
-    bool canRemember(const QString &name) const;
-    bool isRemembered(const QString &name) const;
+    bool canStoreInKeyring(const QString &name) const;
+    bool isStoredInKeyring(const QString &name) const;
     /// Returns whether the last request to store or delete this password failed.
     bool hasRequestFailed(const QString &name) const;
 
@@ -59,10 +59,10 @@ private:
     void applyStoredPassword(const QString &name, const QString &password);
     /// Returns a callback that passes a keyring reply on to `onKeyringReply`. The callback drops
     /// the reply if the password's user name or server has changed since the request.
-    Keyring::ReplyCallback makeStaleReplyFilter(const QString &name,
-                                                const Keyring::ReplyCallback &onKeyringReply);
-    Keyring::ReplyCallback makeStoreReplyHandler(const QString &name,
-                                                 const std::optional<QString> &storedPassword);
+    Keyring::ReplyCallback wrapToIgnoreOutdatedReply(const QString &name,
+                                                     const Keyring::ReplyCallback &onKeyringReply);
+    Keyring::ReplyCallback createKeyringWriteCallback(const QString &name,
+                                                      const std::optional<QString> &storedPassword);
     std::optional<QString> sessionPassword(const QString &name) const;
 
     PlanSession &m_session;

@@ -34,8 +34,8 @@ void SandboxRun::start(const QString &folder, const QString &pack)
     stop();
     setState(State::Starting, tr("Starting the sandbox..."));
     m_run = QtConcurrent::run(
-        &m_threadPool, [this, runNumber = m_runNumber, folder, pack](QPromise<void> &promise) {
-            runInThread(promise, runNumber, folder, pack);
+        &m_threadPool, [this, runId = m_currentRunId, folder, pack](QPromise<void> &promise) {
+            runInThread(promise, runId, folder, pack);
         });
 }
 
@@ -53,19 +53,20 @@ void SandboxRun::openPlan()
 
 void SandboxRun::stop()
 {
-    ++m_runNumber;
+    ++m_currentRunId;
     m_run.cancel();
     setState(State::Stopped);
 }
 
-/// Starts the local trial cluster (sandbox), and blocks until the run is cancelled. The thread must
-/// stay alive, because the server processes exit when it ends.
-void SandboxRun::runInThread(QPromise<void> &promise, int runNumber, const QString &folder,
+/// Starts the trial cluster (sandbox) on this computer, and blocks until `promise` is cancelled or
+/// a server fails. Blocking is necessary, because the server processes are terminated when the
+/// thread that started them ends.
+void SandboxRun::runInThread(QPromise<void> &promise, int runId, const QString &folder,
                              const QString &pack)
 {
-    const auto postToGuiThread = [this, runNumber](const std::function<void()> &report) {
-        QMetaObject::invokeMethod(this, [this, runNumber, report] {
-            if (runNumber == m_runNumber)
+    const auto postToGuiThread = [this, runId](const std::function<void()> &report) {
+        QMetaObject::invokeMethod(this, [this, runId, report] {
+            if (runId == m_currentRunId)
                 report();
         });
     };

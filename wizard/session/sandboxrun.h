@@ -29,7 +29,8 @@ public:
     static SandboxRun &of(PlanSession &session);
     ~SandboxRun() override;
 
-    /// Starts the sandbox in `folder`. `pack` is the zip from WSO2, or empty for the sample pack.
+    /// Starts the trial cluster (sandbox) in `folder`. `pack` is the path of the product zip from
+    /// WSO2. If `pack` is empty, the built-in sample product is used.
     void start(const QString &folder, const QString &pack = {});
     /// Opens the plan and passwords of the running trial cluster in the wizard.
     void openPlan();
@@ -50,7 +51,7 @@ signals:
 
 private:
     explicit SandboxRun(PlanSession &session);
-    void runInThread(QPromise<void> &promise, int runNumber, const QString &folder,
+    void runInThread(QPromise<void> &promise, int runId, const QString &folder,
                      const QString &pack);
     void setState(State state, const QString &message = {});
 
@@ -60,9 +61,9 @@ private:
     QString m_planFile;
     Secrets m_secrets;
     bool m_packContainsServer = false;
-    /// Identifies the current start of the trial cluster. Each stop increments it, so that late
-    /// progress reports from a stopped worker thread can be recognized and ignored.
-    int m_runNumber = 0;
+    /// A counter that is incremented each time the trial cluster stops. A worker thread tags its
+    /// progress reports with this number, so that late reports from an earlier run can be ignored.
+    int m_currentRunId = 0;
     QFuture<void> m_run;
     /// Runs the trial cluster. The pool has only one thread, so that a new trial cluster cannot
     /// start before the previous one has stopped.

@@ -8,8 +8,8 @@ namespace das {
 /// Addresses and hosts are left empty, and the Custom pattern has no nodes.
 ClusterPlan createInitialPlan(Pattern pattern, const QString &productId);
 
-/// Creates a fresh plan for another deployment pattern. Only the product version, the chosen
-/// product pack and the jar paths are copied from `previousPlan`.
+/// Creates a fresh plan for another deployment pattern. The cluster's name, the product version and
+/// the paths of the product pack, the keystore and the jars are copied from `previousPlan`.
 ClusterPlan recreatePlanForPattern(const ClusterPlan &previousPlan, Pattern pattern);
 
 /// Switches the plan to another product version. An unedited plan is reset to the defaults of that
@@ -20,7 +20,8 @@ void changeProduct(ClusterPlan &plan, const QString &productId);
 /// count as an edit.
 bool isUneditedInitialPlan(const ClusterPlan &plan);
 
-/// Returns the ID of the product that new plans use until rememberProduct() has saved one.
+/// Returns the ID of the product that a new plan uses if no last-used product is saved in
+/// QSettings.
 QString defaultProductId();
 
 /// Returns an empty plan for the most recently used product, in that product's default pattern.
