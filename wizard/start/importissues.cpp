@@ -17,16 +17,16 @@ namespace das {
 
 namespace {
 
-constexpr qreal kImportIssuesWidthChars = 120; // The width is in average characters.
-constexpr qreal kImportIssuesHeightLines = 9;  // The height is in text lines.
-constexpr int kMaxTableRows = 6;
+constexpr qreal kImportIssuesWidthChars = 120;
+constexpr qreal kImportIssuesHeightLines = 9;
+constexpr int kMaxVisibleSettingRows = 6;
 
 } // namespace
 
 QString importIssueCountsText(const QList<Issue> &issues)
 {
     const IssueCounts counts = countIssues(issues);
-    QStringList parts{countsText(counts)};
+    QStringList parts{errorAndWarningCountText(counts)};
     if (counts.hints > 0)
         parts.append(ImportIssues::tr("%n hints", nullptr, static_cast<int>(counts.hints)));
     parts.removeAll({});
@@ -56,9 +56,9 @@ ImportIssues::ImportIssues(QWidget *host)
     connect(m_fixButton, &QPushButton::clicked, this,
             [this] { emit fixRequested(Issue(m_issues[m_list->currentIndex().row()])); });
     layout->addLayout(buildFooter());
-    connect(m_list, &IssuesView::chosen, this, [this](const QString &where) {
+    connect(m_list, &IssuesView::chosen, this, [this](const QString &settingPath) {
         closeAndReturnFocus();
-        emit activated(where);
+        emit activated(settingPath);
     });
 }
 
@@ -72,7 +72,7 @@ QWidget *ImportIssues::createUnmanagedSettingsSection()
     auto *table = new PlanTable(u"leftSettingsTable"_s);
     table->setAccessibleName(tr("Settings that are not managed"));
     table->setModel(m_unmanagedSettings);
-    table->setVisibleRowRange(1, kMaxTableRows);
+    table->setVisibleRowRange(1, kMaxVisibleSettingRows);
     table->fitColumnsToWidth();
     auto *part = new QWidget;
     auto *layout = newLayout<QVBoxLayout>(part);

@@ -26,9 +26,9 @@ public:
     void openFor(const ImportedCluster &cluster, QWidget *anchor);
 
 signals:
-    /// Emitted when the user activates an issue. `where` is the path of the affected setting, such
-    /// as "cluster/domain".
-    void activated(const QString &where);
+    /// Emitted when the user activates an issue. `settingPath` is the path of the affected setting,
+    /// such as "cluster/domain".
+    void activated(const QString &settingPath);
     void fixRequested(const das::Issue &issue);
     void reviewRequested();
 

@@ -36,13 +36,13 @@ QList<NodeBox> nodeBoxesForPattern(Pattern pattern)
 
 // The dimensions of the boxes that represent nodes, as multiples of the font's line height.
 constexpr qreal kNodeBoxWidth = 2.15;
-constexpr qreal kNodeBoxColumnDistance = 2.74;
+constexpr qreal kDistanceBetweenBoxColumns = 2.74;
 constexpr qreal kPictureTopMargin = 0.4;
 constexpr qreal kNodeBoxCornerRadius = 1.0 / 6;
 
-QRectF patternBoxRect(const NodeBox &box, const Grid &grid)
+QRectF nodeBoxRect(const NodeBox &box, const Grid &grid)
 {
-    const QPointF corner(box.column * grid.lines(kNodeBoxColumnDistance) + 0.5,
+    const QPointF corner(box.column * grid.lines(kDistanceBetweenBoxColumns) + 0.5,
                          grid.lines(kPictureTopMargin) + box.row * grid.lines(1.52) + 0.5);
     return {corner, QSizeF(grid.lines(kNodeBoxWidth), grid.lines(1.1))};
 }
@@ -79,7 +79,7 @@ PatternPicture::PatternPicture(Pattern pattern, QWidget *parent)
 QSize PatternPicture::sizeHint() const
 {
     const Grid grid(this);
-    return {3 * grid.lines(kNodeBoxColumnDistance) + grid.lines(kNodeBoxWidth) + 1,
+    return {3 * grid.lines(kDistanceBetweenBoxColumns) + grid.lines(kNodeBoxWidth) + 1,
             grid.lines(4.6) + grid.lines(kPictureTopMargin)};
 }
 
@@ -92,22 +92,22 @@ void PatternPicture::paintEvent(QPaintEvent * /*event*/)
     const QColor line = mixColours(palette().color(QPalette::Active, QPalette::Base),
                                    palette().color(QPalette::Active, QPalette::Text), 0.27);
     painter.setPen(line);
-    const qreal networkLineY = height() - 0.5;
+    const qreal connectingLineY = height() - 0.5;
     qreal first = width();
     qreal last = 0;
     for (const NodeBox &box : boxes) {
-        const qreal x = qRound(patternBoxRect(box, grid).center().x()) + 0.5;
-        painter.drawLine(QPointF(x, patternBoxRect(box, grid).bottom()), QPointF(x, networkLineY));
+        const qreal x = qRound(nodeBoxRect(box, grid).center().x()) + 0.5;
+        painter.drawLine(QPointF(x, nodeBoxRect(box, grid).bottom()), QPointF(x, connectingLineY));
         first = std::min(first, x);
         last = std::max(last, x);
     }
-    painter.drawLine(QPointF(first, networkLineY), QPointF(last, networkLineY));
+    painter.drawLine(QPointF(first, connectingLineY), QPointF(last, connectingLineY));
     const qreal radius = grid.lines(kNodeBoxCornerRadius);
     QPen edge(checkBoxBorderColour(palette()));
     if (m_pattern == Pattern::Custom)
         edge.setStyle(Qt::DashLine);
     for (const NodeBox &box : boxes) {
-        const QRectF rect = patternBoxRect(box, grid);
+        const QRectF rect = nodeBoxRect(box, grid);
         painter.setPen(Qt::NoPen);
         painter.setBrush(palette().color(QPalette::Active, QPalette::Base));
         painter.drawRoundedRect(rect, radius, radius);

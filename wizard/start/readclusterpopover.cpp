@@ -20,9 +20,9 @@ namespace das {
 
 namespace {
 
-constexpr qreal kImportPopoverWidthChars = 84; // The width is in average characters.
-/// The list of installation folders scrolls if it has more rows than this. Seven rows fit the
-/// example cluster in WSO2's clustering guide.
+constexpr qreal kImportPopoverWidthChars = 84;
+/// The list of installation folders scrolls if it has more rows than this. The limit is seven,
+/// because the example cluster in WSO2's clustering guide has seven nodes.
 constexpr int kMaxVisibleFolderRows = 7;
 
 Result<ImportedCluster> importFromFolders(const QStringList &homes)
@@ -66,7 +66,7 @@ ReadClusterPopover::~ReadClusterPopover()
     m_watcher.cancel();
 }
 
-void ReadClusterPopover::openWith(const QStringList &homes, QWidget *anchor)
+void ReadClusterPopover::openWithFolders(const QStringList &homes, QWidget *anchor)
 {
     addInstallationFolders(homes);
     if (isHidden())

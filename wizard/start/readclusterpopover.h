@@ -25,7 +25,7 @@ public:
     ~ReadClusterPopover() override;
 
     /// Opens the popover and adds `homes` to the folders that it already lists.
-    void openWith(const QStringList &homes, QWidget *anchor);
+    void openWithFolders(const QStringList &homes, QWidget *anchor);
     void addInstallationFolders(const QStringList &homes);
 
 signals:
@@ -38,8 +38,8 @@ protected:
     void dropEvent(QDropEvent *event) override;
 
 private:
-    /// The result of one attempt to import a cluster. If `cluster` is not set, the import needs an
-    /// answer from the user, such as an SSH password, and `remote` says which.
+    /// The result of one attempt to import a cluster. If `cluster` is empty, the import is waiting
+    /// for an answer from the user, such as an SSH password. `remote` then holds the question.
     struct ImportAttempt {
         RemoteImport remote;
         std::optional<Result<ImportedCluster>> cluster;
@@ -64,8 +64,8 @@ private:
     QLabel *m_statusLabel = nullptr;
     QPushButton *m_importButton = nullptr;
     QPushButton *m_skipButton = nullptr;
-    RemoteImport
-        m_remoteImport; ///< The import over SSH that is waiting for the user's answer, if any.
+    /// The state of an import over SSH that is waiting for an answer from the user, if any.
+    RemoteImport m_remoteImport;
     QFutureWatcher<ImportAttempt> m_watcher;
 };
 

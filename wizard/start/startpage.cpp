@@ -45,8 +45,8 @@ namespace {
 constexpr int kMaxClusterNameLength = 60;
 constexpr qreal kClusterNameWidthChars = 36;
 
-/// Returns the path of a single dragged file. Returns an empty string for a plan file, which the
-/// window opens itself.
+/// Returns the path of the file that the user drags onto the page, if there is exactly one. Returns
+/// an empty string for a plan file, because the main window handles dropped plan files.
 QString draggedProductPackPath(const QMimeData &data)
 {
     const QString path =
@@ -61,8 +61,8 @@ StartPage::StartPage(PlanSession &session)
                tr("Name the cluster and choose its product, or open an existing plan."))
 {
     const Grid grid(this);
-    body()->addSpacing(
-        grid.lines(6.4)); // addDeferredWidgets() replaces this space with the fields.
+    // Reserve space for the name and product fields, which addDeferredWidgets() creates later.
+    body()->addSpacing(grid.lines(6.4));
     body()->addSpacing(grid.lines(1.0 / 2));
     addDeploymentPatternCards();
     body()->addStretch(1);
@@ -84,9 +84,9 @@ QString StartPage::reasonNotReady() const
     return isBlankPlan && plan().name.isEmpty() ? tr("Enter a name for the cluster") : QString();
 }
 
-bool StartPage::focusField(const QString &where)
+bool StartPage::focusField(const QString &settingPath)
 {
-    if (m_pack == nullptr || where != "source"_L1)
+    if (m_pack == nullptr || settingPath != "source"_L1)
         return false;
     // Focus the cluster name in a new, blank plan, and otherwise the path of the product pack.
     const bool isBlank = plan().name.isEmpty() && plan().source.isEmpty() && session().isNew();
@@ -121,8 +121,8 @@ void StartPage::load(const ClusterPlan &plan)
         m_productChoice->load(plan);
     }
     if (m_recentPlansTable == nullptr && m_pack != nullptr)
-        // Filling the list of recent plans needs the product profiles. They are already loaded if
-        // m_pack exists, so this call does not delay the start of the program.
+        // Describing the recent plans requires the product profiles, which are slow to load. They
+        // are already loaded at this point, because the widget m_pack is created only afterwards.
         loadRecentPlans();
     const ProductProfile *profile =
         session().isValidationDeferred() ? nullptr : session().profile();
@@ -167,9 +167,8 @@ void StartPage::dropEvent(QDropEvent *event)
     openImportPopover(folders);
 }
 
-/// Adds the rest of the Start page; the constructor creates only the cards for the deployment
-/// patterns. These widgets need the product profiles, which load slowly, so they are not created
-/// until the window is visible.
+/// Adds the Start page's widgets that need the product profiles, such as the product selector. The
+/// profiles are slow to load, so these widgets are not created until the window is visible.
 void StartPage::addDeferredWidgets()
 {
     if (m_productChoice != nullptr || session().isValidationDeferred())
@@ -357,7 +356,7 @@ void StartPage::openImportPopover(const QStringList &homes)
                 [this](const QString &path) { m_importPopover->addInstallationFolders({path}); });
         });
     }
-    m_importPopover->openWith(homes, m_importButton);
+    m_importPopover->openWithFolders(homes, m_importButton);
 }
 
 void StartPage::openImportedCluster(const ImportedCluster &cluster)
@@ -393,18 +392,19 @@ void StartPage::showIssues()
     m_issuesPopover->openFor(*m_importedCluster, m_issuesButton);
 }
 
-/// Applies the automatic correction for an issue that was found while importing a cluster. The
-/// issue is first looked up in the session, because the plan may have changed since the import.
+/// Applies the automatic correction for an issue that was found while importing a cluster. The plan
+/// may have changed since the import, so the correction is applied only if validation still reports
+/// the issue.
 void StartPage::applyImportFix(const Issue &issue)
 {
-    const auto isSame = [&issue](const Issue &other) {
+    const auto isSameIssue = [&issue](const Issue &other) {
         return other.id == issue.id && other.where == issue.where;
     };
     const QList<Issue> issues = session().issues();
-    if (const auto currentIssue = std::ranges::find_if(issues, isSame);
+    if (const auto currentIssue = std::ranges::find_if(issues, isSameIssue);
         currentIssue != issues.end())
         session().applyFix(*currentIssue);
-    m_importedCluster->issues.removeIf(isSame);
+    m_importedCluster->issues.removeIf(isSameIssue);
     m_issuesPopover->closeAndReturnFocus();
     updateImportPanel();
     showIssues();
@@ -412,7 +412,8 @@ void StartPage::applyImportFix(const Issue &issue)
 
 void StartPage::loadRecentPlans()
 {
-    constexpr int kMaxShownRecentPlans = 4; // More rows do not fit on the page with the cards.
+    // The Start page has room for only this many recent plans below its other content.
+    constexpr int kMaxShownRecentPlans = 4;
     QList<RecentPlan> plans;
     for (const QString &path : recentPlanPaths().mid(0, kMaxShownRecentPlans))
         plans.append(describeRecentPlan(path, QDateTime::currentDateTime()));
@@ -426,7 +427,7 @@ void StartPage::loadRecentPlans()
             {{.title = tr("Recent plan"), .text = recentPlanName, .toolTip = &RecentPlan::path},
              {tr("Product"), &RecentPlan::product},
              {tr("Nodes"), &RecentPlan::nodes},
-             {tr("Saved"), &RecentPlan::saved}},
+             {tr("Saved"), &RecentPlan::savedTimeText}},
             this);
         m_recentPlansTable =
             newReadOnlyTable(m_recentPlansModel, u"recentPlansList"_s, tr("Recent plans"), {}, 0);

@@ -33,7 +33,7 @@ public:
 
     StepStatus status() const override;
     QString reasonNotReady() const override;
-    bool focusField(const QString &where) override;
+    bool focusField(const QString &settingPath) override;
     QString helpText() const override;
 
 protected:
