@@ -56,16 +56,16 @@ QString stepTitle(const QString &id)
     return QCoreApplication::translate("das::StepNames", stepInfoForId(id).title);
 }
 
-QStringList stepKeys(const QString &id)
+QStringList planKeysEditedByStep(const QString &id)
 {
     return QString(stepInfoForId(id).keys).split(u' ', Qt::SkipEmptyParts);
 }
 
-QString stepForPlanKey(const QString &where)
+QString stepForPlanKey(const QString &settingPath)
 {
-    const QString key = where.section(u'/', 0, 0);
+    const QString key = settingPath.section(u'/', 0, 0);
     const auto *step = std::ranges::find_if(kStepInfos, [&key](const StepInfo &candidate) {
-        return stepKeys(candidate.id).contains(key);
+        return planKeysEditedByStep(candidate.id).contains(key);
     });
     return step == kStepInfos.end() ? QString() : step->id;
 }

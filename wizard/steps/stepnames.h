@@ -15,10 +15,10 @@ QStringList stepIds();
 QString stepTitle(const QString &id);
 
 /// Returns the top-level keys of the plan that the step's page edits, such as "eventStore".
-QStringList stepKeys(const QString &id);
-/// Returns the ID of the wizard step that edits the setting at the path `where`, such as
+QStringList planKeysEditedByStep(const QString &id);
+/// Returns the ID of the wizard step that edits the setting at the path `settingPath`, such as
 /// "cluster/domain". Returns an empty string if there is none.
-QString stepForPlanKey(const QString &where);
+QString stepForPlanKey(const QString &settingPath);
 
 /// Adapts a message that was written for the command line to the wizard: a command such as
 /// "das-setup diff" is replaced with the name of the equivalent page. If `step` is not null, it

@@ -26,7 +26,7 @@ IssueCounts countIssues(const QList<Issue> &issues)
     return {count(Severity::Error), count(Severity::Warning), count(Severity::Hint)};
 }
 
-QString countsText(const IssueCounts &counts)
+QString errorAndWarningCountText(const IssueCounts &counts)
 {
     QStringList parts;
     if (counts.errors > 0)
@@ -47,7 +47,7 @@ StepStatus combineStatusWithIssues(const StepStatus &pageStatus, bool visited,
     if (!visited)
         return {.summary = {}, .state = StepState::NotVisited};
     const IssueCounts counts = countIssues(issues);
-    const QString issueCountsText = countsText(counts);
+    const QString issueCountsText = errorAndWarningCountText(counts);
     if (issueCountsText.isEmpty())
         return pageStatus;
     StepStatus combinedStatus = pageStatus;
@@ -55,9 +55,10 @@ StepStatus combineStatusWithIssues(const StepStatus &pageStatus, bool visited,
         combinedStatus.state = StepState::Error;
     else if (pageStatus.state != StepState::Error)
         combinedStatus.state = StepState::Warning;
-    const bool hasPageProblem =
+    const bool pageReportsWarningOrError =
         pageStatus.state == StepState::Warning || pageStatus.state == StepState::Error;
-    const QString summaryPrefix = hasPageProblem ? pageStatus.summary : pageStatus.subject;
+    const QString summaryPrefix =
+        pageReportsWarningOrError ? pageStatus.summary : pageStatus.subject;
     combinedStatus.summary =
         summaryPrefix.isEmpty() ? issueCountsText : summaryPrefix + u", "_s + issueCountsText;
     return combinedStatus;

@@ -15,7 +15,8 @@ enum class StepState : quint8 { NotVisited, Complete, Warning, Error, Running, L
 struct StepStatus {
     QString summary = {}; ///< A few words about the page's values, such as "2 Spark masters".
     StepState state = StepState::Complete;
-    /// The text before the issue counts, such as "7 nodes" in "7 nodes, 1 error".
+    /// The text that precedes the error and warning counts in the side panel, such as "7 nodes" in
+    /// "7 nodes, 1 error".
     QString subject = {};
 
     bool operator==(const StepStatus &) const = default;
@@ -43,7 +44,7 @@ struct IssueCounts {
 };
 IssueCounts countIssues(const QList<Issue> &issues);
 /// Returns a text such as "1 error, 2 warnings". Hints are not counted.
-QString countsText(const IssueCounts &counts);
+QString errorAndWarningCountText(const IssueCounts &counts);
 
 /// Returns the status that the side panel shows for a wizard page: the page's own `pageStatus`,
 /// extended with the number of errors and warnings in `issues`.
