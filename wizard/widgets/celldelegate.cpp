@@ -31,8 +31,8 @@ QWidget *CellDelegate::createEditor(QWidget *parent, const QStyleOptionViewItem 
     comboBox->setAccessibleName(columnTitle);
     comboBox->addItems(choices);
     comboBox->setCurrentText(index.data().toString());
-    auto *mutableThis =
-        const_cast<CellDelegate *>(this); // Emitting signals requires a non-const object.
+    // createEditor() is const, but the handler below emits signals, which are not const.
+    auto *mutableThis = const_cast<CellDelegate *>(this);
     connect(comboBox, &QComboBox::activated, mutableThis, [mutableThis, comboBox] {
         emit mutableThis->commitData(comboBox);
         emit mutableThis->closeEditor(comboBox);

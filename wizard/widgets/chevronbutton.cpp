@@ -45,7 +45,8 @@ void ChevronButton::paintEvent(QPaintEvent * /*event*/)
     const qreal radius = grid.lines(1.0 / 6);
     if (isEnabled() && (underMouse() || isDown())) {
         painter.setPen(Qt::NoPen);
-        painter.setBrush(isDown() ? selectionTint(palette()) : hoverBackgroundColour(palette()));
+        painter.setBrush(isDown() ? selectionBackgroundColour(palette())
+                                  : hoverBackgroundColour(palette()));
         painter.drawRoundedRect(rect(), radius, radius);
     }
     if (hasFocus()) {

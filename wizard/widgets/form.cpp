@@ -15,8 +15,8 @@ namespace das {
 namespace {
 
 /// The label column is as wide as its longest label, within these limits in character widths.
-constexpr qreal kMinLabelColumnChars = 17;
-constexpr qreal kMaxLabelColumnChars = 32;
+constexpr qreal kMinLabelWidthChars = 17;
+constexpr qreal kMaxLabelWidthChars = 32;
 constexpr qreal kMaxWidthInLineHeights = 64; ///< The maximum form width, in line heights.
 
 } // namespace
@@ -98,8 +98,8 @@ void Form::openAdvancedSectionForIssues()
 int Form::labelColumnWidth() const
 {
     const Grid grid(this);
-    return qBound(grid.chars(kMinLabelColumnChars), m_widestLabelWidth,
-                  grid.chars(kMaxLabelColumnChars)) +
+    return qBound(grid.chars(kMinLabelWidthChars), m_widestLabelWidth,
+                  grid.chars(kMaxLabelWidthChars)) +
            grid.lines(2.0 / 3);
 }
 

@@ -25,12 +25,13 @@ namespace das {
 
 namespace {
 
-/// A large stretch factor lets fields grow to their maximum width before the trailing spacer grows.
+/// The layout stretch factor of an input field. It is large so that a field grows to its maximum
+/// width before the spacer at the end of the row takes any space.
 constexpr int kFieldStretchFactor = 1000;
 
 /// Returns the widget that receives the keyboard focus on behalf of `field`. Screen readers
 /// describe this widget, so accessible texts must be set on it.
-QWidget &focusReceiverOf(QWidget &field)
+QWidget &effectiveFocusWidget(QWidget &field)
 {
     return field.focusProxy() == nullptr ? field : *field.focusProxy();
 }
@@ -39,8 +40,8 @@ QWidget &focusReceiverOf(QWidget &field)
 /// would notify screen readers again.
 void updateAccessibleDescription(QWidget &field, const QString &description)
 {
-    if (focusReceiverOf(field).accessibleDescription() != description)
-        focusReceiverOf(field).setAccessibleDescription(description);
+    if (effectiveFocusWidget(field).accessibleDescription() != description)
+        effectiveFocusWidget(field).setAccessibleDescription(description);
 }
 
 QString settingLabel(const QString &fieldKey)
@@ -113,15 +114,16 @@ QSpinBox *FormRow::addSpinBox(const QString &fieldKey, const QString &objectName
     auto *box = new QSpinBox;
     box->setRange(settingForPlanKey(fieldKey)->minimum, settingForPlanKey(fieldKey)->maximum);
     box->setLocale(QLocale::c()); // Use ASCII digits, as in the configuration files.
-    addSettingField(
-        fieldKey, objectName, box, kPortFieldChars, [this, box, fieldKey](const ClusterPlan &plan) {
-            const QSignalBlocker blocker(box);
-            const int value = settingValue(plan, fieldKey).toInt();
-            // Widen the range if necessary, so that an out-of-range value in the plan is
-            // shown unchanged.
-            box->setRange(std::min(box->minimum(), value), std::max(box->maximum(), value));
-            box->setValue(value);
-        });
+    addSettingField(fieldKey, objectName, box, kPortFieldWidthChars,
+                    [this, box, fieldKey](const ClusterPlan &plan) {
+                        const QSignalBlocker blocker(box);
+                        const int value = settingValue(plan, fieldKey).toInt();
+                        // Widen the range if necessary, so that an out-of-range value in the plan
+                        // is shown unchanged.
+                        box->setRange(std::min(box->minimum(), value),
+                                      std::max(box->maximum(), value));
+                        box->setValue(value);
+                    });
     connect(box, &QSpinBox::valueChanged, this, [this, fieldKey](int value) {
         const QString planKey = m_form.toPlanKey(fieldKey);
         m_form.session().update(
@@ -294,7 +296,7 @@ void FormRow::addBinding(const QString &fieldKey, QWidget *field, qreal width,
     m_fieldBindings.append({.fieldKey = fieldKey,
                             .field = field,
                             .issue = issue,
-                            .description = focusReceiverOf(*field).accessibleDescription(),
+                            .description = effectiveFocusWidget(*field).accessibleDescription(),
                             .width = width,
                             .load = load});
     connect(issue, &FieldIssue::fixRequested, this, [this, fieldKey, issue, field] {

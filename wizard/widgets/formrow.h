@@ -27,17 +27,15 @@ struct Issue;
 
 /// The maximum widths, in characters, of the different kinds of input field. A field's width gives
 /// the user a hint of how long the value is expected to be.
-inline constexpr qreal kPortFieldChars = 11;
+inline constexpr qreal kPortFieldWidthChars = 11;
 inline constexpr qreal kUserNameFieldChars = 32;
 inline constexpr qreal kNameFieldChars = 36;
 inline constexpr qreal kHostFieldChars = 45;
 /// Pass this value as a field's maximum width to let the field grow freely, as for a path or a URL.
 inline constexpr qreal kNoWidthLimit = 0;
 
-// Each field edits one plan setting, identified by a path such as "cluster/domain". The field's
-// label, help text and value range are defined for that setting in model/plan/settings.cpp.
-
-/// Describes a line edit for FormRow::addLineEdit().
+/// Describes a line edit for FormRow::addLineEdit(). The line edit changes one plan setting, whose
+/// label and help text are defined in model/plan/settings.cpp.
 struct LineEditSpec {
     /// The path of the plan setting to edit, such as "cluster/domain".
     QString fieldKey;

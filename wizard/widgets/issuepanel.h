@@ -16,9 +16,8 @@ class IssuePanel : public QWidget {
     Q_OBJECT
 
 public:
-    /// The panel's appearance. Card has rounded corners. Row is a list row with a
-    /// separator line above it, and FirstRow omits that line. ElidedLine is one line of elided
-    /// text.
+    /// The panel's appearance: a card with rounded corners, the first row of a list, a later row
+    /// with a separator line above it, or a single line of elided text.
     enum class Shape : quint8 { Card, FirstRow, Row, ElidedLine };
 
     explicit IssuePanel(const Issue &issue, Shape shape = Shape::Card);

@@ -107,8 +107,9 @@ int IssueStrip::collapsedHeight() const
     return Grid(this).lines(5.0 / 3) + 4;
 }
 
-/// Returns the height in pixels of the issue list when it is not collapsed. The row heights are
-/// added up by hand: if the strip had a QLayout, Qt would not call its heightForWidth().
+/// Returns the height in pixels of the issue list when it is not collapsed. This widget has no
+/// QLayout and adds up its row heights itself, because Qt ignores the heightForWidth() of a widget
+/// that has a layout.
 int IssueStrip::expandedHeight(int width) const
 {
     if (m_rowsWidget == nullptr)
@@ -123,8 +124,8 @@ int IssueStrip::expandedHeight(int width) const
                                            : row->sizeHint().height();
     }
     if (m_showsAllIssues)
-        // Add the height of the "4 more" button, which disappears when the user clicks it to see
-        // all issues. The issue list then keeps its size after the click.
+        // While the list shows all issues, it has no button to show more. Still reserve that
+        // button's height, so that the list does not shrink when the user clicks the button.
         height += Grid(this).lines(2);
     return height;
 }
@@ -133,8 +134,9 @@ void IssueStrip::resizeEvent(QResizeEvent *event)
 {
     QFrame::resizeEvent(event);
     if (heightForWidth(width()) != height())
-        // Ask the layout to recompute this widget's height. The height depends on the position of
-        // the table above, which is not known before the first layout pass.
+        // Ask the parent layout to query this widget's height again. The issue list collapses if
+        // the table above it lacks space, and that space is not known until the page has been laid
+        // out once.
         updateGeometry();
     layOutChildren();
 }

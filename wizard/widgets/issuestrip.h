@@ -38,8 +38,8 @@ signals:
     /// setting, whose path is `planKey`, such as "nodes/1/port".
     void issueActivated(const QString &planKey);
     /// Emitted after the user has clicked an issue's fix button, so that the page can focus the
-    /// setting at the path `planKey`. Not emitted if the focus has moved on to the fix button of
-    /// another issue, so that the user can correct several issues in a row.
+    /// corrected setting, whose path is `planKey`. The signal is not emitted if another issue's fix
+    /// button now has the focus.
     void fixApplied(const QString &planKey);
 
 protected:
@@ -70,8 +70,9 @@ private:
     Popover *m_popover = nullptr;
     /// The full list of issues inside m_popover.
     IssueStrip *m_fullListInPopover = nullptr;
-    /// The page size at which the list collapsed to one line, or an invalid size if it is expanded.
-    /// The list stays collapsed until the page size changes, so that the layout does not flicker.
+    /// The size that the page had when this issue list collapsed to one line. It is invalid while
+    /// the list is expanded. The list stays collapsed until the page is resized, which prevents
+    /// flicker.
     mutable QSize m_pageSizeAtCollapse;
     bool m_showsAllIssues = false;
     /// The messages of the current issues, kept so that screen readers announce only new issues.

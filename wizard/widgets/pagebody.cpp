@@ -31,8 +31,9 @@ bool PageBody::eventFilter(QObject *watched, QEvent *event)
 void PageBody::resizeEvent(QResizeEvent *event)
 {
     QScrollArea::resizeEvent(event);
-    // Make the layout ask each child for its height again. Qt caches heights by width only, but the
-    // issue list (IssueStrip) also changes its height when the page gets taller or shorter.
+    // Discard the heights that the layout has cached for the child widgets. Qt assumes that a
+    // height depends only on the width, but the height of the issue list (IssueStrip) also depends
+    // on the height of the page.
     for (QWidget *child : widget()->findChildren<QWidget *>(QString(), Qt::FindDirectChildrenOnly))
         child->updateGeometry();
     resizeContent();

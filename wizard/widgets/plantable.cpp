@@ -11,7 +11,7 @@
 
 namespace das {
 
-void distributeColumnWidths(QTableView &table, const std::function<int(int)> &preferredWidthOf)
+void distributeColumnWidths(QTableView &table, const std::function<int(int)> &preferredColumnWidth)
 {
     QHeaderView *header = table.horizontalHeader();
     header->setSectionResizeMode(QHeaderView::Fixed);
@@ -21,7 +21,8 @@ void distributeColumnWidths(QTableView &table, const std::function<int(int)> &pr
     for (int column = 0; column < header->count(); ++column) {
         if (header->isSectionHidden(column))
             continue;
-        const int neededWidth = std::max(preferredWidthOf(column), header->sectionSizeHint(column));
+        const int neededWidth =
+            std::max(preferredColumnWidth(column), header->sectionSizeHint(column));
         columns.append({neededWidth, column});
         spareWidth -= neededWidth;
     }
@@ -29,8 +30,8 @@ void distributeColumnWidths(QTableView &table, const std::function<int(int)> &pr
     for (; spareWidth < 0 && count > 0; ++spareWidth)
         --std::ranges::max_element(columns)->first;
     for (int remainingColumnCount = count; const auto &[width, column] : std::as_const(columns)) {
-        // Give each column an equal share of the width that is still left, so that no pixel is lost
-        // to rounding.
+        // Divide the spare width by the number of columns that have not received their share yet.
+        // The last column thus gets any pixels that are left over from rounding.
         const int spareWidthShare = spareWidth / remainingColumnCount--;
         header->resizeSection(column, width + spareWidthShare);
         spareWidth -= spareWidthShare;
@@ -105,7 +106,7 @@ int PlanTable::sizeHintForColumn(int column) const
 {
     const Grid grid(this);
     return std::max(QTableView::sizeHintForColumn(column) + grid.lines(1),
-                    grid.chars(m_minColumnChars.value(column, 0)));
+                    grid.chars(m_minColumnWidthsInChars.value(column, 0)));
 }
 
 void PlanTable::keyPressEvent(QKeyEvent *event)
@@ -169,7 +170,7 @@ PlanTable *newReadOnlyTable(QAbstractItemModel *model, const QString &objectName
     table->setAccessibleName(accessibleName);
     table->setModel(model);
     table->setEditTriggers(QAbstractItemView::NoEditTriggers);
-    table->setMinColumnChars(minColumnWidthsInChars);
+    table->setMinColumnWidthsInChars(minColumnWidthsInChars);
     table->horizontalHeader()->setStretchLastSection(false);
     table->horizontalHeader()->setSectionResizeMode(stretchColumnIndex, QHeaderView::Stretch);
     return table;

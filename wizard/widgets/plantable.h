@@ -8,9 +8,9 @@
 namespace das {
 
 /// Resizes the visible columns to fill the viewport exactly, so that no horizontal scroll bar is
-/// needed. `preferredWidthOf` maps a column index to a width in pixels. Spare width is shared
+/// needed. `preferredColumnWidth` maps a column index to a width in pixels. Spare width is shared
 /// equally; if width is lacking, the widest columns shrink first.
-void distributeColumnWidths(QTableView &table, const std::function<int(int)> &preferredWidthOf);
+void distributeColumnWidths(QTableView &table, const std::function<int(int)> &preferredColumnWidth);
 
 /// The standard table of the wizard, with uniform row heights and no grid lines. The Tab key leaves
 /// the table. By default, columns fit their content and the last column takes the remaining width.
@@ -24,7 +24,10 @@ public:
     void setModel(QAbstractItemModel *model) override;
 
     /// Sets the minimum width of each column, in character widths.
-    void setMinColumnChars(const QList<qreal> &widthsInChars) { m_minColumnChars = widthsInChars; }
+    void setMinColumnWidthsInChars(const QList<qreal> &widthsInChars)
+    {
+        m_minColumnWidthsInChars = widthsInChars;
+    }
     /// Distributes the table's width among the columns according to their content, now and after
     /// each resize. Call it again whenever the content changes.
     void fitColumnsToWidth();
@@ -53,7 +56,7 @@ private:
     int heightForRows(int rows) const;
     void updateSizesFromFont();
 
-    QList<qreal> m_minColumnChars;
+    QList<qreal> m_minColumnWidthsInChars;
     bool m_fitsColumnsToWidth = false;
     int m_minVisibleRowCount = 2;
     /// The maximum height of the table in rows, or 0 for no maximum.

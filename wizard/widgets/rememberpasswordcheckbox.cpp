@@ -35,7 +35,7 @@ QString RememberPasswordCheckBox::explanation() const
 {
     if (m_rememberedPasswords.hasRequestFailed(m_passwordName))
         return tr("The keyring is locked or unavailable. The password was not saved.");
-    return m_rememberedPasswords.isRemembered(m_passwordName)
+    return m_rememberedPasswords.isStoredInKeyring(m_passwordName)
                ? tr("The password is saved in the keyring, not in the plan.")
                : tr("Passwords are not stored in the plan.");
 }
@@ -43,8 +43,8 @@ QString RememberPasswordCheckBox::explanation() const
 void RememberPasswordCheckBox::load()
 {
     setVisible(m_rememberedPasswords.isKeyringAvailable());
-    setEnabled(m_rememberedPasswords.canRemember(m_passwordName));
-    setChecked(m_rememberedPasswords.isRemembered(m_passwordName));
+    setEnabled(m_rememberedPasswords.canStoreInKeyring(m_passwordName));
+    setChecked(m_rememberedPasswords.isStoredInKeyring(m_passwordName));
     emit changed();
 }
 

@@ -56,7 +56,7 @@ public:
             return {};
         const RowColumn<Row> &column = m_columns[index.column()];
         if (role == Qt::TextAlignmentRole)
-            return alignmentOf(column);
+            return textAlignmentForColumn(column);
         const auto readCell = [&](const auto &getter) {
             return getter ? getter(m_rows[index.row()]) : QVariant();
         };
@@ -72,7 +72,7 @@ public:
             return {};
         const RowColumn<Row> &column = m_columns[section];
         if (role == Qt::TextAlignmentRole)
-            return alignmentOf(column);
+            return textAlignmentForColumn(column);
         if (role == StateDelegate::IconNameRole)
             return bool(column.icon);
         return role == Qt::DisplayRole ? column.title : headerDataForHelp(column.help, role);
@@ -106,7 +106,7 @@ public:
     }
 
 private:
-    static QVariant alignmentOf(const RowColumn<Row> &column)
+    static QVariant textAlignmentForColumn(const RowColumn<Row> &column)
     {
         return QVariant::fromValue((column.isNumber ? Qt::AlignRight : Qt::AlignLeft) |
                                    Qt::AlignVCenter);

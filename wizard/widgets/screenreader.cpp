@@ -56,8 +56,8 @@ QAccessibleInterface *createAccessibleInterface(const QString &className, QObjec
         return nullptr;
     if (qobject_cast<Announcer *>(widget) != nullptr)
         return new QAccessibleWidget(widget, QAccessible::Notification);
-    // Use the generic accessibility interface for QScrollArea, because Qt's specialized one does
-    // not handle hidden scroll bars safely.
+    // Give QScrollArea the generic QAccessibleWidget interface for screen readers. Qt's own
+    // interface for scroll areas does not handle hidden scroll bars safely.
     if (className == "QScrollArea"_L1)
         return new QAccessibleWidget(widget);
     return nullptr;

@@ -23,8 +23,7 @@ class SidePanel : public QWidget {
 public:
     SidePanel(StepModel &steps, QUndoStack &undoStack, QMenu *planMenu, QWidget *parent = nullptr);
 
-    /// Shows the plan's name and its `saveStatusText`, such as "Changed, not saved" or "Saved
-    /// 14:02".
+    /// Shows the plan's name and its `saveStatusText`, such as "Unsaved changes" or "Saved 14:02".
     void showPlanName(const QString &name, const QString &saveStatusText);
     void setIssueCounts(const IssueCounts &counts);
     StepList *stepList() const { return m_stepList; }

@@ -28,7 +28,7 @@ public:
 
     /// Returns the spinner's current rotation in degrees. Also schedules a repaint of `widget` for
     /// the next frame, unless animations are disabled.
-    int angleForNextPaint(QWidget *widget)
+    int scheduleRepaintAndGetAngle(QWidget *widget)
     {
         if (widget->style()->styleHint(QStyle::SH_Widget_Animation_Duration, nullptr, widget) > 0) {
             if (!m_widgetsToRepaint.contains(widget))
@@ -80,7 +80,7 @@ void paintIconOrSpinner(QPainter &painter, QRect rect, const QString &name, QWid
 int spinnerAngle(QWidget *widget)
 {
     static SpinnerTimer sharedSpinnerTimer;
-    return sharedSpinnerTimer.angleForNextPaint(widget);
+    return sharedSpinnerTimer.scheduleRepaintAndGetAngle(widget);
 }
 
 void paintStateIcon(QPainter &painter, const QRect &rect, const QString &iconName,

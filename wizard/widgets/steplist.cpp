@@ -83,7 +83,7 @@ void StepDelegate::paint(QPainter *painter, const QStyleOptionViewItem &option,
     const qreal radius = Grid(QApplication::font()).lines(1.0 / 6);
     painter->setPen(Qt::NoPen);
     if (isCurrentStep || (isEnabled && option.state.testFlag(QStyle::State_MouseOver))) {
-        painter->setBrush(isCurrentStep ? selectionTint(option.palette)
+        painter->setBrush(isCurrentStep ? selectionBackgroundColour(option.palette)
                                         : hoverBackgroundColour(option.palette));
         painter->drawRoundedRect(geometry.highlightRect, radius, radius);
     }

@@ -42,8 +42,9 @@ protected:
             if (block.blockFormat().headingLevel() == 0 ||
                 block.text().toLower().replace(u' ', u'-') != name.fragment())
                 continue;
-            // Qt scrolls only as far as needed to show the cursor. Approach the heading from the
-            // end of the document, so that it appears at the top of the viewport.
+            // Move the cursor to the end of the document before moving it to the linked heading. Qt
+            // then scrolls upwards, which leaves the heading at the top of the viewport instead of
+            // at the bottom.
             moveCursor(QTextCursor::End);
             setTextCursor(QTextCursor(block));
         }
