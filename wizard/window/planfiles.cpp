@@ -85,8 +85,8 @@ void PlanFiles::saveAutomatically()
     if (hasFile && (folder != m_session.defaultFolder() || m_session.hasFileChangedOnDisk()))
         return;
     if (!hasFile && !m_session.plan().source.isEmpty()) {
-        // Make the pack's path absolute, because after saving, a relative path is resolved against
-        // the plan file instead of the working folder.
+        // Store the product zip's path as an absolute path. A relative path refers to the working
+        // folder now, but would refer to the plan file's folder once the plan is saved.
         const QString pack =
             QFileInfo(m_session.resolvePath(m_session.plan().source)).absoluteFilePath();
         m_session.update(tr("full path of the product pack"),
@@ -172,7 +172,7 @@ void PlanFiles::offerRecovery()
                        tr("&Recover"), [this, plan = *abandonedPlan](bool shouldDiscard) {
                            if (!shouldDiscard) {
                                m_session.start(plan.plan, true, plan.filePath);
-                               m_session.setAutoDeriveEnabled(plan.isAutoDeriveEnabled);
+                               m_session.setShouldRecomputeDefaults(plan.isAutoDeriveEnabled);
                            }
                            PlanRecovery::discard(plan);
                        });

@@ -32,8 +32,8 @@ SetupWizard::SetupWizard(PlanSession &session, const QList<PageEntry> &pages)
       m_defaultDialogs(std::make_unique<Dialogs>(this)),
       m_dialogs(m_defaultDialogs.get()),
       m_planFiles(new PlanFiles(session, *m_dialogs, this)),
-      m_homeWatch(std::make_unique<PackWatcher>(session)),
-      m_homeRestore(new LocalUndo(this)),
+      m_installationFolderWatcher(std::make_unique<PackWatcher>(session)),
+      m_localDeploymentUndo(new LocalUndo(this)),
       m_pages(new WizardPages(*this, session, pages)),
       m_stepModel(new StepModel(this))
 {
@@ -61,8 +61,8 @@ SetupWizard::SetupWizard(PlanSession &session, const QList<PageEntry> &pages)
 
 SetupWizard::~SetupWizard()
 {
-    // Hide the window while its members still exist. Hiding takes the focus from the current field,
-    // which then calls back into its page and this window.
+    // Hide the window now, before its members are destroyed. Hiding makes the focused field lose
+    // the focus, and that field's handlers still use the page and this window.
     hide();
 }
 
@@ -137,17 +137,18 @@ void SetupWizard::setDialogs(Dialogs &dialogs)
 
 void SetupWizard::offerRecovery()
 {
-    // Open the dialogs about interrupted deployments first. The dialog about an unsaved plan then
-    // opens on top of them, so the user answers it first.
+    // Report interrupted deployments before offering to recover an unsaved plan. The recovery
+    // dialog then opens last and on top, so that the user answers it first.
     InterruptionMarker::reportInterruptedDeployment(*m_dialogs, [this](const QString &planFile) {
         if (m_session.filePath() != planFile)
             m_planFiles->open(planFile);
-        // Go to the Deploy page only if the interrupted plan is open now. It is not open yet if
-        // open() is still asking the user whether to save the current plan.
+        // Go to the Deploy page only if the plan of the interrupted deployment is now open. open()
+        // may have returned without opening it, because it is still asking whether to save the
+        // current plan.
         if (m_session.filePath() == planFile)
             goToStep(u"write"_s);
     });
-    m_homeRestore->offerRestoreAfterInterruption(*m_dialogs);
+    m_localDeploymentUndo->offerRestoreAfterInterruption(*m_dialogs);
     m_planFiles->offerRecovery();
 }
 
@@ -276,7 +277,8 @@ void SetupWizard::onPageEntered(int id)
     m_session.endUndoMerging();
     m_planFiles->saveAutomatically();
     if (m_pages->entries()[id].section != StepSection::Plan)
-        // The user has passed all data entry pages, so empty required fields now count as issues.
+        // The user has moved past the pages for entering the plan. From now on, show an error for
+        // each required field that is still empty.
         m_session.revealMissingValueIssues();
     refresh();
     updateTabOrder();
@@ -301,7 +303,8 @@ void SetupWizard::refreshSidePanel()
 
 void SetupWizard::refreshFooter()
 {
-    m_footer->setNextOpensReview(m_pages->skipToReviewPageId(currentId()) >= 0);
+    m_footer->setNextButtonOpensReviewPage(m_pages->reviewPageIdIfNextCanSkipAhead(currentId()) >=
+                                           0);
     if (const PlanPage *page = currentPlanPage())
         m_footer->showPage(*page, m_pages->issuesForStep(currentId()), currentId() > 0);
 }
@@ -337,7 +340,8 @@ void SetupWizard::goToAdjacentStep(bool forward)
 
 int SetupWizard::nextId() const
 {
-    if (const int reviewPageId = m_pages->skipToReviewPageId(currentId()); reviewPageId >= 0)
+    if (const int reviewPageId = m_pages->reviewPageIdIfNextCanSkipAhead(currentId());
+        reviewPageId >= 0)
         return reviewPageId;
     for (int id = currentId() + 1; id < m_pages->entries().size(); ++id) {
         // Skip pages that do not apply to this plan. A page that does not exist yet is assumed to
@@ -350,10 +354,10 @@ int SetupWizard::nextId() const
 
 bool SetupWizard::validateCurrentPage()
 {
-    // Save the plan on every click of Next, and not only when the page changes, because Next may
-    // start a deployment while staying on the same page.
+    // Save the plan on every click of Next, even if the page does not change. On the Deploy page,
+    // Next can start a deployment, and the plan should be saved before that.
     m_planFiles->saveAutomatically();
-    for (int id = currentId() + 1; id < m_pages->skipToReviewPageId(currentId()); ++id)
+    for (int id = currentId() + 1; id < m_pages->reviewPageIdIfNextCanSkipAhead(currentId()); ++id)
         m_session.markVisited(stepIds()[id]);
     if (nextId() >= 0)
         m_pages->ensurePage(nextId()); // Create the next page, which QWizard is about to show.

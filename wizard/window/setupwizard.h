@@ -109,8 +109,8 @@ private:
     std::unique_ptr<Dialogs> m_defaultDialogs;
     Dialogs *m_dialogs;
     PlanFiles *m_planFiles;
-    std::unique_ptr<PackWatcher> m_homeWatch;
-    LocalUndo *m_homeRestore;
+    std::unique_ptr<PackWatcher> m_installationFolderWatcher;
+    LocalUndo *m_localDeploymentUndo;
     WizardPages *m_pages;
     StepModel *m_stepModel;
     SidePanel *m_sidePanel = nullptr;

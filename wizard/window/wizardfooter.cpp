@@ -51,7 +51,7 @@ QWidget *WizardFooter::buttonToFocus() const
     return m_issueButton->isVisible() ? static_cast<QWidget *>(m_issueButton) : m_backButton;
 }
 
-void WizardFooter::setNextOpensReview(bool nextOpensReview)
+void WizardFooter::setNextButtonOpensReviewPage(bool nextOpensReview)
 {
     m_wizard.setButtonText(QWizard::NextButton, nextOpensReview ? tr("Review pla&n") : tr("&Next"));
 }
@@ -72,7 +72,7 @@ void WizardFooter::showPage(const PlanPage &page, const QList<Issue> &issues, bo
         showIssue(firstIssue.fix.apply ? firstIssue.message : firstIssue.fix.label, u"hint"_s);
     } else if (const IssueCounts counts = countIssues(issues);
                counts.errors + counts.warnings > 0) {
-        showIssue(tr("%1 (you can continue)").arg(countsText(counts)),
+        showIssue(tr("%1 (you can continue)").arg(errorAndWarningCountText(counts)),
                   counts.errors > 0 ? u"error"_s : u"warning"_s);
     } else if (const StepStatus status = page.status();
                status.state == StepState::Warning && !page.isFinalPage()) {

@@ -29,7 +29,7 @@ public:
     /// `issues`.
     void showPage(const PlanPage &page, const QList<Issue> &issues, bool hasPreviousPage);
     /// Sets whether the Next button is labelled "Review plan".
-    void setNextOpensReview(bool nextOpensReview);
+    void setNextButtonOpensReviewPage(bool nextOpensReview);
 
 signals:
     void issueButtonClicked();

@@ -73,7 +73,8 @@ void removeWizardDecorations(QWizard &wizard)
         return;
     if (QHBoxLayout *buttonLayout = findButtonLayout(*frameParent->layout())) {
         const Grid grid(&wizard);
-        // The left margin is smaller because the footer's issue button has its own padding.
+        // Reduce the left margin of the button row, because the leftmost button, which shows the
+        // page's issue, has its own padding.
         buttonLayout->setContentsMargins(grid.lines(1.5) - grid.lines(1.0 / 6), grid.lines(1.0 / 2),
                                          grid.lines(1.5), grid.lines(2.0 / 3));
         buttonLayout->setSpacing(grid.lines(1.0 / 2));

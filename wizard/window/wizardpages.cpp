@@ -98,7 +98,7 @@ int WizardPages::adjacentPageId(int id, bool forward)
     return id < m_pages.size() ? id : -1;
 }
 
-int WizardPages::skipToReviewPageId(int id) const
+int WizardPages::reviewPageIdIfNextCanSkipAhead(int id) const
 {
     if (id < 0 || m_entries[id].section != StepSection::Plan)
         return -1;

@@ -50,7 +50,7 @@ public:
     int adjacentPageId(int id, bool forward);
     /// Returns the ID of the first review page if the Next button can skip straight to it from page
     /// `id`. Returns -1 if a page in between has errors or warnings, or if a password is missing.
-    int skipToReviewPageId(int id) const;
+    int reviewPageIdIfNextCanSkipAhead(int id) const;
 
     /// Starts creating the remaining pages, one for each iteration of the event loop.
     void startCreatingRemainingPages() { m_pageCreationTimer.start(); }
