@@ -31,7 +31,7 @@ QString completedStepText(DeploymentStep step)
     return Text::tr("Waiting");
 }
 
-ElementState progressCardState(const NodeProgress &node)
+ElementState diagramStateForNode(const NodeProgress &node)
 {
     if (node.hasFailed)
         return {StatusMark::Error, Text::tr("Failed"), node.message};
@@ -49,7 +49,8 @@ TopologyState progressTopologyState(const ClusterPlan &plan, const QList<NodePro
     const QStringList boxIds = nodeBoxIds(plan);
     for (qsizetype i = 0; i < plan.nodes.size(); ++i) {
         const auto node = std::ranges::find(nodes, plan.nodes[i].id, &NodeProgress::node);
-        state.elements[boxIds[i]] = progressCardState(node == nodes.end() ? NodeProgress() : *node);
+        state.elements[boxIds[i]] =
+            diagramStateForNode(node == nodes.end() ? NodeProgress() : *node);
     }
     return state;
 }

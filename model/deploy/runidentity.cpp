@@ -31,8 +31,9 @@ RunIdentity::RunIdentity()
     : m_id(QUuid::createUuid().toString(QUuid::WithoutBraces)),
       m_markerFile(runMarkerPath(m_id))
 {
-    // Create the marker file by which a later deployment recognizes this one's leftover locks. A
-    // failure is harmless: that deployment then asks the user before it takes over the locks.
+    // Create a marker file named after this run's ID. If this run crashes, the file tells the next
+    // run that the locks left on the nodes are stale. If the file cannot be created, the next run
+    // asks the user before it takes over the locks.
     QDir().mkpath(runMarkerPath({}));
     if (m_markerFile.open(QIODevice::WriteOnly, kPrivateFileMode) && !tryToLock(m_markerFile))
         m_markerFile.remove();

@@ -18,8 +18,8 @@ public:
     /// Returns the user, computer and start time of this deployment. The text is shown to other
     /// administrators who find a node locked.
     const QString &holder() const { return m_lockHolderDescription; }
-    /// Sets whether a node may still hold this run's lock. If none does, the destructor removes the
-    /// marker file.
+    /// Sets whether this deployment may still have nodes locked. If it has none, the destructor
+    /// removes the file that marks this deployment for crash recovery.
     void setHoldsLocks(bool holdsLocks) { m_holdsLocks = holdsLocks; }
 
     /// Returns true if this user has started the run `id` on this computer, and it has ended.

@@ -30,12 +30,13 @@ public:
             }
         }
         m_runningNodes = m_nodesInStartOrder;
-        m_runningNodes.removeIf([this](const QString &node) { return !stateOf(node).isRunning(); });
+        m_runningNodes.removeIf(
+            [this](const QString &node) { return !nodeStateByName(node).isRunning(); });
     }
 
     /// Returns the inspected nodes of the plan in their start order.
     const QStringList &nodesInStartOrder() const { return m_nodesInStartOrder; }
-    const NodeState &stateOf(const QString &node) const { return *m_state.find(node); }
+    const NodeState &nodeStateByName(const QString &node) const { return *m_state.find(node); }
     bool isAnyServerRunning() const { return !m_runningNodes.isEmpty(); }
     IndexOwners &indexOwners() { return m_indexOwners; }
 
@@ -44,13 +45,13 @@ public:
     {
         std::ranges::reverse(nodes);
         std::stable_partition(nodes.begin(), nodes.end(), [this](const QString &node) {
-            const Result<LogFacts> &log = stateOf(node).log;
+            const Result<LogFacts> &log = nodeStateByName(node).log;
             return !log || log->haRole.value != "Active"_L1;
         });
         return nodes;
     }
 
-    void announce(const QStringList &nodes, const QString &text)
+    void addMessageForNextStep(const QStringList &nodes, const QString &text)
     {
         m_lastAnnouncedPosition += nodes.isEmpty() ? 0 : 1;
         for (const QString &node : nodes)
@@ -66,7 +67,7 @@ public:
     {
         const auto found = std::ranges::find(m_schedule.announcements, node, &Announcement::node);
         if (found == m_schedule.announcements.end())
-            announce({node}, text);
+            addMessageForNextStep({node}, text);
         else
             found->text = text;
     }
@@ -114,24 +115,25 @@ public:
         QStringList nodesTakingOverRoles;
         bool isOnlyNodeWithRole = false;
         for (const Role role : rolesAsList(m_plan.node(node)->roles)) {
-            const auto other = std::ranges::find_if(m_runningNodes, [&](const QString &running) {
-                return running != node && m_plan.node(running)->roles.testFlag(role);
-            });
-            if (other == m_runningNodes.end())
+            const auto nodeWithSameRole =
+                std::ranges::find_if(m_runningNodes, [&](const QString &running) {
+                    return running != node && m_plan.node(running)->roles.testFlag(role);
+                });
+            if (nodeWithSameRole == m_runningNodes.end())
                 isOnlyNodeWithRole = true;
-            else if (!nodesTakingOverRoles.contains(*other))
-                nodesTakingOverRoles.append(*other);
+            else if (!nodesTakingOverRoles.contains(*nodeWithSameRole))
+                nodesTakingOverRoles.append(*nodeWithSameRole);
         }
-        announce({node}, isOnlyNodeWithRole
-                             ? Text::tr("%1; no other node takes over meanwhile").arg(reason)
-                             : reason);
+        addMessageForNextStep({node},
+                              isOnlyNodeWithRole
+                                  ? Text::tr("%1; no other node takes over meanwhile").arg(reason)
+                                  : reason);
         m_schedule.batches.append({{node, RestartServer{nodesTakingOverRoles, restoreTo}}});
         m_schedule.stopsServers = true;
     }
 
-    /// Adds the steps that remove `nodes` from the cluster. Nodes that must first hand over their
-    /// search index shards are removed one at a time, because each needs an extra server start for
-    /// that.
+    /// Adds the steps that remove `nodes` from the cluster. Some nodes must first be started once
+    /// more to hand over their part of the search index. These are removed one at a time.
     void remove(const QList<KnownNode> &nodes, const QString &reason, bool canStart = true)
     {
         QStringList names;
@@ -141,21 +143,23 @@ public:
                 names.append(name);
                 continue;
             }
-            announce({name}, Text::tr("%1: it hands its index shards to the other indexers and "
-                                      "stops, and its original files are restored")
-                                 .arg(reason));
+            addMessageForNextStep(
+                {name}, Text::tr("%1: it hands its index shards to the other indexers and "
+                                 "stops, and its original files are restored")
+                            .arg(reason));
             m_schedule.batches.append({{name, RemoveNode{u"-"_s, true, true}}});
         }
-        announce(names,
-                 Text::tr("%1: its server stops, and its original files are restored").arg(reason));
+        addMessageForNextStep(
+            names,
+            Text::tr("%1: its server stops, and its original files are restored").arg(reason));
         addBatch(names, [](const QString &) { return RemoveNode{u"-"_s, true}; });
         m_schedule.stopsServers = m_schedule.stopsServers || !nodes.isEmpty();
     }
 
-    /// Returns the finished schedule. A step that locks all nodes is inserted at the start, so that
-    /// two deployments cannot change the cluster at the same time. It is not needed if the schedule
-    /// begins by installing files on all nodes, because installing also locks them.
-    Schedule take(bool locksWithoutChanges = false)
+    /// Returns the finished schedule. Inserts a first step that locks all nodes against other
+    /// deployments, unless the schedule begins by installing files on all nodes, which locks them
+    /// too. An empty schedule gets that step only if `shouldLockIfEmpty` is true.
+    Schedule take(bool shouldLockIfEmpty = false)
     {
         const auto isPlannedNode = [this](const NodeStep &step) {
             return m_nodesInStartOrder.contains(step.node);
@@ -164,12 +168,12 @@ public:
         const bool firstBatchLocksAllNodes =
             std::ranges::count_if(first, isPlannedNode) == m_nodesInStartOrder.size() &&
             std::holds_alternative<InstallFiles>(first.value(0).action);
-        if (!firstBatchLocksAllNodes && (!first.isEmpty() || locksWithoutChanges)) {
+        if (!firstBatchLocksAllNodes && (!first.isEmpty() || shouldLockIfEmpty)) {
             const QList<StepBatch> changes = std::exchange(m_schedule.batches, {});
             addBatch(m_nodesInStartOrder, [](const QString &) { return LockNode{}; });
             m_schedule.batches += changes;
         }
-        std::ranges::stable_sort(m_schedule.announcements, {}, &Announcement::turn);
+        std::ranges::stable_sort(m_schedule.announcements, {}, &Announcement::deploymentPosition);
         return std::move(m_schedule);
     }
 
@@ -197,8 +201,9 @@ QString lastAppliedDeployment(const ClusterState &state)
     return last;
 }
 
-/// Sets the deployment ID of `schedule`. An unfinished deployment keeps its ID, so that one undo
-/// covers all of it. A new ID sorts after all earlier ones, even if the clock was set back.
+/// Sets the deployment ID of `schedule`. A resumed deployment reuses its ID, so that a single undo
+/// reverts both attempts. A new ID is a timestamp that sorts after all earlier IDs, even if the
+/// clock was set back.
 void assignDeploymentId(Schedule &schedule, const ClusterState &state)
 {
     QString lastFinishedDeploymentId;
@@ -269,7 +274,7 @@ Result<NodesByAction> groupNodesByAction(ScheduleBuilder &builder,
     for (const PendingChanges &pending : pendingChangesPerNode)
         nodes.pending.insert(pending.bundle.nodeId, pending);
     for (const QString &node : builder.nodesInStartOrder()) {
-        const NodeState &state = builder.stateOf(node);
+        const NodeState &state = builder.nodeStateByName(node);
         const PendingChanges &pending = nodes.pending[node];
         if (!state.isRunning()) {
             nodes.nodesToStart.append(node);
@@ -305,21 +310,26 @@ void scheduleFullRestart(ScheduleBuilder &builder, const NodesByAction &nodes,
 {
     QStringList running = builder.nodesInStartOrder();
     running.removeIf([&nodes](const QString &node) { return nodes.nodesToStart.contains(node); });
-    builder.announce(running, Text::tr("restarts together with all others, because the database "
-                                       "password changes"));
+    builder.addMessageForNextStep(
+        running, Text::tr("restarts together with all others, because the database "
+                          "password changes"));
     scheduleInstallation(builder, builder.nodesInStartOrder(), nodes);
-    // A node that was removed from the plan still has the old database password. It therefore
-    // cannot be started once more to hand its index shards over to the other nodes.
+    // Do not start the removed nodes again to hand over their part of the search index. They still
+    // have the old database password, so they could not connect.
     builder.remove(nodesToRemove, Text::tr("is no longer in the plan"), false);
     builder.stop(running);
-    builder.announce(nodes.nodesToStart, Text::tr("starts"));
+    builder.addMessageForNextStep(nodes.nodesToStart, Text::tr("starts"));
     builder.start(builder.nodesInStartOrder());
 }
 
-/// Schedules a rolling deployment. New nodes start first, so that they can do the work of those
-/// that stop. A replaced node stops before its successor starts, because both have the same index
-/// node ID. The node that commits to Subversion starts last, because another node may commit until
-/// it has restarted.
+/// Schedules a rolling deployment, which keeps the cluster running.
+///
+/// New nodes start first, so that they can do the work of those that stop. There are two
+/// exceptions:
+/// - A replacement node starts after the old node has stopped, because it reuses the old node's ID
+///   in the search index.
+/// - A new node that commits to Subversion starts after all restarts, so that two nodes never
+///   commit at the same time.
 void scheduleRollingChange(ScheduleBuilder &builder, const NodesByAction &nodes,
                            QList<KnownNode> nodesToRemove, const ClusterPlan &plan)
 {
@@ -329,7 +339,8 @@ void scheduleRollingChange(ScheduleBuilder &builder, const NodesByAction &nodes,
         const QString indexId = builder.indexOwners().inheritedIndexNodeId(node);
         for (const KnownNode &former : QList(nodesToRemove)) {
             if (former.id != node &&
-                (indexId.isEmpty() || builder.stateOf(former.displayName()).indexId != indexId))
+                (indexId.isEmpty() ||
+                 builder.nodeStateByName(former.displayName()).indexId != indexId))
                 continue;
             builder.remove({former}, Text::tr("is replaced"));
             nodesToRemove.removeAll(former);
@@ -339,11 +350,11 @@ void scheduleRollingChange(ScheduleBuilder &builder, const NodesByAction &nodes,
             nodesToStartLast.append(node);
             continue;
         }
-        builder.announce({node},
-                         indexId.isEmpty() || !plan.node(node)->roles.testFlag(Role::Indexer)
-                             ? Text::tr("starts")
-                             : Text::tr("starts, and rebuilds the index shards of its "
-                                        "predecessor"));
+        builder.addMessageForNextStep(
+            {node}, indexId.isEmpty() || !plan.node(node)->roles.testFlag(Role::Indexer)
+                        ? Text::tr("starts")
+                        : Text::tr("starts, and rebuilds the index shards of its "
+                                   "predecessor"));
         scheduleInstallation(builder, {node}, nodes);
         builder.start({node});
     }
@@ -351,12 +362,12 @@ void scheduleRollingChange(ScheduleBuilder &builder, const NodesByAction &nodes,
     for (const QString &node : builder.restartOrder(nodes.nodesToRestart))
         builder.restart(node, restartReason(nodes.pending[node]));
     if (stopsAnyNode || builder.isAnyServerRunning())
-        builder.announce(nodesToStartLast, Text::tr("starts"));
+        builder.addMessageForNextStep(nodesToStartLast, Text::tr("starts"));
     scheduleInstallation(builder, nodes.nodesToUpdateWithoutRestart + nodesToStartLast, nodes);
     builder.start(nodesToStartLast);
 }
 
-void announceRunningNodes(ScheduleBuilder &builder, const NodesByAction &nodes)
+void announceNodesThatKeepRunning(ScheduleBuilder &builder, const NodesByAction &nodes)
 {
     for (const QString &node : builder.nodesInStartOrder()) {
         if (nodes.nodesToStart.contains(node) || nodes.nodesToRestart.contains(node))
@@ -369,10 +380,11 @@ void announceRunningNodes(ScheduleBuilder &builder, const NodesByAction &nodes)
     }
 }
 
-/// Tells the user which stopped nodes move to a new installation folder. Fails if a running node
-/// would have to move while all servers restart together for a new database password.
-Result<> announceMoves(ScheduleBuilder &builder, const NodesByAction &nodes,
-                       bool restartsAllServersAtOnce)
+/// Adds a message for each stopped node that gets a new installation folder. Fails if a running
+/// node needs a new folder and the database password changes too, because the two changes must be
+/// deployed separately.
+Result<> announceInstallationFolderMoves(ScheduleBuilder &builder, const NodesByAction &nodes,
+                                         bool restartsAllServersAtOnce)
 {
     for (const QString &node : builder.nodesInStartOrder()) {
         const std::optional<FolderMove> move = nodes.pending[node].move;
@@ -386,7 +398,8 @@ Result<> announceMoves(ScheduleBuilder &builder, const NodesByAction &nodes,
     return {};
 }
 
-/// Adds advice to the announcement of each node whose administrator's password changes.
+/// Adds advice about the new admin password to the user's message for each node on which that
+/// password changes.
 void announceAdminPasswordChange(Schedule &schedule,
                                  const QList<PendingChanges> &pendingChangesPerNode)
 {
@@ -402,8 +415,8 @@ void announceAdminPasswordChange(Schedule &schedule,
     }
 }
 
-/// Returns those of the nodes removed from the plan that must be stopped. For each of the others,
-/// it tells the user why the node is left alone.
+/// Returns the nodes that were removed from the plan and must now be stopped. Adds an explanation
+/// for the user for each removed node that is skipped, such as an unreachable one.
 QList<KnownNode> findLeavingNodes(ScheduleBuilder &builder, const QList<KnownNode> &formerNodes,
                                   const ClusterState &state)
 {
@@ -424,8 +437,8 @@ QList<KnownNode> findLeavingNodes(ScheduleBuilder &builder, const QList<KnownNod
     return nodesToRemove;
 }
 
-/// Returns true if the records on a node need an update: the node is missing from its own
-/// deployment history, or an earlier run has left its lock there.
+/// Returns true if a node needs a cleanup although its configuration may be current: it is still
+/// locked by an earlier deployment, or its deployment history does not list the node itself.
 bool needsHistoryUpdate(const ClusterPlan &plan, const ClusterState &state)
 {
     return std::ranges::any_of(plan.nodes, [&state](const NodePlan &node) {
@@ -436,8 +449,9 @@ bool needsHistoryUpdate(const ClusterPlan &plan, const ClusterState &state)
     });
 }
 
-/// Returns the backups of each node that the next undo restores, oldest first. A backup that an
-/// administrator made by hand after the last deployment is undone on its own.
+/// Returns the backups of each node that the next undo restores, oldest first. These are normally
+/// the backups of the last deployment. If an administrator has since installed files by hand, only
+/// the newest such installation is undone.
 QHash<QString, QList<AppliedBackup>> backupsToRestore(const ClusterState &state)
 {
     const QString deployment = lastAppliedDeployment(state);
@@ -477,8 +491,8 @@ void announceRemovedNodes(ScheduleBuilder &builder, const ClusterState &state)
 struct NodesByUndoAction {
     QHash<QString, QString> restoreTo;
     QStringList nodesToStop = {};
-    /// The indexers that the undone deployment added. They own index shards, which they must hand
-    /// back to the other indexers before they stop.
+    /// The indexer nodes that were added by the deployment being undone. Before they stop, they
+    /// must hand their part of the search index back to the other indexers.
     QStringList indexersToStop = {};
     QStringList nodesToRestart = {};
     QStringList nodesToRestoreWithoutRestart =
@@ -497,7 +511,7 @@ NodesByUndoAction groupNodesForUndo(ScheduleBuilder &builder, const ClusterState
             builder.addMessageForUntouchedServer(node, Text::tr("does not change"));
             continue;
         }
-        const NodeState &nodeState = builder.stateOf(node);
+        const NodeState &nodeState = builder.nodeStateByName(node);
         const QList<AppliedBackup> &allBackups = nodeState.history.backups;
         nodes.restoreTo[node] = allBackups.size() > backups.size()
                                     ? allBackups[allBackups.size() - backups.size() - 1].name
@@ -556,10 +570,10 @@ Result<Schedule> schedule(const ClusterPlan &plan, const ClusterState &state,
     if (input.areDatabasePasswordsTested && nodes->replacesPassword) {
         scheduleFullRestart(builder, *nodes, nodesToRemove);
     } else {
-        announceRunningNodes(builder, *nodes);
+        announceNodesThatKeepRunning(builder, *nodes);
         scheduleRollingChange(builder, *nodes, nodesToRemove, plan);
     }
-    if (const Result<> announced = announceMoves(
+    if (const Result<> announced = announceInstallationFolderMoves(
             builder, *nodes, input.areDatabasePasswordsTested && nodes->replacesPassword);
         !announced)
         return tl::unexpected(announced.error());
@@ -584,9 +598,10 @@ Schedule scheduleUndo(const ClusterPlan &plan, const ClusterState &state, bool m
     };
     const bool restartsAllServersAtOnce = mayRestartTogether && nodes.restoresDatabasePassword;
     if (restartsAllServersAtOnce) {
-        builder.announce(nodes.nodesToRestart,
-                         Text::tr("restarts together with all others; the database must accept the "
-                                  "previous password"));
+        builder.addMessageForNextStep(
+            nodes.nodesToRestart,
+            Text::tr("restarts together with all others; the database must accept the "
+                     "previous password"));
         builder.stop(nodes.nodesToRestart);
         builder.addBatch(nodes.nodesToRestart, restoreFiles);
     }
@@ -594,7 +609,8 @@ Schedule scheduleUndo(const ClusterPlan &plan, const ClusterState &state, bool m
          restartsAllServersAtOnce ? QStringList() : builder.restartOrder(nodes.nodesToRestart))
         builder.restart(node, Text::tr("restarts with its previous files"), nodes.restoreTo[node]);
     builder.addBatch(nodes.nodesToRestoreWithoutRestart, restoreFiles);
-    builder.announce(nodes.nodesToStop, Text::tr("stops, and its previous files are restored"));
+    builder.addMessageForNextStep(nodes.nodesToStop,
+                                  Text::tr("stops, and its previous files are restored"));
     builder.addBatch(nodes.nodesToStop, [&](const QString &node) {
         return RemoveNode{.restoreTo = nodes.restoreTo[node],
                           .releasesShards =

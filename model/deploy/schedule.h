@@ -20,19 +20,19 @@ struct StartServer {
     /// True for the first server of a stopped cluster. The deployment then waits only until its
     /// cluster port is open, because it may be unable to finish starting until other servers join.
     bool isFirstMember = false;
-    QString indexId = {}; ///< The index node ID of the node that this one replaces, if any.
+    QString indexId = {}; ///< The search index ID to inherit from a replaced node, if any.
 };
 struct StopServer {};
 /// Stops the server, changes its files and starts it, as one job on the host.
 struct RestartServer {
     /// The nodes that take over this node's roles during the restart.
     QStringList takeoverNodeIds = {};
-    /// The name of the last backup that is kept when files are restored, or "-" to restore all
-    /// backups. If it is empty, the pending files are installed instead.
+    /// Selects which files the server gets during the restart. Empty means the new files. A backup
+    /// name means that all changes after that backup are undone, and "-" undoes all changes.
     QString restoreTo = {};
 };
-/// An action that restarts an indexer which has dropped out of the indexers' cluster group, without
-/// changing its files. It is not scheduled in advance, but run when the problem is detected.
+/// An action that restarts an indexer node, without changing its files, because it is no longer a
+/// member of the indexing group. The deployment runs it on demand instead of scheduling it.
 struct RejoinIndexer {};
 /// An action that undoes all file changes made after the backup `restoreTo`. It neither stops nor
 /// restarts the server.
@@ -43,13 +43,14 @@ struct RestoreFiles {
 /// removes the system service.
 struct RemoveNode {
     QString restoreTo;
-    bool keepsFolder = false; ///< False to remove a folder that a deployment has unpacked.
-    /// True to start the server once more first, so that it hands its index shards to the others.
+    bool keepsFolder = false; ///< If false, a folder unpacked by a deployment is deleted.
+    /// True to start the server once more before the removal, so that it can hand its part of the
+    /// search index to the other nodes.
     bool releasesShards = false;
 };
-/// An action that makes the clients of a standby receiver wait until it has become active. It is
-/// not scheduled in advance: if the user allows closing the event ports, the deployment runs it
-/// while the other receiver restarts.
+/// An action that holds back the clients of the standby event receiver until that node has become
+/// active. The deployment runs it on demand while the active receiver restarts, and only if the
+/// user allows the event ports to be closed temporarily.
 struct AwaitTakeover {};
 
 using NodeAction = std::variant<LockNode, InstallFiles, StartServer, StopServer, RestartServer,
@@ -71,8 +72,9 @@ using StepBatch = QList<NodeStep>;
 /// A message that tells the user what a deployment will do with a node.
 struct Announcement {
     QString node;
-    /// The node's position in the deployment order, from 1. It is 0 if the server is not touched.
-    int turn = 0;
+    /// The node's position in the deployment order, starting at 1. The value is 0 if the deployment
+    /// neither starts nor stops the node's server.
+    int deploymentPosition = 0;
     QString text;
 };
 
@@ -82,7 +84,7 @@ struct Schedule {
     /// The planned action of each node for display, in deployment order. Empty for a first
     /// deployment, in which all nodes simply start in order.
     QList<Announcement> announcements = {};
-    QList<KnownNode> removedNodes = {}; ///< The nodes that the history will no longer list.
+    QList<KnownNode> removedNodes = {}; ///< The nodes that this deployment removes.
     QString deployment = {};            ///< The ID of the deployment. Empty for an undo.
     bool resumesDeployment = false; ///< True if the schedule continues an unfinished deployment.
     bool stopsServers = false;      ///< True if a running server stops, even for a restart.
@@ -101,11 +103,13 @@ struct ScheduleInput {
 
 /// Returns the steps that make the cluster match the plan. Nodes that `state` lacks are skipped.
 ///
-/// New nodes start first, then former nodes stop, and then the changed nodes restart one at a time.
-/// The active receiver restarts last, and before it the node that started first, so that each
-/// leader changes only once. A new indexer inherits the shards of a former one. If a database
-/// password is replaced, all servers restart together, because those with the old password would
-/// block the others (facts: databases, a changed password).
+/// New nodes start first, then removed nodes stop, and then changed nodes restart one at a time.
+/// The node that started first restarts second to last and the active event receiver restarts last,
+/// so that each leader role fails over only once. A new indexer inherits the search index shards of
+/// a removed one.
+///
+/// If a database password changes, all servers restart together, because servers with the old
+/// password would block the others (facts: databases, a changed password).
 ///
 /// Fails if a running node would leave the cluster when it restarts.
 Result<Schedule> schedule(const ClusterPlan &plan, const ClusterState &state,
