@@ -54,7 +54,8 @@ inline constexpr QLatin1StringView kHeapOption{"-Xmx"};
 
 /// Describes one change to one file. Plain values are passed unescaped; the editor escapes them.
 struct EditOp {
-    /// The ID of the product profile's rule that produced this edit. See productprofile.h.
+    /// The ID of the configuration rule that produced this edit. The rules of each WSO2 product are
+    /// described in productprofile.h.
     QString id;
     EditVerb verb = EditVerb::Set;
     /// The entry to edit: an XML path (see xmlpath.h), a JSON path such as "/host/port", a property

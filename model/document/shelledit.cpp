@@ -333,8 +333,9 @@ Result<QList<TextEdit>> planShellEditWithoutVerifying(const SourceText &source, 
     return fail(Text::tr("a shell script supports only variables and Java options"), source.file());
 }
 
-/// Returns `edits` if applying them really gives the script the requested value, and fails
-/// otherwise. This check is needed because the line-based parser can misread multi-line strings.
+/// Applies `edits` to a copy of the script, and returns them if the copy then has the requested
+/// value. Fails otherwise. This guards against the line-based parser misreading a multi-line
+/// string.
 Result<QList<TextEdit>> verifyShellEdits(const SourceText &source, const EditOp &op,
                                          const QList<TextEdit> &edits)
 {

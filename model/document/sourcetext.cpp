@@ -93,7 +93,7 @@ Result<SourceText> SourceText::withEdits(QList<TextEdit> edits) const
     });
     SourceText result = *this;
     result.m_xmlIndex =
-        m_xmlIndex && edits.size() == 1 ? m_xmlIndex->withEditToReparse(edits.first()) : nullptr;
+        m_xmlIndex && edits.size() == 1 ? m_xmlIndex->copyWithPendingEdit(edits.first()) : nullptr;
     result.m_text.clear();
     result.m_text.reserve(m_text.size());
     qsizetype previousEditEnd = 0;

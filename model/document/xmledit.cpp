@@ -134,21 +134,23 @@ QString indentedByOneLevel(const QString &lines)
 /// with the content "Ann" gives `<user id="1">Ann</user>`. `content` must already be escaped.
 QString xmlForPathStep(const XmlStep &step, const QString &content)
 {
-    QString tag = step.name;
+    QString startTagContent = step.name;
     QStringList lines;
     for (const XmlPredicate &predicate : step.predicates) {
         if (predicate.testedPart == XmlPredicate::TestedPart::Attribute)
-            tag += u' ' + predicate.name + u"=\""_s + escapedForXmlFragment(predicate.value) + u'"';
+            startTagContent +=
+                u' ' + predicate.name + u"=\""_s + escapedForXmlFragment(predicate.value) + u'"';
         else if (predicate.testedPart == XmlPredicate::TestedPart::Child)
             lines.append(
                 u"<%1>%2</%1>"_s.arg(predicate.name, escapedForXmlFragment(predicate.value)));
     }
     if (lines.isEmpty() && !content.startsWith(u'<'))
-        return content.isEmpty() ? u"<%1/>"_s.arg(tag)
-                                 : u"<%1>%2</%3>"_s.arg(tag, content, step.name);
+        return content.isEmpty() ? u"<%1/>"_s.arg(startTagContent)
+                                 : u"<%1>%2</%3>"_s.arg(startTagContent, content, step.name);
     if (!content.isEmpty())
         lines.append(content);
-    return u"<%1>\n%2\n</%3>"_s.arg(tag, indentedByOneLevel(lines.join(u'\n')), step.name);
+    return u"<%1>\n%2\n</%3>"_s.arg(startTagContent, indentedByOneLevel(lines.join(u'\n')),
+                                    step.name);
 }
 
 /// Returns the edit that adds the missing elements of `path`. The innermost one gets `content`.

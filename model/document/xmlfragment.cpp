@@ -29,7 +29,7 @@ bool hasOwnLine(const XmlFile &file, int element)
 ///
 /// The result is empty if other text precedes `offset` on the line, or if the line does not begin
 /// with `outerIndent`.
-QString indentStepAt(const XmlFile &file, qsizetype offset, const QString &outerIndent)
+QString indentationBeyondOuter(const XmlFile &file, qsizetype offset, const QString &outerIndent)
 {
     const QStringView innerIndent = indentationAt(file.source.text(), offset);
     return startsLine(file.source.text(), offset) && innerIndent.startsWith(outerIndent)
@@ -44,14 +44,16 @@ QString indentStepInside(const XmlFile &file, int parent)
     const QString parentIndent = lineIndentation(file, parent);
     QString indentStep;
     for (const int child : file.index.element(parent).children) {
-        indentStep = indentStepAt(file, file.index.element(child).startTag.begin, parentIndent);
+        indentStep =
+            indentationBeyondOuter(file, file.index.element(child).startTag.begin, parentIndent);
         if (!indentStep.isEmpty())
             return indentStep;
     }
     for (const XmlCommentOrInstruction &commentOrInstruction :
          file.index.commentsAndInstructions()) {
         if (commentOrInstruction.parent == parent && indentStep.isEmpty())
-            indentStep = indentStepAt(file, commentOrInstruction.span.begin, parentIndent);
+            indentStep =
+                indentationBeyondOuter(file, commentOrInstruction.span.begin, parentIndent);
     }
     return indentStep;
 }
@@ -95,8 +97,8 @@ qsizetype baseIndentWidth(const XmlFile &fragment, int element)
 bool isInsideXmlValue(const XmlFile &fragment, qsizetype offset)
 {
     const QList<XmlElement> &elements = fragment.index.elements();
-    // Find the last XML element that starts at or before `offset`. No other element can have an
-    // attribute value or leaf text at that offset.
+    // Only the last XML element that starts at or before `offset` can have a value there. Find it
+    // as the predecessor of the first element that starts after `offset`.
     auto followingElement = std::upper_bound(elements.cbegin(), elements.cend(), offset,
                                              [](qsizetype position, const XmlElement &candidate) {
                                                  return position < candidate.startTag.begin;

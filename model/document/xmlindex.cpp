@@ -220,7 +220,7 @@ const XmlAttribute *XmlElement::attribute(const QString &attributeName) const
     return matchingAttribute == attributes.cend() ? nullptr : &*matchingAttribute;
 }
 
-std::shared_ptr<const XmlIndex> XmlIndex::withEditToReparse(const TextEdit &edit) const
+std::shared_ptr<const XmlIndex> XmlIndex::copyWithPendingEdit(const TextEdit &edit) const
 {
     if (m_pendingEdit)
         return nullptr;

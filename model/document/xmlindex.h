@@ -75,7 +75,7 @@ public:
     bool matchesStep(int id, const XmlStep &step) const;
     /// Returns a copy of this index that remembers `edit`, so that the next build() reparses only
     /// the edited element. Returns nullptr if this index already remembers an edit.
-    std::shared_ptr<const XmlIndex> withEditToReparse(const TextEdit &edit) const;
+    std::shared_ptr<const XmlIndex> copyWithPendingEdit(const TextEdit &edit) const;
 
 private:
     friend class XmlIndexBuilder;

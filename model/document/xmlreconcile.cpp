@@ -21,7 +21,7 @@ struct ElementIdentity {
     bool operator==(const ElementIdentity &) const = default;
 };
 
-ElementIdentity elementIdentityOf(const XmlIndex &index, int id)
+ElementIdentity readElementIdentity(const XmlIndex &index, int id)
 {
     const XmlElement &element = index.element(id);
     for (const QString &name : {u"name"_s, u"id"_s, u"key"_s}) {
@@ -71,18 +71,19 @@ public:
     }
 
 private:
-    /// Decides which existing XML element each desired element updates. All have the same tag.
+    /// Pairs each new XML child element with the existing child that it will update. All elements
+    /// in both lists have the same tag.
     ///
-    /// Elements that need no change are paired first, and the rest are paired by ElementIdentity.
-    /// If each list has just one element, the two are paired unless their `name`, `id` or `key`
-    /// attribute differs.
+    /// Elements that already match are paired first, and the rest by their name or ID (see
+    /// ElementIdentity). If each list has just one element, the two are paired unless their `name`,
+    /// `id` or `key` attribute differs.
     void pairChildrenWithSameName(QList<int> &desiredChildIds, QList<int> &existingChildIds)
     {
         const auto desiredChildIdentity = [this](int child) {
-            return elementIdentityOf(m_desiredElement.fragment.index, child);
+            return readElementIdentity(m_desiredElement.fragment.index, child);
         };
         const auto existingChildIdentity = [this](int child) {
-            return elementIdentityOf(m_file.index, child);
+            return readElementIdentity(m_file.index, child);
         };
         if (desiredChildIds.size() == 1 && existingChildIds.size() == 1) {
             if (desiredChildIdentity(desiredChildIds.first()).attribute ==
