@@ -65,9 +65,11 @@ QByteArray hashPlaceholder(const QString &path)
     return u"@das-setup:sha256:%1@"_s.arg(path).toUtf8();
 }
 
-/// Returns a placeholder text for each password of the plan, so that exported files contain no real
-/// passwords. Each placeholder includes a quotation mark. When the real password is inserted later,
-/// it is escaped in the same way as that quotation mark was, for example for XML.
+/// Returns a placeholder for each password of the plan, so that exported files contain no real
+/// passwords.
+///
+/// Each placeholder contains a quotation mark, which reveals how a file escapes text: in XML, for
+/// example, it may become &quot;. Ansible then escapes the real password in the same way.
 Secrets passwordPlaceholders(const ClusterPlan &plan)
 {
     Secrets placeholders;
@@ -76,10 +78,12 @@ Secrets passwordPlaceholders(const ClusterPlan &plan)
     return placeholders;
 }
 
-/// Returns the files of a bundle with a placeholder for each password, and for the hash of each
-/// file that contains one. `changes` must have been computed with passwordPlaceholders(). node.sh
-/// refuses to install the bundle until the placeholders are replaced. Ansible templates cannot be
-/// used, because they read every file as UTF-8 and change its line endings.
+/// Returns the files of a node bundle without real passwords. `changes` must have been computed
+/// with passwordPlaceholders(). The checksums of files with passwords become placeholders too.
+/// Ansible fills in all placeholders before node.sh installs the bundle.
+///
+/// Ansible's own templates are not used, because they read every file as UTF-8 and change its line
+/// endings.
 QList<BundleFile> bundleWithPlaceholders(NodeBundles &bundles, const NodePlan &node,
                                          const NodeChanges &changes)
 {
@@ -109,8 +113,8 @@ public:
 
     Result<> stageBundles(DeploymentInput work, const ProgressCallback &progress)
     {
-        // A node that was imported from a snapshot (a copy of its configuration) already has its
-        // optional passwords. Use placeholders only for those that the user has entered again.
+        // An imported node keeps the optional passwords that its files already contain. Use
+        // placeholders only for those that the user has entered, and thus wants to replace.
         DeploymentInput inputForImportedNodes = work;
         inputForImportedNodes.secrets = passwordPlaceholders(m_plan);
         for (const QString &name : optionalSecretNames(m_plan)) {
@@ -121,7 +125,7 @@ public:
         DeploymentChangeCalculator calculatorForNewNodes(work);
         DeploymentChangeCalculator calculatorForImportedNodes(inputForImportedNodes);
         const QList<NodeSource> nodeSources = bundleSources(work);
-        for (qsizetype i = 0; i < m_hosts.size() && m_stagedOutput.check(); ++i) {
+        for (qsizetype i = 0; i < m_inventoryHostNames.size() && m_stagedOutput.check(); ++i) {
             const NodePlan &node = m_plan.nodes[i];
             if (progress && !progress(int(i)))
                 return fail(Text::tr("stopped; nothing was changed"));
@@ -131,7 +135,7 @@ public:
                                               .changesFor(nodeSources[i]);
             if (!changes)
                 return tl::unexpected(changes.error());
-            if (Result<> staged = stageNode(node, m_hosts[i], *changes); !staged)
+            if (Result<> staged = stageNode(node, m_inventoryHostNames[i], *changes); !staged)
                 return staged;
             changes->files.clear(); // Free the file contents, which are now in the bundle.
             m_changes.append(std::move(*changes));
@@ -144,7 +148,7 @@ public:
     Result<ExportResult> place()
     {
         return m_stagedOutput.place().map([this](const QStringList &paths) {
-            return ExportResult{paths, notesOfNodes(m_changes)};
+            return ExportResult{paths, collectNodeNotes(m_changes)};
         });
     }
 
@@ -208,7 +212,7 @@ private:
 
     const ProductProfile &m_profile;
     const ClusterPlan &m_plan;
-    QStringList m_hosts = ansibleHosts(m_plan);
+    QStringList m_inventoryHostNames = ansibleHosts(m_plan);
     StagedFolder m_stagedOutput;
     NodeBundles m_bundles;
     NodeDiffCache m_diffs;

@@ -9,21 +9,23 @@
 
 namespace das {
 
-/// Fails if Ansible cannot deploy the plan. A standalone server has no address, and with Secure
-/// Vault somebody has to enter the keystore password on each host.
+/// Fails if Ansible cannot deploy the plan. This is the case for a standalone server, which has no
+/// address to connect to. It is also the case with WSO2's Secure Vault, which needs a password
+/// typed in on each host.
 Result<> checkAnsibleSupport(const ClusterPlan &plan);
 
-/// Writes everything that Ansible needs to deploy the plan: the inventory, variables, playbooks,
-/// bundles and cluster/. Passwords are neither needed nor written. The bundles contain
-/// placeholders, which the playbook fills in from the vault file. As with writeBundles(), a failed
-/// or cancelled export leaves nothing behind. The settings and the vault of an earlier export of
-/// the same plan are kept.
+/// Exports the plan to `folder` as an Ansible project: the inventory, variables, playbooks, node
+/// bundles and the subfolder cluster/.
+///
+/// No passwords are written; the playbook reads them from the Ansible vault file. Existing settings
+/// and vault files of the same plan are kept. A failed or cancelled export leaves nothing behind.
 Result<ExportResult> writeAnsible(const DeploymentInput &work, const QString &folder,
                                   const ProgressCallback &progress = {},
                                   ForeignExportPolicy otherPlan = ForeignExportPolicy::Refuse);
 
-/// Writes the files that run one step of node.sh on many hosts: ansible.cfg, step.yml and the two
-/// plugins. It creates `folder` if necessary. The caller adds the inventory and the step files.
+/// Writes the Ansible files that run one command of the node script (node.sh) on many hosts:
+/// ansible.cfg, step.yml and two plugins. Creates `folder` if necessary. The caller adds the
+/// inventory and the files that describe the command.
 Result<> writeAnsibleStepRunnerFiles(const QString &folder);
 
 } // namespace das

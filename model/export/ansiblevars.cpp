@@ -144,8 +144,8 @@ QString passwordExpression(const ClusterPlan &plan, const DatabaseConnection &co
 }
 
 /// Writes the Ansible variable das_further_passwords, a dictionary of the plan's optional and
-/// generated passwords. If a database has its own user but no password for it, the password of its
-/// database connection is used.
+/// generated passwords. The password of an individual database defaults to that of its database
+/// connection.
 void addOptionalPasswordVariables(YAML::Emitter &yaml, const ClusterPlan &plan)
 {
     const QStringList extraPasswordNames = optionalAndGeneratedPasswordNames(plan);

@@ -87,9 +87,9 @@ private:
     Zip m_previousZip;
 };
 
-/// Holds the data that is needed after all node bundles are written: a summary of each node's
-/// changes for the runbook, and the original files, to verify that the product pack was not
-/// modified meanwhile. The new file contents are discarded to save memory.
+/// The data that is still needed after all node bundles have been written. The runbook describes
+/// each node's changes, and the original files are used to verify that the product pack was not
+/// modified during the export.
 struct WrittenBundlesSummary {
     QList<NodeChanges> changes;               ///< The changes of each node, without their files.
     QHash<QString, QByteArray> originalFiles; ///< The unmodified file contents, by path.
@@ -117,7 +117,7 @@ QStringList folderMoveNotes(const ClusterPlan &plan)
 
 } // namespace
 
-QStringList notesOfNodes(const QList<NodeChanges> &changes)
+QStringList collectNodeNotes(const QList<NodeChanges> &changes)
 {
     QStringList notes;
     for (const NodeChanges &node : changes) {
@@ -188,11 +188,11 @@ Result<ExportResult> writeBundles(const DeploymentInput &work, const QString &fo
     for (const BundleFile &file :
          clusterFolderFiles(*work.profile, work.plan, bundlesSummary.changes))
         stage.add(kClusterFolder + u'/' + file.path, file.bytes, kPublicFileMode);
-    stage.markOutdated({}, u"*.zip"_s); // Any other zip belongs to a node that left the plan.
+    stage.markOutdated({}, u"*.zip"_s); // Any other zip is the bundle of a removed node.
     stage.markOutdated(kClusterFolder + u'/', kCreationSqlFilePattern);
     return stage.place().map([&](const QStringList &placed) {
         return ExportResult{placed,
-                            folderMoveNotes(work.plan) + notesOfNodes(bundlesSummary.changes)};
+                            folderMoveNotes(work.plan) + collectNodeNotes(bundlesSummary.changes)};
     });
 }
 

@@ -45,9 +45,9 @@ public:
 private:
     const ProductProfile &m_profile;
     const ClusterPlan &m_plan;
-    QByteArray m_hosts;
+    QByteArray m_hostsFileLines;
     NodeScripts m_scripts;
-    FileHashCache m_sums;
+    FileHashCache m_fileHashCache;
 };
 
 /// Returns the files of a bundle that node.sh installs, at their paths in the bundle.
@@ -69,7 +69,7 @@ struct ExportResult {
 };
 
 /// Returns the notes of all nodes, each in the form "NODE: text".
-QStringList notesOfNodes(const QList<NodeChanges> &changes);
+QStringList collectNodeNotes(const QList<NodeChanges> &changes);
 
 /// Selects whether a bundle contains only the changed files or the whole product pack.
 enum class BundleKind : quint8 { ChangedFiles, WholePack };

@@ -17,8 +17,8 @@ namespace {
 
 /// Returns the node's address and the number of a port, such as "10.0.0.1:7612". `portId` is the ID
 /// of the port in the profile.
-QString endpointOf(const ProductProfile &profile, const ClusterPlan &plan, const NodePlan &node,
-                   QLatin1StringView portId)
+QString nodeAddressWithPort(const ProductProfile &profile, const ClusterPlan &plan,
+                            const NodePlan &node, QLatin1StringView portId)
 {
     const QList<EffectivePort> ports = effectivePorts(profile, plan, node);
     const auto found = std::ranges::find(ports, portId, &EffectivePort::id);
@@ -37,7 +37,7 @@ QString receiverUrlGroup(const ProductProfile &profile, const ClusterPlan &plan,
 {
     QStringList addresses;
     for (const NodePlan &node : plan.nodesWith(Role::Receiver))
-        addresses.append(scheme + "://"_L1 + endpointOf(profile, plan, node, portId));
+        addresses.append(scheme + "://"_L1 + nodeAddressWithPort(profile, plan, node, portId));
     return u'{' + addresses.join(separator) + u'}';
 }
 
@@ -69,7 +69,8 @@ QString repeatLineForDashboardNodes(const ProductProfile &profile, const Cluster
     for (const NodePlan &node : plan.nodesWith(Role::Dashboard)) {
         QString filledLine = line;
         filledLine.replace("NUMBER"_L1, QString::number(++number));
-        lines += filledLine.replace("ADDRESS"_L1, endpointOf(profile, plan, node, "https"_L1));
+        lines +=
+            filledLine.replace("ADDRESS"_L1, nodeAddressWithPort(profile, plan, node, "https"_L1));
     }
     return lines;
 }
@@ -186,8 +187,9 @@ QString apiManagerAnalyticsXml(const ProductProfile &profile, const ClusterPlan 
            "<DASRestApiURL>%3</DASRestApiURL>\n"_s.arg(
                receiverUrlGroup(profile, plan, "tcp"_L1, "thrift"_L1),
                receiverUrlGroup(profile, plan, "ssl"_L1, "thrift.ssl"_L1),
-               "https://"_L1 +
-                   endpointOf(profile, plan, plan.nodesWith(Role::Receiver).first(), "https"_L1));
+               "https://"_L1 + nodeAddressWithPort(profile, plan,
+                                                   plan.nodesWith(Role::Receiver).first(),
+                                                   "https"_L1));
 }
 
 /// Returns API Manager's datasource WSO2AM_STATS_DB with the values of the plan, or an empty string
@@ -242,7 +244,8 @@ QString loginListenersXml(const ProductProfile & /*profile*/, const ClusterPlan 
     return lines;
 }
 
-QString flowStatisticsProperty(const ProductProfile & /*profile*/, const ClusterPlan & /*plan*/)
+QString enableEsbStatisticsPropertyLine(const ProductProfile & /*profile*/,
+                                        const ClusterPlan & /*plan*/)
 {
     return u"mediation.flow.statistics.enable=true\n"_s;
 }
@@ -259,8 +262,8 @@ constexpr const char *kSendEventsNote =
     QT_TRANSLATE_NOOP("das", "Enter one of these URLs as the receiver URL in your event "
                              "publisher. Also enter the name and password of a user who exists on "
                              "the nodes.");
-// The title says "ESB" for Enterprise Integrator too, which calls its integration server the "ESB
-// profile".
+// This title is also used for WSO2 Enterprise Integrator, whose integration server is called the
+// "ESB profile".
 constexpr const char *kEsbEventsTitle = QT_TRANSLATE_NOOP("das", "Send events from the ESB");
 constexpr const char *kEsbEventsNote = QT_TRANSLATE_NOOP(
     "das", "On every ESB node, replace this property in MessageFlowConfigurationPublisher.xml and "
@@ -276,7 +279,7 @@ constexpr std::array kClientSettings{
     ClientSetting{"wso2ei-"_L1, kEsbStatisticsTitle,
                   QT_TRANSLATE_NOOP("das", "On every ESB node, replace this line in "
                                            "conf/synapse.properties. Then restart the ESB."),
-                  flowStatisticsProperty},
+                  enableEsbStatisticsPropertyLine},
     ClientSetting{
         "wso2am-analytics-"_L1, QT_TRANSLATE_NOOP("das", "Send events from API Manager"),
         QT_TRANSLATE_NOOP("das", "On every API Manager node, replace these elements of <Analytics> "
@@ -310,7 +313,7 @@ constexpr std::array kClientSettings{
                   QT_TRANSLATE_NOOP("das",
                                     "On every ESB node, replace this line in "
                                     "repository/conf/synapse.properties. Then restart the ESB."),
-                  flowStatisticsProperty},
+                  enableEsbStatisticsPropertyLine},
 };
 
 QString pageUrlOnFirstNode(const QList<NodePlan> &nodes, const ProductProfile &profile,
@@ -318,7 +321,8 @@ QString pageUrlOnFirstNode(const QList<NodePlan> &nodes, const ProductProfile &p
 {
     return nodes.isEmpty()
                ? QString()
-               : "https://"_L1 + endpointOf(profile, plan, nodes.first(), "https"_L1) + path;
+               : "https://"_L1 + nodeAddressWithPort(profile, plan, nodes.first(), "https"_L1) +
+                     path;
 }
 
 RunbookStep trustCertificateStep(const ClusterPlan &plan)
@@ -361,8 +365,8 @@ QList<RunbookStep> clientSteps(const ProductProfile &profile, const ClusterPlan 
 
 QString consoleUrl(const ProductProfile &profile, const ClusterPlan &plan)
 {
-    // If there is a load balancer, link directly to the sign-in page. "/carbon" would redirect to
-    // that page with a URL that lacks the node's port (facts: clients, public name).
+    // With a load balancer, the server's redirect from "/carbon" to its sign-in page loses the
+    // node's port. So link to the sign-in page directly (facts: clients, public name).
     return pageUrlOnFirstNode(plan.nodes, profile, plan,
                               plan.cluster.publicName.isEmpty() ? "/carbon"_L1
                                                                 : "/carbon/admin/login.jsp"_L1);
@@ -375,7 +379,7 @@ QString dashboardUrl(const ProductProfile &profile, const ClusterPlan &plan)
     return pageUrlOnFirstNode(plan.nodesWith(Role::Dashboard), profile, plan, "/portal"_L1);
 }
 
-QList<RunbookStep> balancerSteps(const ProductProfile &profile, const ClusterPlan &plan)
+QList<RunbookStep> loadBalancerSetupSteps(const ProductProfile &profile, const ClusterPlan &plan)
 {
     if (plan.cluster.publicName.isEmpty() || plan.nodesWith(Role::Dashboard).isEmpty())
         return {};

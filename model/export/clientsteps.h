@@ -24,6 +24,6 @@ QString dashboardUrl(const ProductProfile &profile, const ClusterPlan &plan);
 
 /// Returns the configurations of nginx and HAProxy that publish the dashboards under the plan's
 /// public name, or an empty list if the plan has none.
-QList<RunbookStep> balancerSteps(const ProductProfile &profile, const ClusterPlan &plan);
+QList<RunbookStep> loadBalancerSetupSteps(const ProductProfile &profile, const ClusterPlan &plan);
 
 } // namespace das

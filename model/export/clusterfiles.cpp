@@ -62,7 +62,7 @@ QByteArray firewallLine(const FirewallEndpoint &from, const FirewallEndpoint &to
 /// Returns the firewall rules, as lines of ports.csv, for the ports on which the nodes listen. For
 /// a port that is used only within the cluster, the allowed sources are the nodes that listen on it
 /// too. For example, only analyzers connect to Spark's ports (facts: ports, port list).
-QByteArray nodePortLines(const ProductProfile &profile, const ClusterPlan &plan)
+QByteArray firewallRulesForNodePorts(const ProductProfile &profile, const ClusterPlan &plan)
 {
     QList<EffectivePort> ports;
     QList<QList<NodePlan>> nodesByPort;
@@ -98,7 +98,7 @@ QByteArray portsCsv(const ProductProfile &profile, const ClusterPlan &plan)
 {
     QByteArray csv =
         csvLine({u"from"_s, u"to"_s, u"port"_s, u"why"_s, u"from addresses"_s, u"to addresses"_s}) +
-        nodePortLines(profile, plan);
+        firewallRulesForNodePorts(profile, plan);
     const FirewallEndpoint allNodes = firewallEndpointForNodes(plan, plan.nodes);
     for (const NetworkEndpoint &service : serviceEndpoints(profile, plan)) {
         if (!service.host.isEmpty() && allNodes.addresses != QStringList(service.host))
@@ -108,8 +108,8 @@ QByteArray portsCsv(const ProductProfile &profile, const ClusterPlan &plan)
     return csv;
 }
 
-/// Returns topology.svg. Its title is the cluster domain, so that the result does not depend on the
-/// name of the plan file. It shows no issue count, because a full count needs the product pack.
+/// Returns the cluster diagram for the exported file topology.svg. The title is the cluster domain,
+/// so that renaming the plan file does not change the diagram.
 QByteArray topologyDrawingSvg(const ProductProfile &profile, const ClusterPlan &plan,
                               const TopologyState &state)
 {

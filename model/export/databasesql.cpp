@@ -44,8 +44,8 @@ QString sqlCommentOnTableCreation(const DatabaseType &type, const ProductProfile
         .replace(u"{newer}"_s, strictModeScriptPath);
 }
 
-/// Returns whether the user name columns of `script` must be widened. Up to kernel 4.4.16, the
-/// registry on PostgreSQL refuses writes by users whose name has more than 20 characters (facts:
+/// Returns true if the SQL script `script` creates user name columns that are too short. In older
+/// versions of WSO2's Carbon kernel, the PostgreSQL script allows only 20 characters (facts:
 /// databases, postgresql).
 bool hasShortUserNameColumns(const ProductProfile &profile, const QString &script)
 {
@@ -54,7 +54,7 @@ bool hasShortUserNameColumns(const ProductProfile &profile, const QString &scrip
                QVersionNumber(4, 4, 20);
 }
 
-QString schemaOf(const ClusterPlan &plan, const Database &database)
+QString databaseSchemaName(const ClusterPlan &plan, const Database &database)
 {
     const std::optional<DatabaseUrl> url = readJdbcUrl(jdbcUrl(plan, database));
     return url ? url->schema : QString();
@@ -102,13 +102,13 @@ QList<PlannedDatabase> plannedDatabases(const ClusterPlan &plan)
         addOrMergeDatabase(databases,
                            {node.database, u"local registry of "_s + node.id,
                             TableCreationMethod::ServerScript, databaseUserOf(plan, node),
-                            schemaOf(plan, localRegistryDatabase(plan, node))});
+                            databaseSchemaName(plan, localRegistryDatabase(plan, node))});
     for (const SharedDatabase &shared : sharedDatabases()) {
         if (shared.isNeededBy(plan))
             addOrMergeDatabase(databases,
                                {databaseNameOf(plan, plan.databases.*shared.member), shared.purpose,
                                 shared.tables, databaseUserOf(plan, plan.databases.*shared.member),
-                                schemaOf(plan, plan.databases.*shared.member)});
+                                databaseSchemaName(plan, plan.databases.*shared.member)});
     }
     return databases;
 }

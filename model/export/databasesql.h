@@ -42,7 +42,7 @@ QString tableCreationNote(TableCreationMethod tables);
 
 /// Returns the MySQL character set for a database. Registry and user databases get utf8 if the
 /// product's script supports it and the database server allows long index keys. All others get
-/// latin1, the only character set in which every version can create the tables of the stores.
+/// latin1, the only character set in which every product version can create its event tables.
 QString characterSetOf(const ProductProfile &profile, TableCreationMethod tables,
                        bool allowsLongKeys);
 

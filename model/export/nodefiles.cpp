@@ -85,7 +85,7 @@ QByteArray hostsLines(const ClusterPlan &plan)
     return lines.isEmpty() ? QByteArray() : (lines.join(u'\n') + u'\n').toUtf8();
 }
 
-QString shellQuotedHome(const NodePlan &node)
+QString shellQuotedInstallationFolder(const NodePlan &node)
 {
     return node.home.isEmpty() ? u"\"$DAS_HOME\""_s : shellQuoted(node.home);
 }
@@ -134,8 +134,9 @@ QString logFile(const ProductProfile &profile)
 
 QList<BundleFile> bundleFilesToInstall(const NodeChanges &changes)
 {
-    // Files that still contain placeholders go into a subfolder of the bundle. Otherwise, unzipping
-    // the bundle into an installation folder would overwrite working files with them.
+    // Files computed from a copy of the node's configuration may have placeholders instead of
+    // secrets. Put them into a subfolder, so that unzipping the bundle into an installation folder
+    // does not overwrite working files.
     const QString folder = changes.unchangedFiles ? u"das-setup/files/"_s : QString();
     QList<BundleFile> files;
     for (const FileChange &file : changes.files)
@@ -146,7 +147,7 @@ QList<BundleFile> bundleFilesToInstall(const NodeChanges &changes)
 NodeBundles::NodeBundles(const ProductProfile &profile, const ClusterPlan &plan)
     : m_profile(profile),
       m_plan(plan),
-      m_hosts(hostsLines(plan)),
+      m_hostsFileLines(hostsLines(plan)),
       m_scripts(profile, plan)
 {
 }
@@ -158,11 +159,11 @@ QList<BundleFile> NodeBundles::filesFor(const NodePlan &node, const NodeChanges 
     QList<BundleFile> files = bundleFilesToInstall(changes);
     files += {
         {u"das-setup/README.md"_s,
-         nodeReadme(m_profile, m_plan, node, changes, m_hosts, topFolder).toUtf8()},
-        {u"das-setup/manifest.json"_s, manifestJson(m_profile, node, changes, m_sums)},
-        {u"das-setup/hosts"_s, m_hosts},
+         nodeReadme(m_profile, m_plan, node, changes, m_hostsFileLines, topFolder).toUtf8()},
+        {u"das-setup/manifest.json"_s, manifestJson(m_profile, node, changes, m_fileHashCache)},
+        {u"das-setup/hosts"_s, m_hostsFileLines},
         {kNodeScriptPath,
-         m_scripts.scriptFor(node, topFolder ? withoutFiles(changes) : changes, m_sums),
+         m_scripts.scriptFor(node, topFolder ? withoutFiles(changes) : changes, m_fileHashCache),
          kScriptMode},
     };
     return files;
@@ -183,9 +184,9 @@ QList<EffectivePort> portsToOpen(const ProductProfile &profile, const ClusterPla
         if (port.peerKind == u"local"_s || port.peerKind == u"none"_s)
             continue;
         ports.append(port);
-        // The leading analyzer runs an executor next to the Spark driver, which needs a second
-        // block manager port. Any analyzer can become the leader, and jobs hang if that port is
-        // closed.
+        // Open a second Spark block manager port. The node that runs the Spark driver also runs an
+        // executor, and each needs its own port. Any analyzer node can become that node, and jobs
+        // hang if the port is closed.
         if (port.id == u"spark.blockManager"_s) {
             ++port.number;
             ports.append(port);

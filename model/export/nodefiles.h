@@ -18,7 +18,7 @@ QByteArray hostsLines(const ClusterPlan &plan);
 
 /// Returns the node's installation folder, quoted as one shell word, or "$DAS_HOME" if the plan has
 /// none.
-QString shellQuotedHome(const NodePlan &node);
+QString shellQuotedInstallationFolder(const NodePlan &node);
 
 /// Returns the name of the systemd service that `node.sh service` creates for the node.
 QString serviceName(const NodePlan &node);

@@ -36,21 +36,21 @@ bool isBreakableSpace(const QString &text, qsizetype index)
 QString wrapMarkdown(const QString &text)
 {
     const QString lineBreak = text.startsWith("- "_L1) ? u"\n  "_s : u"\n"_s;
-    QString wrapped = text;
+    QString wrappedText = text;
     qsizetype lineStart = 0;
-    qsizetype lastSpace = 0;
-    bool isInCode = false;
-    for (qsizetype index = 0; index < wrapped.size(); ++index) {
-        isInCode = isInCode != (wrapped[index] == u'`');
-        if (!isInCode && isBreakableSpace(wrapped, index))
-            lastSpace = index;
-        if (index - lineStart >= kReadmeColumns && lastSpace > lineStart) {
-            wrapped.replace(lastSpace, 1, lineBreak);
-            lineStart = lastSpace + 1;
+    qsizetype lastBreakableSpaceIndex = 0;
+    bool isInsideInlineCode = false;
+    for (qsizetype index = 0; index < wrappedText.size(); ++index) {
+        isInsideInlineCode = isInsideInlineCode != (wrappedText[index] == u'`');
+        if (!isInsideInlineCode && isBreakableSpace(wrappedText, index))
+            lastBreakableSpaceIndex = index;
+        if (index - lineStart >= kReadmeColumns && lastBreakableSpaceIndex > lineStart) {
+            wrappedText.replace(lastBreakableSpaceIndex, 1, lineBreak);
+            lineStart = lastBreakableSpaceIndex + 1;
             index += lineBreak.size() - 1;
         }
     }
-    return wrapped + u'\n';
+    return wrappedText + u'\n';
 }
 
 QString markdownCodeList(QStringList names)
@@ -67,7 +67,8 @@ QString abbreviatedNodeListMarkdown(const QStringList &ids)
                                          : QString());
 }
 
-QString introduction(const ProductProfile &profile, const ClusterPlan &plan, const NodePlan &node)
+QString readmeIntroduction(const ProductProfile &profile, const ClusterPlan &plan,
+                           const NodePlan &node)
 {
     const QStringList roles = roleNames(node.roles);
     return u"# %1\n\n"_s.arg(markdownText(node.id)) +
@@ -78,12 +79,12 @@ QString introduction(const ProductProfile &profile, const ClusterPlan &plan, con
                                            markdownCode(plan.cluster.domain)));
 }
 
-QString requiredDatabases(const ClusterPlan &plan, const NodePlan &node)
+QString requiredDatabasesMarkdown(const ClusterPlan &plan, const NodePlan &node)
 {
-    ClusterPlan planOfNode = plan;
-    planOfNode.nodes = {node};
+    ClusterPlan singleNodePlan = plan;
+    singleNodePlan.nodes = {node};
     QStringList names;
-    for (const PlannedDatabase &database : plannedDatabases(planOfNode))
+    for (const PlannedDatabase &database : plannedDatabases(singleNodePlan))
         names.append(database.name);
     names.removeDuplicates();
     QString text;
@@ -176,15 +177,15 @@ QString disableMachineLearnerNote(const ProductProfile &profile, const NodePlan 
         profile.launcher));
 }
 
-QString startRequirements(const ProductProfile &profile, const ClusterPlan &plan,
-                          const NodePlan &node, const NodeChanges &changes, bool hasHostNames)
+QString beforeFirstStartSection(const ProductProfile &profile, const ClusterPlan &plan,
+                                const NodePlan &node, const NodeChanges &changes, bool hasHostNames)
 {
-    QString text = u"\n## Before the first start\n\n"_s + requiredDatabases(plan, node) +
+    QString text = u"\n## Before the first start\n\n"_s + requiredDatabasesMarkdown(plan, node) +
                    startOrderListItem(plan, node) +
                    networkRequirementsText(profile, plan, node, hasHostNames);
     if (!changes.unchangedFiles && node.templateNodeId.isEmpty())
         text += missingJarsInstructions(profile, plan);
-    if (!linkCommands(profile, plan, node).isEmpty())
+    if (!sparkSymlinkCommands(profile, plan, node).isEmpty())
         text += u"- Spark needs symbolic links. `node.sh check` shows how to create the missing "
                 "ones.\n"_s;
     text += disableMachineLearnerNote(profile, node);
@@ -199,7 +200,8 @@ QString unzipCommands(const NodePlan &node, const QString &topFolder)
 {
     const QString zip = shellQuoted(node.id + u".zip"_s);
     if (topFolder.isEmpty())
-        return u"umask 077; mkdir -p %2 && unzip %1 -d %2\n"_s.arg(zip, shellQuotedHome(node));
+        return u"umask 077; mkdir -p %2 && unzip %1 -d %2\n"_s.arg(
+            zip, shellQuotedInstallationFolder(node));
     if (node.home.isEmpty())
         return u"umask 077; unzip %1\nDAS_HOME=$PWD/%2\n"_s.arg(zip, shellQuoted(topFolder));
     const QFileInfo home(QDir::cleanPath(node.home));
@@ -254,7 +256,8 @@ QString installSteps(const NodePlan &node, const NodeChanges &changes,
     QString text = u"\n## Install and start\n\n"_s +
                    wrapMarkdown(preparationStepText + u" Run as the server's user:"_s) +
                    u"\n```sh\n"_s;
-    text += topFolder ? unzipCommands(node, *topFolder) + u"cd %1\n"_s.arg(shellQuotedHome(node))
+    text += topFolder ? unzipCommands(node, *topFolder) +
+                            u"cd %1\n"_s.arg(shellQuotedInstallationFolder(node))
                       : u"umask 077; unzip -q %1 -d %2 && cd %2\n"_s.arg(
                             shellQuoted(node.id + u".zip"_s), shellQuoted(node.id));
     text += nodeScriptCommandWithComment(node, u"check"_s, u"checks whether this host is ready"_s);
@@ -278,7 +281,8 @@ QString secureVaultInstructions(const ProductProfile &profile, const ClusterPlan
                "below. Each start needs the keystore password in the file `password-tmp` in that "
                "folder. The server deletes the file. For a service, name it `password-persist`. "
                "Afterwards, `undo` needs `--force`."_s) +
-           u"\n```sh\n(%1)\n```\n"_s.arg(cipherToolCommand(profile, shellQuotedHome(node)));
+           u"\n```sh\n(%1)\n```\n"_s.arg(
+               cipherToolCommand(profile, shellQuotedInstallationFolder(node)));
 }
 
 QString serverManagementSection(const ProductProfile &profile, const NodePlan &node,
@@ -302,8 +306,8 @@ QString nodeReadme(const ProductProfile &profile, const ClusterPlan &plan, const
                    const NodeChanges &changes, const QByteArray &hosts,
                    const std::optional<QString> &topFolder)
 {
-    return introduction(profile, plan, node) +
-           startRequirements(profile, plan, node, changes, !hosts.isEmpty()) +
+    return readmeIntroduction(profile, plan, node) +
+           beforeFirstStartSection(profile, plan, node, changes, !hosts.isEmpty()) +
            installSteps(node, changes, topFolder) + secureVaultInstructions(profile, plan, node) +
            serverManagementSection(profile, node, topFolder.has_value());
 }

@@ -10,12 +10,11 @@
 
 namespace das {
 
-/// Returns das-setup/README.md for `node`. It fits one screen and refers to no other document,
-/// because the node's administrator gets only the bundle.
+/// Returns das-setup/README.md for `node`. The text is short and self-contained, because the node's
+/// administrator gets only the bundle. It is always English, so that bundles are reproducible.
 ///
-/// `hosts` is the result of hostsLines(). `topFolder` is set for a whole pack, and is empty if the
-/// pack's files are at the top of the zip. The text is always English, so that a plan always gives
-/// the same bundle.
+/// `hosts` contains the lines for /etc/hosts. Pass `topFolder`, the top-level folder of the product
+/// pack's zip (possibly empty), only if the bundle contains the whole product.
 QString nodeReadme(const ProductProfile &profile, const ClusterPlan &plan, const NodePlan &node,
                    const NodeChanges &changes, const QByteArray &hosts,
                    const std::optional<QString> &topFolder = {});

@@ -34,12 +34,12 @@ const QString kScriptHeader =
     u"#!/bin/sh\n# shellcheck disable=SC2016,SC2030,SC2031\nset -u\nLC_ALL=C\nexport LC_ALL\n"_s;
 
 /// The names of the shell files in resources/node/ that every variant of node.sh includes.
-const QString kCommonScriptPartNames =
+const QString kCommonShellFileNames =
     u"output owner common server links hosts backups history pack move check undo service job "
     "events keystore observe status stream"_s;
 
-/// Before its first start, a node waits until a node that precedes it in the start order responds.
-/// This is the maximum number of such nodes that it tries to reach.
+/// A node delays its first start until one of the nodes that must start before it responds. This
+/// constant limits how many of those nodes it tries to contact.
 constexpr qsizetype kMaxEarlierNodesToWaitFor = 3;
 
 /// Returns the concatenated contents of shell files in resources/node/. `names` is a
@@ -116,10 +116,10 @@ QString fileHashTableText(const QList<FileChange> &files, FileHashCache &sums)
     return rows.join(u'\n');
 }
 
-/// Returns one row for each file in which a password changes: the path, the numbers of the password
-/// lines, and the SHA-256 hash of the file without those passwords. install.sh computes the same
-/// hash.
-QStringList passwordFreeHashRows(const QList<FileChange> &files)
+/// Returns checksums that ignore passwords, one row for each file in which a password changes. A
+/// row has the path, the line numbers of the passwords, and the SHA-256 hash of the file with those
+/// passwords removed. install.sh computes the same hash on the node.
+QStringList hashRowsIgnoringPasswords(const QList<FileChange> &files)
 {
     static const QRegularExpression password(u"\\A([ \\t]*<[A-Za-z]*assword>)[^<]*<"_s);
     QStringList rows;
@@ -159,7 +159,7 @@ QStringList pathsChangedByDeployment(const ProductProfile &profile, const Cluste
     return paths;
 }
 
-QString productVariables(const ProductProfile &profile)
+QString productShellVariables(const ProductProfile &profile)
 {
     return shellAssignment("product"_L1, profile.title) +
            shellAssignment("version_line"_L1, profile.versionLine) +
@@ -179,7 +179,7 @@ QString productVariables(const ProductProfile &profile)
 QString folderMoveShellVariables(const ProductProfile &profile, const ClusterPlan &plan)
 {
     const QString server = artifactFolder(profile) + u"/../../../"_s;
-    const QString patches = QDir::cleanPath(profile.osgiBundleFolder + u"/../patches"_s);
+    const QString patchesFolder = QDir::cleanPath(profile.osgiBundleFolder + u"/../patches"_s);
     const QStringList userAddedPaths{profile.driverFolder, profile.osgiBundleFolder,
                                      artifactFolder(profile),
                                      QDir::cleanPath(server + u"repository/tenants"_s)};
@@ -187,16 +187,16 @@ QString folderMoveShellVariables(const ProductProfile &profile, const ClusterPla
         pathsCopiedFromTemplateNode(profile) + pathsChangedByDeployment(profile, plan);
     settings.append(QDir::cleanPath(server + u"password-persist"_s));
     settings.removeIf([&](const QString &path) {
-        return path == patches || userAddedPaths.contains(path) ||
+        return path == patchesFolder || userAddedPaths.contains(path) ||
                path.startsWith(profile.configuration + u'/');
     });
     settings.removeDuplicates();
     return shellAssignment("setting_paths"_L1, settings.join(u'\n')) +
            shellAssignment("addition_paths"_L1, userAddedPaths.join(u'\n')) +
-           shellAssignment("patch_folder"_L1, patches);
+           shellAssignment("patch_folder"_L1, patchesFolder);
 }
 
-QString clusterVariables(const ProductProfile &profile, const ClusterPlan &plan)
+QString clusterShellVariables(const ProductProfile &profile, const ClusterPlan &plan)
 {
     QStringList nodes;
     for (const NodePlan &node : plan.nodes)
@@ -215,8 +215,9 @@ NodeScripts::NodeScripts(const ProductProfile &profile, const ClusterPlan &plan)
       m_plan(plan),
       m_ports(plan, &profile),
       m_serviceEndpoints(serviceEndpoints(profile, plan)),
-      m_clusterShellVariables(productVariables(profile) + folderMoveShellVariables(profile, plan) +
-                              clusterVariables(profile, plan))
+      m_clusterShellVariables(productShellVariables(profile) +
+                              folderMoveShellVariables(profile, plan) +
+                              clusterShellVariables(profile, plan))
 {
     for (const QList<NodePlan> &group : startOrder(plan))
         m_firstNodesInStartOrder += group;
@@ -227,9 +228,10 @@ QByteArray NodeScripts::scriptFor(const NodePlan &node, const NodeChanges &chang
                                   FileHashCache &sums) const
 {
     static const QString code =
-        joinScriptParts(kCommonScriptPartNames + u" secrets fill install snapshot main"_s);
+        joinScriptParts(kCommonShellFileNames + u" secrets fill install snapshot main"_s);
     if (m_snapshotVariables.isEmpty())
-        m_snapshotVariables = snapshotVariables({m_profile}, {}) + maskingVariables({m_profile});
+        m_snapshotVariables =
+            snapshotShellVariables({m_profile}, {}) + maskingVariables({m_profile});
     const QString text =
         commonScriptHeader(node, changes) + m_snapshotVariables +
         shellFlagAssignment("from_snapshot"_L1, changes.unchangedFiles.has_value()) +
@@ -238,14 +240,14 @@ QByteArray NodeScripts::scriptFor(const NodePlan &node, const NodeChanges &chang
             fileHashTableText(changes.files + changes.unchangedFiles.value_or(QList<FileChange>()),
                               sums)) +
         shellForEachFunction("each_with_passwords"_L1, "PATH LINES SHA256"_L1,
-                             passwordFreeHashRows(changes.files)) +
+                             hashRowsIgnoringPasswords(changes.files)) +
         code;
     return text.toUtf8();
 }
 
 QByteArray NodeScripts::shortScriptFor(const NodePlan &node, const NodeChanges &changes) const
 {
-    static const QString code = joinScriptParts(kCommonScriptPartNames + u" main"_s);
+    static const QString code = joinScriptParts(kCommonShellFileNames + u" main"_s);
     return QString(commonScriptHeader(node, changes) + code).toUtf8();
 }
 
@@ -255,11 +257,11 @@ QString NodeScripts::commonScriptHeader(const NodePlan &node, const NodeChanges 
 {
     return kScriptHeader +
            u"# Created by DAS Setup. To see the commands, run: sh node.sh --help\n"_s +
-           nodeVariables(node, changes) + m_clusterShellVariables +
+           nodeShellVariables(node, changes) + m_clusterShellVariables +
            symlinkListShellFunction(m_plan, node) + portListShellFunctions(node);
 }
 
-QString NodeScripts::nodeVariables(const NodePlan &node, const NodeChanges &changes) const
+QString NodeScripts::nodeShellVariables(const NodePlan &node, const NodeChanges &changes) const
 {
     QStringList endpointsOfEarlierStartingNodes;
     for (const NodePlan &other : m_firstNodesInStartOrder) {
@@ -272,9 +274,9 @@ QString NodeScripts::nodeVariables(const NodePlan &node, const NodeChanges &chan
             eventPorts.append(QString::number(port.number));
     }
     const QString &heapSize = node.heapSize.isEmpty() ? m_profile.traits.heapSize : node.heapSize;
-    // In a product update, node.sh finds the node's old installation folder by its cluster port. If
-    // the plan no longer has this node at this address and folder, leave the port empty to disable
-    // that search.
+    // node.sh uses cluster_port to find the node's previous installation folder in a product
+    // update. Leave it empty, which disables that search, if the node was removed from the plan or
+    // has another address or folder there.
     const NodePlan *planned = m_plan.node(node.id);
     const bool isCurrentPlanNode =
         planned != nullptr && planned->ip == node.ip && planned->home == node.home;
@@ -282,7 +284,7 @@ QString NodeScripts::nodeVariables(const NodePlan &node, const NodeChanges &chan
            shellAssignment("plan_home"_L1, node.home) +
            shellAssignment("cluster_port"_L1,
                            isCurrentPlanNode ? QString::number(node.port) : QString()) +
-           shellAssignment("snapshot_home"_L1, snapshotOriginOf(node.snapshot).home) +
+           shellAssignment("snapshot_home"_L1, readSnapshotOrigin(node.snapshot).home) +
            shellAssignment("identity"_L1,
                            u"%1\t%2\t%3"_s.arg(m_plan.cluster.domain, node.ip, node.home)) +
            shellAssignment("service"_L1, serviceName(node)) +
@@ -315,7 +317,7 @@ QString NodeScripts::portListShellFunctions(const NodePlan &node) const
 QByteArray snapshotScript(const QList<ProductProfile> &profiles, const QString &usualHome)
 {
     const QString text =
-        kScriptHeader + snapshotVariables(profiles, usualHome) + maskingVariables(profiles) +
+        kScriptHeader + snapshotShellVariables(profiles, usualHome) + maskingVariables(profiles) +
         joinScriptParts(u"output owner secrets keystore snapshot"_s) + u"\nrun_snapshot \"$@\"\n"_s;
     return text.toUtf8();
 }

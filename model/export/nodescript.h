@@ -27,14 +27,14 @@ public:
     /// can still run all other commands.
     QByteArray scriptFor(const NodePlan &node, const NodeChanges &changes,
                          FileHashCache &sums) const;
-    /// Returns a script without the commands `install` and `snapshot`, for a single call over SSH.
-    /// A host parses the script whenever it switches users, and this one is much shorter.
-    /// `changes` only determines the start command.
+    /// Returns a shorter node.sh without the commands `install` and `snapshot`, for running a
+    /// single other command. The host parses it faster than the full script. `changes` is used only
+    /// to determine the server's start command.
     QByteArray shortScriptFor(const NodePlan &node, const NodeChanges &changes) const;
 
 private:
     QString commonScriptHeader(const NodePlan &node, const NodeChanges &changes) const;
-    QString nodeVariables(const NodePlan &node, const NodeChanges &changes) const;
+    QString nodeShellVariables(const NodePlan &node, const NodeChanges &changes) const;
     QString portListShellFunctions(const NodePlan &node) const;
 
     const ProductProfile &m_profile;

@@ -207,18 +207,18 @@ QString withNodePlaceholder(const NodeCommand &command)
 
 /// Returns `commands` as blocks to copy, each with the nodes on which it runs. Commands that differ
 /// only in the name of their node share one block.
-QString commandBlocks(const ClusterPlan &plan, const QList<NodeCommand> &commands)
+QString markdownCommandBlocks(const ClusterPlan &plan, const QList<NodeCommand> &commands)
 {
     QStringList patterns;
-    QHash<QString, QList<NodeCommand>> commandsByPattern;
+    QHash<QString, QList<NodeCommand>> commandsByTextWithPlaceholder;
     for (const NodeCommand &command : commands) {
         patterns.append(withNodePlaceholder(command));
-        commandsByPattern[patterns.last()].append(command);
+        commandsByTextWithPlaceholder[patterns.last()].append(command);
     }
     patterns.removeDuplicates();
     QString text;
     for (const QString &pattern : std::as_const(patterns)) {
-        const QList<NodeCommand> &group = commandsByPattern[pattern];
+        const QList<NodeCommand> &group = commandsByTextWithPlaceholder[pattern];
         QStringList nodes;
         for (const NodeCommand &command : group)
             nodes.append(markdownText(command.node));
@@ -241,7 +241,7 @@ QString stepSubsections(const ClusterPlan &plan, const QList<RunbookStep> &steps
         text += u"\n### %1\n"_s.arg(markdownText(step.title));
         if (!step.note.isEmpty())
             text += u'\n' + markdownText(step.note) + u'\n';
-        text += commandBlocks(plan, step.commands);
+        text += markdownCommandBlocks(plan, step.commands);
         if (step.commands.isEmpty())
             text += u"\n```\n"_s + step.text.trimmed() + u"\n```\n"_s;
     }
@@ -271,8 +271,8 @@ QString databasesTable(const ClusterPlan &plan)
     return table;
 }
 
-/// Returns the subsection on creating the tables with -Dsetup, whose limits depend on the product
-/// version (facts: databases, tables). It is empty unless the database server is MySQL.
+/// Returns the runbook subsection on letting the server create its database tables with the start
+/// option -Dsetup (facts: databases, tables). Returns an empty string unless the plan uses MySQL.
 QString automaticTableCreationSubsection(const ProductProfile &profile, const ClusterPlan &plan)
 {
     if (!isMySql(*plan.connection().type) ||
@@ -364,7 +364,7 @@ QString startSection(const ProductProfile &profile, const ClusterPlan &plan,
                 "Only nodes with the role %1 are well-known members. One of them must be running "
                 "whenever a node starts. Otherwise that node creates a separate cluster.\n"_s.arg(
                     roleName(*role));
-    if (const QString hint = vaultStartHint(profile, plan); !hint.isEmpty())
+    if (const QString hint = secureVaultStartText(profile, plan); !hint.isEmpty())
         text += u'\n' + hint;
     return text + stepSubsections(plan, steps, {RunbookTopic::Start, RunbookTopic::Service}) +
            launcherCommands(profile, plan, changes) +
@@ -442,8 +442,8 @@ QString undoSection(const ClusterPlan &plan)
         "files. Databases are never deleted.\n\n"
         "A bundle with the whole pack creates no backup. To undo it, stop the server and delete "
         "the installation folder.\n"_s +
-        vaultRestoreHint(plan);
-    return text + commandBlocks(plan, restoreCommands(plan));
+        secureVaultUndoNote(plan);
+    return text + markdownCommandBlocks(plan, restoreCommands(plan));
 }
 
 /// Returns the runbook paragraph that says whether the bundles install a keystore for the cluster,
@@ -491,7 +491,7 @@ QString passwordAndKeySection(const ProductProfile &profile, const ClusterPlan &
     const QString text = u"\n## 4. Replace password and keys\n\n"_s + adminPasswordText(plan) +
                          u"\n\n"_s + keyPairText(plan);
     return text + stepSubsections(plan, steps, {RunbookTopic::Passwords}) +
-           vaultHint(profile, plan);
+           secureVaultEncryptionText(profile, plan);
 }
 
 /// Returns the section that renews the certificate without changing the key (facts: vault, new
@@ -540,7 +540,8 @@ QString runbook(const ProductProfile &profile, const ClusterPlan &plan,
 QString clientsDocument(const ProductProfile &profile, const ClusterPlan &plan)
 {
     const EnglishTextScope english;
-    const QList<RunbookStep> steps = clientSteps(profile, plan) + balancerSteps(profile, plan);
+    const QList<RunbookStep> steps =
+        clientSteps(profile, plan) + loadBalancerSetupSteps(profile, plan);
     return steps.isEmpty()
                ? QString()
                : u"# Clients of %1\n\n"

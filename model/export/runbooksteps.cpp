@@ -48,7 +48,8 @@ RunbookStep createIndexFolderStep(const ProductProfile &profile, const ClusterPl
 
 RunbookStep createDatabasesStep(const ClusterPlan &plan)
 {
-    const QString home = plan.nodes.isEmpty() ? u"HOME"_s : shellQuotedHome(plan.nodes.first());
+    const QString home =
+        plan.nodes.isEmpty() ? u"HOME"_s : shellQuotedInstallationFolder(plan.nodes.first());
     return {RunbookTopic::Databases,
             u"Create the databases"_s,
             u"Run this command once, in the folder that contains this runbook. The host "
@@ -85,11 +86,11 @@ RunbookStep mailServerStep(const ProductProfile &profile)
             profile.id.startsWith("wso2am-"_L1) ? text : QString()};
 }
 
-RunbookStep createLinksStep(const ProductProfile &profile, const ClusterPlan &plan)
+RunbookStep createSparkSymlinksStep(const ProductProfile &profile, const ClusterPlan &plan)
 {
     QList<NodeCommand> commands;
     for (const NodePlan &node : plan.nodes) {
-        if (const QStringList lines = linkCommands(profile, plan, node); !lines.isEmpty())
+        if (const QStringList lines = sparkSymlinkCommands(profile, plan, node); !lines.isEmpty())
             commands.append({node.id, lines.join(u'\n')});
     }
     return {RunbookTopic::Link, u"Create the symbolic links"_s,
@@ -105,7 +106,8 @@ RunbookStep encryptPasswordsStep(const ProductProfile &profile, const ClusterPla
             "keystore password."_s,
             commandsForNodes(plan.cluster.secureVault ? plan.nodes : QList<NodePlan>(),
                              [&](const NodePlan &node) {
-                                 return cipherToolCommand(profile, shellQuotedHome(node));
+                                 return cipherToolCommand(profile,
+                                                          shellQuotedInstallationFolder(node));
                              })};
 }
 
@@ -176,7 +178,7 @@ QList<RunbookStep> runbookSteps(const ProductProfile &profile, const ClusterPlan
          "you to add."_s,
          {},
          QString::fromUtf8(hostsLines(plan))},
-        createLinksStep(profile, plan),
+        createSparkSymlinksStep(profile, plan),
         encryptPasswordsStep(profile, plan)};
     const auto startCommand = [](const NodePlan &node) {
         return bundleScriptCommand(node, u"start"_s);
@@ -202,7 +204,7 @@ QList<NodeCommand> restoreCommands(const ClusterPlan &plan)
 
 QString homeFolderArgument(const NodePlan &node)
 {
-    return node.home.isEmpty() ? u' ' + shellQuotedHome(node) : QString();
+    return node.home.isEmpty() ? u' ' + shellQuotedInstallationFolder(node) : QString();
 }
 
 QString serviceCommands(const NodePlan &node)
@@ -212,20 +214,20 @@ QString serviceCommands(const NodePlan &node)
         homeFolderArgument(node));
 }
 
-QStringList linkCommands(const ProductProfile &profile, const ClusterPlan &plan,
-                         const NodePlan &node)
+QStringList sparkSymlinkCommands(const ProductProfile &profile, const ClusterPlan &plan,
+                                 const NodePlan &node)
 {
     // Without -T, ln would create the link inside a folder that exists at that path.
     QStringList commands;
     if (node.roles.testFlag(Role::Analyzer) && !plan.spark.symbolicLink.isEmpty()) {
         const QString folder = profile.analyticsFolder();
-        commands.append(u"ln -sT %1 %2"_s.arg(shellQuotedHome(node) +
+        commands.append(u"ln -sT %1 %2"_s.arg(shellQuotedInstallationFolder(node) +
                                                   (folder.isEmpty() ? QString() : u'/' + folder),
                                               shellQuoted(plan.spark.symbolicLink)));
     }
     for (const QString &home : requiredSparkLinkPaths(plan, node))
         commands.append(u"link=%1; mkdir -p \"${link%/*}/\" && ln -sT %2 \"$link\""_s.arg(
-            shellQuoted(home), shellQuotedHome(node)));
+            shellQuoted(home), shellQuotedInstallationFolder(node)));
     return commands;
 }
 

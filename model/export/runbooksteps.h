@@ -56,14 +56,14 @@ QList<NodeCommand> restoreCommands(const ClusterPlan &plan);
 /// empty if the plan specifies the folder, because node.sh then uses that folder by default.
 QString homeFolderArgument(const NodePlan &node);
 
-/// Returns the shell lines that make the server a systemd service. Root unzips its own copy of
-/// node.sh, because the server's user could have changed any other copy.
+/// Returns the shell commands that register the server as a systemd service. They extract a fresh
+/// node.sh for root to run, because an unprivileged user could have modified an existing copy.
 QString serviceCommands(const NodePlan &node);
 
 /// Returns the `ln` commands for an analyzer node, or an empty list for other nodes. Spark expects
 /// the same paths on all analyzers, so symbolic links make the node's installation available at the
 /// common path (`plan.spark.symbolicLink`) and at the paths of the other analyzers.
-QStringList linkCommands(const ProductProfile &profile, const ClusterPlan &plan,
-                         const NodePlan &node);
+QStringList sparkSymlinkCommands(const ProductProfile &profile, const ClusterPlan &plan,
+                                 const NodePlan &node);
 
 } // namespace das

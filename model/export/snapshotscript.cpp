@@ -44,9 +44,9 @@ constexpr QLatin1StringView kHarmlessUrlParameters{
     "trustcertificatekeystoretype trustcertificatekeystoreurl truststore truststoretype type user "
     "username zerodatetimebehavior"};
 
-/// Returns masking rules that leave the values in the predicates of `path` readable, such as the
-/// name in [@name='url']. If these were masked, `path` would no longer match.
-QStringList rulesForPredicates(const XmlPath &path)
+/// Returns rules that exempt from secret masking the values that `path` uses to select elements,
+/// such as "url" in [@name='url']. If these values were masked, `path` would no longer match.
+QStringList maskingExemptionsForPredicates(const XmlPath &path)
 {
     QStringList rules;
     QString place = u"xml "_s;
@@ -64,8 +64,8 @@ QStringList rulesForPredicates(const XmlPath &path)
     return rules;
 }
 
-/// Returns `path` in the notation of secrets.sh: "/a/b", "/a/b/@attribute", or "/a/b[key]" for one
-/// entry in a list of named values.
+/// Converts `path` to the notation of the secret masking script (secrets.sh): "/a/b",
+/// "/a/b/@attribute", or "/a/b[key]" for one entry in a list of named values.
 QString maskingRuleLocation(const XmlPath &path)
 {
     QString place;
@@ -80,12 +80,12 @@ QString maskingRuleLocation(const XmlPath &path)
     return place + u'[' + entry.predicates.first().value + u']';
 }
 
-QStringList rulesForXmlSetting(const EditOp &op)
+QStringList maskingExemptionsForXmlSetting(const EditOp &op)
 {
     const Result<XmlPath> path = parseXmlPath(op.location);
     if (!path || path->steps.isEmpty())
         return {};
-    QStringList rules = rulesForPredicates(*path);
+    QStringList rules = maskingExemptionsForPredicates(*path);
     if (op.verb == EditVerb::Uncomment)
         rules.append(u"commented "_s + path->steps.last().name);
     if (op.verb == EditVerb::Ensure || op.verb == EditVerb::SetChildren)
@@ -97,10 +97,10 @@ QStringList rulesForXmlSetting(const EditOp &op)
     return rules;
 }
 
-QStringList rulesForSetting(DocumentKind kind, const EditOp &op)
+QStringList maskingExemptionsForSetting(DocumentKind kind, const EditOp &op)
 {
     if (kind == DocumentKind::Xml)
-        return rulesForXmlSetting(op);
+        return maskingExemptionsForXmlSetting(op);
     if (op.secret || op.location.contains("${"_L1))
         return {};
     if (kind == DocumentKind::Json)
@@ -116,14 +116,14 @@ QString maskingRules()
     QStringList rules;
     for (const ProductProfile &profile : builtInProfiles()) {
         for (const EditRule &setting : profile.settingRules)
-            rules += rulesForSetting(setting.kind, setting.op);
+            rules += maskingExemptionsForSetting(setting.kind, setting.op);
         for (const QString &path : profile.traits.indexNodeIdPaths)
             rules.append(u"id "_s + path);
     }
     for (const char *place : kXmlPathsReadWithoutEditRule) {
         EditOp op;
         op.location = QString::fromLatin1(place);
-        rules += rulesForXmlSetting(op);
+        rules += maskingExemptionsForXmlSetting(op);
     }
     for (const QString &name : QString(kHarmlessUrlParameters).split(u' '))
         rules.append(u"parameter "_s + name);
@@ -184,7 +184,7 @@ QString maskingVariables(const QList<ProductProfile> & /*profiles*/)
     return variables;
 }
 
-QString snapshotVariables(const QList<ProductProfile> &profiles, const QString &usualHome)
+QString snapshotShellVariables(const QList<ProductProfile> &profiles, const QString &usualHome)
 {
     const auto pathListAssignment = [&profiles](QLatin1StringView variable,
                                                 const auto &pathsOf) -> QString {

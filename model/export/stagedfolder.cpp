@@ -19,24 +19,24 @@ namespace das {
 
 namespace {
 
-/// The name of the record file. It lists each exported file with its hash, in the format of
-/// sha256sum, so that the next export can detect edits. Bundles can be large, so they are listed
-/// with a # instead of a hash.
+/// The file in which an export lists the files that it wrote, in the format of sha256sum. The next
+/// export uses the hashes to detect edits by the user. Node bundles can be large, so they are
+/// listed with a # instead of a hash.
 const QString kExportRecordFile = u".das-setup-files"_s;
 /// Each export stores a list of its files in the output folder. The line with this prefix
 /// identifies the plan that was exported.
-const QByteArray kPlanLinePrefix = "#plan ";
+const QByteArray kPlanIdentityLinePrefix = "#plan ";
 
 /// Returns the text that follows the hash in a line of the list of exported files: two spaces, the
 /// file `name` and a line break.
-QByteArray recordLineSuffix(const QString &name)
+QByteArray checksumLineSuffix(const QString &name)
 {
     return "  " + name.toUtf8() + '\n';
 }
 
-QByteArray recordLine(const QString &name, const QByteArray &bytes)
+QByteArray checksumLineForFile(const QString &name, const QByteArray &bytes)
 {
-    return sha256Of(bytes).toLatin1() + recordLineSuffix(name);
+    return sha256Of(bytes).toLatin1() + checksumLineSuffix(name);
 }
 
 QJsonObject planIdentity(const DeploymentInput &work)
@@ -59,20 +59,19 @@ QByteArray readExportRecord(const QString &folder)
 
 QJsonObject recordedPlanIdentity(const QByteArray &record)
 {
-    const qsizetype lineStart = record.indexOf(kPlanLinePrefix);
+    const qsizetype lineStart = record.indexOf(kPlanIdentityLinePrefix);
     return lineStart < 0
                ? QJsonObject()
                : QJsonDocument::fromJson(
-                     record.sliced(lineStart + kPlanLinePrefix.size()).split('\n').first())
+                     record.sliced(lineStart + kPlanIdentityLinePrefix.size()).split('\n').first())
                      .object();
 }
 
-/// Returns whether `current` identifies the same plan as `recorded`, the identity that an earlier
-/// export stored in the folder.
+/// Returns true if the plan being exported (`current`) is the one that was last exported to the
+/// output folder (`recorded`).
 ///
-/// A saved plan may have been moved, or saved only after the export, so it is also recognized by
-/// its cluster domain and addresses. An unsaved plan is not, because all new plans have the same
-/// default domain.
+/// A saved plan matches by its file path, or else by its cluster domain and a shared node address,
+/// because the file may have been moved. An unsaved plan matches only by its draft ID.
 bool isSamePlan(const QJsonObject &current, const QJsonObject &recorded)
 {
     if (current.contains(u"draft"_s))
@@ -91,7 +90,7 @@ class FileMoveTransaction {
 public:
     FileMoveTransaction(QString staged, QString replaced, QString folder)
         : m_stagedFolder(std::move(staged)),
-          m_replacedFolder(std::move(replaced)),
+          m_folderForReplacedFiles(std::move(replaced)),
           m_folder(std::move(folder))
     {
     }
@@ -108,15 +107,15 @@ public:
     }
     Q_DISABLE_COPY_MOVE(FileMoveTransaction)
 
-    /// Moves the staged file `name` into the folder. If `keepsExisting` is true, an existing file
-    /// of that name is kept with kBackupCopySuffix.
+    /// Moves the file `name` from the temporary folder to the output folder. If `keepsExisting` is
+    /// true, a file that is already there is renamed to a backup copy instead of being replaced.
     Result<> place(const QString &name, bool keepsExisting)
     {
         const QString target = m_folder + u'/' + name;
         if (QFileInfo::exists(target)) {
             if (Result<> movedAside =
                     moveAside(target, keepsExisting ? target + kBackupCopySuffix
-                                                    : m_replacedFolder + u'/' + name);
+                                                    : m_folderForReplacedFiles + u'/' + name);
                 !movedAside)
                 return movedAside;
         }
@@ -130,8 +129,8 @@ public:
     Result<> moveAside(const QString &target, const QString &destination)
     {
         if (QFileInfo(destination).isFile()) {
-            if (Result<> movedAside =
-                    moveAside(destination, m_replacedFolder + destination.sliced(m_folder.size()));
+            if (Result<> movedAside = moveAside(
+                    destination, m_folderForReplacedFiles + destination.sliced(m_folder.size()));
                 !movedAside)
                 return movedAside;
         }
@@ -149,15 +148,16 @@ private:
     };
 
     QString m_stagedFolder;
-    QString m_replacedFolder;
+    QString m_folderForReplacedFiles;
     QString m_folder;
     QStringList m_placedFilePaths;
     QList<MovedFile> m_movedFiles;
     bool m_isKept = false;
 };
 
-/// Removes the staging folders of killed exports, because they may contain passwords. A staging
-/// folder without the subfolder "new" is skipped, because it is empty or still being created.
+/// Removes the temporary folders that crashed or killed exports left in `target`, because they may
+/// contain passwords. Skips folders that a running export has locked or may still be creating, that
+/// is, those without the subfolder "new".
 void removeAbandonedStagingFolders(const QString &target)
 {
     for (const QString &name :
@@ -198,20 +198,20 @@ CreatedFolder::~CreatedFolder()
 StagedFolder::StagedFolder(const QString &target, const DeploymentInput &work,
                            ForeignExportPolicy otherPlan)
     : m_target(QDir::cleanPath(QFileInfo(target).absoluteFilePath())),
-      m_createdTarget(m_target),
+      m_targetFolderGuard(m_target),
       m_stagingFolder(m_target + u"/.das-setup-XXXXXX"_s),
       m_stagingLock(m_stagingFolder.path())
 {
     removeAbandonedStagingFolders(m_target);
-    if (!m_createdTarget.exists() || !m_stagingFolder.isValid() ||
+    if (!m_targetFolderGuard.exists() || !m_stagingFolder.isValid() ||
         !QDir().mkpath(stagedFilesFolder()) || !QDir().mkpath(replacedFilesFolder()))
         m_state = fail(Text::tr("cannot be written to: %1; choose another folder")
-                           .arg(m_createdTarget.exists() ? m_stagingFolder.errorString()
-                                                         : Text::tr("it cannot be created")),
+                           .arg(m_targetFolderGuard.exists() ? m_stagingFolder.errorString()
+                                                             : Text::tr("it cannot be created")),
                        m_target);
     const QJsonObject owner = planIdentity(work);
     m_recordLinesWithoutHash =
-        kPlanLinePrefix + QJsonDocument(owner).toJson(QJsonDocument::Compact) + '\n';
+        kPlanIdentityLinePrefix + QJsonDocument(owner).toJson(QJsonDocument::Compact) + '\n';
     const QJsonObject recordedPlan = recordedPlanIdentity(readExportRecord(m_target));
     if (!m_state || recordedPlan.isEmpty() || isSamePlan(owner, recordedPlan))
         return;
@@ -226,7 +226,7 @@ StagedFolder::StagedFolder(const QString &target, const DeploymentInput &work,
 
 QString StagedFolder::stage(const QString &name)
 {
-    m_recordLinesWithoutHash += "#" + recordLineSuffix(name);
+    m_recordLinesWithoutHash += "#" + checksumLineSuffix(name);
     return addStagingPath(name);
 }
 
@@ -244,7 +244,7 @@ void StagedFolder::add(const QString &name, const QByteArray &bytes,
 {
     if (!m_state)
         return;
-    m_recordLinesWithHash += recordLine(name, bytes);
+    m_recordLinesWithHash += checksumLineForFile(name, bytes);
     m_state = writeFile(addStagingPath(name), bytes, permissions);
 }
 
@@ -281,13 +281,13 @@ bool StagedFolder::mustPreserveExistingFile(const QString &name,
 {
     if (name == kExportRecordFile)
         return false;
-    // The export record has no hash for bundles, which can be very large. Keep such a file only if
-    // no earlier export created it.
-    if (!m_recordLinesWithHash.contains(recordLineSuffix(name)))
+    // Node bundles are recorded without a hash, so edits to them cannot be detected. Preserve an
+    // existing bundle file only if the previous export did not write it.
+    if (!m_recordLinesWithHash.contains(checksumLineSuffix(name)))
         return QFileInfo::exists(m_target + u'/' + name) &&
-               !previousExportRecord.contains(recordLineSuffix(name));
+               !previousExportRecord.contains(checksumLineSuffix(name));
     const Result<QByteArray> existingBytes = readFile(m_target + u'/' + name);
-    const QByteArray line = recordLine(name, existingBytes.value_or(QByteArray()));
+    const QByteArray line = checksumLineForFile(name, existingBytes.value_or(QByteArray()));
     return existingBytes && !m_recordLinesWithHash.contains(line) &&
            !previousExportRecord.contains(line);
 }
@@ -300,9 +300,9 @@ QStringList StagedFolder::subfolders() const
         for (qsizetype end = name.lastIndexOf(u'/'); end > 0; end = name.lastIndexOf(u'/', end - 1))
             folders.insert(name.first(end));
     }
-    QStringList sorted(folders.cbegin(), folders.cend());
-    sorted.sort();
-    return sorted;
+    QStringList sortedFolders(folders.cbegin(), folders.cend());
+    sortedFolders.sort();
+    return sortedFolders;
 }
 
 Result<QStringList> StagedFolder::place()
@@ -331,11 +331,11 @@ Result<QStringList> StagedFolder::place()
         if (keepsExisting)
             paths.append(paths.last() + kBackupCopySuffix);
     }
-    paths.removeLast(); // The last path is the record file, which only the next export reads.
+    paths.removeLast(); // Do not report the export's own bookkeeping file, which comes last.
     for (const QString &name : std::as_const(m_outdatedFileNames)) {
         const QString path = m_target + u'/' + name;
-        if (!previousExportRecord.contains(recordLineSuffix(name)))
-            continue; // No earlier export created this file.
+        if (!previousExportRecord.contains(checksumLineSuffix(name)))
+            continue; // Leave files alone that no earlier export wrote.
         paths.append(path + kBackupCopySuffix);
         if (const Result<> movedAside = fileMoves.moveAside(path, paths.last()); !movedAside)
             return tl::unexpected(movedAside.error());
@@ -343,7 +343,7 @@ Result<QStringList> StagedFolder::place()
     fileMoves.keep();
     for (CreatedFolder &folder : createdFolders)
         folder.keep();
-    m_createdTarget.keep();
+    m_targetFolderGuard.keep();
     return paths;
 }
 

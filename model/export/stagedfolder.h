@@ -23,11 +23,11 @@ enum class ForeignExportPolicy : quint8 {
     Replace, ///< Export anyway, and keep each replaced file as a renamed copy.
 };
 
-/// Returns whether an export of `work` to `folder` would replace files that this plan did not
-/// create.
+/// Returns true if exporting to `folder` would replace files that do not belong to the plan being
+/// exported.
 ///
-/// `names` are the files and folders that the export writes. They decide only if `folder` has no
-/// record of the plan that created its contents.
+/// If `folder` records which plan was last exported there, that record decides. Otherwise the
+/// result is true if any of `names`, the files and folders to be written, already exists.
 bool containsForeignFiles(const QString &folder, const DeploymentInput &work,
                           const QStringList &names);
 
@@ -67,14 +67,13 @@ public:
     /// Stages a file with the given contents. After a failure, which check() and place() return,
     /// further calls do nothing.
     void add(const QString &name, const QByteArray &bytes, QFileDevice::Permissions permissions);
-    /// Marks leftover files as outdated: those in `folder` that match the wildcard `pattern` but
-    /// are not part of this export. If an earlier export created them, place() renames them, so
-    /// that nobody uses them by mistake. `folder` is "" or "cluster/".
+    /// Marks the files that match the wildcard `pattern` in the subfolder `folder` ("" or
+    /// "cluster/") as outdated, unless this export writes them again. place() renames outdated
+    /// files of an earlier export, so that nobody uses them by mistake.
     void markOutdated(const QString &folder, const QString &pattern);
-    /// Moves all staged files into the target, replacing older files. On failure, the older files
-    /// are restored. A file that was edited, is outdated, or was not created by this plan is kept
-    /// with kBackupCopySuffix. Returns the paths of the new files in staging order, and of the kept
-    /// files.
+    /// Moves all prepared files into the target folder, or restores the previous files on failure.
+    /// Existing files that are edited, outdated or not from this plan are renamed to backup copies.
+    /// Returns the paths of the new files and of those copies.
     Result<QStringList> place();
 
 private:
@@ -87,18 +86,19 @@ private:
     QString replacedFilesFolder() const { return m_stagingFolder.filePath(u"old"_s); }
 
     QString m_target;
-    CreatedFolder m_createdTarget;
-    QTemporaryDir m_stagingFolder; ///< It is inside the target, so that place() only renames.
+    CreatedFolder m_targetFolderGuard;
+    QTemporaryDir m_stagingFolder; ///< Inside the target, so that files can be moved atomically.
     FolderLock m_stagingLock;      ///< Shows other processes that the staging folder is in use.
     Result<> m_state;
     bool m_replacesOtherPlan = false;
     QStringList m_stagedFileNames;
     QSet<QString> m_stagedFileNameSet; ///< The names of the staged files, for fast lookup.
     QStringList m_outdatedFileNames;
-    /// The lines of the export's file list for the files from add(), with their hashes.
+    /// The "hash  name" lines that record the files passed to add(). They are saved in the target
+    /// folder, so that the next export can detect edits.
     QByteArray m_recordLinesWithHash;
-    /// The lines of the export's file list that have no hash: the plan's identity and the files
-    /// registered with stage().
+    /// The remaining lines of the saved record of this export: the line that identifies the plan,
+    /// and one line without a hash for each file passed to stage().
     QByteArray m_recordLinesWithoutHash;
 };
 

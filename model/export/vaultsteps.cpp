@@ -11,7 +11,7 @@ QString cipherToolCommand(const ProductProfile &profile, const QString &home)
         folder.isEmpty() ? home : home + u'/' + folder);
 }
 
-QString vaultHint(const ProductProfile &profile, const ClusterPlan &plan)
+QString secureVaultEncryptionText(const ProductProfile &profile, const ClusterPlan &plan)
 {
     if (!plan.cluster.secureVault)
         return {};
@@ -30,7 +30,7 @@ QString vaultHint(const ProductProfile &profile, const ClusterPlan &plan)
     return text;
 }
 
-QString vaultStartHint(const ProductProfile &profile, const ClusterPlan &plan)
+QString secureVaultStartText(const ProductProfile &profile, const ClusterPlan &plan)
 {
     if (!plan.cluster.secureVault)
         return {};
@@ -46,7 +46,7 @@ QString vaultStartHint(const ProductProfile &profile, const ClusterPlan &plan)
                folder.isEmpty() ? u"the installation folder"_s : u"`%1`"_s.arg(folder));
 }
 
-QString vaultRestoreHint(const ClusterPlan &plan)
+QString secureVaultUndoNote(const ClusterPlan &plan)
 {
     return plan.cluster.secureVault
                ? u"\n`ciphertool.sh` edits files, so `node.sh undo` needs `--force` here.\n"_s

@@ -17,14 +17,14 @@ QString cipherToolCommand(const ProductProfile &profile, const QString &home);
 
 /// Returns Markdown paragraphs that explain cipherToolCommand(), or an empty string if the plan
 /// does not use Secure Vault (facts: vault, ciphertool.sh).
-QString vaultHint(const ProductProfile &profile, const ClusterPlan &plan);
+QString secureVaultEncryptionText(const ProductProfile &profile, const ClusterPlan &plan);
 
 /// Returns Markdown that explains how to provide the keystore password for each start, or an empty
 /// string if the plan does not use Secure Vault (facts: vault, start).
-QString vaultStartHint(const ProductProfile &profile, const ClusterPlan &plan);
+QString secureVaultStartText(const ProductProfile &profile, const ClusterPlan &plan);
 
 /// Returns the note that `node.sh undo` needs --force, or an empty string if the plan does not use
 /// Secure Vault.
-QString vaultRestoreHint(const ClusterPlan &plan);
+QString secureVaultUndoNote(const ClusterPlan &plan);
 
 } // namespace das

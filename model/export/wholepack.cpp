@@ -69,14 +69,17 @@ Result<> checkPackIntegrity(const ProductPackZip &pack, const CancelCheck &isCan
 {
     const QDir cache(QStandardPaths::writableLocation(QStandardPaths::GenericCacheLocation) +
                      u"/das-setup"_s);
-    const QString stampFile = cache.filePath(u"sound-pack"_s);
-    const QByteArray stamp = modificationStamp(pack.zip);
-    if (!stamp.isEmpty() && readRegularFile(stampFile) == stamp)
+    const QString lastVerifiedZipStampFile = cache.filePath(u"sound-pack"_s);
+    const QByteArray zipModificationStamp = modificationStamp(pack.zip);
+    if (!zipModificationStamp.isEmpty() &&
+        readRegularFile(lastVerifiedZipStampFile) == zipModificationStamp)
         return {};
     Result<> checkResult = checkZip(pack.zip, isCancelled);
-    // If the cache cannot be written, the pack is merely checked again the next time.
+    // Remember that this zip passed the check. Errors are ignored, because they only cause the
+    // check to be repeated next time.
     if (checkResult && !isCancelled() && cache.mkpath(u"."_s))
-        static_cast<void>(writeFile(stampFile, stamp, kPublicFileMode));
+        static_cast<void>(
+            writeFile(lastVerifiedZipStampFile, zipModificationStamp, kPublicFileMode));
     return checkResult;
 }
 

@@ -22,11 +22,12 @@ int zipCancelCallback(zip_t * /*archive*/, void *isCancelled)
     return (*static_cast<const CancelCheck *>(isCancelled))() ? 1 : 0;
 }
 
-/// A libzip source that reads one open file and writes another one.
+/// A libzip data source that reads the original zip from one file and writes the modified zip to
+/// another.
 ///
-/// When an archive is closed, libzip writes all of it anew to the source that it was read from.
-/// This source redirects that output, so the original stays untouched and is copied only once.
-/// The copy must be unbuffered, so that each write reports its own failure.
+/// libzip normally writes a modified archive back to its source. Redirecting the output leaves the
+/// original untouched and avoids copying it first. The output file must be unbuffered, so that
+/// write errors are reported immediately.
 class CopyingZipSource {
 public:
     CopyingZipSource(QFile &original, QFile &copy) : m_original(original), m_copy(copy)

@@ -5,7 +5,8 @@
 
 namespace das {
 
-/// The highest deflate level. libzip always uses it for a replaced entry, whatever level is set.
+/// The highest zip (deflate) compression level. libzip compresses replaced entries at this level
+/// even if another one is requested.
 inline constexpr zip_uint32_t kBestCompressionLevel = 9;
 
 /// Adds a deflated entry with a fixed date, so that the same input always gives the same zip. If

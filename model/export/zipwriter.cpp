@@ -40,10 +40,11 @@ Result<ZipArchive> openZipFromBytes(const QByteArray &bytes, zip_error_t *error)
     return archive;
 }
 
-/// Returns the already compressed data of `file` from the previously written zip, so that it need
-/// not be compressed again. Returns nullptr if that zip has no identical file. Also returns nullptr
-/// for an empty file, which libzip 1.10 and later would copy in a different form than they write
-/// it.
+/// Returns the compressed data of `file` from the previously written zip, to avoid compressing it
+/// again. Returns nullptr if that zip has no identical file.
+///
+/// Also returns nullptr for an empty file. With libzip 1.10 and later, copying an empty entry gives
+/// other bytes than adding it, which would make the zip irreproducible.
 ZipSource reusableCompressedSource(const Zip &previous, zip_t *previousArchive,
                                    const BundleFile &file, zip_t *archive)
 {
