@@ -13,7 +13,7 @@ namespace {
 
 /// Returns the paths of the deployed artifacts in a folder such as "eventstreams". A web
 /// application is represented by one file: its .war file or its jaggery.conf.
-QStringList applicationFilesIn(const QDir &artifactTypeFolder)
+QStringList listArtifactFiles(const QDir &artifactTypeFolder)
 {
     QStringList files;
     if (artifactTypeFolder.dirName() == "webapps"_L1) {
@@ -61,7 +61,7 @@ std::optional<ArtifactHashes> readArtifactHashes(const PackSource &home,
     const QDir folder(root.filePath(artifactFolder(profile)));
     ArtifactHashes applications;
     for (const QString &artifactTypeFolder : folder.entryList(QDir::Dirs | QDir::NoDotAndDotDot)) {
-        for (const QString &file : applicationFilesIn(folder.filePath(artifactTypeFolder))) {
+        for (const QString &file : listArtifactFiles(folder.filePath(artifactTypeFolder))) {
             const QString path = root.relativeFilePath(file);
             const std::optional<PackFile> content = isWebApplication(profile, path)
                                                         ? std::nullopt

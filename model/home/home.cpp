@@ -69,7 +69,7 @@ ConfigValue lookUpRegistryJndiName(PackFiles &files, const ConfigValue &dbConfig
     return resolveRegistryReference(files, dbConfig, u"dbConfig"_s, u"@name"_s, u"/dataSource"_s);
 }
 
-void readMounts(PackFiles &files, Home &home)
+void readRegistryMounts(PackFiles &files, Home &home)
 {
     for (const ConfigElement &element :
          files.xmlDocument(u"registry.xml"_s).findAll(u"/wso2registry/mount"_s)) {
@@ -194,7 +194,7 @@ void readEventProcessorMode(PackFiles &files, Home &home)
         isHighAvailabilityMode(home.eventProcessorMode.text) && !home.isHaWorker;
 }
 
-void readPurging(PackFiles &files, Home &home)
+void readEventPurgingSettings(PackFiles &files, Home &home)
 {
     home.names.isPurgingOn = files.value(u"purging.enabled"_s).text == "true"_L1;
     for (const ConfigElement &table :
@@ -259,9 +259,9 @@ void collectRegistryNames(Home &home)
                                       : names.sharedRegistry.id;
 }
 
-/// Stores the names of the HBase and HDFS datasources in `home.names`. Also lists the record stores
-/// (DAS's storage back ends) that use another external database, so that a deployment leaves them
-/// unchanged.
+/// Stores the names of the HBase and HDFS datasources in `home.names`. Also records which other DAS
+/// data stores use a different external database than the event store, so that a deployment leaves
+/// them unchanged.
 void collectRecordStoreNames(Home &home)
 {
     const InstalledDatasource *eventStoreDatasource = home.findDatasource(
@@ -320,12 +320,12 @@ Home readHome(PackFiles &files, const ProductProfile &profile)
     Home home;
     home.names = defaultInstalledSettings(profile);
     readDatasources(files, home);
-    readMounts(files, home);
+    readRegistryMounts(files, home);
     readRecordStores(files, profile.traits, home);
     readDatasourceReferences(files, profile, home);
     readClusterMembers(files, home);
     readEventProcessorMode(files, home);
-    readPurging(files, home);
+    readEventPurgingSettings(files, home);
     collectDatasourceNames(home);
     collectRegistryNames(home);
     collectRecordStoreNames(home);

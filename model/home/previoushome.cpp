@@ -63,7 +63,7 @@ QString updateNotesMessage(const QString &file)
     return Text::tr("Some files differ between the node and the new pack. Read %1").arg(file);
 }
 
-SnapshotOrigin snapshotOriginOf(const QString &path)
+SnapshotOrigin readSnapshotOrigin(const QString &path)
 {
     constexpr qint64 kMaxSnapshotHeaderBytes = 8192;
     QFile file(path);
@@ -77,7 +77,7 @@ SnapshotOrigin snapshotOriginOf(const QString &path)
 
 std::optional<FolderMove> plannedFolderMove(const NodePlan &node)
 {
-    const QString from = snapshotOriginOf(node.snapshot).home;
+    const QString from = readSnapshotOrigin(node.snapshot).home;
     if (from.isEmpty() || node.home.isEmpty() || !node.templateNodeId.isEmpty() ||
         QDir::cleanPath(from) == QDir::cleanPath(node.home))
         return std::nullopt;
@@ -115,7 +115,7 @@ QString PreviousInstallationFinder::previousInstallationFolderOf(const NodePlan 
 {
     if (!node.localFolder.isEmpty() || !node.home.startsWith(u'/'))
         return {};
-    const SnapshotOrigin origin = snapshotOriginOf(node.snapshot);
+    const SnapshotOrigin origin = readSnapshotOrigin(node.snapshot);
     if (!origin.host.isEmpty() && origin.host != QSysInfo::machineHostName())
         return {};
     if (isUsedInstallationFolder(m_profile, node.home) ||
@@ -133,7 +133,7 @@ QString PreviousInstallationFinder::previousInstallationFolderOf(const NodePlan 
 QStringList PreviousInstallationFinder::candidateFoldersFor(const NodePlan &node,
                                                             const QString &snapshotHome)
 {
-    const auto hasNoUsedInstallation = [this](const QString &folder) {
+    const auto isUnsetOrUnusedFolder = [this](const QString &folder) {
         return folder.isEmpty() || !isUsedInstallationFolder(m_profile, folder);
     };
     const QDir parent = QFileInfo(QDir::cleanPath(node.home)).dir();
@@ -141,7 +141,7 @@ QStringList PreviousInstallationFinder::candidateFoldersFor(const NodePlan &node
         QStringList &folders = m_installationsByParentFolder[parent.path()];
         for (const QString &name : parent.entryList(QDir::Dirs | QDir::NoDotAndDotDot))
             folders.append(parent.filePath(name));
-        folders.removeIf(hasNoUsedInstallation);
+        folders.removeIf(isUnsetOrUnusedFolder);
     }
     QString sparkLinkTarget = QFileInfo(m_plan.spark.symbolicLink).symLinkTarget();
     if (const QString suffix = u'/' + m_profile.analyticsFolder(); sparkLinkTarget.endsWith(suffix))
@@ -149,7 +149,7 @@ QStringList PreviousInstallationFinder::candidateFoldersFor(const NodePlan &node
     QStringList preferredCandidateFolders;
     if (!snapshotHome.isEmpty() && QFileInfo(snapshotHome) != QFileInfo(node.home))
         preferredCandidateFolders.append(snapshotHome);
-    if (!hasNoUsedInstallation(sparkLinkTarget))
+    if (!isUnsetOrUnusedFolder(sparkLinkTarget))
         preferredCandidateFolders.append(sparkLinkTarget);
     return preferredCandidateFolders + m_installationsByParentFolder[parent.path()];
 }

@@ -35,12 +35,12 @@ struct SnapshotOrigin {
 
 /// Reads the host and the installation folder from the header of the snapshot file `path`. Both are
 /// empty if the file cannot be read.
-SnapshotOrigin snapshotOriginOf(const QString &path);
+SnapshotOrigin readSnapshotOrigin(const QString &path);
 
 /// Returns the old and the new installation folder if the plan moves `node`, and otherwise nullopt.
 ///
-/// A node moves if its configuration was saved from a different folder than the planned one
-/// (NodePlan::home). A new node that copies the settings of another node never moves.
+/// A node moves if the plan names another folder (NodePlan::home) than the one from which its
+/// configuration was imported. A new node that copies another node's settings never moves.
 std::optional<FolderMove> plannedFolderMove(const NodePlan &node);
 
 /// Returns the installation folder to which the node in `home` has moved, or an empty string if it
@@ -54,13 +54,14 @@ class PreviousInstallationFinder {
 public:
     PreviousInstallationFinder(const ProductProfile &profile, const ClusterPlan &plan);
 
-    /// Returns the installation folder that `node` must move from, or an empty string if there is
-    /// none.
+    /// Returns the node's previous installation folder, or an empty string if the node does not
+    /// move.
     ///
-    /// If NodePlan::home was never used, the candidates are the folder of the node's snapshot, the
-    /// target of Spark's symbolic link, and the sibling folders of `home`. A candidate matches if
-    /// it is configured with the node's cluster domain, address and port. A node with a
-    /// `localFolder` never moves, because that folder is only a copy.
+    /// If the planned folder (NodePlan::home) has never been used, the function looks for a folder
+    /// that is configured with the node's cluster domain, address and port. It tries the folder
+    /// that the node was imported from, the target of the symbolic link for Spark, and the siblings
+    /// of the planned folder. A node with a `localFolder` never moves, because that folder is only
+    /// a copy.
     QString previousInstallationFolderOf(const NodePlan &node);
 
 private:
