@@ -7,19 +7,19 @@ namespace das {
 
 namespace {
 
-/// The copy of a deployed artifact with which the copies on other nodes are compared: its content
-/// hash and the node that has it.
-struct ReferenceApplication {
+/// One node's version of a deployed artifact, which serves as the baseline for comparing the other
+/// nodes. It consists of the content hash and the node's ID.
+struct BaselineArtifact {
     QByteArray hash;
     QString nodeId;
 };
 
 /// Returns the deployed artifacts of all nodes, keyed by path. Each entry refers to the first node
 /// that has the artifact, preferring a node on which its hash is known.
-QMap<QString, ReferenceApplication> applicationsOfCluster(const QList<ImportedHome> &homes)
+QMap<QString, BaselineArtifact> baselineArtifactsByPath(const QList<ImportedInstallation> &homes)
 {
-    QMap<QString, ReferenceApplication> applicationsByPath;
-    for (const ImportedHome &home : homes) {
+    QMap<QString, BaselineArtifact> applicationsByPath;
+    for (const ImportedInstallation &home : homes) {
         const ArtifactHashes applications = home.applications.value_or(ArtifactHashes());
         for (const auto &[path, hash] : applications.asKeyValueRange()) {
             if (!applicationsByPath.contains(path) ||
@@ -32,17 +32,16 @@ QMap<QString, ReferenceApplication> applicationsOfCluster(const QList<ImportedHo
 
 } // namespace
 
-void compareApplications(ImportState &state)
+void compareDeployedArtifacts(ImportState &state)
 {
     if (state.plan.deploymentSync.kind == SyncKind::Svn)
         return;
     const QString folder = artifactFolder(state.profile);
-    const auto displayNameOf = [&folder](const QString &path) {
+    const auto relativeArtifactPath = [&folder](const QString &path) {
         return path.mid(folder.size() + 1);
     };
-    const QMap<QString, ReferenceApplication> applicationsByPath =
-        applicationsOfCluster(state.homes);
-    for (const ImportedHome &home : std::as_const(state.homes)) {
+    const QMap<QString, BaselineArtifact> applicationsByPath = baselineArtifactsByPath(state.homes);
+    for (const ImportedInstallation &home : std::as_const(state.homes)) {
         if (!home.applications)
             continue;
         QMap<QString, QStringList> missingArtifactsByReferenceNode;
@@ -50,9 +49,11 @@ void compareApplications(ImportState &state)
         for (const auto &[path, reference] : applicationsByPath.asKeyValueRange()) {
             const auto hashOnNode = home.applications->constFind(path);
             if (hashOnNode == home.applications->cend())
-                missingArtifactsByReferenceNode[reference.nodeId].append(displayNameOf(path));
+                missingArtifactsByReferenceNode[reference.nodeId].append(
+                    relativeArtifactPath(path));
             else if (!hashOnNode->isEmpty() && *hashOnNode != reference.hash)
-                differingArtifactsByReferenceNode[reference.nodeId].append(displayNameOf(path));
+                differingArtifactsByReferenceNode[reference.nodeId].append(
+                    relativeArtifactPath(path));
         }
         const auto reportDifferences = [&](const QMap<QString, QStringList> &namesByNode,
                                            const QString &message, const QString &fix) {

@@ -33,7 +33,7 @@ bool wouldEditChangeValue(const ConfigValue &value, const EditOp &op, const QStr
            (op.verb == EditVerb::Uncomment || (op.verb == EditVerb::Set && value.exists));
 }
 
-IssueDraft plannedChangeIssue(const EditRule &editRule, const ImportedHome &home,
+IssueDraft plannedChangeIssue(const EditRule &editRule, const ImportedInstallation &home,
                               const QString &currentValue, const QString &plannedValue)
 {
     const QString reason = translateProfileText(editRule.op.reason);
@@ -70,13 +70,13 @@ ConfigValue mostCommonValue(const NodeValues &nodeValues)
     return mostFrequentValue == nodeValues.end() ? ConfigValue() : mostFrequentValue->value;
 }
 
-bool isUnanimous(const NodeValues &nodeValues)
+bool haveAllNodesSameValue(const NodeValues &nodeValues)
 {
     return !nodeValues.isEmpty() &&
            nodeIdsWithValue(nodeValues.first().value.text, nodeValues).size() == nodeValues.size();
 }
 
-void ImportState::addIssue(const ImportedHome &home, const FileLocation &place,
+void ImportState::addIssue(const ImportedInstallation &home, const FileLocation &place,
                            const IssueDraft &draft)
 {
     issues.append({draft.id, draft.severity, home.nodePlanKey(), draft.message, draft.detail,
@@ -85,14 +85,14 @@ void ImportState::addIssue(const ImportedHome &home, const FileLocation &place,
 
 bool ImportState::hasIssueAt(const FileLocation &place) const
 {
-    return secondaryIssuePlaces.contains(place) ||
+    return additionalIssueLocations.contains(place) ||
            std::ranges::count(issues, place, &Issue::place) > 0;
 }
 
 NodeValues ImportState::collectNodeValues(const QString &settingId) const
 {
     NodeValues nodeValues;
-    for (const ImportedHome &home : homes) {
+    for (const ImportedInstallation &home : homes) {
         ConfigValue value = home.settingValue(settingId);
         value.text = withoutUrlPassword(value.text);
         if (!home.isSettingUnused(settingId))
@@ -114,16 +114,16 @@ ConfigValue ImportState::resolveByMajority(const NodeValues &nodeValues, const Q
         // The same wrong value in several places of one node is reported as a single issue.
         const QStringList mismatchKey{issueId, value.text, majorityValue.text, nodeValue.home->id};
         if (value.text == majorityValue.text ||
-            (issueIndexByDifferingValue.contains(mismatchKey) && hasIssueAt(value.place)))
+            (issueIndexByMismatch.contains(mismatchKey) && hasIssueAt(value.place)))
             continue;
-        if (issueIndexByDifferingValue.contains(mismatchKey)) {
+        if (issueIndexByMismatch.contains(mismatchKey)) {
             const QString file = QFileInfo(value.place.file).fileName();
-            issues[issueIndexByDifferingValue[mismatchKey]].fix.label +=
+            issues[issueIndexByMismatch[mismatchKey]].fix.label +=
                 u". "_s + Text::tr("Also in %1, line %2").arg(file).arg(value.place.line);
-            secondaryIssuePlaces.append(value.place);
+            additionalIssueLocations.append(value.place);
             continue;
         }
-        issueIndexByDifferingValue.insert(mismatchKey, issues.size());
+        issueIndexByMismatch.insert(mismatchKey, issues.size());
         addIssue(
             *nodeValue.home, value.place,
             {issueId,
@@ -159,7 +159,7 @@ void ImportState::addImportSummaryRows(const QString &settingName, const NodeVal
 
 void reportPlannedChanges(ImportState &state)
 {
-    for (const ImportedHome &home : std::as_const(state.homes)) {
+    for (const ImportedInstallation &home : std::as_const(state.homes)) {
         const TemplateVariables templateVariables =
             TemplateVariableBuilder(state.profile, state.plan, {}, home.names)
                 .forNode(state.plan.nodes[home.nodeIndex]);

@@ -21,9 +21,9 @@ QString displayableName(const QString &name)
     return name.contains(identifierPattern) ? name : QString();
 }
 
-/// Returns the value that distinguishes an XML element from its siblings, such as the name of a
-/// datasource. Returns an empty string if there is none, or if the value is masked in a way that
-/// cannot be compared between nodes.
+/// Returns the name that tells an XML element apart from its siblings: its name, key or path
+/// attribute, or the text of its <name> child. Returns an empty string if there is none, or if the
+/// name was replaced by a numbered placeholder when secrets were masked.
 QString distinguishingValue(const XmlIndex &index, const XmlElement &element)
 {
     static const QRegularExpression numberedPlaceholder(u"__kept_[1-9]"_s);
@@ -56,10 +56,12 @@ QList<FileSetting> xmlSettings(const SourceText &source, const LineTable &lines)
         keysByElementId.append(key);
         // An XML attribute named "key" may contain a credential, so it is displayed only for
         // <property> elements.
-        const bool isLabelShown = !displayableName(label).isEmpty() &&
-                                  (element.attribute(u"key"_s) == nullptr ||
-                                   element.name.compare("property"_L1, Qt::CaseInsensitive) == 0);
-        settings.append({key, parentKey, isLabelShown ? element.name + u' ' + label : element.name,
+        const bool isLabelSafeToDisplay =
+            !displayableName(label).isEmpty() &&
+            (element.attribute(u"key"_s) == nullptr ||
+             element.name.compare("property"_L1, Qt::CaseInsensitive) == 0);
+        settings.append({key, parentKey,
+                         isLabelSafeToDisplay ? element.name + u' ' + label : element.name,
                          element.text.trimmed(), lines.at(element.startTag.begin)});
         for (const XmlAttribute &attribute : element.attributes) {
             if (!attribute.name.startsWith("xmlns"_L1))

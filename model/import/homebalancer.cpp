@@ -15,25 +15,25 @@ namespace {
 ///
 /// A load balancer is assumed if all dashboard nodes are configured with the same host name, and
 /// either their addresses differ or Tomcat has a proxy port.
-ConfigValue findPublicName(const ImportState &state)
+ConfigValue findLoadBalancerHostName(const ImportState &state)
 {
     NodeValues hostNames = state.collectNodeValues(u"server.hostName"_s);
     hostNames.removeIf(
         [](const NodeValue &name) { return !name.home->roles.testFlag(Role::Dashboard); });
-    if (!isUnanimous(hostNames))
+    if (!haveAllNodesSameValue(hostNames))
         return {};
     const auto &[home, name] = hostNames.first();
-    const bool isBalancerName =
+    const bool isLoadBalancerName =
         loadBalancerNames(state.plan).contains(name.text.toLower()) ||
         (!home->names.proxyPort.isEmpty() && name.text != home->names.address);
     const bool isValid =
         isHostName(name.text) && !name.text.contains(u'_') && !isLoopback(name.text);
-    return isBalancerName && isValid ? name : ConfigValue();
+    return isLoadBalancerName && isValid ? name : ConfigValue();
 }
 
 /// Reports a dashboard node whose Tomcat proxyPort is not 443, the load balancer port that DAS
 /// Setup uses in its links.
-void checkProxyPort(ImportState &state, const ImportedHome &home)
+void checkProxyPort(ImportState &state, const ImportedInstallation &home)
 {
     const ConfigValue proxyPort = home.settingValue(u"balancer.port"_s);
     const QString expectedPort = QString::number(kPublicHttpsPort);
@@ -49,9 +49,10 @@ void checkProxyPort(ImportState &state, const ImportedHome &home)
          Severity::Hint});
 }
 
-/// Reports a dashboard portal whose address combines the node's own host with the load balancer's
-/// port. Nothing listens at that address (facts: clients, public name).
-void checkPortalAddress(ImportState &state, const ImportedHome &home)
+/// Warns if the dashboard portal uses the node's own host name together with the load balancer's
+/// port. Dashboards then stay empty unless the load balancer runs on that host (facts: clients,
+/// public name).
+void checkPortalAddress(ImportState &state, const ImportedInstallation &home)
 {
     const ConfigValue host = home.settingValue(u"portal.hostName"_s);
     const ConfigValue port = home.settingValue(u"portal.port"_s);
@@ -70,12 +71,12 @@ void checkPortalAddress(ImportState &state, const ImportedHome &home)
 
 void importPublicName(ImportState &state)
 {
-    const ConfigValue name = findPublicName(state);
+    const ConfigValue name = findLoadBalancerHostName(state);
     if (name.exists) {
         state.plan.cluster.publicName = name.text;
-        state.sourcePlacesByPlanKey.insert(u"cluster/publicName"_s, name.place);
+        state.fileLocationByPlanKey.insert(u"cluster/publicName"_s, name.place);
     }
-    for (const ImportedHome &home : std::as_const(state.homes)) {
+    for (const ImportedInstallation &home : std::as_const(state.homes)) {
         if (!home.roles.testFlag(Role::Dashboard))
             continue;
         checkPortalAddress(state, home);

@@ -11,7 +11,7 @@ namespace {
 
 /// Reports missing configuration files, malformed Spark settings, and XML elements or datasources
 /// that are defined twice (facts: files, datasource files).
-void checkConfigurationFiles(ImportState &state, const ImportedHome &home)
+void checkConfigurationFiles(ImportState &state, const ImportedInstallation &home)
 {
     for (const QString &path : home.inspection.missingFiles)
         state.addIssue(home, {home.path + u'/' + path, 0},
@@ -52,7 +52,7 @@ void checkConfigurationFiles(ImportState &state, const ImportedHome &home)
 
 /// Reports a missing or empty datasource reference. `referrer` is the display name of the component
 /// that needs the datasource, such as "the mounted registry".
-void reportMissingDatasource(ImportState &state, const ImportedHome &home,
+void reportMissingDatasource(ImportState &state, const ImportedInstallation &home,
                              const QString &dependentComponentName, const ConfigValue &name)
 {
     state.addIssue(
@@ -69,7 +69,7 @@ void reportMissingDatasource(ImportState &state, const ImportedHome &home,
                          Text::tr("Enter an existing datasource")});
 }
 
-QString sharedDatasourceAdvice(const ImportedHome &home, const QString &databaseKey)
+QString sharedDatasourceAdvice(const ImportedInstallation &home, const QString &databaseKey)
 {
     const InstalledDatasource *unusedDatasource =
         databaseKey == "users"_L1 ? home.unusedUserDatasource() : nullptr;
@@ -80,7 +80,7 @@ QString sharedDatasourceAdvice(const ImportedHome &home, const QString &database
         .arg(unusedDatasource->jndiName, unusedDatasource->name);
 }
 
-void checkDatasourceReferences(ImportState &state, const ImportedHome &home)
+void checkDatasourceReferences(ImportState &state, const ImportedInstallation &home)
 {
     const InstalledDatasource *localRegistryDatasource =
         home.datasourceForDatabase(kLocalRegistryJsonKey);
@@ -104,7 +104,7 @@ void checkDatasourceReferences(ImportState &state, const ImportedHome &home)
 
 /// Reports event stores whose datasource is missing or is an embedded database. Also reports HBase
 /// datasources that analytics-config.xml does not use (facts: event store, stores).
-void checkRecordStores(ImportState &state, const ImportedHome &home)
+void checkRecordStores(ImportState &state, const ImportedInstallation &home)
 {
     for (const auto &[store, reference] : home.datasourceNamesByStore.asKeyValueRange()) {
         const InstalledDatasource *source =
@@ -128,7 +128,7 @@ void checkRecordStores(ImportState &state, const ImportedHome &home)
     }
 }
 
-void checkMount(ImportState &state, const ImportedHome &home, const QString &path)
+void checkRegistryMount(ImportState &state, const ImportedInstallation &home, const QString &path)
 {
     const Mount mount = home.mountAt(path);
     if (!mount.path.exists)
@@ -151,10 +151,10 @@ void checkMount(ImportState &state, const ImportedHome &home, const QString &pat
              Text::tr("Use the same name for both. Data in the local registry stays there")});
 }
 
-void checkMounts(ImportState &state, const ImportedHome &home)
+void checkRegistryMounts(ImportState &state, const ImportedInstallation &home)
 {
-    checkMount(state, home, kGovernanceMountPath);
-    checkMount(state, home, kConfigMountPath);
+    checkRegistryMount(state, home, kGovernanceMountPath);
+    checkRegistryMount(state, home, kConfigMountPath);
     // A path that is mounted twice stops the registry from starting (facts: registry, duplicates).
     for (const Mount &mount : home.mounts) {
         if (const FileLocation firstMountPlace = home.mountAt(mount.path.text).path.place;
@@ -186,9 +186,9 @@ void checkMounts(ImportState &state, const ImportedHome &home)
 /// receivers must use HA mode, and no other node (facts: event processing, two receivers).
 void checkHaMode(ImportState &state)
 {
-    QList<const ImportedHome *> receiversWithoutHighAvailability;
+    QList<const ImportedInstallation *> receiversWithoutHighAvailability;
     qsizetype highAvailabilityReceiverCount = 0;
-    for (const ImportedHome &home : std::as_const(state.homes)) {
+    for (const ImportedInstallation &home : std::as_const(state.homes)) {
         const bool isReceiver = home.roles.testFlag(Role::Receiver);
         if (!home.isHaWorker && isReceiver && home.rolesAreKnown)
             receiversWithoutHighAvailability.append(&home);
@@ -205,12 +205,14 @@ void checkHaMode(ImportState &state)
                             Text::tr("It publishes each event again."),
                             Text::tr("Turn off HA mode there")});
     }
-    const auto usesApacheStorm = [](const ImportedHome *home) { return home->names.usesStorm; };
+    const auto usesApacheStorm = [](const ImportedInstallation *home) {
+        return home->names.usesStorm;
+    };
     if ((highAvailabilityReceiverCount == 0 &&
          std::ranges::all_of(receiversWithoutHighAvailability, usesApacheStorm)) ||
         highAvailabilityReceiverCount >= 2 || state.plan.nodesWith(Role::Receiver).size() < 2)
         return;
-    for (const ImportedHome *home : std::as_const(receiversWithoutHighAvailability))
+    for (const ImportedInstallation *home : std::as_const(receiversWithoutHighAvailability))
         state.addIssue(
             *home, home->eventProcessorMode.place,
             {u"import.ha.off"_s, Text::tr("%1 is a receiver without HA mode").arg(home->id),
@@ -224,7 +226,7 @@ void checkHaMode(ImportState &state)
 
 } // namespace
 
-IssueDraft embeddedDatabaseIssue(const ImportedHome &home, const QString &datasourceName,
+IssueDraft embeddedDatabaseIssue(const ImportedInstallation &home, const QString &datasourceName,
                                  bool mustDatabaseBeShared)
 {
     return {mustDatabaseBeShared ? u"import.database.embedded"_s : u"import.database.own-file"_s,
@@ -236,13 +238,13 @@ IssueDraft embeddedDatabaseIssue(const ImportedHome &home, const QString &dataso
             mustDatabaseBeShared ? Severity::Error : Severity::Warning};
 }
 
-void checkHomes(ImportState &state)
+void checkNodeConfigurations(ImportState &state)
 {
     checkHaMode(state);
-    for (const ImportedHome &home : std::as_const(state.homes)) {
+    for (const ImportedInstallation &home : std::as_const(state.homes)) {
         checkDatasourceReferences(state, home);
         checkRecordStores(state, home);
-        checkMounts(state, home);
+        checkRegistryMounts(state, home);
         checkConfigurationFiles(state, home);
         if (!home.rolesAreKnown)
             state.addIssue(

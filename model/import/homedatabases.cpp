@@ -69,7 +69,7 @@ TextMap datasourceFields(const InstalledDatasource &source)
 
 /// Reports problems with the datasource's URL and user, and returns true if the URL can be
 /// imported.
-bool checkUrlAndUser(ImportState &state, const ImportedHome &home,
+bool checkUrlAndUser(ImportState &state, const ImportedInstallation &home,
                      const InstalledDatasource &source)
 {
     for (const ConfigValue &value : {source.urlValue, source.userValue}) {
@@ -123,13 +123,13 @@ struct ImportedDatabase {
 
 /// Collects each node's connection settings, such as host and user, for one database.
 ///
-/// If the database is mandatory, also reports nodes that use an embedded H2 database for it. If
-/// `mayBeEmbedded` is true and no node uses a database server, H2 is accepted without an issue.
+/// If `isDatabaseMandatory` is true, reports the nodes that use an embedded H2 database instead of
+/// a server. They are not reported if `mayBeEmbedded` is true and no node uses a server.
 void collectDatasourceFields(ImportState &state, ImportedDatabase &importedDatabase,
                              bool mayBeEmbedded, bool isDatabaseMandatory)
 {
     NodeValues embeddedDatasources;
-    for (const ImportedHome &home : std::as_const(state.homes)) {
+    for (const ImportedInstallation &home : std::as_const(state.homes)) {
         const InstalledDatasource *unusedDatasource =
             importedDatabase.key == "users"_L1 ? home.unusedUserDatasource() : nullptr;
         const InstalledDatasource *source = unusedDatasource != nullptr
@@ -179,9 +179,9 @@ void resolveFieldsByMajority(ImportState &state, ImportedDatabase &importedDatab
                 ? mostCommonValue(nodeValues)
                 : state.resolveByMajority(nodeValues, QString::fromLatin1(field.issueId),
                                           settingName, planKeyPrefix + u"name"_s);
-        state.sourcePlacesByPlanKey.insert(planKeyPrefix + field.key, majorityValue.place);
+        state.fileLocationByPlanKey.insert(planKeyPrefix + field.key, majorityValue.place);
         state.addImportSummaryRows(settingName, isLocalRegistry ? NodeValues() : nodeValues, true);
-        if (!isLocalRegistry || (isUnanimous(nodeValues) && field.key != "name"_L1))
+        if (!isLocalRegistry || (haveAllNodesSameValue(nodeValues) && field.key != "name"_L1))
             (field.describesDatabaseServer ? importedDatabase.serverValuesByField
                                            : importedDatabase.databaseValuesByField)
                 .insert(field.key, majorityValue.text);
@@ -205,9 +205,9 @@ void addConnectionToPlan(ImportState &state, const QList<ImportedDatabase> &data
             {nullptr, mostCommonValue(importedDatabase.nodeValues.value(u"user"_s))});
     for (const Setting &setting : settingsOf(connection)) {
         setting.accessor.write(&connection, first.serverValuesByField.value(setting.key));
-        state.sourcePlacesByPlanKey.insert(
+        state.fileLocationByPlanKey.insert(
             connectionPlanKey(connection, setting.key),
-            state.sourcePlacesByPlanKey.value(u"databases/%1/%2"_s.arg(first.key, setting.key)));
+            state.fileLocationByPlanKey.value(u"databases/%1/%2"_s.arg(first.key, setting.key)));
     }
     if (!connection.type->usesUserAsDatabase)
         connection.user = mostCommonValue(userOfEachDatabase).text;
@@ -223,14 +223,13 @@ void addConnectionToPlan(ImportState &state, const QList<ImportedDatabase> &data
     }
 }
 
-/// Chooses the plan's connection for the local registries if they are on different servers.
-///
-/// The connection must have the JDBC driver that the local registries use, and is added if the plan
-/// has none. Does nothing if the nodes use different drivers.
+/// Each node has a private registry database. If these are on different servers, this function
+/// chooses a connection of the plan that has their JDBC driver, or adds one. Does nothing if the
+/// nodes use different drivers.
 void chooseLocalRegistryConnection(ClusterPlan &plan, const ImportedDatabase &localRegistry)
 {
     const NodeValues driverClassNames = localRegistry.nodeValues.value(u"driverClass"_s);
-    if (!localRegistry.serverValuesByField.isEmpty() || !isUnanimous(driverClassNames))
+    if (!localRegistry.serverValuesByField.isEmpty() || !haveAllNodesSameValue(driverClassNames))
         return;
     const InstalledDatasource &source =
         *driverClassNames.first().home->datasourceForDatabase(kLocalRegistryJsonKey);
@@ -258,7 +257,7 @@ void importLocalRegistry(ImportState &state, const NodeValue &name)
     const InstalledDatasource &source = *name.home->datasourceForDatabase(kLocalRegistryJsonKey);
     const QString url = withoutUrlPassword(source.url);
     node.database = name.value.text;
-    state.sourcePlacesByPlanKey.insert(name.home->nodePlanKey() + u"/database"_s, name.value.place);
+    state.fileLocationByPlanKey.insert(name.home->nodePlanKey() + u"/database"_s, name.value.place);
     if (const auto urlComponents = readJdbcUrl(url);
         urlComponents && urlComponents->schema != plan.databases.local.schema)
         node.databaseSchema = urlComponents->schema;

@@ -9,7 +9,7 @@ namespace das {
 
 namespace {
 
-bool usesStaticMemberList(const ImportedHome &home)
+bool usesStaticMemberList(const ImportedInstallation &home)
 {
     return home.settingValue(u"clustering.scheme"_s).text == "wka"_L1 &&
            !home.hasCustomMemberDiscovery;
@@ -20,10 +20,12 @@ bool usesStaticMemberList(const ImportedHome &home)
 /// or all nodes have the role.
 bool isWellKnownMemberRole(Role role, const ImportState &state)
 {
-    const auto hasRole = [role](const ImportedHome &home) { return home.roles.testFlag(role); };
-    const auto memberListMatchesRole = [&](const ImportedHome &home) {
+    const auto hasRole = [role](const ImportedInstallation &home) {
+        return home.roles.testFlag(role);
+    };
+    const auto memberListMatchesRole = [&](const ImportedInstallation &home) {
         return usesStaticMemberList(home) &&
-               std::ranges::all_of(state.homes, [&](const ImportedHome &otherHome) {
+               std::ranges::all_of(state.homes, [&](const ImportedInstallation &otherHome) {
                    return &otherHome == &home ||
                           home.listsMember(otherHome.endpoint) == hasRole(otherHome);
                });
@@ -33,39 +35,39 @@ bool isWellKnownMemberRole(Role role, const ImportState &state)
            std::ranges::all_of(state.homes, memberListMatchesRole);
 }
 
-/// Reports a node that announces one address while the other nodes list it under another.
+/// Reports a node whose own configured cluster address differs from the address under which the
+/// other nodes list it.
 ///
-/// The plan keeps the announced address, because the node may have moved. There are two exceptions,
-/// in which the plan gets the listed address:
-/// - The announced address is a loopback address.
-/// - The node itself uses the listed address in its member list or high-availability settings.
+/// The plan normally keeps the node's own address. It gets the listed address instead if:
+/// - the node's own address is a loopback address, or
+/// - the node itself uses the listed address in its member list or high-availability settings.
 void checkAnnouncedAddress(ImportState &state, QSet<QString> &importedEndpoints)
 {
     QSet<QString> memberListEndpoints;
-    for (const ImportedHome &home : std::as_const(state.homes))
+    for (const ImportedInstallation &home : std::as_const(state.homes))
         memberListEndpoints += QSet(home.names.members.keyBegin(), home.names.members.keyEnd());
     const QSet<QString> unknownMemberEndpoints = memberListEndpoints - importedEndpoints;
     const QString unmatchedMemberEndpoint =
         unknownMemberEndpoints.size() == 1 ? *unknownMemberEndpoints.cbegin() : QString();
     const QString host = hostOf(unmatchedMemberEndpoint);
-    // `host` appears in a cluster member list, but no node announces it as its address. Returns
-    // true if this node uses `host` in its high-availability settings, which suggests that the
-    // member list entry refers to this node.
-    const auto usesListedHostForEventSync = [&](const ImportedHome &home) {
+    // Returns true if the node uses `host` for high-availability event synchronization, but another
+    // address for clustering. The unmatched member list entry then probably refers to this node.
+    const auto usesListedHostForEventSync = [&](const ImportedInstallation &home) {
         return home.names.address != host && home.settingValue(u"ha.eventSync"_s).text == host;
     };
-    const auto isAbsentFromMemberLists = [&](const ImportedHome &home) {
+    const auto isAbsentFromMemberLists = [&](const ImportedInstallation &home) {
         return isIpv4(home.names.address) &&
                (!memberListEndpoints.contains(home.endpoint) || usesListedHostForEventSync(home));
     };
-    const auto listsUnmatchedEndpoint = [&unmatchedMemberEndpoint](const ImportedHome &home) {
-        return home.listsMember(unmatchedMemberEndpoint);
-    };
+    const auto hasUnmatchedEndpointInMemberList =
+        [&unmatchedMemberEndpoint](const ImportedInstallation &home) {
+            return home.listsMember(unmatchedMemberEndpoint);
+        };
     if (!isIpv4(host) || isLoopback(host) ||
         std::ranges::count_if(state.homes, isAbsentFromMemberLists) != 1 ||
-        std::ranges::count_if(state.homes, listsUnmatchedEndpoint) < 2)
+        std::ranges::count_if(state.homes, hasUnmatchedEndpointInMemberList) < 2)
         return;
-    ImportedHome &home = *std::ranges::find_if(state.homes, isAbsentFromMemberLists);
+    ImportedInstallation &home = *std::ranges::find_if(state.homes, isAbsentFromMemberLists);
     NodePlan &node = state.plan.nodes[home.nodeIndex];
     state.addIssue(
         home,
@@ -76,7 +78,8 @@ void checkAnnouncedAddress(ImportState &state, QSet<QString> &importedEndpoints)
          Text::tr("The other nodes connect to this address."),
          Text::tr("Correct this line, or the member lists")});
     importedEndpoints.insert(home.endpoint = unmatchedMemberEndpoint);
-    if (isLoopback(node.ip) || listsUnmatchedEndpoint(home) || usesListedHostForEventSync(home)) {
+    if (isLoopback(node.ip) || hasUnmatchedEndpointInMemberList(home) ||
+        usesListedHostForEventSync(home)) {
         node.ip = host;
         node.port = unmatchedMemberEndpoint.section(u':', -1).toInt();
     }
@@ -98,21 +101,21 @@ IssueDraft unknownMemberIssue(const QString &id, const QString &endpoint)
             Text::tr("Import its installation folder too, or remove the member")};
 }
 
-void checkMemberList(ImportState &state, const ImportedHome &home,
+void checkMemberList(ImportState &state, const ImportedInstallation &home,
                      const QSet<QString> &importedEndpoints)
 {
-    const FileLocation memberListPlace = home.settingValue(u"clustering.members"_s).place;
+    const FileLocation memberListLocation = home.settingValue(u"clustering.members"_s).place;
     QStringList unknownMemberEndpoints = home.names.members.keys();
     unknownMemberEndpoints.removeIf(
         [&importedEndpoints](const QString &member) { return importedEndpoints.contains(member); });
     unknownMemberEndpoints.sort();
     for (const QString &member : std::as_const(unknownMemberEndpoints))
-        state.addIssue(home, {memberListPlace.file, home.names.members[member]},
+        state.addIssue(home, {memberListLocation.file, home.names.members[member]},
                        unknownMemberIssue(home.id, member));
     const std::optional<Role> wellKnownMemberRole = state.plan.cluster.wellKnownMembers;
-    QList<const ImportedHome *> nodesAbsentFromMemberList;
+    QList<const ImportedInstallation *> nodesAbsentFromMemberList;
     bool listsAnyOtherNode = false;
-    for (const ImportedHome &otherHome : std::as_const(state.homes)) {
+    for (const ImportedInstallation &otherHome : std::as_const(state.homes)) {
         if (&otherHome == &home ||
             (wellKnownMemberRole && !otherHome.roles.testFlag(*wellKnownMemberRole)))
             continue;
@@ -121,8 +124,8 @@ void checkMemberList(ImportState &state, const ImportedHome &home,
         else
             nodesAbsentFromMemberList.append(&otherHome);
     }
-    for (const ImportedHome *otherHome : std::as_const(nodesAbsentFromMemberList))
-        state.addIssue(home, memberListPlace,
+    for (const ImportedInstallation *otherHome : std::as_const(nodesAbsentFromMemberList))
+        state.addIssue(home, memberListLocation,
                        {u"import.member.missing"_s,
                         Text::tr("%1 does not list %2 (%3) as a member")
                             .arg(home.id, otherHome->id, otherHome->endpoint),
@@ -138,7 +141,7 @@ void importMembers(ImportState &state)
 {
     const bool isCustomMembership =
         std::ranges::any_of(state.homes, &Home::hasCustomMemberDiscovery) &&
-        isUnanimous(state.collectNodeValues(u"clustering.scheme"_s));
+        haveAllNodesSameValue(state.collectNodeValues(u"clustering.scheme"_s));
     if (isCustomMembership || !state.tieBreakerServerEndpoint.isEmpty())
         state.plan.cluster.membership = Membership::KeepExisting;
     const auto wellKnownMemberRole = std::ranges::find_if(
@@ -146,11 +149,11 @@ void importMembers(ImportState &state)
     if (wellKnownMemberRole != allRoles().end())
         state.plan.cluster.wellKnownMembers = *wellKnownMemberRole;
     QSet<QString> importedEndpoints{state.tieBreakerServerEndpoint};
-    for (const ImportedHome &home : std::as_const(state.homes))
+    for (const ImportedInstallation &home : std::as_const(state.homes))
         importedEndpoints.insert(home.endpoint);
     if (!isCustomMembership)
         checkAnnouncedAddress(state, importedEndpoints);
-    for (const ImportedHome &home : std::as_const(state.homes)) {
+    for (const ImportedInstallation &home : std::as_const(state.homes)) {
         if (usesStaticMemberList(home))
             checkMemberList(state, home, importedEndpoints);
     }

@@ -11,7 +11,7 @@ namespace {
 
 /// Returns the values of a setting on the nodes that periodically delete old events. These are the
 /// receivers, and nodes whose roles are unknown (facts: event store, purging).
-NodeValues valuesOfPurgingNodes(const ImportState &state, const QString &settingId)
+NodeValues settingValuesOnPurgingNodes(const ImportState &state, const QString &settingId)
 {
     NodeValues values = state.collectNodeValues(settingId);
     values.removeIf([](const NodeValue &value) {
@@ -22,7 +22,7 @@ NodeValues valuesOfPurgingNodes(const ImportState &state, const QString &setting
 
 /// Reports a node on which purging is enabled but lists no table, or also deletes the product's
 /// summary tables.
-void checkPurgedTables(ImportState &state, const ImportedHome &home)
+void checkPurgedTables(ImportState &state, const ImportedInstallation &home)
 {
     const QStringList &tables = home.names.purgedTables;
     const FileLocation place = home.settingValue(u"purging.tables"_s).place;
@@ -49,12 +49,13 @@ void checkPurgedTables(ImportState &state, const ImportedHome &home)
 
 } // namespace
 
-void importPurging(ImportState &state)
+void importEventPurgingSettings(ImportState &state)
 {
     const QString issueId = u"import.purging.differs"_s;
-    const NodeValues purgingEnabledValues = valuesOfPurgingNodes(state, u"purging.enabled"_s);
+    const NodeValues purgingEnabledValues =
+        settingValuesOnPurgingNodes(state, u"purging.enabled"_s);
     state.resolveByMajority(purgingEnabledValues, issueId, Text::tr("the use of purging"));
-    NodeValues retentionDays = valuesOfPurgingNodes(state, u"purging.days"_s);
+    NodeValues retentionDays = settingValuesOnPurgingNodes(state, u"purging.days"_s);
     retentionDays.removeIf([](const NodeValue &value) { return !value.home->names.isPurgingOn; });
     const QString daysSettingName = Text::tr("the number of days to keep events");
     const ConfigValue majorityDays =
@@ -65,14 +66,15 @@ void importPurging(ImportState &state)
     // that DAS Setup would write. Otherwise a deployment could delete more events than the nodes do
     // now.
     const QStringList plannedTables = plannedPurgedTables(state.profile);
-    const auto purgesAsPlanned = [&](const ImportedHome &home) {
+    const auto hasPlannedPurgingSettings = [&](const ImportedInstallation &home) {
         return home.names.isPurgingOn && home.names.purgedTables == plannedTables &&
                home.settingValue(u"purging.days"_s).text == majorityDays.text &&
                home.settingValue(u"purging.schedule"_s).exists;
     };
-    if (majorityDays.text.toInt() > 0 && std::ranges::all_of(state.homes, purgesAsPlanned)) {
+    if (majorityDays.text.toInt() > 0 &&
+        std::ranges::all_of(state.homes, hasPlannedPurgingSettings)) {
         state.plan.eventStore.keepDays = majorityDays.text.toInt();
-        state.sourcePlacesByPlanKey.insert(u"eventStore/keepDays"_s, majorityDays.place);
+        state.fileLocationByPlanKey.insert(u"eventStore/keepDays"_s, majorityDays.place);
     }
     state.addImportSummaryRows(daysSettingName, retentionDays, state.plan.eventStore.keepDays > 0);
 }

@@ -41,7 +41,7 @@ std::optional<Roles> rolesFromNodeId(const QString &id)
 }
 
 /// Returns true if the Spark settings, which only analyzers read, differ from the original files.
-bool hasSparkSettings(const ImportedHome &home)
+bool hasSparkSettings(const ImportedInstallation &home)
 {
     const ConfigValue sparkMasterCount = home.settingValue("spark.masterCount"_L1);
     return home.settingValue("spark.symbolicLink"_L1).exists ||
@@ -50,7 +50,7 @@ bool hasSparkSettings(const ImportedHome &home)
 
 /// Returns true if the node is probably an event receiver. This is assumed if the event processor's
 /// high-availability mode is enabled, or if the node uses Apache Storm.
-bool looksLikeReceiver(const ImportedHome &home)
+bool looksLikeReceiver(const ImportedInstallation &home)
 {
     return home.isHaWorker || home.names.usesStorm ||
            (home.settingValue("ha.on"_L1).text == "true"_L1 &&
@@ -59,17 +59,16 @@ bool looksLikeReceiver(const ImportedHome &home)
 
 /// Guesses the roles of the nodes whose roles are unknown.
 ///
-/// A node in high-availability mode becomes an event receiver. If the cluster has no receiver, only
-/// the first node becomes one, because two would publish each event twice. Nodes with Spark
-/// settings become analyzers. If no node has Spark settings, every node with unknown roles becomes
-/// an analyzer.
-void guessRolesFromSettings(QList<ImportedHome> &homes)
+/// A node in high-availability mode becomes an event receiver. If the cluster would have no
+/// receiver, the first of these nodes becomes one. Nodes with Spark settings become analyzers. If
+/// no node has Spark settings, all of these nodes become analyzers.
+void guessRolesFromSettings(QList<ImportedInstallation> &homes)
 {
     const bool anyNodeHasSparkSettings = std::ranges::any_of(homes, hasSparkSettings);
-    bool hasReceiver = std::ranges::any_of(homes, [](const ImportedHome &home) {
+    bool hasReceiver = std::ranges::any_of(homes, [](const ImportedInstallation &home) {
         return looksLikeReceiver(home) || home.roles.testFlag(Role::Receiver);
     });
-    for (ImportedHome &home : homes) {
+    for (ImportedInstallation &home : homes) {
         if (home.rolesAreKnown)
             continue;
         home.roles = kAllRoles;
@@ -86,13 +85,13 @@ void guessRolesFromSettings(QList<ImportedHome> &homes)
 /// - Both nodes look like event receivers.
 /// - Both nodes have Spark settings, and one looks like an event receiver.
 /// - Both nodes have Spark settings and declared roles.
-bool isMinimumHaPair(const QList<ImportedHome> &homes)
+bool isMinimumHaPair(const QList<ImportedInstallation> &homes)
 {
-    const auto mayHaveAllRoles = [](const ImportedHome &home) {
+    const auto mayHaveAllRoles = [](const ImportedInstallation &home) {
         return home.declaredRoles ? home.declaredRoles == kAllRoles : !rolesFromNodeId(home.id);
     };
     const auto likelyReceiverCount = std::ranges::count_if(homes, looksLikeReceiver);
-    const auto hasDeclaredRoles = [](const ImportedHome &home) {
+    const auto hasDeclaredRoles = [](const ImportedInstallation &home) {
         return home.declaredRoles.has_value();
     };
     return homes.size() == 2 && std::ranges::all_of(homes, mayHaveAllRoles) &&
@@ -106,7 +105,8 @@ bool isMinimumHaPair(const QList<ImportedHome> &homes)
 ///
 /// If an option is repeated, its last value counts. Returns nullopt for a stopped server without
 /// such options.
-std::optional<Roles> rolesFromJavaOptions(const ImportedHome &home, const ProductProfile &profile)
+std::optional<Roles> rolesFromJavaOptions(const ImportedInstallation &home,
+                                          const ProductProfile &profile)
 {
     const bool isRunning = home.snapshot != nullptr && home.snapshot->isRunning;
     Roles roles = kAllRoles;
@@ -127,10 +127,10 @@ std::optional<Roles> rolesFromJavaOptions(const ImportedHome &home, const Produc
 
 } // namespace
 
-void assignNodeIds(QList<ImportedHome> &homes)
+void assignNodeIds(QList<ImportedInstallation> &homes)
 {
     QList<QStringList> candidateNodeIdLists(6);
-    for (const ImportedHome &home : homes) {
+    for (const ImportedInstallation &home : homes) {
         const QString host = home.snapshot == nullptr ? QString() : home.snapshot->host;
         const auto folder = [&home](int pathSegmentFromEnd) {
             return home.path.section(u'/', -pathSegmentFromEnd, -pathSegmentFromEnd);
@@ -145,17 +145,17 @@ void assignNodeIds(QList<ImportedHome> &homes)
         homes[i].id = ids[i];
 }
 
-Pattern assignRoles(QList<ImportedHome> &homes, const ProductProfile &profile)
+Pattern assignRoles(QList<ImportedInstallation> &homes, const ProductProfile &profile)
 {
-    for (ImportedHome &home : homes)
+    for (ImportedInstallation &home : homes)
         home.declaredRoles =
             home.declaredRoles ? home.declaredRoles : rolesFromJavaOptions(home, profile);
     if (profile.patterns.contains(Pattern::MinimumHa) && isMinimumHaPair(homes)) {
-        for (ImportedHome &home : homes)
+        for (ImportedInstallation &home : homes)
             home.roles = kAllRoles;
         return Pattern::MinimumHa;
     }
-    for (ImportedHome &home : homes) {
+    for (ImportedInstallation &home : homes) {
         const std::optional<Roles> declaredOrNamedRoles =
             home.declaredRoles ? home.declaredRoles : rolesFromNodeId(home.id);
         home.rolesAreKnown = declaredOrNamedRoles.has_value();
@@ -165,13 +165,14 @@ Pattern assignRoles(QList<ImportedHome> &homes, const ProductProfile &profile)
     // A server's Java options do not reveal whether it serves the dashboard. If no node has the
     // dashboard role, give it to the last node, unless that node's roles were only guessed.
     Roles rolesOfAllNodes;
-    for (const ImportedHome &home : std::as_const(homes))
+    for (const ImportedInstallation &home : std::as_const(homes))
         rolesOfAllNodes |= home.roles;
     if (!rolesOfAllNodes.testFlag(Role::Dashboard) && !homes.isEmpty() &&
         homes.last().declaredRoles)
         homes.last().roles |= Role::Dashboard;
-    const bool hasOneRolePerNode = std::ranges::all_of(
-        homes, [](const ImportedHome &home) { return rolesAsList(home.roles).size() == 1; });
+    const bool hasOneRolePerNode = std::ranges::all_of(homes, [](const ImportedInstallation &home) {
+        return rolesAsList(home.roles).size() == 1;
+    });
     return hasOneRolePerNode ? Pattern::FullyDistributed : Pattern::Custom;
 }
 

@@ -15,7 +15,7 @@ namespace {
 /// reported as an issue instead.
 void importValue(ImportState &state, const QString &planKey, const ConfigValue &configuredValue)
 {
-    state.sourcePlacesByPlanKey.insert(planKey, configuredValue.place);
+    state.fileLocationByPlanKey.insert(planKey, configuredValue.place);
     const PlanValue currentPlanValue = *valueAt(state.plan, planKey);
     if (const QVariant value = valueFromText(configuredValue.text, currentPlanValue);
         value.isValid())
@@ -45,18 +45,18 @@ void importSettingForEachNode(ImportState &state, const QString &key, const QStr
     for (const NodeValue &nodeValue : state.collectNodeValues(settingId)) {
         const QString planKey = nodeValue.home->nodePlanKey() + u'/' + key;
         const std::optional<PlanValue> planValue = valueAt(state.plan, planKey);
-        if (planValue && !state.sourcePlacesByPlanKey.contains(planKey)) {
+        if (planValue && !state.fileLocationByPlanKey.contains(planKey)) {
             importValue(state, planKey, nodeValue.value);
             state.addImportSummaryRows(Text::tr(planValue->setting->label), {nodeValue}, true);
         }
     }
 }
 
-/// Reads the setting that `editRule` would write, and stores its value in the plan. For example,
-/// for a rule that writes "${spark.masterCount}", the value is stored as "spark/masterCount".
+/// Imports one setting from the nodes' files into the plan. The placeholder in `editRule` names the
+/// plan's field: for example, "${spark.masterCount}" stands for "spark/masterCount".
 ///
-/// If the plan has no field for the setting, the value can still appear in the import summary and
-/// be compared across the nodes.
+/// A setting without such a field may still be listed in the import summary and compared across the
+/// nodes.
 void importSettingForRule(ImportState &state, const EditRule &editRule)
 {
     static const QRegularExpression placeholderRegex(uR"(\A\$\{(\w+)\.(\w+)\}\z)"_s);
@@ -67,7 +67,7 @@ void importSettingForRule(ImportState &state, const EditRule &editRule)
     const QString issueId = editRule.issueId.isEmpty() ? u"import.setting"_s : editRule.issueId;
     if (key.startsWith("node/"_L1))
         return importSettingForEachNode(state, placeholderMatch.captured(2), editRule.op.id);
-    if (valueAt(state.plan, key) && !state.sourcePlacesByPlanKey.contains(key))
+    if (valueAt(state.plan, key) && !state.fileLocationByPlanKey.contains(key))
         return importMajorityValue(state, key, state.collectNodeValues(editRule.op.id), issueId,
                                    settingName);
     const NodeValues nodeValues =
@@ -95,9 +95,11 @@ void inferImplicitPlanSettings(ImportState &state)
     if (configMountTarget != kConfigMountPath ||
         !defaultConfigRegistryPath(state.plan.product).isEmpty())
         state.plan.registry.configPath = configMountTarget;
-    const NodeValues mountKinds = state.collectNodeValues(u"registry.mount.governance.kind"_s) +
-                                  state.collectNodeValues(u"registry.mount.config.kind"_s);
-    if (isUnanimous(mountKinds) && mountKinds.first().value.text == "virtual"_L1)
+    const NodeValues registryMountKinds =
+        state.collectNodeValues(u"registry.mount.governance.kind"_s) +
+        state.collectNodeValues(u"registry.mount.config.kind"_s);
+    if (haveAllNodesSameValue(registryMountKinds) &&
+        registryMountKinds.first().value.text == "virtual"_L1)
         state.plan.registry.mount = RegistryMountMode::HideExisting;
     NodeValues sparkMasterValues = state.collectNodeValues(u"spark.master"_s);
     for (NodeValue &nodeValue : sparkMasterValues)
@@ -121,7 +123,7 @@ bool usesInnoDbInAllStores(const ImportState &state)
         if (!editRule.op.id.endsWith(".innoDb"_L1) || !variables.satisfies(editRule.condition))
             continue;
         const NodeValues storageEngineValues = state.collectNodeValues(editRule.op.id);
-        if (!isUnanimous(storageEngineValues) ||
+        if (!haveAllNodesSameValue(storageEngineValues) ||
             storageEngineValues.first().value.text != editRule.op.value)
             return false;
         hasEffect = true;
@@ -135,7 +137,7 @@ void importDatasourceSettings(ImportState &state)
 {
     NodeValues vaultSettingOfEachNode;
     QMap<QString, NodeValues> poolSizesByDatasource;
-    for (const ImportedHome &home : std::as_const(state.homes)) {
+    for (const ImportedInstallation &home : std::as_const(state.homes)) {
         ConfigValue vaultSetting{valueToText(false), home.datasources.value(0).place};
         for (const InstalledDatasource &source : home.datasources) {
             poolSizesByDatasource[source.name].append(
@@ -165,7 +167,7 @@ void importSvnCommitterNode(ImportState &state)
                             Text::tr("%1 and %2 both commit").arg(home->id, committerNodeId),
                             Text::tr("Two nodes that commit overwrite each other's artifacts."),
                             Text::tr("Set AutoCommit to false on all but one")});
-        else if (autoCommitValue.text == "true"_L1 || !state.sourcePlacesByPlanKey.contains(key))
+        else if (autoCommitValue.text == "true"_L1 || !state.fileLocationByPlanKey.contains(key))
             importValue(
                 state, key,
                 {autoCommitValue.text == "true"_L1 ? home->id : QString(), autoCommitValue.place});
@@ -186,7 +188,7 @@ void importSettings(ImportState &state)
     state.plan.eventStore.innoDb = usesInnoDbInAllStores(state);
     importDatasourceSettings(state);
     importSvnCommitterNode(state);
-    for (const ImportedHome &home : std::as_const(state.homes)) {
+    for (const ImportedInstallation &home : std::as_const(state.homes)) {
         NodePlan &node = state.plan.nodes[home.nodeIndex];
         // Ignore the product's default heap size and any size below the plan's minimum.
         if (node.heapSize == state.profile.traits.heapSize ||

@@ -13,7 +13,7 @@ namespace {
 
 /// Follows the XML path of `editRule` from the root, and adds the outermost element that occurs
 /// more than once to `home.duplicateElements`.
-void findDuplicateElements(PackFiles &files, const EditRule &editRule, ImportedHome &home)
+void findDuplicateElements(PackFiles &files, const EditRule &editRule, ImportedInstallation &home)
 {
     const XmlPath path = parseXmlPath(editRule.op.location).value_or(XmlPath());
     const ConfigElement documentRoot{&files.document(editRule.path, editRule.kind)};
@@ -23,22 +23,23 @@ void findDuplicateElements(PackFiles &files, const EditRule &editRule, ImportedH
         if (matchingElements.size() < 2)
             continue;
         const XmlStep &step = path.steps[depth - 1];
-        const FileLocation effectiveElementPlace = documentRoot.value(partialPath).place;
-        const FileLocation ignoredElementPlace =
-            (effectiveElementPlace == matchingElements.first().place() ? matchingElements.last()
-                                                                       : matchingElements.first())
+        const FileLocation usedElementLocation = documentRoot.value(partialPath).place;
+        const FileLocation ignoredElementLocation =
+            (usedElementLocation == matchingElements.first().place() ? matchingElements.last()
+                                                                     : matchingElements.first())
                 .place();
         home.duplicateElements.append(
             {{step.predicates.isEmpty() ? step.name : step.predicates.first().value,
-              ignoredElementPlace},
-             effectiveElementPlace.line});
+              ignoredElementLocation},
+             usedElementLocation.line});
         return;
     }
 }
 
 /// Finds lines of Spark's configuration in which the space between a key and its value is missing,
 /// and adds them to `home.sparkKeysWithoutSeparator`.
-void findSparkKeysWithoutSeparator(PackFiles &files, const EditRule &editRule, ImportedHome &home)
+void findSparkKeysWithoutSeparator(PackFiles &files, const EditRule &editRule,
+                                   ImportedInstallation &home)
 {
     const ConfigDocument &file = files.document(editRule.path, editRule.kind);
     const QString &key = editRule.op.location;
@@ -52,7 +53,7 @@ void findSparkKeysWithoutSeparator(PackFiles &files, const EditRule &editRule, I
 
 } // namespace
 
-bool ImportedHome::isSettingUnused(const QString &settingId) const
+bool ImportedInstallation::isSettingUnused(const QString &settingId) const
 {
     const QString settingIdPrefix = settingId.section(u'.', 0, 0);
     if (settingIdPrefix == "sync"_L1)
@@ -68,7 +69,7 @@ bool ImportedHome::isSettingUnused(const QString &settingId) const
            (settingIdPrefix == "spark"_L1 && !roles.testFlag(Role::Analyzer));
 }
 
-const InstalledDatasource *ImportedHome::unusedUserDatasource() const
+const InstalledDatasource *ImportedInstallation::unusedUserDatasource() const
 {
     const InstalledDatasource *currentDatasource = datasourceForDatabase(u"users"_s);
     if (currentDatasource == nullptr ||
@@ -90,10 +91,11 @@ const InstalledDatasource *ImportedHome::unusedUserDatasource() const
     return candidates.size() == 1 ? candidates.first() : nullptr;
 }
 
-Result<ImportedHome> readHomeForImport(const OpenedHome &opened, const ProductProfile &profile)
+Result<ImportedInstallation> readHomeForImport(const OpenedInstallation &opened,
+                                               const ProductProfile &profile)
 {
     PackFiles files(*opened.pack, profile);
-    ImportedHome home{readHome(files, profile)};
+    ImportedInstallation home{readHome(files, profile)};
     home.pack = opened.pack.get();
     home.snapshot = dynamic_cast<const Snapshot *>(opened.pack.get());
     home.path = home.snapshot == nullptr ? opened.path : home.snapshot->home;

@@ -16,7 +16,7 @@ struct RepeatedElement {
 };
 
 /// Everything that the import has read from one installation folder.
-struct ImportedHome : Home {
+struct ImportedInstallation : Home {
     qsizetype nodeIndex = 0; ///< The index of the corresponding node in ClusterPlan::nodes.
     QString id = {};
     QString path = {};
@@ -40,9 +40,9 @@ struct ImportedHome : Home {
     ConfigValue settingValue(const QString &settingId) const { return values.value(settingId); }
     QString nodePlanKey() const { return u"nodes/%1"_s.arg(nodeIndex); }
     bool listsMember(const QString &member) const { return names.members.contains(member); }
-    /// Returns the datasource that was apparently meant for the shared user store, if user-mgt.xml
-    /// uses the local registry's database instead. Returns nullptr unless there is exactly one such
-    /// datasource.
+    /// Detects a user-mgt.xml that points to the node's private registry database although a shared
+    /// user datasource is defined. Returns that unused datasource, or nullptr unless there is
+    /// exactly one.
     const InstalledDatasource *unusedUserDatasource() const;
     /// Returns true if the node ignores this setting because its feature is disabled or missing.
     bool isSettingUnused(const QString &settingId) const;
@@ -50,7 +50,7 @@ struct ImportedHome : Home {
 
 /// The value that one installation folder has for a setting.
 struct NodeValue {
-    const ImportedHome *home = nullptr;
+    const ImportedInstallation *home = nullptr;
     ConfigValue value;
 };
 using NodeValues = QList<NodeValue>;
@@ -69,22 +69,23 @@ struct ImportState : ImportedCluster {
     const ProductProfile &profile;
     /// The installation folders being imported. Unconfigured folders (freshly unpacked product
     /// packs) are removed from this list after the node roles have been assigned.
-    QList<ImportedHome> homes = {};
+    QList<ImportedInstallation> homes = {};
     /// The file and line from which each value was imported. The key is the value's path in the
     /// plan, such as "databases/users/name".
-    QMap<QString, FileLocation> sourcePlacesByPlanKey = {};
+    QMap<QString, FileLocation> fileLocationByPlanKey = {};
     /// Maps each reported mismatch between nodes to its index in `issues`, so that it is reported
     /// only once. The key is {issue ID, the node's value, the majority value, node ID}.
-    QHash<QStringList, qsizetype> issueIndexByDifferingValue{};
+    QHash<QStringList, qsizetype> issueIndexByMismatch{};
     /// The file positions that an issue mentions in addition to its main position, as in
     /// "Also in carbon.xml, line 12".
-    QList<FileLocation> secondaryIssuePlaces = {};
+    QList<FileLocation> additionalIssueLocations = {};
     /// The "host:port" of an extra server that joins the cluster only to provide a majority
     /// (quorum), and is therefore left out of the plan. Empty if there is none.
     QString tieBreakerServerEndpoint = {};
 
     /// Adds an issue for a node at the given file position.
-    void addIssue(const ImportedHome &home, const FileLocation &place, const IssueDraft &draft);
+    void addIssue(const ImportedInstallation &home, const FileLocation &place,
+                  const IssueDraft &draft);
     /// Returns true if an issue already mentions this file position.
     bool hasIssueAt(const FileLocation &place) const;
     /// Returns the value of a setting on each node that uses it, with URL passwords removed.
@@ -103,54 +104,55 @@ struct ImportState : ImportedCluster {
 /// Returns the most frequent value, preferring the first on a tie, or an empty value for no input.
 ConfigValue mostCommonValue(const NodeValues &nodeValues);
 /// Returns true if the list is not empty and all nodes in it have the same value.
-bool isUnanimous(const NodeValues &nodeValues);
+bool haveAllNodesSameValue(const NodeValues &nodeValues);
 /// Returns the issue for a datasource that uses an embedded H2 database. The issue is an error if
 /// other nodes must be able to read that database, and a warning otherwise.
-IssueDraft embeddedDatabaseIssue(const ImportedHome &home, const QString &datasourceName,
+IssueDraft embeddedDatabaseIssue(const ImportedInstallation &home, const QString &datasourceName,
                                  bool mustDatabaseBeShared);
 
 // The following functions are the steps of the import, in the order in which they run.
 
 /// Reads one installation folder, without assigning its node ID, index or roles. Fails if a file
 /// cannot be read or parsed.
-Result<ImportedHome> readHomeForImport(const OpenedHome &opened, const ProductProfile &profile);
+Result<ImportedInstallation> readHomeForImport(const OpenedInstallation &opened,
+                                               const ProductProfile &profile);
 /// Assigns a unique node ID to each installation folder. Uses the folder names if they are unique.
 /// Otherwise tries the host names, then the parent folder names, and finally "node1", "node2", ...
-void assignNodeIds(QList<ImportedHome> &homes);
+void assignNodeIds(QList<ImportedInstallation> &homes);
 /// Assigns roles to each node and returns the resulting deployment pattern.
 ///
 /// Roles are set by the start command, which is not stored in the installation folder. They are
 /// therefore inferred from Java options, node IDs and role-specific settings.
-Pattern assignRoles(QList<ImportedHome> &homes, const ProductProfile &profile);
+Pattern assignRoles(QList<ImportedInstallation> &homes, const ProductProfile &profile);
 /// Fills the plan's settings, such as the cluster domain, from the nodes' configuration files.
 void importSettings(ImportState &state);
-/// Sets the plan's public name if the nodes are behind a load balancer, and reports settings that
-/// do not work with one. Deploying the imported name changes no file on these nodes.
+/// If the nodes are behind a load balancer, stores its host name in the plan as the cluster's
+/// public name. Also reports settings that do not work behind a load balancer.
 void importPublicName(ImportState &state);
 /// Sets EventStorePlan::keepDays if the nodes' purging settings match those that a deployment would
 /// write. Reports nodes that disagree, and purging that deletes nothing or too much.
-void importPurging(ImportState &state);
+void importEventPurgingSettings(ImportState &state);
 /// Fills the plan's connections and databases from the datasources that most nodes use.
 void importDatabases(ImportState &state);
 /// Sets the plan's membership settings and reports errors in the nodes' member lists.
 void importMembers(ImportState &state);
 /// Reports configuration errors of individual nodes, such as broken mounts or missing datasources.
-void checkHomes(ImportState &state);
+void checkNodeConfigurations(ImportState &state);
 /// Reports deployed artifacts that are missing or different on some nodes. Reports nothing if
 /// Subversion synchronizes the artifacts.
-void compareApplications(ImportState &state);
+void compareDeployedArtifacts(ImportState &state);
 /// Reports each configuration value that deploying the imported plan would change. Skips values
 /// that already have an issue.
 ///
-/// The issue is an error if the product profile defines an issue ID for the setting, and a hint
-/// otherwise.
+/// A change is normally a hint. It is an error if the product profile marks the current value as a
+/// misconfiguration.
 void reportPlannedChanges(ImportState &state);
 /// Reports settings that differ between nodes with the same role. Skips settings that are specific
 /// to a node, such as its host name, and those that already have an issue. The messages never
 /// contain values that could be secret.
 void reportDifferingSettings(ImportState &state);
-/// Computes the changes as `das-setup diff` does, and adds a hint for each file with changes that
-/// no issue mentions. This step must be the last one, because it needs the final plan.
-void reportRemainingChanges(ImportState &state);
+/// Previews a deployment of the imported plan, and adds a hint for each file that would change in a
+/// way that no issue mentions yet. This import step must run last, because it needs the final plan.
+void reportOtherFilesThatWouldChange(ImportState &state);
 
 } // namespace das

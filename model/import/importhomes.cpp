@@ -18,10 +18,10 @@ namespace das {
 
 namespace {
 
-tl::unexpected<UnsupportedHome> unsupportedHomeError(const Error &error,
-                                                     const QStringList &candidateProductIds = {})
+tl::unexpected<InstallationOpenError>
+unsupportedInstallationError(const Error &error, const QStringList &candidateProductIds = {})
 {
-    return tl::unexpected(UnsupportedHome{error, true, candidateProductIds});
+    return tl::unexpected(InstallationOpenError{error, true, candidateProductIds});
 }
 
 /// The most recently parsed plan file. All nodes usually have the same plan file in their backup
@@ -33,7 +33,7 @@ struct DeployedPlanCache {
 
 /// Reads the node's roles from the plan that the latest deployment saved in the node's backup
 /// folder. `planCache` avoids parsing the same plan again for each node.
-void readDeployedRoles(ImportedHome &home, DeployedPlanCache &planCache)
+void readDeployedRoles(ImportedInstallation &home, DeployedPlanCache &planCache)
 {
     QList<BackupSet> backups = listBackups(home.inspection.path).value_or(QList<BackupSet>());
     backups.removeIf([](const BackupSet &backup) { return backup.state != BackupState::Applied; });
@@ -49,12 +49,12 @@ void readDeployedRoles(ImportedHome &home, DeployedPlanCache &planCache)
         home.declaredRoles = node->roles;
 }
 
-/// Excludes a quorum-only server from the import. Such a server uses only embedded databases and
-/// joins the cluster just to prevent a split brain (facts: clustering, split brain). As a node of
-/// the plan, it would wrongly receive shards of the search index.
+/// Leaves out of the import a server that joins the cluster only to provide a quorum against split
+/// brain (facts: clustering, split brain). It is recognized by having only embedded databases. If
+/// it were in the plan, it would be given a part of the search index.
 void omitTieBreakerServer(ImportState &state)
 {
-    const auto tieBreaker = std::ranges::find_if(state.homes, [](const ImportedHome &home) {
+    const auto tieBreaker = std::ranges::find_if(state.homes, [](const ImportedInstallation &home) {
         return home.isClustered &&
                std::ranges::all_of(home.datasources, isEmbeddedUrl, &InstalledDatasource::url);
     });
@@ -79,7 +79,7 @@ PackInspectionResults addNodes(ImportState &state)
     assignNodeIds(state.homes);
     state.plan.pattern = assignRoles(state.homes, state.profile);
     PackInspectionResults folderInspections;
-    for (ImportedHome &home : state.homes) {
+    for (ImportedInstallation &home : state.homes) {
         home.nodeIndex = state.plan.nodes.size();
         NodePlan &node = state.plan.nodes.emplaceBack();
         node.id = home.id;
@@ -89,7 +89,7 @@ PackInspectionResults addNodes(ImportState &state)
         node.snapshot = home.snapshot == nullptr ? QString() : home.inspection.path;
         home.inspection.path = home.path;
         folderInspections.homes.insert(node.snapshotOrHomePath(), home.inspection);
-        state.sourcePlacesByPlanKey.insert(home.nodePlanKey() + u"/home"_s, {home.path});
+        state.fileLocationByPlanKey.insert(home.nodePlanKey() + u"/home"_s, {home.path});
         if (home.inspection.editedFiles.isEmpty())
             state.addIssue(home, {home.path},
                            {u"import.home.stock"_s,
@@ -98,7 +98,7 @@ PackInspectionResults addNodes(ImportState &state)
                             Text::tr("Configure it, or do not import it")});
     }
     state.homes.removeIf(
-        [](const ImportedHome &home) { return home.inspection.editedFiles.isEmpty(); });
+        [](const ImportedInstallation &home) { return home.inspection.editedFiles.isEmpty(); });
     return folderInspections;
 }
 
@@ -114,8 +114,8 @@ void addValidationIssues(ImportState &state, const PackInspectionResults &folder
                    (reportedIssue.id == "import.value"_L1 && reportedIssue.where == issue.where) ||
                    (reportedIssue.id == "import.member.quorum"_L1 && issue.id == "pack.quorum"_L1);
         };
-        issue.place = state.sourcePlacesByPlanKey.value(
-            issue.where, state.sourcePlacesByPlanKey.value(node + u"/home"_s));
+        issue.place = state.fileLocationByPlanKey.value(
+            issue.where, state.fileLocationByPlanKey.value(node + u"/home"_s));
         // Spark needs the same installation path on all analyzers. However, the imported folders
         // may be local copies whose paths differ from those on the hosts. So do not report
         // differing paths, and report a missing symbolic link only as a warning.
@@ -127,8 +127,8 @@ void addValidationIssues(ImportState &state, const PackInspectionResults &folder
                 Text::tr("If these are copies, enter the installation folders in the plan. "
                          "Otherwise use a symbolic link")};
         }
-        // Skip "pack.datasources", because the import checks the datasource files itself. Also skip
-        // "pack.purging", because it is no defect if the imported nodes never delete old events.
+        // Skip the issue "pack.datasources", because the import has its own datasource checks. Skip
+        // "pack.purging", because an imported cluster is allowed to keep its events forever.
         if (issue.id != "pack.datasources"_L1 && issue.id != "pack.purging"_L1 &&
             std::ranges::none_of(alreadyReportedIssues, isSameIssue))
             state.issues.append(issue);
@@ -138,7 +138,7 @@ void addValidationIssues(ImportState &state, const PackInspectionResults &folder
 /// Removes the cluster-related issues if the import consists of a single standalone server.
 void dropClusterIssuesIfStandalone(ImportState &state)
 {
-    const ImportedHome &home = state.homes.first();
+    const ImportedInstallation &home = state.homes.first();
     if (state.plan.nodes.size() > 1 || home.isHaWorker || home.isClustered)
         return;
     // A plan marks a standalone server by the address 127.0.0.1 (see isStandalone()).
@@ -171,36 +171,36 @@ QStringList installationFoldersIn(const QString &path)
     return folders.isEmpty() || isInstallationFolder(path) ? QStringList(path) : folders;
 }
 
-tl::expected<OpenedHomes, UnsupportedHome> openHomes(const QStringList &paths,
-                                                     const QString &product)
+tl::expected<OpenedHomes, InstallationOpenError> openHomes(const QStringList &paths,
+                                                           const QString &product)
 {
     OpenedHomes opened;
     QSet<QString> seenPaths;
     for (const QString &path : paths) {
         const bool isSnapshot = isSnapshotFile(path);
         if (!QFileInfo(path).isDir() && !isSnapshot)
-            return unsupportedHomeError(
+            return unsupportedInstallationError(
                 {Text::tr("is not a folder; choose the installation folder of a node"), path});
         Result<std::unique_ptr<PackSource>> pack = openPack(QDir(path).absolutePath());
         if (!pack)
-            return unsupportedHomeError(pack.error());
+            return unsupportedInstallationError(pack.error());
         const Result<RecognisedPack> recognisedPack = recognisePack(**pack, product);
         if (!recognisedPack)
-            return tl::unexpected(UnsupportedHome{recognisedPack.error(), false, {}});
+            return tl::unexpected(InstallationOpenError{recognisedPack.error(), false, {}});
         if (recognisedPack->profile == nullptr)
-            return unsupportedHomeError({recognisedPack->errorMessage, path},
-                                        recognisedPack->candidateProductIds);
+            return unsupportedInstallationError({recognisedPack->errorMessage, path},
+                                                recognisedPack->candidateProductIds);
         if (!product.isEmpty() && recognisedPack->profile->id != product)
-            return unsupportedHomeError(
+            return unsupportedInstallationError(
                 {Text::tr("is %1, not %2").arg(recognisedPack->profile->id, product), path});
         if (opened.profile != nullptr && recognisedPack->profile != opened.profile)
-            return unsupportedHomeError(
+            return unsupportedInstallationError(
                 {Text::tr("is %1, but the folders before it are %2. A cluster has one product")
                      .arg(recognisedPack->profile->title, opened.profile->title),
                  path});
         const QFileInfo root(isSnapshot ? path : QFileInfo((*pack)->describe(u"bin"_s)).path());
         if (seenPaths.contains(root.canonicalFilePath()))
-            return unsupportedHomeError({Text::tr("is a duplicate"), path});
+            return unsupportedInstallationError({Text::tr("is a duplicate"), path});
         seenPaths.insert(root.canonicalFilePath());
         opened.profile = recognisedPack->profile;
         opened.homes.push_back({QDir::cleanPath(root.absoluteFilePath()), *std::move(pack)});
@@ -215,8 +215,8 @@ Result<ImportedCluster> importHomes(const OpenedHomes &opened)
     DeployedPlanCache planCache;
     // Most values are equal on all nodes, so equal strings share one copy to save memory.
     QSet<QString> sharedStrings;
-    for (const OpenedHome &openedHome : opened.homes) {
-        Result<ImportedHome> home = readHomeForImport(openedHome, state.profile);
+    for (const OpenedInstallation &openedHome : opened.homes) {
+        Result<ImportedInstallation> home = readHomeForImport(openedHome, state.profile);
         if (!home)
             return tl::unexpected(home.error());
         for (const auto &[member, line] : std::exchange(home->names.members, {}).asKeyValueRange())
@@ -232,16 +232,16 @@ Result<ImportedCluster> importHomes(const OpenedHomes &opened)
     if (!state.homes.isEmpty()) {
         importSettings(state);
         importPublicName(state);
-        importPurging(state);
+        importEventPurgingSettings(state);
         importDatabases(state);
         importMembers(state);
-        checkHomes(state);
-        compareApplications(state);
+        checkNodeConfigurations(state);
+        compareDeployedArtifacts(state);
         addValidationIssues(state, folderInspections);
         reportPlannedChanges(state);
         reportDifferingSettings(state);
         dropClusterIssuesIfStandalone(state);
-        reportRemainingChanges(state);
+        reportOtherFilesThatWouldChange(state);
     }
     std::ranges::stable_sort(state.issues, std::ranges::greater{}, &Issue::severity);
     return static_cast<ImportedCluster>(state);

@@ -16,7 +16,7 @@ namespace das {
 
 /// A node's installation folder, or a snapshot file with a copy of its configuration, that has been
 /// opened for import.
-struct OpenedHome {
+struct OpenedInstallation {
     QString path; ///< The absolute path of the installation folder or snapshot file.
     std::unique_ptr<PackSource> pack;
 };
@@ -24,11 +24,11 @@ struct OpenedHome {
 /// The opened installation folders of a cluster and the product that they all contain.
 struct OpenedHomes {
     const ProductProfile *profile = nullptr;
-    std::vector<OpenedHome> homes;
+    std::vector<OpenedInstallation> homes;
 };
 
 /// The reason why a folder cannot be imported.
-struct UnsupportedHome {
+struct InstallationOpenError {
     Error error;
     /// True if the path was rejected, for example because it contains no supported product. False
     /// if the import failed because of an error while reading the files.
@@ -45,8 +45,8 @@ QStringList installationFoldersIn(const QString &path);
 ///
 /// `product` is the expected product ID, or empty to detect it. Fails if a path cannot be read or
 /// is listed twice, or if the product is unknown, unexpected or not the same for all paths.
-tl::expected<OpenedHomes, UnsupportedHome> openHomes(const QStringList &paths,
-                                                     const QString &product = {});
+tl::expected<OpenedHomes, InstallationOpenError> openHomes(const QStringList &paths,
+                                                           const QString &product = {});
 
 /// One row of the import summary: a setting that was found, and whether the plan contains it.
 struct ImportSummaryRow {

@@ -27,10 +27,10 @@ const QString kNodeSpecificValuePlaceholder = u"__kept_0_0__"_s;
 enum class SecretMasking : quint8 {
     Unmasked,             ///< The files contain their real passwords.
     ChecksumPlaceholders, ///< Secrets are masked, and equal secrets have equal placeholders.
-    NumberedPlaceholders, ///< Secrets have numbered placeholders, which cannot be compared.
+    NumberedPlaceholders, ///< Secrets are masked with numbers, so they cannot be compared.
 };
 
-SecretMasking secretMaskingOf(const ImportedHome &home)
+SecretMasking detectSecretMasking(const ImportedInstallation &home)
 {
     if (home.snapshot == nullptr || home.snapshot->hasSecrets)
         return SecretMasking::Unmasked;
@@ -38,18 +38,18 @@ SecretMasking secretMaskingOf(const ImportedHome &home)
                                                            : SecretMasking::ChecksumPlaceholders;
 }
 
-using PeerNodes = QList<const ImportedHome *>;
+using PeerNodes = QList<const ImportedInstallation *>;
 
 /// Returns the groups of nodes whose configuration files are compared with each other. If
 /// `needsEqualRoles` is true, the nodes of a group have exactly the same roles. Otherwise they have
 /// one role in common.
-QList<PeerNodes> groupNodesByRoles(const QList<ImportedHome> &homes, bool needsEqualRoles)
+QList<PeerNodes> groupNodesByRoles(const QList<ImportedInstallation> &homes, bool needsEqualRoles)
 {
     QMap<std::pair<Roles::Int, SecretMasking>, PeerNodes> peersByRoles;
-    for (const ImportedHome &home : homes) {
+    for (const ImportedInstallation &home : homes) {
         for (const Role role : rolesAsList(home.roles)) {
             PeerNodes &peers = peersByRoles[{(needsEqualRoles ? home.roles : Roles(role)).toInt(),
-                                             secretMaskingOf(home)}];
+                                             detectSecretMasking(home)}];
             if (!peers.endsWith(&home))
                 peers.append(&home);
         }
@@ -63,7 +63,7 @@ QList<PeerNodes> groupNodesByRoles(const QList<ImportedHome> &homes, bool needsE
 }
 
 /// Returns true if a deployment writes the file differently for different roles.
-bool dependsOnRoles(const QString &path)
+bool isFileRoleSpecific(const QString &path)
 {
     static const QRegularExpression pattern(
         uR"((/spark/.*|event-processor\.xml|catalina-server\.xml|designer\.json|\.sh)\z)"_s);
@@ -71,9 +71,9 @@ bool dependsOnRoles(const QString &path)
 }
 
 /// Returns the paths of the node's configuration files that are compared with other nodes.
-QStringList comparedFilePaths(const ImportedHome &home, const ProductProfile &profile)
+QStringList comparedFilePaths(const ImportedInstallation &home, const ProductProfile &profile)
 {
-    if (secretMaskingOf(home) == SecretMasking::ChecksumPlaceholders)
+    if (detectSecretMasking(home) == SecretMasking::ChecksumPlaceholders)
         return home.snapshot->filesForNodeComparison.keys();
     QStringList paths;
     for (const QString &pattern : comparedFilePatterns(profile)) {
@@ -89,9 +89,9 @@ QStringList comparedFilePaths(const ImportedHome &home, const ProductProfile &pr
     return paths;
 }
 
-std::optional<QByteArray> readComparedFile(const ImportedHome &home, const QString &path)
+std::optional<QByteArray> readComparedFile(const ImportedInstallation &home, const QString &path)
 {
-    if (secretMaskingOf(home) == SecretMasking::ChecksumPlaceholders)
+    if (detectSecretMasking(home) == SecretMasking::ChecksumPlaceholders)
         return home.snapshot->filesForNodeComparison.value(path);
     const Result<std::optional<PackFile>> file = home.pack->read(path);
     return file && *file ? std::optional((*file)->bytes) : std::nullopt;
@@ -113,12 +113,12 @@ bool isNodeSpecificSetting(const QString &key)
 
 /// The settings in one configuration file of one node, for comparison with other nodes.
 struct ComparedNodeFile {
-    const ImportedHome *home = nullptr;
+    const ImportedInstallation *home = nullptr;
     FileLocation file;
     QHash<QString, FileSetting> settingsByKey = {};
 
     /// Returns the line of the setting, or that of its parent if the node lacks the setting.
-    FileLocation placeOf(const FileSetting &setting) const
+    FileLocation settingLocation(const FileSetting &setting) const
     {
         return {file.file,
                 settingsByKey.value(setting.key, settingsByKey.value(setting.parentKey)).line};
@@ -127,7 +127,8 @@ struct ComparedNodeFile {
 
 /// Returns a regular expression that matches the node's address, host names and installation
 /// folder.
-QRegularExpression nodeIdentifiersPattern(const ImportState &state, const ImportedHome &home)
+QRegularExpression nodeIdentifiersPattern(const ImportState &state,
+                                          const ImportedInstallation &home)
 {
     const NodePlan &node = state.plan.nodes[home.nodeIndex];
     QStringList patterns{addressPattern(home.path)};
@@ -147,7 +148,7 @@ public:
     }
 
     /// Adds one node's version of the file to the comparison. A malformed file is ignored.
-    void addNodeFile(const ImportedHome &home, const QByteArray &bytes)
+    void addNodeFile(const ImportedInstallation &home, const QByteArray &bytes)
     {
         std::optional<QList<FileSetting>> settings = parseFileSettings(m_path, bytes);
         if (!settings)
@@ -200,7 +201,8 @@ private:
     }
 
     /// Returns the value of `setting` in one node's file, or nullopt if the file lacks the setting.
-    /// All numbered placeholders give the same value.
+    /// Secrets that were masked with a serial number cannot be compared, so they all count as
+    /// equal.
     static std::optional<QString> comparableValueIn(const ComparedNodeFile &file,
                                                     const FileSetting &setting)
     {
@@ -221,7 +223,7 @@ private:
             ++countByValue[value];
         }
         const auto hasIssue = [&](const ComparedNodeFile *file) {
-            return m_state.hasIssueAt(file->placeOf(setting));
+            return m_state.hasIssueAt(file->settingLocation(setting));
         };
         if (countByValue.size() < 2 || std::ranges::any_of(files, hasIssue))
             return;
@@ -249,11 +251,11 @@ private:
                               Severity::Warning});
         if (count > kMaxDifferencesPerFile)
             return;
-        m_state.addIssue(*file.home, file.placeOf(setting),
+        m_state.addIssue(*file.home, file.settingLocation(setting),
                          {u"import.setting.differs"_s, describe(setting, file, majorityFile),
                           Text::tr("Nodes with the same role usually need the same settings."),
                           Text::tr("Unless this is intended, make it the same as in %1")
-                              .arg(majorityFile.placeOf(setting).text()),
+                              .arg(majorityFile.settingLocation(setting).text()),
                           Severity::Warning});
     }
 
@@ -296,11 +298,11 @@ private:
     QList<ComparedNodeFile> m_files;
     /// Every setting that any node has, in the order in which it was first found.
     QList<FileSetting> m_allSettings;
-    QHash<const ImportedHome *, int> m_differenceCountByNode;
+    QHash<const ImportedInstallation *, int> m_differenceCountByNode;
 };
 
-void reportMissingFile(ImportState &state, const ImportedHome &home, const ImportedHome &peer,
-                       const QString &path)
+void reportMissingFile(ImportState &state, const ImportedInstallation &home,
+                       const ImportedInstallation &peer, const QString &path)
 {
     if (!home.inspection.missingFiles.contains(path))
         state.addIssue(home, {home.pack->describe(path)},
@@ -315,11 +317,11 @@ void reportMissingFile(ImportState &state, const ImportedHome &home, const Impor
 /// Compares the file at `path` across `peers` and reports the differences. `nodesWithFile` contains
 /// the nodes that have this file.
 void compareFileAcrossNodes(ImportState &state, const QString &path, const PeerNodes &peers,
-                            const QSet<const ImportedHome *> &nodesWithFile)
+                            const QSet<const ImportedInstallation *> &nodesWithFile)
 {
     PeerNodes readablePeers;
     QList<QByteArray> contents;
-    for (const ImportedHome *home : peers) {
+    for (const ImportedInstallation *home : peers) {
         if (const auto bytes =
                 nodesWithFile.contains(home) ? readComparedFile(*home, path) : std::nullopt) {
             readablePeers.append(home);
@@ -328,7 +330,7 @@ void compareFileAcrossNodes(ImportState &state, const QString &path, const PeerN
     }
     if (contents.isEmpty())
         return;
-    for (const ImportedHome *home : peers) {
+    for (const ImportedInstallation *home : peers) {
         if (!nodesWithFile.contains(home) && !state.hasIssueAt({home->pack->describe(path)}))
             reportMissingFile(state, *home, *readablePeers.first(), path);
     }
@@ -344,8 +346,8 @@ void compareFileAcrossNodes(ImportState &state, const QString &path, const PeerN
 
 void reportDifferingSettings(ImportState &state)
 {
-    QMap<QString, QSet<const ImportedHome *>> nodesByFilePath;
-    for (const ImportedHome &home : std::as_const(state.homes)) {
+    QMap<QString, QSet<const ImportedInstallation *>> nodesByFilePath;
+    for (const ImportedInstallation &home : std::as_const(state.homes)) {
         for (const QString &path : comparedFilePaths(home, state.profile))
             nodesByFilePath[path].insert(&home);
     }
@@ -353,7 +355,7 @@ void reportDifferingSettings(ImportState &state)
     const QList<PeerNodes> nodeGroupsSharingARole = groupNodesByRoles(state.homes, false);
     for (const auto &[path, nodesWithFile] : nodesByFilePath.asKeyValueRange()) {
         for (const PeerNodes &peers :
-             dependsOnRoles(path) ? nodeGroupsWithIdenticalRoles : nodeGroupsSharingARole)
+             isFileRoleSpecific(path) ? nodeGroupsWithIdenticalRoles : nodeGroupsSharingARole)
             compareFileAcrossNodes(state, path, peers, nodesWithFile);
     }
 }

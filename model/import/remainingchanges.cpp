@@ -20,7 +20,7 @@ bool changesMoreThanPasswords(const FileChange &file)
                                 withPasswordsMasked(QString::fromUtf8(file.after));
 }
 
-void reportFileChange(ImportState &state, const ImportedHome &home, const FileChange &file)
+void reportFileChange(ImportState &state, const ImportedInstallation &home, const FileChange &file)
 {
     const QString path = home.snapshot == nullptr ? home.path + u'/' + file.path
                                                   : home.snapshot->describe(file.path);
@@ -30,10 +30,10 @@ void reportFileChange(ImportState &state, const ImportedHome &home, const FileCh
         return issue.place.file == path && issue.severity != Severity::Hint;
     };
     if (std::ranges::any_of(state.issues, isErrorOrWarningForFile) ||
-        std::ranges::count(state.secondaryIssuePlaces, path, &FileLocation::file) > 0)
+        std::ranges::count(state.additionalIssueLocations, path, &FileLocation::file) > 0)
         return;
-    // If DAS Setup has deployed to this installation folder before, `file.changes` lists the
-    // differences from the product's original file, not from the file that is there now.
+    // After an earlier deployment to this folder, `file.changes` is relative to the product's
+    // original file instead of the current one. The individual changes are then not listed.
     const bool areChangesRelativeToCurrentFile =
         home.snapshot != nullptr || !QFileInfo::exists(backupFolder(home.path));
     const auto isAlreadyReported = [&](const Change &change) {
@@ -61,14 +61,14 @@ void reportFileChange(ImportState &state, const ImportedHome &home, const FileCh
 
 } // namespace
 
-void reportRemainingChanges(ImportState &state)
+void reportOtherFilesThatWouldChange(ImportState &state)
 {
     DeploymentInput input{state.plan, {}, {}, &state.profile};
     input.isPreview = true;
     const QList<NodeSource> sources = currentNodeSources(input);
     input.secrets = choosePasswords(input, sources, {}).secrets;
     DeploymentChangeCalculator changeCalculator(input);
-    for (const ImportedHome &home : std::as_const(state.homes)) {
+    for (const ImportedInstallation &home : std::as_const(state.homes)) {
         // Ignore a node whose changes cannot be computed, because a deployment would fail too and
         // change nothing.
         const NodeChanges changes =
