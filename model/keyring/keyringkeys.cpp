@@ -47,8 +47,8 @@ QString svnKeyringKey(const DeploymentSyncPlan &sync)
                               normalizedUrl.toString(QUrl::FullyEncoded));
 }
 
-/// Lists all hosts of the plan. As part of a keyring key, the list ensures that a saved password is
-/// never sent to a host for which it was not saved.
+/// Returns the nodes' addresses, sorted and separated by commas. The SSH password is stored under a
+/// key that contains this list, so that it is not reused when the hosts change.
 QString joinedNodeAddresses(const ClusterPlan &plan)
 {
     QStringList hosts;
