@@ -108,8 +108,8 @@ Result<QString> storeDownloadedJar(const JarSource &jar, const QTemporaryDir &fo
     });
 }
 
-/// Returns true if `jar` is a JDBC driver, and a connection of its type names the class of another
-/// driver or driver version.
+/// Returns true if the plan is configured for another JDBC driver than `jar`: a connection for
+/// which `jar` is the recommended driver has a non-default driver class.
 bool conflictsWithDriverClass(const ClusterPlan &plan, const JarSource &jar)
 {
     return std::ranges::any_of(plan.connections, [&jar](const DatabaseConnection &connection) {
@@ -119,9 +119,9 @@ bool conflictsWithDriverClass(const ClusterPlan &plan, const JarSource &jar)
     });
 }
 
-/// Inspects the product pack and the nodes' files to find out which jars they contain. The jars in
-/// `downloadedNames` are left out of the nodes' results, so that they count as missing and are
-/// still packaged for deployment even if an earlier deployment has installed them.
+/// Finds out which jars the product pack and the nodes' installations contain. Treats the jars in
+/// `downloadedNames` as not installed on the nodes, so that they are added to the plan even if an
+/// earlier deployment has already installed them.
 PackInspectionResults inspectPacksIgnoringJars(const ClusterPlan &plan, const QString &packPath,
                                                const QStringList &downloadedNames)
 {

@@ -49,8 +49,8 @@ QString manifestValue(const QByteArray &manifest, const char *key)
 /// jar with the lowest key is preferred.
 struct JarSortKey {
     JarKind kind;
-    /// True for MySQL Connector/J 8, later or unknown versions, which sort last. Version 5.1 is
-    /// preferred because it runs on Java 7, which the oldest products need.
+    /// True if the jar is MySQL Connector/J in version 8 or later, or in an unknown version. Such
+    /// jars sort last, because the oldest products need Java 7, on which version 5.1 runs.
     bool isConnectorJ8OrLater = false;
     bool lacksOsgiManifest = false; ///< True if the jar is not an OSGi bundle.
 
