@@ -40,12 +40,12 @@ QList<NodeDatabaseAccess> databaseCountPerNode(const ClusterPlan &plan, const No
     return databases;
 }
 
-/// Returns the name of the boolean template variable, such as "vault.coversStores", that decides
-/// whether a database's password is stored in Secure Vault.
+/// Returns the name of the template flag, such as "vault.isOn", that says whether a database's
+/// password is stored in Secure Vault.
 ///
-/// The databases that Spark accesses have their own variables, because Spark usually cannot read
-/// the vault. They are recognized by the way in which their tables are created (`tables`).
-QString passwordInVaultFlagName(TableCreationMethod tables)
+/// The databases that Spark uses have separate flags, because Spark usually cannot read Secure
+/// Vault. The argument `tables` tells these databases from the others.
+QString vaultFlagNameForDatabase(TableCreationMethod tables)
 {
     if (tables == TableCreationMethod::CreatedAtRuntime || tables == TableCreationMethod::Manual)
         return u"vault.coversStores"_s;
@@ -53,9 +53,9 @@ QString passwordInVaultFlagName(TableCreationMethod tables)
                                                                 : u"vault.isOn"_s;
 }
 
-/// Returns the JDBC URL to write to the datasource. The existing URL is kept if isSameUrl() matches
-/// it to the planned URL, unless it contains a password that is being replaced. A new URL inherits
-/// any keystore passwords from the existing URL, because the JDBC driver needs them.
+/// Returns the JDBC URL to write to the datasource. If the existing URL is equivalent to the
+/// planned one, it is kept, unless it contains a password that must be replaced. Keystore passwords
+/// in the existing URL are carried over to a new URL, because the JDBC driver needs them.
 QString urlToWrite(const NodeDatabaseAccess &nodeDatabase, const DatasourceInfo &datasource,
                    bool hasPassword = true)
 {
@@ -78,8 +78,8 @@ std::optional<QString> passwordToWrite(const NodeDatabaseAccess &nodeDatabase,
     if (secrets.contains(datasourcePasswordName))
         return secrets.value(datasourcePasswordName);
     const DatabaseConnection &connection = plan.connectionOf(nodeDatabase.database);
-    // The plan's password belongs to the user of `connection`. If the datasource keeps signing in
-    // as a different user, that password would be wrong, so the existing password is kept.
+    // Keep the existing password if the datasource continues to sign in as a database user of its
+    // own. The password that was entered for the connection belongs to a different user.
     const bool isUserChanged =
         effectiveUser(datasource.url, datasource.user) != nodeDatabase.user &&
         (nodeDatabase.hasNodeSpecificUrl || nodeDatabase.database.url.isEmpty());
@@ -106,7 +106,7 @@ void addPasswordVariables(TemplateVariables &variables, const NodeDatabaseAccess
     const bool hasVaultAlias = !datasource.alias.isEmpty();
     const bool needsNewVaultAlias =
         !hasVaultAlias && datasource.variable.isEmpty() &&
-        variables.satisfies(passwordInVaultFlagName(nodeDatabase.tables) +
+        variables.satisfies(vaultFlagNameForDatabase(nodeDatabase.tables) +
                             u" !vault.isEncrypted"_s);
     const bool isPasswordInVault =
         needsNewVaultAlias || (hasVaultAlias && variables.satisfies(u"vault.isOn"_s));
@@ -153,9 +153,9 @@ void addDatasourceVariables(TemplateVariables &variables, const NodeDatabaseAcce
     variables.flags[variablePrefix + u"needsQuery"_s] =
         isDb2 ? !datasource.url.startsWith(kDb2Scheme)
               : currentDatabaseType != &type && (currentDatabaseType != nullptr || !isMySql(type));
-    // The product needs adjusted SQL for SQL Server and PostgreSQL. Write it only when a
-    // datasource switches to one of these servers. A database that is already in use has its
-    // tables, and its server may be too old for the adjusted SQL.
+    // On SQL Server and PostgreSQL, the product's built-in SQL needs corrections. Apply them only
+    // to a datasource that is being moved to such a server. A database that is already in use has
+    // its tables, and its server may be too old for the corrected SQL.
     const bool isDatabaseTypeChanged =
         nodeDatabase.isConfiguredByPlan && currentDatabaseType != &type;
     const bool holdsAnalyticsRecords = nodeDatabase.tables == TableCreationMethod::CreatedAtRuntime;
@@ -236,7 +236,7 @@ QStringList filesWithPlainPasswords(const ProductProfile &profile, const Cluster
     QStringList files;
     for (const SharedDatabase &sharedDatabase : sharedDatabases()) {
         if (sharedDatabase.isNeededBy(plan) &&
-            !variables.satisfies(passwordInVaultFlagName(sharedDatabase.tables)) &&
+            !variables.satisfies(vaultFlagNameForDatabase(sharedDatabase.tables)) &&
             !files.contains(sharedDatabase.datasourceFile))
             files.append(sharedDatabase.datasourceFile);
     }

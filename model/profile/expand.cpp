@@ -71,22 +71,22 @@ QList<EditOp> expandEdits(const FileEditRules &file, const TemplateVariables &va
     for (const EditRule &editRule : file.edits) {
         if (!variables.satisfies(editRule.condition))
             continue;
-        const QList<TextMap> variablesPerIteration =
+        const QList<TextMap> variablesForEachLoopItem =
             variables.lists.value(editRule.loopListName, {TextMap()});
         if (editRule.op.verb == EditVerb::SetChildren && editRule.loopListName.isEmpty()) {
-            // The rule has no `for-each` list, so its value contains the new XML child elements
-            // literally, one on each line.
+            // This edit rule replaces the children of an XML element with a fixed list. The rule's
+            // value contains the new child elements, one per line.
             EditOp &op = ops.emplaceBack(editRule.op);
             op.items = std::exchange(op.value, {}).trimmed().split(u'\n');
         } else if (editRule.op.verb == EditVerb::SetChildren) {
             EditOp &op = ops.emplaceBack(fillEditPlaceholders(editRule.op, variables, {}));
             op.value.clear();
             const QStringList valueSplitAtPlaceholders = splitAtPlaceholders(editRule.op.value);
-            for (const TextMap &loopVariables : variablesPerIteration)
+            for (const TextMap &loopVariables : variablesForEachLoopItem)
                 op.items.append(substitutePlaceholders(valueSplitAtPlaceholders, variables,
                                                        loopVariables, true));
         } else {
-            for (const TextMap &loopVariables : variablesPerIteration)
+            for (const TextMap &loopVariables : variablesForEachLoopItem)
                 ops.append(fillEditPlaceholders(editRule.op, variables, loopVariables));
         }
     }

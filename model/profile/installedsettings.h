@@ -14,8 +14,8 @@ struct DatasourceInfo {
     QString jndiName;
     /// The currently configured JDBC URL, or empty if no installation folder was read.
     QString url = {};
-    /// The name of the file that defines the datasource. Empty if that is the file in which DAS
-    /// Setup expects the datasource, such as master-datasources.xml.
+    /// The name of the file that defines the datasource. It is set only if the datasource is not in
+    /// its usual file, such as master-datasources.xml.
     QString file = {};
     /// The currently configured database user.
     QString user = {};
@@ -62,18 +62,19 @@ struct InstalledSettings {
     RegistryInstanceInfo sharedRegistry;
     /// The <remoteInstance> element for a config registry (/_system/config) with its own database.
     RegistryInstanceInfo configRegistry;
-    /// The ID of the <remoteInstance> element from which /_system/config is mounted if the config
-    /// registry has no database of its own.
+    /// The ID of the <remoteInstance> element in registry.xml that provides the registry path
+    /// /_system/config. It applies only if that path has no database of its own.
     QString configMountInstanceId;
-    /// The names of the record stores, such as "EVENT_STORE_WO", that already use an external
-    /// database other than the event store's. A deployment leaves these stores unchanged.
+    /// The names of the analytics record stores, such as "EVENT_STORE_WO", that the user has moved
+    /// to a database of their own. A deployment leaves these stores unchanged.
     QSet<QString> separatelyConfiguredRecordStores;
     /// The address that the node announces to the cluster (localMemberHost in axis2.xml).
     QString address;
     /// The line number in axis2.xml of each well-known member, keyed by "host:port".
     QHash<QString, qint64> members;
-    /// The enabled <mode> elements that precede the high-availability mode in event-processor.xml.
-    /// They must be disabled to use that mode, because the server uses the first enabled one.
+    /// The names of the enabled <mode> elements that precede the high-availability mode in
+    /// event-processor.xml. The server uses the first enabled mode, so these must be disabled to
+    /// turn on high availability.
     QStringList enabledModesAboveHa;
     /// True if axis2.xml already defines how the node finds other cluster members: clustering is
     /// enabled, or a custom membership scheme is configured.
@@ -112,8 +113,8 @@ struct InstalledSettings {
     QString embeddedSparkMasterValue;
 };
 
-/// Returns the datasource and registry names for a new node. The datasources that the product pack
-/// lacks and a deployment adds get default names.
+/// Returns the datasource and registry names for a freshly unpacked server. The result also has
+/// default names for the datasources that a deployment will add.
 InstalledSettings defaultInstalledSettings(const ProductProfile &profile);
 
 } // namespace das

@@ -94,9 +94,8 @@ std::optional<int> PortAllocator::findFreePortOffset(qsizetype nodeIndex) const
         const auto isPortFree = [&](const EffectivePort &port) {
             const bool isDuplicate = nodePorts.contains(port.number);
             nodePorts.insert(port.number);
-            // The first port in the list is the Hazelcast port, which the port offset does not
-            // shift. No offset could resolve a collision of that port with another node, so such a
-            // collision is ignored here.
+            // Accept the first port even if another node uses it. It is the Hazelcast port, which
+            // ignores the port offset, so no other offset would resolve that collision.
             return !isDuplicate && isValidPortNumber(port.number) &&
                    (nodePorts.size() == 1 || !occupiedPorts.contains(port.number));
         };

@@ -40,8 +40,8 @@ struct EditRule {
     /// The value with which WSO2 ships the setting, if it is known. A trailing "*" is a wildcard
     /// (facts: files, original settings).
     std::optional<QString> shippedValuePattern;
-    /// The ID of the issue, such as "import.ha.host", that the import of an existing cluster
-    /// reports if a node has an unexpected value for this setting.
+    /// The ID of the issue to report, such as "import.ha.host", if an imported node has an
+    /// unexpected value for this setting.
     QString issueId;
     /// The name of the setting in messages about imported nodes, such as "the cluster domain".
     QString displayName;
@@ -88,7 +88,8 @@ struct PortTemplate {
     QString description;
 };
 
-/// Translates the text of a profile's `why` or `what` attribute into the application's language.
+/// Translates a text from a product profile's XML file, such as the description of a port, into the
+/// application's language.
 QString translateProfileText(const QString &text);
 
 /// The capabilities and default values that differ between product versions.
@@ -173,8 +174,9 @@ struct ProductProfile {
     QList<PortTemplate> ports;
     QList<FileEditRules> files;
     QList<FileCopyRule> copyRules;
-    /// The rules for all settings that DAS Setup reads or edits, in one list. Each rule's condition
-    /// includes the condition of its file. Rules that only read a setting have no `op.reason`.
+    /// The rules for all settings that DAS Setup reads or edits, across all configuration files. A
+    /// rule with an empty `op.reason` only reads its setting. Each rule's condition already
+    /// includes the condition under which its file is edited.
     QList<EditRule> settingRules;
 
     /// Returns the folder of the analytics server, relative to the installation folder. It is

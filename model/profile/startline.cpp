@@ -53,7 +53,7 @@ bool readsSparkLocalIp(const ProductProfile &profile)
     return profile.traits.hasWriteOptimizedStore;
 }
 
-QString sparkAddress(const ProductProfile &profile, const NodePlan &node)
+QString sparkBindAddress(const ProductProfile &profile, const NodePlan &node)
 {
     return readsSparkLocalIp(profile) && node.roles.testFlag(Role::Analyzer) ? node.ip.trimmed()
                                                                              : QString();
@@ -76,7 +76,7 @@ QString startCommandLine(const ProductProfile &profile, const NodePlan &node,
                          bool launcherHasRoleFlags)
 {
     QStringList commandWords{u"sh"_s, profile.launcher};
-    if (const QString address = sparkAddress(profile, node); !address.isEmpty())
+    if (const QString address = sparkBindAddress(profile, node); !address.isEmpty())
         commandWords =
             QStringList{u"env"_s, u"SPARK_LOCAL_IP="_s + shellQuoted(address)} + commandWords;
     QStringList options = launcherOptions(profile, node, launcherHasRoleFlags);

@@ -18,7 +18,7 @@ bool readsSparkLocalIp(const ProductProfile &profile);
 
 /// Returns the address to put in the environment variable SPARK_LOCAL_IP, or an empty string if the
 /// node does not need it. The variable keeps Spark from binding to an interface such as docker0.
-QString sparkAddress(const ProductProfile &profile, const NodePlan &node);
+QString sparkBindAddress(const ProductProfile &profile, const NodePlan &node);
 
 /// Returns the start script's arguments that select the node's roles: an option such as
 /// -receiverNode, or -D flags. If `launcherHasRoleFlags` is true, the -D flags are omitted because

@@ -16,8 +16,8 @@ namespace {
 /// Returns the taskServerCount setting, which is the number of nodes that a starting server waits
 /// for before it schedules tasks (facts: clustering, task servers).
 ///
-/// The result is 2 if the plan has at least two receivers and two analyzers, and 1 otherwise. As an
-/// exception, it is 1 if exactly one node has both roles. That node starts before the other
+/// The result is 2 if the plan has at least two receivers and two analyzers, and 1 otherwise. It is
+/// also 1 if exactly one node is both receiver and analyzer. That node starts before the other
 /// analyzers, so it must not wait for them.
 int taskServerCount(const ClusterPlan &plan)
 {
@@ -44,12 +44,11 @@ bool isWellKnownMember(const ClusterPlan &plan, const NodePlan &node)
 bool isMemberListComplete(const ClusterPlan &plan, const NodePlan &listOwner,
                           QHash<QString, qint64> lineByListedEndpoint)
 {
-    const auto isListedOrNeedNotBeListed = [&](const NodePlan &node) {
+    const auto isListedIfRequired = [&](const NodePlan &node) {
         return lineByListedEndpoint.remove(node.endpoint()) || !isWellKnownMember(plan, node) ||
                node.id == listOwner.id;
     };
-    return !lineByListedEndpoint.isEmpty() &&
-           std::ranges::all_of(plan.nodes, isListedOrNeedNotBeListed) &&
+    return !lineByListedEndpoint.isEmpty() && std::ranges::all_of(plan.nodes, isListedIfRequired) &&
            lineByListedEndpoint.isEmpty();
 }
 
@@ -141,8 +140,8 @@ void addDeploymentSyncVariables(TemplateVariables &variables, const ClusterPlan 
     variables.flags[u"svn.isInVault"_s] = isSvnPasswordInVault;
 }
 
-/// Adds the template variables for the cluster's keystore. NodeChangeCalculator sets
-/// "keystore.isPlanned", "keystore.location" and "keystore.alias" after it has read the keystore.
+/// Adds the template variables for the cluster's keystore. The keystore's location and key alias
+/// are left empty here, and are filled in by NodeChangeCalculator after it has read the keystore.
 void addKeystoreVariables(TemplateVariables &variables, const Secrets &secrets)
 {
     variables.flags[u"keystore.isPlanned"_s] = false;
@@ -162,17 +161,19 @@ void addAdministratorVariables(TemplateVariables &variables, const ClusterPlan &
     variables.flags[u"admin.isUsedByDataApi"_s] = administrator.isUsedByDataApi;
 }
 
-/// Returns true if the node is already configured for the plan's load balancer, as in an imported
-/// cluster. That load balancer may not use port 443, so the node keeps its settings.
+/// Returns true if the node's files already match the plan's load balancer, as in an imported
+/// cluster. Such a node keeps its load balancer settings, because DAS Setup would write port 443,
+/// and the existing load balancer may use another port.
 bool isConfiguredForBalancer(const ClusterPlan &plan, const NodePlan &node,
                              const InstalledSettings &installedSettings)
 {
-    const auto hasPublicName = [&plan](const NodePlan &candidate) {
+    const auto usesLoadBalancerHostName = [&plan](const NodePlan &candidate) {
         return candidate.hostName == plan.cluster.publicName;
     };
     return installedSettings.hostName == node.hostName &&
-           (node.roles.testFlag(Role::Dashboard) ? hasPublicName(node)
-                                                 : std::ranges::any_of(plan.nodes, hasPublicName));
+           (node.roles.testFlag(Role::Dashboard)
+                ? usesLoadBalancerHostName(node)
+                : std::ranges::any_of(plan.nodes, usesLoadBalancerHostName));
 }
 
 /// Adds the template variables that put the dashboard nodes behind a load balancer. The load
@@ -187,8 +188,9 @@ void addLoadBalancerVariables(TemplateVariables &variables, const ClusterPlan &p
     variables.texts[u"balancer.name"_s] = name;
     variables.texts[u"balancer.port"_s] = QString::number(kPublicHttpsPort);
     variables.flags[u"balancer.configuresNode"_s] = isPlanned && servesDashboards;
-    // Subversion synchronizes the dashboard portal's folder between all nodes, so every node needs
-    // the same portal settings.
+    // If Subversion is used, nodes without the dashboard role also get the load balancer settings
+    // of the dashboard portal. Subversion synchronizes the portal's folder between all nodes, so
+    // their copies must be identical.
     variables.flags[u"balancer.configuresPortal"_s] =
         isPlanned && (servesDashboards || plan.deploymentSync.kind == SyncKind::Svn);
     if (!isPlanned || !servesDashboards)

@@ -29,9 +29,9 @@ struct TemplateVariables {
     bool satisfies(const QString &condition) const;
 };
 
-/// Builds the template variables for several nodes, computing the cluster-wide ones only once. One
-/// builder serves only nodes that share `installedSettings`. The constructor's arguments must
-/// outlive the builder.
+/// Builds the template variables for several nodes, and computes the cluster-wide variables only
+/// once. Nodes with different existing configurations need separate builders. The constructor's
+/// arguments must outlive the builder.
 class TemplateVariableBuilder {
 public:
     TemplateVariableBuilder(const ProductProfile &profile, const ClusterPlan &plan,
