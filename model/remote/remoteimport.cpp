@@ -19,7 +19,7 @@ namespace {
 
 /// The maximum number of additional hosts that an import over SSH signs in to. These hosts come
 /// from the member lists in the nodes' files, which may be damaged or malicious.
-constexpr int kMaxMemberHosts = 100;
+constexpr int kMaxDiscoveredHosts = 100;
 
 /// The regular expression for a valid host name. Names that are read from a node's configuration
 /// must match it before they are passed to ssh.
@@ -49,7 +49,7 @@ ClusterMembership readClusterMembership(const Snapshot &snapshot)
                                         ? recognised->profile
                                         : profileById(recognised->candidateProductIds.value(0));
     if (profile == nullptr)
-        return {}; // The import reports the unknown product later.
+        return {}; // The product is unknown. The import reports this later.
     PackFiles files(snapshot, *profile);
     const Home home = readHome(files, *profile);
     QStringList members = home.isClustered ? home.names.members.keys() : QStringList();
@@ -59,20 +59,20 @@ ClusterMembership readClusterMembership(const Snapshot &snapshot)
             members};
 }
 
-/// Removes the WSO2 servers that run on `host` but belong to another cluster. A server is kept if
-/// its Hazelcast port is in `ports`. If some of the remaining servers have `host` as their cluster
-/// address, the others are removed too.
+/// Removes those of the WSO2 servers found on `host` that belong to another cluster. First, it
+/// removes the servers whose Hazelcast port is not in `ports`. Then, if any remaining server
+/// announces `host` as its address, it removes the servers that announce a different address.
 void removeServersOfOtherClusters(QList<Snapshot> &servers, const QString &host,
                                   const QStringList &ports)
 {
-    const auto hasOtherAddress = [&host](const Snapshot &server) {
+    const auto announcesDifferentAddress = [&host](const Snapshot &server) {
         return readClusterMembership(server).host != host;
     };
     servers.removeIf([&ports](const Snapshot &server) {
         return !ports.contains(readClusterMembership(server).port);
     });
-    if (!std::ranges::all_of(servers, hasOtherAddress))
-        servers.removeIf(hasOtherAddress);
+    if (!std::ranges::all_of(servers, announcesDifferentAddress))
+        servers.removeIf(announcesDifferentAddress);
 }
 
 Issue unreachableMemberIssue(const QString &host, const QString &reason)
@@ -115,7 +115,7 @@ RemoteImport::RemoteImport(const QStringList &addresses, SshAccess access)
 Result<> RemoteImport::run(const CancelCheck &isCancelled)
 {
     if (m_pendingQuestion == Question::HostKeys)
-        m_trustedKeys += m_hostsInQuestion;
+        m_trustedKeys += m_hostsAwaitingAnswer;
     ask(Question::None, {});
     const QList<RemoteResult> results = takeSnapshots(isCancelled);
     if (isCancelled())
@@ -153,7 +153,7 @@ void RemoteImport::setPassword(const QString &password)
 void RemoteImport::decline()
 {
     m_hostsToRead.removeIf([this](const Host &host) {
-        return std::ranges::any_of(m_hostsInQuestion, [&host](const QString &subject) {
+        return std::ranges::any_of(m_hostsAwaitingAnswer, [&host](const QString &subject) {
             return subject.section(u' ', 0, 0) == host.name;
         });
     });
@@ -175,9 +175,8 @@ Result<ImportedCluster> RemoteImport::import(const QString &folder, const QStrin
             return tl::unexpected(written.error());
     }
     auto opened = openHomes(files + paths, product);
-    // Replace the snapshots that were just read back from disk with the originals in memory. Only
-    // the originals contain the additional configuration files that the import compares between the
-    // nodes.
+    // Use the in-memory copies of the nodes' configuration instead of those that were just read
+    // back from disk. The saved copies lack some files that the import compares between the nodes.
     for (qsizetype i = 0; opened && i < m_snapshots.size(); ++i)
         opened->homes[std::size_t(i)].pack = std::make_unique<Snapshot>(m_snapshots[i]);
     Result<ImportedCluster> cluster =
@@ -276,7 +275,7 @@ void RemoteImport::discoverClusterMembers()
                 continue;
             m_discoveredMemberAddresses.insert(member);
             if (!names.contains(parts.captured(1))) {
-                if (m_discoveredHostCount == kMaxMemberHosts) {
+                if (m_discoveredHostCount == kMaxDiscoveredHosts) {
                     skippedMemberHosts.append(parts.captured(1));
                     continue;
                 }
@@ -290,7 +289,7 @@ void RemoteImport::discoverClusterMembers()
     if (!skippedMemberHosts.isEmpty())
         m_issues.append(unreachableMemberIssue(
             joinNamesUpTo(skippedMemberHosts, 1),
-            Text::tr("An import signs in to at most %1 members").arg(kMaxMemberHosts)));
+            Text::tr("An import signs in to at most %1 members").arg(kMaxDiscoveredHosts)));
     if (!names.isEmpty())
         ask(Question::Members, names);
 }
@@ -298,7 +297,7 @@ void RemoteImport::discoverClusterMembers()
 void RemoteImport::ask(Question question, const QStringList &hostsInQuestion)
 {
     m_pendingQuestion = question;
-    m_hostsInQuestion = hostsInQuestion;
+    m_hostsAwaitingAnswer = hostsInQuestion;
 }
 
 } // namespace das

@@ -10,8 +10,9 @@ namespace das {
 /// Returns whether `text` has the form USER@HOST or USER@HOST:/FOLDER.
 bool isSshAddress(const QString &text);
 
-/// Takes snapshots of a cluster over SSH: first of the servers at the given addresses, then of the
-/// cluster members that they list. It changes nothing on the hosts, and no password leaves a node.
+/// Copies the configuration files of a cluster over SSH: first from the servers at the given
+/// addresses, then from the cluster members that those servers list. It changes nothing on the
+/// hosts, and no password leaves a node.
 ///
 /// The import pauses whenever it needs an answer from the user, such as a password. The object can
 /// be copied, so that a worker thread can resume the import after the user has answered.
@@ -19,7 +20,8 @@ class RemoteImport {
 public:
     enum class Question : quint8 { None, HostKeys, Members, SshPassword, SudoPassword };
 
-    /// The user in each of the `addresses` overrides the user of `access`.
+    /// Prepares an import from `addresses` of the form USER@HOST or USER@HOST:/FOLDER. The USER in
+    /// an address overrides the SSH user in `access`.
     explicit RemoteImport(const QStringList &addresses = {}, SshAccess access = {});
 
     /// Runs the import until it is finished or needs an answer from the user. Calling run() again
@@ -31,15 +33,16 @@ public:
     bool asksForPassword() const;
     /// Returns the hosts about which the user must answer the pending question(). If the question
     /// is whether to trust host keys, each entry is a host name followed by the key's fingerprint.
-    const QStringList &hostsInQuestion() const { return m_hostsInQuestion; }
+    const QStringList &hostsInQuestion() const { return m_hostsAwaitingAnswer; }
     /// Answers the pending question() with no. The import then skips the hosts in
     /// hostsInQuestion().
     void decline();
     /// Supplies the SSH password or the sudo password, whichever the pending question() asks for.
     void setPassword(const QString &password);
 
-    /// Saves the snapshots in `folder`, and imports them together with the installation folders or
-    /// snapshots at `paths`. Call it when no question is left.
+    /// Saves the configuration that run() has fetched in `folder`, and imports the cluster from it.
+    /// `paths` can name further nodes, as local installation folders or snapshot files. Call this
+    /// function after run() has finished without a pending question.
     Result<ImportedCluster> import(const QString &folder, const QString &product = {},
                                    const QStringList &paths = {}) const;
 
@@ -50,8 +53,9 @@ private:
         /// The installation folder to read. If empty, the import looks for running servers on the
         /// host.
         QString home = {};
-        /// The Hazelcast ports that other nodes' member lists give for this host. Empty if the user
-        /// entered the host's address, in which case every server found on the host is imported.
+        /// The Hazelcast ports under which other nodes list this host as a cluster member. Only
+        /// servers with these ports are imported. The list is empty for a host that the user
+        /// entered, and all of its servers are then imported.
         QStringList ports = {};
     };
 
@@ -72,7 +76,7 @@ private:
     QList<Snapshot> m_snapshots;
     QList<Issue> m_issues;
     Question m_pendingQuestion = Question::None;
-    QStringList m_hostsInQuestion;
+    QStringList m_hostsAwaitingAnswer;
 };
 
 } // namespace das

@@ -6,13 +6,15 @@ namespace das {
 
 namespace {
 
-/// The functions that run on the host. The script and the password are passed only through shell
-/// variables and pipes, so that neither the process list nor the log of sudo shows them.
+/// The shell functions that run a script on a remote host, with or without sudo. The script and the
+/// sudo password travel only through shell variables and pipes, so they appear neither in the
+/// process list nor in sudo's log.
 ///
-/// sudo reads the password line only if it needs it. The inner shell therefore discards everything
-/// before the marker line, so that the password is never executed. The password is tested alone
-/// first, because sudo would take the lines of the script as further attempts. Without a password,
-/// sudo is tested only after a failure, to tell its refusal from a failure of the script.
+/// sudo receives the password, a marker line and the script on standard input. If sudo needs no
+/// password, it leaves that line unread, so the shell skips everything up to the marker. The
+/// password is verified in a separate call first, because sudo would take the script's lines as
+/// further attempts. Without a password, sudo is checked only after a failure, to find out whether
+/// sudo or the script has failed.
 constexpr QByteArrayView kRemoteShellFunctions = R"sh(
 das_inner='while read -r das_line && [ "$das_line" != '$das_marker' ]; do :; done; unset das_line
 das_script=$(cat); echo '$das_marker'-begin; echo '$das_marker'-begin >&2; eval "$das_script"'
@@ -88,7 +90,7 @@ QByteArray shellFunctionNameForPrivilege(RemoteCommand::Privilege privilege)
 QByteArray remoteShellInput(const RemoteCommand &command, const RemoteShellOptions &options)
 {
     QByteArray input = "{\ndas_marker=" + options.marker;
-    input += "\ndas_exit_denied=" + QByteArray::number(RemoteCommand::kExitDenied);
+    input += "\ndas_exit_denied=" + QByteArray::number(RemoteCommand::kPermissionDeniedExitCode);
     input += "\ndas_password=" + shellQuoted(options.sudoPassword).toUtf8();
     input += "\ndas_text='" + QByteArray(command.script).replace('\'', R"('\'')") + '\'';
     input.append(kRemoteShellFunctions);
@@ -147,7 +149,7 @@ SshCall makeRemoteShellCall(const RemoteCommand &command, const SshConnection &c
     return call;
 }
 
-RemoteShellReply parseRemoteShellReply(SshExit exit, const QByteArray &marker)
+RemoteShellReply parseRemoteShellReply(SshProcessResult exit, const QByteArray &marker)
 {
     using enum RemoteShellReply::State;
     // If ssh allocated a terminal, standard output and standard error arrive as one stream. The

@@ -35,6 +35,6 @@ struct RemoteShellReply {
 
 /// Extracts the remote script's own output from the output of ssh, which can also contain login
 /// banners and messages of sudo. `marker` is the random word that delimits the script's output.
-RemoteShellReply parseRemoteShellReply(SshExit exit, const QByteArray &marker);
+RemoteShellReply parseRemoteShellReply(SshProcessResult exit, const QByteArray &marker);
 
 } // namespace das

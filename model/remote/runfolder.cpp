@@ -19,10 +19,10 @@ namespace das {
 
 namespace {
 
-const QString kRunFolderTemplate = u"das-setup-XXXXXX"_s;
+const QString kTempFolderNameTemplate = u"das-setup-XXXXXX"_s;
 /// The name of the file that is created in a RunFolder once the folder is locked. The clean-up
 /// after a crash removes only folders that contain this file.
-const QString kLockedMarkerFile = u"of-a-run"_s;
+const QString kLockMarkerFileName = u"of-a-run"_s;
 
 bool isOwnedByCurrentUser(int folder)
 {
@@ -34,9 +34,9 @@ void removeAbandonedRunFolders()
 {
     const QDir tempFolder = QDir::temp();
     for (const QString &name :
-         tempFolder.entryList({QString(kRunFolderTemplate).replace(u'X', u'?')}, QDir::Dirs)) {
+         tempFolder.entryList({QString(kTempFolderNameTemplate).replace(u'X', u'?')}, QDir::Dirs)) {
         const QString path = tempFolder.filePath(name);
-        if (!QFile::exists(path + u'/' + kLockedMarkerFile))
+        if (!QFile::exists(path + u'/' + kLockMarkerFileName))
             continue;
         const int folder =
             ::open(QFile::encodeName(path).constData(), O_RDONLY | O_NOFOLLOW | O_CLOEXEC);
@@ -48,7 +48,7 @@ void removeAbandonedRunFolders()
 
 } // namespace
 
-RunFolder::RunFolder() : m_folder(QDir::temp().filePath(kRunFolderTemplate))
+RunFolder::RunFolder() : m_folder(QDir::temp().filePath(kTempFolderNameTemplate))
 {
     removeAbandonedRunFolders();
     startWatchdog();
@@ -77,7 +77,7 @@ Result<> RunFolder::lockAndCreateMarkerFile()
     m_lockDescriptor = ::open(QFile::encodeName(path()).constData(), O_RDONLY);
     if (m_lockDescriptor < 0 || ::flock(m_lockDescriptor, LOCK_EX | LOCK_NB) != 0)
         return fail(qt_error_string(), path());
-    return writeFile(filePath(kLockedMarkerFile), {}, kPrivateFileMode);
+    return writeFile(filePath(kLockMarkerFileName), {}, kPrivateFileMode);
 }
 
 RunFolder::~RunFolder()

@@ -9,7 +9,8 @@
 namespace das {
 
 /// A private temporary folder that may hold passwords. The destructor removes it. If the program is
-/// killed, a watchdog process removes it, and after a power failure the next RunFolder does.
+/// killed, a watchdog process removes it. After a power failure, it is removed the next time that
+/// such a folder is created.
 class RunFolder {
 public:
     RunFolder();

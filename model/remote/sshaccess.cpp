@@ -15,15 +15,15 @@ namespace {
 
 constexpr int kHighestSshPort = 65535;
 
-const QStringList kConnectionVariables{u"ansible_user"_s,
-                                       u"ansible_port"_s,
-                                       u"ansible_ssh_private_key_file"_s,
-                                       u"ansible_ssh_common_args"_s,
-                                       u"ansible_ssh_extra_args"_s,
-                                       u"ansible_password"_s,
-                                       u"ansible_ssh_pass"_s,
-                                       u"ansible_become_password"_s,
-                                       u"das_user"_s};
+const QStringList kAnsibleConnectionVariableNames{u"ansible_user"_s,
+                                                  u"ansible_port"_s,
+                                                  u"ansible_ssh_private_key_file"_s,
+                                                  u"ansible_ssh_common_args"_s,
+                                                  u"ansible_ssh_extra_args"_s,
+                                                  u"ansible_password"_s,
+                                                  u"ansible_ssh_pass"_s,
+                                                  u"ansible_become_password"_s,
+                                                  u"das_user"_s};
 
 using Variables = QHash<QString, QString>;
 
@@ -45,7 +45,7 @@ Result<Variables> parseConnectionVariables(const QByteArray &yaml, const QString
         Variables variables;
         for (const auto &entry : root) {
             const QString name = QString::fromStdString(entry.first.Scalar());
-            if (!kConnectionVariables.contains(name) || entry.second.IsNull())
+            if (!kAnsibleConnectionVariableNames.contains(name) || entry.second.IsNull())
                 continue;
             if (needsEvaluationByAnsible(entry.second))
                 return fail(Text::tr("Give %1 a plain value. DAS Setup cannot evaluate templates "

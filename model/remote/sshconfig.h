@@ -9,11 +9,11 @@ namespace das {
 /// takes the home folder from the user database and ignores $HOME.
 QString userSshFolder();
 
-/// Returns the aliases in the file "config" of `sshFolder` and the files it includes, keyed by
-/// their lowercase HostName. A plan contains addresses, but the user's settings may be under an
-/// alias.
+/// Reads the user's SSH configuration in `sshFolder`, and returns a map from each lowercase
+/// HostName to its Host alias. Connecting through the alias applies the user's settings for that
+/// host.
 ///
-/// An address is omitted if a Host line names it, or if several entries have it as their HostName.
+/// An address is omitted if it has several aliases, or if it appears on a Host line itself.
 QHash<QString, QString> readHostAliases(const QString &sshFolder);
 
 } // namespace das

@@ -75,11 +75,11 @@ bool readChunk(int &descriptor, QByteArray &bytes)
     return count > 0;
 }
 
-/// A running ssh process, whose output and exit code are stored in an SshExit. The destructor kills
-/// the process if it still runs.
+/// A running ssh process, whose output and exit code are stored in an SshProcessResult. The
+/// destructor kills the process if it still runs.
 class SshProcess {
 public:
-    SshProcess(const SshCall &call, SshExit &exit)
+    SshProcess(const SshCall &call, SshProcessResult &exit)
         : m_call(call),
           m_exit(exit),
           m_deadline(call.timeout),
@@ -92,7 +92,7 @@ public:
             m_pid =
                 spawnInNewSession(QStringList(u"ssh"_s) + call.arguments, call.environment, child);
         if (m_pid < 0)
-            m_exit = {.reason = SshExit::Reason::NotStarted, .code = errno};
+            m_exit = {.reason = SshProcessResult::Reason::NotStarted, .code = errno};
         for (int *descriptor : {&child.input, &child.output, &child.errors})
             closeStream(*descriptor);
     }
@@ -100,7 +100,7 @@ public:
     ~SshProcess()
     {
         if (m_pid > 0) {
-            ::kill(-m_pid, SIGKILL); // The process group includes the ssh of a jump host.
+            ::kill(-m_pid, SIGKILL); // Killing the group also ends the ssh for a jump host.
             ::waitpid(m_pid, nullptr, 0);
         }
         for (int *descriptor : {&m_streams.input, &m_streams.output, &m_streams.errors})
@@ -124,11 +124,11 @@ public:
         const bool hasReadData = readStreams();
         writeInput();
         if (m_exit.output.size() > kMaxFileSizeBytes) {
-            m_exit = {.reason = SshExit::Reason::TooMuchOutput};
+            m_exit = {.reason = SshProcessResult::Reason::TooMuchOutput};
             return true;
         }
         if (m_deadline.hasExpired()) {
-            m_exit.reason = SshExit::Reason::TimedOut;
+            m_exit.reason = SshProcessResult::Reason::TimedOut;
             return true;
         }
         const bool areOutputStreamsClosed = m_streams.output < 0 && m_streams.errors < 0;
@@ -163,10 +163,10 @@ private:
             m_writtenBytes += count;
     }
 
-    /// Stores the exit code and returns true if ssh has exited. If `areOutputStreamsClosed` is
-    /// true, ssh has closed its error stream and is about to exit, so the function waits for it.
-    /// Otherwise it only polls, because a proxy command can keep the streams open after ssh has
-    /// exited.
+    /// Returns true and stores the exit code if ssh has exited. If `areOutputStreamsClosed` is
+    /// true, ssh is about to exit, so the function waits for it. Otherwise the function does not
+    /// block. Open streams do not prove that ssh still runs, because its ProxyCommand can keep them
+    /// open.
     bool collectExitCode(bool areOutputStreamsClosed)
     {
         int status = -1;
@@ -177,17 +177,17 @@ private:
         while (readStreams() && m_exit.output.size() <= kMaxFileSizeBytes &&
                !m_deadline.hasExpired()) {
         }
-        m_exit.reason = SshExit::Reason::Exited;
+        m_exit.reason = SshProcessResult::Reason::Exited;
         m_exit.code = WIFEXITED(status) ? WEXITSTATUS(status) : kSshFailureCode;
         return true;
     }
 
     const SshCall &m_call;
-    SshExit &m_exit;
+    SshProcessResult &m_exit;
     QDeadlineTimer m_deadline;
     bool m_isReadyForInput;
     pid_t m_pid = -1;
-    ChildStreams m_streams; ///< This process's ends of the streams.
+    ChildStreams m_streams; ///< The descriptors connected to ssh's stdin, stdout and stderr.
     qsizetype m_writtenBytes = 0;
 };
 
@@ -242,9 +242,9 @@ pid_t spawnInNewSession(const QStringList &command, const QStringList &environme
     return pid;
 }
 
-QList<SshExit> runSshCalls(const QList<SshCall> &calls, const CancelCheck &isCancelled)
+QList<SshProcessResult> runSshCalls(const QList<SshCall> &calls, const CancelCheck &isCancelled)
 {
-    QList<SshExit> exitResults(calls.size());
+    QList<SshProcessResult> exitResults(calls.size());
     std::list<SshProcess> running;
     qsizetype nextCallIndex = 0;
     while ((nextCallIndex < calls.size() || !running.empty()) && !(isCancelled && isCancelled())) {
@@ -265,9 +265,9 @@ QList<SshExit> runSshCalls(const QList<SshCall> &calls, const CancelCheck &isCan
 
 void closeSharedConnection(const QString &controlPath)
 {
-    // These bytes ask the ssh process that holds the shared connection to exit. They encode the
-    // messages MUX_MSG_HELLO and MUX_C_TERMINATE (see PROTOCOL.mux in OpenSSH). The replies have
-    // the same size as the messages.
+    // These bytes ask the ssh master process (ControlMaster) to exit. They encode the messages
+    // MUX_MSG_HELLO and MUX_C_TERMINATE (see PROTOCOL.mux in OpenSSH). The master's replies have
+    // the same size as these messages.
     QByteArray messages =
         QByteArray::fromHex("00000008 00000001 00000004 00000008 10000005 00000000");
     constexpr timeval replyTimeout{.tv_sec = 0, .tv_usec = 200'000};

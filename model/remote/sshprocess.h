@@ -26,7 +26,7 @@ struct SshCall {
 };
 
 /// Describes how an invocation of ssh ended.
-struct SshExit {
+struct SshProcessResult {
     enum class Reason : quint8 { Exited, NotStarted, TimedOut, TooMuchOutput, Cancelled };
 
     Reason reason = Reason::Cancelled;
@@ -42,7 +42,7 @@ inline constexpr qsizetype kMaxSshErrorBytes = 8192;
 
 /// Runs one ssh process for each of `calls`, up to 20 in parallel. Returns the results in the order
 /// of `calls`.
-QList<SshExit> runSshCalls(const QList<SshCall> &calls, const CancelCheck &isCancelled);
+QList<SshProcessResult> runSshCalls(const QList<SshCall> &calls, const CancelCheck &isCancelled);
 
 /// Tells the ssh process that shares its connection through `controlPath` to exit, if there is one.
 /// This equals `ssh -O exit`, but starts no process.

@@ -119,8 +119,8 @@ QString lastErrorLine(const QString &errorOutput)
 
 SshRefusal explainSshError(const QString &errorOutput, const QString &user)
 {
-    // Prefer the user name in ssh's error message, because access may have been denied by a jump
-    // host with another user.
+    // Take the user name from ssh's error message if it has one. Access may have been denied by a
+    // jump host, where the user name can differ from the one on the target host.
     static const QRegularExpression deniedUserPattern(
         uR"(([\w.@\\-]{1,64})@\S+: Permission denied \()"_s);
     QString name = deniedUserPattern.match(errorOutput).captured(1);

@@ -22,7 +22,7 @@ struct SshRefusal {
     QString cause;       ///< One translated sentence without a final period.
     QString remedy = {}; ///< Advice on how to solve the problem. It may be empty.
 
-    /// Returns the cause and the remedy as one line.
+    /// Returns the cause of the SSH failure and the advice for fixing it as one line of text.
     QString text() const;
 };
 

@@ -18,7 +18,7 @@ namespace {
 
 /// The maximum number of attempts to sign in over SSH. Without a limit, a host that presents a new
 /// host key on every attempt would cause an endless loop.
-constexpr int kMaxSignInRounds = 16;
+constexpr int kMaxSignInAttempts = 16;
 
 const QString kAskpassFile = u"askpass"_s;
 const QString kSshPasswordFile = u"ssh-password"_s;
@@ -54,8 +54,8 @@ esac
 /// ssh needs 17 for a temporary suffix.
 bool isUsableControlPath(const QString &path)
 {
-    static const QRegularExpression usablePathPattern(uR"(\A[A-Za-z0-9_./-]{1,86}\z)"_s);
-    return usablePathPattern.match(path).hasMatch();
+    static const QRegularExpression validControlPathPattern(uR"(\A[A-Za-z0-9_./-]{1,86}\z)"_s);
+    return validControlPathPattern.match(path).hasMatch();
 }
 
 QString identityFileOption(QString path)
@@ -67,8 +67,8 @@ QString identityFileOption(QString path)
     return u"-oIdentityFile="_s + path;
 }
 
-/// Returns the ssh options for password authentication. They must precede the options that Ansible
-/// appends, which turn it off.
+/// Returns the ssh options for password authentication. Ansible appends options that turn it off,
+/// so these options must come first: ssh uses the first value of each option.
 QStringList passwordOptions(bool hasPassword)
 {
     if (!hasPassword)
@@ -79,8 +79,8 @@ QStringList passwordOptions(bool hasPassword)
             "keyboard-interactive"_s};
 }
 
-/// Returns whether `errors` may hide the real error of a jump host. With ControlPersist, ssh
-/// discards that error and reports only that the connection was closed.
+/// Returns whether ssh's error output only says that the connection was closed. The real cause may
+/// then be an error on a jump host, whose message ssh discards when ControlPersist is on.
 bool mayHideJumpHostError(const QString &errors)
 {
     return errors.contains("_exchange_identification"_L1) ||
@@ -89,23 +89,23 @@ bool mayHideJumpHostError(const QString &errors)
 
 /// Returns the error message and advice for an ssh process that did not exit normally, for example
 /// because it failed to start or timed out.
-SshRefusal explainAbortedCall(const SshExit &exit, std::chrono::seconds timeout)
+SshRefusal explainAbortedCall(const SshProcessResult &exit, std::chrono::seconds timeout)
 {
     using enum SshRefusal::Kind;
     switch (exit.reason) {
-    case SshExit::Reason::NotStarted:
+    case SshProcessResult::Reason::NotStarted:
         if (exit.code == ENOENT)
             return {Other, Text::tr("The program ssh is not installed on this computer"),
                     Text::tr("Install the OpenSSH client")};
         return {Other,
                 Text::tr("The program ssh failed to start: %1").arg(qt_error_string(exit.code))};
-    case SshExit::Reason::TimedOut:
+    case SshProcessResult::Reason::TimedOut:
         return {ConnectionLost,
                 Text::tr("The host did not finish the command within %1 s").arg(timeout.count())};
-    case SshExit::Reason::TooMuchOutput:
+    case SshProcessResult::Reason::TooMuchOutput:
         return {Other, Text::tr("The host sent too much output")};
-    case SshExit::Reason::Cancelled:
-    case SshExit::Reason::Exited:
+    case SshProcessResult::Reason::Cancelled:
+    case SshProcessResult::Reason::Exited:
         break;
     }
     return {Cancelled, Text::tr("The command was cancelled")};
@@ -121,7 +121,8 @@ RemoteResult toRemoteResult(const RemoteShellReply &reply, const QString &user)
     if (reply.state == Interrupted)
         return tl::unexpected(SshRefusal{SshRefusal::Kind::ConnectionLost,
                                          Text::tr("The connection to the host was lost")});
-    // A login shell such as nologin prints its message to the standard output.
+    // If standard error is empty, look for the cause of the failure in standard output. A login
+    // shell such as nologin prints its refusal there.
     const bool hasErrors = !result.errors.trimmed().isEmpty();
     SshRefusal refusal = explainSshError(
         hasErrors ? result.errors : QString::fromUtf8(result.output.right(kMaxSshErrorBytes)),
@@ -182,7 +183,7 @@ QList<RemoteResult> SshSession::run(const QList<RemoteCommand> &commands,
             jobs.last().wasSshPasswordAvailable = true;
         }
     }
-    for (int round = 0; round < kMaxSignInRounds && m_state; ++round) {
+    for (int round = 0; round < kMaxSignInAttempts && m_state; ++round) {
         runPendingJobs(jobs, isCancelled);
         if ((isCancelled && isCancelled()) || !prepareRetries(jobs))
             break;
@@ -298,18 +299,18 @@ void SshSession::runPendingJobs(QList<Job> &jobs, const CancelCheck &isCancelled
             variables + QStringList(u"DAS_SETUP_UNKNOWN_KEY_FILE="_s + job.unknownKeyFile);
         started.append(&job);
     }
-    QList<SshExit> exits = runSshCalls(calls, isCancelled);
+    QList<SshProcessResult> exits = runSshCalls(calls, isCancelled);
     for (qsizetype i = 0; i < exits.size(); ++i)
         finishAttempt(*started[i], std::move(exits[i]));
 }
 
-void SshSession::finishAttempt(Job &job, SshExit exit)
+void SshSession::finishAttempt(Job &job, SshProcessResult exit)
 {
     using enum RemoteShellReply::State;
     job.isPending = false;
     job.wasSignInDenied = false;
     job.unknownKeyFingerprint.clear();
-    if (exit.reason != SshExit::Reason::Exited) {
+    if (exit.reason != SshProcessResult::Reason::Exited) {
         job.result = tl::unexpected(explainAbortedCall(exit, job.command.timeout));
         return;
     }

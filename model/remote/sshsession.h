@@ -17,7 +17,7 @@
 
 namespace das {
 
-struct SshExit;
+struct SshProcessResult;
 
 /// The key of a host, or of its jump host, that is not yet in the user's known_hosts file.
 struct HostKey {
@@ -34,8 +34,8 @@ enum class PasswordKind : quint8 { Ssh, Sudo };
 struct SignInQuestions {
     /// Asks whether ssh may add `keys` to the known hosts. A changed key is never offered.
     std::function<bool(const QList<HostKey> &keys)> trustHostKeys = {};
-    /// Asks for a password that `host` requires. Each kind is asked at most once in a session.
-    /// Return an empty string to decline.
+    /// Asks the user for the SSH or sudo password that `host` requires. A session asks for each of
+    /// the two at most once. Return an empty string to decline.
     std::function<QString(PasswordKind kind, const QString &host)> askForPassword = {};
 };
 
@@ -44,10 +44,11 @@ struct RemoteCommand {
     enum class Privilege : quint8 {
         SshUser,
         Root, ///< Uses sudo, unless the SSH user is root.
-        /// Runs the script as the SSH user, and again with sudo if it exits with kExitDenied.
+        /// Runs the script as the SSH user, and repeats it with sudo if its exit code is
+        /// kPermissionDeniedExitCode.
         RootIfDenied,
     };
-    static constexpr int kExitDenied = 4;
+    static constexpr int kPermissionDeniedExitCode = 4;
 
     QString host; ///< An address, a host name or an alias of the SSH configuration.
     /// The text of the script. It never appears on a command line or in a file on the host. The
@@ -55,7 +56,7 @@ struct RemoteCommand {
     QByteArray script;
     QStringList arguments = {};
     Privilege privilege = Privilege::SshUser;
-    QString user = {}; ///< Overrides SshAccess::user.
+    QString user = {}; ///< The SSH user. If empty, the session's default user is used.
     std::chrono::seconds timeout{180};
 };
 
@@ -86,8 +87,9 @@ public:
     ~SshSession();
     Q_DISABLE_COPY_MOVE(SshSession)
 
-    /// Runs the commands in parallel, and returns their results in the same order. Asks the sign-in
-    /// questions as needed. A host that falls silent is given up after about half a minute.
+    /// Runs the commands in parallel, and returns their results in the same order. Asks the user to
+    /// confirm host keys and enter passwords as needed. A command fails if its host stops
+    /// responding for about 30 seconds.
     QList<RemoteResult> run(const QList<RemoteCommand> &commands, const CancelCheck &isCancelled);
 
     /// Returns the access settings, including the passwords that the user has entered.
@@ -124,7 +126,7 @@ private:
     Login &loginFor(const RemoteCommand &command);
     QString sudoPassword() const;
     void runPendingJobs(QList<Job> &jobs, const CancelCheck &isCancelled);
-    void finishAttempt(Job &job, SshExit exit);
+    void finishAttempt(Job &job, SshProcessResult exit);
     /// Asks the user for the host key confirmations and passwords that `jobs` need in order to sign
     /// in. Returns true if at least one job should be retried.
     bool prepareRetries(QList<Job> &jobs);
