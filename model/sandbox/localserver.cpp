@@ -46,7 +46,7 @@ bool isServerReady(const LocalServerCommand &command)
     QTcpSocket socket;
     socket.connectToHost(QHostAddress::LocalHost, quint16(command.port));
     return socket.waitForConnected(kResponseTimeoutMs) &&
-           (!command.sendsGreeting || socket.waitForReadyRead(kResponseTimeoutMs));
+           (!command.sendsGreetingOnConnect || socket.waitForReadyRead(kResponseTimeoutMs));
 }
 
 } // namespace
@@ -71,7 +71,8 @@ Result<> runToCompletion(const QString &program, const QStringList &arguments,
     if (!process.waitForStarted(-1))
         return fail(process.errorString(), program);
     while (!process.waitForFinished(kServerPollMs) && process.state() != QProcess::NotRunning) {
-        // Kill the whole process group, because a script has child processes.
+        // On cancellation, kill the whole process group, because the program may be a shell script
+        // that has started child processes.
         if (isCancelled && isCancelled())
             ::kill(-pid_t(process.processId()), SIGKILL);
     }

@@ -16,21 +16,22 @@ Result<> runToCompletion(const QString &program, const QStringList &arguments,
                          const CancelCheck &isCancelled = {});
 
 struct LocalServerCommand {
-    QString program; ///< The name of a program that does not daemonize.
+    QString program; ///< The server's executable. It must stay in the foreground.
     QStringList arguments;
     int port = 0; ///< The port on 127.0.0.1 at which the server will accept connections.
     /// The file for the server's output. The server runs in the folder of this file.
     QString logFile;
-    /// True if the server counts as ready only when it sends something to a new connection.
-    bool sendsGreeting = false;
+    /// True if the server sends a greeting to each new client, as MariaDB does. The server then
+    /// counts as ready only once that greeting arrives.
+    bool sendsGreetingOnConnect = false;
     QProcessEnvironment environment = QProcessEnvironment::systemEnvironment();
 };
 
 /// Runs a server as a child process of the current user. The destructor stops the server.
 ///
-/// The kernel also stops the server when the thread that has called start() ends, even after a
-/// crash. That thread must therefore live as long as the server, and the server must not change
-/// its user, which cancels the request to the kernel.
+/// The kernel also stops the server when the thread that called start() ends, even after a crash.
+/// That thread must therefore live as long as the server. The server must not switch to another
+/// user, because that disables this automatic stop.
 class LocalServer {
 public:
     LocalServer() = default;

@@ -4,9 +4,9 @@
 
 namespace das {
 
-/// Creates MariaDB's system tables in `dataFolder`, unless that folder exists. The folder appears
-/// only when it is complete. No user can sign in over TCP, unless `options` for mariadb-install-db
-/// change that.
+/// Initialises a MariaDB data folder with mariadb-install-db, unless `dataFolder` already exists. A
+/// failure leaves no partial data folder. `options` are passed to mariadb-install-db; by default,
+/// no database user can sign in over TCP.
 Result<> createMariaDbData(const QString &dataFolder, const QStringList &options = {},
                            const CancelCheck &isCancelled = {});
 

@@ -38,7 +38,8 @@ Result<const ProductProfile *> profileOfSandboxPack(const QString &path)
         });
 }
 
-/// Fails with the first error of the plan, such as a space in the path of the sandbox.
+/// Validates the sandbox's cluster plan and returns its first error, such as a space in the path of
+/// the sandbox folder.
 Result<> checkSandboxPlan(const DeploymentInput &work)
 {
     for (const Issue &issue : validate(work.plan, work.profile)) {
@@ -48,7 +49,7 @@ Result<> checkSandboxPlan(const DeploymentInput &work)
     return {};
 }
 
-/// Returns true if the pack has the jars in bin/ with which the launcher starts the server.
+/// Returns true if the product pack's bin/ folder has the jars that are needed to start the server.
 bool hasLauncherJars(const PackSource &pack)
 {
     return std::ranges::any_of(pack.fileNames(u"bin"_s),
@@ -193,8 +194,8 @@ Result<> Sandbox::writePlanAndSecrets()
         .and_then(
             [this] { return writeFile(m_work.planFile, planToJson(m_work.plan), kPublicFileMode); })
         .and_then([this]() -> Result<> {
-            // Also save the administrator's password beside the plan, where the wizard and commands
-            // without --secrets look for it.
+            // Also save the administrator's password next to the plan file. The wizard looks for it
+            // there, and so does the command line if the option --secrets is not given.
             const auto password = m_work.secrets.constFind(kAdminPasswordName);
             if (password == m_work.secrets.cend())
                 return {};
@@ -219,8 +220,8 @@ Result<> Sandbox::createDatabases()
     if (m_packContainsServer)
         return prepareDatabases(m_work, m_options.isCancelled).map([](const PreparedDatabases &) {
         });
-    // Create only empty databases, because a pack without a server, such as the sample pack, has no
-    // SQL scripts for the tables.
+    // This product pack contains no real server (DAS Setup's built-in demo pack is an example). It
+    // has no SQL scripts for the tables either, so create only empty databases.
     return createMissingDatabases({m_work.plan, m_work.profile, m_work.secrets},
                                   std::chrono::minutes(1), m_options.isCancelled)
         .map([](const QStringList &) {});

@@ -15,9 +15,10 @@ namespace das {
 struct SandboxOptions {
     /// The sandbox folder. It must be missing, be empty, or contain an earlier sandbox.
     QString folder;
-    /// The zip from WSO2. If it is empty, a new sandbox uses the sample pack.
+    /// The path of the product pack (the zip from WSO2). If it is empty, a new sandbox uses the
+    /// built-in sample pack, which contains no runnable server.
     QString pack = {};
-    /// Receives a sentence at the beginning of each step.
+    /// Receives a progress message, such as "Creating the databases...", when each step begins.
     std::function<void(const QString &step)> reportStep = [](const QString &) {};
     CancelCheck isCancelled = [] { return false; };
 };
@@ -35,8 +36,9 @@ class Sandbox {
 public:
     explicit Sandbox(SandboxOptions options);
 
-    /// Starts both servers, creates the databases and unpacks the installation folders, but does
-    /// not deploy the plan. For a pack that contains a server, it also downloads the missing jars.
+    /// Starts MariaDB and Subversion, creates the databases and unpacks the nodes' installation
+    /// folders, but does not deploy the plan. If the product pack contains a runnable server, it
+    /// also downloads the missing jars.
     Result<> start();
     /// Starts the servers of the nodes, one after the other. Deploy the plan first.
     Result<> startNodes();

@@ -7,18 +7,19 @@
 
 namespace das {
 
-/// Starts the servers of a sandbox's nodes, and stops them when the object or the program ends.
+/// Starts the WSO2 servers of a sandbox, and stops them when the object or the program ends.
 ///
-/// A node's server detaches itself, so the kernel cannot stop it as it does a LocalServer. Instead,
-/// a small shell process waits for the end of a pipe from this program, and then stops all nodes,
-/// whoever has started them.
+/// A WSO2 server runs as a daemon, so it does not end together with this program. A small watchdog
+/// script therefore waits until this program closes a pipe, and then stops all of the sandbox's
+/// servers, even those that the user has started.
 class SandboxNodes {
 public:
     SandboxNodes() = default;
     ~SandboxNodes();
     Q_DISABLE_COPY_MOVE(SandboxNodes)
 
-    /// Writes each node's node.sh to `scriptFolder`, and starts the process that stops the nodes.
+    /// Writes each node's control script (node.sh) to `scriptFolder`, and starts the watchdog
+    /// process that stops the nodes when this program ends.
     Result<> watch(const DeploymentInput &work, const QString &scriptFolder);
     /// Checks that `node` can run on this computer, starts its server, and waits until it has
     /// started. Call watch() first.

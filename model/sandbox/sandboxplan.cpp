@@ -16,7 +16,7 @@ namespace {
 /// The IP address of the sandbox's nodes. It differs from 127.0.0.1, which does not work as the
 /// address of a cluster member (facts: clustering, addresses).
 const QString kSandboxNodeAddress = u"127.0.0.2"_s;
-const QString kSandboxServerAddress = u"127.0.0.1"_s;
+const QString kSandboxDatabaseAndSvnAddress = u"127.0.0.1"_s;
 
 /// Returns `port` if it is free, and otherwise any free port. `reservation` listens on the returned
 /// port, so that a later call cannot choose the same one.
@@ -55,10 +55,10 @@ ClusterPlan sandboxPlan(const ProductProfile &profile, const QString &folder)
     plan.name = u"Sandbox"_s;
     plan.cluster.domain = u"sandbox.domain"_s;
     plan.security.hasCustomAdminPassword = true;
-    plan.connection().host = kSandboxServerAddress;
+    plan.connection().host = kSandboxDatabaseAndSvnAddress;
     plan.connection().port = 0;
     plan.connection().user = u"das"_s;
-    plan.deploymentSync.url = u"svn://%1/artifacts"_s.arg(kSandboxServerAddress);
+    plan.deploymentSync.url = u"svn://%1/artifacts"_s.arg(kSandboxDatabaseAndSvnAddress);
     // The sandbox's two nodes share one host, so they get different roles. A host can run only one
     // analyzer (facts: spark, symbolic link), and in DAS 3.0.x only one receiver
     // (facts: ports, port offset).
@@ -80,8 +80,9 @@ bool isSandboxPlan(const ClusterPlan &plan, const QString &folder)
         return QFileInfo(QFileInfo(node.home).path()) == QFileInfo(folder);
     };
     const QString svnHost = QUrl(plan.deploymentSync.url).host();
-    return plan.connections.size() == 1 && plan.connection().host == kSandboxServerAddress &&
-           plan.connection().url.isEmpty() && svnHost == kSandboxServerAddress &&
+    return plan.connections.size() == 1 &&
+           plan.connection().host == kSandboxDatabaseAndSvnAddress &&
+           plan.connection().url.isEmpty() && svnHost == kSandboxDatabaseAndSvnAddress &&
            std::ranges::all_of(plan.nodes, isInFolder);
 }
 
