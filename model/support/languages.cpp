@@ -25,7 +25,7 @@ class Translator : public QTranslator {
 public:
     explicit Translator(BidiIsolation argumentIsolation, QObject *parent)
         : QTranslator(parent),
-          m_argumentIsolation(argumentIsolation)
+          m_bidiIsolation(argumentIsolation)
     {
     }
 
@@ -38,13 +38,13 @@ public:
         // Wrap %1 to %9 in Unicode bidirectional isolates (U+2068, U+2069), so that an argument
         // such as a path keeps its direction within right-to-left text.
         static const QRegularExpression placeholderPattern(u"(%[1-9])"_s);
-        if (m_argumentIsolation == BidiIsolation::On)
+        if (m_bidiIsolation == BidiIsolation::On)
             text.replace(placeholderPattern, u"\u2068\\1\u2069"_s);
         return text;
     }
 
 private:
-    BidiIsolation m_argumentIsolation;
+    BidiIsolation m_bidiIsolation;
 };
 
 /// Returns a locale of the same language that uses the digits 0 to 9. Addresses, ports and counts
@@ -123,8 +123,8 @@ void useLanguage(const QString &code, BidiIsolation argumentIsolation)
     replaceTranslator(u"qtTexts"_s, qtTranslator,
                       qtTranslator->load(u"qtbase_"_s + code,
                                          QLibraryInfo::path(QLibraryInfo::TranslationsPath)));
-    // Install the English translation before the chosen language, so that Qt uses it as the
-    // fallback. Untranslated texts then still get correct plurals ("1 node", not "1 nodes").
+    // Install the English translation before that of the chosen language, so that Qt falls back to
+    // it. It supplies correct plurals ("1 node", not "1 nodes") for untranslated texts.
     auto *englishPluralTranslator = new Translator(BidiIsolation::Off, application);
     replaceTranslator(u"englishPlurals"_s, englishPluralTranslator,
                       englishPluralTranslator->load(u":/das/das-setup_en.qm"_s));

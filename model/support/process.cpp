@@ -13,7 +13,7 @@ using namespace Qt::StringLiterals;
 qint64 readServerPid(const QString &pidFile)
 {
     constexpr qint64 kMaxPidLength = 32;
-    const QByteArray homeOptionPrefix = "-Dcarbon.home=";
+    const QByteArray carbonHomeOptionPrefix = "-Dcarbon.home=";
     QFile file(pidFile);
     if (!file.open(QIODevice::ReadOnly))
         return 0;
@@ -25,8 +25,8 @@ qint64 readServerPid(const QString &pidFile)
     const QList<QByteArray> arguments = commandLineFile.readAll().split('\0');
     const bool runsFromInstallationFolder =
         std::ranges::any_of(arguments, [&](const QByteArray &argument) {
-            return argument.startsWith(homeOptionPrefix) &&
-                   QFileInfo(QFile::decodeName(argument.mid(homeOptionPrefix.size())))
+            return argument.startsWith(carbonHomeOptionPrefix) &&
+                   QFileInfo(QFile::decodeName(argument.mid(carbonHomeOptionPrefix.size())))
                            .canonicalFilePath() == home;
         });
     return runsFromInstallationFolder ? processId : 0;
