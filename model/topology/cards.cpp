@@ -30,7 +30,7 @@ const CardMetrics &cardMetrics(CardStyle style)
     return style == CardStyle::Full ? kFullCardMetrics : kCompactCardMetrics;
 }
 
-QString cardStatus(const ElementState &state)
+QString cardStatusText(const ElementState &state)
 {
     if (!state.status.isEmpty())
         return state.status;
@@ -111,7 +111,7 @@ QList<CardLine> cardLines(const Card &card, CardStyle style)
     lines.append({card.address, kCardDetailStyle});
     if (card.showsRoles)
         lines.append({card.roles, kCardDetailStyle});
-    if (const QString status = cardStatus(card.state); !status.isEmpty())
+    if (const QString status = cardStatusText(card.state); !status.isEmpty())
         lines.append(
             {status, {kCardDetailStyle.pixelSize, false, statusMarkColour(card.state.mark)}});
     return lines;
@@ -146,9 +146,9 @@ void addCard(TopologyDiagram &diagram, const Card &card, CardStyle style, const 
             statusMarkColour(mark));
 
     const QList<CardLine> lines = cardLines(card, style);
-    TextPlace place{{rect.left() + metrics.textIndent,
-                     rect.center().y() - kCardLineHeight * qreal(lines.size() - 1) / 2},
-                    rect.width() - metrics.textIndent - kCardRightMargin};
+    TextPlacement place{{rect.left() + metrics.textIndent,
+                         rect.center().y() - kCardLineHeight * qreal(lines.size() - 1) / 2},
+                        rect.width() - metrics.textIndent - kCardRightMargin};
     for (const CardLine &line : lines) {
         addText(diagram, card.boxId, line.text, place, line.style);
         place.middle.ry() += kCardLineHeight;
@@ -159,7 +159,7 @@ void addCard(TopologyDiagram &diagram, const Card &card, CardStyle style, const 
 
 QString cardLabel(const Card &card)
 {
-    QStringList parts{card.name, cardStatus(card.state)};
+    QStringList parts{card.name, cardStatusText(card.state)};
     for (const Badge &badge : card.state.badges)
         parts.append(badge.text);
     parts.removeAll(QString());

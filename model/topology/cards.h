@@ -14,13 +14,14 @@ struct Card {
     QString name;
     QString address;
     QString roles = {};
-    /// True if the card lists the node's roles. This is needed when the title of the surrounding
-    /// group, such as "Receivers", does not name all of them.
+    /// True if the node's box in the diagram lists its roles. This is needed when the node has more
+    /// roles than the title of its group, such as "Receivers", names.
     bool showsRoles = false;
     ElementState state = {};
 };
 
-/// Large clusters have compact cards, which show only the name and the icon of the state.
+/// The size of the node boxes in the cluster diagram. Large clusters use Compact, which shows only
+/// each node's name and status icon.
 enum class CardStyle : quint8 { Full, Compact };
 
 /// Returns one common size that is large enough for each of `cards`. The size ignores status texts,

@@ -60,12 +60,12 @@ DiagramPage diagramPage(const TopologyDiagram &diagram, const SvgTitle &title)
         QPointF(kDiagramPageSize.width() / 2,
                 kDiagramPageMargin + kDiagramPageTitleHeight + availableSize.height() / 2) -
         diagram.bounds.center() * page.scale;
-    constexpr TextStyle kNameStyle{20, true};
+    constexpr TextStyle kPlanNameTextStyle{20, true};
     constexpr TextStyle kSubtitleStyle{12, false, ColourRole::Secondary};
     const QString name = elidedMiddle(toDrawableText(title.name), nameWidth, 20, true);
     const QString summary = elidedMiddle(toDrawableText(title.summary), availableSize.width(), 12);
     page.title = {
-        {name, {kDiagramPageMargin, kDiagramPageMargin + 20}, TextAnchor::Left, kNameStyle},
+        {name, {kDiagramPageMargin, kDiagramPageMargin + 20}, TextAnchor::Left, kPlanNameTextStyle},
         {summary, {kDiagramPageMargin, kDiagramPageMargin + 41}, TextAnchor::Left, kSubtitleStyle},
         {origin,
          {kDiagramPageSize.width() - kDiagramPageMargin, kDiagramPageMargin + 17},

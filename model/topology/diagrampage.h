@@ -8,10 +8,10 @@
 
 namespace das {
 
-/// The texts above the drawing on an exported page.
+/// The heading above the cluster diagram in an exported file.
 struct SvgTitle {
     QString name;    ///< The name of the plan.
-    QString summary; ///< The product, the pattern, and the numbers of nodes and issues.
+    QString summary; ///< The product, the deployment pattern, and the node and issue counts.
     /// The program name and the date of the export. It is empty in exports that must be
     /// reproducible.
     QString origin = {};
@@ -27,7 +27,7 @@ inline constexpr QSizeF kDiagramPageSize{1123, 794};
 
 /// The positions of the title and the drawing on an exported page.
 struct DiagramPage {
-    QList<DiagramText> title; ///< The texts, in the units of the page.
+    QList<DiagramText> title; ///< The lines of the heading, positioned in page coordinates.
     QPointF origin;           ///< The position of the drawing's point (0, 0) on the page.
     qreal scale = 1;
 };

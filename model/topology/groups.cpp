@@ -91,7 +91,8 @@ void addNodeCards(ClusterGroups &groups, const ClusterPlan &plan, const ProductP
     }
 }
 
-/// Gives the receivers' group a title of its own if each of its nodes has all roles.
+/// Changes the title of the diagram's "Receivers" group to "High-availability pair" or "All roles"
+/// if every receiver also has all other roles.
 void updateTitleIfNodesHaveAllRoles(CardGroup &group, const ClusterPlan &plan)
 {
     const auto hasAllRoles = [](const NodePlan &node) { return node.roles == kAllRoles; };

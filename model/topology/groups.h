@@ -29,8 +29,8 @@ struct CardGroup {
     int httpsPort = 0;
 };
 
-/// The groups of the drawing. Each node is in exactly one group: the first of receivers, analyzers,
-/// indexers and dashboards whose role it has.
+/// The groups of nodes and services in the cluster diagram. A node with several roles appears only
+/// in the first matching group, in the order receivers, analyzers, indexers, dashboards.
 struct ClusterGroups {
     CardGroup receivers;
     CardGroup analyzers;
@@ -40,11 +40,12 @@ struct ClusterGroups {
     CardGroup eventStore;
     /// The Subversion server and the database servers that do not hold the event store.
     CardGroup sharedServices;
-    /// The card of the load balancer, if the plan has a public name.
+    /// The load balancer's box in the diagram. It is set only if the plan names a load balancer.
     std::optional<Card> loadBalancer = {};
 };
 
-/// Returns the groups of `plan`. `profile` is nullptr if the product is not supported.
+/// Sorts the nodes and services of `plan` into the groups of the cluster diagram, such as
+/// "Receivers". `profile` is nullptr if the product is not supported.
 ClusterGroups clusterGroups(const ClusterPlan &plan, const ProductProfile *profile,
                             const TopologyState &state);
 

@@ -10,12 +10,12 @@ namespace das {
 namespace {
 
 /// The label of a port in the text that summarizes a node's ports. Ports with the same
-/// `sentenceIndex` number are listed together, as in "HTTPS 9443, HTTP 9763."
+/// `groupIndex` number are listed together, as in "HTTPS 9443, HTTP 9763."
 struct PortLabel {
     /// The port's ID in the product profile. An ID such as "spark" also matches longer IDs that
     /// start with "spark.".
     QLatin1StringView id;
-    int sentenceIndex;
+    int groupIndex;
     const char *word;
 };
 constexpr std::array kPortLabels{
@@ -32,10 +32,10 @@ constexpr std::array kPortLabels{
     PortLabel{"spark"_L1, 5, "Spark"},
     PortLabel{"jmx"_L1, 7, "JMX"},
 };
-constexpr int kSentenceIndexOfOtherPorts = 8;
+constexpr int kGroupIndexForUnlabelledPorts = 8;
 
 struct LabelledPort {
-    int sentenceIndex;
+    int groupIndex;
     QString word;
     int number;
 };
@@ -46,8 +46,8 @@ LabelledPort toLabelledPort(const EffectivePort &port)
         return port.id == word.id || port.id.startsWith(word.id + '.'_L1);
     });
     if (matchingLabel == kPortLabels.end())
-        return {kSentenceIndexOfOtherPorts, port.description, port.number};
-    return {matchingLabel->sentenceIndex, Text::tr(matchingLabel->word), port.number};
+        return {kGroupIndexForUnlabelledPorts, port.description, port.number};
+    return {matchingLabel->groupIndex, Text::tr(matchingLabel->word), port.number};
 }
 
 } // namespace
@@ -60,14 +60,13 @@ QString portSummary(const QList<EffectivePort> &ports, const NodePlan &node)
             listedPorts.append(toLabelledPort(port));
     if (listedPorts.isEmpty())
         listedPorts.append({0, Text::tr("Cluster"), node.port});
-    std::ranges::stable_sort(listedPorts, {}, &LabelledPort::sentenceIndex);
+    std::ranges::stable_sort(listedPorts, {}, &LabelledPort::groupIndex);
     QString text;
     for (qsizetype i = 0; i < listedPorts.size(); ++i) {
         const LabelledPort &port = listedPorts[i];
-        const bool startsSentence =
-            i == 0 || listedPorts[i - 1].sentenceIndex != port.sentenceIndex;
+        const bool startsNewGroup = i == 0 || listedPorts[i - 1].groupIndex != port.groupIndex;
         const bool repeatsLabel = i > 0 && listedPorts[i - 1].word == port.word;
-        text += i == 0 ? QString() : startsSentence ? u". "_s : u", "_s;
+        text += i == 0 ? QString() : startsNewGroup ? u". "_s : u", "_s;
         text += (repeatsLabel ? QString() : port.word + u' ') + QString::number(port.number);
     }
     return text + u'.';

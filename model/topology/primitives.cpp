@@ -5,14 +5,14 @@
 namespace das {
 
 void addText(TopologyDiagram &diagram, const QString &boxId, const QString &text,
-             const TextPlace &place, const TextStyle &style)
+             const TextPlacement &place, const TextStyle &style)
 {
-    constexpr qreal kHalfCapHeightInEms = 0.36;
+    constexpr qreal kHalfCapitalHeightInEms = 0.36;
     const QString elidedText =
         elidedMiddle(toDrawableText(text), place.width, style.pixelSize, style.bold);
     if (elidedText.isEmpty())
         return;
-    const QPointF baseline = place.middle + QPointF(0, style.pixelSize * kHalfCapHeightInEms);
+    const QPointF baseline = place.middle + QPointF(0, style.pixelSize * kHalfCapitalHeightInEms);
     diagram.texts.append({elidedText, baseline, place.anchor, style, boxId});
 }
 

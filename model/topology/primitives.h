@@ -8,7 +8,7 @@
 namespace das {
 
 /// The position of a line of text, and the width that it may take.
-struct TextPlace {
+struct TextPlacement {
     QPointF middle; ///< The text's anchor point, vertically centred on its capital letters.
     qreal width = 0;
     TextAnchor anchor = TextAnchor::Left;
@@ -16,7 +16,7 @@ struct TextPlace {
 
 /// Adds `text` as one line, elided in the middle if it is too wide. An empty text adds nothing.
 void addText(TopologyDiagram &diagram, const QString &boxId, const QString &text,
-             const TextPlace &place, const TextStyle &style);
+             const TextPlacement &place, const TextStyle &style);
 
 /// Adds a square icon with sides of length `size`.
 void addIcon(TopologyDiagram &diagram, const QString &boxId, const QString &name, QPointF centre,

@@ -42,8 +42,8 @@ int databaseCount(const ClusterPlan &plan)
     return static_cast<int>(databases.size());
 }
 
-/// Returns the diagram's description of a database server. `plan` must have been reduced to the
-/// connection to that one server with planReducedToConnection().
+/// Returns the texts and the icon with which the cluster diagram shows a database server. `plan`
+/// must contain only that server's connection (see planReducedToConnection()).
 TopologyService databaseService(const ClusterPlan &plan, const QString &boxId,
                                 const TopologyState &state)
 {

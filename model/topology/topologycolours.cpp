@@ -72,8 +72,9 @@ Rgb diagramColour(ColourRole role, const DiagramPalette &palette)
     case ColourRole::Error:
         return kErrorColour.forPalette(dark);
     case ColourRole::WarningTint:
-        // Use the amber of the dark theme in both themes, because the warning colour of the light
-        // theme would give a brown background.
+        // Mix the background of warnings from the dark theme's bright amber, even in the light
+        // theme. The light theme's own warning colour is so dark that the background would look
+        // brown.
         return mixColours(palette.base, kWarningColour.dark, dark ? 0.15 : 0.18);
     case ColourRole::ErrorTint:
         return tintedBackground(kErrorColour);

@@ -39,7 +39,7 @@ struct DiagramPalette {
     Rgb text = 0x232629;
 };
 
-/// The palette of all exports, which have a white background.
+/// The colours of exported diagrams, which always have a white background.
 inline constexpr DiagramPalette kLightPalette{};
 
 /// Returns the colour of `role`. ColourRole::None has the colour of the canvas.

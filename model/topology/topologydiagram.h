@@ -18,7 +18,7 @@ namespace das {
 
 enum class BoxKind : quint8 {
     Group,  ///< The background of cards that belong together.
-    Client, ///< A box for the event publishers or the dashboard users.
+    Client, ///< A box for clients of the cluster: event publishers or dashboard users.
     Card,   ///< A node or a service. Only cards can be selected.
     Badge,  ///< A label on the edge of a card, such as "Active".
 };
@@ -33,11 +33,13 @@ struct DiagramBox {
     ColourRole fill = ColourRole::Canvas;
     ColourRole edge = ColourRole::None;
     qreal edgeWidth = 1;
-    /// The plan key of the node or service on a card, such as "nodes/0" or "eventStore".
+    /// The path in the plan of the node or service that this box shows, such as "nodes/0" or
+    /// "eventStore".
     QString where = {};
     /// The name and the state of a card, such as "receiver1, Running, Active".
     QString label = {};
-    /// The other texts of a card in full: address, roles and the worst issue.
+    /// The unabridged details of a node or service: its address, its roles and its most severe
+    /// issue.
     QStringList details = {};
 
     QString toolTip() const { return (QStringList{label} + details).join(u'\n').trimmed(); }
@@ -54,7 +56,7 @@ struct TextStyle {
 /// One line of text, already elided to the available width.
 struct DiagramText {
     QString text;
-    QPointF baseline; ///< The position of the anchor on the baseline.
+    QPointF baseline; ///< The point on the text's baseline at which the text is aligned.
     TextAnchor anchor = TextAnchor::Left;
     TextStyle style;
     QString boxId = {}; ///< The box that contains the text, if any.
@@ -71,7 +73,7 @@ struct DiagramIcon {
 struct DiagramArrow {
     QString id;
     QPointF start;
-    std::array<QPointF, 3> head; ///< The tip, followed by the two ends of the base.
+    std::array<QPointF, 3> head; ///< The corners of the arrowhead, starting with its tip.
     ColourRole colour = ColourRole::Link;
     qreal width = 1.6;
 
@@ -85,7 +87,7 @@ struct TopologyDiagram {
     QList<DiagramText> texts;
     QList<DiagramIcon> icons;
     QRectF bounds;
-    QString description; ///< The content as text, for readers who cannot see the drawing.
+    QString description; ///< A text description of the diagram, for screen readers.
 };
 
 } // namespace das

@@ -16,9 +16,9 @@ namespace {
 constexpr qreal kColumnGap = 42;
 constexpr qreal kRowGap = 30;
 constexpr qreal kFullWidthGroupGap = 14;
-constexpr qreal kSideTitleWidth = 176;
+constexpr qreal kRowTitleColumnWidth = 176;
 constexpr qreal kClientBoxHeight = 32;
-constexpr qreal kClientArrowLength = 38;
+constexpr qreal kClientToClusterArrowLength = 38;
 /// Half the distance between two parallel arrows that point in opposite directions.
 constexpr qreal kParallelArrowOffset = 9;
 /// The aspect ratio (width to height) of the window's area for the drawing.
@@ -54,13 +54,13 @@ struct DiagramGroupLayout {
     /// Returns the width of the smallest area with kPreferredAspectRatio that contains the drawing.
     qreal requiredWidth() const
     {
-        constexpr qreal kClientAreaHeight = kClientBoxHeight + kClientArrowLength;
-        constexpr qreal kFullWidthGroupsHeight = 100;
+        constexpr qreal kClientAreaHeight = kClientBoxHeight + kClientToClusterArrowLength;
+        constexpr qreal kBottomRowsHeight = 100;
         const QRectF bounds = receiversRect.adjusted(0, -kClientAreaHeight, 0, 0) | analyzersRect |
                               storeRect | indexersRect |
                               dashboardsRect.adjusted(0, 0, 0, kClientAreaHeight);
         return std::max(bounds.width(),
-                        (bounds.height() + kFullWidthGroupsHeight) * kPreferredAspectRatio);
+                        (bounds.height() + kBottomRowsHeight) * kPreferredAspectRatio);
     }
 
     GroupGrid receivers;
@@ -121,7 +121,7 @@ void addPublishers(TopologyDiagram &diagram, const CardGroup &group, const QRect
                    StatusMark mark)
 {
     const qreal x = rect.center().x();
-    const QLineF line(x, rect.top() - kClientArrowLength, x, rect.top());
+    const QLineF line(x, rect.top() - kClientToClusterArrowLength, x, rect.top());
     addClientBox(diagram, u"client:publishers"_s, u"publisher"_s, Text::tr("Publishers"),
                  line.p1() - QPointF(0, kClientBoxHeight / 2));
     addArrow(diagram, kPublishArrowId, line, mark);
@@ -134,7 +134,7 @@ void addDashboardUsers(TopologyDiagram &diagram, const CardGroup &group, const Q
                        const std::optional<Card> &loadBalancer)
 {
     const qreal x = rect.center().x();
-    QLineF line(x, rect.bottom(), x, rect.bottom() + kClientArrowLength);
+    QLineF line(x, rect.bottom(), x, rect.bottom() + kClientToClusterArrowLength);
     int port = group.httpsPort;
     if (loadBalancer) {
         QRectF cardRect({}, cardSize({*loadBalancer}, CardStyle::Full));
@@ -145,7 +145,7 @@ void addDashboardUsers(TopologyDiagram &diagram, const CardGroup &group, const Q
         addCard(diagram, *loadBalancer, CardStyle::Full, cardRect);
         addArrow(diagram, u"flow:balance"_s, line);
         addPortLabel(diagram, line, u"HTTPS"_s, port);
-        line.translate(0, kClientArrowLength + cardRect.height());
+        line.translate(0, kClientToClusterArrowLength + cardRect.height());
         port = kPublicHttpsPort;
     }
     addClientBox(diagram, u"client:users"_s, u"user"_s, Text::tr("Dashboard users"),
@@ -154,8 +154,8 @@ void addDashboardUsers(TopologyDiagram &diagram, const CardGroup &group, const Q
     addPortLabel(diagram, line, u"HTTPS"_s, port);
 }
 
-/// Adds the arrows between the receivers and the event store. Receivers with further roles also
-/// read from the store.
+/// Draws the arrow from the receivers to the event store. If the receivers also have other roles,
+/// they read from the store too, so an arrow in the opposite direction is added.
 void addReceiverArrows(TopologyDiagram &diagram, const ClusterGroups &groups,
                        const DiagramGroupLayout &arrangement, const TopologyState &state)
 {
@@ -262,7 +262,7 @@ TopologyDiagram layoutTopology(const ClusterPlan &plan, const ProductProfile *pr
     // left edge of the event store.
     const QRectF bounds = boundsOfShapes(diagram);
     const qreal firstCardX =
-        std::max(bounds.left() + kSideTitleWidth,
+        std::max(bounds.left() + kRowTitleColumnWidth,
                  arrangement.dashboards.isEmpty() ? 0 : arrangement.storeRect.left());
     addFullWidthGroup(diagram, groups.nodesWithoutRole, firstCardX);
     addFullWidthGroup(diagram, groups.sharedServices, firstCardX);

@@ -18,8 +18,9 @@ namespace das {
 
 struct ProductProfile;
 
-/// Returns the drawing of `plan` in `state`. The result depends on no font and no screen. `profile`
-/// is nullptr if the product is not supported; the ports are then left out.
+/// Lays out the cluster diagram for `plan`, with the statuses in `state`. The layout is independent
+/// of fonts and screens. If `profile` is nullptr (an unsupported product), the diagram shows no
+/// ports.
 TopologyDiagram layoutTopology(const ClusterPlan &plan, const ProductProfile *profile,
                                const TopologyState &state);
 

@@ -9,7 +9,8 @@ namespace das {
 
 namespace {
 
-QString findBoxForKey(const QString &where, const ClusterPlan &plan, const QStringList &nodeIds)
+QString findBoxIdForPlanSetting(const QString &where, const ClusterPlan &plan,
+                                const QStringList &nodeIds)
 {
     const QStringList keys = where.split(u'/');
     const QString key = keys.value(1);
@@ -60,8 +61,8 @@ QString eventStoreBox(const ClusterPlan &plan)
 
 QString boxIdForPlanKey(const QString &where, const ClusterPlan &plan)
 {
-    return findBoxForKey(where, plan,
-                         where.startsWith("nodes/"_L1) ? nodeBoxIds(plan) : QStringList());
+    return findBoxIdForPlanSetting(
+        where, plan, where.startsWith("nodes/"_L1) ? nodeBoxIds(plan) : QStringList());
 }
 
 QString quorumKey(const QString &host)
@@ -101,7 +102,7 @@ TopologyState topologyState(const ClusterPlan &plan, const QList<Issue> &issues)
     state.hints = int(std::ranges::count(issues, Severity::Hint, &Issue::severity));
     const QStringList nodeIds = nodeBoxIds(plan);
     for (const Issue &issue : issues) {
-        const QString box = findBoxForKey(issue.where, plan, nodeIds);
+        const QString box = findBoxIdForPlanSetting(issue.where, plan, nodeIds);
         if (box.isEmpty())
             continue;
         ElementState &element = state.elements[box];

@@ -11,8 +11,8 @@
 
 namespace das {
 
-/// The status of a card or an arrow in the drawing, shown as an icon and a colour. If several
-/// apply, the one that is listed last here is shown.
+/// The status of a box or an arrow in the cluster diagram, shown as an icon and a colour. The
+/// values are in order of increasing priority: if several apply, the highest is shown.
 enum class StatusMark : quint8 { None, Unknown, Busy, Passed, Warning, Error };
 
 /// A short label on the edge of a card, such as "Active".
@@ -21,11 +21,11 @@ struct Badge {
     bool isEmphasised = false;
 };
 
-/// The state of a node, a service, a ZooKeeper server or an arrow.
+/// The status that the cluster diagram shows for one node, service, ZooKeeper server or arrow.
 struct ElementState {
     StatusMark mark = StatusMark::None;
-    /// The status text on the card, such as "Running". If it is empty, the card shows a standard
-    /// text for the test result in `mark`.
+    /// The status text that the diagram shows, such as "Running". If it is empty, a default text
+    /// such as "Not tested" is derived from `mark`.
     QString status = {};
     QString issue = {}; ///< The message of the worst issue.
     QList<Badge> badges = {};
@@ -58,19 +58,20 @@ inline constexpr QLatin1StringView kPublishArrowId{"flow:publish"};
 inline constexpr QLatin1StringView kStoreArrowId{"flow:store"};
 inline constexpr QLatin1StringView kIndexArrowId{"flow:index"};
 
-/// Returns the ID of the card of a database connection. The first connection has kDatabaseCardId.
+/// Returns the ID of the diagram's box for the database server of `connection`. For the plan's
+/// first connection, the ID is kDatabaseCardId.
 QString databaseCardId(const ClusterPlan &plan, const QString &connection);
-/// Returns the ID of the card of the service that stores the events.
+/// Returns the ID of the diagram's box for the database or HBase server that stores the events.
 QString eventStoreBox(const ClusterPlan &plan);
 /// Returns the key of a ZooKeeper server in TopologyState::elements.
 QString quorumKey(const QString &host);
 
-/// Returns the IDs of the nodes' cards in plan order, such as "node:receiver1". The position is
-/// appended for a node whose name is empty or already taken.
+/// Returns the IDs of the nodes' boxes in the diagram, such as "node:receiver1", in plan order. If
+/// a node's name is empty or a duplicate, its position in the plan is appended to the ID.
 QStringList nodeBoxIds(const ClusterPlan &plan);
 
-/// Returns the ID of the card that shows the issues of the plan key `where`, or an empty string if
-/// the key concerns the whole cluster.
+/// Returns the ID of the diagram's box to which the plan setting `where`, such as "nodes/0/ip",
+/// belongs. Returns an empty string for a setting of the whole cluster.
 QString boxIdForPlanKey(const QString &where, const ClusterPlan &plan);
 
 /// Returns the drawing's state before any connection test. Nodes and services show their errors and

@@ -45,7 +45,7 @@ public:
         m_xml.setAutoFormattingIndent(1);
     }
 
-    void page(const TopologyDiagram &diagram, const SvgTitle &title);
+    void writePage(const TopologyDiagram &diagram, const SvgTitle &title);
     void writeFigure(const TopologyDiagram &diagram);
 
 private:
@@ -55,124 +55,125 @@ private:
     };
     using Attributes = QList<Attribute>;
 
-    void attributes(const Attributes &pairs)
+    void writeAttributes(const Attributes &pairs)
     {
         for (const auto &[name, value] : pairs)
             m_xml.writeAttribute(name, value);
     }
-    void element(QLatin1StringView name, const Attributes &pairs)
+    void writeEmptyElement(QLatin1StringView name, const Attributes &pairs)
     {
         m_xml.writeEmptyElement(name);
-        attributes(pairs);
+        writeAttributes(pairs);
     }
-    void rect(const QRectF &rect, const Attributes &pairs)
+    void writeRect(const QRectF &rect, const Attributes &pairs)
     {
-        element("rect"_L1, Attributes{{"x"_L1, svgNumber(rect.x())},
-                                      {"y"_L1, svgNumber(rect.y())},
-                                      {"width"_L1, svgNumber(rect.width())},
-                                      {"height"_L1, svgNumber(rect.height())}} +
-                               pairs);
+        writeEmptyElement("rect"_L1, Attributes{{"x"_L1, svgNumber(rect.x())},
+                                                {"y"_L1, svgNumber(rect.y())},
+                                                {"width"_L1, svgNumber(rect.width())},
+                                                {"height"_L1, svgNumber(rect.height())}} +
+                                         pairs);
     }
-    void begin(const QSizeF &size, const Attributes &pairs);
-    void drawing(const TopologyDiagram &diagram, const DiagramPage &page);
-    void box(const DiagramBox &box);
-    void arrow(const DiagramArrow &arrow);
-    void text(const DiagramText &text);
-    void icon(const DiagramIcon &icon);
-    const QByteArray &iconSource(const QString &name);
+    void writeSvgStartTag(const QSizeF &size, const Attributes &pairs);
+    void writeDiagram(const TopologyDiagram &diagram, const DiagramPage &page);
+    void writeBox(const DiagramBox &box);
+    void writeArrow(const DiagramArrow &arrow);
+    void writeText(const DiagramText &text);
+    void writeIcon(const DiagramIcon &icon);
+    const QByteArray &cachedIconSvg(const QString &name);
 
     QXmlStreamWriter m_xml;
     QHash<QString, QByteArray> m_iconSvgByName;
 };
 
-void SvgWriter::page(const TopologyDiagram &diagram, const SvgTitle &title)
+void SvgWriter::writePage(const TopologyDiagram &diagram, const SvgTitle &title)
 {
     m_xml.writeStartDocument();
-    begin(kDiagramPageSize, {{"width"_L1, u"297mm"_s}, {"height"_L1, u"210mm"_s}});
+    writeSvgStartTag(kDiagramPageSize, {{"width"_L1, u"297mm"_s}, {"height"_L1, u"210mm"_s}});
     m_xml.writeTextElement("title"_L1, toDrawableText(title.name));
     m_xml.writeTextElement("desc"_L1,
                            toDrawableText(title.summary) + u". "_s + diagram.description);
-    rect({0, 0, kDiagramPageSize.width(), kDiagramPageSize.height()},
-         {{"fill"_L1, colour(ColourRole::Canvas)}});
+    writeRect({0, 0, kDiagramPageSize.width(), kDiagramPageSize.height()},
+              {{"fill"_L1, colour(ColourRole::Canvas)}});
     const DiagramPage page = diagramPage(diagram, title);
     for (const DiagramText &shape : page.title)
-        text(shape);
-    drawing(diagram, page);
+        writeText(shape);
+    writeDiagram(diagram, page);
     m_xml.writeEndElement();
     m_xml.writeEndDocument();
 }
 
 void SvgWriter::writeFigure(const TopologyDiagram &diagram)
 {
-    begin(diagram.bounds.size(), {{"role"_L1, u"img"_s}});
+    writeSvgStartTag(diagram.bounds.size(), {{"role"_L1, u"img"_s}});
     m_xml.writeTextElement("title"_L1, diagram.description);
-    drawing(diagram, {{}, -diagram.bounds.topLeft(), 1});
+    writeDiagram(diagram, {{}, -diagram.bounds.topLeft(), 1});
     m_xml.writeEndElement();
 }
 
-void SvgWriter::begin(const QSizeF &size, const Attributes &pairs)
+void SvgWriter::writeSvgStartTag(const QSizeF &size, const Attributes &pairs)
 {
     m_xml.writeStartElement("svg"_L1);
-    attributes(Attributes{{"xmlns"_L1, u"http://www.w3.org/2000/svg"_s}, {"version"_L1, u"1.1"_s}} +
-               pairs +
-               Attributes{{"viewBox"_L1,
-                           u"0 0 %1 %2"_s.arg(svgNumber(size.width()), svgNumber(size.height()))},
-                          {"font-family"_L1, u"'Noto Sans', 'DejaVu Sans', sans-serif"_s}});
+    writeAttributes(
+        Attributes{{"xmlns"_L1, u"http://www.w3.org/2000/svg"_s}, {"version"_L1, u"1.1"_s}} +
+        pairs +
+        Attributes{
+            {"viewBox"_L1, u"0 0 %1 %2"_s.arg(svgNumber(size.width()), svgNumber(size.height()))},
+            {"font-family"_L1, u"'Noto Sans', 'DejaVu Sans', sans-serif"_s}});
 }
 
-void SvgWriter::drawing(const TopologyDiagram &diagram, const DiagramPage &page)
+void SvgWriter::writeDiagram(const TopologyDiagram &diagram, const DiagramPage &page)
 {
     m_xml.writeStartElement("g"_L1);
-    attributes({{"transform"_L1, u"translate(%1 %2) scale(%3)"_s.arg(
-                                     svgNumber(page.origin.x()), svgNumber(page.origin.y()),
-                                     QString::number(page.scale, 'f', 4))}});
+    writeAttributes({{"transform"_L1, u"translate(%1 %2) scale(%3)"_s.arg(
+                                          svgNumber(page.origin.x()), svgNumber(page.origin.y()),
+                                          QString::number(page.scale, 'f', 4))}});
     for (const DiagramBox &shape : diagram.boxes)
-        box(shape);
+        writeBox(shape);
     for (const DiagramArrow &shape : diagram.arrows)
-        arrow(shape);
+        writeArrow(shape);
     for (const DiagramText &shape : diagram.texts)
-        text(shape);
+        writeText(shape);
     for (const DiagramIcon &shape : diagram.icons)
-        icon(shape);
+        writeIcon(shape);
     m_xml.writeEndElement();
 }
 
-void SvgWriter::box(const DiagramBox &box)
+void SvgWriter::writeBox(const DiagramBox &box)
 {
     m_xml.writeStartElement("g"_L1);
     if (box.kind == BoxKind::Card)
         m_xml.writeTextElement("title"_L1, box.toolTip());
-    rect(box.rect, {{"rx"_L1, svgNumber(box.radius)},
-                    {"fill"_L1, colour(box.fill)},
-                    {"stroke"_L1, colour(box.edge)},
-                    {"stroke-width"_L1, svgNumber(box.edgeWidth)}});
+    writeRect(box.rect, {{"rx"_L1, svgNumber(box.radius)},
+                         {"fill"_L1, colour(box.fill)},
+                         {"stroke"_L1, colour(box.edge)},
+                         {"stroke-width"_L1, svgNumber(box.edgeWidth)}});
     m_xml.writeEndElement();
 }
 
-void SvgWriter::arrow(const DiagramArrow &arrow)
+void SvgWriter::writeArrow(const DiagramArrow &arrow)
 {
     const auto formatPoint = [](QPointF at) {
         return svgNumber(at.x()) + u',' + svgNumber(at.y());
     };
-    element("polyline"_L1,
-            {{"points"_L1, formatPoint(arrow.start) + u' ' + formatPoint(arrow.shaftEnd())},
-             {"stroke"_L1, colour(arrow.colour)},
-             {"stroke-width"_L1, svgNumber(arrow.width)}});
-    element("polygon"_L1,
-            {{"points"_L1, u"%1 %2 %3"_s.arg(formatPoint(arrow.head[0]), formatPoint(arrow.head[1]),
-                                             formatPoint(arrow.head[2]))},
-             {"fill"_L1, colour(arrow.colour)}});
+    writeEmptyElement("polyline"_L1, {{"points"_L1, formatPoint(arrow.start) + u' ' +
+                                                        formatPoint(arrow.shaftEnd())},
+                                      {"stroke"_L1, colour(arrow.colour)},
+                                      {"stroke-width"_L1, svgNumber(arrow.width)}});
+    writeEmptyElement("polygon"_L1, {{"points"_L1, u"%1 %2 %3"_s.arg(formatPoint(arrow.head[0]),
+                                                                     formatPoint(arrow.head[1]),
+                                                                     formatPoint(arrow.head[2]))},
+                                     {"fill"_L1, colour(arrow.colour)}});
 }
 
-void SvgWriter::text(const DiagramText &text)
+void SvgWriter::writeText(const DiagramText &text)
 {
     if (text.text.isEmpty())
         return;
     m_xml.writeStartElement("text"_L1);
-    attributes({{"x"_L1, svgNumber(text.baseline.x())},
-                {"y"_L1, svgNumber(text.baseline.y())},
-                {"font-size"_L1, svgNumber(text.style.pixelSize)},
-                {"fill"_L1, colour(text.style.colour)}});
+    writeAttributes({{"x"_L1, svgNumber(text.baseline.x())},
+                     {"y"_L1, svgNumber(text.baseline.y())},
+                     {"font-size"_L1, svgNumber(text.style.pixelSize)},
+                     {"fill"_L1, colour(text.style.colour)}});
     if (text.style.bold)
         m_xml.writeAttribute("font-weight"_L1, "600"_L1);
     if (text.anchor != TextAnchor::Left)
@@ -184,14 +185,14 @@ void SvgWriter::text(const DiagramText &text)
 
 /// Writes `icon` by copying the shapes from its SVG resource file. The two placeholder colours in
 /// that file are replaced with the diagram's colours.
-void SvgWriter::icon(const DiagramIcon &icon)
+void SvgWriter::writeIcon(const DiagramIcon &icon)
 {
     m_xml.writeStartElement("g"_L1);
-    attributes(
+    writeAttributes(
         {{"transform"_L1, u"translate(%1 %2) scale(%3)"_s.arg(
                               svgNumber(icon.rect.x()), svgNumber(icon.rect.y()),
                               QString::number(icon.rect.width() / kIconViewBoxSize, 'f', 4))}});
-    QXmlStreamReader source(iconSource(icon.name));
+    QXmlStreamReader source(cachedIconSvg(icon.name));
     source.readNextStartElement();
     for (int depth = 0; !source.atEnd();) {
         source.readNext();
@@ -213,7 +214,7 @@ void SvgWriter::icon(const DiagramIcon &icon)
     m_xml.writeEndElement();
 }
 
-const QByteArray &SvgWriter::iconSource(const QString &name)
+const QByteArray &SvgWriter::cachedIconSvg(const QString &name)
 {
     auto cachedIcon = m_iconSvgByName.find(name);
     if (cachedIcon == m_iconSvgByName.end()) {
@@ -230,7 +231,7 @@ const QByteArray &SvgWriter::iconSource(const QString &name)
 QByteArray topologySvg(const TopologyDiagram &diagram, const SvgTitle &title)
 {
     QByteArray bytes;
-    SvgWriter(bytes).page(diagram, title);
+    SvgWriter(bytes).writePage(diagram, title);
     return bytes;
 }
 
