@@ -328,7 +328,7 @@ void checkSpacesInDomain(const RuleInput &input, Issues &issues)
                     }});
 }
 
-void checkInvalidPublicName(const RuleInput &input, Issues &issues)
+void checkInvalidLoadBalancerName(const RuleInput &input, Issues &issues)
 {
     const auto isValid = [](const QString &name) {
         return isHostName(name) && !name.contains(u'_') && !isLoopback(name);
@@ -347,7 +347,7 @@ void checkInvalidPublicName(const RuleInput &input, Issues &issues)
                fix);
 }
 
-void checkPublicNameResolvesToNode(const RuleInput &input, Issues &issues)
+void checkLoadBalancerNamePointsToNode(const RuleInput &input, Issues &issues)
 {
     const ClusterPlan &plan = input.plan;
     const QString &name = plan.cluster.publicName;
@@ -384,9 +384,9 @@ void checkNegativeFailoverTime(const RuleInput &input, Issues &issues)
 /// default of WSO2's Carbon kernel (facts: clustering, heartbeat).
 void checkTooLongFailoverTime(const RuleInput &input, Issues &issues)
 {
-    constexpr int kCarbonFailoverSeconds = 600;
+    constexpr int kWso2DefaultFailoverSeconds = 600;
     const int seconds = input.plan.cluster.failoverSeconds;
-    if (input.plan.nodes.size() < 2 || (seconds != 0 && seconds < kCarbonFailoverSeconds))
+    if (input.plan.nodes.size() < 2 || (seconds != 0 && seconds < kWso2DefaultFailoverSeconds))
         return;
     issues.add(u"cluster/failoverSeconds"_s,
                seconds == 0 ? Text::tr("No failover time is set, and the default is ten minutes")
@@ -437,9 +437,9 @@ constexpr Rule kClusterRules[] = {
      "ports, port offset"},
     {"cluster.domain.empty", Severity::Error, checkMissingClusterDomain, "clustering, domain"},
     {"cluster.domain.blanks", Severity::Warning, checkSpacesInDomain, "clustering, domain"},
-    {"cluster.public-name.invalid", Severity::Error, checkInvalidPublicName,
+    {"cluster.public-name.invalid", Severity::Error, checkInvalidLoadBalancerName,
      "clients, public name"},
-    {"cluster.public-name.node", Severity::Warning, checkPublicNameResolvesToNode,
+    {"cluster.public-name.node", Severity::Warning, checkLoadBalancerNamePointsToNode,
      "clients, public name"},
     {"cluster.failover.invalid", Severity::Error, checkNegativeFailoverTime,
      "clustering, heartbeat"},

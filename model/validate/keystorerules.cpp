@@ -14,37 +14,37 @@ const QString kKeystoreSettingKey = u"security/keystore"_s;
 
 using KeystoreDefects = QList<KeystoreDefect>;
 /// A function that checks a keystore for one kind of problem.
-using DefectFinder = KeystoreDefects (*)(const RuleInput &input,
-                                         const KeystoreInspectionResult &inspectedKeystore);
+using KeystoreProblemFinder =
+    KeystoreDefects (*)(const RuleInput &input, const KeystoreInspectionResult &inspectedKeystore);
 
-QString createKeyPairInstruction()
+QString keyPairCreationAdvice()
 {
     if (const Result<QString> keytool = findKeytool(); !keytool)
         return Text::tr("%1. Then run `das-setup keys`").arg(keytool.error().message);
     return Text::tr("Run `das-setup keys` to create a key pair for this cluster");
 }
 
-QString defaultKeyConsequence()
+QString defaultKeyRiskText()
 {
     return Text::tr(
         "Anyone with a product pack could decrypt the traffic or impersonate a server.");
 }
 
-KeystoreDefects findStartupDefects(const RuleInput & /*input*/,
-                                   const KeystoreInspectionResult &inspectedKeystore)
+KeystoreDefects findKeystoreStartupProblems(const RuleInput & /*input*/,
+                                            const KeystoreInspectionResult &inspectedKeystore)
 {
     return keystoreDefects(inspectedKeystore);
 }
 
-KeystoreDefects findVaultDefects(const RuleInput &input,
-                                 const KeystoreInspectionResult &inspectedKeystore)
+KeystoreDefects findSecureVaultKeyProblems(const RuleInput &input,
+                                           const KeystoreInspectionResult &inspectedKeystore)
 {
     const std::optional<KeystoreDefect> defect = vaultKeyDefect(inspectedKeystore);
     return defect && input.plan.cluster.secureVault ? KeystoreDefects{*defect} : KeystoreDefects();
 }
 
-KeystoreDefects findFormatDefects(const RuleInput & /*input*/,
-                                  const KeystoreInspectionResult &inspectedKeystore)
+KeystoreDefects findKeystoreFormatProblems(const RuleInput & /*input*/,
+                                           const KeystoreInspectionResult &inspectedKeystore)
 {
     if (!inspectedKeystore.isPkcs12)
         return {};
@@ -55,8 +55,8 @@ KeystoreDefects findFormatDefects(const RuleInput & /*input*/,
          Text::tr("With this keystore in the plan, run `das-setup keys` to convert it to JKS")}};
 }
 
-KeystoreDefects findExpiryDefects(const RuleInput & /*input*/,
-                                  const KeystoreInspectionResult &inspectedKeystore)
+KeystoreDefects findCertificateExpiryProblems(const RuleInput & /*input*/,
+                                              const KeystoreInspectionResult &inspectedKeystore)
 {
     const QDateTime now = QDateTime::currentDateTimeUtc();
     if (!inspectedKeystore.certificate ||
@@ -71,8 +71,8 @@ KeystoreDefects findExpiryDefects(const RuleInput & /*input*/,
              renewalInstruction(*inspectedKeystore.certificate)}};
 }
 
-KeystoreDefects findMissingHostNameDefects(const RuleInput &input,
-                                           const KeystoreInspectionResult &inspectedKeystore)
+KeystoreDefects findMissingHostNameProblems(const RuleInput &input,
+                                            const KeystoreInspectionResult &inspectedKeystore)
 {
     const QStringList names =
         inspectedKeystore.certificate
@@ -101,12 +101,12 @@ KeystoreDefects findSkippedKeystoreChecks(const RuleInput & /*input*/,
                      : keytool.error().message}};
 }
 
-template <DefectFinder findDefects>
+template <KeystoreProblemFinder findProblems>
 void checkPlannedKeystore(const RuleInput &input, Issues &issues)
 {
     if (!hasKeystoreFile(input.plan) || !input.packs.keystore)
         return;
-    for (const KeystoreDefect &defect : findDefects(input, *input.packs.keystore))
+    for (const KeystoreDefect &defect : findProblems(input, *input.packs.keystore))
         issues.add(kKeystoreSettingKey, defect.message, defect.consequence, manualFix(defect.fix));
 }
 
@@ -114,7 +114,7 @@ void checkKeyPairIsCreated(const RuleInput &input, Issues &issues)
 {
     if (input.plan.security.keystore == kKeystoreToBeCreated)
         issues.add(kKeystoreSettingKey, Text::tr("The cluster's key pair is not created yet"), {},
-                   manualFix(createKeyPairInstruction()));
+                   manualFix(keyPairCreationAdvice()));
 }
 
 /// Returns the inspection result for the installation folder of the node at `index`. Returns
@@ -127,35 +127,35 @@ const PackInspectionResult *inspectedNodeFolder(const RuleInput &input, qsizetyp
     return isInspected ? &*home : nullptr;
 }
 
-/// Adds one issue for each keystore problem that `findDefects` finds in the installation folders,
-/// and names all affected nodes in it. Reports nothing if the plan has its own keystore, because
-/// that replaces the nodes' keystores.
+/// Runs `findProblems` on each node's installation folder, and adds one issue per keystore problem,
+/// listing the affected nodes. Does nothing if the plan names a keystore, because that keystore
+/// will replace those of the nodes.
 void addKeystoreIssuesForNodes(
     const RuleInput &input, Issues &issues,
-    const std::function<KeystoreDefects(const PackInspectionResult &)> &findDefects)
+    const std::function<KeystoreDefects(const PackInspectionResult &)> &findProblems)
 {
     if (!input.plan.security.keystore.isEmpty())
         return;
-    struct DefectWithAffectedNodes {
+    struct ProblemWithAffectedNodes {
         KeystoreDefect defect;
         qsizetype firstNodeIndex = 0;
         QStringList nodes = {};
     };
-    QList<DefectWithAffectedNodes> defectsWithNodes;
+    QList<ProblemWithAffectedNodes> problemsWithNodes;
     for (qsizetype i = 0; i < input.plan.nodes.size(); ++i) {
         const PackInspectionResult *home = inspectedNodeFolder(input, i);
         for (const KeystoreDefect &defect :
-             home == nullptr ? KeystoreDefects() : findDefects(*home)) {
-            auto matchingDefect = std::ranges::find_if(
-                defectsWithNodes, [&defect](const DefectWithAffectedNodes &candidate) {
+             home == nullptr ? KeystoreDefects() : findProblems(*home)) {
+            auto matchingProblem = std::ranges::find_if(
+                problemsWithNodes, [&defect](const ProblemWithAffectedNodes &candidate) {
                     return candidate.defect.message == defect.message;
                 });
-            if (matchingDefect == defectsWithNodes.end())
-                matchingDefect = defectsWithNodes.insert(matchingDefect, {defect, i});
-            matchingDefect->nodes.append(nodeLabel(input.plan, i));
+            if (matchingProblem == problemsWithNodes.end())
+                matchingProblem = problemsWithNodes.insert(matchingProblem, {defect, i});
+            matchingProblem->nodes.append(nodeLabel(input.plan, i));
         }
     }
-    for (const auto &[defect, firstNodeIndex, nodes] : std::as_const(defectsWithNodes))
+    for (const auto &[defect, firstNodeIndex, nodes] : std::as_const(problemsWithNodes))
         issues.add(nodePlanKey(firstNodeIndex, "home"_L1),
                    Text::tr("%1 (on %2)").arg(defect.message, joinFirstFewNames(nodes)),
                    defect.consequence, manualFix(defect.fix));
@@ -165,8 +165,8 @@ void checkInstalledKeystores(const RuleInput &input, Issues &issues)
 {
     addKeystoreIssuesForNodes(input, issues, [&input](const PackInspectionResult &home) {
         const InstalledKeystore &keystore = home.keystore;
-        KeystoreDefects defects =
-            keystoreDefects(keystore.inspection) + findFormatDefects(input, keystore.inspection);
+        KeystoreDefects defects = keystoreDefects(keystore.inspection) +
+                                  findKeystoreFormatProblems(input, keystore.inspection);
         if (keystore.inspection.isPkcs12 && !keystore.inspection.keyAliases && defects.size() == 1)
             defects.append({Text::tr("The contents of the keystore are not checked"),
                             Text::tr("Its password is in Secure Vault, or has stayed on the node."),
@@ -191,15 +191,16 @@ void checkInstalledKeystores(const RuleInput &input, Issues &issues)
 void checkInstalledVaultKeys(const RuleInput &input, Issues &issues)
 {
     addKeystoreIssuesForNodes(input, issues, [&input](const PackInspectionResult &home) {
-        return home.keystore.isVaultEncrypted ? KeystoreDefects()
-                                              : findVaultDefects(input, home.keystore.inspection);
+        return home.keystore.isVaultEncrypted
+                   ? KeystoreDefects()
+                   : findSecureVaultKeyProblems(input, home.keystore.inspection);
     });
 }
 
 void checkInstalledCertificates(const RuleInput &input, Issues &issues)
 {
     addKeystoreIssuesForNodes(input, issues, [&input](const PackInspectionResult &home) {
-        return findExpiryDefects(input, home.keystore.inspection);
+        return findCertificateExpiryProblems(input, home.keystore.inspection);
     });
 }
 
@@ -229,18 +230,18 @@ void checkDefaultPrivateKey(const RuleInput &input, Issues &issues)
 {
     const QString message = Text::tr("The nodes will have WSO2's default private key");
     if (input.plan.security.keystore.isEmpty() && installsDefaultKey(input))
-        issues.add(kKeystoreSettingKey, message, defaultKeyConsequence(),
-                   manualFix(createKeyPairInstruction()));
+        issues.add(kKeystoreSettingKey, message, defaultKeyRiskText(),
+                   manualFix(keyPairCreationAdvice()));
     if (hasKeystoreFile(input.plan) &&
         hasDefaultKey(input.packs.keystore.value_or(KeystoreInspectionResult())))
         issues.add(
-            kKeystoreSettingKey, message, defaultKeyConsequence(),
+            kKeystoreSettingKey, message, defaultKeyRiskText(),
             manualFix(Text::tr("Remove this keystore from the plan, and create a key pair")));
     addKeystoreIssuesForNodes(input, issues, [](const PackInspectionResult &home) {
         if (!hasDefaultKey(home.keystore.inspection))
             return KeystoreDefects();
         return KeystoreDefects{{Text::tr("The server still has WSO2's default private key"),
-                                defaultKeyConsequence(), createKeyPairInstruction()}};
+                                defaultKeyRiskText(), keyPairCreationAdvice()}};
     });
 }
 
@@ -251,21 +252,21 @@ void checkDefaultKeystorePassword(const RuleInput &input, Issues &issues)
             return KeystoreDefects();
         return KeystoreDefects{{Text::tr("The keystore still has the default password, wso2carbon"),
                                 Text::tr("Only the file permissions protect the key."),
-                                createKeyPairInstruction()}};
+                                keyPairCreationAdvice()}};
     });
 }
 
 constexpr Rule kKeystoreRules[] = {
     {"keystore.pending", Severity::Error, checkKeyPairIsCreated, "vault, keystore"},
-    {"keystore.unusable", Severity::Error, checkPlannedKeystore<findStartupDefects>,
+    {"keystore.unusable", Severity::Error, checkPlannedKeystore<findKeystoreStartupProblems>,
      "vault, own keystore"},
-    {"keystore.vault", Severity::Error, checkPlannedKeystore<findVaultDefects>,
+    {"keystore.vault", Severity::Error, checkPlannedKeystore<findSecureVaultKeyProblems>,
      "vault, key for the vault"},
-    {"keystore.format", Severity::Warning, checkPlannedKeystore<findFormatDefects>,
+    {"keystore.format", Severity::Warning, checkPlannedKeystore<findKeystoreFormatProblems>,
      "vault, own keystore"},
-    {"keystore.expiry", Severity::Warning, checkPlannedKeystore<findExpiryDefects>,
+    {"keystore.expiry", Severity::Warning, checkPlannedKeystore<findCertificateExpiryProblems>,
      "vault, keystore"},
-    {"keystore.names", Severity::Warning, checkPlannedKeystore<findMissingHostNameDefects>,
+    {"keystore.names", Severity::Warning, checkPlannedKeystore<findMissingHostNameProblems>,
      "vault, certificate names"},
     {"keystore.untested", Severity::Hint, checkPlannedKeystore<findSkippedKeystoreChecks>,
      "vault, own keystore"},

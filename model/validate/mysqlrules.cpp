@@ -222,8 +222,8 @@ QString urlOptionsWithoutPasswords(const DatabaseConnection &connection)
             options.append(match.captured());
     }
     const qsizetype removedCount = options.removeIf(isPasswordOption);
-    // withoutUrlPassword() also removes a password that follows the wrong separator for this server
-    // type, such as ";" in a MySQL URL.
+    // A password can still remain if the user typed the wrong separator before it, such as ";" in a
+    // MySQL URL. The call to withoutUrlPassword() below removes such a password.
     const QString remainingOptions =
         removedCount == 0 ? connection.urlOptions : options.join(isSqlServer ? u';' : u'&');
     return withoutUrlPassword(u'?' + remainingOptions).mid(1);
@@ -314,8 +314,8 @@ void checkMalformedUrlOptions(const ConnectionRuleContext &context)
 /// Reports the URL parameter rewriteBatchedStatements=true, because MySQL Connector/J 5.1 then
 /// fails to store events.
 ///
-/// WSO2 DAS loses all events, whereas the analytics add-ons lose only events above about 30 kB.
-/// Each case has its own rule: `forWideEventTables` is true for the add-ons.
+/// WSO2 DAS loses all events. Products with wide event tables, such as API Manager Analytics, lose
+/// only events above about 30 kB. `forWideEventTables` selects which of the two cases is checked.
 template <bool forWideEventTables>
 void checkRewriteBatchedStatements(const ConnectionRuleContext &context)
 {
@@ -392,9 +392,9 @@ const DatabaseType *serverTypeOfDriverClass(const ConnectionRuleContext &context
 void checkDriverClassMatchesServer(const ConnectionRuleContext &context)
 {
     const DatabaseType &connectionType = *context.connection.type;
-    // Skip the check if the plan's custom JDBC URLs name a different server type than the
-    // connection does. DAS Setup then ignores the connection's driver class and uses the default
-    // class for the URLs' type.
+    // Skip the check if the user has entered JDBC URLs for a different type of database server than
+    // the one selected. The configured driver class is then unused, because DAS Setup takes the
+    // default class for those URLs.
     if (driverTypeOf(context.input.plan, context.connection) != &connectionType)
         return;
     if (const DatabaseType *type = serverTypeOfDriverClass(context);

@@ -157,9 +157,9 @@ void checkUnusableNodeAddress(const ClusterPlan &plan, qsizetype index, Issues &
                    manualFix(Text::tr("Enter the node's own address")));
 }
 
-/// Reports a node whose address is a host name instead of an IP address. Host names are allowed if
-/// they are valid and all nodes use them, because Hazelcast rejects connections only in a cluster
-/// that mixes both forms (facts: clustering, addresses).
+/// Reports a node whose address is a host name instead of an IP address. As an exception, valid
+/// host names are accepted if all nodes use them. Hazelcast rejects connections only in a cluster
+/// that mixes names and IP addresses (facts: clustering, addresses).
 void checkNodeAddressIsIp(const ClusterPlan &plan, qsizetype index, Issues &issues)
 {
     const auto hasHostNameAsAddress = [](const NodePlan &node) {
@@ -214,9 +214,9 @@ void checkInvalidNodeHostNames(const ClusterPlan &plan, qsizetype index, Issues 
     reportInvalidHostName("managementHostName"_L1, plan.nodes[index].managementHostName);
 }
 
-/// Returns a fix that makes `name` the plan's public name (the host name of a load balancer).
-/// Dashboard nodes that had this host name get their IP address instead.
-Fix useAsPublicNameFix(const QString &name)
+/// Returns an automatic correction that stores `name` in the plan as the load balancer's host name.
+/// Dashboard nodes that used `name` as their own host name get their IP address instead.
+Fix useAsLoadBalancerNameFix(const QString &name)
 {
     return {Text::tr("Use %1 as the public name of a load balancer").arg(name),
             [name](ClusterPlan &plan) {
@@ -249,13 +249,13 @@ void checkDuplicateNodeHostNames(const RuleInput &input, Issues &issues)
                            .arg(nodeLabel(plan, earlierNodeIndex), nodeLabel(plan, index), name),
                        Text::tr("DAS Setup leaves this name out of the hosts files."),
                        couldBeLoadBalancerName
-                           ? useAsPublicNameFix(name)
+                           ? useAsLoadBalancerNameFix(name)
                            : manualFix(Text::tr("Keep it if it is the name of a load balancer. "
                                                 "Otherwise enter the node's own name")));
         });
 }
 
-void checkMissingHomePath(const ClusterPlan &plan, qsizetype index, Issues &issues)
+void checkMissingInstallationFolder(const ClusterPlan &plan, qsizetype index, Issues &issues)
 {
     if (plan.nodes[index].home.isEmpty())
         issues.add(nodePlanKey(index, "home"_L1),
@@ -264,7 +264,7 @@ void checkMissingHomePath(const ClusterPlan &plan, qsizetype index, Issues &issu
                    manualFix(Text::tr("Enter the folder that contains its product pack")));
 }
 
-void checkHomePathIsAbsolute(const ClusterPlan &plan, qsizetype index, Issues &issues)
+void checkInstallationFolderIsAbsolute(const ClusterPlan &plan, qsizetype index, Issues &issues)
 {
     const QString home = plan.nodes[index].home.trimmed();
     if (home.isEmpty() || isAbsolutePath(home))
@@ -280,7 +280,7 @@ void checkHomePathIsAbsolute(const ClusterPlan &plan, qsizetype index, Issues &i
 
 /// Reports whitespace in the path of the installation folder. WSO2's start script does not quote
 /// the path, so the server would not start.
-void checkSpacesInHomePath(const ClusterPlan &plan, qsizetype index, Issues &issues)
+void checkSpacesInInstallationFolder(const ClusterPlan &plan, qsizetype index, Issues &issues)
 {
     static const QRegularExpression whitespacePattern(u"\\s"_s);
     const QString home = plan.nodes[index].home.trimmed();
@@ -292,7 +292,7 @@ void checkSpacesInHomePath(const ClusterPlan &plan, qsizetype index, Issues &iss
                    manualFix(Text::tr("Unpack the product pack in a folder without spaces")));
 }
 
-void checkDuplicateHomePath(const ClusterPlan &plan, qsizetype index, Issues &issues)
+void checkDuplicateInstallationFolder(const ClusterPlan &plan, qsizetype index, Issues &issues)
 {
     const qsizetype conflictingNodeIndex =
         findEarlierConflictingNode(plan, index, [](const NodePlan &a, const NodePlan &b) {
@@ -415,20 +415,21 @@ void checkInvalidHeapSize(const ClusterPlan &plan, qsizetype index, Issues &issu
 /// node. The new node would lack the cluster's keystores, jars and custom settings.
 void checkMissingTemplateNode(const RuleInput &input, Issues &issues)
 {
-    const auto inspectedFolderOf = [&input](const NodePlan &node) {
+    const auto inspectionResultForNode = [&input](const NodePlan &node) {
         return input.packs.homes.value(node.snapshotOrHomePath());
     };
-    const QStringList userStoresOfPack =
+    const QStringList userStoresInProductPack =
         input.packs.source.value_or(PackInspectionResult()).customUserStores;
     QList<NodePlan> existingNodes = input.plan.nodes;
     existingNodes.removeIf([&](const NodePlan &node) {
-        const QStringList userStores = inspectedFolderOf(node).customUserStores;
-        return node.snapshot.isEmpty() && (userStores.isEmpty() || userStores == userStoresOfPack);
+        const QStringList userStores = inspectionResultForNode(node).customUserStores;
+        return node.snapshot.isEmpty() &&
+               (userStores.isEmpty() || userStores == userStoresInProductPack);
     });
     for (qsizetype i = 0; i < input.plan.nodes.size() && !existingNodes.isEmpty(); ++i) {
         const NodePlan &node = input.plan.nodes[i];
         if (!node.templateNodeId.isEmpty() || existingNodes.contains(node) ||
-            !inspectedFolderOf(node).editedFiles.isEmpty())
+            !inspectionResultForNode(node).editedFiles.isEmpty())
             continue;
         const auto nodeWithSameRoles =
             std::ranges::find(existingNodes, node.roles, &NodePlan::roles);
@@ -463,13 +464,13 @@ constexpr Rule kNodeRules[] = {
      "clustering, host names"},
     {"node.host-name.duplicate", Severity::Hint, checkDuplicateNodeHostNames,
      "clustering, host names"},
-    {"node.home.missing", Severity::Hint, checkEachNode<checkMissingHomePath>,
+    {"node.home.missing", Severity::Hint, checkEachNode<checkMissingInstallationFolder>,
      "launcher, installation folder"},
-    {"node.home.not-absolute", Severity::Error, checkEachNode<checkHomePathIsAbsolute>,
+    {"node.home.not-absolute", Severity::Error, checkEachNode<checkInstallationFolderIsAbsolute>,
      "launcher, installation folder"},
-    {"node.home.blank", Severity::Error, checkEachNode<checkSpacesInHomePath>,
+    {"node.home.blank", Severity::Error, checkEachNode<checkSpacesInInstallationFolder>,
      "launcher, installation folder"},
-    {"node.home.shared", Severity::Error, checkEachNode<checkDuplicateHomePath>,
+    {"node.home.shared", Severity::Error, checkEachNode<checkDuplicateInstallationFolder>,
      "launcher, process id"},
     {"node.heap-size.invalid", Severity::Error, checkEachNode<checkInvalidHeapSize>,
      "launcher, heap size"},
