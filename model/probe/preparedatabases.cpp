@@ -14,8 +14,8 @@ namespace {
 /// the pack cannot be read.
 Result<TableScriptsByPath> readTableScripts(const DeploymentInput &work)
 {
-    // `work.source` is the product pack. Without a pack, the nodes are already installed and their
-    // tables exist, so no SQL scripts are needed.
+    // If no product pack (the zip from WSO2) is given, the nodes are already installed. Their
+    // tables then exist, so no SQL scripts are needed.
     if (work.source.isEmpty())
         return {};
     const Result<std::unique_ptr<PackSource>> pack = openPackOfProduct(*work.profile, work.source);

@@ -54,7 +54,8 @@ struct ProbeReport {
     std::chrono::milliseconds duration{};
 };
 
-/// The status, message, advice and machine-readable details that one check produces.
+/// The outcome of one step of a connection test: its status, a message, advice for the user, and
+/// machine-readable details.
 struct CheckResult {
     ProbeStatus status = ProbeStatus::Passed;
     QString summary;
@@ -71,7 +72,7 @@ struct ProbeFault {
 template <typename T>
 using ProbeResult = tl::expected<T, ProbeFault>;
 
-/// Identifies one check that a ProbeTask performs.
+/// The ID and title of one step of a connection test, such as the sign-in.
 struct ProbeCheck {
     /// The untranslated ID of the check, such as "sign-in".
     QString id;
@@ -93,13 +94,14 @@ struct ProbeTask {
     QList<ProbeCheck> checks;
     /// The IP addresses that the plan assigns, keyed by host name.
     QMap<QString, QString> hosts;
-    /// The passwords that ProbeRun::redacted() masks.
+    /// The passwords that must be masked in the reports of this connection test.
     QStringList secrets;
     /// The function that performs the checks. It blocks until they are done or the task times out.
     std::function<void(ProbeRun &)> run;
 };
 
-/// The plan, product profile and passwords from which connection test tasks are created.
+/// The input of a connection test: the cluster plan, the description of its WSO2 product, and the
+/// passwords.
 struct ProbeInput {
     ClusterPlan plan;
     /// The profile of the plan's product, or nullptr if the product is unknown.

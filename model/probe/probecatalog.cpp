@@ -15,10 +15,10 @@ QList<ProbeTask> probeTasks(const ProbeInput &input, const QStringList &selected
     for (const Probe &probe : probeCatalog()) {
         // Selecting the HBase test also selects the ZooKeeper test, because the HBase servers are
         // found through ZooKeeper.
-        const bool isNeededByHBase =
+        const bool isZooKeeperProbeNeededByHBase =
             probe.name == "zookeeper"_L1 && selectedProbeNames.contains("hbase"_L1);
         if (selectedProbeNames.isEmpty() || selectedProbeNames.contains(probe.name) ||
-            isNeededByHBase)
+            isZooKeeperProbeNeededByHBase)
             tasks.append(probe.tasks(input));
     }
     return tasks;

@@ -26,8 +26,8 @@ ProbeScope databaseTestScope(const ProbeInput &input)
     scope.plan.databases = input.plan.databases;
     scope.plan.eventStore.kind = input.plan.eventStore.kind;
     scope.plan.eventStore.innoDb = input.plan.eventStore.innoDb;
-    // Copies only the node settings that affect the database test: the node's own database, and
-    // the node's roles, which determine the number of connections.
+    // Copy only those node settings that affect the database connection test. Besides the node's
+    // own database, these are its roles, because they determine how many connections it opens.
     for (const NodePlan &node : input.plan.nodes) {
         NodePlan nodeWithRelevantSettings;
         nodeWithRelevantSettings.id = node.id;
@@ -73,8 +73,8 @@ ProbeScope svnTestScope(const ProbeInput &input)
     return scope;
 }
 
-/// Returns the plan settings that affect the "hosts" connection test: the nodes' ports, and
-/// the installation folders, in which the test looks for running nodes.
+/// Returns the plan settings that affect the test for free ports on this computer. These are the
+/// nodes' ports and their installation folders, in which the test looks for running servers.
 ProbeScope hostsTestScope(const ProbeInput &input)
 {
     ProbeScope scope;

@@ -36,7 +36,7 @@ QString hostWithoutPort(const QString &target)
 struct TargetReports {
     QString probe;              ///< The name of the connection test, such as "zookeeper".
     QString target;             ///< The host name, with the port if the target is a server.
-    QList<ProbeReport> reports; ///< Never empty.
+    QList<ProbeReport> reports; ///< The result of each check. The list is never empty.
 };
 
 QList<TargetReports> groupByTarget(const QList<ProbeReport> &reports)
@@ -81,7 +81,7 @@ QString findServerVersion(const QList<ProbeReport> &reports)
 }
 
 /// Updates the status icon of a diagram element if the test result is worse than the one shown. A
-/// passed "hosts" test leaves the icon unchanged, because free ports say nothing about the server.
+/// passed test for free ports changes nothing, because it does not show that a server works.
 void applyReportToElement(ElementState &element, const ProbeReport &worstTargetReport)
 {
     const StatusMark mark = toDiagramMark(worstTargetReport.status);
@@ -167,8 +167,8 @@ TopologyState applyProbeReports(TopologyState state, const ClusterPlan &plan,
             continue;
         ElementState &element = state.elements[id];
         applyReportToElement(element, worstTargetReport);
-        // The "hosts" test checks only local ports, so it gives no information about a
-        // service's reachability or version.
+        // Skip the test named "hosts". It only looks for free ports on this computer, so it cannot
+        // tell whether a server is reachable or which version it has.
         if (target.probe == "hosts"_L1)
             continue;
         element.reachable = element.reachable && !isUnreachable(target.reports);

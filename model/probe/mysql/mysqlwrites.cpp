@@ -12,19 +12,19 @@ namespace das {
 
 namespace {
 
-constexpr unsigned kStatementLogError = 1665;
-constexpr unsigned kGroupReplicationError = 3098;
+constexpr unsigned kStatementBinlogErrorCode = 1665;
+constexpr unsigned kGroupReplicationErrorCode = 3098;
 
 /// Returns whether MySQL (3750) or MariaDB (1173) has refused to create a table without a key.
-bool isMissingKeyError(unsigned code)
+bool isMissingPrimaryKeyError(unsigned code)
 {
     return code == 3750 || code == 1173;
 }
 
-/// Returns true if the MySQL error `code` does not show whether the server would accept writes from
-/// the nodes: the table is locked, for example by a backup (1205), or the user lacks a privilege
-/// (1044, 1142). checkPrivileges() reports missing privileges separately.
-bool isInconclusiveError(unsigned code)
+/// Returns true if a test write failed for a reason that says nothing about the server's
+/// configuration. MySQL error 1205 means a locked table, for example during a backup. Errors 1044
+/// and 1142 mean a missing privilege, which checkPrivileges() reports.
+bool isLockOrPrivilegeError(unsigned code)
 {
     return code == 1205 || code == 1044 || code == 1142;
 }
@@ -47,8 +47,8 @@ QStringList testWriteStatements(const ProbeInput &input, const MySqlServer &serv
     const QString table = (server.tablesWithoutPrimaryKey + server.tablesWithPrimaryKey).value(0);
     if (!table.isEmpty())
         return {u"START TRANSACTION"_s, u"DELETE FROM %1 WHERE 1 = 0"_s.arg(table)};
-    // Skip the test write with binlog_format=STATEMENT. The write is known to fail there, and the
-    // temporary table would be replicated.
+    // Skip the test write if the server uses binlog_format=STATEMENT. MySQL would refuse the write
+    // at the isolation level READ COMMITTED, and would replicate the temporary test table.
     if (usesStatementBasedBinlog(server))
         return {};
     for (const PlannedDatabase &database : plannedDatabases(input.plan)) {
@@ -60,9 +60,10 @@ QStringList testWriteStatements(const ProbeInput &input, const MySqlServer &serv
     return {};
 }
 
-/// Returns whether the record stores on this server ask for MyISAM tables. In DAS 3.0.x all stores
-/// do, and in later versions one store for events does (facts: databases, kinds of table).
-bool storesRequestMyIsam(const ProbeInput &input)
+/// Returns whether DAS will try to create MyISAM tables on this server. DAS 3.0.x uses MyISAM for
+/// all analytics data, and later versions only for one event store
+/// (facts: databases, kinds of table).
+bool productCreatesMyIsamTables(const ProbeInput &input)
 {
     const bool onlyEventStoreUsesMyIsam =
         productProfileOrDefault(input).traits.hasWriteOptimizedStore;
@@ -84,7 +85,7 @@ bool isMyIsamDisabled(const MySqlServer &server)
 
 /// Returns whether the server creates an InnoDB table when it is asked for a MyISAM table. MySQL
 /// 5.7 never does (facts: databases, kinds of table).
-bool replacesMyIsam(const MySqlServer &server)
+bool substitutesInnoDbForMyIsam(const MySqlServer &server)
 {
     return isMyIsamDisabled(server) &&
            (server.version.isMariaDb || server.version.isMySqlAtLeast(8, 0)) &&
@@ -93,7 +94,7 @@ bool replacesMyIsam(const MySqlServer &server)
 
 QList<CheckResult> findNewMyIsamTableIssues(const ProbeInput &input, const MySqlServer &server)
 {
-    if (!storesRequestMyIsam(input) || replacesMyIsam(server))
+    if (!productCreatesMyIsamTables(input) || substitutesInnoDbForMyIsam(server))
         return {};
     const auto issue = [](ProbeStatus status, const QString &summary) {
         return QList<CheckResult>{{status,
@@ -127,7 +128,7 @@ QList<CheckResult> findExistingTableIssues(const MySqlServer &server)
                  .arg(abbreviatedList(server.myIsamTables)),
              Text::tr("Run this for each of these tables: %1")
                  .arg(u"ALTER TABLE %1 ENGINE=InnoDB"_s.arg(server.myIsamTables.first()))});
-    if (server.testWrite.errorCode == kGroupReplicationError &&
+    if (server.testWrite.errorCode == kGroupReplicationErrorCode &&
         !server.tablesWithoutPrimaryKey.isEmpty())
         issues.append(
             {ProbeStatus::Failed,
@@ -141,8 +142,10 @@ QList<CheckResult> findExistingTableIssues(const MySqlServer &server)
     return issues;
 }
 
-/// Reports that the product's script cannot create usable tables (facts: databases, primary keys).
-QList<CheckResult> findNewKeylessTableIssues(const ProbeInput &input, const MySqlServer &server)
+/// Returns an issue if the server requires primary keys and the product's tables are yet to be
+/// created. WSO2's SQL script creates some tables without one (facts: databases, primary keys).
+QList<CheckResult> findPrimaryKeyRequirementIssues(const ProbeInput &input,
+                                                   const MySqlServer &server)
 {
     QStringList emptyDatabases;
     for (const PlannedDatabase &database : plannedDatabases(input.plan)) {
@@ -151,7 +154,7 @@ QList<CheckResult> findNewKeylessTableIssues(const ProbeInput &input, const MySq
             emptyDatabases.append(database.name);
     }
     if (emptyDatabases.isEmpty() || server.isVariableOn(u"sql_generate_invisible_primary_key"_s) ||
-        !(server.requiresPrimaryKeys() || isMissingKeyError(server.testWrite.errorCode)))
+        !(server.requiresPrimaryKeys() || isMissingPrimaryKeyError(server.testWrite.errorCode)))
         return {};
     const QString summary =
         server.usesGroupReplication()
@@ -174,17 +177,17 @@ QList<CheckResult> findNewKeylessTableIssues(const ProbeInput &input, const MySq
 QList<CheckResult> findTestWriteIssues(const MySqlServer &server)
 {
     const MySqlTestWriteResult &write = server.testWrite;
-    if (write.errorCode == kStatementLogError || usesStatementBasedBinlog(server))
+    if (write.errorCode == kStatementBinlogErrorCode || usesStatementBasedBinlog(server))
         return {
             {ProbeStatus::Failed,
              Text::tr("binlog_format is STATEMENT, so the server refuses writes at the isolation "
                       "level READ COMMITTED, and the nodes cannot start"),
              Text::tr("Set binlog_format to ROW or MIXED in my.cnf, and restart the server")}};
-    const bool isCausedByMissingPrimaryKey =
-        isMissingKeyError(write.errorCode) ||
-        (write.errorCode == kGroupReplicationError && !server.tablesWithoutPrimaryKey.isEmpty());
+    const bool isCausedByMissingPrimaryKey = isMissingPrimaryKeyError(write.errorCode) ||
+                                             (write.errorCode == kGroupReplicationErrorCode &&
+                                              !server.tablesWithoutPrimaryKey.isEmpty());
     if (write.fault.summary.isEmpty() || isCausedByMissingPrimaryKey ||
-        isInconclusiveError(write.errorCode))
+        isLockOrPrivilegeError(write.errorCode))
         return {};
     return {{ProbeStatus::Failed, Text::tr("A test write failed: %1").arg(write.fault.summary),
              write.fault.hint}};
@@ -216,7 +219,7 @@ QList<CheckResult> findWriteIssues(const ProbeInput &input, const MySqlServer &s
 {
     QList<CheckResult> issues =
         findTestWriteIssues(server) + findNewMyIsamTableIssues(input, server) +
-        findNewKeylessTableIssues(input, server) + findExistingTableIssues(server);
+        findPrimaryKeyRequirementIssues(input, server) + findExistingTableIssues(server);
     if (isGaleraMember(server))
         issues.append(
             {ProbeStatus::Warned,

@@ -10,7 +10,8 @@ namespace das {
 
 class MySqlSession;
 
-/// Writes at the isolation level READ COMMITTED, as Carbon does, and rolls the write back.
+/// Tests whether the MySQL server accepts a write, and rolls the write back. The test uses the
+/// isolation level READ COMMITTED, as WSO2 servers do.
 ///
 /// If the product's tables exist, the write is a DELETE that matches no row, preferably in a table
 /// without a primary key. Otherwise it inserts a row into a temporary table without a primary key.

@@ -11,9 +11,9 @@ namespace {
 
 /// Emulates CREATE DATABASE IF NOT EXISTS, which PostgreSQL lacks. The returned query yields a
 /// CREATE DATABASE statement if the database is missing, and no rows otherwise.
-QString missingDatabaseStatementQuery(const DatabaseConnection &server,
-                                      const QList<PlannedDatasource> &datasources,
-                                      const QString &database)
+QString createDatabaseIfMissingQuery(const DatabaseConnection &server,
+                                     const QList<PlannedDatasource> &datasources,
+                                     const QString &database)
 {
     DatabaseConnection ownerConnection = server;
     // Clear the JDBC URL parameters before generating the CREATE DATABASE statement. With the
@@ -38,7 +38,7 @@ Result<SqlSessionResult> runPostgresSession(const ProbeRun &run, const DatabaseC
     if (!reply->hasDriver)
         return fail(missingPostgresDriverHint());
     SqlSessionResult sessionResult = reply->sessionResults.first();
-    if (const auto fault = postgresSessionFault(run, server, session, sessionResult))
+    if (const auto fault = findPostgresSessionError(run, server, session, sessionResult))
         sessionResult.error = failWithFault(*fault).value().message;
     return sessionResult;
 }
@@ -68,8 +68,7 @@ Result<> createPostgresDatabases(ProbeRun &run, const ProbeInput &input,
                        {},
                        handshake->fallbackDatabase};
     for (const PlannedDatabase &database : databasesInPlan)
-        session.statements.append(
-            missingDatabaseStatementQuery(server, datasources, database.name));
+        session.statements.append(createDatabaseIfMissingQuery(server, datasources, database.name));
     const Result<SqlSessionResult> statementQueryResult =
         runPostgresSession(run, server, *handshake, session).and_then(failOnSqlError);
     if (!statementQueryResult)

@@ -64,12 +64,12 @@ struct SignInAttempts {
     bool needsScram = false;
 };
 
-/// Performs a handshake for each database user to find out the required authentication method.
-/// Stores the methods in `handshakeOfAllUsers`. The main user's handshake is reused, not repeated.
+/// Asks the server which authentication method each database user needs, and stores the answers in
+/// `combinedHandshake`. Returns the sessions with which the users can then sign in.
 SignInAttempts prepareSignInAttempts(ProbeRun &run, const ProbeInput &input,
                                      const PostgresHandshakeResult &mainUserHandshake,
                                      const QList<PlannedDatasource> &datasources,
-                                     PostgresHandshake &handshakeOfAllUsers)
+                                     PostgresHandshake &combinedHandshake)
 {
     SignInAttempts signInAttempts;
     QStringList attemptedUsers;
@@ -81,7 +81,7 @@ SignInAttempts prepareSignInAttempts(ProbeRun &run, const ProbeInput &input,
         signInAttempts.sessions.append({handshake->database, user, password,
                                         buildServerInfoQueries(datasources),
                                         handshake->fallbackDatabase});
-        handshakeOfAllUsers.authMethodByUser.insert(handshake->authMethodByUser);
+        combinedHandshake.authMethodByUser.insert(handshake->authMethodByUser);
         signInAttempts.needsScram = signInAttempts.needsScram ||
                                     handshake->greeting.authMethod == PostgresAuthMethod::Scram;
     };
@@ -110,7 +110,7 @@ bool signIn(ProbeRun &run, const ProbeInput &input, const PostgresHandshake &han
     for (qsizetype i = 0; i < signInAttempts.sessions.size(); ++i) {
         const SqlSession &session = signInAttempts.sessions[i];
         if (const auto fault =
-                postgresSessionFault(run, connection, session, reply->sessionResults[i]))
+                findPostgresSessionError(run, connection, session, reply->sessionResults[i]))
             signInAttempts.failures.append(*fault);
         else
             parseServerInfo(server, session.user, reply->sessionResults[i]);
@@ -151,7 +151,7 @@ void inspectDatasources(ProbeRun &run, const ProbeInput &input, const PostgresHa
             reply ? reply->sessionResults[i] : SqlSessionResult{{}, reply.error().text(), {}};
         datasourcesToInspect[i]->inspectedSchema = parseSchemaInfo(sessionResult);
         datasourcesToInspect[i]->fault =
-            postgresSessionFault(run, input.plan.connection(), sessions[i], sessionResult)
+            findPostgresSessionError(run, input.plan.connection(), sessions[i], sessionResult)
                 .value_or(ProbeFault());
     }
 }
@@ -177,8 +177,9 @@ CheckResult testDriver(ProbeRun &run, const ProbeInput &input, const PostgresHan
         result = combineIssues({*refusal}, {}, {}, result.facts);
     if (result.status == ProbeStatus::Failed)
         return result;
-    // Without TLS, the JDBC driver connects through the relay, which keeps the server from
-    // obtaining the password by requesting a weaker authentication method.
+    // On an unencrypted connection, a malicious server could obtain the password by requesting a
+    // weaker authentication method. The JDBC driver therefore connects through a local proxy (the
+    // relay) that blocks such requests.
     const std::unique_ptr<Relay> relay =
         handshake.tlsVersion.isEmpty() ? startPostgresRelay(handshake, input.plan.connection().port)
                                        : nullptr;
@@ -186,9 +187,9 @@ CheckResult testDriver(ProbeRun &run, const ProbeInput &input, const PostgresHan
     std::optional<CheckResult> jdbcResult =
         testWithJdbcDriver(run, input, missingDatabaseNames, relayPort);
     if (!jdbcResult) {
-        // None of the planned databases exists yet, so try the JDBC driver on the database of the
-        // handshake (usually "postgres"). A failure is reported, but a success is ignored, because
-        // it does not prove that the driver can connect to the planned databases.
+        // None of the planned databases exists yet, so test the JDBC driver on the default database
+        // (usually "postgres"). Only a failure is reported, because a success would not prove that
+        // the driver can connect to the planned databases.
         jdbcResult =
             testWithJdbcDriver(run, withOnlyDatabase(input, handshake.database), {}, relayPort);
         if (jdbcResult && jdbcResult->status != ProbeStatus::Failed)
@@ -222,7 +223,7 @@ void testPostgres(ProbeRun &run, const ProbeInput &input)
         reportResult(run, u"databases"_s, databasesResult);
         reportResult(run, u"rights"_s, checkPrivileges(server));
         reportResult(run, u"encoding"_s, checkCharacterSets(server));
-        performPostgresTrials(run, input, handshake, server);
+        testWritesAndPreparedStatements(run, input, handshake, server);
         reportResult(run, u"settings"_s, checkServerSettings(input, server));
         reportResult(run, u"connections"_s, checkConnectionLimits(input, server));
     }

@@ -54,14 +54,15 @@ Result<SqlReply> runPostgresSessions(const ProbeRun &run, const DatabaseConnecti
                                 u"gssencmode=disable;sslmode=disable"_s, sessions});
 }
 
-std::optional<ProbeFault> postgresSessionFault(const ProbeRun &run,
-                                               const DatabaseConnection &server,
-                                               const SqlSession &session,
-                                               const SqlSessionResult &sessionResult)
+std::optional<ProbeFault> findPostgresSessionError(const ProbeRun &run,
+                                                   const DatabaseConnection &server,
+                                                   const SqlSession &session,
+                                                   const SqlSessionResult &sessionResult)
 {
     if (!sessionResult.error.isEmpty())
-        return postgresFault(run.redacted(stripLibpqErrorPrefix(sessionResult.error)),
-                             sessionResult.code, {session.user, databaseHostAndPort(server)});
+        return describePostgresError(run.redacted(stripLibpqErrorPrefix(sessionResult.error)),
+                                     sessionResult.code,
+                                     {session.user, databaseHostAndPort(server)});
     if (sessionResult.rowsPerStatement.size() ==
         session.statements.size() + (session.triesPreparedStatement ? 1 : 0))
         return std::nullopt;

@@ -8,7 +8,7 @@
 
 namespace das {
 
-/// Returns the advice for a computer without the Qt SQL driver for PostgreSQL.
+/// Returns the hint that the user sees if Qt's SQL driver for PostgreSQL is not installed.
 QString missingPostgresDriverHint();
 
 /// Runs SQL sessions on a PostgreSQL server through a local TCP relay (see startPostgresRelay()).
@@ -17,11 +17,12 @@ Result<SqlReply> runPostgresSessions(const ProbeRun &run, const DatabaseConnecti
                                      const PostgresHandshake &handshake,
                                      const QList<SqlSession> &sessions);
 
-/// Returns the reason why a session did not complete, or std::nullopt if all its statements ran.
-std::optional<ProbeFault> postgresSessionFault(const ProbeRun &run,
-                                               const DatabaseConnection &server,
-                                               const SqlSession &session,
-                                               const SqlSessionResult &sessionResult);
+/// Returns the error of an SQL session that failed or timed out, or std::nullopt if all of its
+/// statements ran.
+std::optional<ProbeFault> findPostgresSessionError(const ProbeRun &run,
+                                                   const DatabaseConnection &server,
+                                                   const SqlSession &session,
+                                                   const SqlSessionResult &sessionResult);
 
 /// Returns the queries for the server settings, the current user and the databases of
 /// `datasources`.

@@ -153,16 +153,17 @@ QByteArray PostgresAuthDowngradeGuard::blockMessageIfDowngrade(const QByteArray 
     const int authCode = readInt32(serverMessage, kPostgresHeaderSize);
     if (authCode == kAuthOkCode)
         m_state = State::SignedIn;
-    // The server must not request a weaker method than in the first handshake; weaker methods have
-    // lower codes. If it requested no password then, it may now request only SCRAM, the strongest.
+    // Block a password request that is weaker than the one on the first connection to this server.
+    // Weaker methods have lower codes. If the first connection needed no password, allow only
+    // SCRAM, the strongest method.
     if (isPasswordRequest(authCode) &&
         authCode < (isPasswordRequest(int(m_initialAuthMethod)) ? int(m_initialAuthMethod)
                                                                 : kAuthScramCode)) {
         m_state = State::DowngradeBlocked;
         return {};
     }
-    // The server's list of SCRAM mechanisms is replaced by plain SCRAM-SHA-256. The variant with
-    // channel binding needs TLS, which the client does not use to connect to the relay.
+    // Offer the client only plain SCRAM-SHA-256. The server may also offer SCRAM with channel
+    // binding, but that needs TLS, and the client's connection to this proxy is unencrypted.
     return authCode == kAuthScramCode
                ? postgresMessage('R', serverMessage.sliced(kPostgresHeaderSize, 4) +
                                           "SCRAM-SHA-256\0\0"_ba)

@@ -23,18 +23,18 @@ QString quotedName(const QString &name)
 
 /// Returns an error if the datasource's user cannot create or use the tables. Returns an empty
 /// ProbeFault if the user has sufficient privileges.
-ProbeFault findPrivilegeFault(const PostgresDatasource &datasource)
+ProbeFault findMissingPrivilegeError(const PostgresDatasource &datasource)
 {
     if (!datasource.inspectedSchema)
         return datasource.fault;
     const PostgresSchema &schema = *datasource.inspectedSchema;
-    const QString runAsOwnerHintPrefix =
+    const QString runAsDatabaseOwnerAdvice =
         Text::tr("As the owner of the database %1: ").arg(datasource.database);
     if (!schema.exists)
         return {Text::tr("%1 has no schema %2 for %3")
                     .arg(datasource.database, schema.name.isEmpty() ? u"public"_s : schema.name,
                          datasource.user),
-                runAsOwnerHintPrefix +
+                runAsDatabaseOwnerAdvice +
                     u"CREATE SCHEMA %1 AUTHORIZATION %2"_s.arg(
                         quotedName(schema.name.isEmpty() ? datasource.user : schema.name),
                         quotedName(datasource.user))};
@@ -43,15 +43,17 @@ ProbeFault findPrivilegeFault(const PostgresDatasource &datasource)
     const bool mustCreateTables = schema.tableCount == 0 || !areTablesCreatedByScript;
     if (mustCreateTables && !schema.canCreateTables)
         return {Text::tr("%1 cannot create tables in %2").arg(datasource.user, datasource.database),
-                runAsOwnerHintPrefix + u"GRANT ALL ON SCHEMA %1 TO %2"_s.arg(
-                                           quotedName(schema.name), quotedName(datasource.user))};
+                runAsDatabaseOwnerAdvice +
+                    u"GRANT ALL ON SCHEMA %1 TO %2"_s.arg(quotedName(schema.name),
+                                                          quotedName(datasource.user))};
     if (schema.inaccessibleTableCount > 0)
         return {Text::tr("%1 cannot read and write %2 of the %3 tables in %4")
                     .arg(datasource.user, localizedNumber(schema.inaccessibleTableCount),
                          localizedNumber(schema.tableCount), datasource.database),
-                runAsOwnerHintPrefix + u"GRANT ALL ON ALL TABLES IN SCHEMA %1 TO %2; "
-                                       "GRANT ALL ON ALL SEQUENCES IN SCHEMA %1 TO %2"_s.arg(
-                                           quotedName(schema.name), quotedName(datasource.user))};
+                runAsDatabaseOwnerAdvice +
+                    u"GRANT ALL ON ALL TABLES IN SCHEMA %1 TO %2; "
+                    "GRANT ALL ON ALL SEQUENCES IN SCHEMA %1 TO %2"_s.arg(
+                        quotedName(schema.name), quotedName(datasource.user))};
     return {};
 }
 
@@ -89,27 +91,29 @@ CheckResult checkPrivileges(const PostgresServer &server)
 {
     if (server.databases.isEmpty())
         return {ProbeStatus::Skipped, Text::tr("Requires the databases")};
-    // Only the first fault is described in full. The other databases are listed by name.
-    ProbeFault firstPrivilegeFault;
-    QStringList databasesWithFaults;
+    // The report describes the missing privileges of the first affected database in full, and only
+    // names the other affected databases.
+    ProbeFault firstPrivilegeError;
+    QStringList databasesLackingPrivileges;
     for (const PostgresDatasource &datasource : server.datasources) {
         if (!server.databases.contains(datasource.database))
             continue;
-        const ProbeFault fault = findPrivilegeFault(datasource);
+        const ProbeFault fault = findMissingPrivilegeError(datasource);
         if (fault.summary.isEmpty())
             continue;
-        if (databasesWithFaults.isEmpty())
-            firstPrivilegeFault = fault;
-        if (!databasesWithFaults.contains(datasource.database))
-            databasesWithFaults.append(datasource.database);
+        if (databasesLackingPrivileges.isEmpty())
+            firstPrivilegeError = fault;
+        if (!databasesLackingPrivileges.contains(datasource.database))
+            databasesLackingPrivileges.append(datasource.database);
     }
-    const QJsonObject facts{{u"databases"_s, QJsonArray::fromStringList(databasesWithFaults)}};
-    if (databasesWithFaults.size() > 1)
-        firstPrivilegeFault.summary +=
-            u"; "_s +
-            Text::tr("similar problems with %1").arg(abbreviatedList(databasesWithFaults.mid(1)));
-    if (!databasesWithFaults.isEmpty())
-        return {ProbeStatus::Failed, firstPrivilegeFault.summary, firstPrivilegeFault.hint, facts};
+    const QJsonObject facts{
+        {u"databases"_s, QJsonArray::fromStringList(databasesLackingPrivileges)}};
+    if (databasesLackingPrivileges.size() > 1)
+        firstPrivilegeError.summary +=
+            u"; "_s + Text::tr("similar problems with %1")
+                          .arg(abbreviatedList(databasesLackingPrivileges.mid(1)));
+    if (!databasesLackingPrivileges.isEmpty())
+        return {ProbeStatus::Failed, firstPrivilegeError.summary, firstPrivilegeError.hint, facts};
     return {ProbeStatus::Passed,
             Text::tr("%1 has all privileges on every database")
                 .arg(abbreviatedList(server.users.keys())),
@@ -198,8 +202,8 @@ CheckResult checkConnectionLimits(const ProbeInput &input, const PostgresServer 
     QMap<QString, int> poolCountByDatabase;
     QSet<QString> countedDatasourcePurposes;
     for (const PostgresDatasource &datasource : server.datasources) {
-        // Each node connects only to its own local registry, so all datasources with the purpose
-        // "local" together count as one connection pool per node.
+        // Count the connection pools of a single node. Every node has its own local registry
+        // database and connects to no other node's, so only one of those databases is counted.
         if (countedDatasourcePurposes.contains(datasource.purpose))
             continue;
         countedDatasourcePurposes.insert(datasource.purpose);

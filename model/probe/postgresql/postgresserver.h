@@ -22,9 +22,9 @@ struct PostgresSchema {
     int tableCount = 0;
     /// The number of tables in the schema that the user cannot both read and write.
     int inaccessibleTableCount = 0;
-    /// The names of a few of the product's registry and user tables, on which the connection test
-    /// tries a write. Tables without a primary key are listed first.
-    QStringList sampleTables = {};
+    /// The names of a few WSO2 tables in the schema, which are used to test write access. Tables
+    /// without a primary key are listed first.
+    QStringList tablesForWriteTest = {};
 };
 
 /// A datasource of the plan, together with what the test found in its PostgreSQL database.
@@ -66,7 +66,7 @@ struct PostgresServer {
     /// names differ from the plan only in letter case.
     QMap<QString, PostgresDatabase> databases;
     QList<PostgresDatasource> datasources;
-    /// The issues that the test write and the prepared statement test have found.
+    /// The problems that were found by testing a write and a prepared statement on this server.
     QList<CheckResult> writeTestIssues;
     bool hasAcceptedWrite = false;
 };
@@ -79,8 +79,8 @@ CheckResult checkPrivileges(const PostgresServer &server);
 /// Checks that the databases with the product's user and registry tables are encoded in UTF8, so
 /// that they can store any user name.
 CheckResult checkCharacterSets(const PostgresServer &server);
-/// Checks that the server is writable, that the test write and the prepared statement test have
-/// passed, and that its version supports the SQL of the product.
+/// Checks that the server accepts writes and prepared statements, and that its version supports the
+/// SQL that the WSO2 product uses.
 CheckResult checkServerSettings(const ProbeInput &input, const PostgresServer &server);
 /// Checks that the connection limits of the server, the users and the databases are high enough for
 /// the connection pools of all nodes.

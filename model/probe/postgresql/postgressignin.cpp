@@ -108,14 +108,15 @@ const QList<KnownDatabaseError<QLatin1StringView>> &knownPostgresErrors()
     return errors;
 }
 
-tl::unexpected<PostgresFault> handshakeFailure(const QString &check, const ProbeFault &fault)
+tl::unexpected<PostgresHandshakeError> handshakeFailure(const QString &check,
+                                                        const ProbeFault &fault)
 {
-    return tl::unexpected(PostgresFault{check, fault});
+    return tl::unexpected(PostgresHandshakeError{check, fault});
 }
 
-tl::unexpected<PostgresFault> notPostgresError(ProbeSocket &socket,
-                                               const DatabaseConnection &server, QByteArray bytes,
-                                               const ProbeRun &run)
+tl::unexpected<PostgresHandshakeError> notPostgresError(ProbeSocket &socket,
+                                                        const DatabaseConnection &server,
+                                                        QByteArray bytes, const ProbeRun &run)
 {
     constexpr qsizetype kResponseExcerptBytes = 40;
     bytes += socket.readUntil("\n", kResponseExcerptBytes);
@@ -129,9 +130,10 @@ tl::unexpected<PostgresFault> notPostgresError(ProbeSocket &socket,
 /// Starts TLS if the URL parameters allow it and the server offers it. Fails if the server does not
 /// respond as PostgreSQL does, or if TLS is required but unavailable, or if the TLS handshake
 /// fails.
-tl::expected<void, PostgresFault> negotiateTls(ProbeSocket &socket, PostgresHandshake &handshake,
-                                               const DatabaseConnection &server,
-                                               const ProbeRun &run)
+tl::expected<void, PostgresHandshakeError> negotiateTls(ProbeSocket &socket,
+                                                        PostgresHandshake &handshake,
+                                                        const DatabaseConnection &server,
+                                                        const ProbeRun &run)
 {
     if (postgresTlsMode(server.urlOptions).policy == TlsMode::Policy::NeverEncrypt)
         return {};
@@ -265,19 +267,20 @@ PostgresHandshakeResult performPostgresHandshake(ProbeRun &run, const DatabaseCo
     handshake->fallbackDatabase = plannedDatabaseOfUser;
     const PostgresGreeting &greeting = handshake->greeting;
     if (!greeting.refusalReason.isEmpty())
-        return tl::unexpected(PostgresFault{
-            kSignInCheckId,
-            postgresFault(run.redacted(greeting.refusalReason), greeting.sqlState, signInContext),
-            *handshake});
+        return tl::unexpected(
+            PostgresHandshakeError{kSignInCheckId,
+                                   describePostgresError(run.redacted(greeting.refusalReason),
+                                                         greeting.sqlState, signInContext),
+                                   *handshake});
     if (greeting.authMethod == PostgresAuthMethod::ClearTextPassword &&
         handshake->tlsVersion.isEmpty())
-        return tl::unexpected(
-            PostgresFault{kSignInCheckId,
-                          {Text::tr("%1 requests the password of %2 unencrypted. It was not sent")
-                               .arg(signInContext.target, user),
-                           Text::tr("Use scram-sha-256 or md5 instead of password in pg_hba.conf, "
-                                    "or turn on ssl on the server")},
-                          *handshake});
+        return tl::unexpected(PostgresHandshakeError{
+            kSignInCheckId,
+            {Text::tr("%1 requests the password of %2 unencrypted. It was not sent")
+                 .arg(signInContext.target, user),
+             Text::tr("Use scram-sha-256 or md5 instead of password in pg_hba.conf, "
+                      "or turn on ssl on the server")},
+            *handshake});
     return handshake;
 }
 
@@ -289,8 +292,8 @@ bool refusesStartupParameter(ProbeRun &run, const DatabaseConnection &server,
     return handshake && handshake->greeting.refusalReason.contains(name);
 }
 
-ProbeFault postgresFault(const QString &serverMessage, const QString &sqlState,
-                         const SignInContext &signInContext)
+ProbeFault describePostgresError(const QString &serverMessage, const QString &sqlState,
+                                 const SignInContext &signInContext)
 {
     const auto knownError = std::ranges::find_if(knownPostgresErrors(), [&](const auto &error) {
         return std::ranges::any_of(

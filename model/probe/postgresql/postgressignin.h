@@ -32,8 +32,8 @@ struct PostgresGreeting {
 
 /// Returns the SSLRequest packet, to which a server responds with S (yes) or N (no).
 QByteArray postgresTlsRequest();
-/// Returns the startup packet that opens a session of `user` in `database`.
-/// `parameters` lists further names and values in turn.
+/// Returns the startup packet that opens a session of `user` in `database`. `parameters` holds
+/// additional connection parameters as {name, value, name, value, ...}.
 QByteArray startupPacket(const QString &user, const QString &database,
                          const QStringList &parameters = {});
 
@@ -52,8 +52,8 @@ struct PostgresHandshake {
     QString address;
     /// The database that was named in the startup packet.
     QString database;
-    /// The database to try if PgBouncer has no entry for `database`, which it may report only after
-    /// the sign-in. It is the user's first database in the plan.
+    /// The database to try instead if the connection pooler PgBouncer is not configured for
+    /// `database`. This is the first database that the plan assigns to the user.
     QString fallbackDatabase;
     /// True if TLS was requested and the server agreed to use it.
     bool offersTls = false;
@@ -63,19 +63,19 @@ struct PostgresHandshake {
     QMap<QString, PostgresAuthMethod> authMethodByUser;
 };
 
-/// The error text that libpq receives when the relay (see startPostgresRelay()) blocks an
-/// authentication downgrade.
+/// The error text that the local proxy (see startPostgresRelay()) sends to its client when the
+/// server has requested a weaker authentication method than before.
 inline constexpr const char *kAuthDowngradeMessage = "weaker sign-in than at first";
 
 /// A failed PostgreSQL handshake, with the information that was collected before the failure.
-struct PostgresFault {
+struct PostgresHandshakeError {
     /// The ID of the check that failed: "server", "tls" or "sign-in".
     QString check;
     ProbeFault fault;
     PostgresHandshake handshake = {};
 };
 
-using PostgresHandshakeResult = tl::expected<PostgresHandshake, PostgresFault>;
+using PostgresHandshakeResult = tl::expected<PostgresHandshake, PostgresHandshakeError>;
 
 /// Returns the TLS mode that the URL parameters sslmode and (for older drivers) ssl select.
 TlsMode postgresTlsMode(const QString &urlOptions);
@@ -96,7 +96,7 @@ bool refusesStartupParameter(ProbeRun &run, const DatabaseConnection &server,
 
 /// Returns the user-facing description of a server error. The error is recognised by `sqlState`, or
 /// by `serverMessage` if the SQL state is empty.
-ProbeFault postgresFault(const QString &serverMessage, const QString &sqlState,
-                         const SignInContext &signInContext);
+ProbeFault describePostgresError(const QString &serverMessage, const QString &sqlState,
+                                 const SignInContext &signInContext);
 
 } // namespace das

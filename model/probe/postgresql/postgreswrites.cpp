@@ -27,7 +27,7 @@ QStringList rolledBackWriteStatements(const DatabaseType &type, const PostgresSc
             QStringList{u"CREATE TABLE %1 (id int)"_s.arg(table),
                         u"INSERT INTO %1 VALUES (1)"_s.arg(table), u"DELETE FROM "_s + table};
     } else if (schema.inaccessibleTableCount == 0) {
-        for (const QString &table : schema.sampleTables)
+        for (const QString &table : schema.tablesForWriteTest)
             statements.append(
                 u"DELETE FROM %1 WHERE false"_s.arg(prefix + quotedIdentifier(type, table)));
     }
@@ -37,9 +37,9 @@ QStringList rolledBackWriteStatements(const DatabaseType &type, const PostgresSc
            QStringList{u"ROLLBACK"_s};
 }
 
-/// Returns the SQL sessions for the write and prepared statement tests. A pooler can use a
-/// different mode for each database and user, so every shared database and the first local registry
-/// are tested.
+/// Returns the SQL sessions that test writes and prepared statements. They cover every shared
+/// database and one node's local registry database, because a connection pooler such as PgBouncer
+/// can be configured differently for each database.
 QList<SqlSession> writeTestSessions(const DatabaseType &type, const PostgresServer &server)
 {
     QList<SqlSession> sessions;
@@ -76,13 +76,13 @@ CheckResult lostPreparedStatementIssue()
 
 } // namespace
 
-void performPostgresTrials(const ProbeRun &run, const ProbeInput &input,
-                           const PostgresHandshake &handshake, PostgresServer &server)
+void testWritesAndPreparedStatements(const ProbeRun &run, const ProbeInput &input,
+                                     const PostgresHandshake &handshake, PostgresServer &server)
 {
     const DatabaseConnection &connection = input.plan.connection();
     QList<SqlSession> sessions = writeTestSessions(*connection.type, server);
-    // If none of the planned databases exists yet, run the prepared statement test on the database
-    // of the handshake. That is enough to detect a connection pooler such as PgBouncer.
+    // If none of the planned databases exists yet, test prepared statements on the default database
+    // (usually "postgres"). That is enough to detect a connection pooler such as PgBouncer.
     if (server.databases.isEmpty() && server.users.contains(connection.user) &&
         urlOption(connection.urlOptions, u"prepareThreshold"_s) != "0"_L1)
         sessions.append({.database = handshake.database,
@@ -98,7 +98,7 @@ void performPostgresTrials(const ProbeRun &run, const ProbeInput &input,
         const SqlSessionResult result =
             reply ? reply->sessionResults[i] : SqlSessionResult{{}, reply.error().text(), {}};
         const std::optional<ProbeFault> fault =
-            postgresSessionFault(run, connection, sessions[i], result);
+            findPostgresSessionError(run, connection, sessions[i], result);
         if (sessions[i].triesPreparedStatement && server.writeTestIssues.isEmpty() &&
             result.rowsPerStatement.value(0).value(0).value(0) == "lost"_L1)
             server.writeTestIssues.append(lostPreparedStatementIssue());

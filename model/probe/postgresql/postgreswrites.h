@@ -9,14 +9,14 @@
 
 namespace das {
 
-/// Writes at the isolation level READ COMMITTED in a transaction that is rolled back, and uses a
-/// prepared statement across two transactions. Stores the outcome in `server`, whose datasources
-/// must already have been inspected.
-void performPostgresTrials(const ProbeRun &run, const ProbeInput &input,
-                           const PostgresHandshake &handshake, PostgresServer &server);
+/// Tests whether the server accepts a write, which is rolled back, and whether a prepared statement
+/// survives a commit. Stores the results in `server`. Call this function after the schemas of the
+/// server's datasources have been read.
+void testWritesAndPreparedStatements(const ProbeRun &run, const ProbeInput &input,
+                                     const PostgresHandshake &handshake, PostgresServer &server);
 
-/// Returns an issue if a pooler refuses a parameter that the JDBC driver sends when it connects
-/// (facts: databases, pgbouncer). This check needs no Java.
+/// Returns an issue if a connection pooler such as PgBouncer refuses a parameter that the JDBC
+/// driver sends when it connects (facts: databases, pgbouncer).
 std::optional<CheckResult> findRefusedStartupParameter(ProbeRun &run, const ProbeInput &input,
                                                        const PostgresHandshake &handshake);
 

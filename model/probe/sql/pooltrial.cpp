@@ -13,13 +13,13 @@ namespace das {
 
 namespace {
 
-constexpr const char *kStatementName = "das_setup_test";
+constexpr const char *kTestPreparedStatementName = "das_setup_test";
 
-/// Calls a function of libpq on the connection, and returns whether it succeeded.
+/// Calls a function of libpq, PostgreSQL's client library, and returns whether it succeeded.
 ///
-/// QSqlQuery::prepare() sends the SQL command PREPARE, which poolers treat differently from the
-/// protocol messages of the JDBC driver. Qt's driver has already loaded libpq, so the function is
-/// looked up at run time, and DAS Setup needs libpq only if the plan uses PostgreSQL.
+/// The test must prepare statements through the wire protocol, as the JDBC driver does.
+/// QSqlQuery::prepare() cannot do that, because it sends the SQL command PREPARE. libpq is loaded
+/// at run time, so that users of other databases do not need it.
 template <typename... Arguments>
 bool callLibpq(const QSqlDatabase &database, const char *functionName, Arguments... arguments)
 {
@@ -63,8 +63,9 @@ bool sharesServerConnections(SqlStatementRunner &runner, const QSqlDatabase &fir
     const QString query = u"SELECT pg_backend_pid()"_s;
     QSet<QString> serverPidsOfFirstClient;
     QSet<QString> serverPidsOfSecondClient;
-    // Each client queries its server process ID twice in a row, because strict alternation could
-    // hide a pooler that hands out its connections round-robin.
+    // The two test connections each ask twice in a row which server process serves them. If they
+    // strictly took turns, a round-robin connection pooler could give each the same process every
+    // time, and would go unnoticed.
     for (const bool isFirst : {true, true, false, false, true, false})
         (isFirst ? serverPidsOfFirstClient : serverPidsOfSecondClient)
             .insert(runner.run(isFirst ? first : second, query));
@@ -78,21 +79,22 @@ bool preparedStatementSurvivesCommit(SqlStatementRunner &runner, const QSqlDatab
     const void *nullArgument = nullptr;
     runner.run(database, u"BEGIN"_s);
     if (runner.error.isEmpty() &&
-        !callLibpq(database, "PQprepare", kStatementName, "SELECT 1", 0, nullArgument))
+        !callLibpq(database, "PQprepare", kTestPreparedStatementName, "SELECT 1", 0, nullArgument))
         runner.error = u"PQprepare failed"_s;
-    // Detect whether the prepared statement would leak to another client of the connection pooler.
-    // A pooler that manages prepared statements renames them, so finding the original name means
-    // that this pooler does not. In that case, remove the statement before the transaction ends. A
-    // crash before then is harmless, because the pooler closes the server connection.
-    const QString name = QString::fromLatin1(kStatementName);
+    // A connection pooler that supports prepared statements renames them on the server. If the
+    // statement still has its original name, the pooler lacks that support, and the statement would
+    // leak to other clients. It is then removed before the transaction ends. A crash before that
+    // point is harmless, because the pooler closes the server connection.
+    const QString name = QString::fromLatin1(kTestPreparedStatementName);
     const QString nameQuery = u"SELECT name FROM pg_prepared_statements WHERE name = '%1'"_s;
-    const bool isStatementLost =
+    const bool isPreparedStatementLost =
         areConnectionsShared && runner.run(database, nameQuery.arg(name)) == name;
-    if (isStatementLost)
+    if (isPreparedStatementLost)
         runner.run(database, u"DEALLOCATE "_s + name);
     runner.run(database, u"COMMIT"_s);
-    return !isStatementLost && callLibpq(database, "PQexecPrepared", kStatementName, 0,
-                                         nullArgument, nullArgument, nullArgument, 0);
+    return !isPreparedStatementLost &&
+           callLibpq(database, "PQexecPrepared", kTestPreparedStatementName, 0, nullArgument,
+                     nullArgument, nullArgument, 0);
 }
 
 } // namespace
@@ -103,15 +105,15 @@ QJsonObject tryPreparedStatement(const QSqlDatabase &first)
     if (!second.open())
         return {{u"error"_s, second.lastError().databaseText()}};
     SqlStatementRunner runner;
-    runner.run(second, kUndoDriverSettingsSql);
+    runner.run(second, kResetByteaOutputSql);
     const bool areConnectionsShared = sharesServerConnections(runner, first, second);
     second.close();
-    const bool isStatementKept =
+    const bool doesStatementSurviveCommit =
         preparedStatementSurvivesCommit(runner, first, areConnectionsShared);
     if (!runner.error.isEmpty())
         return {{u"error"_s, runner.error}};
     QJsonArray rows;
-    rows.append(QJsonArray{isStatementKept ? u"kept"_s : u"lost"_s});
+    rows.append(QJsonArray{doesStatementSurviveCommit ? u"kept"_s : u"lost"_s});
     return {{u"rows"_s, rows}};
 }
 

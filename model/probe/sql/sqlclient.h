@@ -15,7 +15,8 @@ struct SqlSession {
     QString user;
     QString password;
     QStringList statements;
-    /// The database to open if PgBouncer has no entry for `database`.
+    /// The database to open instead if the connection pooler PgBouncer is not configured for
+    /// `database`.
     QString fallbackDatabase = {};
     /// If true, the session starts by testing whether prepared statements work through a connection
     /// pooler (see tryPreparedStatement()). That outcome precedes the results of `statements`.

@@ -62,7 +62,7 @@ bool openSession(QSqlDatabase &database, const QString &fallbackDatabase)
         database.open();
     }
     if (database.isOpen() && database.driverName() == "QPSQL"_L1)
-        QSqlQuery(database).exec(kUndoDriverSettingsSql);
+        QSqlQuery(database).exec(kResetByteaOutputSql);
     return database.isOpen();
 }
 

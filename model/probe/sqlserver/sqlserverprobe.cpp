@@ -59,8 +59,8 @@ Result<SqlReply> queryDatasources(const ProbeRun &run, const QString &address, i
 }
 
 /// Returns the user-facing description of an ODBC session that failed or timed out.
-ProbeFault odbcSessionFault(const ProbeRun &run, const SignInContext &signInContext,
-                            const SqlSessionResult &sessionResult)
+ProbeFault describeOdbcSessionError(const ProbeRun &run, const SignInContext &signInContext,
+                                    const SqlSessionResult &sessionResult)
 {
     const QString serverMessage = run.redacted(sessionResult.error);
     if (serverMessage.isEmpty())
@@ -77,12 +77,12 @@ ProbeFault odbcSessionFault(const ProbeRun &run, const SignInContext &signInCont
 
 /// Returns an error if the datasource's user cannot create tables. Returns an empty ProbeFault if
 /// the user has sufficient privileges.
-ProbeFault findCreateTableFault(const ProbeRun &run, const QString &target,
-                                const PlannedDatasource &datasource,
-                                const SqlSessionResult &sessionResult)
+ProbeFault findCreateTablePrivilegeError(const ProbeRun &run, const QString &target,
+                                         const PlannedDatasource &datasource,
+                                         const SqlSessionResult &sessionResult)
 {
     if (sessionResult.rowsPerStatement.isEmpty())
-        return odbcSessionFault(run, {datasource.user, target}, sessionResult);
+        return describeOdbcSessionError(run, {datasource.user, target}, sessionResult);
     if (sessionResult.rowsPerStatement.first().value(0).value(0) == "1"_L1)
         return {};
     return {Text::tr("%1 cannot create tables in %2").arg(datasource.user, datasource.database),
@@ -116,8 +116,8 @@ QStringList reportDatabasesAndPrivileges(ProbeRun &run, const ProbeInput &input,
                 datasources[i].database,
                 sessionResult.rowsPerStatement.first().value(0).value(1).toInt());
         if (fault.summary.isEmpty())
-            fault = findCreateTableFault(run, databaseHostAndPort(input.plan.connection()),
-                                         datasources[i], sessionResult);
+            fault = findCreateTablePrivilegeError(run, databaseHostAndPort(input.plan.connection()),
+                                                  datasources[i], sessionResult);
     }
     const CheckResult databasesResult = checkDatabasesExist(input, serverDatabases);
     reportResult(run, u"databases"_s, databasesResult);
@@ -151,8 +151,8 @@ std::optional<QStringList> testWithOdbc(ProbeRun &run, const ProbeInput &input,
     }
     const SqlSessionResult &sessionResult = reply->sessionResults.first();
     if (sessionResult.rowsPerStatement.isEmpty()) {
-        const ProbeFault fault =
-            odbcSessionFault(run, {server.user, databaseHostAndPort(server)}, sessionResult);
+        const ProbeFault fault = describeOdbcSessionError(
+            run, {server.user, databaseHostAndPort(server)}, sessionResult);
         run.report(kSignInCheckId, ProbeStatus::Failed, fault.summary, fault.hint);
         return std::nullopt;
     }

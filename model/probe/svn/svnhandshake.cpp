@@ -22,8 +22,8 @@ QString protocolDisplayName(const QString &scheme)
     return scheme == "https"_L1 ? u"TLS"_s : u"HTTP"_s;
 }
 
-/// Reads the server's first response into `bytes`. Returns false if the response does not start as
-/// the URL's scheme requires.
+/// Reads the server's first response into `bytes`. Returns false if the response does not match the
+/// protocol of the repository URL (svn, http or https).
 bool readExpectedFirstResponse(ProbeSocket &socket, const SvnTarget &target, QByteArray &bytes)
 {
     if (target.scheme == "https"_L1) {

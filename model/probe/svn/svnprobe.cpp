@@ -177,8 +177,8 @@ bool SvnConnectionTest::checkReadAccess()
 
 /// Returns the error for a user who may not read or commit. If `missingFolderUrl` is set, the error
 /// also suggests creating that folder in the repository.
-ProbeFault svnAccessFault(const QString &check, const QString &user,
-                          const QString &missingFolderUrl)
+ProbeFault svnAccessDeniedError(const QString &check, const QString &user,
+                                const QString &missingFolderUrl)
 {
     const bool isCommitCheck = check == kCommitCheckId;
     if (user.isEmpty())
@@ -210,10 +210,11 @@ ProbeFault SvnConnectionTest::describeFailure(const QString &check) const
                 Text::tr("Check user and password. Both are case-sensitive")};
     case SvnFailure::UserRequired:
     case SvnFailure::Forbidden:
-        return svnAccessFault(check, m_user,
-                              m_repository.missingCheckoutFolders.isEmpty()
-                                  ? QString()
-                                  : m_run.redacted(m_target.url + u'/' + defaultTenantFolder()));
+        return svnAccessDeniedError(
+            check, m_user,
+            m_repository.missingCheckoutFolders.isEmpty()
+                ? QString()
+                : m_run.redacted(m_target.url + u'/' + defaultTenantFolder()));
     case SvnFailure::NotFound:
         return {Text::tr("No repository at %1").arg(m_run.redacted(m_target.url)),
                 Text::tr("Check the path of the URL. It starts with the name of the repository")};

@@ -215,8 +215,8 @@ bool SvnSession::moveToExistingAncestor(SvnRepository &repository)
 /// An HTTP server checks write access to a folder only when the folder changes, and setting the
 /// property is such a change. With the older HTTP protocol that DAS uses, creating a folder also
 /// needs write access to its parent.
-svn_error_t *SvnSession::makeTrialCommitChanges(const svn_delta_editor_t &editor, void *editBaton,
-                                                const SvnRepository &repository)
+svn_error_t *SvnSession::makeTestCommitChanges(const svn_delta_editor_t &editor, void *editBaton,
+                                               const SvnRepository &repository)
 {
     const svn_string_t *value = svn_string_create("das-setup", m_pool);
     QList<void *> openFolderHandles{nullptr};
@@ -245,9 +245,8 @@ bool SvnSession::open(const QString &address, bool forbidsBasicAuth)
     if (isHttp) {
         m_relay = startSvnRelay(address, m_target.port);
         m_watchdog.emplace(m_run, [this] {
-            const bool hasTrialCommitToAbort = m_phase != Phase::Reading;
-            m_relay->close(
-                std::chrono::milliseconds(hasTrialCommitToAbort ? kCommitAbortTimeMs : 0));
+            const bool mustAbortTestCommit = m_phase != Phase::Reading;
+            m_relay->close(std::chrono::milliseconds(mustAbortTestCommit ? kCommitAbortTimeMs : 0));
         });
     }
     const QString folderSuffix = m_checkoutFolder.isEmpty() ? QString() : u'/' + m_checkoutFolder;
@@ -312,7 +311,7 @@ bool SvnSession::tryCommit(const SvnRepository &repository)
     bool isCommitAllowed =
         checkSvnResult(svn_ra_get_commit_editor3(m_session, &editor, &editBaton, revisionProperties,
                                                  onCommitted, nullptr, nullptr, FALSE, m_pool)) &&
-        checkSvnResult(makeTrialCommitChanges(*editor, editBaton, repository));
+        checkSvnResult(makeTestCommitChanges(*editor, editBaton, repository));
     m_phase = Phase::Aborting;
     if (editor != nullptr) {
         svn_error_t *const error = editor->abort_edit(editBaton, m_pool);

@@ -35,14 +35,14 @@ struct SvnRepository {
     QString root;
     QString uuid;
     qint64 revision = -1;
-    /// The trailing folders of the nodes' checkout path that do not exist in the repository yet,
-    /// outermost first. DAS creates them with its first commit.
+    /// The folders on the nodes' checkout path that do not exist in the repository yet, parents
+    /// first. DAS creates them with its first commit.
     QStringList missingCheckoutFolders;
     /// True if the folder that the nodes check out exists and is not empty.
     bool checkoutFolderHasFiles = false;
 };
 
-/// A libsvn session whose operations end when the time budget of the ProbeRun expires.
+/// A libsvn session whose operations are aborted when the connection test times out.
 ///
 /// The session never uses ~/.subversion, never prompts and never accepts an untrusted certificate.
 /// Operations return false on failure; failure() and errorText() then give the cause.
@@ -65,8 +65,8 @@ public:
     /// Tests write access by starting a commit and then aborting it, so nothing is committed. If
     /// the server hangs, a stale transaction may remain, which `svnadmin rmtxns` removes.
     bool tryCommit(const SvnRepository &repository);
-    /// Queries the server's capabilities and returns the Subversion version that they require at
-    /// least, such as "1.10". The server may be newer. Returns an empty string on failure.
+    /// Infers the oldest Subversion version that the server can have, such as "1.10", from the
+    /// features that it supports. Returns an empty string on failure.
     QString queryMinimumServerVersion();
 
     /// Returns whether the server requested a user name and password.
@@ -87,8 +87,8 @@ private:
     apr_hash_t *createConfiguration(bool forbidsBasicAuth);
     svn_ra_callbacks2_t *callbacks();
     bool moveToExistingAncestor(SvnRepository &repository);
-    svn_error_t *makeTrialCommitChanges(const svn_delta_editor_t &editor, void *editBaton,
-                                        const SvnRepository &repository);
+    svn_error_t *makeTestCommitChanges(const svn_delta_editor_t &editor, void *editBaton,
+                                       const SvnRepository &repository);
 
     ProbeRun &m_run;
     SvnTarget m_target;

@@ -14,7 +14,7 @@ namespace das {
 
 struct SvnTunnel::Connection {
     ProbeSocket socket;
-    qint64 remainingByteAllowance = kMaxSvnConnectionBytes;
+    qint64 bytesLeftBeforeLimit = kMaxSvnConnectionBytes;
 
     static svn_error_t *readSome(void *baton, char *buffer, apr_size_t *size);
     static svn_error_t *writeAll(void *baton, const char *data, apr_size_t *size);
@@ -81,10 +81,10 @@ svn_error_t *SvnTunnel::Connection::readSome(void *baton, char *buffer, apr_size
 {
     auto &tunnelConnection = *static_cast<Connection *>(baton);
     const QByteArray bytes = tunnelConnection.socket.readSome(std::min<qint64>(
-        qint64(*size), std::max<qint64>(1, tunnelConnection.remainingByteAllowance)));
+        qint64(*size), std::max<qint64>(1, tunnelConnection.bytesLeftBeforeLimit)));
     *size = apr_size_t(bytes.size());
-    tunnelConnection.remainingByteAllowance -= bytes.size();
-    if (tunnelConnection.remainingByteAllowance < 0)
+    tunnelConnection.bytesLeftBeforeLimit -= bytes.size();
+    if (tunnelConnection.bytesLeftBeforeLimit < 0)
         return svn_error_create(SVN_ERR_RA_SVN_MALFORMED_DATA, nullptr, nullptr);
     if (bytes.isEmpty() && tunnelConnection.socket.failure() != SocketFailure::Closed)
         return toSvnError(tunnelConnection.socket);
