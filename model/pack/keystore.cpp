@@ -319,9 +319,9 @@ bool isStrippedOfPrivateKeys(const QByteArray &keystore)
 
 bool isSameKeystore(const QByteArray &first, const QByteArray &second)
 {
-    // A keystore that is copied from a node has its private keys removed, so it is not identical to
-    // the original. The two are matched by their last 20 bytes instead, which differ between
-    // keystores: they are a checksum in the JKS format, and contain a random salt in PKCS #12.
+    // A keystore that was copied from a node lacks its private keys, so it cannot be compared byte
+    // by byte with the original. The copy keeps the original's last 20 bytes, which serve as a
+    // fingerprint: they are a checksum in JKS files, and contain a random salt in PKCS #12 files.
     return first.size() > kJksChecksumSize &&
            first.right(kJksChecksumSize) == second.right(kJksChecksumSize) &&
            (first == second || isStrippedOfPrivateKeys(first) || isStrippedOfPrivateKeys(second));

@@ -12,7 +12,7 @@
 
 namespace das {
 
-/// The user is warned this many days before a certificate expires.
+/// DAS Setup warns about a certificate that expires within this number of days.
 inline constexpr qint64 kExpiryWarningDays = 90;
 /// The alias of the key in every product pack, and of the keys that DAS Setup creates.
 inline constexpr QLatin1StringView kDefaultKeyAlias{"wso2carbon"};

@@ -46,8 +46,8 @@ void readPkcs12Entries(const QByteArray &keystore, const QString &password,
         return;
     }
     readKeyEntries(*jksBytes, inspection);
-    // The conversion from PKCS #12 to JKS has succeeded, and for that keytool had to decrypt the
-    // private key with the keystore's password. The two passwords are therefore the same.
+    // keytool has just decrypted the private key with the keystore's password, in order to convert
+    // the file to JKS. This proves that the key and the keystore have the same password.
     inspection.keyHasKeystorePassword = true;
 }
 
@@ -64,7 +64,7 @@ void verifyJksStoreAndKeyPasswords(const QByteArray &keystore, const QString &pa
         // WSO2's default keystore is known to use one password for the store and the key.
         inspection.keyHasKeystorePassword = true;
     else if (const Result<bool> hasSamePassword =
-                 hasKeyPassword(keystore, inspection.alias, password))
+                 isPrivateKeyPasswordCorrect(keystore, inspection.alias, password))
         inspection.keyHasKeystorePassword = *hasSamePassword;
 }
 
@@ -83,9 +83,9 @@ KeystoreInspectionResult inspectKeystore(const QByteArray &keystore, const QStri
     return inspection;
 }
 
-/// Returns the plain-text password in a configuration value. Returns an empty string if the
-/// password is in Secure Vault, comes from a ${variable}, or was masked when the file was copied
-/// from its node.
+/// Returns the password that a configuration file contains in plain text. Returns an empty string
+/// if the file has only a reference to the password: a Secure Vault alias, a ${variable}, or a
+/// placeholder that was inserted when the file was copied from a node.
 QString visiblePassword(const ConfigValue &value)
 {
     const bool isHidden =

@@ -14,9 +14,9 @@ class PackSource;
 struct ClusterPlan;
 struct ProductProfile;
 
-/// The value of the plan's keystore path when the user has asked for a new keystore that does not
-/// exist yet. The wizard postpones creating the file, because the certificate must list the host
-/// names of all nodes.
+/// A special value for the plan's keystore path. It means that the user wants a new keystore, which
+/// has not been created yet. The wizard creates the file later, because the certificate must list
+/// the host names of all nodes.
 inline constexpr QLatin1StringView kKeystoreToBeCreated{"new"};
 
 /// Returns true if the plan refers to a keystore file, rather than to none or to
@@ -71,7 +71,8 @@ std::optional<KeystoreDefect> vaultKeyDefect(const KeystoreInspectionResult &ins
 /// truststore match it.
 struct InstalledKeystore {
     KeystoreInspectionResult inspection = {};
-    /// The names of the configuration files that refer to a different keystore than carbon.xml.
+    /// The names of the configuration files that use another keystore than the one that is set in
+    /// the server's main configuration file, carbon.xml.
     QStringList filesWithOtherKeystore = {};
     /// True if the truststore was read and does not accept the server's own certificate.
     bool isMissingFromTruststore = false;
@@ -80,16 +81,18 @@ struct InstalledKeystore {
     bool operator==(const InstalledKeystore &) const = default;
 };
 
-/// Inspects the keystore that carbon.xml names. The result contains no keystore details if the file
-/// is missing or outside the installation folder.
+/// Inspects the keystore that is set in the server's main configuration file, carbon.xml. The
+/// result contains no keystore details if the keystore is missing or outside the installation
+/// folder.
 InstalledKeystore inspectInstalledKeystore(const PackSource &pack, const ProductProfile &profile,
                                            PackFiles &files);
 
-/// Returns true if ciphertool.sh has encrypted passwords in the installation folder.
+/// Returns true if passwords in the installation folder are encrypted in WSO2's Secure Vault, as
+/// happens when WSO2's script ciphertool.sh is run.
 bool isVaultEncrypted(const ProductProfile &profile, PackFiles &files);
 
-/// The location of the deployed keystore, as written in configuration files. The default keystore
-/// of a product pack has the same location.
+/// The path of the keystore that DAS Setup installs on each node, in the form that WSO2's
+/// configuration files use. WSO2's default keystore has the same path.
 inline constexpr QLatin1StringView kKeystoreLocation{
     "${carbon.home}/repository/resources/security/wso2carbon.jks"};
 

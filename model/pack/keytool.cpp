@@ -155,8 +155,8 @@ Result<QByteArray> convertedToJks(const QByteArray &keystore, const QString &pas
         .and_then(writtenKeystoreOrError);
 }
 
-Result<bool> hasKeyPassword(const QByteArray &keystore, const QString &alias,
-                            const QString &password)
+Result<bool> isPrivateKeyPasswordCorrect(const QByteArray &keystore, const QString &alias,
+                                         const QString &password)
 {
     // Test the key password by creating a certificate request, which needs the private key but does
     // not change the keystore.

@@ -33,8 +33,8 @@ Result<QByteArray> withRenewedCertificate(const QByteArray &keystore, const QStr
 Result<QByteArray> convertedToJks(const QByteArray &keystore, const QString &password);
 
 /// Returns true if the private key `alias` has the same `password` as its JKS keystore.
-Result<bool> hasKeyPassword(const QByteArray &keystore, const QString &alias,
-                            const QString &password);
+Result<bool> isPrivateKeyPasswordCorrect(const QByteArray &keystore, const QString &alias,
+                                         const QString &password);
 
 /// Returns the message for a password that does not open a keystore.
 QString wrongKeystorePasswordMessage();

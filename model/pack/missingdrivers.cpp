@@ -27,8 +27,9 @@ QStringList urlsWithoutDriverJar(const ClusterPlan &plan)
     return urls;
 }
 
-/// Returns true if the file name suggests a driver for `type`. The server replaces hyphens with
-/// underscores when it copies a jar into dropins, so both spellings are accepted.
+/// Returns true if `jarName` looks like the file name of a JDBC driver for `type`. Hyphens and
+/// underscores count as equal, because the WSO2 server changes hyphens to underscores when it
+/// copies a jar into its "dropins" folder.
 bool looksLikeDriverFor(const DatabaseType &type, const QString &jarName)
 {
     const QString name = jarName.toLower().replace(u'_', u'-');
@@ -54,9 +55,9 @@ QStringList missingDriverNames(const ClusterPlan &plan, const QStringList &jarFi
     for (const QString &url : urlsWithoutDriverJar(plan)) {
         const DatabaseType *type = databaseTypeOfUrl(url);
         if (type == nullptr) {
-            // For an unknown kind of database, guess from the jar names whether its driver is
-            // installed. H2 is never reported as missing, because every WSO2 product includes its
-            // driver.
+            // DAS Setup does not know the driver for this URL, so it guesses from the jar names
+            // whether the driver is installed. The H2 driver is never reported as missing, because
+            // every WSO2 product includes it.
             const QString scheme = url.section(u':', 1, 1).toUpper();
             if (scheme != "H2"_L1 && jarFileNames.filter(scheme, Qt::CaseInsensitive).isEmpty() &&
                 std::ranges::none_of(jarFileNames, couldBeDriverOfUnknownDatabase))

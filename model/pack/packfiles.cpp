@@ -90,8 +90,9 @@ ConfigValue ConfigElement::value(const QString &path) const
             matches = document->index.find(xmlPath = xmlPath.parent(), id);
         return {.place = ConfigElement{document, matches.value(0, id)}.place()};
     }
-    // If an XML element is repeated, the server normally uses the first one. For Axis2 parameters
-    // and Hadoop properties, it uses the last one (facts: files, repeated elements).
+    // If an XML element occurs several times, the WSO2 server normally uses the first one. The
+    // exceptions are <parameter> elements (Axis2) and <property> elements (Hadoop), of which it
+    // uses the last one (facts: files, repeated elements).
     const bool usesLastMatchingElement =
         path.contains("/parameter["_L1) || path.contains("/property[name="_L1);
     const ConfigElement match{document, usesLastMatchingElement ? matches.last() : matches.first()};

@@ -10,7 +10,7 @@
 
 namespace das {
 
-/// The value of a setting in a configuration file, as the product would read it.
+/// The value of one setting, as read from a configuration file of the WSO2 server.
 struct ConfigValue {
     QString text = {};
     /// The file and line of the value. For a missing value, this is where it should be added.
@@ -55,8 +55,8 @@ public:
     /// Reads the current value of `setting` from its configuration file. Each ${name} placeholder
     /// in the setting's XML path or property key is replaced by looking up the name in `variables`.
     ConfigValue value(const EditRule &setting, const TemplateVariables &variables = {});
-    /// Returns the current value of the setting that the product profile calls `id`, such as
-    /// "mail.host". Returns an empty value if the ID is unknown.
+    /// Reads the setting with the given `id`, such as "mail.host", from its configuration file.
+    /// Returns an empty value if no setting has this ID.
     ConfigValue value(const QString &id);
     /// Returns the XML document `file`, whose path is relative to the configuration folder.
     ConfigElement xmlDocument(const QString &file);

@@ -47,14 +47,14 @@ QStringList missingFiles(const PackSource &pack, const ProductProfile &profile)
     return missingPaths;
 }
 
-/// Returns the *-datasources.xml files that are invalid or define a datasource a second time. All
-/// such files are checked, because the server loads even a user's backup copy.
+/// Returns the *-datasources.xml files that are invalid or define a datasource a second time. The
+/// server loads every file with such a name, so even a backup copy that a user has left is checked.
 QList<InvalidDatasourceFile> findInvalidDatasourceFiles(PackFiles &files,
                                                         const ProductProfile &profile)
 {
     QStringList names = files.datasourceFiles();
-    // Check WSO2's own files first, so that a duplicate datasource is blamed on the file that a
-    // user added, such as a backup copy.
+    // If two files define the same datasource, the one that is read later is reported. Read WSO2's
+    // own files first, so that the report names the file that a user has added.
     std::stable_partition(names.begin(), names.end(), [&](const QString &name) {
         return std::ranges::count(profile.files, profile.configuration + u'/' + name,
                                   &FileEditRules::path) > 0;
@@ -100,8 +100,8 @@ std::optional<NodeIdFile> readNodeIdFile(const PackSource &pack, const ProductPr
     return std::nullopt;
 }
 
-/// Returns "SENDER, SMTP HOST" from output-event-adapters.xml, or an empty string if the sender is
-/// missing or still the default.
+/// Returns the e-mail sender address and the SMTP host from output-event-adapters.xml, separated by
+/// a comma. Returns an empty string if the sender is missing or still WSO2's example address.
 QString mailSenderAndHost(PackFiles &files)
 {
     const QString senderAddress = files.value(u"mail.from"_s).text;
@@ -168,9 +168,8 @@ PackInspectionResult inspectPackFiles(const PackSource &pack, const ProductProfi
     inspection.installedJarNames = pack.fileNames(profile.driverFolder);
     inspection.installedJarNames.removeIf(
         [](const QString &name) { return !name.endsWith(".jar"_L1); });
-    // Look for the Subversion library SVNKit among the installed OSGi bundles. A file named
-    // svnkit_*_1.0.0.jar does not count: it is only a wrapper that the server generates from a
-    // plain jar.
+    // Check whether the Subversion library SVNKit is installed as an OSGi bundle. Ignore files
+    // named svnkit_*_1.0.0.jar, which the server generates automatically from plain jars.
     static const QRegularExpression svnKitJarPattern(
         u"\\Asvnkit(?!_.*_1\\.0\\.0\\.jar).*\\.jar\\z"_s,
         QRegularExpression::CaseInsensitiveOption);

@@ -63,8 +63,8 @@ struct PackInspectionResult {
     QString hazelcastXml;
     /// The datasource files that are invalid or repeat a datasource.
     QList<InvalidDatasourceFile> invalidDatasourceFiles;
-    /// The database types that cannot store events, because rdbms-config.xml, the server's file of
-    /// SQL templates, has neither an insert nor a merge statement for them.
+    /// The database types for which the server's rdbms-config.xml defines no SQL statement to
+    /// insert or merge records. The server cannot store events in such a database.
     QStringList databasesWithoutInsertSql;
     /// The e-mail sender and SMTP host, as in "das@a.example, smtp.a.example". Empty if the sender
     /// is not configured.
@@ -75,8 +75,8 @@ struct PackInspectionResult {
     /// True if analytics-config.xml does not enable purging, the scheduled deletion of old events
     /// (facts: event store, purging).
     bool isPurgingOff = false;
-    /// True if the config registry and the governance registry use the same <remoteInstance>
-    /// element in registry.xml.
+    /// True if registry.xml uses a single <remoteInstance> element for both shared parts of WSO2's
+    /// registry, /_system/config and /_system/governance.
     bool registryMountsShareInstance = false;
     /// The names of the user stores (sources of user accounts, such as LDAP) that differ from the
     /// product's default. See customUserStores().
@@ -100,8 +100,8 @@ struct PackInspectionResult {
 /// the nodes' installation folders, the jars and the keystore.
 struct PackInspectionResults {
     std::optional<PackInspectionResult> source;
-    /// The inspection result for each node's installation folder or saved configuration, keyed by
-    /// its path.
+    /// The inspection results for the nodes, keyed by the inspected path. Each path is either an
+    /// installation folder or a file with a saved copy of a node's configuration.
     QHash<QString, PackInspectionResult> homes;
     JarInventory jars{}; ///< The jars on this computer.
     /// The keystore that the plan names, if it was inspected.
@@ -116,20 +116,23 @@ qint64 serverProcessId(const PackSource &pack, const ProductProfile &profile);
 /// Inspects a pack of a known product. It blocks on file access, so avoid it in the GUI thread.
 PackInspectionResult inspectPackFiles(const PackSource &pack, const ProductProfile &profile);
 
-/// Returns the names of the user stores that differ from the product's default, a single JDBC store
-/// in the plan's user database. The list contains the class name of a customized primary store,
-/// followed by the file names of the secondary stores.
+/// Returns the names of the user stores (sources of user accounts, such as LDAP) that an
+/// administrator has configured in place of, or in addition to, WSO2's default database store. The
+/// list has the class name of a non-default primary store, and then the file names of secondary
+/// stores.
 QStringList customUserStores(const PackSource &pack, const ProductProfile &profile);
 
 /// Returns whether `path` can be opened as a pack and has settings that differ from the originals.
 bool hasEditedSettings(const QString &path, const ProductProfile &profile);
 
-/// Opens, recognizes and inspects the pack at `path`. If several product profiles match, the one
-/// with the ID `product` is used. Returns std::nullopt if `path` does not exist. Other failures are
-/// reported in PackInspectionResult::problem.
+/// Opens the product pack (a zip or a folder) at `path`, detects its product, and inspects it. If
+/// the pack could be one of several products, the product with the ID `product` is assumed. Returns
+/// std::nullopt if `path` does not exist. Other failures are reported in
+/// PackInspectionResult::problem.
 std::optional<PackInspectionResult> inspectPackAtPath(const QString &path, const QString &product);
 
-/// Inspects each path in `homes` that is a local folder or snapshot file. The keys are the paths.
+/// Inspects each path in `homes` that is an installation folder on this computer or a file with a
+/// saved copy of a node's configuration. Returns the results keyed by path.
 QHash<QString, PackInspectionResult> inspectInstallationFolders(const QStringList &homes,
                                                                 const QString &product);
 

@@ -16,14 +16,14 @@ namespace {
 const QString kVersionFilePath = u"bin/version.txt"_s;
 constexpr auto kEnterpriseIntegratorName = "WSO2 Enterprise Integrator"_L1;
 
-/// A WSO2 product whose later versions replaced DAS with WSO2 Stream Processor. DAS Setup does not
-/// support those versions.
-struct ProductSupportLimit {
+/// A WSO2 product, and its first version that DAS Setup does not support. From that version on, the
+/// product's analytics are based on WSO2 Stream Processor instead of DAS.
+struct ProductWithUnsupportedVersions {
     QLatin1StringView name;
     QVersionNumber firstUnsupportedVersion;
 };
 
-const ProductSupportLimit kProductsThatDroppedDas[] = {
+const ProductWithUnsupportedVersions kProductsThatDroppedDas[] = {
     {kEnterpriseIntegratorName, {6, 4}},
     {"WSO2 API Manager Analytics"_L1, {2, 6}},
     {"WSO2 Identity Server Analytics"_L1, {5, 7}}};
@@ -47,7 +47,7 @@ QVersionNumber parseProductVersion(const QString &versionLine)
 /// (facts: versions, later products).
 QString unsupportedReason(const QString &versionLine)
 {
-    for (const ProductSupportLimit &product : kProductsThatDroppedDas) {
+    for (const ProductWithUnsupportedVersions &product : kProductsThatDroppedDas) {
         if (versionLine.startsWith(product.name) &&
             parseProductVersion(versionLine) >= product.firstUnsupportedVersion)
             return Text::tr(
@@ -92,7 +92,8 @@ QString osgiBundleVersion(const PackSource &pack, const QString &symbolicName)
     return {};
 }
 
-/// Returns the version of the Carbon kernel, or an empty string if it is unknown.
+/// Returns the pack's version of the Carbon kernel, the platform on which WSO2 servers are built.
+/// Returns an empty string if the version is unknown.
 QString kernelVersion(const PackSource &pack)
 {
     const QString version = osgiBundleVersion(pack, u"org.wso2.carbon.core"_s);
@@ -102,8 +103,9 @@ QString kernelVersion(const PackSource &pack)
     return parseProductVersion(QString::fromUtf8((*line)->bytes.trimmed())).toString();
 }
 
-/// Returns the product profiles that match the pack's product name and Carbon kernel version. The
-/// name is looked up in both carbon.xml and `versionLine`, because users may edit carbon.xml.
+/// Returns the supported products that match the pack's product name and its version of Carbon,
+/// WSO2's server platform. The name may appear either in carbon.xml or in `versionLine`, because
+/// users sometimes change the name in carbon.xml.
 QList<const ProductProfile *> matchingProfiles(const PackSource &pack, const QString &versionLine)
 {
     const QString carbonKernelVersion = kernelVersion(pack);
@@ -174,11 +176,11 @@ Result<QString> describeMissingAnalyticsServer(const PackSource &pack,
     if (!profile.versionLine.startsWith(kEnterpriseIntegratorName))
         return Text::tr("this pack of %1 does not contain the analytics server: %2 is missing")
             .arg(profile.versionLine, carbonXml);
-    const Result<bool> isAnalyticsSubfolderOfPack =
+    const Result<bool> isOnlyAnalyticsSubfolder =
         packContains(pack, u"conf/analytics/analytics-config.xml"_s);
-    if (!isAnalyticsSubfolderOfPack)
-        return tl::unexpected(isAnalyticsSubfolderOfPack.error());
-    return *isAnalyticsSubfolderOfPack
+    if (!isOnlyAnalyticsSubfolder)
+        return tl::unexpected(isOnlyAnalyticsSubfolder.error());
+    return *isOnlyAnalyticsSubfolder
                ? Text::tr("choose the top folder of the pack: this is only %2 of %1")
                      .arg(profile.versionLine, QFileInfo(profile.configuration).path())
                : Text::tr("this pack of %1 contains only the integrator: %2 is missing")

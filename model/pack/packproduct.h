@@ -11,7 +11,8 @@ namespace das {
 struct RecognisedPack {
     /// The first line of bin/version.txt.
     QString versionLine;
-    /// The matching profile, or nullptr if the product is unsupported or ambiguous.
+    /// The description of the detected product, or nullptr if the product is unsupported or cannot
+    /// be told apart from another one.
     const ProductProfile *profile = nullptr;
     /// The IDs of all products that the pack could be, if its files match more than one supported
     /// product.

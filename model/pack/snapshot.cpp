@@ -17,8 +17,9 @@ namespace {
 
 const QByteArray kSnapshotHeader = "das-setup-snapshot 1\n";
 
-/// Adds one file to `files`. `line` is the file's header, "SIZE PATH". The content is read from
-/// `bytes` at `offset`, which is then advanced. Returns false if the size does not match the data.
+/// Reads one file from `bytes`, the text of a saved node configuration, and adds it to `files`.
+/// `line` gives the file's size and path as "SIZE PATH". The content starts at `offset`, which is
+/// advanced past it. Returns false if the size does not match the data.
 bool parseFileEntry(const QByteArray &bytes, const QString &line, qsizetype &offset,
                     QMap<QString, QByteArray> &files)
 {
@@ -32,9 +33,9 @@ bool parseFileEntry(const QByteArray &bytes, const QString &line, qsizetype &off
     return true;
 }
 
-/// Parses one line of a snapshot's list of the artifacts that are deployed on the node. The line
-/// "applications listed" starts the list, and each line "application HASH PATH" adds a file to it.
-/// Any other line is ignored.
+/// Parses one line of the file list that records which artifacts are deployed on a node. The key
+/// "applications" starts the list. The key "application" adds one file, whose `value` is "HASH
+/// PATH". Other keys are ignored.
 void parseDeployedArtifactLine(const QString &key, const QString &value, Snapshot &snapshot)
 {
     if (key == "applications"_L1)
@@ -45,10 +46,10 @@ void parseDeployedArtifactLine(const QString &key, const QString &value, Snapsho
                                       value.section(u' ', 0, 0).remove(u'-').toLatin1());
 }
 
-/// Parses the "comparable" entries that may follow a snapshot. They are extra copies of a node's
-/// configuration files, used to find differences between nodes. Stores them in
-/// Snapshot::filesForNodeComparison and advances `offset` past them. Returns false if an entry is
-/// truncated.
+/// Parses the extra copies of a node's configuration files that are used to find differences
+/// between nodes. They may follow the main part of a snapshot, each marked with the keyword
+/// "comparable". Stores them in Snapshot::filesForNodeComparison and advances `offset` past them.
+/// Returns false if a copy is truncated.
 bool parseFilesForNodeComparison(const QByteArray &bytes, qsizetype &offset, Snapshot &snapshot)
 {
     while (QByteArrayView(bytes).sliced(offset).startsWith("comparable ")) {
@@ -63,8 +64,8 @@ bool parseFilesForNodeComparison(const QByteArray &bytes, qsizetype &offset, Sna
     return true;
 }
 
-/// Parses the snapshot at `offset` and advances `offset` past it. Returns std::nullopt if the
-/// snapshot is truncated or damaged.
+/// Parses one saved node configuration (snapshot) that starts at `offset` in `bytes`, and advances
+/// `offset` past it. Returns std::nullopt if the data is truncated or damaged.
 std::optional<Snapshot> parseSnapshot(const QByteArray &bytes, qsizetype &offset)
 {
     Snapshot snapshot;
@@ -94,7 +95,8 @@ std::optional<Snapshot> parseSnapshot(const QByteArray &bytes, qsizetype &offset
             snapshot.files.insert(value.section(u' ', 1),
                                   QByteArray::fromHex(value.section(u' ', 0, 0).toLatin1()));
         else if (key == "digest"_L1)
-            snapshot.digests.insert(value.section(u' ', 0, 0), value.section(u' ', 1).toLatin1());
+            snapshot.passwordHashByPlaceholder.insert(value.section(u' ', 0, 0),
+                                                      value.section(u' ', 1).toLatin1());
         else if (key == "name"_L1)
             snapshot.jars.append(value);
         parseDeployedArtifactLine(key, value, snapshot);
@@ -102,7 +104,8 @@ std::optional<Snapshot> parseSnapshot(const QByteArray &bytes, qsizetype &offset
     return std::nullopt;
 }
 
-/// Returns `password` escaped as it appears between the brackets in cipher-text.properties.
+/// Returns `password` escaped for cipher-text.properties, the Java properties file in which WSO2
+/// expects each unencrypted password in the form "alias=[password]".
 QByteArray escapedForCipherTextFile(const QString &password)
 {
     EditOp op;
@@ -173,8 +176,8 @@ Result<QList<Snapshot>> readSnapshots(const QByteArray &bytes, const QString &fi
 bool isSnapshotFile(const QString &path)
 {
     QFile file(path);
-    // Compare the header without its line ending. A snapshot file that was converted to CRLF is
-    // then still recognized, and can be reported as damaged.
+    // Ignore the line ending after the file's first line. A file whose line endings were converted
+    // to CRLF is then reported as a damaged snapshot, instead of as an unknown kind of file.
     return QFileInfo(path).isFile() && file.open(QIODevice::ReadOnly) &&
            file.read(kSnapshotHeader.size() - 1) == kSnapshotHeader.chopped(1);
 }
@@ -196,20 +199,19 @@ Result<Snapshot> openSnapshot(const QString &path)
 Snapshot withKnownPasswordsUnmasked(Snapshot snapshot, const QByteArray &salt,
                                     const Secrets &secrets)
 {
-    const QSet<QString> placeholdersWithDigest(snapshot.digests.keyBegin(),
-                                               snapshot.digests.keyEnd());
+    const QSet<QString> placeholdersWithKnownHash(snapshot.passwordHashByPlaceholder.keyBegin(),
+                                                  snapshot.passwordHashByPlaceholder.keyEnd());
     for (QByteArray &file : snapshot.files) {
-        const QSet<QString> placeholders = secretPlaceholdersIn(file) & placeholdersWithDigest;
+        const QSet<QString> placeholders = secretPlaceholdersIn(file) & placeholdersWithKnownHash;
         if (placeholders.isEmpty())
             continue;
         for (const QByteArray &encodedPassword : encodedPasswordVariants(file, secrets)) {
-            // The hash is compared with the hashes that snapshot.sh computed on the node. That
-            // script trims whitespace from each password before hashing it, so the same is done
-            // here.
+            // Trim the password before hashing it. The script snapshot.sh did the same on the node,
+            // and the two hashes must match.
             const QByteArray text = encodedPassword.trimmed();
             const QByteArray digest = sha256Of(salt + text).toLatin1();
             for (const QString &placeholder : placeholders) {
-                if (snapshot.digests.value(placeholder) == digest)
+                if (snapshot.passwordHashByPlaceholder.value(placeholder) == digest)
                     file.replace(placeholder.toLatin1(), text);
             }
         }

@@ -31,10 +31,10 @@ struct Snapshot final : PackSource {
     /// It is std::nullopt for snapshots from earlier versions of DAS Setup, which did not record
     /// these files.
     std::optional<QMap<QString, QByteArray>> applications;
-    /// When snapshot.sh copies a node's files, it replaces each password with a placeholder. This
-    /// map gives the salted SHA-256 hash (in hexadecimal) of the password behind each placeholder.
-    /// It is empty unless the script ran with the variable `digest_salt`.
-    QMap<QString, QByteArray> digests;
+    /// Maps each password placeholder in the copied files to the salted SHA-256 hash (in
+    /// hexadecimal) of the password that it hides. The map is empty unless snapshot.sh, the script
+    /// that copies the files, was given a salt in the variable `digest_salt`.
+    QMap<QString, QByteArray> passwordHashByPlaceholder;
     /// Extra copies of the configuration files, keyed by path, for finding differences between
     /// nodes. Each secret in them is replaced by a placeholder with its checksum, so that different
     /// secrets can be detected.
@@ -42,7 +42,7 @@ struct Snapshot final : PackSource {
     /// These copies are never saved to disk. The map is empty unless snapshot.sh ran with the
     /// variable `wants_comparison`.
     QMap<QString, QByteArray> filesForNodeComparison;
-    /// The unparsed text of the snapshot.
+    /// The raw output of snapshot.sh, the script that copied this configuration from the node.
     QByteArray bytes;
 
     Result<std::optional<PackFile>> read(const QString &path) const override;
@@ -50,22 +50,25 @@ struct Snapshot final : PackSource {
     QString describe(const QString &path) const override;
 };
 
-/// Parses all snapshots in the output of snapshot.sh and skips any text before them. Fails if one
+/// Parses the output of snapshot.sh, the script that copies a node's configuration. Returns one
+/// Snapshot for each configuration in the output, and skips any text before the first. Fails if one
 /// is truncated or damaged. `file` is only used in the error.
 Result<QList<Snapshot>> readSnapshots(const QByteArray &bytes, const QString &file);
 
-/// Returns whether `path` is a regular file that starts with the snapshot header.
+/// Returns whether `path` is a saved copy of a node's configuration, judging by the file's first
+/// line.
 bool isSnapshotFile(const QString &path);
 
 /// Reads a snapshot file. Fails if it is unreadable, damaged or contains several snapshots.
 Result<Snapshot> openSnapshot(const QString &path);
 
-/// Returns a copy of `snapshot` in which the masked passwords that equal one of `secrets` are
-/// unmasked. Passwords are matched by their hashes; `salt` is the `digest_salt` with which
-/// snapshot.sh ran.
+/// Puts known passwords back into a copy of a node's configuration, in which snapshot.sh has
+/// replaced all passwords with placeholders. A placeholder is replaced if its hash matches one of
+/// `secrets`. `salt` must be the salt that the script used for the hashes (`digest_salt`).
 ///
-/// Use the result to find out whether a deployment changes a password. Do not create a bundle from
-/// it, because the node compares a bundle with its fully masked files. `bytes` is left unchanged.
+/// Use the result only to find out whether a deployment changes a password. Do not create a node
+/// bundle from it: the node compares a bundle with files in which all passwords are masked.
+/// Snapshot::bytes is left unchanged.
 Snapshot withKnownPasswordsUnmasked(Snapshot snapshot, const QByteArray &salt,
                                     const Secrets &secrets);
 

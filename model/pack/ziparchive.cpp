@@ -53,9 +53,8 @@ Result<> checkCompressedSizes(zip_t *archive, const QString &path)
 /// Fails if a name is used for both a file and a folder, which is unsafe to unpack.
 Result<> checkFileFolderConflicts(const QHash<QString, zip_uint64_t> &entries, const QString &path)
 {
-    // To find a name that is both a file ("a") and a folder ("a/b"), the names are sorted and
-    // neighbours are compared. Replacing "/" with character 1 keeps a name such as "a.txt" from
-    // being sorted between the two.
+    // Sort the names so that a file "a" comes directly before a conflicting entry "a/b". For that,
+    // "/" must sort before all other characters, or "a.txt" would come between the two.
     const auto sortKey = [](QString name) { return name.replace(u'/', QChar(1)); };
     QStringList sortedNames;
     for (auto entry = entries.keyBegin(); entry != entries.keyEnd(); ++entry)
