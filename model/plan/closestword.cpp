@@ -43,10 +43,10 @@ QString closestWord(const QString &word, const QStringList &candidates)
         const QString candidateWord = candidate.toLower();
         const qsizetype distance = editDistance(typedWord, candidateWord);
         const qsizetype shorterLength = std::min(typedWord.size(), candidateWord.size());
-        const bool isOneWordPrefixOfOther =
+        const bool isEitherWordPrefixOfOther =
             shorterLength >= kMinPrefixLength &&
             (typedWord.startsWith(candidateWord) || candidateWord.startsWith(typedWord));
-        if ((isOneWordPrefixOfOther || distance <= shorterLength / 3) &&
+        if ((isEitherWordPrefixOfOther || distance <= shorterLength / 3) &&
             distance < closestDistance) {
             closestCandidate = candidate;
             closestDistance = distance;

@@ -42,9 +42,9 @@ QString patternName(Pattern pattern);
 std::optional<Pattern> patternNamed(QStringView name);
 
 enum class EventStoreKind : quint8 { HBase, Database };
-/// Selects what happens to the data in a node's own registry (WSO2's store for configuration) at a
-/// path where the cluster's shared registry is mounted: the data is either discarded or only
-/// hidden. The plan file calls these choices "replace" and "virtual"
+/// Each node has a registry, WSO2's tree of configuration resources. The cluster's shared registry
+/// is mounted into that tree, like a file system. This enum selects whether the node's existing
+/// data at the mount point is discarded ("replace" in the plan file) or only hidden ("virtual")
 /// (facts: registry, shared registry).
 enum class RegistryMountMode : quint8 { DiscardExisting, HideExisting };
 /// Selects how nodes discover each other. WellKnownAddresses writes a fixed list of members to
@@ -139,7 +139,8 @@ struct Database {
 struct Databases {
     Database users;
     Database registry;
-    /// An optional separate database for the config registry, which is mounted at /_system/config.
+    /// An optional separate database for the configuration that the nodes share, which WSO2 calls
+    /// the config registry (/_system/config).
     Database configRegistry;
     /// The database for the JVM and server metrics that the nodes record.
     Database metrics;
@@ -151,8 +152,8 @@ struct Databases {
     Database statistics;
     /// An optional database of IP address locations for API Manager and Identity Server Analytics.
     Database geolocation;
-    /// The database settings that all local registries have in common. A local registry is the
-    /// private database of one node, whose name is in NodePlan::database.
+    /// The default database settings for the local registries. Each node has such a registry
+    /// database for itself, and NodePlan::database holds its name.
     Database local;
     QJsonObject unknownKeys;
 
@@ -162,8 +163,8 @@ struct Databases {
 /// Describes how each node attaches (mounts) the cluster's shared registry database to its own
 /// registry, WSO2's tree of configuration resources.
 struct RegistryMountPlan {
-    /// The registry is a tree of resources that is stored in a database. This is the path in the
-    /// shared tree under which the nodes store their configuration (/_system/config).
+    /// The path in the shared registry (WSO2's tree of resources in a database) under which this
+    /// cluster stores its configuration. Each node sees this path as /_system/config.
     QString configPath;
     std::optional<RegistryMountMode> mount;
     QJsonObject unknownKeys;
@@ -216,8 +217,8 @@ struct DeploymentSyncPlan {
 
 struct ClusterSettings {
     QString domain;
-    /// The role of the nodes that a starting node contacts to join the cluster (the well-known
-    /// members in axis2.xml). If no role is set, each node contacts all other nodes.
+    /// A starting node joins the cluster by contacting the nodes that have this role. WSO2 calls
+    /// them the well-known members. If no role is set, each node contacts all other nodes.
     std::optional<Role> wellKnownMembers;
     Membership membership = Membership::WellKnownAddresses;
     /// True if passwords are stored encrypted in WSO2's Secure Vault (facts: vault, secure vault).
@@ -237,9 +238,9 @@ struct SparkPlan {
     /// The master URL of an external Spark cluster. If it is empty, the analyzer nodes run Spark.
     QString master;
     int masterCount = 1;
-    /// Spark expects the product to be at the same path on all nodes that run it. This member is
-    /// the path of a symbolic link that points to the installation folder on each such node, so
-    /// that the real folders may differ. Empty if no link is used.
+    /// The path of a symbolic link to the installation folder, which is the same on all nodes that
+    /// run Spark. Spark needs identical paths on these nodes, and the link provides one even if the
+    /// real folders differ. Empty if no link is used.
     QString symbolicLink;
     QJsonObject unknownKeys;
 
@@ -260,8 +261,8 @@ struct SecurityPlan {
     /// The path of the keystore with the cluster's key pair. It may be relative to the plan file.
     /// If it is empty, each node keeps the keystore that it has.
     QString keystore;
-    /// True if the user must supply a password for the product's administrator (the secret
-    /// kAdminPasswordName), so that no new node keeps the default password.
+    /// True if the WSO2 server's administrator gets a password that the user supplies, instead of
+    /// the publicly known default. The password itself is stored in Secrets, not in the plan.
     bool hasCustomAdminPassword = false;
     QJsonObject unknownKeys;
 
@@ -308,9 +309,8 @@ struct NodePlan {
     /// The installation folder on the node's host. For Enterprise Integrator, this is the root
     /// folder of the product pack, not wso2/analytics.
     QString home;
-    /// A folder on this computer that receives the node's configuration instead of the real
-    /// installation folder (`home`), for example a copy that is later moved to the node's host. It
-    /// is optional, and only a deployment on this computer writes to it.
+    /// An optional folder on this computer to which a local deployment writes instead of to `home`.
+    /// For example, it can be a copy of the installation that is later moved to the node's host.
     QString localFolder;
     /// The path of the node's snapshot, a single file in which its configuration files are saved.
     /// If it is set, a deployment starts from the saved files instead of those of the product pack.
@@ -384,17 +384,16 @@ int heapSizeInMegabytes(const QString &heapSize);
 /// default address 127.0.0.1.
 bool isStandalone(const ClusterPlan &plan);
 
-/// Returns true if the node is one of the two receivers that process events as a high-availability
-/// (HA) pair. The pair consists of the first two receivers in the plan
-/// (facts: event processing, two receivers).
+/// Returns true if `node` is one of the first two event receivers in the plan. These two nodes form
+/// the high-availability pair that processes the events (facts: event processing, two receivers).
 bool isHaWorker(const ClusterPlan &plan, const NodePlan &node);
 
 /// Returns true if `master`, a value of carbon.spark.master, refers to an external Spark cluster
 /// (facts: spark, master setting).
 bool isExternalSparkUrl(const QString &master);
 
-/// Returns true if the file name in `path` identifies SVNKit packaged as a single OSGi bundle,
-/// rather than one of the plain jars of the public SVNKit release.
+/// Returns true if `path` names an all-in-one OSGi bundle of the Subversion library SVNKit, rather
+/// than one of SVNKit's plain jars. Only the file name is examined.
 bool isSvnKitBundle(const QString &path);
 
 /// Returns true if the plan needs the product pack (the zip from WSO2). The pack is unnecessary

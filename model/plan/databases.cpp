@@ -66,8 +66,8 @@ constexpr std::array kSharedDatabases{
                    .datasourceName = "WSO2_ANALYTICS_EVENT_STORE_DB"_L1,
                    .presence = KeyPresence::OmittedIfDefault,
                    .isEventStoreDatabase = true},
-    // API Manager looks up the statistics datasource by this JNDI name
-    // (facts: clients, statistics).
+    // The datasource name and JNDI name in this entry must not change, because WSO2 API Manager
+    // finds its statistics database by name (facts: clients, statistics).
     SharedDatabase{.key = "statistics"_L1,
                    .member = &Databases::statistics,
                    .defaultDatabaseName = "statdb"_L1,

@@ -14,10 +14,11 @@ namespace das {
 /// The JSON key in the plan file for the local registry, the database that each node has for
 /// itself.
 inline const QString kLocalRegistryJsonKey = u"local"_s;
-/// The path at which the governance registry, the part of WSO2's resource store that all nodes
-/// share, appears in each node's registry tree (facts: registry, shared registry).
+/// The registry path at which every node mounts the governance registry. That is the part of WSO2's
+/// resource tree that all nodes share (facts: registry, shared registry).
 inline const QString kGovernanceMountPath = u"/_system/governance"_s;
-/// The registry path at which every node mounts the shared config registry.
+/// The path in WSO2's resource tree (the registry) at which each node sees the configuration that
+/// the cluster shares.
 inline const QString kConfigMountPath = u"/_system/config"_s;
 
 /// Specifies how the tables of a database are created (facts: databases, tables).
@@ -37,8 +38,8 @@ enum class KeyPresence : quint8 {
     Optional,
     /// The key is optional, and is written only if its value differs from the default.
     OmittedIfDefault,
-    /// The key is required only if the plan uses the feature that the key configures. This applies
-    /// to the HBase settings under "eventStore" and the Subversion settings under "deploymentSync".
+    /// The key is required only if its feature is selected. HBase keys are required if the plan
+    /// stores events in HBase, and Subversion keys if it synchronizes artifacts through Subversion.
     RequiredForHBaseOrSvn,
 };
 
@@ -56,10 +57,11 @@ struct SharedDatabase {
     QLatin1StringView defaultDatabaseName;
     /// The untranslated title for the user interface, such as "Shared registry".
     const char *title;
-    /// The untranslated name for use inside a message, such as "the mounted registry".
+    /// The untranslated phrase by which messages refer to the database in the middle of a sentence,
+    /// such as "the statistics of API Manager".
     const char *nameInMessages;
-    /// A description of the database for generated files, such as "registry that all nodes mount".
-    /// It is never translated.
+    /// A short English phrase that says in generated files what the database is for, such as
+    /// "statistics that API Manager reads". It is never translated.
     QLatin1StringView purpose;
     TableCreationMethod tables = TableCreationMethod::ServerScript;
     /// The name of the configuration file that defines the database's datasource.
@@ -105,20 +107,20 @@ Database localRegistryDatabase(const ClusterPlan &plan, const NodePlan &node);
 QString jdbcUrl(const ClusterPlan &plan, const Database &database);
 /// Returns the JDBC URL of the node's local registry.
 QString jdbcUrl(const ClusterPlan &plan, const NodePlan &node);
-/// Returns a copy of the plan that describes only the database server of `connection`, so that this
-/// server can be handled separately. Databases on other servers are taken out: a shared database is
-/// marked as embedded, and a node's local registry gets an empty name.
+/// Returns a copy of the plan that uses only the database server of `connection`, so that each
+/// server can be handled separately. To hide the databases on other servers, the copy marks shared
+/// databases as embedded and clears the names of the nodes' own databases.
 ClusterPlan planReducedToConnection(const ClusterPlan &plan, const DatabaseConnection &connection);
 /// Returns the name under which Secrets stores the password of the connection's database user.
 QString passwordName(const ClusterPlan &plan, const DatabaseConnection &connection);
-/// Returns the password of the connection's database user, or std::nullopt if it is unknown. If the
-/// connection has the same server and user as the plan's first connection, the first connection's
-/// password is the default.
+/// Returns the password of the connection's database user, or std::nullopt if it is unknown. A
+/// connection without a password of its own uses that of the plan's first connection, provided that
+/// both have the same server and user.
 std::optional<QString> findConnectionPassword(const ClusterPlan &plan, const Secrets &secrets,
                                               const DatabaseConnection &connection);
-/// Returns the passwords that go with the result of planReducedToConnection(). In that plan
-/// `connection` is the first connection, so the returned copy of `secrets` has its password under
-/// kDatabasePasswordName.
+/// Returns a copy of `secrets` in which the password of `connection` is the main database password
+/// (kDatabasePasswordName). Use it with a plan in which `connection` is the only connection, as
+/// returned by planReducedToConnection().
 Secrets secretsForConnection(const ClusterPlan &plan, const Secrets &secrets,
                              const DatabaseConnection &connection);
 /// Returns the names of the passwords that the plan's connections require.
@@ -129,21 +131,21 @@ QString databasePasswordName(const QString &databaseKey);
 /// Returns the password names, such as "databases.users.password", of the databases that have their
 /// own database user. These passwords are optional and default to the connection's password.
 QStringList perDatabasePasswordNames(const ClusterPlan &plan);
-/// Converts the name of a password to the path format that validation issues use to refer to a
+/// Converts the name of a password to the slash-separated form with which issues refer to a
 /// setting. For example, "databases.users.password" becomes "databases/users/password".
 QString planKeyForPassword(const QString &passwordName);
 /// Returns the name of the database. On Oracle, an empty name defaults to the database user,
 /// because Oracle keeps each user's tables in a schema of the same name.
 QString databaseNameOf(const ClusterPlan &plan, const Database &database);
-/// Returns the user that signs in to `database`: its own user if it has one, and otherwise the
-/// connection's user. On Oracle, a non-empty database name takes precedence over the connection's
-/// user, because it names a user (schema).
+/// Returns the user name for signing in to `database`. This is the database's own user if the plan
+/// sets one, and otherwise the connection's user. Oracle is an exception: there each database is a
+/// user's schema, so the database name is tried before the connection's user.
 QString databaseUserOf(const ClusterPlan &plan, const Database &database);
 /// Returns the database user for the node's local registry.
 QString databaseUserOf(const ClusterPlan &plan, const NodePlan &node);
 
-/// Returns the path in the shared registry database that a new plan for `product` uses for its
-/// config registry. An empty string stands for /_system/config.
+/// Returns the default path in the shared registry under which a cluster of `product` stores its
+/// configuration. An empty string means WSO2's standard path, /_system/config.
 ///
 /// Analytics add-ons, such as API Manager Analytics, get a separate path so that they do not
 /// overwrite the configuration of their main product (facts: registry, config registry).

@@ -15,13 +15,13 @@ struct DatabaseWithUrl {
     Database database;
 };
 
-/// A copy of a plan with an added DatabaseConnection for each database server that the original
-/// plan mentions only in a JDBC URL.
+/// A copy of a plan in which every database server has a DatabaseConnection. The original plan may
+/// lack some, because a database can name its server directly in a JDBC URL.
 struct PlanWithAllConnections {
     ClusterPlan plan;
-    /// For each connection that was added to `plan`, the database from whose JDBC URL it was
-    /// created. The list has the same order as the added connections.
-    QList<DatabaseWithUrl> databasesNeedingNewConnection;
+    /// The databases whose JDBC URLs name a server that had no connection yet. One connection was
+    /// added to `plan` for each of them, in the same order.
+    QList<DatabaseWithUrl> databasesOnAddedConnections;
 
     /// Returns the name of the plan's connection to the database server in `url`.
     ///
@@ -38,9 +38,8 @@ struct PlanWithAllConnections {
             });
         if (existingConnection != plan.connections.end())
             return existingConnection->name;
-        // The plan may contain a blank connection, with neither a host nor a URL. If
-        // `baseConnection` is blank, reuse it for the server in `url` instead of adding a second
-        // connection.
+        // If `baseConnection` has neither a host nor a URL yet, fill it in with the server from
+        // `url` instead of adding another connection to the plan.
         const auto baseConnectionInPlan =
             std::ranges::find(plan.connections, baseConnection.name, &DatabaseConnection::name);
         if (baseConnectionInPlan->host.isEmpty() && baseConnectionInPlan->url.isEmpty())
@@ -50,7 +49,7 @@ struct PlanWithAllConnections {
             name += "-url"_L1;
         server.name = name;
         plan.connections.append(server);
-        databasesNeedingNewConnection.append(databaseWithUrl);
+        databasesOnAddedConnections.append(databaseWithUrl);
         return name;
     }
 };
@@ -100,9 +99,9 @@ PlanWithAllConnections planWithAllConnections(const ClusterPlan &plan)
     return planWithUrlConnections;
 }
 
-/// Sets the user and password for signing in to `server`, a database server that the plan mentions
-/// only in the JDBC URL of `databaseWithUrl`. Such a server has no credentials of its own, so those
-/// of that database are used.
+/// Makes `server` sign in with the user and password of `databaseWithUrl`. This is for a server
+/// that the plan names only in that database's JDBC URL, and that therefore has no credentials of
+/// its own.
 void copyDatabaseCredentialsToServer(const ClusterPlan &plan,
                                      const DatabaseWithUrl &databaseWithUrl, DatabaseServer &server)
 {
@@ -117,7 +116,8 @@ void copyDatabaseCredentialsToServer(const ClusterPlan &plan,
         server.secrets.remove(kDatabasePasswordName);
 }
 
-/// Returns the JDBC URLs of the databases on `connection`, including the local registries.
+/// Returns the JDBC URLs of the shared databases that use `connection`. If there are none, returns
+/// the URLs of the nodes' own registry databases, provided that those use `connection`.
 QStringList jdbcUrlsUsingConnection(const ClusterPlan &plan, const DatabaseConnection &connection)
 {
     QStringList urls;
@@ -154,9 +154,9 @@ ClusterPlan withConnectionsForUrls(const ClusterPlan &plan)
 
 QList<DatabaseServer> databaseServers(const ClusterPlan &plan, const Secrets &secrets)
 {
-    auto [planWithUrlConnections, databasesNeedingNewConnection] = planWithAllConnections(plan);
-    // planWithAllConnections() has replaced each database's JDBC URL with a connection and a
-    // database name. Put the original URLs back, because the nodes connect with exactly these URLs.
+    auto [planWithUrlConnections, databasesOnAddedConnections] = planWithAllConnections(plan);
+    // Restore the JDBC URLs of the shared databases, which planWithAllConnections() has cleared in
+    // its copy of the plan. The nodes connect with exactly these URLs.
     for (const SharedDatabase &sharedDatabase : sharedDatabases())
         (planWithUrlConnections.databases.*sharedDatabase.member).url =
             (plan.databases.*sharedDatabase.member).url;
@@ -172,7 +172,7 @@ QList<DatabaseServer> databaseServers(const ClusterPlan &plan, const Secrets &se
             servers.last().secrets = secretsForConnection(plan, secrets, plan.connections[i]);
         else
             copyDatabaseCredentialsToServer(
-                plan, databasesNeedingNewConnection[i - plan.connections.size()], servers.last());
+                plan, databasesOnAddedConnections[i - plan.connections.size()], servers.last());
     }
     return servers;
 }

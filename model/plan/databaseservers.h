@@ -28,9 +28,9 @@ QList<DatabaseServer> databaseServers(const ClusterPlan &plan, const Secrets &se
 /// that DAS Setup does not support. Otherwise returns an empty string.
 QString unsupportedJdbcScheme(const ClusterPlan &plan, const DatabaseConnection &connection);
 
-/// Returns the database type, such as MySQL, whose JDBC driver the connection's URLs need. It may
-/// differ from `connection.type`. Returns nullptr if DAS Setup does not know the driver, such as
-/// jTDS.
+/// Returns the database type, such as MySQL, whose JDBC driver the connection needs. The type is
+/// taken from the JDBC URLs, so it may differ from `connection.type`. Returns nullptr if the URLs
+/// need a driver that DAS Setup does not know.
 const DatabaseType *driverTypeOf(const ClusterPlan &plan, const DatabaseConnection &connection);
 
 /// Returns the display name of the connection's server type, such as "PostgreSQL". For a server

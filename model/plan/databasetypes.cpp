@@ -25,9 +25,9 @@ QString mySqlClientCommand(const DatabaseConnection &connection, const QString &
 
 /// Returns the PostgreSQL schema that the connection's URL parameters select, or an empty string if
 /// they select none. The name is converted to lower case, as PostgreSQL does with unquoted names.
-QString postgreSqlSchemaOf(const DatabaseConnection &connection)
+QString postgreSqlSchemaFromUrlParameters(const DatabaseConnection &connection)
 {
-    const std::optional<DatabaseUrl> parts = readJdbcUrl(buildStandardUrl(connection, {}));
+    const std::optional<DatabaseUrl> parts = readJdbcUrl(buildMySqlStyleUrl(connection, {}));
     return parts ? parts->schema.toLower() : QString();
 }
 
@@ -35,7 +35,8 @@ QString postgreSqlClientCommand(const DatabaseConnection &connection, const QStr
                                 const QString &script, bool /*disablesStrictMode*/)
 {
     const DatabaseHost host = hostsOf(connection).first();
-    const QString schema = database.isEmpty() ? QString() : postgreSqlSchemaOf(connection);
+    const QString schema =
+        database.isEmpty() ? QString() : postgreSqlSchemaFromUrlParameters(connection);
     const QString schemaEnvironmentPrefix =
         schema.isEmpty() ? QString() : u"PGOPTIONS='-c search_path=%1' "_s.arg(schema);
     return schemaEnvironmentPrefix +
@@ -51,9 +52,8 @@ QString oracleClientCommand(const DatabaseConnection &connection, const QString 
 {
     const DatabaseHost host = hostsOf(connection).first();
     const QString service = connection.service.isEmpty() ? connection.sid : connection.service;
-    // Tell SQL*Plus which database to connect to. If the plan has only a JDBC URL, with no Oracle
-    // service name or system ID (SID), use the part of the URL after "@". SQL*Plus understands the
-    // same syntax there as the JDBC driver.
+    // Build the address of the database for Oracle's SQL*Plus client. If the plan has only a JDBC
+    // URL, use the part after "@", which has the same syntax in JDBC and in SQL*Plus.
     const QString oracleConnectIdentifier =
         service.isEmpty() && !connection.url.isEmpty()
             ? connection.url.section(u'@', 1)
@@ -98,16 +98,16 @@ QString postgreSqlCreationSql(const DatabaseConnection &connection, const QStrin
     QString sql =
         u"SELECT %1 WHERE NOT EXISTS (SELECT FROM pg_database WHERE datname = %2)\\gexec\n"_s.arg(
             quotedSqlString(statement), quotedSqlString(database));
-    if (const QString schema = postgreSqlSchemaOf(connection); !schema.isEmpty())
+    if (const QString schema = postgreSqlSchemaFromUrlParameters(connection); !schema.isEmpty())
         sql += u"\\connect %1\nCREATE SCHEMA IF NOT EXISTS %2 AUTHORIZATION %3;\n"_s.arg(
             quotedIdentifier(*connection.type, database), schema,
             quotedIdentifier(*connection.type, connection.user));
     return sql;
 }
 
-/// Returns the SQL*Plus statements that create an Oracle user. If the user name has special
-/// characters, it is quoted and also converted to upper case, because Oracle would keep the case of
-/// a quoted name but looks for the upper-case name at sign-in.
+/// Returns the SQL*Plus statements that create an Oracle user. A name with special characters must
+/// be quoted, which makes it case-sensitive. It is written in upper case, because Oracle converts
+/// the name to upper case when the user signs in.
 QString oracleCreationSql(const DatabaseConnection &connection, const QString &user,
                           bool /*usesLatin1Charset*/)
 {
@@ -174,8 +174,8 @@ constexpr std::array kDatabaseTypes{
                  "-- Existing databases are not changed.\n"
                  "-- The user {user} needs all privileges on each of them.\n"
                  "-- The tables need these character sets.\n"_L1,
-                 buildStandardUrl,
-                 readStandardUrl,
+                 buildMySqlStyleUrl,
+                 readMySqlStyleUrl,
                  mySqlClientCommand,
                  mySqlCreationSql},
     // PostgreSQL's connection test query ends with COMMIT, so that idle connections in the pool do
@@ -203,7 +203,7 @@ constexpr std::array kDatabaseTypes{
         "-- Existing databases are not changed.\n"
         "-- First create the user {user}, who becomes the owner.\n"
         "-- Requires PostgreSQL 9.5 or later; DAS 3.0.x also supports earlier versions.\n"_L1,
-        buildStandardUrl,
+        buildMySqlStyleUrl,
         readPostgreSqlUrl,
         postgreSqlClientCommand,
         postgreSqlCreationSql,

@@ -65,8 +65,9 @@ struct StrictModeWorkaround {
     /// The server versions that accept the date 0000-00-00, as untranslated text for messages, such
     /// as "MySQL 5.6".
     const char *versionsAcceptingZeroDates;
-    /// The text of an SQL comment that tells the administrator which script to run on which MySQL
-    /// version. The placeholders {newer} and {older} are replaced with the script paths.
+    /// A comment for the generated SQL file that explains which of WSO2's two table scripts suits
+    /// which MySQL version. The placeholders {newer} and {older} are replaced with the script
+    /// paths.
     QLatin1StringView sqlCommentOnScriptChoice;
     /// The text of an SQL comment that tells the administrator to turn off MySQL's strict mode. It
     /// is used if the product pack has no script that works in strict mode. {older} is replaced
@@ -113,7 +114,8 @@ struct DatabaseType {
     QLatin1StringView driverJarPrefix;
     /// The download source of the recommended driver, which works with all supported products.
     JarSource recommendedDriver;
-    /// Optional advice on which JDBC driver version to install, for the README of a node bundle.
+    /// Optional advice on which JDBC driver version to install. It appears in the README that is
+    /// generated for each node.
     QLatin1StringView driverVersionAdvice;
     /// The Java class names of the JDBC driver. The first is the default. The second is the name in
     /// newer drivers, such as com.mysql.cj.jdbc.Driver in Connector/J 8.
@@ -132,8 +134,8 @@ struct DatabaseType {
     /// The environment variable from which the server's command-line client reads the password.
     /// Empty if the client always prompts for the password.
     QLatin1StringView passwordEnvironmentVariable;
-    /// The text of the comment that a generated SQL script has above its statements for creating
-    /// the databases. The placeholder {user} is replaced with the database user of the nodes.
+    /// The comment that precedes the database creation statements in a generated SQL script. The
+    /// placeholder {user} is replaced with the database user of the nodes.
     QLatin1StringView creationSqlComment;
     /// Builds the JDBC URL of `database` from the host, port and URL parameters of `connection`.
     QString (*buildUrl)(const DatabaseConnection &connection, const QString &database);
@@ -150,7 +152,7 @@ struct DatabaseType {
                            bool usesLatin1Charset);
     /// True if a user name in the JDBC URL overrides the user name that is configured in the
     /// datasource (facts: databases, sign-in).
-    bool prefersUserInUrl = false;
+    bool doesUserInUrlTakePrecedence = false;
     /// The name of the JDBC URL parameter that specifies failover hosts, such as "failoverPartner".
     /// Empty if the URL accepts a comma-separated list of hosts.
     QLatin1StringView failoverUrlParameter = {};
@@ -181,13 +183,13 @@ bool isSameUrl(const QString &url, const QString &other);
 /// a user both in its `url` and in a separate `user` setting, and the server type decides which of
 /// the two wins.
 QString effectiveUser(const QString &url, const QString &user);
-/// Returns the JDBC driver class to use for `url`. This is the class that is set in `connection`,
-/// provided that the URL is for the same server type. Otherwise, or if no class is set, it is the
-/// default class of the URL's server type.
+/// Returns the JDBC driver class for `url`. Normally this is the class that is set in `connection`.
+/// If no class is set, or `url` is for another type of database server, returns the default class
+/// for that server type.
 QString driverClassOf(const DatabaseConnection &connection, const QString &url);
 
-/// A JDBC URL that is split into the database name and the remaining text. It is used for URLs that
-/// are too complex to be parsed into host, port and parameters.
+/// A JDBC URL in which the database name is replaced with a placeholder, together with that name.
+/// This form is used for URLs that are too complex to be parsed into host, port and parameters.
 struct UrlTemplate {
     QString url; ///< The URL with the placeholder {database} in place of the database name.
     QString database;
@@ -199,9 +201,9 @@ std::optional<UrlTemplate> readUrlTemplate(const QString &url);
 
 /// Returns `url` without the password in "user:password@" and without any password parameters.
 QString withoutUrlPassword(const QString &url);
-/// Copies the URL parameters that hold keystore passwords from `previousUrl`, the JDBC URL that a
-/// node has now, to its replacement `url`, and returns the result. The new URL lacks them because
-/// it is generated from the plan, which never stores passwords.
+/// Returns the new JDBC `url` with the keystore password parameters of `previousUrl` appended. This
+/// preserves a node's existing passwords, which a URL that is generated from the plan never
+/// contains.
 ///
 /// Appends nothing if `url` cannot be parsed or has no URL parameters of its own, or if the two
 /// URLs are for different server types.

@@ -20,8 +20,8 @@ QString formatHostList(const DatabaseConnection &connection)
 }
 
 /// Splits `options`, the parameter part of a JDBC URL, at `separator` and stores the parameters in
-/// `urlComponents`. The user name goes into a member of its own, and the user's password is
-/// discarded.
+/// `urlComponents`. A user parameter is stored separately in DatabaseUrl::user, and the user's
+/// password is discarded.
 void parseUrlParameters(const QString &options, QChar separator, DatabaseUrl &urlComponents)
 {
     static const QRegularExpression userParameterPattern(u"(?i)\\A\\s*user(?:name)?\\s*=(.*)\\z"_s);
@@ -61,7 +61,7 @@ QString commaSeparatedUrlHosts(const QString &url)
 
 } // namespace
 
-QString buildStandardUrl(const DatabaseConnection &connection, const QString &database)
+QString buildMySqlStyleUrl(const DatabaseConnection &connection, const QString &database)
 {
     const QString options =
         connection.urlOptions.isEmpty() ? QString() : u'?' + connection.urlOptions;
@@ -69,7 +69,7 @@ QString buildStandardUrl(const DatabaseConnection &connection, const QString &da
            options;
 }
 
-std::optional<DatabaseUrl> readStandardUrl(const QString &url)
+std::optional<DatabaseUrl> readMySqlStyleUrl(const QString &url)
 {
     static const QRegularExpression urlPattern(
         uR"(\A[a-z:]+//([^/?#@\s]+)/([^/?#@]*)(?:\?(.*))?\z)"_s);
@@ -102,7 +102,7 @@ std::optional<DatabaseUrl> readStandardUrl(const QString &url)
 std::optional<DatabaseUrl> readPostgreSqlUrl(const QString &url)
 {
     static const QRegularExpression schema(u"(?:\\A|&)currentSchema=(\\w+)(?=&|\\z)"_s);
-    std::optional<DatabaseUrl> urlComponents = readStandardUrl(url);
+    std::optional<DatabaseUrl> urlComponents = readMySqlStyleUrl(url);
     if (const QRegularExpressionMatch match =
             schema.match(urlComponents ? urlComponents->options : QString());
         match.hasMatch()) {
@@ -244,8 +244,9 @@ bool isSameUrl(const QString &url, const QString &other)
 QString effectiveUser(const QString &url, const QString &user)
 {
     const std::optional<DatabaseUrl> urlComponents = readJdbcUrl(url);
-    const bool usesUserFromUrl = urlComponents && !urlComponents->user.isEmpty() &&
-                                 (user.isEmpty() || urlComponents->type->prefersUserInUrl);
+    const bool usesUserFromUrl =
+        urlComponents && !urlComponents->user.isEmpty() &&
+        (user.isEmpty() || urlComponents->type->doesUserInUrlTakePrecedence);
     return usesUserFromUrl ? urlComponents->user : user;
 }
 
@@ -309,8 +310,9 @@ QString withKeystorePasswords(QString url, const QString &previousUrl)
 
 bool isEmbeddedUrl(const QString &url)
 {
-    // Matches the URLs of H2 databases that several nodes can share: TCP and SSL URLs, and
-    // AUTO_SERVER URLs with an absolute path. A relative path refers to each node's private file.
+    // Matches the URL of an H2 database that several nodes can share. That is either an H2 server
+    // (tcp: or ssl:), or a file with an absolute path and AUTO_SERVER=TRUE. A relative path would
+    // be a different file on each node.
     static const QRegularExpression multiNodeH2UrlPattern(
         u"(?i)\\Ajdbc:h2:(tcp:|ssl:|(file:)?/.*;\\s*AUTO_SERVER=TRUE)"_s);
     return url.startsWith("jdbc:h2:"_L1) && !multiNodeH2UrlPattern.match(url).hasMatch();

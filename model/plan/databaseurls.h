@@ -7,9 +7,9 @@ namespace das {
 // These functions build and parse the JDBC URLs of each server type for the databaseTypes() table.
 
 /// Builds a MySQL or PostgreSQL URL, such as "jdbc:mysql://db1:3306,db2:3306/regdb?useSSL=false".
-QString buildStandardUrl(const DatabaseConnection &connection, const QString &database);
-/// Parses a URL in the form of buildStandardUrl(). Returns std::nullopt for any other form.
-std::optional<DatabaseUrl> readStandardUrl(const QString &url);
+QString buildMySqlStyleUrl(const DatabaseConnection &connection, const QString &database);
+/// Parses a URL in the form of buildMySqlStyleUrl(). Returns std::nullopt for any other form.
+std::optional<DatabaseUrl> readMySqlStyleUrl(const QString &url);
 /// Parses a PostgreSQL JDBC URL. The value of the currentSchema parameter is returned in
 /// DatabaseUrl::schema. Returns std::nullopt if the form of the URL is not supported.
 std::optional<DatabaseUrl> readPostgreSqlUrl(const QString &url);

@@ -42,9 +42,9 @@ public:
         node.boolean = boolean;
         return addLeafNode(std::move(node));
     }
-    // RapidJSON requires the next five handlers but never calls them, because it is configured to
-    // pass all numbers to RawNumber() as text. That avoids a memory error in the full-precision
-    // number conversion of RapidJSON 1.1.0.
+    // The next five number handlers exist only to satisfy RapidJSON's interface. The parser is
+    // configured to pass all numbers to RawNumber() as text, because the full-precision number
+    // conversion of RapidJSON 1.1.0 has a memory bug.
     bool Int(int) { return false; }
     bool Uint(unsigned) { return false; }
     bool Int64(int64_t) { return false; }
@@ -187,9 +187,9 @@ QJsonValue JsonNode::toJsonValue() const
 
 Result<JsonNode> parseJson(const QByteArray &json, const QString &file)
 {
-    if (json.size() > kMaxJsonLength)
+    if (json.size() > kMaxJsonDocumentBytes)
         return fail(Text::tr("is longer than %1 MB, the maximum for a plan")
-                        .arg(kMaxJsonLength / 1024 / 1024),
+                        .arg(kMaxJsonDocumentBytes / 1024 / 1024),
                     file, 1);
     QByteArrayView bytes(json);
     if (bytes.startsWith("\xEF\xBB\xBF"))

@@ -39,10 +39,10 @@ struct JsonMember {
 };
 
 /// The maximum size of a JSON document in bytes. A plan with 1,000 nodes needs about a fifth of it.
-inline constexpr qsizetype kMaxJsonLength = qsizetype(2) * 1024 * 1024;
+inline constexpr qsizetype kMaxJsonDocumentBytes = qsizetype(2) * 1024 * 1024;
 
 /// Parses UTF-8 JSON, with or without a byte order mark. Fails if the JSON is invalid, nested too
-/// deeply or longer than kMaxJsonLength. The error contains `file` and the line number.
+/// deeply or longer than kMaxJsonDocumentBytes. The error contains `file` and the line number.
 Result<JsonNode> parseJson(const QByteArray &json, const QString &file);
 
 } // namespace das

@@ -109,11 +109,12 @@ public:
     {
         const SettingAccessor &sectionKindAccessor = settingsOf(section).front().accessor;
         for (const Setting &setting : settingsOf(section)) {
-            const bool isRequiredByEnabledFeature =
+            const bool isRequiredBecauseHBaseOrSvnIsUsed =
                 setting.presence == KeyPresence::RequiredForHBaseOrSvn &&
                 sectionKindAccessor.read(&section) == sectionKindAccessor.allowedValues().first();
             readSetting(setting, &section,
-                        isRequiredByEnabledFeature ? KeyPresence::Required : setting.presence);
+                        isRequiredBecauseHBaseOrSvnIsUsed ? KeyPresence::Required
+                                                          : setting.presence);
         }
     }
 
@@ -179,9 +180,9 @@ public:
         }
     }
 
-    /// Returns the members of the JSON object that are not known plan settings. If the key of such
-    /// a member resembles a required key that is missing, the "missing key" error is replaced with
-    /// one that points out the probable typing mistake.
+    /// Returns the members of the JSON object that are not known plan settings. If an unknown key
+    /// looks like a misspelling of a missing required key, also changes the "missing key" error to
+    /// "Did you mean ...?".
     QJsonObject unknownKeys()
     {
         QJsonObject unreadMembers;
@@ -346,9 +347,8 @@ void readVersion1(PlanSectionReader &root, ClusterPlan &plan)
     root.visitObject(mySqlSectionKey, plan.connection(),
                      [&plan, mySqlSectionKey](PlanSectionReader &reader, auto &connection) {
                          connection.name = mySqlSectionKey;
-                         // Skip the connection's first setting, the database server type. Plan
-                         // files of format version 1 do not have it, because they supported only
-                         // MySQL.
+                         // Skip the first setting, which is the database server type. Version 1
+                         // plan files supported only MySQL and have no such key.
                          for (const Setting &setting : settingsOf(connection).subspan(1)) {
                              if (setting.presence != KeyPresence::OmittedIfDefault)
                                  reader.readSetting(setting, &connection, setting.presence);

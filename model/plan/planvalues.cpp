@@ -127,14 +127,15 @@ QString valueToText(const QVariant &value)
                                                     : value.toString();
 }
 
-QVariant valueFromText(const QString &text, const PlanValue &valueOfTargetType)
+QVariant valueFromText(const QString &text, const PlanValue &currentValueOfSetting)
 {
-    switch (valueOfTargetType.value.typeId()) {
+    switch (currentValueOfSetting.value.typeId()) {
     case QMetaType::Bool:
         return text == "true"_L1;
     case QMetaType::Int: {
-        if (text.isEmpty() && valueOfTargetType.setting->presence == KeyPresence::OmittedIfDefault)
-            return valueOfTargetType.value;
+        if (text.isEmpty() &&
+            currentValueOfSetting.setting->presence == KeyPresence::OmittedIfDefault)
+            return currentValueOfSetting.value;
         bool isNumber = false;
         const int number = text.trimmed().toInt(&isNumber);
         return isNumber ? QVariant(number) : QVariant();
@@ -146,8 +147,8 @@ QVariant valueFromText(const QString &text, const PlanValue &valueOfTargetType)
         return items;
     }
     default:
-        return valueOfTargetType.isText() ||
-                       valueOfTargetType.setting->accessor.allowedValues().contains(text)
+        return currentValueOfSetting.isText() ||
+                       currentValueOfSetting.setting->accessor.allowedValues().contains(text)
                    ? QVariant(text)
                    : QVariant();
     }

@@ -37,9 +37,9 @@ const Setting *settingForPlanKey(const QString &planKey);
 /// or a comma-separated list.
 QString valueToText(const QVariant &value);
 
-/// Parses `text` as a value for a plan setting; this is the inverse of valueToText(). The result
-/// has the same type as `valueOfTargetType`, the setting's present value. Returns an invalid
-/// QVariant if the text is not a valid number or an allowed keyword.
-QVariant valueFromText(const QString &text, const PlanValue &valueOfTargetType);
+/// Converts `text` to a value for a plan setting; this is the inverse of valueToText().
+/// `currentValueOfSetting` is the setting's current value, and determines the type of the result.
+/// Returns an invalid QVariant if the text is not a valid number or an allowed keyword.
+QVariant valueFromText(const QString &text, const PlanValue &currentValueOfSetting);
 
 } // namespace das

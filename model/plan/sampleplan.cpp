@@ -81,8 +81,9 @@ NodePlan withExampleSettings(NodePlan node, const QString &productId)
     node.hostName = node.id + u".example.com"_s;
     node.managementHostName = u"mgt."_s + node.hostName;
     node.database = productPrefix + node.id;
-    // Give all analyzers the same installation path, because Spark expects the same path on every
-    // node. WSO2's guide uses a different path for each (facts: spark, different folders).
+    // Give all analyzer nodes the same installation path, because they run Spark, which expects the
+    // same path on every node. This deliberately differs from WSO2's guide
+    // (facts: spark, different folders).
     const QString parentFolderName = node.roles.testFlag(Role::Analyzer) ? productPrefix : node.id;
     node.home = u"/home/"_s + parentFolderName + u'/' + productId;
     return node;

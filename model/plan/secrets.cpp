@@ -7,29 +7,29 @@ namespace das {
 
 namespace {
 
-struct PasswordVariable {
+struct PasswordEnvironmentVariable {
     QLatin1StringView passwordName;
     const char *variable;
 };
-constexpr std::array kPasswordVariables{
-    PasswordVariable{kDatabasePasswordName, kDatabasePasswordVariable},
-    PasswordVariable{kSvnPasswordName, kSvnPasswordVariable},
-    PasswordVariable{kAdminPasswordName, kAdminPasswordVariable},
-    PasswordVariable{kKeystorePasswordName, kKeystorePasswordVariable}};
+constexpr std::array kPasswordEnvironmentVariables{
+    PasswordEnvironmentVariable{kDatabasePasswordName, kDatabasePasswordVariable},
+    PasswordEnvironmentVariable{kSvnPasswordName, kSvnPasswordVariable},
+    PasswordEnvironmentVariable{kAdminPasswordName, kAdminPasswordVariable},
+    PasswordEnvironmentVariable{kKeystorePasswordName, kKeystorePasswordVariable}};
 
 } // namespace
 
 const char *passwordVariable(const QString &name)
 {
-    const auto *found =
-        std::ranges::find(kPasswordVariables, name, &PasswordVariable::passwordName);
-    return found == kPasswordVariables.end() ? nullptr : found->variable;
+    const auto *found = std::ranges::find(kPasswordEnvironmentVariables, name,
+                                          &PasswordEnvironmentVariable::passwordName);
+    return found == kPasswordEnvironmentVariables.end() ? nullptr : found->variable;
 }
 
 Secrets secretsFromEnvironment()
 {
     Secrets secrets;
-    for (const auto &[name, variable] : kPasswordVariables) {
+    for (const auto &[name, variable] : kPasswordEnvironmentVariables) {
         // Ignore an empty environment variable instead of treating it as an empty password.
         // Continuous integration systems pass an empty variable for a secret that was never
         // configured.
@@ -41,7 +41,7 @@ Secrets secretsFromEnvironment()
 
 void clearPasswordVariables()
 {
-    for (const PasswordVariable &password : kPasswordVariables)
+    for (const PasswordEnvironmentVariable &password : kPasswordEnvironmentVariables)
         qunsetenv(password.variable);
 }
 

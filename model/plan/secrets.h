@@ -5,17 +5,18 @@
 
 namespace das {
 
-/// The name that identifies the password of the plan's first database connection in the secrets
-/// file and in error messages.
+/// The key under which the secrets file stores the password of the plan's first database
+/// connection. Error messages use the same name.
 inline constexpr QLatin1StringView kDatabasePasswordName{"mysql.password"};
 /// The name of the Subversion password in the secrets file and in error messages.
 inline constexpr QLatin1StringView kSvnPasswordName{"svn.password"};
 /// The name of the SSH user's password in the secrets file. This password is only for signing in to
 /// the hosts, and must never be passed to the code that generates configuration files.
 inline constexpr QLatin1StringView kSshPasswordName{"ssh.password"};
-/// The name of the password of the product's administrator in the secrets file.
+/// The key under which the secrets file stores the password of the WSO2 server's administrator.
 inline constexpr QLatin1StringView kAdminPasswordName{"admin.password"};
-/// The name of the password of the cluster's keystore and of its key in the secrets file.
+/// The key under which the secrets file stores the keystore password. The private key in the
+/// keystore has the same password.
 inline constexpr QLatin1StringView kKeystorePasswordName{"keystore.password"};
 
 /// Maps password names to passwords. Passwords never appear in a ClusterPlan, an issue, a log or a

@@ -54,9 +54,8 @@ std::span<const Setting> settingsOf(const SecurityPlan &);
 std::span<const Setting> settingsOf(const SshPlan &);
 std::span<const Setting> settingsOf(const NodePlan &);
 
-/// Passes the later sections of a plan file, starting with "eventStore", to `visitor`. Format
-/// versions 1 and 2 of the file have these sections in common, so the code for both versions calls
-/// this function.
+/// Passes the sections of a plan file from "eventStore" onward to `visitor`. These sections are the
+/// same in file format versions 1 and 2, so both versions share this function.
 void visitSectionsAfterDatabases(auto &visitor, auto &plan)
 {
     visitor.visitObject("eventStore"_L1, plan.eventStore);

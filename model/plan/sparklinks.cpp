@@ -21,8 +21,8 @@ QStringList requiredSparkLinkPaths(const ClusterPlan &plan, const NodePlan &node
     QStringList installationPathsOnSameHost{normalizedInstallationPath(node)};
     for (const NodePlan &otherNode : plan.nodes) {
         if (otherNode.home == node.home)
-            // Both nodes are installed at the same path, so Spark finds its files on both without a
-            // symbolic link. This usual case is tested first, to keep large plans fast.
+            // No symbolic link is needed for a node with the same installation path. This is the
+            // usual case, so it is tested first to keep large plans fast.
             continue;
         if (!node.ip.isEmpty() && otherNode.ip == node.ip)
             installationPathsOnSameHost.append(normalizedInstallationPath(otherNode));
