@@ -45,7 +45,8 @@ struct KnownDatabaseError {
     }
 };
 
-/// Returns the error for a server (host:port) that did not finish within the time budget of `run`.
+/// Returns the "server is too slow" error for a connection test that has reached its time limit.
+/// `target` is the server as host:port.
 ProbeFault slowServerFault(const QString &target, const ProbeRun &run);
 /// Returns the given connection failure as an Error, so that it can be returned in a Result.
 tl::unexpected<Error> failWithFault(const ProbeFault &fault);
@@ -69,17 +70,18 @@ struct TlsMode {
 /// Returns the server as host:port, such as "192.0.2.53:3306".
 QString databaseHostAndPort(const DatabaseConnection &server);
 
-/// Reports the result of one check of a database connection test to `run`. Passwords in the
-/// result's JSON details are masked first, because the details quote text from the database server.
+/// Adds the result of one check to the report of the running connection test `run`. Passwords in
+/// the result's details are masked first, because the details may quote the database server.
 void reportResult(ProbeRun &run, const QString &check, const CheckResult &result);
 
-/// Combines the issues that one check found into a single result with the worst status and the
-/// first fix. Returns a passed result if `issues` is empty.
+/// Merges several warnings and failures into one result, which has the most severe status and the
+/// first suggested fix. Returns a passed result if `issues` is empty.
 CheckResult combineIssues(const QList<CheckResult> &issues, const QString &successSummary,
                           const QString &successHint, const QJsonObject &facts);
 
-/// Reports that the database connection is encrypted. The report is a warning if the JDBC driver
-/// will verify the server certificate, because this test does not verify the certificate.
+/// Reports that the database connection is encrypted. This test does not verify the server's
+/// certificate. If the nodes' JDBC driver will verify it, the report is therefore only a warning
+/// that their connection might still fail.
 void reportEncryptedConnection(ProbeRun &run, const TlsMode &tlsMode, const QString &version,
                                const QString &fixHint, const QJsonObject &facts);
 

@@ -29,20 +29,20 @@ QString withPrepareThresholdZero(const QString &urlOptions)
 /// JDBC URL of the plan that connects to the server `target` ("host:port").
 void turnOffPreparedStatements(ClusterPlan &plan, const QString &target)
 {
-    const auto addPrepareThresholdIfOnTarget = [&target](QString &url) {
+    const auto addPrepareThresholdIfUrlMatchesServer = [&target](QString &url) {
         if (!url.isEmpty() && connectsToHostAndPort(connectionForUrl(url, {}), target))
             url = url.section(u'?', 0, 0) + u'?' + withPrepareThresholdZero(url.section(u'?', 1));
     };
     for (DatabaseConnection &connection : plan.connections) {
         if (connection.url.isEmpty() && connectsToHostAndPort(connection, target))
             connection.urlOptions = withPrepareThresholdZero(connection.urlOptions);
-        addPrepareThresholdIfOnTarget(connection.url);
+        addPrepareThresholdIfUrlMatchesServer(connection.url);
     }
     for (const SharedDatabase &database : sharedDatabases())
-        addPrepareThresholdIfOnTarget((plan.databases.*database.member).url);
-    addPrepareThresholdIfOnTarget(plan.databases.local.url);
+        addPrepareThresholdIfUrlMatchesServer((plan.databases.*database.member).url);
+    addPrepareThresholdIfUrlMatchesServer(plan.databases.local.url);
     for (NodePlan &node : plan.nodes)
-        addPrepareThresholdIfOnTarget(node.databaseUrl);
+        addPrepareThresholdIfUrlMatchesServer(node.databaseUrl);
 }
 
 } // namespace

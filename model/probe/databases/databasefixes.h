@@ -8,8 +8,8 @@
 
 namespace das {
 
-/// The JSON key under which the report of a database test suggests an automatic fix. Its value in
-/// ProbeReport::facts is the ID of the fix, such as "use-innodb".
+/// If a database test can offer an automatic fix, its report (ProbeReport::facts) has this JSON
+/// key. The value is the ID of the fix, such as "use-innodb".
 inline constexpr QLatin1StringView kSuggestedFixJsonKey{"fix"};
 /// The ID of the automatic fix that changes the plan so that events are stored in MySQL's InnoDB
 /// tables instead of MyISAM tables.
@@ -22,9 +22,9 @@ inline constexpr QLatin1StringView kPrepareThresholdFixId{"prepare-threshold"};
 /// Unlike the other fixes, it does not change the plan.
 inline constexpr QLatin1StringView kCreateTablesFixId{"create-tables"};
 
-/// Returns the change to the plan that a database test has suggested with `fixId`, such as
-/// "use-innodb". Returns an empty Fix if the ID does not stand for a change to the plan. `target`
-/// is the tested server as "host:port".
+/// Returns the automatic fix with the ID `fixId`, such as "use-innodb", that a database test has
+/// suggested for the server `target` ("host:port"). Returns an empty Fix unless the fix is a change
+/// to the plan.
 Fix planFixForDatabaseTest(const QString &fixId, const QString &target);
 
 } // namespace das

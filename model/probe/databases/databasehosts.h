@@ -13,10 +13,11 @@ enum class FailoverHostSelection : quint8 { AllHosts, FirstHostOnly };
 /// types are left out.
 QList<ProbeInput> splitInputByServer(const ProbeInput &input, FailoverHostSelection selection);
 
-/// Returns the product profile of `input`, or an empty profile if the product is unknown.
+/// Returns the description of the WSO2 product that the tested plan uses, or an empty description
+/// if the product is unknown.
 const ProductProfile &productProfileOrDefault(const ProbeInput &input);
-/// Returns the password of the main database user. `input` must contain a single database server,
-/// as splitInputByServer() returns it.
+/// Returns the password of the database connection in `input`. The input must describe a single
+/// database server; see splitInputByServer().
 QString mainDatabasePassword(const ProbeInput &input);
 /// Returns all passwords of `input`, so that they can be masked in messages.
 QStringList allPasswords(const ProbeInput &input);

@@ -22,7 +22,8 @@ QList<ProbeCheck> databaseChecks()
             {kDriverCheckId, Text::tr("Driver")}};
 }
 
-/// Tests an Oracle server with JDBC only, because Debian has no Oracle client library.
+/// Tests an Oracle server through its JDBC driver only. The other database tests use native client
+/// libraries, but Debian does not package one for Oracle.
 void testOracle(ProbeRun &run, const ProbeInput &input)
 {
     if (!checkServerReachable(run, input.plan.connection()))
@@ -33,7 +34,7 @@ void testOracle(ProbeRun &run, const ProbeInput &input)
                Text::tr("Install Java on this computer, and choose the JDBC driver in the plan"));
 }
 
-QList<ProbeTask> databaseTasks(const ProbeInput &input)
+QList<ProbeTask> createDatabaseTestTasks(const ProbeInput &input)
 {
     QList<ProbeTask> tasks;
     for (const ProbeInput &serverInput :
@@ -82,7 +83,7 @@ std::optional<QString> checkServerReachable(ProbeRun &run, const DatabaseConnect
 
 Probe databaseProbe()
 {
-    return {kDatabaseProbeName, Text::tr("Databases"), databaseTasks};
+    return {kDatabaseProbeName, Text::tr("Databases"), createDatabaseTestTasks};
 }
 
 } // namespace das

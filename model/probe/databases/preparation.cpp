@@ -8,7 +8,8 @@ namespace das {
 
 namespace {
 
-/// Returns a ProbeRun that provides a time budget and cancellation, but discards all reports.
+/// Returns the connection test context (ProbeRun) that the database functions need for their time
+/// limit and cancellation. No test is running here, so its reports are discarded.
 ProbeRun createRunWithoutReports(const ProbeInput &input, std::chrono::milliseconds timeBudget,
                                  const CancelCheck &isCancelled)
 {
@@ -59,9 +60,8 @@ Result<QStringList> tableStatements(const ProbeInput &input, const TableScriptsB
 Result<> createTablesOnServer(const ProbeInput &input, const TableScriptsByPath &scripts,
                               const CancelCheck &isCancelled, QStringList &databasesWithNewTables)
 {
-    // Find the databases in which to run the product's SQL scripts that create tables. Several
-    // datasources can use the same database, so only the first datasource of each database is kept.
-    // A datasource is skipped if its tables are not created by such a script.
+    // Collect the databases whose tables are created by one of WSO2's SQL scripts. If several
+    // datasources share a database, keep only the first, so that each database is handled once.
     QList<PlannedDatasource> datasources;
     QHash<QString, QList<TableCreationMethod>> creationMethodsByDatabase;
     for (const PlannedDatasource &datasource : plannedDatasources(input)) {

@@ -97,8 +97,8 @@ QByteArray encodeHadoopCall(int callId, const HadoopRpcMethod &method, const QBy
     header.set_protocol(method.protocol);
     header.set_protocol_version(1);
     QByteArray content = serializeRpcHeader(callId) + serializeDelimited(header);
-    // The request is preceded by its length as a protobuf variable-length integer. That is a single
-    // byte here, because all requests are shorter than 128 bytes.
+    // Write the request's length as a protobuf variable-length integer. One byte is enough, because
+    // all requests of this client are shorter than 128 bytes.
     content.append(char(request.size()));
     return toLengthPrefixedFrame(content + request);
 }

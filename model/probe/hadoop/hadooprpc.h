@@ -65,9 +65,9 @@ Result<qsizetype> hadoopFrameSize(const QByteArray &lengthPrefix);
 Result<HadoopReply> parseHadoopReply(const QByteArray &frame);
 
 /// Servers older than Hadoop 2.1 start their "version mismatch" error with these four bytes.
-inline constexpr QByteArrayView kVersionMismatchErrorPrefix("\xff\xff\xff\xff", 4);
+inline constexpr QByteArrayView kOldHadoopVersionErrorPrefix("\xff\xff\xff\xff", 4);
 /// Servers older than Hadoop 2.1 end their "version mismatch" error with this text.
-inline constexpr QByteArrayView kVersionMismatchErrorSuffix("client version 9");
+inline constexpr QByteArrayView kOldHadoopVersionErrorSuffix("client version 9");
 /// Returns the IPC version in the version error message of an old Hadoop server, or 0 if `bytes`
 /// contain no such message.
 int parseOldHadoopIpcVersion(const QByteArray &bytes);

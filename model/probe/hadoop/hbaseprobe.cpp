@@ -76,8 +76,9 @@ void checkHBaseVersion(ProbeRun &run, const HBaseRegistry &registry)
                {{u"version"_s, oldestVersion}});
 }
 
-/// Checks that the host name of each HBase server resolves to the IP address given in the plan, if
-/// any. If a name does not resolve, skips the remaining checks and returns false.
+/// Checks that the host name of each HBase server either resolves on this computer or has an IP
+/// address in the plan. Warns if the two addresses differ. If a name has no address at all, skips
+/// the remaining checks and returns false.
 bool checkHostNamesResolve(ProbeRun &run, const HBaseRegistry &registry)
 {
     const QStringList hostNames = registry.hosts();
@@ -161,8 +162,10 @@ void checkHBaseMaster(ProbeRun &run, const HBaseRegistry &registry, const QStrin
     const QString name = formatHostAndPort(master.host, master.port);
     // Wait for the HBase master for at most half of the test's remaining time. If the master hangs,
     // there is then still time to test the region servers.
-    ProbeRun timeLimitedMasterTest = run.subRun(std::chrono::milliseconds(run.remainingMs() / 2));
-    if (const ProbeFault fault = pingHBaseServer(timeLimitedMasterTest, master, kMasterPingMethod);
+    ProbeRun runWithHalfOfRemainingTime =
+        run.subRun(std::chrono::milliseconds(run.remainingMs() / 2));
+    if (const ProbeFault fault =
+            pingHBaseServer(runWithHalfOfRemainingTime, master, kMasterPingMethod);
         !fault.summary.isEmpty())
         return run.report(u"master"_s, ProbeStatus::Failed, fault.summary, fault.hint,
                           masterDetailsAsJson(registry));
@@ -186,7 +189,7 @@ void checkRegionServers(ProbeRun &run, const HBaseRegistry &registry)
         return run.report(u"region-servers"_s, ProbeStatus::Failed,
                           Text::tr("HBase has no region server"),
                           Text::tr("Start them. If they run: ") + safeModeHint);
-    if (!registry.isMetaServerRunning())
+    if (!registry.isMetaTableServerRunning())
         return run.report(u"region-servers"_s, ProbeStatus::Failed,
                           Text::tr("HBase is still starting: its catalog is not available yet"),
                           safeModeHint);
@@ -241,7 +244,7 @@ void testHBase(ProbeRun &run, const EventStorePlan &store)
     checkRegionServers(run, *registry);
 }
 
-QList<ProbeTask> hbaseTasks(const ProbeInput &input)
+QList<ProbeTask> createHBaseTestTasks(const ProbeInput &input)
 {
     const EventStorePlan &store = input.plan.eventStore;
     const QStringList zooKeeperHosts = zooKeeperQuorumHosts(store);
@@ -266,7 +269,7 @@ QList<ProbeTask> hbaseTasks(const ProbeInput &input)
 
 Probe hbaseProbe()
 {
-    return {u"hbase"_s, Text::tr("HBase"), hbaseTasks};
+    return {u"hbase"_s, Text::tr("HBase"), createHBaseTestTasks};
 }
 
 } // namespace das

@@ -25,10 +25,10 @@ ProbeResult<QString> findRespondingZooKeeper(ProbeRun &run, const QStringList &q
     QMutex addressMutex;
     ProbeResult<QString> address;
     runInParallel(quorum.size(), [&](qsizetype i) {
-        ProbeRun cancellableHandshakeRun(run.task(), run.budget(), {},
-                                         [&] { return hasRespondingServer || run.isCancelled(); });
+        ProbeRun runUntilAnyServerResponds(
+            run.task(), run.budget(), {}, [&] { return hasRespondingServer || run.isCancelled(); });
         const ProbeResult<QString> handshake =
-            performZooKeeperHandshake(cancellableHandshakeRun, quorum.at(i), port);
+            performZooKeeperHandshake(runUntilAnyServerResponds, quorum.at(i), port);
         const QMutexLocker lock(&addressMutex);
         if (!hasRespondingServer && (handshake || i == 0)) {
             address = handshake;
@@ -38,8 +38,9 @@ ProbeResult<QString> findRespondingZooKeeper(ProbeRun &run, const QStringList &q
     return address;
 }
 
-/// Converts a ZooKeeper error to a failed check. Denied access is reported as "HBase requires
-/// Kerberos", because an HBase secured with Kerberos restricts access to its znodes.
+/// Converts a ZooKeeper error to a failed check. "Access denied" is reported as "HBase requires
+/// Kerberos", because HBase restricts access to its ZooKeeper data when it is secured with
+/// Kerberos.
 CheckResult zooKeeperErrorResult(const Error &error, const ZooKeeperSession &session)
 {
     if (session.wasAccessDenied())
@@ -134,10 +135,11 @@ Result<> readMasters(ZooKeeperSession &session, HBaseRegistry &registry)
     if (!master)
         return tl::unexpected(master.error());
     registry.master = *master;
-    const auto metaServer = readServerZnode(session, kHBaseParentZnode + u"/meta-region-server"_s);
-    if (!metaServer)
-        return tl::unexpected(metaServer.error());
-    registry.metaServer = *metaServer;
+    const auto metaTableServer =
+        readServerZnode(session, kHBaseParentZnode + u"/meta-region-server"_s);
+    if (!metaTableServer)
+        return tl::unexpected(metaTableServer.error());
+    registry.metaTableServer = *metaTableServer;
     const Result<QStringList> backupMasterNames =
         sortedChildNames(session, kHBaseParentZnode + u"/backup-masters"_s);
     if (!backupMasterNames)
@@ -159,9 +161,10 @@ QStringList HBaseRegistry::hosts() const
     return names;
 }
 
-bool HBaseRegistry::isMetaServerRunning() const
+bool HBaseRegistry::isMetaTableServerRunning() const
 {
-    return metaServer && (regionServers.contains(*metaServer) || master == metaServer);
+    return metaTableServer &&
+           (regionServers.contains(*metaTableServer) || master == metaTableServer);
 }
 
 tl::expected<HBaseRegistry, CheckResult> readHBaseRegistry(ProbeRun &run, const QStringList &quorum,

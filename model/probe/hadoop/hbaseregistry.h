@@ -20,18 +20,17 @@ struct HBaseRegistry {
     std::optional<HBaseServer> master;
     QList<HBaseServer> backupMasters;
     QList<HBaseServer> regionServers;
-    /// The HBase region server that, according to ZooKeeper, hosts hbase:meta, the table through
-    /// which clients find all other tables. The server may have crashed since it was registered.
-    std::optional<HBaseServer> metaServer;
+    /// The region server that ZooKeeper lists as the host of HBase's catalog table, hbase:meta. The
+    /// entry may be out of date if that server has crashed.
+    std::optional<HBaseServer> metaTableServer;
     /// The distinct HBase versions that the region servers report.
     QStringList regionServerVersions;
 
     /// Returns the distinct host names of all masters and region servers.
     QStringList hosts() const;
-    /// Returns whether the region server that hosts the catalog table hbase:meta is running.
-    /// Without that table, clients cannot find any other table. ZooKeeper may still name a server
-    /// that has crashed.
-    bool isMetaServerRunning() const;
+    /// Returns whether the region server that hosts HBase's catalog table, hbase:meta, is still
+    /// running. Clients need that table to find all other tables.
+    bool isMetaTableServerRunning() const;
 };
 
 /// Reads the list of HBase servers from the first ZooKeeper server that responds.

@@ -43,7 +43,7 @@ std::optional<HBaseServer> parseHBaseServerName(const QString &name)
     if (parts.size() != 3 || !isHostName(parts.at(0)))
         return std::nullopt;
     const HBaseServer server{parts.at(0), parts.at(1).toInt(), parts.at(2).toLongLong()};
-    if (!isValidServerPort(server.port) || server.startCode <= 0)
+    if (!isValidServerPort(server.port) || server.startTimeMs <= 0)
         return std::nullopt;
     return server;
 }
@@ -77,7 +77,7 @@ Result<HBaseServer> parseHBaseServerZnode(const QByteArray &znodeData)
         text = text.mid(2);
     if (const auto server = parseHBaseServerName(
             QString::fromLatin1(text.first(std::min<qsizetype>(text.size(), 300)))))
-        return HBaseServer{server->host, server->port, server->startCode, true};
+        return HBaseServer{server->host, server->port, server->startTimeMs, true};
     return fail(Text::tr("not the address of a server of HBase"));
 }
 

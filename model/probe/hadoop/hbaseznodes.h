@@ -17,7 +17,7 @@ struct HBaseServer {
     QString host;
     int port = 0;
     /// The start time of the server, in milliseconds since the Unix epoch.
-    qint64 startCode = 0;
+    qint64 startTimeMs = 0;
 
     /// True if the znode has the text format of HBase 0.94 and older, which later clients cannot
     /// read.
@@ -26,7 +26,7 @@ struct HBaseServer {
     /// Compares host, port and start code, and ignores the format of the znode.
     bool operator==(const HBaseServer &other) const
     {
-        return host == other.host && port == other.port && startCode == other.startCode;
+        return host == other.host && port == other.port && startTimeMs == other.startTimeMs;
     }
 };
 

@@ -74,9 +74,9 @@ QString firstErrorLine(const HadoopReply &reply, const ProbeRun &run)
     return run.redacted(reply.message.section(u'\n', 0, 0));
 }
 
-/// Returns `fault` with specific advice if the HDFS URL has one of two common mistakes: it names a
-/// high-availability nameservice instead of a host, or the web port instead of the RPC port.
-/// Otherwise returns `fault` unchanged.
+/// Adds advice to the connection error `fault` if the HDFS URL has a common mistake. The URL may
+/// name a high-availability nameservice instead of a host, or the NameNode's web port instead of
+/// its RPC port. Otherwise returns `fault` unchanged.
 ProbeFault withHdfsUrlAdvice(const ProbeFault &fault, ProbeRun &run, const NameNode &nameNode,
                              const NameNodeAddress &target)
 {
@@ -91,9 +91,10 @@ ProbeFault withHdfsUrlAdvice(const ProbeFault &fault, ProbeRun &run, const NameN
     return fault;
 }
 
-/// Looks for an error that makes further NameNode calls pointless, such as "Kerberos required".
-/// Returns an empty ProbeFault if the reply contains no such error.
-ProbeFault fatalFaultInReply(const HadoopReply &reply, const ProbeRun &run, const QString &server)
+/// Returns the error in `reply` if it would make all further NameNode calls fail too, such as
+/// "Kerberos required". Otherwise returns an empty ProbeFault.
+ProbeFault findFatalErrorInReply(const HadoopReply &reply, const ProbeRun &run,
+                                 const QString &server)
 {
     constexpr int kNoSuchProtocolError = 3;
     if (reply.failedWithException("AccessControlException"_L1) &&
@@ -147,9 +148,9 @@ bool checkNameNodeIsActive(ProbeRun &run, NameNode &nameNode, const HadoopReply 
     const auto status =
         parseReplyBody<wire::ServiceStatus>(nameNode.call(kHighAvailabilityStatusMethod));
     QString state = stats.failedWithException("StandbyException"_L1) ? u"standby"_s : u"active"_s;
-    // Use the state that the NameNode reports only if it is "standby" or "observer" (codes 2 and
-    // 3). The state "initializing" is treated as active, because a working NameNode reports it when
-    // high availability is not configured.
+    // Only the states "standby" (2) and "observer" (3) show that the NameNode is not active. The
+    // state "initializing" (0) is ignored, because a working NameNode without high availability
+    // reports it too.
     if (status && status->state() > 1 && status->state() < highAvailabilityStateNames.size())
         state = highAvailabilityStateNames.at(status->state());
     if (state == "active"_L1) {
@@ -313,14 +314,13 @@ void checkDataNodesReachable(ProbeRun &run, const NameNodeAddress &target)
 
 void testNameNode(ProbeRun &run, const NameNodeAddress &target)
 {
-    // The calls to the NameNode may use only 80% of the test's time limit. If they time out, the
-    // rest is needed to detect a common mistake: that the user entered the NameNode's web port
-    // instead of its RPC port.
+    // Give the NameNode calls 80% of the test's time limit. If they time out, the remaining time is
+    // used to check whether the user entered the NameNode's web port instead of its RPC port.
     ProbeRun runWithShorterTimeout = run.subRun(run.budget() * 4 / 5);
     NameNode nameNode(runWithShorterTimeout, target.host, target.port);
     const ProbeResult<HadoopReply> stats = nameNode.call(kFileSystemStatisticsRpcMethod);
     const ProbeFault fault =
-        stats ? fatalFaultInReply(*stats, run, formatHostAndPort(target.host, target.port))
+        stats ? findFatalErrorInReply(*stats, run, formatHostAndPort(target.host, target.port))
               : withHdfsUrlAdvice(stats.error(), run, nameNode, target);
     if (!stats || !fault.summary.isEmpty())
         return run.failAndSkipRemaining(u"server"_s, fault,
@@ -335,7 +335,7 @@ void testNameNode(ProbeRun &run, const NameNodeAddress &target)
     checkDataNodesReachable(run, target);
 }
 
-QList<ProbeTask> hdfsTasks(const ProbeInput &input)
+QList<ProbeTask> createHdfsTestTasks(const ProbeInput &input)
 {
     static const QRegularExpression pattern(u"\\Ahdfs://([^/:]+)(?::(\\d{1,5}))?/?\\z"_s);
     const EventStorePlan &store = input.plan.eventStore;
@@ -365,7 +365,7 @@ QList<ProbeTask> hdfsTasks(const ProbeInput &input)
 
 Probe hdfsProbe()
 {
-    return {u"hdfs"_s, Text::tr("HDFS"), hdfsTasks};
+    return {u"hdfs"_s, Text::tr("HDFS"), createHdfsTestTasks};
 }
 
 } // namespace das

@@ -71,9 +71,9 @@ ProbeResult<HadoopReply> NameNode::readReply(int callId)
         const QByteArray lengthPrefix = m_socket.read(4);
         if (m_socket.failure() != SocketFailure::None)
             return failWithSocketError();
-        if (lengthPrefix == kVersionMismatchErrorPrefix)
-            return failWithOldVersion(
-                m_socket.readUntil(kVersionMismatchErrorSuffix.toByteArray(), 300));
+        if (lengthPrefix == kOldHadoopVersionErrorPrefix)
+            return failWithHadoopTooOld(
+                m_socket.readUntil(kOldHadoopVersionErrorSuffix.toByteArray(), 300));
         const Result<qsizetype> size = hadoopFrameSize(lengthPrefix);
         if (!size) {
             const QByteArray response = lengthPrefix + m_socket.readUntil("\n", 60);
@@ -103,11 +103,11 @@ ProbeResult<HadoopReply> NameNode::failWithWrongProtocol(const QByteArray &respo
                  "usually 8020 or 9000, not the web port")});
 }
 
-ProbeResult<HadoopReply> NameNode::failWithOldVersion(const QByteArray &response)
+ProbeResult<HadoopReply> NameNode::failWithHadoopTooOld(const QByteArray &response)
 {
     const int version = parseOldHadoopIpcVersion(response);
     if (version == 0)
-        return failWithWrongProtocol(kVersionMismatchErrorPrefix.toByteArray() + response);
+        return failWithWrongProtocol(kOldHadoopVersionErrorPrefix.toByteArray() + response);
     return tl::unexpected(
         ProbeFault{Text::tr("%1 uses version %2 of Hadoop's IPC, so it is older than Hadoop 2.1")
                        .arg(m_hostAndPort)

@@ -32,7 +32,7 @@ private:
         return tl::unexpected(m_socket.fault(u"Hadoop RPC"_s));
     }
     ProbeResult<HadoopReply> failWithWrongProtocol(const QByteArray &response);
-    ProbeResult<HadoopReply> failWithOldVersion(const QByteArray &response);
+    ProbeResult<HadoopReply> failWithHadoopTooOld(const QByteArray &response);
 
     ProbeRun &m_run;
     ProbeSocket m_socket;

@@ -91,7 +91,7 @@ qsizetype countDistinctServers(const QStringList &quorum,
     return addresses.size();
 }
 
-QList<ProbeTask> zooKeeperTasks(const ProbeInput &input)
+QList<ProbeTask> createZooKeeperTestTasks(const ProbeInput &input)
 {
     const EventStorePlan &store = input.plan.eventStore;
     const QStringList quorum = zooKeeperQuorumHosts(store);
@@ -117,7 +117,7 @@ QList<ProbeTask> zooKeeperTasks(const ProbeInput &input)
 
 Probe zooKeeperProbe()
 {
-    return {u"zookeeper"_s, Text::tr("ZooKeeper"), zooKeeperTasks};
+    return {u"zookeeper"_s, Text::tr("ZooKeeper"), createZooKeeperTestTasks};
 }
 
 } // namespace das

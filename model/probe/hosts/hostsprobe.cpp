@@ -36,9 +36,9 @@ QJsonArray portNumbers(const QList<EffectivePort> &ports)
     return portNumberArray;
 }
 
-/// Returns the process ID of the node's running DAS server, or 0 if the server is not running. The
-/// ID is read from wso2carbon.pid in the installation folder. Some products keep the server and
-/// that file in a subfolder, such as wso2/analytics, which is derived from `startScriptPath`.
+/// Returns the process ID of the node's DAS server from wso2carbon.pid, or 0 if the server is not
+/// running. The file is looked up in the installation folder, and then next to the bin folder of
+/// `startScriptPath`, such as wso2/analytics.
 qint64 runningServerPid(const NodePlan &node, const QString &startScriptPath)
 {
     if (const qint64 pid = readServerPid(node.home + u"/wso2carbon.pid"_s))
@@ -52,7 +52,7 @@ qint64 runningServerPid(const NodePlan &node, const QString &startScriptPath)
 void testPorts(const NodePlan &node, const QList<EffectivePort> &ports,
                const QString &startScriptPath, ProbeRun &run)
 {
-    const QList<EffectivePort> occupiedPorts = takenPorts(ports, node);
+    const QList<EffectivePort> occupiedPorts = findPortsInUse(ports, node);
     if (occupiedPorts.isEmpty())
         return run.report(kPortsCheckId, ProbeStatus::Passed,
                           Text::tr("All %1 ports of %2 are free").arg(ports.size()).arg(node.id));

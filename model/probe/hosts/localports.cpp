@@ -27,7 +27,7 @@ bool isLocalAddress(const QString &address, const QList<QHostAddress> &localAddr
            (hostAddress.isLoopback() || localAddresses.contains(hostAddress));
 }
 
-QList<EffectivePort> takenPorts(const QList<EffectivePort> &ports, const NodePlan &node)
+QList<EffectivePort> findPortsInUse(const QList<EffectivePort> &ports, const NodePlan &node)
 {
     QList<EffectivePort> portsInUse;
     std::ranges::copy_if(ports, std::back_inserter(portsInUse), [&node](const EffectivePort &port) {

@@ -16,8 +16,9 @@ bool isPortTaken(const QString &address, int port);
 /// Returns whether `address` is a loopback address or one of this computer's `localAddresses`.
 bool isLocalAddress(const QString &address, const QList<QHostAddress> &localAddresses);
 
-/// Returns the node's ports that are already in use on this computer. Most ports are tested on all
-/// network interfaces, but the Hazelcast port only on the node's address (facts: clustering, port).
-QList<EffectivePort> takenPorts(const QList<EffectivePort> &ports, const NodePlan &node);
+/// Returns the node's ports that are already in use on this computer. The cluster port (Hazelcast)
+/// is tested only on the node's own IP address, and the other ports on all network interfaces
+/// (facts: clustering, port).
+QList<EffectivePort> findPortsInUse(const QList<EffectivePort> &ports, const NodePlan &node);
 
 } // namespace das

@@ -40,9 +40,10 @@ bool dropCreatedTables(MySqlSession &session, const QStringList &statements)
     return haveAllStatementsSucceeded;
 }
 
-/// Returns `statement` with a hidden primary key column added if it is a CREATE TABLE without a
-/// primary key. MySQL can add such a column itself (sql_generate_invisible_primary_key), but only
-/// an administrator may turn that on, and MariaDB lacks it (facts: databases, primary keys).
+/// Adds an invisible primary key column to a CREATE TABLE statement that has no primary key, and
+/// returns other statements unchanged. MySQL's own option for this
+/// (sql_generate_invisible_primary_key) needs administrator privileges, and MariaDB lacks it
+/// (facts: databases, primary keys).
 QString withPrimaryKey(QString statement)
 {
     static const QRegularExpression keylessTablePattern(
@@ -100,9 +101,8 @@ Result<bool> createMySqlTables(ProbeRun &run, const ProbeInput &input,
     if (!session.open(mySqlCredentials(inputWithDatasourceUser, *handshake)) ||
         !session.query(u"USE "_s + name))
         return failWithFault(lastMySqlSessionFault(session, inputWithDatasourceUser, run));
-    // A MySQL lock keeps two DAS Setup processes from creating the same tables at once. Without the
-    // lock, one process would fail, and its cleanup would drop the tables that the other had
-    // created.
+    // Take a MySQL lock, so that two DAS Setup processes cannot create the same tables at once.
+    // Otherwise one process would fail and then drop the other's tables while cleaning up.
     if (firstCell(session.query(
             u"SELECT GET_LOCK(LEFT(CONCAT('das-setup ', DATABASE()), 64), 30)"_s)) != "1"_L1)
         return fail(Text::tr("Another program is creating its tables. Try again later"));
@@ -114,8 +114,8 @@ Result<bool> createMySqlTables(ProbeRun &run, const ProbeInput &input,
         return failWithFault(lastMySqlSessionFault(session, inputWithDatasourceUser, run));
     if (tableCount != "0"_L1)
         return false;
-    // NO_ZERO_DATE is turned off for this session, because dbscripts/mysql.sql uses zero dates as
-    // column defaults (facts: databases, mysql scripts).
+    // Allow the date 0000-00-00 in this session, because WSO2's script dbscripts/mysql.sql uses it
+    // as a column default (facts: databases, mysql scripts).
     session.query(
         u"SET SESSION sql_mode = REPLACE(REPLACE(@@SESSION.sql_mode, 'NO_ZERO_DATE', ''), "
         "'NO_ZERO_IN_DATE', '')"_s);

@@ -58,9 +58,9 @@ QVersionNumber minimumDriverVersion(const ProbeInput &input, const MySqlServer &
         return {};
     if (urlEnablesTls12)
         return {5, 1, 46};
-    const bool isMySql56FromPatch46 =
+    const bool isMySql56WithPatch46OrLater =
         serverVersion >= QVersionNumber(5, 6, 46) && serverVersion < QVersionNumber(5, 7);
-    return isMySql56FromPatch46 || serverVersion >= QVersionNumber(5, 7, 28)
+    return isMySql56WithPatch46OrLater || serverVersion >= QVersionNumber(5, 7, 28)
                ? QVersionNumber(5, 1, 49)
                : QVersionNumber(8, 0);
 }
@@ -98,8 +98,8 @@ CheckResult driverTooOldResult(const MySqlServer &server, const JarInfo &jar,
 
 /// Returns true if allowPublicKeyRetrieval=true must be added to the JDBC URL.
 ///
-/// SHA-256 authentication without TLS needs this parameter. Because MySQL caches sign-ins, a
-/// missing parameter may go unnoticed until the server restarts.
+/// The driver needs this parameter for SHA-256 authentication without TLS. A sign-in may succeed
+/// without it while MySQL has the password cached, and then fail after MySQL restarts.
 bool needsPublicKeyRetrieval(const ProbeInput &input, const MySqlServer &server)
 {
     return !server.isEncrypted &&

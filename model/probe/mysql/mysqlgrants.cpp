@@ -155,9 +155,9 @@ bool matchesLikePattern(QStringView pattern, QStringView name, bool areWildcards
     return patternIndex == pattern.size();
 }
 
-/// Returns how specific the database name pattern of a MySQL grant is; a higher number is more
-/// specific. The number is the position of the first wildcard, so "das%" gives 3 and "d%" gives 1.
-/// A pattern without wildcards gets the highest possible number.
+/// Ranks the database name pattern of a MySQL grant by the position of its first wildcard. A higher
+/// number is more specific: "das%" gives 3 and "d%" gives 1. A pattern without wildcards gets the
+/// highest possible number.
 qsizetype patternSpecificity(const QString &pattern, const GrantMatchRules &matchRules)
 {
     if (matchRules.areWildcardsDisabled)

@@ -11,8 +11,9 @@ namespace das {
 namespace {
 
 constexpr qsizetype kGreetingHeaderBytes = 4;
-/// The longest MySQL greeting packet that is accepted, in bytes. The limit detects other protocols,
-/// whose first bytes usually decode as a packet length of several megabytes.
+/// The maximum length of a MySQL greeting packet, in bytes. A larger length means that the server
+/// is not MySQL: the first bytes of other protocols usually look like a length of several
+/// megabytes.
 constexpr qsizetype kMaxGreetingLength = 4096;
 constexpr quint16 kTlsCapabilityFlag = 0x0800;
 constexpr quint32 kPluginAuthCapabilityFlag = 0x00080000;

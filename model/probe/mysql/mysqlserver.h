@@ -25,8 +25,8 @@ struct MySqlSchema {
 inline constexpr QLatin1StringView kInvisibleKeyColumn{
     "my_row_id BIGINT UNSIGNED NOT NULL AUTO_INCREMENT INVISIBLE PRIMARY KEY"};
 
-/// The result of a trial write, which is rolled back, that finds out whether the MySQL server
-/// accepts writes from the nodes. A default-constructed value means that no write was attempted.
+/// The result of testing whether the MySQL server accepts writes. The test write is always rolled
+/// back. A default-constructed value means that no write was attempted.
 struct MySqlTestWriteResult {
     bool wasAccepted = false;
     unsigned errorCode = 0;
@@ -52,8 +52,8 @@ struct MySqlServer {
     /// The table names of the planned databases, keyed by database name.
     QMap<QString, QStringList> tables;
     /// The WSO2 registry and user management tables (REG_* and UM_*) that have no primary key, each
-    /// as a quoted "database.table". Only one database is examined, unless the server uses MySQL
-    /// group replication.
+    /// as a quoted "database.table". With MySQL group replication, the list covers all databases
+    /// that WSO2's main SQL script sets up. Otherwise it covers only the first of them.
     QStringList tablesWithoutPrimaryKey;
     /// The WSO2 registry and user management tables (REG_* and UM_*) that were found to have a
     /// primary key, each as a quoted "database.table".

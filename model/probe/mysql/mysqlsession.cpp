@@ -69,13 +69,13 @@ int MySqlSession::waitForSocket(int awaitedSocketEvents)
 /// Shuts the socket down, which makes a pending call of the client library return at once.
 void MySqlSession::interruptBlockedCall(int socketDescriptor)
 {
-    m_isTimeUp = true;
+    m_hasTimedOutOrBeenCancelled = true;
     ::shutdown(socketDescriptor, SHUT_RDWR);
 }
 
-/// Returns true if the server no longer offers TLS, although it did on an earlier connection. The
-/// function looks at the server's first packet without consuming it. The check is needed because
-/// the MySQL client library may otherwise sign in without encryption.
+/// Returns true if the server's greeting does not offer TLS, although an earlier greeting did.
+/// Without this check, the MySQL client library might sign in unencrypted. The greeting stays in
+/// the socket for the library to read.
 bool MySqlSession::detectTlsDowngrade()
 {
     constexpr qsizetype kPacketHeaderBytes = 4;
@@ -92,10 +92,10 @@ bool MySqlSession::detectTlsDowngrade()
 bool MySqlSession::open(const MySqlCredentials &credentials)
 {
     const my_bool useTls = credentials.useTls ? 1 : 0;
-    const my_bool certificateVerificationOff = 0;
+    const my_bool verifiesCertificate = 0;
     if (credentials.useTls)
         mysql_options(m_mysql, MYSQL_OPT_SSL_ENFORCE, &useTls);
-    mysql_options(m_mysql, MYSQL_OPT_SSL_VERIFY_SERVER_CERT, &certificateVerificationOff);
+    mysql_options(m_mysql, MYSQL_OPT_SSL_VERIFY_SERVER_CERT, &verifiesCertificate);
     const QByteArray address = credentials.address.toUtf8();
     const QByteArray user = credentials.user.toUtf8();
     const QByteArray password = credentials.password.toUtf8();
@@ -173,7 +173,7 @@ QString MySqlSession::quoteString(const QString &text) const
 
 bool MySqlSession::isTimeUp() const
 {
-    return m_isTimeUp;
+    return m_hasTimedOutOrBeenCancelled;
 }
 
 unsigned MySqlSession::errorCode() const

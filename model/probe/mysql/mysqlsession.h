@@ -63,7 +63,7 @@ private:
 
     const ProbeRun &m_run;
     st_mysql *m_mysql = nullptr;
-    std::atomic<bool> m_isTimeUp = false;
+    std::atomic<bool> m_hasTimedOutOrBeenCancelled = false;
     /// True if the server offered TLS on an earlier connection, but not on this one.
     bool m_isTlsDowngradeDetected = false;
     /// The socket descriptor that the watchdog shuts down to interrupt a blocked call. It is a

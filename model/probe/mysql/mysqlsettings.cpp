@@ -51,12 +51,12 @@ bool hasTablesFromSqlScript(const MySqlServer &server, const PlannedDatabase &da
     return false;
 }
 
-/// The length in characters of the longest index key of AN_FS_PATH, the table in which DAS 3.0.0
-/// stores file paths (facts: databases, character sets).
+/// DAS 3.0.0 stores file paths in the table AN_FS_PATH. This is the length, in characters, of that
+/// table's longest index key (facts: databases, character sets).
 constexpr int kFilePathIndexLengthInCharacters = 256;
 constexpr int kMaxMyIsamKeyBytes = 1000;
 
-bool storesAnalyticsFileSystem(const ProbeInput &input, const PlannedDatabase &database)
+bool willHaveFilePathTable(const ProbeInput &input, const PlannedDatabase &database)
 {
     return productProfileOrDefault(input).traits.hasAnalyticsFileSystem &&
            input.plan.eventStore.kind == EventStoreKind::Database &&
@@ -91,11 +91,12 @@ std::optional<CheckResult> findEncodingIssue(const ProbeInput &input, const MySq
     };
     if (willHaveTablesWithLargeRows(input, database))
         return makeSizeLimitError(u"1118"_s);
-    if (storesAnalyticsFileSystem(input, database) &&
+    if (willHaveFilePathTable(input, database) &&
         kFilePathIndexLengthInCharacters * bytesPerCharacter > kMaxMyIsamKeyBytes)
         return makeSizeLimitError(u"1071"_s);
-    // Spark scripts create tables whose keys span up to eight text columns. With a multi-byte
-    // character set, MySQL rejects such keys as too long (error 1071).
+    // The product's Spark scripts will create tables in this database, with keys of up to eight
+    // text columns. With a multi-byte character set, MySQL rejects such keys as too long (error
+    // 1071).
     if (database.tables == TableCreationMethod::ScheduledSparkScripts)
         return makeSizeLimitError(u"1071"_s);
     if (database.tables != TableCreationMethod::ServerScript)
@@ -176,8 +177,9 @@ QList<CheckResult> findIncompleteTableIssues(const MySqlServer &server,
              Text::tr("Drop %1 and create it again before you run its script").arg(database.name)}};
 }
 
-/// Returns a warning that the user must run the table creation script by hand, because the server's
-/// sql_mode rejects the date 0000-00-00 in dbscripts/mysql.sql (facts: databases, mysql scripts).
+/// Returns a warning that the MySQL server rejects the date 0000-00-00, which WSO2's table creation
+/// script contains. The user must therefore run the script by hand
+/// (facts: databases, mysql scripts).
 CheckResult zeroDateIssue(const QString &script)
 {
     const QString summary = Text::tr(
@@ -264,9 +266,9 @@ CheckResult checkServerSettings(const ProbeInput &input, const MySqlServer &serv
     const QString tableScriptPath =
         tableScript(*input.plan.connection().type, profile, TableCreationMethod::ServerScript,
                     usesStrictModeScript);
-    // Advise the user to run WSO2's table creation script by hand only if the script would succeed.
-    // Some of its tables have no primary key, so it fails on a server that requires primary keys
-    // but does not generate them automatically.
+    // Some tables in WSO2's SQL script have no primary key. The user can therefore run the script
+    // by hand only if the server either does not require primary keys or generates them
+    // automatically.
     const bool canRunScriptByHand = !server.requiresPrimaryKeys() ||
                                     server.isVariableOn(u"sql_generate_invisible_primary_key"_s);
     if (server.refusesZeroDates() && canRunScriptByHand && scriptsToRun.contains(tableScriptPath))

@@ -75,7 +75,8 @@ const QList<KnownDatabaseError<unsigned>> &knownMySqlErrors()
              "das", "Set the user's method to mysql_native_password or caching_sha2_password. The "
                     "latter requires the plugins of MariaDB Connector/C on this computer (on "
                     "Debian: libmariadb3)")},
-        // The client library's message for error 5010 is garbled, so it is not shown.
+        // Error 5010 means that the authentication method is not allowed. The text below omits the
+        // client library's own message (%3), because that message is garbled.
         {{5010},
          QT_TRANSLATE_NOOP(
              "das",
