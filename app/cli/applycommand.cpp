@@ -158,10 +158,11 @@ void runApply(CommandContext &context)
         return context.reportError(ExitFailure, homes.error());
     for (const LocalFolder &home : *homes) {
         if (home.changes.files.isEmpty())
-            // Nothing is written to this folder, so a running server does not matter.
+            // No file changes in this installation folder, so do not warn about a running server
+            // there.
             packs->homes.remove(home.changes.home);
-        // Do not ask about the folder that a node moves out of: deployLocally() fails anyway if a
-        // server runs there.
+        // Do not ask the user to confirm a running server in the folder that a node moves out of.
+        // deployLocally() refuses the move in that case, whatever the answer is.
         packs->homes.remove(home.previousHome);
     }
     printPackWarnings(*work, *packs, context);

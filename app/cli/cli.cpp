@@ -179,7 +179,7 @@ QStringList withHelpAsOption(const QStringList &arguments)
 
 /// Returns true if `out` is standard output and is piped into a program that has already exited, as
 /// in `das-setup ... | head`.
-bool hasReaderEnded(const std::ostream &out)
+bool isOutputPipeClosed(const std::ostream &out)
 {
     pollfd output{STDOUT_FILENO, 0, 0};
     return &out == &std::cout && ::poll(&output, 1, 0) == 1 && (output.revents & POLLERR) != 0;
@@ -236,7 +236,7 @@ int runCli(const QStringList &arguments, CliStreams streams)
     }
     if (streams.out.flush())
         return context.exitCode;
-    if (!hasReaderEnded(streams.out))
+    if (!isOutputPipeClosed(streams.out))
         context.printMessage(Text::tr("the output is incomplete: writing failed"));
     return ExitFailure;
 }

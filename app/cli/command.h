@@ -41,12 +41,12 @@ struct Completion {
     {
         return {Kind::Choice, {}, choiceProvider};
     }
-    static Completion severalOf(ChoiceProvider choiceProvider)
+    static Completion multipleChoice(ChoiceProvider choiceProvider)
     {
         return {Kind::ChoiceList, {}, choiceProvider};
     }
     static Completion node() { return {Kind::Node}; }
-    static Completion nodeEqualsFile() { return {Kind::NodeFile}; }
+    static Completion nodeAndFilePair() { return {Kind::NodeFile}; }
     static Completion user() { return {Kind::User}; }
 };
 

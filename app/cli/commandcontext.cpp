@@ -186,12 +186,12 @@ std::unique_ptr<PackSource> openProductPack(const DeploymentInput &work, const Q
         return nullptr;
     }
     Result<std::unique_ptr<PackSource>> pack = openPack(path);
-    const Result<std::optional<Error>> packRefusalReason = pack.and_then(
+    const Result<std::optional<Error>> productMismatchResult = pack.and_then(
         [&](const auto &openedPack) { return findProductMismatch(*openedPack, *work.profile); });
-    if (!packRefusalReason)
-        context.reportError(ExitFailure, packRefusalReason.error());
-    else if (*packRefusalReason)
-        context.reportError(ExitUsage, **packRefusalReason);
+    if (!productMismatchResult)
+        context.reportError(ExitFailure, productMismatchResult.error());
+    else if (*productMismatchResult)
+        context.reportError(ExitUsage, **productMismatchResult);
     else
         return std::move(*pack);
     return nullptr;
@@ -220,8 +220,9 @@ std::optional<PackInspectionResults> inspectNodeSources(const QList<NodeSource> 
         else
             packs.homes.insert(path, packInspectionResult);
     }
-    // If the plan keeps the nodes' existing Hazelcast membership settings, validation needs those
-    // settings. So also inspect the installation folders of nodes that start from the product pack.
+    // A plan can keep the Hazelcast membership settings that the nodes already have. Validation
+    // needs those settings, but the product zip does not contain them. So also read them from the
+    // installation folders that the loop above has not inspected.
     for (const auto &[node, path] : nodeSources) {
         if (work.plan.cluster.membership == Membership::KeepExisting && path == work.source)
             packs.homes.insert(

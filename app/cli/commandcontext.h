@@ -49,9 +49,9 @@ struct CommandContext {
     /// Prints the paths of the written files to standard output. `notesForUser` and the paths of
     /// backup copies go to standard error.
     void printWrittenPaths(const QStringList &paths, const QStringList &notesForUser = {}) const;
-    /// Suggests `command`, such as "test", for the plan file `plan`. It is printed to standard
-    /// error, with the --secrets option of this run if it has one. Does nothing if --json was
-    /// given.
+    /// Prints a hint to standard error that suggests which subcommand to run next, such as "test".
+    /// The suggested command line includes the plan file `plan` and any --secrets option. Does
+    /// nothing if --json was given.
     void printNextCommand(const QString &command, const QString &plan) const;
     /// Writes `bytes` to the file `path`. If the file exists with different content, it is first
     /// saved as "PATH~". On failure, prints the error, sets the exit code and returns false.

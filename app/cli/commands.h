@@ -20,20 +20,25 @@ Command checkCommand();
 Command keysCommand();
 Command explainCommand();
 Command testCommand();
-Command probeCommand(); ///< The former name of `test`, as a hidden command.
+/// Returns the hidden command `probe`, the former name of `test`.
+Command probeCommand();
 Command diffCommand();
 Command deployCommand();
 Command undoCommand();
-Command applyCommand();   ///< The former name of `deploy --local`, as a hidden command.
-Command restoreCommand(); ///< The former name of `undo` for folders, as a hidden command.
+/// Returns the hidden command `apply`, the former name of `deploy --local`.
+Command applyCommand();
+/// Returns the hidden command `restore`, the former name of `undo` for local installation folders.
+Command restoreCommand();
 Command bundleCommand();
 Command diagramCommand();
 Command reportCommand();
 Command databasesCommand();
 Command statusCommand();
-Command verifyCommand(); ///< The former name of `status`, as a hidden command.
+/// Returns the hidden command `verify`, the former name of `status`.
+Command verifyCommand();
 Command ansibleCommand();
-Command rolloutCommand(); ///< The former name of `deploy`, as a hidden command.
+/// Returns the hidden command `rollout`, the former name of `deploy`.
+Command rolloutCommand();
 Command importCommand();
 Command snapshotCommand();
 

@@ -74,7 +74,7 @@ std::function<StopRequest()> createStopRequestCallback(const Interruption &inter
         if (!isAnnounced->exchange(true))
             context.printMessage(Text::tr("Stopping after the current step. Running servers keep "
                                           "running. Press Ctrl-C again to stop at once"));
-        return interruption.wasSignalRepeated() ? StopRequest::Now : StopRequest::AfterStep;
+        return interruption.wasSecondSignalReceived() ? StopRequest::Now : StopRequest::AfterStep;
     };
 }
 
@@ -138,7 +138,8 @@ bool confirmChanges(const DeploymentReview &review, DeploymentKind kind, Command
     return false;
 }
 
-/// Prints the nodes that have issues, the summary, and the addresses to open.
+/// Prints the nodes that have issues, a summary of the cluster's state, and the URLs of the
+/// management console and the dashboards.
 void printDiagnosis(const ClusterDiagnosis &diagnosis, const DeploymentInput &work,
                     const CommandContext &context)
 {
@@ -159,8 +160,8 @@ void printDiagnosis(const ClusterDiagnosis &diagnosis, const DeploymentInput &wo
 void printResult(const DeploymentResult &result, const DeploymentInput &work,
                  CommandContext &context)
 {
-    // If the exit code is already set, the user has declined a confirmation and the reason was
-    // printed then.
+    // Print nothing if an error has already been reported, for example because the user declined to
+    // confirm the deployment.
     if (context.exitCode != ExitDone)
         return;
     if (!result.warning.isEmpty())
@@ -176,7 +177,7 @@ void printResult(const DeploymentResult &result, const DeploymentInput &work,
         printDiagnosis(result.diagnosis, work, context);
 }
 
-std::optional<DeploymentInput> loadDeploymentWork(DeploymentKind kind, CommandContext &context)
+std::optional<DeploymentInput> loadDeploymentInput(DeploymentKind kind, CommandContext &context)
 {
     std::optional<DeploymentInput> work = loadValidPlan(context);
     if (!work)
@@ -199,7 +200,7 @@ std::optional<DeploymentInput> loadDeploymentWork(DeploymentKind kind, CommandCo
 
 void runDeployment(DeploymentKind kind, CommandContext &context)
 {
-    const std::optional<DeploymentInput> work = loadDeploymentWork(kind, context);
+    const std::optional<DeploymentInput> work = loadDeploymentInput(kind, context);
     if (!work)
         return;
     const Result<SshAccess> access = plannedSshAccess(work->plan, context);
@@ -267,8 +268,10 @@ void runDeploy(CommandContext &context)
     }
 }
 
-/// Returns the installation folders among `folders` that the last deployment has changed. If that
-/// is unknown, all are returned, and the restore reports or repairs the cause.
+/// Returns the installation folders in `folders` that the last deployment has changed.
+///
+/// Returns all of `folders` if a folder or its backups are missing or unreadable, or if a
+/// deployment was interrupted. The restore that follows handles these cases.
 QStringList foldersOfLastDeployment(const QStringList &folders)
 {
     const Result<LocalDeployment> deployment = lastDeployment(folders);

@@ -92,8 +92,8 @@ void printDiffResult(const ClusterPlan &plan, qsizetype changedFileCount,
                                  context.planFile());
 }
 
-/// Prints each node whose installation folder changes in the plan. Such a change sets the exit code
-/// for "differences found", even if no configuration file changes.
+/// Prints each node that the plan moves to another installation folder. A move counts as a
+/// difference, so it sets the exit code to ExitIssuesFound.
 void printMoves(const ChangeReview &review, CommandContext &context)
 {
     for (qsizetype i = 0; i < review.sources().size(); ++i) {

@@ -36,7 +36,7 @@ bool Interruption::isStopRequested() const
     return signalCount > 0;
 }
 
-bool Interruption::wasSignalRepeated() const
+bool Interruption::wasSecondSignalReceived() const
 {
     return signalCount > 1;
 }

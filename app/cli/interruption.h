@@ -17,7 +17,7 @@ public:
     bool isStopRequested() const;
     /// Returns true if a second signal has arrived, which means that the user does not want to
     /// wait.
-    bool wasSignalRepeated() const;
+    bool wasSecondSignalReceived() const;
 
 private:
     struct sigaction m_previousSigint {};

@@ -18,7 +18,8 @@ constexpr double kMaxTimeoutSeconds = 3600;
 
 QString formatProbeReport(const ProbeReport &report)
 {
-    // For a warning, the JSON status is "warned", because existing scripts rely on that spelling.
+    // The text output says "warning". probeStatusName() returns "warned" instead, because existing
+    // scripts expect that spelling in the JSON output.
     const QString status =
         report.status == ProbeStatus::Warned ? u"warning"_s : probeStatusName(report.status);
     QString line = status + u"  "_s + report.probe + u"  "_s + report.target + u"  "_s +
@@ -111,25 +112,26 @@ QString formatPassedChecks(const QList<ProbeReport> &passed)
                                    targetText, titles.join(u", "_s));
 }
 
-/// Prints the reports of one service. The passed checks share one line, and so do the checks of a
-/// target that were skipped for the same reason.
+/// Prints the results of the connection tests for one service, such as the database. To keep the
+/// output short, all passed tests share one line. Consecutive tests that were skipped for the same
+/// reason and target also share a line.
 void printServiceReports(const QList<ProbeReport> &reports, const CommandContext &context)
 {
     QList<ProbeReport> passed;
-    QList<ProbeReport> unpassedReports;
+    QList<ProbeReport> reportsListedSeparately;
     for (const ProbeReport &report : reports) {
         if (report.status == ProbeStatus::Passed)
             passed.append(report);
-        else if (report.status == ProbeStatus::Skipped && !unpassedReports.isEmpty() &&
-                 unpassedReports.last().target == report.target &&
-                 unpassedReports.last().summary == report.summary)
-            unpassedReports.last().title += u", "_s + report.title;
+        else if (report.status == ProbeStatus::Skipped && !reportsListedSeparately.isEmpty() &&
+                 reportsListedSeparately.last().target == report.target &&
+                 reportsListedSeparately.last().summary == report.summary)
+            reportsListedSeparately.last().title += u", "_s + report.title;
         else
-            unpassedReports.append(report);
+            reportsListedSeparately.append(report);
     }
     if (!passed.isEmpty())
         context.print(formatPassedChecks(passed));
-    for (const ProbeReport &report : std::as_const(unpassedReports))
+    for (const ProbeReport &report : std::as_const(reportsListedSeparately))
         context.print(formatProbeReport(report));
 }
 
@@ -206,7 +208,7 @@ Command testCommand()
          jsonOption(u"probe, check, target, where, status, summary, hint, facts, tookMs"_s),
          {u"--only"_s, OptionKind::Text,
           Text::tr("Only these services: databases, zookeeper, hbase, hdfs, svn, hosts"),
-          u"NAME,..."_s, Completion::severalOf(probeNames)},
+          u"NAME,..."_s, Completion::multipleChoice(probeNames)},
          {u"--timeout"_s,
           OptionKind::Text,
           Text::tr("Timeout for each target, in seconds"),

@@ -66,7 +66,7 @@ void refuseEditedFiles(const QList<EditedFile> &edited, CommandContext &context)
                                   "backup of the edited ones")});
 }
 
-void runRemoveRestored(const QStringList &homes, CommandContext &context)
+void deleteRestoredBackups(const QStringList &homes, CommandContext &context)
 {
     const Result<QStringList> removed = removeRestoredBackups(homes);
     if (!removed)
@@ -87,7 +87,7 @@ void runRestore(CommandContext &context)
     if (context.hasFlag(u"--list"_s))
         return printBackupList(homes, context);
     if (context.hasFlag(u"--remove-restored"_s))
-        return runRemoveRestored(homes, context);
+        return deleteRestoredBackups(homes, context);
     const Result<RestoreOutcome> outcome =
         undoLocally(homes, context.hasFlag(u"--force"_s) ? EditedFilePolicy::Replace
                                                          : EditedFilePolicy::Refuse);
@@ -98,10 +98,10 @@ void runRestore(CommandContext &context)
     for (const RestoredHome &home : outcome->homes) {
         for (const QString &path : home.files)
             context.print(home.home + u'/' + path);
-        if (!home.movedBackFromHome.isEmpty())
+        if (!home.vacatedInstallationFolder.isEmpty())
             context.print(
                 Text::tr("The node has returned from %1 to %2. Enter that folder in the plan")
-                    .arg(home.movedBackFromHome, home.home));
+                    .arg(home.vacatedInstallationFolder, home.home));
         else if (home.files.isEmpty())
             context.printMessage(Text::tr("%1: only its symbolic link changed").arg(home.home));
         if (home.wasInterrupted)

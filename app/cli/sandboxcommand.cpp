@@ -22,7 +22,8 @@ QString shortSandboxPath(const QString &path)
     return relativePath.startsWith(".."_L1) ? path : relativePath;
 }
 
-/// Runs another command on the sandbox's plan, and prints its output only if it fails.
+/// Runs a das-setup subcommand on the plan file of the sandbox (a trial cluster on this computer).
+/// Prints the subcommand's output only if it fails.
 Result<> runOnSandboxPlan(const Sandbox &sandbox, const QStringList &command,
                           const CommandContext &context)
 {

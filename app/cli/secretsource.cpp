@@ -50,7 +50,7 @@ private:
 
 /// Returns true for the SSH, administrator and keystore passwords. They are loaded only if a
 /// command asks for them by name, and the user is prompted only if they are required.
-bool isLoadedOnlyOnRequest(const QString &name)
+bool isPasswordLoadedOnDemand(const QString &name)
 {
     return name == kSshPasswordName || name == kAdminPasswordName || name == kKeystorePasswordName;
 }
@@ -61,8 +61,8 @@ bool isGeneratedPassword(const ClusterPlan &plan, const QString &name)
     return generatedPasswordNames(plan).contains(name);
 }
 
-/// Reads the passwords that are still missing from the keyring and adds them to `secrets`. All
-/// requests are sent together, so that a locked keyring prompts the user only once.
+/// Looks up in the keyring each password in `names` that `secrets` lacks, and adds it to `secrets`.
+/// All requests are sent together, so that a locked keyring prompts the user only once.
 void readFromKeyring(const QStringList &names, const ClusterPlan &plan,
                      const CommandContext &context, Secrets &secrets)
 {
@@ -110,7 +110,7 @@ namespace {
 /// an Oracle schema, because a schema usually shares the password of its database connection.
 bool shouldPromptFor(const QString &name, const ClusterPlan &plan)
 {
-    if (isLoadedOnlyOnRequest(name))
+    if (isPasswordLoadedOnDemand(name))
         return false;
     return std::ranges::none_of(sharedDatabases(), [&](const SharedDatabase &sharedDatabase) {
         return databasePasswordName(sharedDatabase.key) == name &&
@@ -127,8 +127,8 @@ Error missingPasswordError(const QString &name)
                 .arg(name, QLatin1StringView(environmentVariable))};
 }
 
-/// Returns all passwords in `secretsFile`, and looks up the passwords `names` in the other places
-/// where they can be stored, such as the keyring. Never prompts the user.
+/// Returns the passwords in `secretsFile`. If a password in `names` is not in that file, it is
+/// looked up in other places, such as the environment and the keyring. Never prompts the user.
 Result<Secrets> readStoredSecrets(const QString &secretsFile, const QStringList &names,
                                   const ClusterPlan &plan, const CommandContext &context)
 {
@@ -136,7 +136,7 @@ Result<Secrets> readStoredSecrets(const QString &secretsFile, const QStringList 
     if (!secrets)
         return secrets;
     secrets->removeIf([&names](Secrets::iterator secret) {
-        return isLoadedOnlyOnRequest(secret.key()) && !names.contains(secret.key());
+        return isPasswordLoadedOnDemand(secret.key()) && !names.contains(secret.key());
     });
     const QString databasePasswordAlias = u"connections.%1.password"_s.arg(plan.connection().name);
     if (secrets->contains(databasePasswordAlias) && !secrets->contains(kDatabasePasswordName))

@@ -1,8 +1,8 @@
 #pragma once
 
 /// \file
-/// The options and questions with which the commands `deploy`, `undo` and `status` sign in to
-/// hosts.
+/// Declares the command line options and terminal prompts for signing in to hosts over SSH. The
+/// commands `deploy`, `undo` and `status` share them.
 
 #include "cli/command.h"
 #include "cli/commandcontext.h"

@@ -24,8 +24,9 @@ using FilesByNode = QHash<QString, QStringList>;
 constexpr std::chrono::seconds kWatchInterval{2};
 constexpr unsigned long kInterruptionPollMilliseconds = 100;
 
-/// Returns the log files that --logs names, by node. Each file is preceded by its rotated files.
-/// Fails if a value is not of the form NODE=FILE with a node of the plan.
+/// Parses the NODE=FILE values of the --logs option, and returns the log files by node ID. Older,
+/// rotated versions of a log are included before it. Fails if a value is malformed or its node is
+/// not in the plan.
 Result<FilesByNode> parseLogsOption(const QStringList &values, const DeploymentInput &work)
 {
     FilesByNode logFiles;
@@ -134,7 +135,7 @@ ClusterDiagnosis watchCluster(ClusterMonitor &monitor, const Interruption &inter
     }
 }
 
-void reportCopiedLogs(const DeploymentInput &work, CommandContext &context)
+void printStatusFromLogFiles(const DeploymentInput &work, CommandContext &context)
 {
     const Result<FilesByNode> files = parseLogsOption(context.optionValues(u"--logs"_s), work);
     if (!files)
@@ -170,18 +171,18 @@ void printStatusWithEvent(const ClusterDiagnosis &diagnosis, ClusterMonitor &mon
 
 void runStatus(CommandContext &context)
 {
-    QStringList givenModeOptions{u"--watch"_s, u"--event"_s, u"--logs"_s};
-    givenModeOptions.removeIf(
+    QStringList mutuallyExclusiveOptions{u"--watch"_s, u"--event"_s, u"--logs"_s};
+    mutuallyExclusiveOptions.removeIf(
         [&context](const QString &option) { return context.text(option).isEmpty(); });
-    if (givenModeOptions.size() > 1)
+    if (mutuallyExclusiveOptions.size() > 1)
         return context.reportError(
-            ExitUsage,
-            {Text::tr("%1 cannot be used with %2").arg(givenModeOptions[0], givenModeOptions[1])});
+            ExitUsage, {Text::tr("%1 cannot be used with %2")
+                            .arg(mutuallyExclusiveOptions[0], mutuallyExclusiveOptions[1])});
     const std::optional<DeploymentInput> work = loadPlanWithNodes(context);
     if (!work)
         return;
     if (!context.optionValues(u"--logs"_s).isEmpty())
-        return reportCopiedLogs(*work, context);
+        return printStatusFromLogFiles(*work, context);
     Result<MonitorOptions> options = readMonitorOptions(work->plan, context);
     if (!options)
         return context.reportError(ExitUsage, options.error());
@@ -250,7 +251,8 @@ void runVerify(CommandContext &context)
             context.printMessage(formatVerifyLine(issue, node.node));
     }
     context.printJsonItems();
-    if (context.exitCode == ExitDone && std::ranges::any_of(diagnosis.nodes, failsVerification))
+    if (context.exitCode == ExitDone &&
+        std::ranges::any_of(diagnosis.nodes, isFailedInVerifyCommand))
         context.exitCode = ExitIssuesFound;
 }
 
@@ -258,7 +260,7 @@ CommandOption logsOptionDefinition()
 {
     return {u"--logs"_s, OptionKind::Repeatable,
             Text::tr("Reads copied logs instead of asking the nodes"), u"NODE=FILE"_s,
-            Completion::nodeEqualsFile()};
+            Completion::nodeAndFilePair()};
 }
 
 } // namespace

@@ -11,7 +11,8 @@ namespace {
 constexpr int kEventStepColumnWidth = 15;
 constexpr int kDurationColumnWidth = 5;
 
-/// Returns a line such as "passed  Store  dashboard  0.6 s  The event store has the event".
+/// Formats one step of the test event as a table row with its outcome, title, node, duration and
+/// message.
 QString formatEventStepLine(const TestEventStep &eventStep, qsizetype nodeColumnWidth)
 {
     const QString line = u"%1%2%3 %4 s  %5"_s.arg(
@@ -37,7 +38,7 @@ std::function<void(const TestEventStep &)> eventStepPrinter(const ClusterPlan &p
     };
 }
 
-bool confirmTestStream(const QString &question, const CommandContext &context)
+bool confirmDeployingTestStream(const QString &question, const CommandContext &context)
 {
     if (!context.hasFlag(u"--yes"_s) && !context.askYesNo(question)) {
         context.printMessage(Text::tr("No event was sent. Use --yes to deploy the test stream"));
@@ -63,14 +64,15 @@ Result<TestEventResult> runTestEvent(ClusterMonitor &monitor, const CancelCheck 
         return promptForPassword(Text::tr("Password of the administrator %1").arg(oneLine(user)),
                                  context);
     };
-    const TestEventResult result = sendTestEvent(
-        monitor,
-        {.password = secrets->value(kAdminPasswordName),
-         .askPassword = askPassword,
-         .confirmDeployment =
-             [&context](const QString &question) { return confirmTestStream(question, context); },
-         .reportStep = eventStepPrinter(plan, context),
-         .isCancelled = isCancelled});
+    const TestEventResult result =
+        sendTestEvent(monitor, {.password = secrets->value(kAdminPasswordName),
+                                .askPassword = askPassword,
+                                .confirmDeployment =
+                                    [&context](const QString &question) {
+                                        return confirmDeployingTestStream(question, context);
+                                    },
+                                .reportStep = eventStepPrinter(plan, context),
+                                .isCancelled = isCancelled});
     if (!context.wantsJson())
         context.print(result.summary);
     return result;

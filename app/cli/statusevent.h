@@ -5,9 +5,9 @@
 
 namespace das {
 
-/// Sends the test event for `status --event`, and asks its questions on the terminal. Without
-/// --json, it prints each step when it ends, and then the summary. Fails if the secrets file cannot
-/// be used.
+/// Sends a test event through the cluster for `das-setup status --event`. Prompts on the terminal
+/// for a confirmation or password if needed. Unless --json was given, prints the result of each
+/// step and a summary. Fails if the secrets file cannot be used.
 Result<TestEventResult> runTestEvent(ClusterMonitor &monitor, const CancelCheck &isCancelled,
                                      const CommandContext &context);
 

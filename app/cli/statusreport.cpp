@@ -14,8 +14,9 @@ QString messageWithDetail(const Issue &issue)
     return issue.detail.isEmpty() ? issue.message : u"%1: %2"_s.arg(issue.message, issue.detail);
 }
 
-/// Returns the short facts to print about a node, such as "started in 40 s". If they come only from
-/// a log file, the time of its last line is added to show how old they are.
+/// Returns the status details to print for a node, such as "started in 40 s". If the status was
+/// read from a log file alone, the time of the log's last line is appended to show how old the
+/// status is.
 QStringList detailsWithLogTime(const NodeDiagnosis &node)
 {
     QStringList details = node.details;
@@ -85,8 +86,8 @@ QJsonObject nodeStatusToJson(const NodeDiagnosis &node)
     QJsonArray issues;
     for (const Issue &issue : node.issues)
         issues.append(withLogLocation(issueToJson(issue), issue));
-    // If the state comes from a copied log file, this time has no time zone, because log lines have
-    // none.
+    // If the status was read from a log file (--logs), the timestamp has no time zone, because the
+    // server logs none.
     const QString time = node.observedAt.toString(Qt::ISODate);
     return {{u"node"_s, node.node},
             {u"state"_s, serverStateName(node.state)},
@@ -95,7 +96,7 @@ QJsonObject nodeStatusToJson(const NodeDiagnosis &node)
             {u"issues"_s, issues}};
 }
 
-bool failsVerification(const NodeDiagnosis &node)
+bool isFailedInVerifyCommand(const NodeDiagnosis &node)
 {
     return node.hasError() || node.hasIssue("log.missing"_L1) || node.hasIssue("log.empty"_L1) ||
            node.hasIssue("start.unfinished"_L1);
@@ -104,7 +105,7 @@ bool failsVerification(const NodeDiagnosis &node)
 QString formatVerifyLine(const NodeDiagnosis &node, const ClusterDiagnosis &cluster)
 {
     QString result = node.hasIssue("log.cut"_L1) ? u"unknown"_s : u"ok"_s;
-    if (failsVerification(node))
+    if (isFailedInVerifyCommand(node))
         result = u"failed"_s;
     QString peerCountText =
         Text::tr("%1 of %2 others").arg(node.members.size()).arg(cluster.nodes.size() - 1);

@@ -1,7 +1,8 @@
 #pragma once
 
 /// \file
-/// Formats a diagnosis for the commands `status`, `verify` and `deploy`.
+/// Formats the status and issues of the cluster's nodes for the commands `status`, `verify` and
+/// `deploy`.
 
 #include "cluster/diagnosis.h"
 
@@ -16,7 +17,7 @@ QJsonObject nodeStatusToJson(const NodeDiagnosis &node);
 
 /// Returns true if `das-setup verify` reports the node as failed: the node has an error, its log is
 /// missing or empty, or its server has not finished starting.
-bool failsVerification(const NodeDiagnosis &node);
+bool isFailedInVerifyCommand(const NodeDiagnosis &node);
 /// Returns the line of `das-setup verify`, such as "ok  receiver1  6 of 6 others  started in 40 s".
 QString formatVerifyLine(const NodeDiagnosis &node, const ClusterDiagnosis &cluster);
 /// Returns the line of `das-setup verify` for one issue of `node`.
