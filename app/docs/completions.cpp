@@ -52,7 +52,8 @@ QString valueCompletionCode(const Program &program, const Completion &completion
 /// Returns the bash `case` branches that complete the options of one subcommand. For example, the
 /// branch "bundle:--out) ... ;;" completes the value in `das-setup bundle --out`.
 QString bashCaseBranches(const Program &program, const QString &subcommandName,
-                         const Command &command, const QList<PrintAndExitOption> &infoOptions)
+                         const Command &command,
+                         const QList<PrintAndExitOption> &printAndExitOptions)
 {
     const QString branchFormat = u"    %1:%2) %3 ;;\n"_s;
     QString caseBranches;
@@ -65,7 +66,7 @@ QString bashCaseBranches(const Program &program, const QString &subcommandName,
             caseBranches += branchFormat.arg(subcommandName, name,
                                              valueCompletionCode(program, option.completion));
     }
-    for (const PrintAndExitOption &option : infoOptions)
+    for (const PrintAndExitOption &option : printAndExitOptions)
         names.append(option.name);
     const QString optionNameCompletionCode =
         shellFunctionPrefix(program) + u"_words "_s + joinShellQuoted(names);
@@ -100,10 +101,10 @@ QString zshOptionSpec(const Program &program, const CommandOption &option)
 
 /// Returns the option specifications of `command` for zsh's _arguments function, one per line.
 QString zshOptionSpecLines(const Program &program, const Command &command,
-                           const QList<PrintAndExitOption> &infoOptions)
+                           const QList<PrintAndExitOption> &printAndExitOptions)
 {
     QStringList optionSpecs;
-    for (const PrintAndExitOption &option : infoOptions) {
+    for (const PrintAndExitOption &option : printAndExitOptions) {
         for (const QString &name : {option.shortName, option.name}) {
             if (!name.isEmpty())
                 optionSpecs.append(u"(- *)"_s + name + zshDescription(option.help));
@@ -120,10 +121,11 @@ QString zshOptionSpecLines(const Program &program, const Command &command,
 /// Returns one fish `complete` command for each option of `command`. Each of these lines starts
 /// with `linePrefix`.
 QString fishCompleteCommands(const Program &program, const QString &linePrefix,
-                             const Command &command, const QList<PrintAndExitOption> &infoOptions)
+                             const Command &command,
+                             const QList<PrintAndExitOption> &printAndExitOptions)
 {
     QString completeCommandLines;
-    for (const PrintAndExitOption &option : infoOptions) {
+    for (const PrintAndExitOption &option : printAndExitOptions) {
         completeCommandLines += linePrefix + u" -l "_s + option.name.sliced(2);
         if (!option.shortName.isEmpty())
             completeCommandLines += u" -s "_s + option.shortName.sliced(1);
@@ -149,13 +151,14 @@ QString fishCompleteCommands(const Program &program, const QString &linePrefix,
 QString bashCompletionCode(const Program &program)
 {
     if (program.subcommands.isEmpty())
-        return bashCaseBranches(program, u"*"_s, program.command, program.infoOptions);
-    QString caseBranches = bashCaseBranches(program, {}, program.command, program.infoOptions);
+        return bashCaseBranches(program, u"*"_s, program.command, program.printAndExitOptions);
+    QString caseBranches =
+        bashCaseBranches(program, {}, program.command, program.printAndExitOptions);
     QStringList names;
     for (const Command &subcommand : program.subcommands) {
         names.append(subcommand.name);
-        caseBranches +=
-            bashCaseBranches(program, subcommand.name, subcommand, program.subcommandInfoOptions);
+        caseBranches += bashCaseBranches(program, subcommand.name, subcommand,
+                                         program.subcommandPrintAndExitOptions);
     }
     return u"    :argument) %1_words %2 ;;\n"_s.arg(shellFunctionPrefix(program),
                                                     joinShellQuoted(names)) +
@@ -164,7 +167,8 @@ QString bashCompletionCode(const Program &program)
 
 QString zshCompletionCode(const Program &program)
 {
-    const QString arguments = zshOptionSpecLines(program, program.command, program.infoOptions);
+    const QString arguments =
+        zshOptionSpecLines(program, program.command, program.printAndExitOptions);
     if (program.subcommands.isEmpty())
         return u"_arguments"_s + arguments + u'\n';
     QString subcommands;
@@ -174,7 +178,7 @@ QString zshCompletionCode(const Program &program)
             u"    "_s + shellQuoted(subcommand.name + u':' + subcommand.description) + u'\n';
         caseBranches += u"arguments:%1) _arguments%2 ;;\n"_s.arg(
             subcommand.name,
-            zshOptionSpecLines(program, subcommand, program.subcommandInfoOptions));
+            zshOptionSpecLines(program, subcommand, program.subcommandPrintAndExitOptions));
     }
     return uR"(local curcontext=$curcontext state line
 local -a subcommands=(
@@ -192,19 +196,19 @@ QString fishCompletionCode(const Program &program)
     const QString fishCommandPrefix = u"complete -c "_s + program.command.name;
     if (program.subcommands.isEmpty())
         return fishCompleteCommands(program, fishCommandPrefix, program.command,
-                                    program.infoOptions);
+                                    program.printAndExitOptions);
     const auto linePrefixForSubcommand = [&](const QString &subcommandName) {
         return fishCommandPrefix +
                u" -n \"%1_verb_is '%2'\""_s.arg(shellFunctionPrefix(program), subcommandName);
     };
-    QString completeCommandLines = fishCompleteCommands(program, linePrefixForSubcommand({}),
-                                                        program.command, program.infoOptions);
+    QString completeCommandLines = fishCompleteCommands(
+        program, linePrefixForSubcommand({}), program.command, program.printAndExitOptions);
     for (const Command &subcommand : program.subcommands) {
         completeCommandLines += u"\n%1 -a %2 -d %3\n"_s.arg(
             linePrefixForSubcommand({}), subcommand.name, shellQuoted(subcommand.description));
         completeCommandLines +=
             fishCompleteCommands(program, linePrefixForSubcommand(subcommand.name), subcommand,
-                                 program.subcommandInfoOptions);
+                                 program.subcommandPrintAndExitOptions);
     }
     return completeCommandLines;
 }

@@ -33,17 +33,18 @@ Program commandLineProgram()
     Command command;
     command.name = u"das-setup"_s;
     return {.command = command,
-            .infoOptions = {kHelpOption, {u"--version"_s, {}, u"Prints the version"_s}},
+            .printAndExitOptions = {kHelpOption, {u"--version"_s, {}, u"Prints the version"_s}},
             .subcommands = visibleCommands(),
-            .subcommandInfoOptions = {kHelpOption}};
+            .subcommandPrintAndExitOptions = {kHelpOption}};
 }
 
 Program wizardProgram()
 {
-    return {.command = wizardCommand(),
-            .infoOptions = {kHelpOption,
-                            {u"--help-all"_s, {}, u"Prints the help with the options of Qt"_s},
-                            {u"--version"_s, u"-v"_s, u"Prints the version"_s}}};
+    return {
+        .command = wizardCommand(),
+        .printAndExitOptions = {kHelpOption,
+                                {u"--help-all"_s, {}, u"Prints the help with the options of Qt"_s},
+                                {u"--version"_s, u"-v"_s, u"Prints the version"_s}}};
 }
 
 FileFromTemplate commandLineManPage(const Program &program)

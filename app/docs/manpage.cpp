@@ -39,7 +39,7 @@ QString manSynopsis(const Program &program)
 QString manOptions(const Program &program)
 {
     QList<HelpRow> rows = optionRows(program.command);
-    for (const PrintAndExitOption &option : program.infoOptions) {
+    for (const PrintAndExitOption &option : program.printAndExitOptions) {
         const QString prefix = option.shortName.isEmpty() ? QString() : option.shortName + u", "_s;
         rows.append({prefix + option.name, option.help});
     }

@@ -16,10 +16,10 @@ struct PrintAndExitOption {
 struct Program {
     /// The program's name and its global options, which do not belong to a subcommand.
     Command command;
-    QList<PrintAndExitOption> infoOptions;
+    QList<PrintAndExitOption> printAndExitOptions;
     QList<Command> subcommands = {};
     /// The options that every subcommand has, such as --help.
-    QList<PrintAndExitOption> subcommandInfoOptions = {};
+    QList<PrintAndExitOption> subcommandPrintAndExitOptions = {};
 };
 
 } // namespace das
