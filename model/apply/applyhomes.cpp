@@ -50,7 +50,8 @@ Result<> checkNoSharedPaths(const QList<HomeChanges> &homes)
     return {};
 }
 
-/// Fails if a symbolic link would lead one of the files out of the installation folder.
+/// Fails if the path of a changed file passes through a symbolic link that points outside the
+/// installation folder.
 Result<> checkFilesStayInHome(const HomeChanges &home)
 {
     for (const PendingFile &file : home.files) {
@@ -81,9 +82,11 @@ Result<QList<HomeChanges>> resolveChangedHomes(QList<HomeChanges> homes)
     return homes;
 }
 
-/// Returns the permission bits `mode`, plus group read access if the server may depend on it to
-/// read the existing file `targetPath`. This is assumed if the file is not world-readable, or if
-/// root owns it but has assigned it to another group.
+/// Returns `mode`, the new permissions for the existing file `targetPath`, with the file's
+/// group-read bit preserved if the server may need it. The server is assumed to read the file
+/// through its group in two cases:
+/// - The file is not world-readable.
+/// - The file's owner is root, but its group is not.
 int modeWithGroupReadIfNeeded(const QString &targetPath, int mode)
 {
     const std::optional<struct stat> status = readFileStatus(targetPath).value_or(std::nullopt);

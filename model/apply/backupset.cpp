@@ -145,7 +145,8 @@ Result<QList<BackupSet>> listBackups(const QString &home)
         if (const Result<> readAccessResult = checkReadable(folder.filePath(name));
             !readAccessResult)
             return tl::unexpected(readAccessResult.error());
-        // Skip a backup that has no "list" file, because it was already partly deleted.
+        // Every complete backup has an index file named "list". Skip a backup without one, because
+        // it has been partly deleted.
         if (!folder.exists(name + u"/list"_s))
             continue;
         const Result<BackupSet> backup = readBackup(home, name);

@@ -18,7 +18,7 @@ namespace das {
 namespace {
 
 /// Returns the status of the first folder in `homes` that root does not own, if there is one.
-std::optional<struct stat> statFirstUserOwnedHome(const QStringList &homes)
+std::optional<struct stat> statFirstFolderNotOwnedByRoot(const QStringList &homes)
 {
     for (const QString &home : homes) {
         struct stat status {};
@@ -68,7 +68,7 @@ QList<gid_t> homeOwnerGroups(const struct stat &homeStatus)
 
 FolderOwnerScope::FolderOwnerScope(const QStringList &homes)
 {
-    const std::optional<struct stat> homeStatus = statFirstUserOwnedHome(homes);
+    const std::optional<struct stat> homeStatus = statFirstFolderNotOwnedByRoot(homes);
     if (!homeStatus || ::setfsuid(uid_t(-1)) != 0)
         return;
     m_hasSwitchedUser = true;

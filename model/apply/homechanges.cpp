@@ -55,8 +55,9 @@ private:
     const QList<DeployedFile> &m_deployedFiles;
 };
 
-/// Adjusts `changes` so that they start from the files that are now on disk. They were computed
-/// against the original files, but earlier deployments have since replaced `deployedFiles`.
+/// Rewrites `changes`, which were computed against the product's original files, so that they apply
+/// to the files that are now on disk. `deployedFiles` lists the files that earlier deployments have
+/// replaced.
 void rebaseOntoCurrentFiles(NodeChanges &changes, const QList<DeployedFile> &deployedFiles)
 {
     for (const DeployedFile &file : deployedFiles) {
@@ -94,8 +95,9 @@ Result<NodeChanges> changesOfHome(NodeChangeCalculator &changeCalculator, const 
     Result<QList<DeployedFile>> deployedFiles = readDeployedFiles(node.folderOnThisComputer());
     if (!deployedFiles)
         return tl::unexpected(deployedFiles.error());
-    // A plan without a keystore, such as an imported one, must not bring back WSO2's default key.
-    // The keystore password is in several deployed files, so all of them stay as they are.
+    // If an earlier deployment installed a keystore and this plan has none, reverting the deployed
+    // files would bring back WSO2's default key. Revert none of them in that case, because several
+    // contain the password of the installed keystore.
     const QString keystorePath = deployedKeystorePaths(changeCalculator.profile()).first();
     if (!hasKeystoreFile(changeCalculator.plan()) &&
         std::ranges::find(*deployedFiles, keystorePath, &DeployedFile::path) !=

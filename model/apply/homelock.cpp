@@ -112,8 +112,8 @@ Result<HomeLock> HomeLock::acquire(const QString &home)
         // A failure is harmless: the next das-setup process removes the stale lock file.
         std::ignore = removeFile(lockFolder + u'/' + ownLockFileName);
         QDir().rmdir(lockFolder);
-        // Remove the backup folder if it is empty. It may have just been created by a user other
-        // than the installation's owner, who would then be unable to write backups into it.
+        // Remove the backup folder if it is empty. This process may have just created it as the
+        // wrong user, which would keep the installation's owner from writing backups.
         QDir().rmdir(backupFolderPath);
         return tl::unexpected(lockResult.error());
     }

@@ -153,7 +153,8 @@ std::optional<BackupSet> newestBackupMatchingName(const QString &home, const QSt
 }
 
 /// Returns true if the interrupted deployment that created `backup` had already written all its
-/// files. This is certain if any of its backups is marked as applied, because marking comes last.
+/// files. A deployment marks its backups as applied only after the last file is written, so one
+/// marked backup in any installation folder proves it.
 bool wasFullyDeployed(const BackupSet &backup)
 {
     return !backup.isBeingRestored &&
@@ -221,8 +222,8 @@ Result<QList<BackupSet>> lockAndFindBackupsToRestore(const QStringList &homes,
 Result<RestoreOutcome> restoreHomes(const QStringList &homes, EditedFilePolicy editedFilePolicy)
 {
     const FolderOwnerScope actAsFolderOwner(homes);
-    // Declared last, so that the locks are released while this thread still acts as the folders'
-    // owner.
+    // Declare the locks after the FolderOwnerScope, so that they are released before the thread
+    // switches back to root.
     std::vector<HomeLock> locks;
     const Result<QList<BackupSet>> backups = lockAndFindBackupsToRestore(homes, locks);
     if (!backups)

@@ -156,8 +156,9 @@ Result<> updateSymlinks(const BackupSet &backup, FileVersion version)
 
 Result<> installFileVersion(const QList<BackupSet> &backups, FileVersion version)
 {
-    // Sync the backups to disk first: after a crash, they are needed to find the temporary files.
-    // Then remove any temporary files that an earlier attempt has left.
+    // Sync the backups to disk before writing any temporary file, because crash recovery finds the
+    // temporary files through the backups' file lists. Then remove any temporary files that an
+    // earlier attempt has left.
     if (const Result<> syncAndCleanUpResult =
             flushBackupsToDisk(backups).and_then([&backups] { return removeStagedFiles(backups); });
         !syncAndCleanUpResult)
