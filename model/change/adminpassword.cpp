@@ -20,9 +20,9 @@ const QString kAdminPasswordRuleId = u"admin.password"_s;
 AdministratorInfo readAdministrator(PackFiles &files, const ProductProfile &profile,
                                     const ClusterPlan &plan)
 {
-    // Decide whether the node belongs to an existing cluster, whose administrator's password must
-    // be kept. Normally, only an edited user-mgt.xml indicates that. For a plan that was imported
-    // from existing nodes, any edited configuration file does.
+    // A node of an existing cluster must keep its administrator's password. Such a node is
+    // recognized by a user-mgt.xml that differs from the product's original. If the plan names no
+    // product zip, as after an import, any edited configuration file counts.
     const QStringList editedFiles = files.editedFiles();
     const bool isPartOfExistingCluster =
         plan.source.isEmpty() ? !editedFiles.isEmpty()
@@ -63,8 +63,8 @@ bool setsAdminPassword(const FileChange &file)
 
 bool replacesAdminPassword(const FileChange &file)
 {
-    // The node was deployed before if the old and the new user-mgt.xml differ only in passwords,
-    // because a first deployment also changes the datasource in that file.
+    // Compare the old and the new user-mgt.xml with their passwords masked. On a first deployment
+    // they still differ, because the datasource changes too.
     return setsAdminPassword(file) && withPasswordsMasked(QString::fromUtf8(file.before)) ==
                                           withPasswordsMasked(QString::fromUtf8(file.after));
 }

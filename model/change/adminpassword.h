@@ -1,8 +1,8 @@
 #pragma once
 
 /// \file
-/// Decides whether a node gets the administrator's password. The edits themselves are in
-/// resources/profiles/parts/administrator.xml.
+/// Declares helpers that read and validate the WSO2 administrator's password, and detect edits that
+/// change it. The edit rules are defined in resources/profiles/parts/administrator.xml.
 
 #include "change/nodechanges.h"
 #include "pack/packfiles.h"
@@ -25,8 +25,8 @@ Result<> checkAdminPasswordRule(const QString &password);
 /// Returns true if the edits of `file` write the administrator's password into user-mgt.xml.
 bool setsAdminPassword(const FileChange &file);
 
-/// Returns true if `file` replaces the administrator's password in a user-mgt.xml that needs no
-/// other change, as on a node that was deployed before.
+/// Returns true if the change `file` sets the administrator's password in user-mgt.xml and alters
+/// nothing but passwords. This indicates that the node was deployed before.
 bool replacesAdminPassword(const FileChange &file);
 
 /// Returns instructions for changing the administrator's password in a cluster that has already

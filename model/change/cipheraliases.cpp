@@ -52,7 +52,7 @@ struct PropertiesFile {
     QSet<QString> keys;
     SourceText source;
 
-    int lineOf(const Property &property) const { return source.lineAt(property.begin); }
+    int propertyLineNumber(const Property &property) const { return source.lineAt(property.begin); }
 };
 
 Result<PropertiesFile> readPropertiesFile(const PackSource &pack, const NodeChanges &changes,
@@ -87,14 +87,14 @@ Result<CipherAlias> parseCipherAlias(const Property &property, const PropertiesF
     if (xpathBegin <= 0 || commaIndex < 0)
         return fail(Text::tr("%1 must have the form FILE//XPATH,false; correct or remove the line")
                         .arg(property.key),
-                    propertiesFile.source.file(), propertiesFile.lineOf(property));
+                    propertiesFile.source.file(), propertiesFile.propertyLineNumber(property));
     QString file = property.value.first(xpathBegin);
     if (file.startsWith(u'/'))
         file.remove(0, 1);
     const QString xpath = property.value.sliced(xpathBegin, commaIndex - xpathBegin);
     const bool isPasswordInAttribute =
         xpath.endsWith(u']') && property.value.sliced(commaIndex + 1).trimmed() == "true"_L1;
-    return CipherAlias{property.key, propertiesFile.lineOf(property), file, xpath,
+    return CipherAlias{property.key, propertiesFile.propertyLineNumber(property), file, xpath,
                        isPasswordInAttribute ? xpath.section(u"[@"_s, -1).chopped(1) : QString()};
 }
 
@@ -209,8 +209,8 @@ QStringList replacePasswordsWithPlaceholder(const pugi::xpath_node_set &password
 ///
 /// Fails if the XML file is missing or unreadable, or if the alias's XPath is unsupported, matches
 /// nothing or matches different passwords.
-Result<QStringList> takeAliasedPassword(const CipherAlias &alias, const QString &cipherToolPath,
-                                        XmlDocumentCache &xmlDocuments)
+Result<QStringList> extractPasswordForAlias(const CipherAlias &alias, const QString &cipherToolPath,
+                                            XmlDocumentCache &xmlDocuments)
 {
     const Result<pugi::xml_document *> document = xmlDocuments.load(alias.file);
     if (!document)
@@ -249,14 +249,14 @@ Result<> requireSameAliases(const PropertiesFile &cipherToolFile,
             return fail(Text::tr("%1 is missing from cipher-text.properties; add it, or remove the "
                                  "alias. Otherwise the alias becomes the password")
                             .arg(property.key),
-                        cipherToolFile.source.file(), cipherToolFile.lineOf(property));
+                        cipherToolFile.source.file(), cipherToolFile.propertyLineNumber(property));
     }
     for (const Property &property : cipherTextFile.properties) {
         if (!cipherToolFile.keys.contains(property.key))
             return fail(Text::tr("%1 is missing from cipher-tool.properties; add it, or remove the "
                                  "password. Otherwise ciphertool.sh fails")
                             .arg(property.key),
-                        cipherTextFile.source.file(), cipherTextFile.lineOf(property));
+                        cipherTextFile.source.file(), cipherTextFile.propertyLineNumber(property));
     }
     return {};
 }
@@ -274,7 +274,7 @@ Result<QList<EditOp>> planPasswordStorageEdits(const PropertiesFile &cipherToolF
         if (!alias)
             return tl::unexpected(alias.error());
         const Result<QStringList> oldPasswords =
-            takeAliasedPassword(*alias, cipherToolFile.source.file(), xmlDocuments);
+            extractPasswordForAlias(*alias, cipherToolFile.source.file(), xmlDocuments);
         if (!oldPasswords)
             return tl::unexpected(oldPasswords.error());
         if (oldPasswords->isEmpty() || isEncrypted(cipherTextFile.source, alias->name))
@@ -350,7 +350,8 @@ Result<> applyAndRecordEdits(DocumentKind kind, const QString &path,
                              const PropertiesFile &propertiesFile, const QList<EditOp> &editOps,
                              const PackSource &pack, NodeChanges &changes)
 {
-    const Result<EditedBytes> editResult = FileEditor(kind, propertiesFile.source).apply(editOps);
+    const Result<FileEditResult> editResult =
+        FileEditor(kind, propertiesFile.source).apply(editOps);
     if (!editResult)
         return tl::unexpected(editResult.error());
     if (editResult->changes.isEmpty())

@@ -21,8 +21,9 @@ FileChange binaryFileChange(const QString &path, const std::optional<PackFile> &
 
 /// Returns the password of the truststore, or an empty string if it is unknown.
 ///
-/// A saved copy of a node's truststore lacks the checksum against which a password is verified. Its
-/// password counts as known only if carbon.xml contains the product's default password.
+/// A truststore that was downloaded from a node is stripped of its checksum, so no password can be
+/// verified against it. In that case, the password in carbon.xml is trusted only if it is the
+/// product's default.
 QString knownTruststorePassword(const QByteArray &truststore, PackFiles &files)
 {
     const QString configuredPassword = files.value(u"truststore.password"_s).text.trimmed();

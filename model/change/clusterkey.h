@@ -1,8 +1,9 @@
 #pragma once
 
 /// \file
-/// Adds the cluster's keystore, and a truststore that accepts its certificate, to the changes of a
-/// node. resources/profiles/parts/keystore.xml has the edits that go with them.
+/// Computes the file changes that install the cluster's keystore on a node and add its certificate
+/// to the node's truststore. The related configuration edits are defined in
+/// resources/profiles/parts/keystore.xml.
 
 #include "change/nodechanges.h"
 #include "pack/keystoreinspection.h"
@@ -22,8 +23,9 @@ struct ClusterKey {
     KeystoreInspectionResult inspection;
 };
 
-/// Reads the keystore of `plan`, which must have one. Fails if it is unreadable, if its password in
-/// `secrets` is wrong, or if it has a defect that would stop a server or Secure Vault.
+/// Reads the keystore file that `plan` names. The plan must have one. Fails if the file is
+/// unreadable, if its password in `secrets` is wrong, or if a server or Secure Vault could not use
+/// it.
 Result<ClusterKey> readClusterKey(const ClusterPlan &plan, const Secrets &secrets);
 
 /// Returns the paths of the keystore and of the truststore that a deployment changes in a product

@@ -116,9 +116,9 @@ Result<QList<FileChange>> jarsToCopy(const ProductProfile &profile,
                 return tl::unexpected(jarOnNode.error());
             const bool isNew = !jarOnNode->has_value();
             const QByteArray existingJarBytes = isNew ? QByteArray() : (*jarOnNode)->bytes;
-            // Skip a jar that the node already has. Compare the contents if they are available, and
-            // otherwise the file names, because a saved copy of a node's files lists only jar
-            // names.
+            // Skip a jar that the node already has. If the node's jar cannot be read, look for its
+            // file name instead, because a downloaded copy of a node's configuration lists the jars
+            // without their contents.
             if (isNew ? pack.fileNames(copyRule.destinationFolder)
                             .contains(jarVariables[u"item.fileName"_s])
                       : existingJarBytes == *bytes)
@@ -197,14 +197,14 @@ Result<> checkDatabasePasswords(const TemplateVariables &templateVariables,
 Result<> checkSharedDatasourcesAgree(const TemplateVariables &templateVariables,
                                      const InstalledSettings &installedSettings)
 {
-    QMap<QString, QString> lastDatabaseKeyByDatasource;
+    QMap<QString, QString> databaseKeyByDatasourceName;
     for (const auto &[databaseKey, datasource] :
          installedSettings.datasourcesByDatabaseKey.asKeyValueRange()) {
         if (!templateVariables.satisfies(databaseKey + u".isPlanned"_s))
             continue;
         const QString previousDatabaseKey =
-            lastDatabaseKeyByDatasource.value(datasource.name, databaseKey);
-        lastDatabaseKeyByDatasource.insert(datasource.name, databaseKey);
+            databaseKeyByDatasourceName.value(datasource.name, databaseKey);
+        databaseKeyByDatasourceName.insert(datasource.name, databaseKey);
         QStringList comparedFieldSuffixes{u".url"_s, u".user"_s};
         if (templateVariables.satisfies(
                 u"%1.hasPassword %2.hasPassword"_s.arg(databaseKey, previousDatabaseKey)))
@@ -246,13 +246,13 @@ QString findMissingPasswordName(const TemplateVariables &templateVariables,
                : QString();
 }
 
-/// Marks `changes` as not deployable if they would write a password placeholder that the node
-/// cannot resolve. Also removes the changed files from `changes.unchangedFiles`.
+/// Marks `changes` as not deployable if the node could not fill in one of their passwords. Also
+/// removes the changed files from `changes.unchangedFiles`.
 ///
-/// Changes may be computed from a copy of the node's files in which placeholders replace the
-/// passwords. The node restores each password from its old version of the same file, so it cannot
-/// resolve a placeholder that is new in that file.
-void refuseNewSecretPlaceholders(NodeChanges &changes)
+/// In a downloaded copy of a node's configuration, placeholders replace the passwords. During a
+/// deployment, the node replaces each placeholder with the password from its current version of the
+/// same file. That fails for a placeholder which the changes add to a file.
+void rejectUnresolvablePasswordPlaceholders(NodeChanges &changes)
 {
     for (const FileChange &file : std::as_const(changes.files)) {
         changes.unchangedFiles->removeIf(
@@ -369,7 +369,7 @@ Result<NodeChanges> NodeChangeCalculator::applyEdits(const NodePlan &node)
         !name.isEmpty())
         changes.refusalReason = Text::tr("%1 is missing; use --secrets FILE").arg(name);
     if (changes.unchangedFiles)
-        refuseNewSecretPlaceholders(changes);
+        rejectUnresolvablePasswordPlaceholders(changes);
     return changes;
 }
 
@@ -450,11 +450,11 @@ Result<> NodeChangeCalculator::applyEditsToFile(const FileEdits &file,
         return {};
     }
     nodeChanges.launcherHasRoleFlags = nodeChanges.launcherHasRoleFlags || hasRoleProperties;
-    const Result<EditedBytes> editResult = cachedFile.editor->apply(file.ops);
+    const Result<FileEditResult> editResult = cachedFile.editor->apply(file.ops);
     if (!editResult) {
         Error error = editResult.error();
-        // The FileEditor may have been cached for an identical file of another node, whose path
-        // then appears in the error. Report the path of the current node's file instead.
+        // Nodes with identical files share one cached FileEditor, so the error may name another
+        // node's file. Replace that path with the path of this node's file.
         error.file = m_packReader.describe(file.path);
         return tl::unexpected(error);
     }

@@ -64,7 +64,7 @@ FileEditor::FileEditor(DocumentKind kind, const SourceText &originalText)
 {
 }
 
-Result<EditedBytes> FileEditor::apply(const QList<EditOp> &ops)
+Result<FileEditResult> FileEditor::apply(const QList<EditOp> &ops)
 {
     const qsizetype cachedEditCount = std::ranges::mismatch(ops, m_appliedEdits).in1 - ops.begin();
     if (m_cachedResult && cachedEditCount == ops.size() && cachedEditCount == m_appliedEdits.size())
@@ -83,7 +83,7 @@ Result<EditedBytes> FileEditor::apply(const QList<EditOp> &ops)
     const PartlyEditedFile &finalState = m_fileAfterEachEdit.back();
     QList<ChangeWithFileOffset> changes = finalState.changes;
     std::ranges::stable_sort(changes, {}, &ChangeWithFileOffset::offset);
-    EditedBytes result{finalState.source.bytes(), {}, finalState.skippedEncryptedPasswordCount};
+    FileEditResult result{finalState.source.bytes(), {}, finalState.skippedEncryptedPasswordCount};
     const QStringView text = finalState.source.text();
     int line = 1;
     qsizetype previousOffset = 0;

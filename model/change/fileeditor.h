@@ -9,7 +9,7 @@
 namespace das {
 
 /// The result of applying a list of edits to a file.
-struct EditedBytes {
+struct FileEditResult {
     QByteArray bytes;
     QList<Change> changes; ///< The edited values, sorted by line number.
     /// The number of passwords that were not changed because they are already encrypted.
@@ -25,7 +25,7 @@ public:
     /// Returns the original file with `ops` applied in order.
     ///
     /// Fails if an edit cannot be applied, or if it sets a password that Secure Vault overrides.
-    Result<EditedBytes> apply(const QList<EditOp> &ops);
+    Result<FileEditResult> apply(const QList<EditOp> &ops);
 
 private:
     /// A changed value and its character offset in the file. The offset is updated when later edits
@@ -50,7 +50,7 @@ private:
     QList<EditOp> m_appliedEdits;
     /// The cached versions of the file. Element i is the file after the first i edits.
     std::vector<PartlyEditedFile> m_fileAfterEachEdit;
-    std::optional<EditedBytes> m_cachedResult;
+    std::optional<FileEditResult> m_cachedResult;
 };
 
 } // namespace das

@@ -19,8 +19,8 @@ namespace das {
 
 namespace {
 
-/// Returns `path` prefixed with the analytics server's subfolder. Returns `path` unchanged if the
-/// product has no such subfolder.
+/// Returns `path` prefixed with the subfolder that contains the analytics server in a product with
+/// several servers, such as WSO2 EI. Returns `path` unchanged for other products.
 QString pathInAnalyticsServer(const ProductProfile &profile, const QString &path)
 {
     return profile.analyticsFolder().isEmpty() ? path : profile.analyticsFolder() + u'/' + path;
@@ -64,7 +64,7 @@ private:
 
 /// Returns the paths of the deployed artifacts in `files` that are copied to a new node. Web
 /// applications are not copied.
-QStringList applicationsToCopy(const ProductProfile &profile, const Snapshot &files)
+QStringList artifactPathsToCopy(const ProductProfile &profile, const Snapshot &files)
 {
     QStringList paths = files.applications.value_or(ArtifactHashes()).keys();
     paths.removeIf([&profile](const QString &path) {
@@ -91,7 +91,7 @@ Result<Snapshot> readInstallationFolder(const ProductProfile &profile, const QSt
     }
     Snapshot snapshot;
     snapshot.applications = readArtifactHashes(**pack, profile);
-    paths += applicationsToCopy(profile, snapshot);
+    paths += artifactPathsToCopy(profile, snapshot);
     snapshot.host = u"localhost"_s;
     snapshot.home = root.path();
     snapshot.hasSecrets = true;
@@ -144,12 +144,12 @@ void replaceTemplateNodeAddresses(Snapshot &files, const ClusterPlan &plan,
         const QString replacementAddress =
             (node.*addressMember).isEmpty() ? node.ip : node.*addressMember;
         for (auto [path, bytes] : files.files.asKeyValueRange()) {
-            const QString memberListSkippingPattern =
+            const QString notInMemberListLookbehind =
                 path.endsWith("/axis2.xml"_L1) ? u"(?<!<hostName>)"_s : QString();
             if (isFileWithNodeAddress(path))
                 bytes =
                     QString::fromLatin1(bytes)
-                        .replace(QRegularExpression(memberListSkippingPattern + oldAddressPattern),
+                        .replace(QRegularExpression(notInMemberListLookbehind + oldAddressPattern),
                                  replacementAddress)
                         .toLatin1();
         }
@@ -173,7 +173,7 @@ Result<Snapshot> readTemplateNodeFiles(const ProductProfile &profile, const Clus
     // Do not copy deployed artifacts if Subversion synchronizes them, because the copies would
     // cause conflicts.
     const QStringList applications = files && plan.deploymentSync.kind != SyncKind::Svn
-                                         ? applicationsToCopy(profile, *files)
+                                         ? artifactPathsToCopy(profile, *files)
                                          : QStringList();
     for (const QString &path : files ? files->files.keys() : QStringList()) {
         // Copy the start script only if both nodes have the same roles, because the script may
@@ -203,9 +203,8 @@ QStringList keystoresToCopyByHand(const ProductProfile &profile, const Snapshot 
 
 /// Returns notes that tell the user which deployed artifacts are not copied from the existing node
 /// to the new one.
-QStringList missingApplicationNotes(const ProductProfile &profile,
-                                    const Snapshot &templateNodeFiles,
-                                    const PackSource &originalPack, const QString &templateNodeId)
+QStringList uncopiedArtifactNotes(const ProductProfile &profile, const Snapshot &templateNodeFiles,
+                                  const PackSource &originalPack, const QString &templateNodeId)
 {
     if (!templateNodeFiles.applications)
         return {
@@ -329,7 +328,7 @@ Result<NodeChanges> changesFromTemplateNode(const ProductProfile &profile, const
         changes->notes.append(
             Text::tr("The keystore %1 is not copied; copy it from %2").arg(path, templateNode->id));
     if (plan.deploymentSync.kind != SyncKind::Svn)
-        changes->notes += missingApplicationNotes(profile, *files, originalPack, templateNode->id);
+        changes->notes += uncopiedArtifactNotes(profile, *files, originalPack, templateNode->id);
     if (!files->hasSecrets)
         changes->refusalReason =
             Text::tr("%1 needs the passwords and keystores of %2; deploy over SSH, or create its "

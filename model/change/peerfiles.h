@@ -7,9 +7,10 @@
 
 namespace das {
 
-/// Returns the relative paths of the files and folders that are copied from an existing node (the
-/// template node) to a new node: configuration, keystores, jars, patches and the start script
-/// (facts: files, own files of a node). The applications of home/applications.h are copied too.
+/// Returns the relative paths of the files and folders that a new node copies from an existing
+/// node: configuration, keystores, jars, patches and the start script
+/// (facts: files, own files of a node). Deployed artifacts are copied too, but are not in this
+/// list.
 QStringList pathsCopiedFromTemplateNode(const ProductProfile &profile);
 
 /// Returns the folder of the secondary user stores, relative to the installation folder.
