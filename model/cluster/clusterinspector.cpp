@@ -17,7 +17,7 @@ namespace {
 /// have to wait for a restart that stops the server, starts it, and retries the start.
 constexpr int kCommandTimeoutMultiplier = 4;
 constexpr std::chrono::seconds kExtraTimeForConnecting{120};
-constexpr qsizetype kMaxCauseLength = 600;
+constexpr qsizetype kMaxFailureCauseLength = 600;
 
 } // namespace
 
@@ -50,9 +50,9 @@ NodeOutput parseNodeOutput(int exitCode, const QByteArray &output, const QString
     NodeOutput result{.exitCode = exitCode, .output = output};
     if (exitCode == 0)
         return result;
-    const QList<PorcelainLine> lines = parsePorcelain(output);
-    const QStringList failedChecks = porcelainValues(lines, "failed"_L1);
-    QString cause = failedChecks.isEmpty() ? porcelainValues(lines, "error"_L1).join(u". "_s)
+    const QList<KeyValueLine> lines = parsePorcelain(output);
+    const QStringList failedChecks = valuesForKey(lines, "failed"_L1);
+    QString cause = failedChecks.isEmpty() ? valuesForKey(lines, "error"_L1).join(u". "_s)
                                            : failedChecks.first();
     if (failedChecks.size() > 1)
         cause = Text::tr("%1 (and %2 more)").arg(cause).arg(failedChecks.size() - 1);
@@ -60,7 +60,7 @@ NodeOutput parseNodeOutput(int exitCode, const QByteArray &output, const QString
         cause = otherErrors.trimmed().section(u'\n', -1);
     if (cause.isEmpty())
         cause = Text::tr("node.sh has ended unexpectedly, with exit code %1").arg(exitCode);
-    result.failure = {oneLine(cause.left(kMaxCauseLength))};
+    result.failure = {oneLine(cause.left(kMaxFailureCauseLength))};
     return result;
 }
 
@@ -78,7 +78,7 @@ ClusterInspector::ClusterInspector(const DeploymentInput &work, const HostSettin
         m_ansibleHostNameByNode.insert(work.plan.nodes[i].id, inventoryNames[i]);
     }
     for (const NodeChanges &changes : predictStartScriptChanges(*work.profile, work.plan))
-        m_emptyChangesByNode.insert(changes.nodeId, changes);
+        m_predictedStartScriptChangesByNode.insert(changes.nodeId, changes);
 }
 
 void ClusterInspector::addFormerNode(const KnownNode &node)
@@ -104,7 +104,8 @@ QList<NodeState> ClusterInspector::runStatus(const QStringList &nodes, const QSt
 {
     QList<NodeCommandLine> commands;
     for (const QString &name : nodes)
-        commands.append({name, QStringList{u"status"_s} + options + m_logs[name].nextArguments()});
+        commands.append(
+            {name, QStringList{u"status"_s} + options + m_logs[name].argumentsForNextRead()});
     const QList<NodeOutput> results = run(commands);
     QList<NodeState> states;
     for (qsizetype i = 0; i < nodes.size(); ++i)
@@ -163,8 +164,8 @@ QStringList ClusterInspector::commonArguments(const QString &name) const
     addIfSet(u"--from"_s, m_earlierFolderByNode.value(name));
     addIfSet(u"--java-home"_s, m_settings.javaHome);
     addIfSet(u"--java-versions"_s, m_settings.javaVersions.join(u' '));
-    // Pass --hosts-file only for nodes of the plan. A removed node must not change that file,
-    // because a remaining node may share its host.
+    // --hosts-file lets node.sh edit the hosts file, such as /etc/hosts. Omit it for a node that
+    // was removed from the plan, because another node on the same host may still need the entries.
     if (m_work.plan.node(name) != nullptr)
         addIfSet(u"--hosts-file"_s,
                  QString(m_settings.hostsFile)
@@ -183,7 +184,8 @@ QByteArray ClusterInspector::script(const QString &name)
 {
     QByteArray &cachedScript = m_scriptCache[name];
     if (cachedScript.isEmpty())
-        cachedScript = m_scripts.shortScriptFor(node(name), m_emptyChangesByNode.value(name));
+        cachedScript =
+            m_scripts.shortScriptFor(node(name), m_predictedStartScriptChangesByNode.value(name));
     return cachedScript;
 }
 
@@ -223,7 +225,7 @@ NodeState ClusterInspector::parseStatusOutput(const QString &name, const NodeOut
         return {
             .node = name, .observedAt = QDateTime::currentDateTimeUtc(), .failure = result.failure};
     const NodePlan planned = node(name);
-    const QList<PorcelainLine> lines = parsePorcelain(result.output);
+    const QList<KeyValueLine> lines = parsePorcelain(result.output);
     NodeState state =
         readNodeState(name, lines, {m_work.plan.cluster.domain, planned.ip, planned.home});
     if (!state.failure) {

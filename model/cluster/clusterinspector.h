@@ -56,14 +56,15 @@ public:
     /// Returns the current state of each of `nodes` for monitoring. Unlike inspect(), it does not
     /// wait for a restart in progress to finish, and it leaves NodeState::members empty.
     QList<NodeState> observe(const QStringList &nodes);
-    /// Returns the state of each of `nodes` for a deployment. A restart that is under way on a host
-    /// finishes first.
+    /// Returns the state of each of `nodes` for planning a deployment. If a server is being
+    /// restarted, the function first waits for the restart to finish.
     QList<NodeState> inspect(const QStringList &nodes);
-    /// Waits until the log of the running node `witness` shows that all of `nodes` have joined the
-    /// cluster, or until the timeout. Returns the state of `witness`.
+    /// Waits until all of `nodes` have joined the cluster, or until the timeout expires. The joins
+    /// are read from the server log of the running node `witness`, whose state is returned.
     NodeState waitUntilJoined(const QString &witness, const QStringList &nodes);
-    /// Fetches a snapshot (a copy of the configuration files) from each node. Passwords are masked
-    /// unless `withSecrets` is true. If `salt` is set, salted password hashes are included.
+    /// Downloads a copy of the configuration files from each node. Passwords are masked unless
+    /// `withSecrets` is true. If `salt` is not empty, the copy includes salted hashes of the
+    /// passwords, so that changed passwords can be detected.
     QList<NodeOutput> takeSnapshots(const QStringList &nodes, const QByteArray &salt,
                                     bool withSecrets = false);
     /// Runs each command of the helper script node.sh on its node, in parallel, and returns the
@@ -100,7 +101,7 @@ private:
     QHash<QString, QString> m_earlierFolderByNode;
     /// The installation folder that the last inspection found, by node ID.
     QHash<QString, QString> m_currentFolderByNode;
-    QHash<QString, NodeChanges> m_emptyChangesByNode;
+    QHash<QString, NodeChanges> m_predictedStartScriptChangesByNode;
     QHash<QString, QByteArray> m_scriptCache;
     QHash<QString, RemoteLog> m_logs;
 };

@@ -10,9 +10,10 @@ namespace das {
 
 namespace {
 
-/// Returns `work`. If the nodes are inspected on this computer, each node's installation folder is
-/// replaced by its local folder.
-DeploymentInput withInspectedFolders(DeploymentInput work, const HostSettings &settings)
+/// Returns a copy of `work` for inspecting the nodes. If they are inspected on this computer
+/// instead of over SSH, each node's `home` is set to the path of its installation folder on this
+/// computer.
+DeploymentInput withLocalInstallationFolders(DeploymentInput work, const HostSettings &settings)
 {
     if (settings.areOnThisComputer) {
         for (NodePlan &node : work.plan.nodes)
@@ -25,10 +26,10 @@ DeploymentInput withInspectedFolders(DeploymentInput work, const HostSettings &s
 
 bool areNodesOnThisComputer(const ClusterPlan &plan, const SshAccess &access)
 {
-    const auto isCopy = [](const NodePlan &node) {
+    const auto hasSeparateLocalFolder = [](const NodePlan &node) {
         return node.folderOnThisComputer() != node.home;
     };
-    if (std::ranges::any_of(plan.nodes, isCopy) && !areAllNodeAddressesLocal(plan))
+    if (std::ranges::any_of(plan.nodes, hasSeparateLocalFolder) && !areAllNodeAddressesLocal(plan))
         return false;
     QSet<QString> folders;
     for (const NodePlan &node : plan.nodes)
@@ -40,7 +41,7 @@ bool areNodesOnThisComputer(const ClusterPlan &plan, const SshAccess &access)
 }
 
 ClusterMonitor::ClusterMonitor(DeploymentInput work, MonitorOptions options)
-    : m_work(withInspectedFolders(std::move(work), options.settings)),
+    : m_work(withLocalInstallationFolders(std::move(work), options.settings)),
       m_options(std::move(options)),
       m_ssh(m_options.access, m_options.signIn),
       m_inspector(m_work, m_options.settings, m_ssh, m_options.isCancelled)

@@ -7,15 +7,15 @@ namespace das {
 
 struct MonitorOptions {
     SshAccess access = {};
-    /// The settings for the nodes' hosts. The caller sets `areOnThisComputer` to the result of
-    /// areNodesOnThisComputer().
+    /// Host settings such as JAVA_HOME and the timeout. The caller must initialize
+    /// `settings.areOnThisComputer` by calling areNodesOnThisComputer().
     HostSettings settings = {};
     SignInQuestions signIn = {};
     CancelCheck isCancelled = [] { return false; };
 };
 
-/// Returns true if the nodes are inspected directly rather than over SSH: `access` has no settings,
-/// and each node has an installation folder of its own on this computer.
+/// Returns true if the nodes can be inspected without SSH. This requires that `access` contains no
+/// SSH settings, and that each node has its own installation folder on this computer.
 bool areNodesOnThisComputer(const ClusterPlan &plan, const SshAccess &access);
 
 /// Observes a cluster repeatedly. The monitor keeps its SSH connections open, and each refresh
@@ -26,13 +26,15 @@ public:
     Q_DISABLE_COPY_MOVE(ClusterMonitor)
     ~ClusterMonitor() = default;
 
-    /// Asks all nodes for their state. A node that cannot be asked has an issue that says why.
+    /// Queries the state of all nodes and diagnoses the cluster. If a node cannot be queried, the
+    /// reason is reported as an issue of that node.
     ClusterDiagnosis refresh();
 
     const DeploymentInput &work() const { return m_work; }
     /// Returns the state that the last refresh has observed.
     const ClusterState &state() const { return m_state; }
-    /// Returns the inspector, which runs other commands of node.sh over the same connections.
+    /// Returns the object that runs the helper script node.sh on the nodes. Use it to run further
+    /// commands over the monitor's open SSH connections.
     ClusterInspector &inspector() { return m_inspector; }
 
 private:

@@ -39,36 +39,36 @@ bool hasValidIdAddressAndFolder(const KnownNode &known)
            });
 }
 
-void readFileHashes(const QList<PorcelainLine> &lines, NodeState &state)
+void readFileHashes(const QList<KeyValueLine> &lines, NodeState &state)
 {
     constexpr qsizetype kHashLength = 64;
     constexpr qsizetype kPathOffset = kHashLength + 2;
-    for (const QString &line : porcelainValues(lines, "file"_L1))
+    for (const QString &line : valuesForKey(lines, "file"_L1))
         state.fileHashes.insert(line.mid(kPathOffset), line.left(kHashLength));
-    for (const QString &path : porcelainValues(lines, "missing_file"_L1))
+    for (const QString &path : valuesForKey(lines, "missing_file"_L1))
         state.fileHashes.insert(path, {});
 }
 
 /// Copies the additional values that `node.sh status --observe` prints into `state`.
-void readObservedStatusValues(const QList<PorcelainLine> &lines, NodeState &state)
+void parseMonitoringValues(const QList<KeyValueLine> &lines, NodeState &state)
 {
     constexpr int kHexadecimal = 16;
     const auto value = [&lines](QLatin1StringView key) {
-        return porcelainValues(lines, key).value(0);
+        return valuesForKey(lines, key).value(0);
     };
     state.logAge = std::max<qint64>(value("log_age"_L1).toLongLong(), 0);
     state.serverUptimeSeconds = value("server_age"_L1).toLongLong();
     state.isSuspended = value("suspended"_L1) == "yes"_L1;
     if (const QString freeSpace = value("free_megabytes"_L1); !freeSpace.isEmpty())
         state.freeMegabytes = freeSpace.toLongLong();
-    for (const QString &ports : porcelainValues(lines, "ports"_L1)) {
+    for (const QString &ports : valuesForKey(lines, "ports"_L1)) {
         state.openPorts.emplace();
         for (const QString &port : ports.split(u' ', Qt::SkipEmptyParts))
             state.openPorts->append(port.toInt(nullptr, kHexadecimal));
     }
     state.certificate = serverCertificate(QByteArray::fromHex(value("certificates"_L1).toLatin1()),
                                           value("key_alias"_L1));
-    for (const QString &executor : porcelainValues(lines, "ended_executor"_L1))
+    for (const QString &executor : valuesForKey(lines, "ended_executor"_L1))
         state.endedExecutors.append({executor.section(u'\t', 0, 0), executor.section(u'\t', 1)});
 }
 
@@ -89,11 +89,11 @@ void ClusterState::update(const NodeState &state)
         *found = state;
 }
 
-NodeState readNodeState(const QString &node, const QList<PorcelainLine> &lines,
+NodeState readNodeState(const QString &node, const QList<KeyValueLine> &lines,
                         const NodeIdentity &identity)
 {
     const auto value = [&lines](QLatin1StringView key) {
-        return porcelainValues(lines, key).value(0);
+        return valuesForKey(lines, key).value(0);
     };
     NodeState state{.node = node, .observedAt = QDateTime::currentDateTimeUtc()};
     // node.sh prints the key "installed" last. If that key is missing, the output was cut off.
@@ -112,11 +112,11 @@ NodeState readNodeState(const QString &node, const QList<PorcelainLine> &lines,
         state.newestBackup = value("newest_backup"_L1);
     state.history = readNodeHistory(lines, identity);
     readFileHashes(lines, state);
-    state.jarNames = porcelainValues(lines, "jar"_L1);
+    state.jarNames = valuesForKey(lines, "jar"_L1);
     state.indexId = value("index_id"_L1);
     if (state.isRunning())
-        state.members = porcelainValues(lines, "member"_L1);
-    readObservedStatusValues(lines, state);
+        state.members = valuesForKey(lines, "member"_L1);
+    parseMonitoringValues(lines, state);
     state.logContainsServerStart = value("log_has_start"_L1) == "yes"_L1;
     return state;
 }

@@ -1,8 +1,8 @@
 #pragma once
 
 /// \file
-/// The observed state of a cluster. ClusterInspector asks the nodes for it. The diagnosis, and
-/// everything that a deployment decides, are derived from it by functions that contact no host.
+/// Declares the data that ClusterInspector collects from the nodes of a cluster. The status report
+/// and the deployment schedule are computed from this data alone, without contacting a host again.
 
 #include "cluster/nodehistory.h"
 #include "pack/keystore.h"
@@ -21,21 +21,24 @@ namespace das {
 /// deployment holds it from its first change until it ends.
 struct DeploymentLock {
     QString runId;
-    QString holder; ///< The user, computer and start time of the run, for display.
+    /// Describes the deployment that holds the lock, for display: its user, computer and start
+    /// time.
+    QString holder;
 };
 
 /// Explains why an operation on a node has failed.
 struct NodeFailure {
     QString cause;
-    QString remedy = {};        ///< May be empty.
-    bool isUnreachable = false; ///< True if ssh or sudo has failed, rather than node.sh.
+    QString remedy = {}; ///< May be empty.
+    /// True if ssh or sudo has failed, rather than the command that was to run on the node.
+    bool isUnreachable = false;
 };
 
 /// A Spark executor process that has exited in the last ten minutes although the WSO2 server on its
 /// node kept running.
-struct EndedExecutor {
+struct ExitedSparkExecutor {
     QString logFile;
-    QString cause; ///< The last exception in that log. May be empty.
+    QString cause; ///< The last exception in the executor's log. May be empty.
 };
 
 /// The observed state of one node: its server process, files, lock and history.
@@ -50,7 +53,9 @@ struct NodeState {
     /// The node's current installation folder, if it differs from the one in the plan. The next
     /// deployment then moves the node. All other members describe the current folder.
     QString currentHome = {};
-    bool needsPack = false; ///< True if the product is not unpacked in the `home` of the plan.
+    /// True if the product zip must still be unpacked into the installation folder that the plan
+    /// names.
+    bool needsPack = false;
     /// An ID of the running server process, or empty if the server is stopped.
     QString server = {};
     /// True if the hosts file, the symbolic links and the service are as the plan needs them.
@@ -67,14 +72,15 @@ struct NodeState {
     /// this server's log. The list can be incomplete, because a server does not log the members
     /// that were there before it (facts: logs, members).
     QStringList members = {};
-    bool logContainsServerStart =
-        false; ///< False if the log no longer reaches back to the server's start.
+    /// True if the server log still contains the lines from the server's start.
+    bool logContainsServerStart = false;
     /// The information parsed from the server log since the last start, or an error if there is no
     /// log. It may describe an earlier server process than the one that is running now.
     Result<LogFacts> log = LogFacts();
     qint64 logAge = 0;              ///< The seconds since the log was last written.
     qint64 serverUptimeSeconds = 0; ///< The seconds since the running process has started.
-    bool isSuspended = false;       ///< True if a signal has stopped the running process.
+    /// True if the server process has been paused by a signal such as SIGSTOP.
+    bool isSuspended = false;
     /// The ports on which the server process listens, or std::nullopt if they could not be
     /// determined on the host.
     std::optional<QList<int>> openPorts = {};
@@ -82,7 +88,7 @@ struct NodeState {
     /// The server's TLS certificate, read from the keystore that carbon.xml names. It is
     /// std::nullopt unless that keystore is a readable JKS file.
     std::optional<ServerCertificate> certificate = {};
-    QList<EndedExecutor> endedExecutors = {};
+    QList<ExitedSparkExecutor> endedExecutors = {};
     /// A copy of the node's configuration files, if one was requested. Its passwords are normally
     /// masked.
     std::optional<Snapshot> snapshot = {};
@@ -102,7 +108,7 @@ struct ClusterState {
 /// Parses the key=value lines that `node.sh status --porcelain` prints into the state of `node`.
 /// Sets NodeState::failure if the output is incomplete. The server log in the output is not parsed
 /// here, but by RemoteLog.
-NodeState readNodeState(const QString &node, const QList<PorcelainLine> &lines,
+NodeState readNodeState(const QString &node, const QList<KeyValueLine> &lines,
                         const NodeIdentity &identity);
 
 /// Returns the IDs of all running nodes that have joined the same cluster as the node `memberId`,

@@ -10,8 +10,8 @@ namespace das {
 
 namespace {
 
-/// The tolerance for comparing ages, because the times of files and log lines are rounded to
-/// seconds.
+/// The tolerance for comparing the age of a log with the uptime of the server process. It is needed
+/// because the timestamps are rounded to seconds.
 constexpr qint64 kAgeToleranceSeconds = 5;
 /// A starting server writes its first log line within this time (facts: logs, start).
 constexpr qint64 kMaxFirstLogLineSeconds = 600;
@@ -33,19 +33,20 @@ bool mayNotHaveLoggedYet(const NodeState &state)
 /// one.
 bool isLogOfEarlierRun(const NodeState &state, const LogFacts &log)
 {
-    const qint64 maxAgeOfCurrentRun = state.serverUptimeSeconds + kAgeToleranceSeconds;
-    if (!log.first.isKnown() || state.logAge > maxAgeOfCurrentRun)
+    const qint64 maxSecondsSinceProcessStart = state.serverUptimeSeconds + kAgeToleranceSeconds;
+    if (!log.first.isKnown() || state.logAge > maxSecondsSinceProcessStart)
         return true;
-    // Compute the seconds since the last server run in the log began. A recently written log is not
-    // proof of a new run, because a new process logs a few lines before its startup message.
+    // Compute how long ago the last server start in the log happened, to compare it with the uptime
+    // of the process. The log file's age alone is not enough, because a new process appends a few
+    // lines before it logs its start.
     const qint64 secondsSinceLoggedStart =
         state.logAge + secondsOfLogTime(log.last.time) - secondsOfLogTime(log.first.time);
-    return secondsSinceLoggedStart > maxAgeOfCurrentRun && mayNotHaveLoggedYet(state);
+    return secondsSinceLoggedStart > maxSecondsSinceProcessStart && mayNotHaveLoggedYet(state);
 }
 
 /// Returns the information parsed from the node's server log. If the server is running, information
 /// that an earlier server process logged is discarded as outdated.
-Result<LogFacts> logFactsOfCurrentProcess(const NodeState &state)
+Result<LogFacts> parsedLogOfRunningServer(const NodeState &state)
 {
     if (state.failure)
         return fail(state.failure->cause);
@@ -69,8 +70,8 @@ ServerState determineServerState(const NodeState &state, const Result<LogFacts> 
     return isStarting ? ServerState::Starting : ServerState::Running;
 }
 
-/// Adds the startup time and the cluster duties that the log shows, such as "coordinator" or
-/// "active", to the displayed details of `node`. Do not call it for a stopped server.
+/// Adds details from the server log to the displayed status of `node`, such as how long the start
+/// took and whether the server is active or on standby. Do not call it for a stopped server.
 void addFailoverDetails(const LogFacts &log, NodeDiagnosis &node)
 {
     const auto addDetail = [&node](const LogFact &fact, const QString &text) {
@@ -133,8 +134,7 @@ NodeDiagnosis diagnoseNode(const ProductProfile &profile, const ClusterPlan &pla
                  Text::tr("%1 does not contain the product").arg(plan.node(state.node)->home),
              .fix = {Text::tr("Deploy the plan")}}};
     } else if (wasInspectedSuccessfully(state)) {
-        node.issues +=
-            checkHostObservations(profile, plan, state, node.state, log.value_or(LogFacts()));
+        node.issues += findHostIssues(profile, plan, state, node.state, log.value_or(LogFacts()));
     }
     if (log && !verdict.isDown)
         addFailoverDetails(*log, node);
@@ -219,7 +219,7 @@ ClusterDiagnosis diagnose(const ProductProfile &profile, const ClusterPlan &plan
             found != nullptr
                 ? *found
                 : NodeState{.node = node.id, .log = fail(Text::tr("it was not read"))});
-        logs.append(logFactsOfCurrentProcess(nodeState));
+        logs.append(parsedLogOfRunningServer(nodeState));
         processes.emplaceBack();
         if (wasInspectedSuccessfully(nodeState))
             processes.last() = {nodeState.isRunning(), nodeState.logAge, nodeState.indexId};

@@ -1,9 +1,9 @@
 #pragma once
 
 /// \file
-/// Decides from the observed state whether a cluster does its work, and explains why it does not.
-/// `das-setup status`, the Cluster page and the deployment all use diagnose(), which contacts no
-/// host.
+/// Evaluates the data collected from the nodes, and reports whether the cluster works and which
+/// issues it has. `das-setup status`, the Cluster page and the deployment all call diagnose(),
+/// which contacts no host.
 
 #include "cluster/clusterstate.h"
 #include "plan/issue.h"
@@ -15,7 +15,7 @@ enum class ServerState : quint8 {
     Unknown,     ///< The node was not asked, or node.sh could not report its state.
     Unreachable, ///< ssh or sudo has failed, so the server may or may not run.
     Stopped,
-    Starting, ///< The process runs, and its log does not show the end of the start yet.
+    Starting, ///< The server process is running, but has not yet logged that its start is complete.
     Running,
 };
 
@@ -30,17 +30,19 @@ enum class FailoverState : quint8 { Unknown, Active, Standby };
 struct NodeDiagnosis {
     QString node;
     ServerState state = ServerState::Unknown;
-    /// The time at which the node was asked. For a copied log it is the time of the last line,
-    /// taken as local time. It is invalid if nothing was observed.
+    /// The time at which the node was inspected. If only a log file was read, this is the local
+    /// time of its last line. It is invalid if nothing is known about the node.
     QDateTime observedAt = {};
-    QStringList members = {}; ///< The other nodes that are known to be in one cluster with it.
+    /// The other nodes that are known to be members of the same cluster as this node.
+    QStringList members = {};
     FailoverState receiverFailoverState = FailoverState::Unknown;
-    FailoverState sparkFailoverState =
-        FailoverState::Unknown; ///< Active for the analyzer that leads Spark.
+    /// Tells whether this node runs the active Spark master or a standby master.
+    FailoverState sparkFailoverState = FailoverState::Unknown;
     /// Short facts for display, such as "started in 40 s" or "active since 2026-05-04 11:15".
     QStringList details = {};
-    /// Errors come first, and a cause comes before its consequences. An issue of the whole cluster
-    /// appears once, on the node where the user has to act.
+    /// The issues of this node. Errors are listed first, and a cause is listed before its
+    /// consequences. An issue that affects the whole cluster is listed only on the node where the
+    /// user can fix it.
     QList<Issue> issues = {};
 
     bool hasError() const;

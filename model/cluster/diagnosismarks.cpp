@@ -34,7 +34,7 @@ QList<Badge> activeOrStandbyBadges(const NodeDiagnosis &node)
     return badges;
 }
 
-ElementState runningCardState(const NodeDiagnosis &node)
+ElementState diagramStateForRunningNode(const NodeDiagnosis &node)
 {
     const auto count = [&node](Severity severity) {
         return static_cast<int>(std::ranges::count(node.issues, severity, &Issue::severity));
@@ -83,7 +83,7 @@ ElementState nodeCardState(const NodeDiagnosis &node)
         state = {node.hasError() ? StatusMark::Error : StatusMark::Busy, Text::tr("Starting")};
         break;
     case ServerState::Running:
-        state = runningCardState(node);
+        state = diagramStateForRunningNode(node);
         break;
     }
     if (!node.issues.isEmpty())

@@ -1,7 +1,8 @@
 #pragma once
 
 /// \file
-/// Shows the diagnosis of a cluster and the path of a test event on the drawing.
+/// Converts the status of a running cluster and the results of a test event into status icons for
+/// the topology diagram.
 
 #include "cluster/diagnosis.h"
 #include "cluster/testevent.h"

@@ -22,7 +22,8 @@ struct BinaryReply {
     enum Kind : char { Acknowledgement = 0, Exception = 1, Session = 2 };
 
     Kind kind = Acknowledgement;
-    QByteArray text = {}; ///< The session ID, or the message of the exception.
+    /// The session ID if `kind` is Session, or the server's error message if it is Exception.
+    QByteArray text = {};
 };
 
 template <typename Number>
@@ -209,7 +210,8 @@ NodeResult<QJsonValue> EventClient::request(const QByteArray &methodAndPath, con
                                             QJsonValue::Type type) const
 {
     ServerConnection connection = connectionTo("https"_L1);
-    // With HTTP/1.0, the server sends the body in one piece and then closes the connection.
+    // Use HTTP/1.0, so that the response is not chunked and can simply be read until the server
+    // closes the connection.
     const NodeResult<QByteArray> response = connection.openEncrypted().and_then([&] {
         const QString credentials = m_credentials.user + u':' + m_credentials.password;
         connection.write(methodAndPath + " HTTP/1.0\r\nHost: " + connection.endpoint().toUtf8() +

@@ -12,7 +12,8 @@
 
 namespace das {
 
-/// The name of the test stream and of its table, as resources/node/stream.sh deploys them.
+/// The name of the temporary event stream that carries test events, and of the table that stores
+/// them. It must match the name in resources/node/stream.sh.
 inline constexpr QLatin1StringView kTestStreamName{"DAS_SETUP_TEST"};
 /// The administrator's password in every product pack (facts: clients, web pages).
 inline constexpr QLatin1StringView kDefaultAdminPassword{"admin"};

@@ -20,9 +20,11 @@ bool isEssentialPort(const EffectivePort &port, const ClusterPlan &plan)
            (port.id == "hazelcast"_L1 && !isStandalone(plan));
 }
 
-/// Reports essential ports on which the server does not listen. The issue is an error if the log
-/// shows the server's start, or if all ports are closed. Otherwise it is a warning, because a node
-/// that was set up by hand may use other ports than the plan.
+/// Adds an issue if the server does not listen on some of `ports`.
+///
+/// A node that was set up by hand may use other ports than the plan, so the issue is normally a
+/// warning. It is an error if all ports are closed, or if the log contains the server's start and
+/// so shows the ports in use.
 void checkOpenPorts(const QList<EffectivePort> &ports, const QList<int> &openPorts,
                     const LogFacts &log, QList<Issue> &issues)
 {
@@ -42,15 +44,17 @@ void checkOpenPorts(const QList<EffectivePort> &ports, const QList<int> &openPor
 }
 
 /// Adds an issue if Spark executor processes keep exiting. A single exit is ignored, because it is
-/// normal when another analyzer takes over. A real fault causes several exits, because Spark
-/// replaces a failed executor at once (facts: spark, executors).
-void checkExecutors(const QList<EndedExecutor> &executors, QList<Issue> &issues)
+/// normal during a failover of the Spark master. A real problem causes repeated exits, because
+/// Spark replaces a failed executor at once (facts: spark, executors).
+void checkSparkExecutors(const QList<ExitedSparkExecutor> &executors, QList<Issue> &issues)
 {
     constexpr qsizetype kMinExecutorExitsToReport = 2;
     if (executors.size() < kMinExecutorExitsToReport)
         return;
-    const auto executorWithCause = std::ranges::max_element(
-        executors, {}, [](const EndedExecutor &executor) { return !executor.cause.isEmpty(); });
+    const auto executorWithCause =
+        std::ranges::max_element(executors, {}, [](const ExitedSparkExecutor &executor) {
+            return !executor.cause.isEmpty();
+        });
     const bool lacksTruststore =
         executorWithCause->cause.contains("Password verification failed"_L1) ||
         executorWithCause->cause.contains("Keystore was tampered with"_L1);
@@ -112,9 +116,8 @@ void checkEditedFiles(const NodeState &state, QList<Issue> &issues)
 
 } // namespace
 
-QList<Issue> checkHostObservations(const ProductProfile &profile, const ClusterPlan &plan,
-                                   const NodeState &state, ServerState serverState,
-                                   const LogFacts &log)
+QList<Issue> findHostIssues(const ProductProfile &profile, const ClusterPlan &plan,
+                            const NodeState &state, ServerState serverState, const LogFacts &log)
 {
     QList<Issue> issues;
     if (state.isSuspended)
@@ -126,7 +129,7 @@ QList<Issue> checkHostObservations(const ProductProfile &profile, const ClusterP
         ports.removeIf([&plan](const EffectivePort &port) { return !isEssentialPort(port, plan); });
         checkOpenPorts(ports, *state.openPorts, log, issues);
     }
-    checkExecutors(state.endedExecutors, issues);
+    checkSparkExecutors(state.endedExecutors, issues);
     if (state.freeMegabytes)
         checkFreeSpace(*state.freeMegabytes, issues);
     if (state.certificate)

@@ -4,10 +4,10 @@
 
 namespace das {
 
-/// Returns the issues that the host's own observations show: closed ports, dying executors, a full
-/// disk, an expiring certificate and edited files. `log` has the facts of the running process.
-QList<Issue> checkHostObservations(const ProductProfile &profile, const ClusterPlan &plan,
-                                   const NodeState &state, ServerState serverState,
-                                   const LogFacts &log);
+/// Checks a node for closed ports, crashing Spark executors, a full disk, an expiring certificate
+/// and manually edited files, and returns the issues found. `log` is the parsed log of the running
+/// server.
+QList<Issue> findHostIssues(const ProductProfile &profile, const ClusterPlan &plan,
+                            const NodeState &state, ServerState serverState, const LogFacts &log);
 
 } // namespace das

@@ -12,7 +12,7 @@ namespace {
 /// Returns the setting `name`, or `defaultValue` if it is missing or null. If a key appears several
 /// times, the last value wins, as it does in Ansible.
 template <typename T>
-T settingOr(const YAML::Node &values, const char *name, const T &defaultValue)
+T settingOrDefault(const YAML::Node &values, const char *name, const T &defaultValue)
 {
     T result = defaultValue;
     for (const auto &entry : values) {
@@ -25,18 +25,20 @@ T settingOr(const YAML::Node &values, const char *name, const T &defaultValue)
 HostSettings parseHostSettings(const YAML::Node &values)
 {
     HostSettings settings;
-    settings.javaHome = QString::fromStdString(settingOr(values, "das_java_home", std::string()));
+    settings.javaHome =
+        QString::fromStdString(settingOrDefault(values, "das_java_home", std::string()));
     for (const std::string &version :
-         settingOr(values, "das_java_versions", std::vector<std::string>()))
+         settingOrDefault(values, "das_java_versions", std::vector<std::string>()))
         settings.javaVersions.append(QString::fromStdString(version));
-    settings.isHostCheckEnabled = settingOr(values, "das_check_hosts", settings.isHostCheckEnabled);
-    settings.installsService = settingOr(values, "das_service", settings.installsService);
-    settings.freeMegabytes = settingOr(values, "das_free_megabytes", settings.freeMegabytes);
+    settings.isHostCheckEnabled =
+        settingOrDefault(values, "das_check_hosts", settings.isHostCheckEnabled);
+    settings.installsService = settingOrDefault(values, "das_service", settings.installsService);
+    settings.freeMegabytes = settingOrDefault(values, "das_free_megabytes", settings.freeMegabytes);
     settings.hostsFile = QString::fromStdString(
-        settingOr(values, "das_hosts_file", settings.hostsFile.toStdString()));
-    if (!settingOr(values, "das_manage_hosts", true))
+        settingOrDefault(values, "das_hosts_file", settings.hostsFile.toStdString()));
+    if (!settingOrDefault(values, "das_manage_hosts", true))
         settings.hostsFile.clear();
-    settings.timeoutSeconds = settingOr(values, "das_timeout", settings.timeoutSeconds);
+    settings.timeoutSeconds = settingOrDefault(values, "das_timeout", settings.timeoutSeconds);
     return settings;
 }
 

@@ -6,17 +6,19 @@
 
 namespace das {
 
-/// The settings for the hosts that are not part of a plan. resources/ansible/settings.yml describes
-/// them under their names as Ansible variables.
+/// Host settings, such as JAVA_HOME and timeouts, that are read from a YAML file instead of the
+/// plan. resources/ansible/settings.yml documents the corresponding Ansible variables.
 struct HostSettings {
-    /// The JAVA_HOME. If it is empty, the Java of the server's user is used.
+    /// The JAVA_HOME for the server. If it is empty, the default Java of the user who runs the
+    /// server is used.
     QString javaHome = {};
     /// The accepted Java versions. If the list is empty, those that the product supports are
     /// accepted.
     QStringList javaVersions = {};
     bool isHostCheckEnabled = true;
     bool installsService = true;
-    /// True to inspect the folders on this computer, without SSH. No settings file sets this.
+    /// True if the nodes are installed on this computer and are inspected without SSH. The caller
+    /// sets this member; it is not read from the settings file.
     bool areOnThisComputer = false;
     int freeMegabytes = 1024;
     /// The path of the hosts file, or empty to leave that file unchanged.

@@ -10,7 +10,7 @@ namespace das {
 
 namespace {
 
-tl::unexpected<Error> failOnNode(const NodeFailure &failure)
+tl::unexpected<Error> nodeFailureToError(const NodeFailure &failure)
 {
     return fail(failure.remedy.isEmpty() ? failure.cause
                                          : failure.cause + u". "_s + failure.remedy);
@@ -35,14 +35,14 @@ Result<> controlServer(const DeploymentInput &work, MonitorOptions options, cons
     ClusterMonitor monitor(work, std::move(options));
     const NodeState state = monitor.inspector().inspect({node}).first();
     if (state.failure)
-        return failOnNode(*state.failure);
+        return nodeFailureToError(*state.failure);
     if (state.lock)
         return fail(Text::tr("A deployment to this node has not finished (%1). Wait until it ends, "
                              "or deploy again")
                         .arg(state.lock->holder));
     const QString name = command == NodeControl::Start ? u"start"_s : u"restart"_s;
     if (const NodeOutput result = monitor.inspector().run({{node, {name}}}).first(); result.failure)
-        return failOnNode(*result.failure);
+        return nodeFailureToError(*result.failure);
     return {};
 }
 
@@ -53,7 +53,7 @@ Result<QString> readServerLog(const DeploymentInput &work, const MonitorOptions 
     ClusterMonitor monitor(work, options);
     const NodeOutput result = monitor.inspector().run({{node, {u"log"_s}}}).first();
     if (result.failure)
-        return failOnNode(*result.failure);
+        return nodeFailureToError(*result.failure);
     const QByteArrayList lines = result.output.trimmed().split('\n');
     QStringList lastLines;
     for (const QByteArray &line : lines.last(std::min<qsizetype>(maxLines, lines.size())))

@@ -1,8 +1,9 @@
 #pragma once
 
 /// \file
-/// Starts and restarts single servers outside a deployment, and reads their logs. The functions
-/// block, and each uses connections of its own, so that a ClusterMonitor can go on meanwhile.
+/// Starts or restarts an individual server outside a deployment, and reads its log. The functions
+/// block. Each opens its own SSH connection, so that a ClusterMonitor can keep running in another
+/// thread.
 
 #include "cluster/clustermonitor.h"
 
@@ -13,11 +14,11 @@ enum class NodeControl : quint8 { Start, Restart };
 /// Returns true if the address of each node belongs to this computer.
 bool areAllNodeAddressesLocal(const ClusterPlan &plan);
 
-/// Runs `command` on `node`, and waits until the server has logged the end of its start. It does
-/// not install a service or change the hosts file. If it is cancelled, the command still runs to
-/// its end on the host.
+/// Starts or restarts the server of `node`, and waits until its log reports that the start is
+/// complete. No service is installed and the hosts file is not changed. Cancelling ends only the
+/// wait; the command continues on the host.
 ///
-/// Fails if the node cannot be reached, if a deployment holds its lock, or if the server does not
+/// Fails if the node cannot be reached, if a deployment has locked it, or if the server does not
 /// start.
 Result<> controlServer(const DeploymentInput &work, MonitorOptions options, const QString &node,
                        NodeControl command);

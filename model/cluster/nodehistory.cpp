@@ -11,16 +11,16 @@ namespace das {
 
 namespace {
 
-using Record = QList<PorcelainLine>;
+using Record = QList<KeyValueLine>;
 
-PorcelainLine splitKeyValue(const QString &line)
+KeyValueLine splitKeyValue(const QString &line)
 {
     return {line.section(u'=', 0, 0), line.section(u'=', 1)};
 }
 
 QString recordValue(const Record &record, QLatin1StringView key)
 {
-    return porcelainValues(record, key).value(0);
+    return valuesForKey(record, key).value(0);
 }
 
 NodeIdentity parseNodeIdentity(const Record &record)
@@ -35,9 +35,10 @@ KnownNode parseKnownNode(const QString &text)
     return {fields.value(0), fields.value(1), fields.value(2)};
 }
 
-/// Returns the entries of the history file that this node has written, oldest first. The search
-/// goes from the newest entry backwards, so that a node is recognized after several changes of its
-/// identity.
+/// Returns the entries of the deployment history that belong to this node, oldest first.
+///
+/// A node's address, folder or cluster domain can change between deployments. The entries are
+/// therefore read from newest to oldest, and each is compared with the next newer one.
 QList<Record> entriesOfThisNode(const QList<Record> &entries, NodeIdentity identity)
 {
     QList<Record> matchingEntries;
@@ -139,7 +140,7 @@ BackupFileRecord parseBackupFileRecord(const QString &line)
     return {hash(0), hash(1), line.section(u' ', 2)};
 }
 
-QList<ReportedBackup> parseReportedBackups(const QList<PorcelainLine> &lines)
+QList<ReportedBackup> parseReportedBackups(const QList<KeyValueLine> &lines)
 {
     QList<ReportedBackup> backups;
     for (const auto &[key, value] : lines) {
@@ -193,9 +194,9 @@ QString NodeHistory::lastBackupName() const
     return backups.isEmpty() ? u"-"_s : backups.last().name;
 }
 
-QList<PorcelainLine> parsePorcelain(const QByteArray &output)
+QList<KeyValueLine> parsePorcelain(const QByteArray &output)
 {
-    QList<PorcelainLine> lines;
+    QList<KeyValueLine> lines;
     for (QString line : QString::fromUtf8(output).split(u'\n')) {
         if (line.endsWith(u'\r')) // The command ran in a terminal, because sudo required one.
             line.chop(1);
@@ -205,26 +206,26 @@ QList<PorcelainLine> parsePorcelain(const QByteArray &output)
     return lines;
 }
 
-QStringList porcelainValues(const QList<PorcelainLine> &lines, QLatin1StringView key)
+QStringList valuesForKey(const QList<KeyValueLine> &lines, QLatin1StringView key)
 {
     QStringList values;
-    for (const PorcelainLine &line : lines) {
+    for (const KeyValueLine &line : lines) {
         if (line.key == key)
             values.append(line.value);
     }
     return values;
 }
 
-NodeHistory readNodeHistory(const QList<PorcelainLine> &lines, const NodeIdentity &identity)
+NodeHistory readNodeHistory(const QList<KeyValueLine> &lines, const NodeIdentity &identity)
 {
-    const QStringList legacyHistoryJsonLines = porcelainValues(lines, "legacy_history"_L1);
+    const QStringList legacyHistoryJsonLines = valuesForKey(lines, "legacy_history"_L1);
     const QJsonObject legacyClusterJson =
         QJsonDocument::fromJson(legacyHistoryJsonLines.join(u'\n').toUtf8()).object();
     QList<Record> entries;
     if (legacyClusterJson.contains("own"_L1))
         entries.append(historyEntryFromLegacyJson(legacyClusterJson));
-    for (const QString &text : porcelainValues(lines, "history"_L1)) {
-        const PorcelainLine line = splitKeyValue(text);
+    for (const QString &text : valuesForKey(lines, "history"_L1)) {
+        const KeyValueLine line = splitKeyValue(text);
         if (line.key == "own"_L1)
             entries.append(Record{line});
         else if (!entries.isEmpty())
@@ -242,7 +243,7 @@ NodeHistory readNodeHistory(const QList<PorcelainLine> &lines, const NodeIdentit
             history.isDamaged = true;
     }
     history.lastBackupChangesPassword =
-        !porcelainValues(lines, "backup_changes_password"_L1).isEmpty();
+        !valuesForKey(lines, "backup_changes_password"_L1).isEmpty();
     return history;
 }
 

@@ -33,9 +33,10 @@ struct NodeIdentity {
     QString address;
     QString home;
 
-    /// Returns true if both identities describe the same node: either the cluster domain matches,
-    /// or the address and the installation folder do. This assumes that a user never changes all of
-    /// them in one deployment.
+    /// Returns true if both identities describe the same node. This is the case if the cluster
+    /// domain matches, or if both the address and the installation folder match. A node is
+    /// therefore still recognized after its domain has changed or it has moved, but not after both
+    /// at once.
     bool isSameNodeAs(const NodeIdentity &other) const
     {
         return domain == other.domain || (address == other.address && home == other.home);
@@ -55,12 +56,15 @@ struct AppliedBackup {
     /// The ID of the server process that was running before the deployment changed the files. Empty
     /// if the server was stopped at that time.
     QString previousServerProcessId = {};
-    bool needsRestart =
-        true; ///< True if `previousServerProcessId` must restart to use these files.
+    /// True if a server that was running during the deployment needs a restart to use the new
+    /// files.
+    bool needsRestart = true;
     bool isInterrupted = false;
-    bool belongsToOtherCluster =
-        false;                 ///< True if the folder was copied from another cluster afterwards.
-    QString previousHome = {}; ///< The folder from which the node has moved, if it has.
+    /// True if a deployment of another cluster made this backup, and the installation folder was
+    /// later copied.
+    bool belongsToOtherCluster = false;
+    /// The node's previous installation folder if the deployment moved the node, or else empty.
+    QString previousHome = {};
 
     bool operator==(const AppliedBackup &) const = default;
 };
@@ -72,38 +76,43 @@ struct NodeHistory {
     QList<KnownNode> nodes = {};       ///< The nodes that may be part of the cluster.
     /// The nodes that each deployment has removed, by deployment ID.
     QHash<QString, QList<KnownNode>> removedNodes = {};
-    /// Index node ID by node name. A replacement node must reuse the ID to take over its shards.
+    /// Maps each node name to the ID under which the node owns search index shards. A replacement
+    /// node must reuse that ID to take over the shards.
     QHash<QString, QString> indexIds = {};
-    QString lastFinishedDeploymentId =
-        {}; ///< The ID of the last deployment that finished on all nodes.
-    /// Each combination of cluster domain, address and path under which the history lists this
-    /// installation. A renamed folder has several. The list is empty if this cluster was never
-    /// deployed here.
+    /// The ID of the last deployment that finished on all nodes.
+    QString lastFinishedDeploymentId = {};
+    /// The identities (cluster domain, address and folder) that this node had in earlier
+    /// deployments. There are several if, for example, its folder was renamed. The list is empty if
+    /// this cluster was never deployed to the node.
     QList<NodeIdentity> identities = {};
-    /// True if the last backup changes a database password, but neither its user nor its URL.
+    /// True if the deployment that made the newest backup changed a database password, but kept the
+    /// database user and URL.
     bool lastBackupChangesPassword = false;
-    bool isDamaged = false; ///< True if a record exists but cannot be read.
+    /// True if part of the deployment history on the node cannot be parsed.
+    bool isDamaged = false;
 
     /// Returns the name of the last applied backup, or "-" if there is none.
     QString lastBackupName() const;
     bool operator==(const NodeHistory &) const = default;
 };
 
-/// One key=value line of `node.sh --porcelain`.
-struct PorcelainLine {
+/// One key=value line of the machine-readable output that the helper script node.sh prints with
+/// --porcelain.
+struct KeyValueLine {
     QString key;
     QString value;
 };
 
-/// Splits the output of `node.sh --porcelain` into its lines. Other lines are ignored.
-QList<PorcelainLine> parsePorcelain(const QByteArray &output);
+/// Returns the key=value lines in the machine-readable output of the helper script node.sh. Lines
+/// of any other form are ignored.
+QList<KeyValueLine> parsePorcelain(const QByteArray &output);
 
 /// Returns the values of all lines with `key`, in their order.
-QStringList porcelainValues(const QList<PorcelainLine> &lines, QLatin1StringView key);
+QStringList valuesForKey(const QList<KeyValueLine> &lines, QLatin1StringView key);
 
 /// Parses a node's deployment history from the output of `node.sh status`. It also understands the
 /// cluster.json file of DAS Setup 1.0. Entries that belong to a node other than `identity` are
 /// ignored.
-NodeHistory readNodeHistory(const QList<PorcelainLine> &lines, const NodeIdentity &identity);
+NodeHistory readNodeHistory(const QList<KeyValueLine> &lines, const NodeIdentity &identity);
 
 } // namespace das

@@ -4,14 +4,15 @@
 
 namespace das {
 
-QStringList RemoteLog::nextArguments() const
+QStringList RemoteLog::argumentsForNextRead() const
 {
     static const QString texts = factSearchTexts().join(u'\n');
     return {u"--observe"_s, m_logReadPosition, u"--log-texts"_s, texts};
 }
 
-/// Feeds one line of grep's output to the log. grep prints "NUMBER:LINE" for a match, "NUMBER-LINE"
-/// for the line before it, and "--" for a gap.
+/// Passes one line to the log parser. The node filters its server log with grep, so `text` has the
+/// form "NUMBER:LINE" for a match or "NUMBER-LINE" for a context line. grep's "--" separators are
+/// ignored.
 void RemoteLog::feedNumberedLine(const QString &text, qint64 linesBefore)
 {
     static const QRegularExpression prefix(uR"(^(\d+)[:-])"_s);
@@ -24,23 +25,24 @@ void RemoteLog::feedNumberedLine(const QString &text, qint64 linesBefore)
     m_log.feed(text.sliced(match.capturedEnd()).toUtf8() + '\n');
 }
 
-void RemoteLog::read(const QList<PorcelainLine> &lines)
+void RemoteLog::read(const QList<KeyValueLine> &lines)
 {
-    if (porcelainValues(lines, "log_continues"_L1).value(0) != "yes"_L1)
+    if (valuesForKey(lines, "log_continues"_L1).value(0) != "yes"_L1)
         *this = {};
-    qint64 linesBeforePart = m_log.lineCount();
+    qint64 lineNumberOffset = m_log.lineCount();
     bool isLineBreakPending = false;
     for (const auto &[key, value] : lines) {
         if (key == "log_text"_L1) {
-            // The last line of a file gets no line break, because it may be incomplete.
+            // Add the line break only when the next line arrives, because the server may still be
+            // writing the last line of the log.
             m_log.feed((isLineBreakPending ? "\n" : "") + value.toUtf8());
         } else if (key == "log_fact"_L1) {
-            feedNumberedLine(value, linesBeforePart);
+            feedNumberedLine(value, lineNumberOffset);
         } else if (key == "log_skipped"_L1) {
-            m_log.skipToLine(linesBeforePart + value.toLongLong() + 1);
+            m_log.skipToLine(lineNumberOffset + value.toLongLong() + 1);
         } else if (key == "log_file"_L1) {
             m_log.beginFile(value);
-            linesBeforePart = 0;
+            lineNumberOffset = 0;
         } else if (key == "log_cursor"_L1) {
             m_logReadPosition = value;
         }

@@ -11,9 +11,10 @@ class RemoteLog {
 public:
     /// Returns the options that make the next call of `node.sh status` send only the log lines that
     /// have not been read yet.
-    QStringList nextArguments() const;
-    /// Reads the complete output of `node.sh status` that was called with nextArguments().
-    void read(const QList<PorcelainLine> &lines);
+    QStringList argumentsForNextRead() const;
+    /// Parses the new log lines in the output of `node.sh status`. The command must have been run
+    /// with the options from argumentsForNextRead(), and `lines` must be its complete output.
+    void read(const QList<KeyValueLine> &lines);
     /// Returns the information parsed from the log since the server's last start. All its values
     /// are unknown if the node has no log.
     LogFacts facts() const { return m_log.facts(); }

@@ -13,7 +13,7 @@ namespace das {
 
 namespace {
 
-constexpr std::chrono::seconds kExchangeTimeout{30};
+constexpr std::chrono::seconds kConnectionLifetimeLimit{30};
 constexpr std::chrono::milliseconds kCancelCheckInterval{100};
 constexpr int kCloseTimeoutMs = 1000;
 constexpr qint64 kMaxResponseBytes = 1 << 20;
@@ -24,13 +24,13 @@ ServerConnection::ServerConnection(ServerIdentity server, int port, CancelCheck 
     : m_server(std::move(server)),
       m_port(port),
       m_isCancelled(std::move(isCancelled)),
-      m_deadline(kExchangeTimeout)
+      m_deadline(kConnectionLifetimeLimit)
 {
     m_socket.setProxy(QNetworkProxy::NoProxy);
     m_socket.setReadBufferSize(kMaxResponseBytes);
 }
 
-/// Closes the connection in an orderly way, because a receiver logs an error otherwise.
+/// Shuts the connection down cleanly, because the WSO2 server logs an error if it is just dropped.
 ServerConnection::~ServerConnection()
 {
     if (m_socket.state() != QAbstractSocket::ConnectedState)
@@ -141,7 +141,7 @@ NodeFailure ServerConnection::noResponseFailure() const
     return {m_socket.state() == QAbstractSocket::UnconnectedState
                 ? Text::tr("%1 has closed the connection without a response").arg(endpoint())
                 : Text::tr("%1 has not responded within %2 s")
-                      .arg(endpoint(), QString::number(kExchangeTimeout.count())),
+                      .arg(endpoint(), QString::number(kConnectionLifetimeLimit.count())),
             Text::tr("Read the server's log, and check the load of its host")};
 }
 

@@ -1,8 +1,9 @@
 #pragma once
 
 /// \file
-/// The connection over which the test event reaches a server. It is the only place that decides
-/// whether a server may receive the administrator's password.
+/// Declares the TCP and TLS connection that is used to send a test event to a server. It verifies
+/// the server's certificate, so that the administrator's password is never sent to an unknown
+/// server.
 
 #include "cluster/clusterstate.h"
 #include "support/progresscallbacks.h"
@@ -12,7 +13,8 @@
 
 namespace das {
 
-/// Holds a value, or the cause of a failure with its remedy.
+/// The result of an operation on a node: either a value, or a NodeFailure with the cause and advice
+/// for the user.
 template <typename T = void>
 using NodeResult = tl::expected<T, NodeFailure>;
 
@@ -21,7 +23,8 @@ struct ServerIdentity {
     QString address;
     /// The certificate in the node's keystore, in DER encoding. Empty if it is unknown.
     QByteArray certificate = {};
-    /// The server may also present a certificate that this computer trusts for one of these names.
+    /// The server's host names and addresses. A certificate is also accepted if this computer
+    /// trusts it for one of these names.
     QStringList names = {};
 };
 

@@ -67,7 +67,8 @@ TestEventResult TestEventRun::run()
     return m_log.result();
 }
 
-/// Returns the receivers that accept the password.
+/// Signs in to the receiver nodes as the administrator, and returns the IDs of those that accept
+/// the password.
 QStringList TestEventRun::signInAtReceivers()
 {
     const QStringList running = runningNodesWith(Role::Receiver);
@@ -93,7 +94,7 @@ QStringList TestEventRun::signInAtReceivers()
             signedInReceivers.append(receiver.id);
         } else {
             m_log.end(eventStep, TestEventStepOutcome::Failed, accessDeniedFailure());
-            break; // Further attempts could lock the user out.
+            break; // More attempts with a wrong password could lock the administrator's account.
         }
         if (m_log.isCancelled())
             break;
@@ -187,27 +188,27 @@ bool TestEventRun::waitForStore(const TestEventStep &eventStep, const QString &t
 void TestEventRun::waitForIndex(const TestEventStep &eventStep, const QString &token)
 {
     m_log.begin(eventStep, Text::tr("Searching for the event of %1").arg(eventStep.receiver));
-    const bool areAllStopped =
+    const bool areAllIndexersStopped =
         std::ranges::all_of(m_plan.nodesWith(Role::Indexer), [this](const NodePlan &node) {
             const NodeState *state = m_monitor.state().find(node.id);
             return state != nullptr && !state->failure && !state->isRunning();
         });
     const EventClient client = clientFor(eventStep.node);
     const NodeResult<bool> isEventFound =
-        waitForArrival(areAllStopped ? std::chrono::seconds(0) : m_options.arrivalTimeout,
+        waitForArrival(areAllIndexersStopped ? std::chrono::seconds(0) : m_options.arrivalTimeout,
                        [&] { return client.isIndexed(token); });
     const QString startIndexersAdvice = Text::tr("Start the indexers. All of them are stopped");
     if (!isEventFound)
         m_log.end(eventStep, TestEventStepOutcome::NotReadBack,
                   {isEventFound.error().cause,
-                   areAllStopped ? startIndexersAdvice : isEventFound.error().remedy});
+                   areAllIndexersStopped ? startIndexersAdvice : isEventFound.error().remedy});
     else if (*isEventFound)
         m_log.pass(eventStep, Text::tr("A search finds the event of %1").arg(eventStep.receiver));
     else
         m_log.end(eventStep, TestEventStepOutcome::Failed,
                   {Text::tr("The event of %1 is stored, but a search does not find it")
                        .arg(eventStep.receiver),
-                   areAllStopped
+                   areAllIndexersStopped
                        ? startIndexersAdvice
                        : Text::tr("Restart an indexer that has dropped out of its group. If "
                                   "the indexers have a backlog, test again later")});

@@ -12,26 +12,28 @@
 
 namespace das {
 
-/// All callbacks are called on the thread of sendTestEvent(), and may be empty.
+/// The options for sendTestEvent(). Each callback is optional, and is called on the thread that
+/// runs sendTestEvent().
 struct TestEventOptions {
-    /// The secret kAdminPasswordName. If it is empty, the product's default password is tried.
+    /// The WSO2 administrator's password. If it is empty, the product's default password is tried.
     QString password = {};
     /// Asks for the password of `user` after a receiver has refused the default password. Return
     /// nothing to give up.
     std::function<std::optional<QString>(const QString &user)> askPassword = {};
-    /// Asks the user whether the test stream may be deployed, and returns the answer. `question`
-    /// names the nodes and the data that remains afterwards. Without this callback, the test ends
-    /// after signing in.
+    /// Asks the user for permission to deploy the temporary event stream that the test needs, and
+    /// returns the answer. `question` is the text to show. If this callback is empty, the test only
+    /// signs in and sends no event.
     std::function<bool(const QString &question)> confirmDeployment = {};
     /// Receives each step when it begins, as TestEventStepOutcome::Running, and again when it has
     /// ended.
     std::function<void(const TestEventStep &eventStep)> reportStep = {};
-    /// Cancels the test. The test stream is removed even then.
+    /// Returns true to cancel the test. The temporary event stream is still removed from the nodes.
     CancelCheck isCancelled = {};
     /// The time limit for the receivers to deploy or remove the test stream, including the transfer
     /// through Subversion.
     std::chrono::seconds deploymentTimeout{180};
-    /// The time limit for an event to reach the event store, and again to reach the index.
+    /// The time to wait for the test event to appear in the event store. The same limit then
+    /// applies to the search index.
     std::chrono::seconds arrivalTimeout{45};
 };
 

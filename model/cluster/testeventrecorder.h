@@ -24,8 +24,8 @@ public:
     TestEventResult result() const { return summarizeTestEvent(m_eventSteps, isCancelled()); }
 
     bool isCancelled() const { return m_options.isCancelled && m_options.isCancelled(); }
-    /// Calls `isDone` until it returns true, the time is over or the user cancels. A `timeout` of
-    /// zero allows one call.
+    /// Calls `isDone` repeatedly until it returns true, `timeout` expires or the user cancels. If
+    /// `timeout` is zero, `isDone` is called once.
     void poll(std::chrono::seconds timeout, const std::function<bool()> &isDone) const;
 
 private:

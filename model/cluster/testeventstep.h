@@ -10,16 +10,18 @@ namespace das {
 
 /// The steps of a test event, in the order in which they happen.
 enum class TestEventStepKind : quint8 {
-    SignIn,       ///< DAS Setup signs in at a receiver, as a publisher does.
-    DeployStream, ///< The test stream is written to a node, or reaches it through Subversion.
-    Send,         ///< A receiver acknowledges the event.
-    Store,        ///< The REST API returns the event from the event store.
-    Index,        ///< A search through the REST API finds the event.
-    CleanUp,      ///< The files of the test stream are removed from a node.
+    SignIn, ///< DAS Setup signs in at a receiver, as a publisher does.
+    /// Deploys the temporary event stream to a node, either directly or through Subversion.
+    DeployStream,
+    Send,    ///< A receiver acknowledges the event.
+    Store,   ///< The REST API returns the event from the event store.
+    Index,   ///< A search through the REST API finds the event.
+    CleanUp, ///< The files of the test stream are removed from a node.
 };
 
 enum class TestEventStepOutcome : quint8 {
-    Running, ///< Appears only in TestEventOptions::reportStep, never in the result.
+    /// The step is in progress. Only progress reports use this value, never the final result.
+    Running,
     Passed,
     Failed,
     /// The REST API did not respond as expected, so the event may or may not have arrived.
@@ -30,12 +32,14 @@ enum class TestEventStepOutcome : quint8 {
 /// One step of a test event on one node. All texts are translated.
 struct TestEventStep {
     TestEventStepKind kind = TestEventStepKind::SignIn;
-    /// The node that was contacted. For Store and Index it is the node whose REST API was asked.
+    /// The ID of the node on which the step ran. For the steps Store and Index, it is the node
+    /// whose REST API was queried for the event.
     QString node = {};
     /// The receiver to which the event was sent. Empty for DeployStream and CleanUp.
     QString receiver = {};
     TestEventStepOutcome outcome = TestEventStepOutcome::Running;
-    /// The duration of the step. For Store and Index it is the time since sending began.
+    /// The duration of the step. For the steps Store and Index, it is measured from the moment the
+    /// event was sent.
     qint64 milliseconds = 0;
     /// The observed result, or the current activity while the step is running.
     QString message = {};
@@ -51,13 +55,14 @@ QString eventStepTitle(TestEventStepKind kind);
 struct TestEventResult {
     /// The steps in the order in which they ended. The steps after a failure are left out.
     QList<TestEventStep> eventSteps = {};
-    /// True if the event of every receiver was stored and found, and the stream was removed.
+    /// True if the whole test succeeded: each event that was sent could be read back, and the
+    /// temporary event stream was removed afterwards.
     bool hasPassed = false;
     QString summary = {}; ///< The result as one translated sentence.
 };
 
-/// Returns the overall result of `eventSteps`. `wasCancelled` is true if further steps may be
-/// missing.
+/// Combines the results of `eventSteps` into the overall result of the test. Set `wasCancelled` if
+/// the user cancelled the test, so that `eventSteps` may be incomplete.
 TestEventResult summarizeTestEvent(const QList<TestEventStep> &eventSteps, bool wasCancelled);
 
 } // namespace das

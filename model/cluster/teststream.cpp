@@ -96,8 +96,9 @@ bool TestStream::deploy()
     return false;
 }
 
-/// Removes the stream of an earlier test, and waits until the servers have noticed. Otherwise a log
-/// would report the old stream as deployed, and the server could remove it during this test.
+/// Removes an event stream that an earlier test has left behind, and waits until the servers have
+/// undeployed it. Otherwise this test could mistake the old stream for its own, and lose it
+/// halfway.
 void TestStream::removeEarlierStream()
 {
     const auto isRemovedEverywhere = [&] {
@@ -205,16 +206,17 @@ QList<TestStream::State> TestStream::inspect(const QStringList &nodes)
         commands.append({node, {u"stream"_s}});
     QList<State> states;
     for (const NodeOutput &output : m_monitor.inspector().run(commands)) {
-        const QList<PorcelainLine> lines = parsePorcelain(output.output);
+        const QList<KeyValueLine> lines = parsePorcelain(output.output);
         states.append({.failure = output.failure,
-                       .deployed = porcelainValues(lines, "deployed"_L1),
-                       .lastError = porcelainValues(lines, "log"_L1).value(0)});
+                       .deployed = valuesForKey(lines, "deployed"_L1),
+                       .lastError = valuesForKey(lines, "log"_L1).value(0)});
     }
     return states;
 }
 
-/// Runs `node.sh stream` with `options` on the nodes that get the files. The command cannot be
-/// cancelled, so that the removal never starts before the installation has finished.
+/// Runs `node.sh stream` with `options` on each node that receives the files of the test stream.
+/// The command cannot be cancelled, because the cleanup could otherwise run while the files are
+/// still being installed.
 QList<NodeOutput> TestStream::runStreamCommandOnNodes(const QStringList &options)
 {
     QList<NodeCommandLine> commands;

@@ -42,8 +42,8 @@ private:
     const TestEventOptions &m_options;
     TestEventRecorder &m_log;
     QStringList m_receivers;
-    /// The nodes to which the stream's files are written. A node that only reads the event does not
-    /// need them (facts: clients, test stream).
+    /// The nodes to which the files of the test stream are written. A node that is only queried for
+    /// the stored event does not need these files (facts: clients, test stream).
     QStringList m_targetNodes;
 };
 
