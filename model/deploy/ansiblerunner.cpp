@@ -25,13 +25,14 @@ namespace {
 
 constexpr int kPollIntervalMs = 200;
 constexpr int kExitTimeoutMs = 5000;
-/// The number of batches of parallel steps that one ansible-playbook process can run. The
-/// process needs all its playbooks when it starts, so it is restarted after this number.
+/// The maximum number of batches (groups of parallel steps) per ansible-playbook process. Each
+/// batch uses one playbook, and playbooks cannot be added to a running process. A new process is
+/// therefore started after this many batches.
 constexpr qsizetype kMaxBatchesPerAnsibleProcess = 32;
 /// das_progress.py prints this line when a batch has ended and the process waits for the next one.
 constexpr QByteArrayView kAnsibleReadyLine = "ready\n";
 
-QString stepHostName(qsizetype index)
+QString inventoryHostNameForStep(qsizetype index)
 {
     return u"step%1"_s.arg(index);
 }
@@ -93,11 +94,11 @@ Result<> writeBatchFiles(const QList<AnsibleStep> &steps, const SshSession &ssh,
     Zip previousBundleZip;
     for (qsizetype i = 0; i < steps.size(); ++i) {
         const SshConnection connection = ssh.connectionTo(steps[i].host);
-        const Result<QString> stepFile = writeStepFiles(steps[i], folder + u'/' + stepHostName(i),
-                                                        connection, previousBundleZip);
+        const Result<QString> stepFile = writeStepFiles(
+            steps[i], folder + u'/' + inventoryHostNameForStep(i), connection, previousBundleZip);
         if (!stepFile)
             return tl::unexpected(stepFile.error());
-        yaml << YAML::Key << stepHostName(i).toStdString();
+        yaml << YAML::Key << inventoryHostNameForStep(i).toStdString();
         addInventoryHost(yaml, connection, ssh.access(), *stepFile);
     }
     yaml << YAML::EndMap << YAML::EndMap << YAML::EndMap;
@@ -179,8 +180,9 @@ Result<QList<NodeOutput>> AnsibleRunner::run(const QList<AnsibleStep> &steps,
     const QHash<QString, QJsonObject> events = eventsByHost(output);
     QList<NodeOutput> outputs;
     for (qsizetype i = 0; i < steps.size(); ++i) {
-        if (events.contains(stepHostName(i)))
-            outputs.append(ansibleEventToOutput(events[stepHostName(i)], m_ssh.access()));
+        if (events.contains(inventoryHostNameForStep(i)))
+            outputs.append(
+                ansibleEventToOutput(events[inventoryHostNameForStep(i)], m_ssh.access()));
         else if (isAborted)
             outputs.append({.failure = NodeFailure{
                                 Text::tr("Its step was not awaited, and may still be running"),
@@ -214,7 +216,8 @@ Result<> AnsibleRunner::startProcess(const QString &program)
     environment.insert(u"LC_ALL"_s, u"C.UTF-8"_s); // Ansible refuses other encodings.
     m_process.setProcessEnvironment(environment);
     m_process.setWorkingDirectory(m_folder);
-    // Ctrl-C must not end Ansible and ssh in the middle of a step.
+    // Run Ansible in its own session, so that Ctrl-C in the terminal does not kill it or ssh in the
+    // middle of a step.
     m_process.setChildProcessModifier([] { ::setsid(); });
     m_process.start(program, QStringList(u"--inventory=batch/inventory.yml"_s) +
                                  QStringList(kMaxBatchesPerAnsibleProcess, u"step.yml"_s));

@@ -103,8 +103,8 @@ QStringList nodesOfBatch(const StepBatch &batch)
     return nodes;
 }
 
-/// Returns the options that make node.sh refuse a node which another run has locked or changed
-/// since the review.
+/// Returns the locking options for the helper script node.sh. With them, the script fails if
+/// another deployment has locked or changed `node` since the user reviewed the changes.
 QStringList lockArguments(DeploymentRun &run, const QString &node)
 {
     if (run.work.plan.node(node) == nullptr)
@@ -126,9 +126,9 @@ QStringList lockArguments(DeploymentRun &run, const QString &node)
     return arguments;
 }
 
-/// Returns the command that starts the server after a rollback with the node.sh `arguments`, or an
-/// empty string if the backup is unknown. Backups of DAS Setup 1.0 do not contain this command, so
-/// it must be passed to node.sh.
+/// Returns the server's start command for the backup that a rollback restores, or an empty string
+/// if that backup is unknown. `arguments` is the rollback's node.sh command line. node.sh cannot
+/// read the start command from a backup of DAS Setup 1.0, so the caller passes it.
 QString previousStartCommand(const NodeState &state, const QStringList &arguments)
 {
     const qsizetype restoreTo = arguments.indexOf("--to"_L1);
@@ -213,7 +213,7 @@ void appendSentence(QString &text, const QString &sentence)
 void explainServerState(DeploymentRun &run, const QString &node, const NodeOutput &output)
 {
     if (output.exitCode < 0) {
-        appendSentence(run.progressOf(node).remedy,
+        appendSentence(run.progressForNode(node).remedy,
                        Text::tr("The host finishes a step that it has begun. Run the same command "
                                 "again when it responds"));
         return;
@@ -223,7 +223,7 @@ void explainServerState(DeploymentRun &run, const QString &node, const NodeOutpu
     if (now.failure)
         return;
     run.state.update(now);
-    QString &remedy = run.progressOf(node).remedy;
+    QString &remedy = run.progressForNode(node).remedy;
     if (!now.isRunning())
         appendSentence(remedy, Text::tr("Its server is not running"));
     else if (now.server == before.server)
@@ -232,13 +232,13 @@ void explainServerState(DeploymentRun &run, const QString &node, const NodeOutpu
         appendSentence(remedy, Text::tr("It is running again with its previous files"));
 }
 
-void recordOutput(DeploymentRun &run, const NodeStep &step, const NodeOutput &output)
+void recordStepResult(DeploymentRun &run, const NodeStep &step, const NodeOutput &output)
 {
     const ActionDetails details = actionDetails(step);
-    const QList<PorcelainLine> lines = parsePorcelain(output.output);
-    NodeProgress &progress = run.progressOf(step.node);
+    const QList<KeyValueLine> lines = parsePorcelain(output.output);
+    NodeProgress &progress = run.progressForNode(step.node);
     if (output.failure) {
-        progress.details = porcelainValues(lines, "log"_L1);
+        progress.details = valuesForKey(lines, "log"_L1);
         run.fail(step.node, *output.failure);
         if (!std::holds_alternative<LockNode>(step.action) &&
             (output.exitCode < 0 || !std::holds_alternative<InstallFiles>(step.action)))
@@ -249,20 +249,19 @@ void recordOutput(DeploymentRun &run, const NodeStep &step, const NodeOutput &ou
         progress.step = details.progressAfterAction;
         progress.message.clear();
     }
-    if (details.installsFiles && !porcelainValues(lines, "changed"_L1).isEmpty())
+    if (details.installsFiles && !valuesForKey(lines, "changed"_L1).isEmpty())
         progress.hasChangedFiles = true;
-    if (const QString seconds = porcelainValues(lines, "started_in"_L1).value(0);
-        !seconds.isEmpty())
+    if (const QString seconds = valuesForKey(lines, "started_in"_L1).value(0); !seconds.isEmpty())
         progress.message = Text::tr("started in %1 s").arg(seconds);
-    if (const QString keptFolder = porcelainValues(lines, "kept_folder"_L1).value(0);
+    if (const QString keptFolder = valuesForKey(lines, "kept_folder"_L1).value(0);
         !keptFolder.isEmpty())
         progress.message =
             Text::tr("its folder is now %1: delete it once nobody needs it").arg(keptFolder);
-    if (porcelainValues(lines, "released_shards"_L1).contains("no"_L1))
+    if (valuesForKey(lines, "released_shards"_L1).contains("no"_L1))
         appendSentence(progress.message,
                        Text::tr("its server did not start to hand its index shards back: the next "
                                 "indexer that you add takes them over"));
-    for (const QString &file : porcelainValues(lines, "update_notes"_L1))
+    for (const QString &file : valuesForKey(lines, "update_notes"_L1))
         appendSentence(run.result.warning, step.node + u": "_s + updateNotesMessage(file));
     NodeState state = *run.state.find(step.node);
     state.isInstalled = state.isInstalled || details.installsFiles;
@@ -286,7 +285,7 @@ Result<> revertInstallation(DeploymentRun &run, const StepBatch &batch,
         const QString &node = batch[i].node;
         const NodeState &before = *run.clusterStateAtReview.find(node);
         const QString restoreTo = before.history.lastBackupName();
-        if (!porcelainValues(parsePorcelain(outputs[i].output), "changed"_L1).isEmpty())
+        if (!valuesForKey(parsePorcelain(outputs[i].output), "changed"_L1).isEmpty())
             rollbackSteps.append({node, before.isRunning() ? NodeAction(RestoreFiles{restoreTo})
                                                            : NodeAction(RemoveNode{restoreTo})});
     }
@@ -294,14 +293,16 @@ Result<> revertInstallation(DeploymentRun &run, const StepBatch &batch,
         return {};
     return runStepsInParallel(run, rollbackSteps).map([&](const QList<NodeOutput> &results) {
         for (qsizetype i = 0; i < rollbackSteps.size(); ++i) {
-            recordOutput(run, rollbackSteps[i], results[i]);
-            run.progressOf(rollbackSteps[i].node).hasChangedFiles = results[i].failure.has_value();
+            recordStepResult(run, rollbackSteps[i], results[i]);
+            run.progressForNode(rollbackSteps[i].node).hasChangedFiles =
+                results[i].failure.has_value();
         }
     });
 }
 
-/// Checks that the nodes that do the work of the node in `step` during its restart are running.
-/// Records a failure for each one that is not, and returns whether the deployment can continue.
+/// If `step` restarts a node, checks that the nodes which take over its work in the meantime are
+/// running. Marks the step's node as failed if one is stopped. Returns whether the deployment can
+/// continue.
 bool areTakeoverNodesRunning(DeploymentRun &run, const NodeStep &step)
 {
     const auto *restart = std::get_if<RestartServer>(&step.action);
@@ -322,7 +323,7 @@ bool areTakeoverNodesRunning(DeploymentRun &run, const NodeStep &step)
 
 /// Returns the node whose log is read to confirm that the nodes in `started` have joined the
 /// cluster. A node that was already running is preferred.
-QString chooseNodeToWatchJoins(const DeploymentRun &run, const QStringList &started)
+QString chooseNodeThatLogsJoins(const DeploymentRun &run, const QStringList &started)
 {
     for (const NodeProgress &node : initialProgress(run.work.plan)) {
         const NodeState *state = run.state.find(node.node);
@@ -355,8 +356,8 @@ QStringList waitUntilJoined(DeploymentRun &run, const QStringList &started,
     nodesToWaitFor.removeIf([&](const QString &node) {
         return observed.members.contains(run.inspector.node(node).endpoint());
     });
-    // Also read the logs of the new nodes. A server logs only the members that join after it, so
-    // the watched log may not mention them.
+    // A server logs only the members that join after it. If a node joined before `observerNode`,
+    // only that node's own log shows the connection, so read those logs too.
     run.inspect(nodesToWaitFor);
     nodesToWaitFor.removeIf([&](const QString &node) {
         const NodeState &state = *run.state.find(node);
@@ -365,17 +366,17 @@ QStringList waitUntilJoined(DeploymentRun &run, const QStringList &started,
     return nodesToWaitFor;
 }
 
-Result<> checkJoined(DeploymentRun &run, const StepBatch &batch)
+Result<> checkNodesJoinedCluster(DeploymentRun &run, const StepBatch &batch)
 {
     const QStringList started = nodesOfBatch(batch);
-    const QString observerNode = chooseNodeToWatchJoins(run, started);
+    const QString observerNode = chooseNodeThatLogsJoins(run, started);
     const QStringList unjoinedNodes = waitUntilJoined(run, started, observerNode);
-    const bool isObserved = run.result.outcome != DeploymentResult::Outcome::Failed;
+    const bool wasJoinCheckCompleted = run.result.outcome != DeploymentResult::Outcome::Failed;
     for (const QString &node : started) {
-        NodeProgress &progress = run.progressOf(node);
+        NodeProgress &progress = run.progressForNode(node);
         if (unjoinedNodes.contains(node))
             run.fail(node, notInClusterFailure(observerNode));
-        else if (isObserved)
+        else if (wasJoinCheckCompleted)
             progress.step = std::max(progress.step, DeploymentStep::Joined);
     }
     if (unjoinedNodes.isEmpty() || run.isUndo() ||
@@ -385,7 +386,7 @@ Result<> checkJoined(DeploymentRun &run, const StepBatch &batch)
     const RestartServer restore{.restoreTo =
                                     run.clusterStateAtReview.find(node)->history.lastBackupName()};
     return runStepsInParallel(run, {{node, restore}}).map([&](const QList<NodeOutput> &outputs) {
-        run.progressOf(node).hasChangedFiles = outputs.first().failure.has_value();
+        run.progressForNode(node).hasChangedFiles = outputs.first().failure.has_value();
         explainServerState(run, node, outputs.first());
     });
 }
@@ -398,18 +399,19 @@ Result<> runBatch(DeploymentRun &run, const StepBatch &batch)
     if (!outputs)
         return tl::unexpected(outputs.error());
     for (qsizetype i = 0; i < batch.size(); ++i)
-        recordOutput(run, batch[i], outputs->at(i));
+        recordStepResult(run, batch[i], outputs->at(i));
     if (run.result.outcome != DeploymentResult::Outcome::Failed)
-        return actionDetails(batch.first()).startsServer ? checkJoined(run, batch) : Result<>();
+        return actionDetails(batch.first()).startsServer ? checkNodesJoinedCluster(run, batch)
+                                                         : Result<>();
     return std::holds_alternative<InstallFiles>(batch.first().action)
                ? revertInstallation(run, batch, *outputs)
                : Result<>();
 }
 
-/// Returns the ID of the first running indexer node that the cluster no longer counts as an
-/// indexer, or an empty string. The logs of `witnesses` are read too, because a server that has
-/// just started logs the most recent membership.
-QString findDroppedIndexer(DeploymentRun &run, const QStringList &witnesses)
+/// Returns the ID of a running indexer node that has dropped out of the cluster's group of
+/// indexers, or an empty string. Reads the logs of all indexers and of the nodes `witnesses`. Pass
+/// recently started nodes there, because their logs have the newest member list.
+QString findIndexerMissingFromCluster(DeploymentRun &run, const QStringList &witnesses)
 {
     QStringList nodes = run.nodeIds();
     nodes.removeIf([&](const QString &node) {
@@ -429,12 +431,12 @@ QStringList deploymentHistoryArguments(const DeploymentRun &run)
     QStringList arguments{u"--finished"_s};
     for (const KnownNode &node : run.schedule.removedNodes)
         arguments += {u"--record"_s, u"removed="_s + node.toRecord()};
-    QStringList indexIds;
+    QStringList indexIdRecords;
     for (const NodeState &state : run.state.nodes) {
         if (!state.indexId.isEmpty() && run.work.plan.node(state.node) != nullptr)
-            indexIds.append(u"index=%1\t%2"_s.arg(state.node, state.indexId));
+            indexIdRecords.append(u"index=%1\t%2"_s.arg(state.node, state.indexId));
     }
-    for (const QString &record : std::as_const(indexIds))
+    for (const QString &record : std::as_const(indexIdRecords))
         arguments += {u"--record"_s, record};
     return arguments;
 }
@@ -450,13 +452,13 @@ NodeFailure notInClusterFailure(const QString &member)
 
 Result<> rejoinDroppedIndexers(DeploymentRun &run, const QStringList &witnesses)
 {
-    constexpr int kMaxRestarts = 2;
+    constexpr int kMaxIndexerRestarts = 2;
     QHash<QString, int> restartCounts;
     while (run.canContinue()) {
-        const QString indexer = findDroppedIndexer(run, witnesses);
+        const QString indexer = findIndexerMissingFromCluster(run, witnesses);
         if (indexer.isEmpty())
             break;
-        if (++restartCounts[indexer] > kMaxRestarts) {
+        if (++restartCounts[indexer] > kMaxIndexerRestarts) {
             run.fail(indexer, {Text::tr("It is still not in the group of indexers after two "
                                         "restarts, so searches may miss events"),
                                Text::tr("Stop all nodes, then run the same command again")});
@@ -466,9 +468,9 @@ Result<> rejoinDroppedIndexers(DeploymentRun &run, const QStringList &witnesses)
         const Result<QList<NodeOutput>> outputs = runStepsInParallel(run, {step});
         if (!outputs)
             return tl::unexpected(outputs.error());
-        recordOutput(run, step, outputs->first());
+        recordStepResult(run, step, outputs->first());
         if (!outputs->first().failure)
-            run.progressOf(indexer).message =
+            run.progressForNode(indexer).message =
                 Text::tr("restarted, because it had dropped out of the group of indexers");
     }
     return {};

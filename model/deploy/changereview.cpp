@@ -55,9 +55,9 @@ QList<FileChange> fileChangesSinceDeployment(const QList<FileChange> &deployed,
     return planned;
 }
 
-/// Recomputes the old and new setting values that the review lists for each file, so that they are
-/// compared with the node's current installation instead of the product's original files. The
-/// planned file contents are not affected.
+/// Recomputes the list of changed settings that is displayed for each file, so that its old values
+/// come from the node's current installation instead of the product's original files. The file
+/// contents to deploy stay the same.
 void recomputeSettingChangesAgainstFolder(NodeChanges &changes, const NodeSource &source,
                                           const DeploymentInput &work)
 {

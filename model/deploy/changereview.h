@@ -18,7 +18,8 @@ enum class DiffBaseline : quint8 {
     LastDeployment, ///< The result of the last deployment over SSH that this computer recorded.
 };
 
-/// Compares a plan with the most recent files that this computer has of each node.
+/// Computes what a deployment would change, without contacting the hosts. Each node's planned
+/// configuration is compared with the newest version of its files that is known on this computer.
 class ChangeReview {
 public:
     /// Prepares a review of the plan in `work`. `replacedPasswords` names the passwords that the
@@ -31,8 +32,9 @@ public:
     /// Limits the review to the nodes whose actual files are available on this computer, as an
     /// installation folder or an imported copy. Does nothing if there is no such node.
     void selectNodesWithLocalFiles();
-    /// Returns the reviewed nodes in plan order, each with the path of its pack, folder or
-    /// snapshot.
+    /// Returns the reviewed nodes in plan order. Each entry has the path from which the node's
+    /// files are read: the product zip, an installation folder or a downloaded copy of its
+    /// configuration.
     const QList<NodeSource> &sources() const { return m_sources; }
     /// Returns which files the plan is compared with for the node at `index` in sources().
     DiffBaseline baseline(qsizetype index) const;

@@ -55,7 +55,7 @@ Result<> inspectNodes(DeploymentRun &run)
     inspectCurrentAndPreviousFolders(run);
     if (!run.canContinue())
         return {};
-    if (!run.isUndo() && !run.isCheck()) {
+    if (!run.isUndo() && !run.isCheckOnly()) {
         run.formerNodes = nodesMissingFromPlan(run.work.plan, run.state);
         QStringList names;
         for (const KnownNode &node : std::as_const(run.formerNodes)) {
@@ -113,11 +113,12 @@ Result<QStringList> findNodesToCopySecretsFrom(const DeploymentRun &run, const C
     return nodesToCopyFrom;
 }
 
-Result<DeploymentInput> findCurrentSources(DeploymentRun &run)
+Result<DeploymentInput> determineBaseFilesForNodes(DeploymentRun &run)
 {
     const auto currentSources = [&run] {
-        return run.canContinue() ? withCurrentSources(run.work, run.state, run.ssh.folder().path())
-                                 : run.work;
+        return run.canContinue()
+                   ? withBaseFilesForNodes(run.work, run.state, run.ssh.folder().path())
+                   : run.work;
     };
     return nodesNeedingSnapshots(run.work, run.state)
         .and_then([&run](const QStringList &nodes) { return takeSnapshots(run, nodes); })
@@ -134,14 +135,14 @@ Result<DeploymentInput> findCurrentSources(DeploymentRun &run)
 
 Result<> scheduleChanges(DeploymentRun &run)
 {
-    if (run.isCheck())
+    if (run.isCheckOnly())
         return {};
     const bool areDatabasePasswordsTested = bool(run.options.prepareDatabases);
     if (run.isUndo()) {
         run.schedule = scheduleUndo(run.work.plan, run.state, areDatabasePasswordsTested);
         return {};
     }
-    const Result<DeploymentInput> sources = findCurrentSources(run);
+    const Result<DeploymentInput> sources = determineBaseFilesForNodes(run);
     if (!sources || !run.canContinue())
         return sources.map([](const DeploymentInput &) {});
     return pendingChanges(*sources, run.state)
@@ -189,10 +190,10 @@ NodeCommandLine hostCheckCommand(const DeploymentRun &run, const QString &node)
         requiredFreeMegabytes += 2 * QFileInfo(run.work.source).size() / kBytesPerMegabyte;
     QStringList arguments{u"check"_s, u"--free-megabytes"_s,
                           QString::number(requiredFreeMegabytes)};
-    // Skip the host check if it is turned off. A deployment also skips it for a running server,
-    // which only has to be able to restart.
+    // Skip the check of the host's prerequisites if the user has turned it off. Also skip it if the
+    // server is already running, unless the user has asked only for a check.
     if (!run.settings.isHostCheckEnabled || run.options.skipsHostChecks ||
-        (state.isRunning() && !run.isCheck()))
+        (state.isRunning() && !run.isCheckOnly()))
         arguments.append(u"--no-host-check"_s);
     return {node, arguments};
 }
@@ -212,7 +213,7 @@ QList<NodeCommandLine> hostCheckCommands(const DeploymentRun &run)
                 checks.append(hostCheckCommand(run, node));
         }
     }
-    if (run.isCheck()) {
+    if (run.isCheckOnly()) {
         for (const QString &node : run.nodeIds())
             checks.append(hostCheckCommand(run, node));
     }
@@ -235,9 +236,9 @@ void showCheckResults(NodeProgress &progress, const QByteArray &output)
     progress.message = facts.join(u", "_s);
 }
 
-/// Runs the host checks, which compare each host's clock with this computer's time. They run in
-/// small batches, each with a fresh timestamp, because a check that waited in a queue would
-/// otherwise report a wrong clock.
+/// Runs the host checks, and passes this computer's time to each so that it can detect a wrong
+/// clock. The checks run in small batches, each with a fresh timestamp. A single timestamp would be
+/// outdated by the time the last checks start.
 QList<NodeOutput> runHostChecksWithTimestamp(DeploymentRun &run,
                                              const QList<NodeCommandLine> &checks)
 {
@@ -264,8 +265,8 @@ Result<> checkHosts(DeploymentRun &run)
         const QString &node = checks[i].node;
         const bool isUndoCheck = checks[i].arguments.first() == "undo"_L1;
         const std::optional<NodeFailure> &failure = outputs[i].failure;
-        if (!isUndoCheck && (failure || run.isCheck()))
-            showCheckResults(run.progressOf(node), outputs[i].output);
+        if (!isUndoCheck && (failure || run.isCheckOnly()))
+            showCheckResults(run.progressForNode(node), outputs[i].output);
         if (failure && (!isUndoCheck || outputs[i].exitCode != kExitCodeHasChanges))
             run.fail(node, *failure);
         else if (!isUndoCheck)
@@ -325,7 +326,7 @@ Result<> offerClosingEventPorts(DeploymentRun &run)
 
 /// Returns a warning about the events that may be lost while the deployment stops servers
 /// (facts: event processing, lost events).
-QString describeRisks(const DeploymentRun &run)
+QString eventLossWarning(const DeploymentRun &run)
 {
     if (!run.schedule.stopsServers)
         return {};
@@ -347,11 +348,11 @@ QString describeRisks(const DeploymentRun &run)
 
 Result<> reviewChanges(DeploymentRun &run)
 {
-    applyAnnouncements(run.result.nodes, run.schedule.announcements);
+    applyPlannedActions(run.result.nodes, run.schedule.announcements);
     run.clusterStateAtReview = run.state;
     run.showActivity({}, {});
     if (run.work.isPreview && !run.isUndo()) {
-        run.result.warning = describeRisks(run);
+        run.result.warning = eventLossWarning(run);
         return {};
     }
     const DeploymentOptions &options = run.options;
@@ -361,7 +362,7 @@ Result<> reviewChanges(DeploymentRun &run)
         return {};
     }
     DeploymentReview review{run.result.nodes, 0, run.schedule.stopsServers};
-    review.risks = describeRisks(run);
+    review.risks = eventLossWarning(run);
     for (const PendingChanges &pending : std::as_const(run.pending)) {
         for (const PendingFileChange &file : pending.files)
             review.files[pending.bundle.nodeId].append(file.path);
@@ -377,8 +378,8 @@ Result<> reviewChanges(DeploymentRun &run)
     return {};
 }
 
-/// Creates the databases. This also tests their passwords, so that no server is stopped for a
-/// password that the database refuses.
+/// Creates the databases. This also verifies the database passwords, so that a wrong password is
+/// detected before any server is stopped.
 Result<> createDatabases(DeploymentRun &run)
 {
     if (run.isUndo() || !run.options.prepareDatabases || run.schedule.batches.isEmpty())
@@ -388,15 +389,15 @@ Result<> createDatabases(DeploymentRun &run)
     const Result<QString> summary =
         run.options.prepareDatabases([&run] { return run.stopRequest() != StopRequest::None; });
     if (summary)
-        run.progressOf(node).message = *summary;
+        run.progressForNode(node).message = *summary;
     else
         run.fail(node, {summary.error().text()});
     return {};
 }
 
-/// Checks that the running nodes of a resumed deployment are in one cluster. The earlier run may
-/// have failed because a server formed its own cluster. Unless this run restarts servers, that must
-/// be corrected before more nodes start.
+/// When a deployment is resumed, checks that all running nodes are members of the same cluster. The
+/// earlier attempt may have failed because a server formed a cluster of its own. The check is
+/// skipped if this deployment stops or restarts servers.
 Result<> checkRunningNodesFormOneCluster(DeploymentRun &run)
 {
     if (!run.schedule.resumesDeployment || run.schedule.stopsServers)
@@ -435,8 +436,9 @@ Result<> diagnoseCluster(DeploymentRun &run)
     return rejoinDroppedIndexers(run, run.nodeIds()).map(inspectAndDiagnose);
 }
 
-/// Marks the running nodes as joined if the logs show it. Fails a node that does not run, or whose
-/// part of the index cannot be searched.
+/// Performs the final check of a deployment. Marks a node as joined if the server logs show that it
+/// is a cluster member. Marks it as failed if its server is stopped or its search index shards are
+/// unavailable.
 Result<> checkCluster(DeploymentRun &run)
 {
     if (run.isUndo())
@@ -451,7 +453,7 @@ Result<> checkCluster(DeploymentRun &run)
     const QSet<QString> members = nodesInClusterWith(first, run.work.plan, run.state);
     for (const QString &node : run.nodeIds()) {
         const NodeState &state = *run.state.find(node);
-        NodeProgress &progress = run.progressOf(node);
+        NodeProgress &progress = run.progressForNode(node);
         if (state.failure)
             continue;
         if (!state.isRunning()) {

@@ -15,7 +15,7 @@ namespace das {
 
 enum class DeploymentKind : quint8 {
     Check,        ///< Checks that all nodes can be reached and are ready. It changes nothing.
-    CheckLocally, ///< Runs the same checks as Check, for installation folders on this computer.
+    CheckLocally, ///< Like Check, but for nodes that are installed on this computer.
     DryRun,       ///< Finds out what Deploy would do on each node. It changes nothing.
     Deploy,
     Undo,
@@ -23,7 +23,7 @@ enum class DeploymentKind : quint8 {
 
 enum class StopRequest : quint8 {
     None,
-    AfterStep, ///< Finishes the current step, and releases the nodes.
+    AfterStep, ///< Stops after the current step, and unlocks the nodes.
     Now,       ///< Returns at once. A restart that is under way finishes on its host.
 };
 
@@ -35,7 +35,8 @@ struct DeploymentReview {
     bool stopsServers = false; ///< True if a running server stops, even for a restart.
     /// The paths of the files that will change, by node ID. Empty for an undo.
     QMap<QString, QStringList> files = {};
-    /// A warning about what may be lost while servers stop. It is empty if no server stops.
+    /// A warning for the user about the events that may be lost while servers are stopped. It is
+    /// empty if no server stops.
     QString risks = {};
     QStringList movingNodes = {}; ///< The nodes that move to another installation folder.
 };
@@ -48,21 +49,25 @@ using DatabasePreparation = std::function<Result<QString>(const CancelCheck &isC
 struct DeploymentOptions {
     DeploymentKind kind = DeploymentKind::Deploy;
     SshAccess access = {};
-    /// A file like the settings.yml of `das-setup ansible`, which overrides `access`. May be empty.
+    /// The path of an optional YAML file with host and SSH settings, in the format of the
+    /// settings.yml that `das-setup ansible` writes. Its SSH settings override `access`.
     QString settingsFile = {};
-    bool skipsHostChecks = false;  ///< True to deploy even to hosts that fail their check.
-    QStringList skippedNodes = {}; ///< The IDs of nodes that are left for a later run.
+    bool skipsHostChecks = false; ///< True to deploy even to hosts that fail their check.
+    /// The IDs of the nodes that the user has excluded from this deployment.
+    QStringList skippedNodes = {};
     /// Creates the databases. If the function is empty, the databases are not touched.
     DatabasePreparation prepareDatabases = {};
 
     SignInQuestions signIn = {};
-    /// Asks whether to take over from the unfinished run of `holder`. An empty function declines.
+    /// Asks the user whether to take over the locks of another, unfinished deployment. `holder`
+    /// describes who started it. If the callback is empty, the answer is no.
     std::function<bool(const QString &holder)> confirmTakeOver = {};
-    /// Asks whether a temporary firewall rule may close the event ports of each receiver while it
-    /// restarts. It is only called if one restarts. An empty function declines.
+    /// Asks the user whether a temporary firewall rule may block a receiver's event ports while it
+    /// restarts. It is called only if a receiver will restart. If the callback is empty, the answer
+    /// is no.
     std::function<bool()> confirmClosingEventPorts = {};
-    /// Asks the user to confirm before the first change. An empty function counts as a
-    /// confirmation.
+    /// Asks the user to confirm the deployment before anything is changed. If the callback is
+    /// empty, the deployment proceeds.
     std::function<bool(const DeploymentReview &review)> confirmChanges = {};
     /// Receives the state of all nodes whenever it changes.
     std::function<void(const QList<NodeProgress> &nodes)> reportProgress = {};
@@ -78,12 +83,14 @@ struct DeploymentResult {
         Done,
         Failed,   ///< At least one node has NodeProgress::hasFailed.
         Stopped,  ///< The user has requested a stop.
-        Declined, ///< The user has declined a question. Nothing was changed.
+        Declined, ///< The user has answered no to a confirmation prompt. Nothing was changed.
     };
 
     Outcome outcome = Outcome::Done;
     QList<NodeProgress> nodes = {};
-    QString warning = {}; ///< A problem that did not make the run fail, or a dry run's risks.
+    /// Describes a problem that did not make the deployment fail. After a dry run, it describes the
+    /// events that a real deployment could lose.
+    QString warning = {};
     /// The diagnosis at the end of a deployment. It has no nodes if the run has ended earlier.
     ClusterDiagnosis diagnosis = {};
 };
@@ -91,8 +98,9 @@ struct DeploymentResult {
 /// Returns the path of ansible-playbook. Fails with installation advice if it is missing.
 Result<QString> findAnsible();
 
-/// Inspects the nodes and brings them in line with the plan, or does what `options.kind` says.
-/// After a failure or a stop, the same call resumes the deployment.
+/// Deploys the plan to the nodes. Depending on `options.kind`, it can instead check the nodes,
+/// perform a dry run or undo the last deployment. To resume a failed or stopped deployment, call it
+/// again.
 ///
 /// Problems with a node are reported in the result. The function itself fails for problems on this
 /// computer, such as an unreadable product pack or a missing Ansible.

@@ -18,8 +18,9 @@ namespace das {
 
 namespace {
 
-/// Returns the folder of the records, which the window and the command line share.
-QString recordFolder()
+/// Returns the folder in which this computer keeps a record of each deployment. The wizard and the
+/// command line share it.
+QString deploymentRecordFolder()
 {
     return QStandardPaths::writableLocation(QStandardPaths::GenericDataLocation) +
            u"/das-setup/rollouts"_s;
@@ -33,7 +34,7 @@ void saveRecord(const DeploymentRecord &record)
                              {u"nodes"_s, QJsonArray::fromStringList(record.nodes)},
                              {u"isRunning"_s, record.isRunning},
                              {u"keystoreHash"_s, record.keystoreHash}};
-    QDir().mkpath(recordFolder());
+    QDir().mkpath(deploymentRecordFolder());
     const Result<> written = writeFile(
         record.file, QJsonDocument(object).toJson(QJsonDocument::Compact), kPrivateFileMode);
     if (!written)
@@ -85,7 +86,7 @@ QString planKeystoreHash(const ClusterPlan &plan)
 QList<DeploymentRecord> deploymentRecords(const ClusterPlan &plan)
 {
     QList<DeploymentRecord> records;
-    const QDir files(recordFolder());
+    const QDir files(deploymentRecordFolder());
     for (const QString &name :
          files.entryList({u"*.json"_s}, QDir::Files, QDir::Name | QDir::Reversed)) {
         const std::optional<DeploymentRecord> record = readRecord(files.filePath(name));
@@ -97,18 +98,18 @@ QList<DeploymentRecord> deploymentRecords(const ClusterPlan &plan)
 
 bool hasAdminPasswordAlready(const ClusterPlan &plan, const ProductProfile &profile)
 {
-    const auto hasOwnPassword = [&profile](const NodePlan &node) {
+    const auto hasCustomPasswordInFiles = [&profile](const NodePlan &node) {
         const Result<std::unique_ptr<PackSource>> pack = openPack(node.snapshotOrHomePath());
         if (node.snapshotOrHomePath().isEmpty() || !pack)
             return false;
         PackFiles files(**pack, profile);
         return customAdminPassword(files).has_value();
     };
-    const auto hasSetPassword = [](const DeploymentRecord &record) {
+    const auto didDeploymentSetAdminPassword = [](const DeploymentRecord &record) {
         return record.plan.security.hasCustomAdminPassword;
     };
-    return std::ranges::any_of(plan.nodes, hasOwnPassword) ||
-           std::ranges::any_of(deploymentRecords(plan), hasSetPassword);
+    return std::ranges::any_of(plan.nodes, hasCustomPasswordInFiles) ||
+           std::ranges::any_of(deploymentRecords(plan), didDeploymentSetAdminPassword);
 }
 
 void recordDeployment(const ClusterPlan &plan, DeploymentKind kind,
@@ -137,12 +138,13 @@ void recordDeployment(const ClusterPlan &plan, DeploymentKind kind,
     }
     if (!isUndo && !changedNodes.isEmpty()) {
         const QDateTime now = QDateTime::currentDateTimeUtc();
-        records.prepend({now, plan, changedNodes, false,
-                         recordFolder() + now.toString(u"/yyyyMMdd'T'HHmmsszzz'Z.json'"_s),
-                         planKeystoreHash(plan)});
+        records.prepend(
+            {now, plan, changedNodes, false,
+             deploymentRecordFolder() + now.toString(u"/yyyyMMdd'T'HHmmsszzz'Z.json'"_s),
+             planKeystoreHash(plan)});
     }
-    // The newest record stores whether the cluster is running. A run that changed no files adds no
-    // record, so it updates the record of the previous deployment.
+    // Store in the newest deployment record whether the cluster is now running. If this deployment
+    // changed no files, it has added no record, so the previous deployment's record is updated.
     const bool isRunning = !isUndo && std::ranges::all_of(nodes, hasJoined);
     for (DeploymentRecord &record : records) {
         record.isRunning = isRunning && &record == &records.first();

@@ -7,7 +7,8 @@
 
 namespace das {
 
-/// This computer's record of a deployment that has not been undone completely.
+/// Describes a past deployment, as saved on this computer. The record is deleted once the
+/// deployment has been undone on all nodes.
 struct DeploymentRecord {
     QDateTime time;
     ClusterPlan plan;
@@ -15,19 +16,21 @@ struct DeploymentRecord {
     QStringList nodes;
     bool isRunning = false; ///< True if all nodes had joined the cluster when the deployment ended.
     QString file;           ///< The path of the record.
-    /// The SHA-256 hash of the plan's keystore at that time. A renewal changes the file in place.
+    /// The SHA-256 hash of the keystore that was deployed. It reveals a later certificate renewal,
+    /// which changes the keystore's content but not its path.
     QString keystoreHash = {};
 };
 
 /// Returns the hash of the plan's keystore, or an empty string if it has no readable one.
 QString planKeystoreHash(const ClusterPlan &plan);
 
-/// Returns the records of the clusters that share a node with `plan`, newest first.
+/// Returns the saved records of all past deployments whose plan has a node in common with `plan`,
+/// newest first.
 QList<DeploymentRecord> deploymentRecords(const ClusterPlan &plan);
 
-/// Returns true if a node of `plan` is known to have an administrator's password of its own, from
-/// its files on this computer or from a recorded deployment. The node would reject a newly
-/// generated password.
+/// Returns true if a node of `plan` already has a custom administrator's password, so that a newly
+/// generated one would not work. The answer is based on the nodes' files on this computer and on
+/// the records of past deployments.
 bool hasAdminPasswordAlready(const ClusterPlan &plan, const ProductProfile &profile);
 
 /// Records which nodes a run has changed or restored. A failure to save is only logged.

@@ -10,8 +10,8 @@ DeploymentRun::DeploymentRun(DeploymentInput clusterWork, const DeploymentOption
       options(runOptions),
       settings(std::move(hostSettings)),
       ssh(std::move(access), signInQuestions()),
-      // While no node is locked, nothing has been changed, so any stop request cancels the
-      // inspection at once. Afterwards, only StopRequest::Now does.
+      // The callback tells the inspector when to cancel. Before the first node is locked, nothing
+      // has been changed, so any stop request cancels at once. Later, only StopRequest::Now does.
       inspector(work, settings, ssh,
                 [this] {
                     return stopRequest() >=
@@ -43,7 +43,7 @@ StopRequest DeploymentRun::stopRequest() const
     return options.stopRequest ? options.stopRequest() : StopRequest::None;
 }
 
-NodeProgress &DeploymentRun::progressOf(const QString &node)
+NodeProgress &DeploymentRun::progressForNode(const QString &node)
 {
     const auto found = std::ranges::find(result.nodes, node, &NodeProgress::node);
     return found == result.nodes.end() ? result.nodes.emplaceBack(NodeProgress{.node = node})
@@ -64,7 +64,7 @@ void DeploymentRun::fail(const QString &node, const NodeFailure &failure)
         return; // The command failed only because the stop request has cancelled it.
     if (failure.isUnreachable)
         unreachableNodes.append(node);
-    NodeProgress &progress = progressOf(node);
+    NodeProgress &progress = progressForNode(node);
     if (!progress.hasFailed)
         progress.fail(failure);
     if (result.outcome != DeploymentResult::Outcome::Declined)
@@ -76,7 +76,7 @@ void DeploymentRun::inspect(const QStringList &nodes)
     for (const NodeState &observed : inspector.inspect(nodes)) {
         state.update(observed);
         if (!observed.failure || !observed.failure->isUnreachable) {
-            NodeProgress &progress = progressOf(observed.node);
+            NodeProgress &progress = progressForNode(observed.node);
             progress.step = std::max(progress.step, DeploymentStep::Reached);
         }
         if (observed.failure)
@@ -92,7 +92,7 @@ SignInQuestions DeploymentRun::signInQuestions()
         for (const NodePlan &node : std::as_const(work.plan.nodes)) {
             const auto key = std::ranges::find(keys, node.ip, &HostKey::host);
             if (key != keys.end()) {
-                progressOf(node.id).newHostKey = key->fingerprint;
+                progressForNode(node.id).newHostKey = key->fingerprint;
                 result.outcome = DeploymentResult::Outcome::Declined;
             }
         }

@@ -24,20 +24,22 @@ struct DeploymentRun {
     AnsibleRunner ansible{ssh};
     RunIdentity identity;
 
-    ClusterState clusterStateAtReview; ///< The state from which the schedule was made.
-    ClusterState state;                ///< The latest state of each node.
+    /// The state of the nodes at the time when the deployment's steps were planned.
+    ClusterState clusterStateAtReview;
+    ClusterState state; ///< The latest state of each node.
     QList<KnownNode> formerNodes;
     QHash<QString, PendingChanges> pending; ///< The pending changes, by node ID.
     Schedule schedule;
     QStringList lockedNodes; ///< The nodes on which this run has tried to take the lock.
     QStringList unreachableNodes;
     bool hasReleasedLocks = false;
-    bool closesEventPorts = false; ///< True if the user allows the temporary firewall rule.
-    int batchCount = 0;            ///< The number of batches so far, which makes job IDs unique.
+    /// True if the user allows a firewall rule to block a receiver's event ports while it restarts.
+    bool closesEventPorts = false;
+    int batchCount = 0; ///< The number of batches so far, which makes job IDs unique.
     DeploymentResult result;
 
     bool isUndo() const { return options.kind == DeploymentKind::Undo; }
-    bool isCheck() const
+    bool isCheckOnly() const
     {
         return options.kind == DeploymentKind::Check ||
                options.kind == DeploymentKind::CheckLocally;
@@ -48,12 +50,12 @@ struct DeploymentRun {
     bool canContinue();
     StopRequest stopRequest() const;
 
-    NodeProgress &progressOf(const QString &node);
+    NodeProgress &progressForNode(const QString &node);
     /// Displays the progress text `activity`, such as "Checking...", for each of `nodes`, and
     /// clears the progress text of all other nodes.
     void showActivity(const QStringList &nodes, const QString &activity);
     void fail(const QString &node, const NodeFailure &failure);
-    /// Inspects `nodes` and updates `state`. A node that cannot be inspected fails.
+    /// Inspects `nodes` and updates `state`. A node that cannot be inspected is marked as failed.
     void inspect(const QStringList &nodes);
 
 private:
@@ -63,9 +65,11 @@ private:
 /// Returns the error for a running node that is not in the same cluster as the node `member`.
 NodeFailure notInClusterFailure(const QString &member);
 
-/// Restarts each running indexer that has dropped out of the indexers' cluster group, one at a time
-/// (facts: clustering, analytics groups). The logs of the nodes `witnesses` are also searched for
-/// such indexers. If two restarts do not help, the node is marked as failed and keeps its files.
+/// Restarts each running indexer that has dropped out of the cluster's group of indexers, one at a
+/// time (facts: clustering, analytics groups). Such indexers are found in the logs of the indexers
+/// and of the nodes `witnesses`.
+///
+/// If two restarts do not help, the node is marked as failed, but its files are not rolled back.
 /// The function itself fails only if Ansible cannot be run.
 Result<> rejoinDroppedIndexers(DeploymentRun &run, const QStringList &witnesses);
 

@@ -82,7 +82,8 @@ bool IndexOwners::mustReleaseShards(const QString &node) const
     return m_shardOwnerAddressByIndexId.contains(id) && findOtherNodeWithId(id, node).isEmpty();
 }
 
-/// Returns the index node ID that earlier deployments recorded for `node`, or an empty string.
+/// Returns the ID under which `node` owns search index shards according to the deployment history,
+/// or an empty string.
 QString IndexOwners::recordedIndexNodeId(const QString &node) const
 {
     for (const NodeState &other : m_state.nodes) {
@@ -92,7 +93,8 @@ QString IndexOwners::recordedIndexNodeId(const QString &node) const
     return {};
 }
 
-/// Returns a node of the plan, other than `node`, that has or inherits `id`, or an empty string.
+/// Returns the node of the plan that uses or will inherit the search index ID `id`, ignoring
+/// `node`. Returns an empty string if there is none.
 QString IndexOwners::findOtherNodeWithId(const QString &id, const QString &node) const
 {
     for (const NodePlan &other : m_plan.nodes) {
@@ -105,22 +107,23 @@ QString IndexOwners::findOtherNodeWithId(const QString &id, const QString &node)
     return {};
 }
 
-/// Returns the index node IDs that own shards but belong to no node of the plan, and that no server
-/// will use after the deployment.
+/// Returns the search index IDs that a new indexer can inherit. These IDs still own shards, but no
+/// node of the plan uses them.
 QStringList IndexOwners::unusedIndexNodeIds(const QList<KnownNode> &leaving) const
 {
-    // Shards whose owner is not in the cluster count as vacant only if the index IDs of all planned
-    // nodes are known. Otherwise the owner could be a node that this run skips.
-    const bool areAllIdsKnown = std::ranges::all_of(m_plan.nodes, [this](const NodePlan &node) {
-        return m_state.find(node.id) != nullptr || !recordedIndexNodeId(node.id).isEmpty();
-    });
+    // The search index ID of an absent server may belong to a node that this deployment skips. So
+    // reuse such an ID only if the IDs of all nodes in the plan are known.
+    const bool areAllIndexIdsKnown =
+        std::ranges::all_of(m_plan.nodes, [this](const NodePlan &node) {
+            return m_state.find(node.id) != nullptr || !recordedIndexNodeId(node.id).isEmpty();
+        });
     QStringList ids;
     for (const KnownNode &node : leaving) {
         if (const QString id = m_state.find(node.displayName())->indexId;
             m_shardOwnerAddressByIndexId.contains(id))
             ids.append(id);
     }
-    if (areAllIdsKnown)
+    if (areAllIndexIdsKnown)
         ids += m_shardOwnerAddressByIndexId.keys(QString());
     ids.removeDuplicates();
     ids.removeIf([this](const QString &id) { return !findOtherNodeWithId(id, {}).isEmpty(); });

@@ -12,9 +12,9 @@ class IndexOwners {
 public:
     IndexOwners(const ClusterPlan &plan, const ClusterState &state);
 
-    /// Chooses the index node IDs that the nodes in `starting` inherit. A node gets its own earlier
-    /// ID if it had one. Any other new indexer gets the ID of an indexer in `leaving`, or of an
-    /// absent one.
+    /// Chooses the search index ID for each node in `starting`. The ID determines which index
+    /// shards a node owns. A node that had an ID before gets it back. A new indexer inherits the ID
+    /// of an indexer that is in `leaving` or is no longer in the cluster.
     ///
     /// Fails if a removed node returns with an ID that another node has inherited since.
     Result<> assignIndexNodeIds(const QStringList &starting, const QList<KnownNode> &leaving);

@@ -23,8 +23,8 @@ namespace {
 const QString kCheckOnlyOption = u"--check"_s;
 
 /// Runs a command of node.sh for `node` on this computer, and returns its output.
-Result<QList<PorcelainLine>> runLocalCommand(const ProductProfile &profile, const ClusterPlan &plan,
-                                             const NodePlan &node, const QStringList &arguments)
+Result<QList<KeyValueLine>> runLocalCommand(const ProductProfile &profile, const ClusterPlan &plan,
+                                            const NodePlan &node, const QStringList &arguments)
 {
     const QList<NodeChanges> startScriptChanges = predictStartScriptChanges(profile, plan);
     const NodeChanges &changes =
@@ -34,8 +34,9 @@ Result<QList<PorcelainLine>> runLocalCommand(const ProductProfile &profile, cons
                            .script = NodeScripts(profile, plan).shortScriptFor(node, changes),
                            .arguments = arguments + QStringList{u"--porcelain"_s, node.home}},
                           [] { return false; });
-    const bool hasFoundWorkToDo = arguments.contains(kCheckOnlyOption) && result.exitCode == 1;
-    if (result.failure && !hasFoundWorkToDo)
+    const bool didCheckFindPendingChanges =
+        arguments.contains(kCheckOnlyOption) && result.exitCode == 1;
+    if (result.failure && !didCheckFindPendingChanges)
         return fail(result.failure->cause, node.home);
     return parsePorcelain(result.output);
 }
@@ -73,8 +74,9 @@ Result<> checkLocalFolders(const DeploymentInput &work, const QList<LocalFolder>
     return {};
 }
 
-/// Unpacks the product pack, and gives the new folder the owner of the node's previous folder. A
-/// node can only move between folders of one user, which matters if root unpacks the pack.
+/// Unpacks the product zip into the node's new installation folder. If the node moves there from a
+/// folder with another owner, the new folder is given to that owner. Otherwise the move would fail,
+/// because both folders must belong to the same user.
 Result<> unpackLocalFolder(const DeploymentInput &work, const LocalFolder &folder,
                            const CancelCheck &isCancelled)
 {
@@ -104,11 +106,11 @@ QList<BackupSet> listAppliedBackups(const QString &home)
 Result<> moveLocalNode(const DeploymentInput &work, const LocalFolder &folder, QStringList &notes)
 {
     const NodePlan &node = *work.plan.node(folder.changes.nodeId);
-    const Result<QList<PorcelainLine>> output = runLocalCommand(
+    const Result<QList<KeyValueLine>> output = runLocalCommand(
         *work.profile, work.plan, node, {u"move"_s, u"--from"_s, folder.previousHome});
     if (!output)
         return tl::unexpected(output.error());
-    for (const QString &file : porcelainValues(*output, "update_notes"_L1))
+    for (const QString &file : valuesForKey(*output, "update_notes"_L1))
         notes.append(node.id + u": "_s + updateNotesMessage(file));
     const FolderOwnerScope actAsFolderOwner({node.home});
     const QList<BackupSet> backups = listAppliedBackups(node.home);
@@ -120,7 +122,8 @@ Result<> moveLocalNode(const DeploymentInput &work, const LocalFolder &folder, Q
 /// Describes a deployment that has moved a node into an installation folder.
 struct FolderMoveUndoInfo {
     QString previousHome;
-    QString restoreTo; ///< The last backup before that deployment, or "-".
+    /// The name of the backup that preceded the move, or "-" if there is none.
+    QString restoreTo;
     Result<ClusterPlan> plan;
 };
 
@@ -139,7 +142,7 @@ std::optional<FolderMoveUndoInfo> findLastMoveIntoFolder(const QString &home)
     for (int i = 0; i < (plan.isEmpty() ? 1 : 2) && !backups.isEmpty(); ++i) {
         const BackupSet backup = backups.takeLast();
         const QString from =
-            porcelainValues(parsePorcelain(readBackupFile(backup, u"deployment"_s)), "from"_L1)
+            valuesForKey(parsePorcelain(readBackupFile(backup, u"deployment"_s)), "from"_L1)
                 .value(0);
         if (!from.isEmpty() && readBackupFile(backup, kBackupPlanFileName) == plan)
             return FolderMoveUndoInfo{from, backups.isEmpty() ? u"-"_s : backups.last().name,
@@ -148,10 +151,11 @@ std::optional<FolderMoveUndoInfo> findLastMoveIntoFolder(const QString &home)
     return std::nullopt;
 }
 
-/// Moves a node back to its previous installation folder, using the plan saved in the backup. It is
-/// safe to trust that plan although the folder's owner can edit it, because node.sh changes only
-/// links and systemd units that already point to this folder. `options` are further options of
-/// node.sh.
+/// Moves a node back to its previous installation folder, using the plan saved in the backup.
+/// `options` are passed on to the helper script node.sh.
+///
+/// The folder's owner could have tampered with the saved plan. This is harmless, because node.sh
+/// changes only the links and systemd units that already point to this folder.
 Result<> undoLocalMove(const QString &home, const FolderMoveUndoInfo &move,
                        const QStringList &options)
 {
@@ -237,7 +241,8 @@ Result<RestoreOutcome> undoLocally(const QStringList &homes, EditedFilePolicy ed
     QStringList options;
     if (editedFilePolicy == EditedFilePolicy::Replace)
         options.append(u"--force"_s);
-    // Find a node that cannot move back before any other folder is restored.
+    // First check that every moved node can move back, so that a failure is detected before any
+    // folder is restored.
     for (const auto &[home, move] : moves.asKeyValueRange()) {
         if (const Result<> checked =
                 undoLocalMove(home, move, options + QStringList(kCheckOnlyOption));
@@ -250,8 +255,10 @@ Result<RestoreOutcome> undoLocally(const QStringList &homes, EditedFilePolicy ed
     for (const auto &[home, move] : moves.asKeyValueRange()) {
         if (const Result<> undone = undoLocalMove(home, move, options); !undone)
             return tl::unexpected(undone.error());
-        outcome->homes.append(
-            {.home = move.previousHome, .backup = {}, .files = {}, .movedBackFromHome = home});
+        outcome->homes.append({.home = move.previousHome,
+                               .backup = {},
+                               .files = {},
+                               .vacatedInstallationFolder = home});
     }
     return outcome;
 }

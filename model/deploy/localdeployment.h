@@ -36,9 +36,11 @@ std::optional<FolderMove> localFolderMove(const NodeSource &source, const Cluste
 Result<LocalResult> deployLocally(const DeploymentInput &work, const QList<LocalFolder> &folders,
                                   const ProgressCallback &progress = {});
 
-/// Undoes the last deployment like restoreHomes(). If that deployment has moved a node, the node
-/// returns to its previous folder, which RestoredHome::home then names. Also fails if the server of
-/// such a node runs, or if a node has left one of `homes`.
+/// Undoes the last deployment to the installation folders `homes`. If that deployment moved a node,
+/// the node moves back, and the result lists its previous folder.
+///
+/// Fails in the same cases as restoreHomes(). Also fails if a node that must move back is running,
+/// or if a node has moved out of one of `homes`.
 Result<RestoreOutcome> undoLocally(const QStringList &homes, EditedFilePolicy editedFilePolicy);
 
 } // namespace das

@@ -26,8 +26,8 @@ void NodeProgress::fail(const NodeFailure &failure)
         message = knownError->known->translatedMeaning();
         remedy = knownError->known->translatedFix();
     } else if (!facts.awaitedTaskTypes.isEmpty()) {
-        // A server that waits for the task server has survived any earlier errors, so report the
-        // wait instead.
+        // The server's start is blocked until more nodes join to run its scheduled tasks. Report
+        // that as the cause, because any earlier errors in the log did not stop the server.
         const Issue waiting = taskServerWaitIssue(facts);
         message = waiting.message;
         remedy = waiting.fix.label;
@@ -52,7 +52,7 @@ QList<NodeProgress> initialProgress(const ClusterPlan &plan)
     return nodes;
 }
 
-void applyAnnouncements(QList<NodeProgress> &nodes, const QList<Announcement> &announcements)
+void applyPlannedActions(QList<NodeProgress> &nodes, const QList<Announcement> &announcements)
 {
     QList<NodeProgress> nodesInDeploymentOrder;
     for (const auto &[name, turn, text] : announcements) {

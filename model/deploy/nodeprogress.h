@@ -12,7 +12,9 @@ enum class DeploymentStep : quint8 {
     Waiting,
     Reached,
     Configured,
-    Starting, ///< The first server has opened its cluster port, and the others may start.
+    /// The cluster's first server is still starting, but its cluster port is open, so the other
+    /// servers can be started.
+    Starting,
     Started,
     Joined,
     Restored,
@@ -22,8 +24,8 @@ enum class DeploymentStep : quint8 {
 /// The progress of one node during a deployment. All texts are translated.
 struct NodeProgress {
     QString node = {};
-    /// The position in the start order, from 1. Nodes of one group start together. It is 0 if the
-    /// server is left as it is.
+    /// The node's position in the start order, beginning at 1. Nodes with the same number start
+    /// together. It is 0 if the deployment does not start the server.
     int group = 0;
     DeploymentStep step = DeploymentStep::Waiting;
     QString activity = {}; ///< The action that is in progress. Empty if the node is idle.
@@ -43,11 +45,12 @@ struct NodeProgress {
     bool operator==(const NodeProgress &) const = default;
 };
 
-/// Returns the nodes of `plan` in start order, before anything has happened.
+/// Returns an initial progress entry for each node of `plan`, in the order in which the nodes
+/// start.
 QList<NodeProgress> initialProgress(const ClusterPlan &plan);
 
 /// Sorts `nodes` into the deployment order given by `announcements`, the planned action of each
 /// node. Adds an entry for each announced node that `nodes` lacks.
-void applyAnnouncements(QList<NodeProgress> &nodes, const QList<Announcement> &announcements);
+void applyPlannedActions(QList<NodeProgress> &nodes, const QList<Announcement> &announcements);
 
 } // namespace das

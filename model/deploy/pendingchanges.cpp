@@ -13,7 +13,8 @@ namespace das {
 
 namespace {
 
-/// The hashes of a file that deployments have changed. An empty hash means that it did not exist.
+/// The hashes that one file has had across earlier deployments. An empty hash means that the file
+/// did not exist.
 struct FileHashHistory {
     /// The hash before the first deployment, or after the last manual edit between two deployments.
     QString original;
@@ -36,7 +37,7 @@ QHash<QString, FileHashHistory> revisionsByPath(const NodeHistory &history)
 
 /// The result of comparing the hashes of a node's current files with the files to be deployed.
 struct FileHashComparison {
-    QStringList differentPaths;
+    QStringList differingFilePaths;
     /// True if a user has edited a file on the node by hand. The install script then refuses to
     /// overwrite it with a file derived from the product's original.
     bool hasEditedFiles = false;
@@ -53,7 +54,7 @@ FileHashComparison compareHashes(const NodeChanges &bundle, const NodeState &sta
         const QString current = state.fileHashes.value(path, before);
         if (current == after)
             return;
-        result.differentPaths.append(path);
+        result.differingFilePaths.append(path);
         if (current != before &&
             (!hashHistory.deployed.contains(current) || hashHistory.original != before))
             result.hasEditedFiles = true;
@@ -78,9 +79,9 @@ bool isPlanBasedOnNodeFiles(const DeploymentInput &work)
 
 /// Returns true if the changes for `node` are based on a copy of its current files (its snapshot)
 /// rather than on the original files of the product pack.
-Result<bool> startsFromSnapshot(const NodePlan &node, const NodeState &state,
-                                const DeploymentInput &work,
-                                DeploymentChangeCalculator &packChangeCalculator)
+Result<bool> shouldBaseChangesOnNodeFiles(const NodePlan &node, const NodeState &state,
+                                          const DeploymentInput &work,
+                                          DeploymentChangeCalculator &packChangeCalculator)
 {
     if (!isPlanBasedOnNodeFiles(work)) {
         if (!state.snapshot)
@@ -134,8 +135,9 @@ PendingFileChange describeFileChange(const QString &path, const NodeChanges &edi
         return change.editId.endsWith(".url"_L1) || change.editId.endsWith(".user"_L1);
     };
     PendingFileChange file{path};
-    // Some edits cut a server off from its running cluster. That cannot happen if the same change
-    // turns clustering on for the first time.
+    // Some edits prevent a restarted server from rejoining the nodes that still run with the old
+    // settings. This does not matter if clustering is only now being enabled, because there is no
+    // cluster yet.
     const bool enablesClustering = std::ranges::find(edited->changes, u"clustering.enable"_s,
                                                      &Change::editId) != edited->changes.end();
     if (countEdits(EditEffect::SplitsCluster) > 0 && !enablesClustering)
@@ -172,9 +174,9 @@ Result<PendingChanges> computeNodePendingChanges(NodeChanges bundle, NodePlan no
                                                  const DeploymentInput &work)
 {
     node.templateNodeId.clear();
-    // If the files to deploy set the administrator's password, request that password explicitly.
-    // Otherwise the comparison below would miss it, because an already configured node keeps its
-    // password by default.
+    // By default, computeChanges() keeps the administrator's password of a node that is already
+    // configured. If this deployment sets that password, tell computeChanges() so, or it would not
+    // report the change.
     ClusterPlan plan = work.plan;
     plan.security.hasCustomAdminPassword |= std::ranges::any_of(bundle.files, setsAdminPassword);
     const Result<NodeChanges> edits =
@@ -182,8 +184,9 @@ Result<PendingChanges> computeNodePendingChanges(NodeChanges bundle, NodePlan no
                        : NodeChanges();
     if (!edits)
         return tl::unexpected(edits.error());
-    const QStringList paths = bundle.unchangedFiles ? dropUnchangedFiles(bundle, *edits)
-                                                    : compareHashes(bundle, state).differentPaths;
+    const QStringList paths = bundle.unchangedFiles
+                                  ? dropUnchangedFiles(bundle, *edits)
+                                  : compareHashes(bundle, state).differingFilePaths;
     PendingChanges pending{bundle};
     for (const QString &path : paths)
         pending.files.append(describeFileChange(path, *edits, bundle));
@@ -223,7 +226,7 @@ Result<QStringList> nodesNeedingSnapshots(const DeploymentInput &work, const Clu
                 return tl::unexpected(bundle.error());
             const FileHashComparison comparison = compareHashes(*bundle, *nodeState);
             if (!comparison.hasEditedFiles &&
-                (comparison.differentPaths.isEmpty() || !nodeState->isRunning()))
+                (comparison.differingFilePaths.isEmpty() || !nodeState->isRunning()))
                 continue;
         }
         ids.append(node.id);
@@ -231,8 +234,8 @@ Result<QStringList> nodesNeedingSnapshots(const DeploymentInput &work, const Clu
     return ids;
 }
 
-Result<DeploymentInput> withCurrentSources(DeploymentInput work, const ClusterState &state,
-                                           const QString &folder)
+Result<DeploymentInput> withBaseFilesForNodes(DeploymentInput work, const ClusterState &state,
+                                              const QString &folder)
 {
     const DeploymentInput planned = work;
     DeploymentChangeCalculator packChangeCalculator(planned);
@@ -242,7 +245,7 @@ Result<DeploymentInput> withCurrentSources(DeploymentInput work, const ClusterSt
         if (nodeState == nullptr)
             continue;
         const Result<bool> usesSnapshot =
-            startsFromSnapshot(node, *nodeState, planned, packChangeCalculator);
+            shouldBaseChangesOnNodeFiles(node, *nodeState, planned, packChangeCalculator);
         if (!usesSnapshot)
             return tl::unexpected(usesSnapshot.error());
         node.snapshot.clear();

@@ -10,7 +10,7 @@ namespace das {
 struct PendingFileChange {
     QString path;
     EditEffect effect = EditEffect::NeedsRestart;
-    /// True if the file gets another password for the same database user and URL.
+    /// True if the change sets a new database password, but keeps the database user and URL.
     bool replacesPassword = false;
 };
 
@@ -26,21 +26,21 @@ struct PendingChanges {
     bool hasEffect(EditEffect effect) const;
 };
 
-/// Returns the IDs of the nodes whose configuration files must be downloaded, because their hashes
-/// are not enough for pendingChanges(). That is the case if files were edited by hand, if a running
-/// node will change, or if the plan is not based on a product pack. Fails if the changes cannot be
-/// computed.
+/// Returns the IDs of the nodes whose configuration files must be downloaded before
+/// pendingChanges() is called. For other nodes, the file hashes are enough. A download is needed if
+/// files were edited by hand, if a running node will change, or if the plan is not based on a
+/// product zip. Fails if the changes cannot be computed.
 Result<QStringList> nodesNeedingSnapshots(const DeploymentInput &work, const ClusterState &state);
 
 /// Returns a copy of `work` that specifies, for each node, the files to which the plan is applied.
 /// A node that was imported or edited by hand starts from a copy of its own files, which is saved
 /// in `folder`. Other nodes start from the product zip. Fails if a node has lost its configuration,
 /// or needs a product zip that the plan does not name.
-Result<DeploymentInput> withCurrentSources(DeploymentInput work, const ClusterState &state,
-                                           const QString &folder);
+Result<DeploymentInput> withBaseFilesForNodes(DeploymentInput work, const ClusterState &state,
+                                              const QString &folder);
 
 /// Returns the pending changes of each plan node that `state` contains, in the order of the plan.
-/// `work` is the result of withCurrentSources(). Fails if the changes cannot be computed.
+/// `work` is the result of withBaseFilesForNodes(). Fails if the changes cannot be computed.
 Result<QList<PendingChanges>> pendingChanges(const DeploymentInput &work,
                                              const ClusterState &state);
 
