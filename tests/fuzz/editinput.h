@@ -1,9 +1,10 @@
 #pragma once
 
 /// \file
-/// Splits the input of a fuzz target for an editor into an edit and a file. The input begins with
-/// the texts of the edit, each terminated by a backslash and any other character. The file follows.
-/// The last bytes are the choices, in reverse order.
+/// Helpers for the fuzz targets that edit configuration files. They split the fuzzer's input into
+/// three parts. First come the strings of the edit; each ends with a backslash and any other
+/// character. The content of the file to edit follows. The last bytes are read backwards by
+/// takeChoice(), for example to select the kind of edit.
 
 #include "document/planedit.h"
 
@@ -19,14 +20,15 @@ namespace das::fuzz {
 /// characters that are difficult to escape in a configuration file.
 QString takeValue(FuzzedDataProvider &input);
 
-/// Consumes a text of at most 40 bytes.
+/// Takes a string of at most 40 bytes from the fuzzer's input, for use as a name in an edit.
 QString takeName(FuzzedDataProvider &input);
 
 /// Consumes one byte, and returns an index below `count`, or 0 if `count` is 0.
 qsizetype takeChoice(FuzzedDataProvider &input, qsizetype count);
 
-/// Consumes the remaining input as a file. Returns std::nullopt if it is not a valid file of that
-/// kind. Aborts if encoding the decoded file gives other bytes.
+/// Decodes the rest of the fuzzer's input as a configuration file in the format `kind`. Returns
+/// std::nullopt if that fails. Aborts if converting the text back to bytes does not reproduce the
+/// input.
 std::optional<SourceText> takeFile(FuzzedDataProvider &input, DocumentKind kind);
 
 /// Applies the edit, and aborts if the result violates an invariant of support/editlaws.h. Returns

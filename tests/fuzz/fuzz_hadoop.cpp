@@ -1,5 +1,5 @@
-// Fuzzes the parsers for the responses of a NameNode: frame sizes, replies, and the error of an old
-// server.
+// Fuzzes the parsers for the responses of an HDFS NameNode: frame sizes, RPC replies, and the
+// version mismatch error that Hadoop 1 sends.
 #include "fuzz.h"
 #include "probe/hadoop/hadooprpc.h"
 

@@ -1,5 +1,5 @@
-// Fuzzes the import of an installation folder. The input replaces one file; the other files are
-// those of the sample pack, or are missing.
+// Fuzzes the import of a server's installation folder. The fuzzer's input becomes the content of
+// one configuration file. The other files are either built-in sample files or absent.
 #include "fuzz.h"
 #include "import/importhomes.h"
 #include "plan/planjson.h"

@@ -8,19 +8,19 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-/// Returns the path to edit. `choice` 1 selects the attribute `name` of the element, 2 its child
-/// `name`, and 3 or more one of its existing attributes. Any other choice selects the element
-/// itself.
-XmlPath choosePath(const XmlIndex &index, int element, qsizetype choice, const QString &name)
+/// Returns the XML path to edit, which is at or below `element`. A `targetChoice` of 1 selects the
+/// attribute `name`, 2 the child `name`, and 3 or more an existing attribute. Otherwise, the path
+/// selects `element` itself.
+XmlPath choosePath(const XmlIndex &index, int element, qsizetype targetChoice, const QString &name)
 {
     XmlPath path = test::xmlPathToElement(index, element);
     const QList<XmlAttribute> &attributes = index.element(element).attributes;
-    if (choice == 1)
+    if (targetChoice == 1)
         path.attribute = name;
-    else if (choice == 2)
+    else if (targetChoice == 2)
         (path = test::withoutChildPredicates(path)).steps.append({name, {}});
-    else if (choice - 3 < attributes.size() && choice >= 3)
-        path.attribute = attributes[choice - 3].name;
+    else if (targetChoice - 3 < attributes.size() && targetChoice >= 3)
+        path.attribute = attributes[targetChoice - 3].name;
     return path;
 }
 
@@ -32,7 +32,7 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, std::size_t size)
     EditOp op;
     op.verb = fuzz::takeChoice(input, 2) == 0 ? EditVerb::Set : EditVerb::Uncomment;
     const qsizetype element = fuzz::takeChoice(input, 256);
-    const qsizetype choice = fuzz::takeChoice(input, 8);
+    const qsizetype targetChoice = fuzz::takeChoice(input, 8);
     op.value = fuzz::takeValue(input);
     const QString name = fuzz::takeName(input);
     const auto source = fuzz::takeFile(input, DocumentKind::Xml);
@@ -41,7 +41,7 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, std::size_t size)
     const Result<XmlIndex> index = XmlIndex::build(*source);
     fuzz::require(index.has_value(), u"a file that decodes has an index"_s);
     const int id = int(element % index->elements().size());
-    op.location = choosePath(*index, id, choice, name).text();
+    op.location = choosePath(*index, id, targetChoice, name).text();
     // The result is ignored, because the editor may refuse a random edit. If the editor produces a
     // wrong file, applyAndVerifyEdit() aborts the program.
     std::ignore = fuzz::applyAndVerifyEdit(DocumentKind::Xml, *source, op);

@@ -10,8 +10,8 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-/// Returns the path step for the fragment's root element. With `matchesByAttribute`, the step also
-/// tests the first attribute of that element.
+/// Returns the XPath step that selects the root element of the XML `fragment`, such as "member".
+/// With `matchesByAttribute`, the step includes the element's first attribute: "member[@id='1']".
 XmlStep stepToRoot(const QString &fragment, bool matchesByAttribute)
 {
     const Result<XmlFile> parsed = parseFragment(fragment, u"file"_s);

@@ -13,7 +13,7 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-/// A file in memory that has a path until this object is destroyed.
+/// An in-memory file that can be opened through path() for as long as this object exists.
 class MemoryFile {
 public:
     MemoryFile(const uint8_t *data, std::size_t size) : m_descriptor(memfd_create("fuzz", 0))
