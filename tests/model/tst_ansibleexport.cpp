@@ -136,7 +136,7 @@ private slots:
         QCOMPARE(yamlString(loadYaml(u"group_vars/all/plan.yml"_s)["das_owner"]), u"wso2"_s);
     }
 
-    void ansible_engine_consists_of_four_files()
+    void files_for_running_deployment_steps_with_ansible_are_written()
     {
         QVERIFY_OK(writeAnsibleStepRunnerFiles(outputFolder()));
         QCOMPARE(readAllFiles(outputFolder()).keys(),
@@ -149,16 +149,16 @@ private slots:
     {
         QTest::addColumn<QStringList>("ids");
         QTest::addColumn<QStringList>("hosts");
-        QTest::newRow("plain ones stay")
+        QTest::newRow("valid names are kept")
             << QStringList{u"receiver-1"_s, u"n2.example.org"_s, u"3"_s}
             << QStringList{u"receiver-1"_s, u"n2.example.org"_s, u"3"_s};
-        QTest::newRow("patterns and blanks go")
+        QTest::newRow("special characters and spaces are replaced")
             << QStringList{u"a b"_s, u"x[1:3]"_s, u"!y,z"_s, u"größe"_s}
             << QStringList{u"a_b"_s, u"x_1_3_"_s, u"node__y_z"_s, u"gr__e"_s};
-        QTest::newRow("groups and the own machine")
+        QTest::newRow("group names and localhost get a prefix")
             << QStringList{u"all"_s, u"das_indexer"_s, u"Localhost"_s, QString()}
             << QStringList{u"node_all"_s, u"node_das_indexer"_s, u"node_Localhost"_s, u"node_"_s};
-        QTest::newRow("no two alike")
+        QTest::newRow("duplicates get a number")
             << QStringList{u"n_1"_s, u"n 1"_s, u"N:1"_s, u"n_1_2"_s}
             << QStringList{u"n_1"_s, u"n_1_2"_s, u"N_1_3"_s, u"n_1_2_2"_s};
     }
@@ -192,8 +192,9 @@ private slots:
         QCOMPARE(variable.Tag() == "!unsafe", isTemplate);
     }
 
-    /// Ansible must read values with special characters, such as quotes and braces, unchanged. To
-    /// cover all test values in one export, they are spread over the nodes' installation paths.
+    /// Ansible must not interpret special characters, such as quotes and braces, in exported
+    /// values. The test puts such characters into the nodes' installation paths, and lets Ansible
+    /// print the paths.
     void ansible_reads_hostile_values_literally()
     {
         DAS_NEEDS_PROGRAM("ansible");
@@ -230,7 +231,8 @@ private slots:
 
     void bundles_are_readable_by_their_owner_only()
     {
-        // The bundles must be private, because a previously configured pack may contain passwords.
+        // Other users must not read the exported zip files, because the configuration files in them
+        // may contain passwords.
         QVERIFY_OK(writeExport());
         for (const QString &host : ansibleHosts(m_plan))
             QCOMPARE(QFileInfo(outputFolder() + u"/bundles/"_s + host + u".zip"_s).permissions() &

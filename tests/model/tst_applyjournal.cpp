@@ -51,8 +51,8 @@ private slots:
         changePlan();
         const ScriptRun secondRun = install();
         QVERIFY2(secondRun.exitCode == 0, qPrintable(secondRun.output));
-        // Only the first bundle changed the launcher, so installing the second one restores the
-        // original launcher. Jars that the first bundle added are never removed.
+        // The second installation no longer modifies the start script, so that script returns to
+        // its original content. The jars from the first installation stay in place.
         FolderSnapshot expected = afterFirstInstall;
         expected[m_fixture->config].content = "changed again\n";
         expected[m_fixture->launcher] = m_originalFiles[m_fixture->launcher];
@@ -182,7 +182,7 @@ private slots:
         QCOMPARE(productFiles()[m_fixture->config].mode & 0777U, 0600U);
     }
 
-    void backup_in_the_first_format_is_restored()
+    void backup_in_the_oldest_format_is_restored()
     {
         QCOMPARE(install().exitCode, 0);
         const QString backupPath = newestBackupPath();
@@ -220,7 +220,8 @@ private:
         m_fixture->regenerateBundle();
     }
 
-    /// Adds the folders that were created for the jar to `expected`, because undo keeps them.
+    /// Adds the jar's parent folders to `expected`. Undo does not remove them if the backup does
+    /// not list them as created.
     void addJarFolders(FolderSnapshot &expected) const
     {
         for (const QString &folder : {u"repository/components"_s, u"repository/components/lib"_s})

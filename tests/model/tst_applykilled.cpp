@@ -242,7 +242,8 @@ private slots:
 private:
     QList<HomeChanges> changes() const { return plannedChanges(m_folder->path()); }
 
-    /// Removes the backups of earlier rounds, which would only slow the test down.
+    /// Removes the backups that earlier test iterations left, because they would slow the test
+    /// down.
     void removeBackups() const
     {
         for (const HomeChanges &home : changes())

@@ -339,11 +339,11 @@ private slots:
         QCOMPARE(snapshot(m_fixture->home), before);
     }
 
-    void undo_recreates_a_link_that_the_backup_removed_data() { addShellRows(); }
-    void undo_recreates_a_link_that_the_backup_removed()
+    void undo_recreates_a_symbolic_link_recorded_as_removed_data() { addShellRows(); }
+    void undo_recreates_a_symbolic_link_recorded_as_removed()
     {
-        // Install once beforehand. Undoing the only deployment would remove the symbolic link
-        // instead of recreating it.
+        // Install once beforehand, so that the undo below is not that of the first deployment.
+        // Undoing the first deployment would remove the symbolic link instead of recreating it.
         QCOMPARE(install().exitCode, 0);
         QCOMPARE(::chown(qPrintable(m_fixture->folder.path()),
                          BundleScriptFixture::kInstallationOwnerUid, 0),
@@ -382,7 +382,7 @@ private slots:
         QVERIFY(fileContent(m_fixture->home + u'/' + m_fixture->config) != "stock\n");
     }
 
-    void link_without_permission_is_refused_with_the_command_for_root()
+    void missing_permission_for_a_link_is_reported_with_a_command_for_root()
     {
         // The user who runs the script cannot create this link, because its folder belongs to root.
         const QString link = m_fixture->folder.filePath(u"link"_s);
@@ -494,8 +494,9 @@ private slots:
         QCOMPARE(snapshot(m_fixture->home) + snapshot(folder), before);
     }
 
-    /// No link may be created at the installation folder of another node on the same host, because
-    /// the deployment may still have to unpack that node there.
+    /// The deployment creates symbolic links at the installation paths of other Spark nodes. It
+    /// must skip nodes on the same host, because their real installation folder belongs at that
+    /// path.
     void folder_of_a_node_on_the_same_host_is_not_linked()
     {
         addAnalyzer(u"/srv/second"_s);
@@ -507,7 +508,7 @@ private slots:
         QCOMPARE(requiredSparkLinkPaths(m_fixture->plan, m_fixture->node), QStringList());
     }
 
-    void link_is_only_for_nodes_that_run_spark()
+    void symbolic_link_is_created_only_on_spark_nodes()
     {
         m_fixture->plan.spark.symbolicLink = u"/home/das_symlink"_s;
         m_fixture->node.roles = Role::Receiver;

@@ -39,9 +39,9 @@ constexpr std::array kInstallationFolderScenarios{
     InstallationFolderScenario{"link to a folder outside",
                                "mv conf ../../outside; ln -s ../../outside/conf .",
                                "repository/conf"},
-    InstallationFolderScenario{"link to outside above a new file", "ln -s ../../outside components",
+    InstallationFolderScenario{"new file below a link to outside", "ln -s ../../outside components",
                                "repository/components"},
-    InstallationFolderScenario{"link to nothing", "ln -sf nothing conf/carbon.xml",
+    InstallationFolderScenario{"dangling link", "ln -sf nothing conf/carbon.xml",
                                "repository/conf/carbon.xml"},
     InstallationFolderScenario{"edited file", "echo edited >conf/carbon.xml",
                                "repository/conf/carbon.xml"},
@@ -66,14 +66,14 @@ class TestBothWriters : public QObject {
 
     std::unique_ptr<BundleScriptFixture> m_fixture;
 
-    /// Returns the error message, or an empty string on success.
+    /// Runs a command of node.sh. Returns its output on failure, or an empty string on success.
     QString runScript(const QString &command) const
     {
         const test::ScriptRun run = m_fixture->run({u"dash"_s}, command);
         return run.exitCode == 0 ? QString() : u"failed: "_s + run.output;
     }
 
-    /// Returns the error message, or an empty string on success.
+    /// Installs the changed files. Returns the error message, or an empty string on success.
     QString install() const
     {
         QFETCH_GLOBAL(const bool, scriptWrites);
@@ -84,7 +84,7 @@ class TestBothWriters : public QObject {
         return applied ? QString() : applied.error().text();
     }
 
-    /// Returns the error message, or an empty string on success.
+    /// Undoes the installation. Returns the error message, or an empty string on success.
     QString restore() const
     {
         QFETCH_GLOBAL(const bool, scriptRestores);
@@ -209,8 +209,9 @@ private slots:
         QCOMPARE(test::firstDifference(filesInsideHome(), before), QString());
     }
 
-    /// The command "apply" reads the files to compute their changes before it writes them.
-    void reading_through_a_linked_folder_names_that_folder()
+    /// Reading a file fails if its folder is a symbolic link that leaves the installation folder.
+    /// The error must name that link.
+    void read_error_names_the_symbolic_link_that_leaves_the_installation()
     {
         QVERIFY(runInRepositoryFolder("mv conf ../../outside; ln -s ../../outside/conf ."));
         const auto file = openPack(m_fixture->home).and_then([this](const auto &pack) {

@@ -298,18 +298,20 @@ private slots:
         QVERIFY(!readme.contains(m_plan.node(u"indexer1"_s)->database));
     }
 
-    void readme_of_a_mixed_node_explains_node_params_data()
+    void readme_explains_the_node_params_variable_for_mixed_roles_data()
     {
         QTest::addColumn<QString>("product");
         QTest::addColumn<Pattern>("pattern");
         QTest::addColumn<bool>("tells");
-        QTest::newRow("mix, machine learner") << u"wso2das-3.1.0"_s << Pattern::Custom << true;
-        QTest::newRow("mix, none") << u"wso2das-3.0.1"_s << Pattern::Custom << false;
+        QTest::newRow("mixed roles, product with Machine Learner")
+            << u"wso2das-3.1.0"_s << Pattern::Custom << true;
+        QTest::newRow("mixed roles, product without Machine Learner")
+            << u"wso2das-3.0.1"_s << Pattern::Custom << false;
         QTest::newRow("one role") << u"wso2das-3.1.0"_s << Pattern::FullyDistributed << false;
         QTest::newRow("all roles") << u"wso2das-3.1.0"_s << Pattern::MinimumHa << false;
     }
 
-    void readme_of_a_mixed_node_explains_node_params()
+    void readme_explains_the_node_params_variable_for_mixed_roles()
     {
         QFETCH(QString, product);
         QFETCH(Pattern, pattern);

@@ -84,7 +84,8 @@ private slots:
         QVERIFY(run.output.contains(u"ok       this host has the address 127.0.0.1\n"_s));
         QVERIFY(run.output.contains(
             u"ok       127.0.0.1:%1 responds (MySQL)\n"_s.arg(m_fakeServiceServer.serverPort())));
-        // The other node's server is not running yet, so a refused connection passes.
+        // A refused connection counts as "reachable", because the other node's server has not been
+        // started yet.
         QVERIFY(run.output.contains(
             u"ok       127.0.0.1:%1 can be reached (other: "_s.arg(m_fixture->plan.nodes[1].port)));
     }
@@ -250,7 +251,9 @@ private slots:
     void running_server_may_use_its_own_ports()
     {
         m_fixture->node.port = m_fakeServiceServer.serverPort();
-        m_fixture->chownInstallationFolder(0); // Only the server's user can see its sockets.
+        // Let root own the installation folder. The check runs as that owner, and must be able to
+        // list the sockets of the fake server, which root starts.
+        m_fixture->chownInstallationFolder(0);
         {
             // The node's server is running, but another process (this test) listens on its port.
             const test::StandInServer serverWithoutSocket(m_fixture->home);
@@ -292,9 +295,9 @@ private slots:
         QVERIFY(!QFileInfo::exists(m_fixture->home + u"/started-as"_s));
     }
 
-    /// Two servers that initialize an empty user database at the same time conflict with each
-    /// other.
-    void very_first_start_waits_for_the_first_node()
+    /// On its very first start, a node must wait until the plan's first node is up. Otherwise, both
+    /// would initialize the empty user database at the same time, and conflict.
+    void initial_start_waits_until_the_first_node_is_up()
     {
         QTcpServer firstNodeServer;
         QVERIFY(firstNodeServer.listen(QHostAddress::LocalHost));

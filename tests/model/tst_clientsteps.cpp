@@ -34,8 +34,8 @@ ClusterPlan twoNodePlan(const QString &product)
     return plan;
 }
 
-/// A minimal nginx configuration around %1. It runs nginx in FOLDER as a single process of any
-/// user.
+/// A minimal nginx.conf that runs nginx as a single process and needs no root privileges. %1 is the
+/// content of the "http" block, and FOLDER is a placeholder for the working folder.
 const QString kNginxTemplate =
     u"daemon off;\nmaster_process off;\nerror_log stderr;\npid FOLDER/pid;\nevents {}\n"
     "http {\naccess_log off;\nclient_body_temp_path FOLDER;\nproxy_temp_path FOLDER;\n"
@@ -134,8 +134,8 @@ private slots:
                 QVERIFY2(allText.contains(line), qPrintable(line + u" is not in\n"_s + allText));
                 QVERIFY2(notes.contains(line), qPrintable(line));
             }
-            // The receivers must form one URL group, because two groups would count every request
-            // twice.
+            // All receiver URLs must be in one pair of braces. With "{a},{b}", a client would send
+            // each event to both receivers, and it would be counted twice.
             QVERIFY(!allText.contains("},{"_L1) && !allText.contains(u"},\n"_s));
         }
         QVERIFY(productCount > 0);

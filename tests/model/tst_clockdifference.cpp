@@ -18,19 +18,19 @@ private slots:
         QTest::addColumn<ProbeStatus>("status");
         QTest::addColumn<int>("difference");
         QTest::addColumn<QString>("words");
-        QTest::newRow("same") << 0 << 0 << ProbeStatus::Passed << 0 << u"agree"_s;
-        QTest::newRow("a second") << 1000 << 0 << ProbeStatus::Passed << 1000 << u"agree"_s;
+        QTest::newRow("no difference") << 0 << 0 << ProbeStatus::Passed << 0 << u"agree"_s;
+        QTest::newRow("one second ahead") << 1000 << 0 << ProbeStatus::Passed << 1000 << u"agree"_s;
         QTest::newRow("more than a second ahead")
             << 1001 << 0 << ProbeStatus::Warned << 1001 << u"1 s ahead"_s;
         QTest::newRow("more than a second behind")
             << -2500 << 0 << ProbeStatus::Warned << -2500 << u"2.5 s behind"_s;
-        QTest::newRow("a coarse clock may be a second behind")
+        QTest::newRow("resolution of one second excuses a lag")
             << -1900 << 1000 << ProbeStatus::Passed << -900 << u"agree"_s;
-        QTest::newRow("a coarse clock is never ahead")
+        QTest::newRow("resolution of one second does not excuse a lead")
             << 1500 << 1000 << ProbeStatus::Warned << 1500 << u"1.5 s ahead"_s;
-        QTest::newRow("much") << 31'000 << 0 << ProbeStatus::Warned << 31'000
-                              << u"before the first start"_s;
-        QTest::newRow("much behind")
+        QTest::newRow("far ahead")
+            << 31'000 << 0 << ProbeStatus::Warned << 31'000 << u"before the first start"_s;
+        QTest::newRow("far behind")
             << -31'000 << 0 << ProbeStatus::Warned << -31'000 << u"before the first start"_s;
     }
     void status_depends_on_the_size_of_the_clock_difference()
@@ -55,7 +55,7 @@ private slots:
         QTest::addColumn<qint64>("seconds");
         QTest::newRow("date") << u"Sun, 22 Nov 2026 04:09:41 GMT"_s << qint64(1'795'320'581);
         QTest::newRow("empty") << QString() << qint64(-1);
-        QTest::newRow("words") << u"yesterday"_s << qint64(-1);
+        QTest::newRow("not a date") << u"yesterday"_s << qint64(-1);
         QTest::newRow("other zone") << u"Sun, 22 Nov 2026 04:09:41 +0200"_s << qint64(-1);
     }
     void http_date_is_parsed()

@@ -41,7 +41,7 @@ NodeVerdict verdictForNode(const QList<NodeVerdict> &verdicts, const QString &no
     return *std::ranges::find(verdicts, node, &NodeVerdict::node);
 }
 
-/// Returns the other nodes that are not members of one cluster with `node`.
+/// Returns the IDs of the nodes that are not in the same cluster as `node`, according to the logs.
 QStringList missingMembers(const QList<NodeVerdict> &verdicts, const QString &node)
 {
     QStringList missing;
@@ -52,7 +52,7 @@ QStringList missingMembers(const QList<NodeVerdict> &verdicts, const QString &no
     return missing;
 }
 
-/// Returns "NODE ID" for every error and warning.
+/// Returns the node name and the issue ID, separated by a space, for every error and warning.
 QStringList errorsAndWarnings(const QList<NodeVerdict> &verdicts)
 {
     QStringList issueKeys;
@@ -118,8 +118,8 @@ private slots:
     {
         QTest::addColumn<QString>("node");
         QTest::newRow("the coordinator") << u"receiver1"_s;
-        QTest::newRow("the last") << u"dashboard"_s;
-        QTest::newRow("one between") << u"analyzer1"_s;
+        QTest::newRow("the last node") << u"dashboard"_s;
+        QTest::newRow("a node in the middle") << u"analyzer1"_s;
     }
     void restarted_node_has_no_issues()
     {
@@ -146,7 +146,7 @@ private slots:
         QCOMPARE(missingMembers(verdicts, u"receiver1"_s), QStringList{u"dashboard"_s});
     }
 
-    void same_request_in_two_logs_confirms_membership()
+    void message_sent_by_one_node_and_received_by_another_proves_membership()
     {
         const ClusterPlan plan = samplePlan(Pattern::MinimumHa, u"wso2das-3.1.0"_s);
         const QString &first = plan.nodes[0].id;
@@ -164,7 +164,8 @@ private slots:
         QCOMPARE(missingMembers(verdictsFromLogs(plan, cluster), second), QStringList());
     }
 
-    /// Two nodes that join a running third node at the same time never log each other.
+    /// If two nodes join at the same time, neither logs that the other has joined. They must still
+    /// count as members of one cluster, because a third node has logged both.
     void nodes_started_together_are_members_through_a_third_node()
     {
         const ClusterPlan plan = sevenNodePlan();
@@ -207,7 +208,8 @@ private slots:
                     .contains(u"indexer1"_s));
     }
 
-    /// With a loopback address, Hazelcast advertises 127.0.0.1 and port 0.
+    /// If localMemberHost is a loopback address, the log also shows a wrong host (127.0.0.1) and a
+    /// wrong port (0). These consequences must not be reported as separate issues.
     void loopback_address_is_reported_as_the_only_cause()
     {
         LogCluster cluster(sevenNodePlan());
@@ -255,7 +257,7 @@ private slots:
     void each_problem_is_reported_on_the_affected_node_data()
     {
         QTest::addColumn<LogMutation>("mutateLogs");
-        /// Issues that must be among those reported, as "NODE ID".
+        /// The issues that must be reported, each as node name and issue ID. Others may appear too.
         QTest::addColumn<QStringList>("expectedIssues");
         addLogRows();
         addClusterRows();
@@ -328,7 +330,7 @@ private slots:
             QCOMPARE(verdict.members.size(), verdict.node == node ? 0 : 5);
     }
 
-    void nodes_that_only_a_dead_node_had_logged_stay_one_cluster()
+    void cluster_is_not_split_when_the_only_node_that_logged_the_joins_dies()
     {
         ClusterPlan plan = sevenNodePlan();
         plan.nodes.removeIf([](const NodePlan &node) {
@@ -350,7 +352,7 @@ private slots:
         cluster.start(u"dashboard"_s);
         for (const NodePlan &node : sevenNodePlan().nodes.first(6))
             cluster.start(node.id);
-        // These nodes start together, so they do not log each other.
+        // These nodes start at the same time, so none of them logs that the others have joined.
         for (const NodePlan &node : sevenNodePlan().nodes.first(5))
             cluster.replaceInLog(node.id, "Member joined", "x");
         cluster.add(u"dashboard"_s, u"INFO"_s, u"a.CarbonServerManager"_s, u"Halting JVM"_s);
@@ -396,7 +398,7 @@ private slots:
         QCOMPARE(issues, QStringList{u"indexer2 index.dropped"_s});
     }
 
-    void start_that_waits_for_the_leader_is_slow_at_first_and_then_stuck()
+    void node_waiting_for_the_leader_is_reported_as_slow_and_later_as_stuck()
     {
         LogCluster cluster(sevenNodePlan());
         cluster.startAll();
@@ -441,11 +443,10 @@ private slots:
         QCOMPARE(verdicts[0].members.size(), 1);
     }
 
-    void error_counts_only_while_it_continues_data()
+    void logged_error_becomes_a_warning_once_it_stops_recurring_data()
     {
         QTest::addColumn<QString>("text");
-        // The error is logged once for each list item. The item is the number of minutes that pass
-        // afterwards.
+        // For each item of this list, the test logs the error and then lets that many minutes pass.
         QTest::addColumn<QList<int>>("pauses");
         QTest::addColumn<Severity>("severity");
         const QString databaseOutageMessage = u"Communications link failure"_s;
@@ -460,7 +461,7 @@ private slots:
             << databaseOutageMessage << QList<int>{90000, 4000} << Severity::Warning;
         QTest::newRow("twice, hours apart")
             << databaseOutageMessage << QList<int>{480, 600} << Severity::Warning;
-        QTest::newRow("until a restart")
+        QTest::newRow("error that lasts until a restart")
             << u"SparkContext has been shutdown"_s << QList<int>{90000} << Severity::Error;
         QTest::newRow("during a restart of a peer")
             << u"TargetNotMemberException"_s << QList<int>{5} << Severity::Warning;
@@ -468,7 +469,7 @@ private slots:
         QTest::newRow("unknown, continuing") << u"odd"_s << QList<int>{5, 4} << Severity::Error;
         QTest::newRow("unknown, ended") << u"odd"_s << QList<int>{5, 5, 600} << Severity::Warning;
     }
-    void error_counts_only_while_it_continues()
+    void logged_error_becomes_a_warning_once_it_stops_recurring()
     {
         QFETCH(const QString, text);
         QFETCH(const QList<int>, pauses);
@@ -568,7 +569,7 @@ private:
                 cluster.add(u"analyzer1"_s, u"WARN"_s, u"a.StartupFinalizerServiceComponent"_s,
                             u"Waiting for required OSGi services: a.B,"_s);
             });
-        addFaultRow("start without an end", {u"indexer1 start.stuck"_s}, [](LogCluster &cluster) {
+        addFaultRow("start does not finish", {u"indexer1 start.stuck"_s}, [](LogCluster &cluster) {
             cluster.replaceInLog(u"indexer1"_s, "WSO2 Carbon started in 42 sec", "x");
             cluster.wait(1h);
             cluster.add(u"indexer1"_s, u"INFO"_s, u"a.B"_s, u"x"_s);
@@ -616,7 +617,7 @@ private:
         addFaultRow("wrong host", {u"indexer1 cluster.host"_s}, [](LogCluster &cluster) {
             cluster.replaceInLog(u"indexer1"_s, "- Host:", "- Host:1");
         });
-        addFaultRow("started apart",
+        addFaultRow("nodes started without seeing each other",
                     {u"dashboard cluster.two-coordinators"_s,
                      u"receiver1 cluster.two-coordinators"_s, u"dashboard cluster.two-leaders"_s,
                      u"receiver1 cluster.two-leaders"_s, u"dashboard member.missing"_s,
@@ -626,23 +627,24 @@ private:
                         cluster.addToNetwork(u"dashboard"_s, 1);
                         cluster.start(u"dashboard"_s);
                     });
-        addFaultRow("split",
+        addFaultRow("network partition",
                     {u"receiver2 cluster.two-coordinators"_s, u"receiver2 member.left"_s,
                      u"dashboard member.left"_s},
                     [](LogCluster &cluster) {
                         cluster.partitionNetwork({u"receiver2"_s, u"indexer1"_s});
                     });
-        addFaultRow("died", {u"indexer1 member.down"_s},
+        addFaultRow("node was killed", {u"indexer1 member.down"_s},
                     [](LogCluster &cluster) { cluster.kill(u"indexer1"_s); });
-        addFaultRow("stranger", {u"indexer1 member.stranger"_s}, [](LogCluster &cluster) {
-            cluster.add(u"indexer1"_s, u"INFO"_s, kWkaLogger,
-                        u"Member joined [x]: /10.9.9.9:4000"_s);
-        });
+        addFaultRow("member that is not in the plan", {u"indexer1 member.stranger"_s},
+                    [](LogCluster &cluster) {
+                        cluster.add(u"indexer1"_s, u"INFO"_s, kWkaLogger,
+                                    u"Member joined [x]: /10.9.9.9:4000"_s);
+                    });
     }
 
     static void addRoleRows()
     {
-        addFaultRow("Spark alone", {u"analyzer1 spark.alone"_s}, [](LogCluster &cluster) {
+        addFaultRow("Spark in local mode", {u"analyzer1 spark.alone"_s}, [](LogCluster &cluster) {
             cluster.add(u"analyzer1"_s, u"INFO"_s, u"a.SparkAnalyticsExecutor"_s,
                         u"Starting SPARK in the LOCAL mode..."_s);
         });
@@ -664,10 +666,11 @@ private:
                         cluster.add(u"indexer1"_s, u"INFO"_s, u"a.SparkAnalyticsExecutor"_s,
                                     u"Started SPARK MASTER in spark://a:1 with webUI port : 2"_s);
                     });
-        addFaultRow("indexer that does not", {u"indexer1 index.role"_s}, [](LogCluster &cluster) {
-            cluster.replaceInLog(u"indexer1"_s, "Current Node Indexing: Yes",
-                                 "Current Node Indexing: No");
-        });
+        addFaultRow("indexer with indexing off", {u"indexer1 index.role"_s},
+                    [](LogCluster &cluster) {
+                        cluster.replaceInLog(u"indexer1"_s, "Current Node Indexing: Yes",
+                                             "Current Node Indexing: No");
+                    });
         addFaultRow("receiver that indexes", {u"receiver1 index.role"_s}, [](LogCluster &cluster) {
             cluster.replaceInLog(u"receiver1"_s, "Current Node Indexing: No",
                                  "Current Node Indexing: Yes");
@@ -684,12 +687,13 @@ private:
                     [](LogCluster &cluster) {
                         cluster.replaceInLog(u"receiver2"_s, "HA Passive", "HA Active");
                     });
-        addFaultRow("events of nobody", {u"receiver1 ha.none-stores"_s}, [](LogCluster &cluster) {
-            for (const QString &node : {u"receiver1"_s, u"receiver2"_s})
-                cluster.add(node, u"INFO"_s, u"a.CarbonEventSinkManagementService"_s,
-                            kDropsEventsMessage);
-        });
-        addFaultRow("events of the other", {}, [](LogCluster &cluster) {
+        addFaultRow("both receivers drop events", {u"receiver1 ha.none-stores"_s},
+                    [](LogCluster &cluster) {
+                        for (const QString &node : {u"receiver1"_s, u"receiver2"_s})
+                            cluster.add(node, u"INFO"_s, u"a.CarbonEventSinkManagementService"_s,
+                                        kDropsEventsMessage);
+                    });
+        addFaultRow("only the standby receiver drops events", {}, [](LogCluster &cluster) {
             cluster.add(u"receiver2"_s, u"INFO"_s, u"a.CarbonEventSinkManagementService"_s,
                         kDropsEventsMessage);
         });
@@ -697,9 +701,10 @@ private:
             cluster.add(u"receiver1"_s, u"INFO"_s, u"a.EventHandler"_s,
                         u"CEP sync publisher disconnected from Member '10.0.0.1:11224'"_s);
         });
-        addFaultRow("stores not shown", {u"indexer1 store.not-shown"_s}, [](LogCluster &cluster) {
-            cluster.replaceInLog(u"indexer1"_s, "Current Node Data Purging", "x");
-        });
+        addFaultRow("no log message about the started stores", {u"indexer1 store.not-shown"_s},
+                    [](LogCluster &cluster) {
+                        cluster.replaceInLog(u"indexer1"_s, "Current Node Data Purging", "x");
+                    });
         addFaultRow("no mount", {u"indexer1 registry.not-mounted"_s}, [](LogCluster &cluster) {
             cluster.replaceInLog(u"indexer1"_s, "Connected to mount", "x");
         });

@@ -76,7 +76,7 @@ class TestComputeChanges : public QObject {
     Q_OBJECT
 
 private slots:
-    void changes_have_the_effect_that_the_profile_declares()
+    void each_change_states_whether_it_needs_a_restart_or_splits_the_cluster()
     {
         const ClusterPlan plan = samplePlan(Pattern::FullyDistributed, kProduct);
         const Result<NodeChanges> changes = changesForNode(plan, u"receiver1"_s, *samplePack());
@@ -91,7 +91,7 @@ private slots:
         QVERIFY(editEffects.keys(EditEffect::NeedsRestart).contains(u"clustering.host"_s));
     }
 
-    void failover_time_creates_its_file_or_keeps_the_other_lines()
+    void failover_time_is_written_to_new_or_existing_hazelcast_properties()
     {
         const QString path = u"repository/conf/hazelcast.properties"_s;
         ClusterPlan plan = samplePlan(Pattern::MinimumHa, kProduct);
@@ -112,7 +112,7 @@ private slots:
         QVERIFY(findFileChange(changesForNode(plan, u"node1"_s, edited).value(), path) == nullptr);
     }
 
-    void start_delay_is_added_where_the_version_has_one_and_none_is_set()
+    void receiver_start_delay_is_added_only_if_supported_and_not_yet_set()
     {
         const QString path = u"repository/conf/data-bridge/data-bridge-config.xml"_s;
         const auto isDelayAdded = [&path](const QString &product, const QByteArray &settings) {
@@ -132,7 +132,7 @@ private slots:
                               R"(<config name="waitingTimeInMilliSeconds">5</config>)"));
     }
 
-    void members_are_all_other_nodes_or_the_nodes_of_one_role()
+    void member_list_contains_all_other_nodes_or_only_those_of_one_role()
     {
         ClusterPlan plan = samplePlan(Pattern::FullyDistributed, kProduct);
         const auto memberCount = [&plan](const QString &nodeId) {
@@ -199,7 +199,7 @@ private slots:
         }
     }
 
-    void changed_password_in_a_block_is_masked()
+    void changed_datasource_password_is_masked()
     {
         const ClusterPlan plan = samplePlan(Pattern::FullyDistributed, kProduct);
         const QString path = u"repository/conf/datasources/master-datasources.xml"_s;
@@ -271,7 +271,7 @@ private slots:
         addRow("missing", axis2, std::nullopt,
                u"pack/repository/conf/axis2/axis2.xml: is missing; copy it"_s);
         addRow("malformed", axis2, "<axisconfig>\n<clustering>\n</axisconfig>", u"axis2.xml:3"_s);
-        addRow("second data source of one name", master,
+        addRow("duplicate datasource name", master,
                sampleFile(master).replace(
                    "</datasources>",
                    "<datasource><name>WSO2_CARBON_DB</name><definition><configuration><url>x</url>"
@@ -281,9 +281,9 @@ private slots:
                sampleFile(carbon).replace(
                    "<!--HostName>", "<HostName>a</HostName><HostName>b</HostName><!--HostName>"),
                u"carbon.xml"_s);
-        addRow("encoding nobody knows", carbon,
-               sampleFile(carbon).replace("ISO-8859-1", "EBCDIC-US"), u"EBCDIC-US"_s);
-        addRow("bytes that are not its encoding", master, sampleFile(master) + "\xff",
+        addRow("unknown encoding", carbon, sampleFile(carbon).replace("ISO-8859-1", "EBCDIC-US"),
+               u"EBCDIC-US"_s);
+        addRow("bytes that are invalid in the encoding", master, sampleFile(master) + "\xff",
                u"master-datasources.xml"_s);
         addRow("NUL byte", master, sampleFile(master) + QByteArray(1, '\0'),
                u"master-datasources.xml"_s);
@@ -299,7 +299,7 @@ private slots:
                       message);
     }
 
-    void password_that_the_product_would_replace_is_refused()
+    void password_with_a_placeholder_or_control_character_is_refused()
     {
         const ClusterPlan plan = samplePlan(Pattern::FullyDistributed, kProduct);
         QVERIFY_ERROR(changesForNode(plan, u"receiver1"_s, *samplePack(),

@@ -119,7 +119,7 @@ private slots:
         QCOMPARE(second->files.size(), 0);
     }
 
-    void known_mistakes_in_the_packs_are_corrected_data()
+    void faulty_sql_in_the_product_configuration_is_corrected_data()
     {
         DAS_NEEDS_STOCK();
         QTest::addColumn<QString>("tree");
@@ -131,7 +131,7 @@ private slots:
     /// Some SQL statements in WSO2's configuration files fail on PostgreSQL or SQL Server. A
     /// deployment must correct those and leave the rest of each file unchanged (facts: databases,
     /// postgresql; databases, sql server).
-    void known_mistakes_in_the_packs_are_corrected()
+    void faulty_sql_in_the_product_configuration_is_corrected()
     {
         QFETCH(const QString, tree);
         QFETCH(const QString, type);
@@ -202,8 +202,8 @@ private slots:
                             u"-i dbscripts/mssql.sql"_s);
     }
 
-    /// Without a host argument, a database client would create the databases on the host where it
-    /// runs.
+    /// The generated script must always pass a host to the database client. Otherwise, a client
+    /// such as mysql would create the databases on localhost.
     void script_never_creates_databases_on_the_wrong_server()
     {
         const ProductProfile &profile = *profileById(u"wso2das-3.1.0"_s);
@@ -239,7 +239,7 @@ private slots:
         QVERIFY(sql.contains(u"'CREATE DATABASE \"regdb\" OWNER \"wso2\"'"_s));
     }
 
-    void oracle_needs_no_user_and_a_url_needs_no_host()
+    void oracle_connection_with_a_jdbc_url_is_valid_without_user_and_host()
     {
         ClusterPlan plan = planWithDatabaseType(u"oracle"_s);
         plan.connection().user.clear();

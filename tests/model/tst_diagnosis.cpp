@@ -110,7 +110,7 @@ private slots:
         QCOMPARE(diagnosis.nodes[0].observedAt.date(), QDate(2016, 9, 21));
     }
 
-    void observation_gives_one_issue_on_its_node_data()
+    void each_node_problem_causes_one_issue_on_that_node_data()
     {
         QTest::addColumn<ChangeNode>("change");
         QTest::addColumn<QString>("state");
@@ -143,7 +143,7 @@ private slots:
         });
         addRow("closed port", "running", "error port.closed",
                [](NodeState &node) { node.openPorts->removeOne(9611); });
-        addRow("own port", "running", "", [](NodeState &node) {
+        addRow("custom HTTPS port", "running", "", [](NodeState &node) {
             node.openPorts->replace(node.openPorts->indexOf(9443), 443);
             node.log->ports.insert(u"https"_s, 443);
         });
@@ -152,7 +152,7 @@ private slots:
                [](NodeState &node) { node.freeMegabytes = 900; });
         addRow("full disk", "running", "error host.disk",
                [](NodeState &node) { node.freeMegabytes = 3; });
-        addRow("certificate", "running", "warning host.certificate",
+        addRow("certificate expires soon", "running", "warning host.certificate",
                [](NodeState &node) { node.certificate->expiryTime = kNow.addDays(30); });
         addRow("one executor ended", "running", "",
                [](NodeState &node) { node.endedExecutors.resize(1); });
@@ -168,7 +168,7 @@ private slots:
             node.fileHashes.insert(u"f"_s, u"x"_s);
         });
     }
-    void observation_gives_one_issue_on_its_node()
+    void each_node_problem_causes_one_issue_on_that_node()
     {
         QFETCH(const ChangeNode, change);
         QFETCH(const QString, state);
@@ -182,7 +182,7 @@ private slots:
         QCOMPARE(diagnosis.isWorking(), state == "running"_L1 && !issue.startsWith("error"_L1));
     }
 
-    void error_at_the_end_of_a_quiet_log_ends_as_time_passes()
+    void error_in_the_last_log_line_becomes_a_warning_as_the_log_ages()
     {
         ClusterState state = healthyState(m_plan);
         NodeState &node = state.nodes.last();

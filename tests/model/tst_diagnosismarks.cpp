@@ -82,7 +82,7 @@ private slots:
         QVERIFY(nodeCardState(node).badges.isEmpty());
     }
 
-    void arrows_show_how_far_the_event_has_come()
+    void diagram_arrows_show_the_progress_of_the_test_event()
     {
         using enum TestEventStepKind;
         using enum TestEventStepOutcome;

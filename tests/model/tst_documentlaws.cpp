@@ -62,8 +62,9 @@ QStringList parsedXmlValues(const QByteArray &bytes)
     return reader.hasError() ? QStringList(reader.errorString()) : parsedValues;
 }
 
-/// Verifies that setting the current value yields no edit, and that setting kNewValue satisfies the
-/// edit invariants. Returns the edited text, or the violation as an error.
+/// Tests the edit operation `op` twice. With the value that the file already has, it must change
+/// nothing. With kNewValue, it must pass test::applyAndVerifyEdit(). Returns the edited text, or an
+/// error that describes the failed check.
 Result<SourceText> applyAndVerifyEdit(DocumentKind kind, const SourceText &source, EditOp op)
 {
     const Result<QString> originalValue = currentValue(kind, source, op);

@@ -15,8 +15,8 @@ namespace das {
 
 namespace {
 
-/// Matches the names of documents that are not in the repository. The pattern is split into parts,
-/// so that it does not match this file.
+/// Matches references to design notes that are not part of the repository. The pattern is
+/// concatenated from pieces, so that a search of the sources does not find the pattern itself.
 const QRegularExpression
     kExternalDocumentPattern(u"product-f"_s + u"acts|facts-(databases|peers|siblings)|"_s +
                              u"field-(notes|cases)|\\b(contract|design|look|words)\\.md"_s +
@@ -43,8 +43,8 @@ QMap<QString, QString> repositoryTexts()
     return texts;
 }
 
-/// Returns the names of the facts that `text` cites, as in "(facts: clustering, members; ports,
-/// port list)". A citation may span several comment lines.
+/// Returns the names of the documented product facts that `text` cites, as in "(facts: clustering,
+/// members; ports, port list)". A citation may span several comment lines.
 QStringList citedFactNames(QString text)
 {
     static const QRegularExpression commentLineBreak(u"\\s*\\n\\s*(///<|///|//|#|\\*)?\\s*"_s);
@@ -77,7 +77,7 @@ private slots:
         QVERIFY(names.size() > 50);
     }
 
-    void each_rule_has_its_fact()
+    void each_validation_rule_is_documented()
     {
         for (const QString &id : ruleIds())
             QVERIFY2(documentationForRule(id) != nullptr, qPrintable(id));
@@ -85,7 +85,7 @@ private slots:
         QCOMPARE(documentationForRule(u"cluster.receiver"_s), nullptr);
     }
 
-    void each_citation_names_a_fact()
+    void each_citation_refers_to_a_documented_product_fact()
     {
         qsizetype count = 0;
         for (const auto &[path, text] : repositoryTexts().asKeyValueRange()) {

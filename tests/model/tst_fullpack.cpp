@@ -221,7 +221,8 @@ private slots:
         QVERIFY_OK(writeFullPacks(m_zipWithUnusualEntries));
         for (const NodePlan &node : m_plan.nodes) {
             const QString home = m_folder->filePath(node.id);
-            // Exclude the file whose name is not UTF-8, because Qt could not remove it.
+            // Do not extract the file whose name is not valid UTF-8, because Qt could not delete it
+            // when it removes the temporary folder.
             runUnzip({u"-q"_s, outputFolder() + u'/' + node.id + u".zip"_s, u"-x"_s,
                       u"*/gr*n.txt"_s, u"-d"_s, home});
             const auto pack = openPack(home);
@@ -251,7 +252,7 @@ private slots:
             QVERIFY2(readFile(paths[i]).value_or("") == first[i], qPrintable(paths[i]));
     }
 
-    void full_pack_can_be_a_source_again()
+    void exported_zip_can_be_used_as_the_product_pack()
     {
         QVERIFY_OK(writeFullPacks(m_zipWithUnusualEntries));
         const QString source = m_folder->filePath(u"again.zip"_s);
@@ -286,16 +287,15 @@ private slots:
     {
         QTest::addColumn<QString>("home");
         QTest::addColumn<QByteArray>("lines");
-        QTest::newRow("home of the pack's own name")
+        QTest::newRow("installation folder named like the pack")
             << u"/srv/a b/wso2das-3.0.0/"_s
             << QByteArray(
                    "umask 077; mkdir -p '/srv/a b' && unzip receiver1.zip -d '/srv/a b'\ncd ");
-        QTest::newRow("home of another name")
+        QTest::newRow("installation folder with another name")
             << u"/srv/das"_s
             << QByteArray("unzip receiver1.zip -d /srv\nmv /srv/wso2das-3.0.0 /srv/das\ncd ");
-        QTest::newRow("no home") << QString()
-                                 << QByteArray(
-                                        "unzip receiver1.zip\nDAS_HOME=$PWD/wso2das-3.0.0\n");
+        QTest::newRow("no installation folder")
+            << QString() << QByteArray("unzip receiver1.zip\nDAS_HOME=$PWD/wso2das-3.0.0\n");
     }
 
     void readme_explains_how_to_unzip()
@@ -311,7 +311,7 @@ private slots:
         QVERIFY(!readme.contains("node.sh install") && !readme.contains("`undo`"));
     }
 
-    void pack_is_private_from_the_first_byte()
+    void output_zip_is_private_even_while_it_is_written()
     {
         QStringList stagedFileObservations;
         const auto inspectStagedFiles = [&](int) {

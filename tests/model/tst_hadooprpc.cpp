@@ -57,11 +57,11 @@ private slots:
         QTest::newRow("frame") << QByteArray("\0\0\0\x25", 4) << 37;
         QTest::newRow("a megabyte") << QByteArray("\0\x10\0\0", 4) << 1024 * 1024;
         QTest::newRow("more than a megabyte") << QByteArray("\0\x10\0\x01", 4) << 0;
-        QTest::newRow("nothing") << QByteArray("\0\0\0\0", 4) << 0;
+        QTest::newRow("size zero") << QByteArray("\0\0\0\0", 4) << 0;
         QTest::newRow("negative") << QByteArray("\xff\xff\xff\xff", 4) << 0;
         QTest::newRow("http") << "HTTP"_ba << 0;
         QTest::newRow("tls") << QByteArray("\x15\x03\x01\0", 4) << 0;
-        QTest::newRow("cut") << QByteArray("\0\0\0", 3) << 0;
+        QTest::newRow("truncated size") << QByteArray("\0\0\0", 3) << 0;
     }
     void frame_size_is_read_and_other_protocols_are_rejected()
     {
@@ -89,13 +89,14 @@ private slots:
         QTest::newRow("status unknown") << responseHeader(7, 3) << u"refused"_s;
         QTest::newRow("negative status") << responseHeader(7, quint64(-1)) << u"refused"_s;
         QTest::newRow("no body") << responseHeader(7, 0) << u"refused"_s;
-        QTest::newRow("body cut") << responseHeader(7, 0) + body.first(2) << u"refused"_s;
-        QTest::newRow("more than the body") << responseHeader(7, 0) + body + "x" << u"refused"_s;
-        QTest::newRow("header longer than all") << "\x7f\x08\x07"_ba << u"refused"_s;
+        QTest::newRow("truncated body") << responseHeader(7, 0) + body.first(2) << u"refused"_s;
+        QTest::newRow("extra byte after the body")
+            << responseHeader(7, 0) + body + "x" << u"refused"_s;
+        QTest::newRow("header length exceeds the frame") << "\x7f\x08\x07"_ba << u"refused"_s;
         QTest::newRow("header of negative length")
             << QByteArray(9, '\xff') + "\x01\x08\x07" << u"refused"_s;
-        QTest::newRow("length without end") << QByteArray(20, '\xff') << u"refused"_s;
-        QTest::newRow("text that is cut")
+        QTest::newRow("unterminated length varint") << QByteArray(20, '\xff') << u"refused"_s;
+        QTest::newRow("truncated error message")
             << responseHeader(7, 1, QByteArray("\x2a\x7f", 2)) << u"refused"_s;
         QTest::newRow("empty") << QByteArray() << u"refused"_s;
         QTest::newRow("two megabytes")
@@ -124,8 +125,8 @@ private slots:
         QTest::addColumn<int>("expected");
         QTest::newRow("hadoop 1")
             << "...Server IPC version 4 cannot communicate with client version 9"_ba << 4;
-        QTest::newRow("other words") << "Server IPC version"_ba << 0;
-        QTest::newRow("absurd")
+        QTest::newRow("message without a version") << "Server IPC version"_ba << 0;
+        QTest::newRow("version number out of range")
             << "Server IPC version 99999999999 cannot communicate with client version 9"_ba << 0;
         QTest::newRow("empty") << QByteArray() << 0;
     }

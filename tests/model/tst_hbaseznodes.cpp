@@ -24,7 +24,7 @@ private slots:
         QTest::newRow("no start code") << u"host,16020"_s << QString() << 0;
         QTest::newRow("port too large") << u"host,70000,1"_s << QString() << 0;
         QTest::newRow("negative port") << u"host,-1,1"_s << QString() << 0;
-        QTest::newRow("host is no name") << u"ho st,16020,1"_s << QString() << 0;
+        QTest::newRow("invalid host name") << u"ho st,16020,1"_s << QString() << 0;
         QTest::newRow("no host") << u",16020,1"_s << QString() << 0;
         QTest::newRow("empty") << QString() << QString() << 0;
     }
@@ -45,23 +45,24 @@ private slots:
         QTest::addColumn<bool>("isText");
         const QByteArray validZnode = masterZnodeData("hbase-master", 16000);
         QTest::newRow("protobuf") << validZnode << u"hbase-master"_s << false;
-        QTest::newRow("without the writer")
+        QTest::newRow("without the process ID header")
             << validZnode.mid(validZnode.indexOf("PBUF")) << u"hbase-master"_s << false;
-        QTest::newRow("text of 0.94")
+        QTest::newRow("text format of HBase 0.94")
             << znodeData(QByteArray("\0\0", 2) + "hbase94,60000,1450") << u"hbase94"_s << true;
         QTest::newRow("empty") << QByteArray() << QString() << false;
-        QTest::newRow("cut") << validZnode.first(validZnode.size() - 20) << QString() << false;
-        QTest::newRow("mark alone") << "PBUF"_ba << QString() << false;
+        QTest::newRow("truncated")
+            << validZnode.first(validZnode.size() - 20) << QString() << false;
+        QTest::newRow("only the PBUF prefix") << "PBUF"_ba << QString() << false;
         QTest::newRow("port too large")
             << masterZnodeData("hbase-master", 70000) << QString() << false;
-        QTest::newRow("host is no name") << masterZnodeData("a b", 16000) << QString() << false;
-        QTest::newRow("writer longer than all")
+        QTest::newRow("invalid host name") << masterZnodeData("a b", 16000) << QString() << false;
+        QTest::newRow("process ID length exceeds the data")
             << QByteArray("\xff\0\0\x7f\xff", 5) + validZnode << QString() << false;
-        QTest::newRow("writer of negative length")
+        QTest::newRow("negative process ID length")
             << QByteArray("\xff\xff\xff\xff\xff", 5) + validZnode << QString() << false;
-        QTest::newRow("field longer than all")
+        QTest::newRow("field length exceeds the data")
             << "PBUF\x0a\xff\xff\xff\xff\x0f"_ba << QString() << false;
-        QTest::newRow("varint without end")
+        QTest::newRow("unterminated varint")
             << "PBUF\x0a" + QByteArray(20, '\xff') << QString() << false;
         QTest::newRow("two megabytes")
             << "PBUF" + protobufBytesField(9, QByteArray(2'000'000, 'x')) << QString() << false;

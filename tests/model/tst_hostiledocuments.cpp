@@ -76,13 +76,13 @@ private slots:
         };
         const QString dtdSubsetError = u":3: contains an internal DTD subset"_s;
         addRow("billion laughs", xmlWithDtdSubset(billionLaughsEntities({}, "&")), dtdSubsetError);
-        addRow("laughing parameters", xmlWithDtdSubset(billionLaughsEntities("% ", "%") + "%e9;"),
-               dtdSubsetError);
-        addRow("one long entity, often",
+        addRow("billion laughs with parameter entities",
+               xmlWithDtdSubset(billionLaughsEntities("% ", "%") + "%e9;"), dtdSubsetError);
+        addRow("many references to one long entity",
                xmlWithDtdSubset("<!ENTITY e9 '" + QByteArray(1000, 'x') + "'>",
                                 QByteArray("&e9;").repeated(99'999)),
                dtdSubsetError);
-        addRow("default values that laugh",
+        addRow("entity expansion in a default attribute value",
                xmlWithDtdSubset("<!ENTITY e '" + QByteArray(4000, 'x') + "'><!ATTLIST a b CDATA '" +
                                 QByteArray("&e;").repeated(200'000) + "'>"),
                dtdSubsetError);
@@ -103,10 +103,10 @@ private slots:
         addRow("entity of an external document type",
                "<!DOCTYPE a SYSTEM 'file:///etc/passwd'>\n<a><c>&passwd;</c></a>",
                u":2: is not well-formed XML: unknown entity"_s);
-        addRow("levels", QByteArray("<b>").repeated(300'000),
+        addRow("too deeply nested", QByteArray("<b>").repeated(300'000),
                u":1: contains more than 200 levels"_s);
         addRow(
-            "attributes",
+            "too many attributes",
             [] {
                 QByteArray tag = "<a>\n<c";
                 for (int i = 0; i < 60'000; ++i)
@@ -123,15 +123,15 @@ private slots:
         addRow("NUL in a text", QByteArray("<a><c>x\0y</c></a>", 17), u"is not well-formed XML"_s);
         addRow("NUL in an attribute", QByteArray("<a><c d='x\0y'/></a>", 19),
                u"is not well-formed XML"_s);
-        addRow("NUL behind the end", QByteArray("<a/>\0", 5), u"is not well-formed XML"_s);
+        addRow("NUL after the root element", QByteArray("<a/>\0", 5), u"is not well-formed XML"_s);
         addRow("NUL as a reference", "<a>&#0;</a>", u"is not well-formed XML"_s);
-        addRow("half a pair as a reference", "<a>&#xD800;</a>", u"is not well-formed XML"_s);
+        addRow("lone surrogate as a reference", "<a>&#xD800;</a>", u"is not well-formed XML"_s);
         addRow("beyond Unicode as a reference", "<a>&#x110000;</a>", u"is not well-formed XML"_s);
         const QString invalidUtf8Error = u"is not valid UTF-8"_s;
         addRow("Latin 1 without a declaration", "<a><c>\xe9</c></a>", invalidUtf8Error);
         addRow("Latin 1 declared as UTF-8", "<?xml version='1.0' encoding='UTF-8'?><a>\xe9</a>",
                invalidUtf8Error);
-        addRow("half a pair in UTF-8", "<a>\xed\xa0\x80</a>", invalidUtf8Error);
+        addRow("lone surrogate in UTF-8", "<a>\xed\xa0\x80</a>", invalidUtf8Error);
         addRow("overlong NUL", "<a>\xc0\x80</a>", invalidUtf8Error);
         addRow("half a character at the end", "<a/>\xe2\x82", invalidUtf8Error);
         addRow("UTF-8 declared as UTF-16", "<?xml version='1.0' encoding='UTF-16'?><a/>",
@@ -140,7 +140,7 @@ private slots:
                u"the encoding UTF-7 is not supported"_s);
         addRow("empty encoding", "<?xml version='1.0' encoding=''?><a/>",
                u"the encoding  is not"_s);
-        addRow("UTF-16 without a mark",
+        addRow("UTF-16 without a byte order mark",
                encodeText(u"<a><c>x</c></a>"_s, QStringConverter::Utf16LE, false), {});
         addRow("UTF-16 that ends within a character", QByteArray("\xff\xfe<\0a\0/\0>", 9), {});
         addRow("empty", {}, u"is not well-formed XML"_s);
@@ -213,9 +213,9 @@ private slots:
         for (const auto encoding :
              {QStringConverter::Utf8, QStringConverter::Utf16LE, QStringConverter::Utf16BE,
               QStringConverter::Utf32LE, QStringConverter::Utf32BE})
-            QTest::addRow("%s with a mark", QStringConverter::nameForEncoding(encoding))
+            QTest::addRow("%s with a byte order mark", QStringConverter::nameForEncoding(encoding))
                 << encodeText(text, encoding, true);
-        QTest::newRow("UTF-16 with half a pair")
+        QTest::newRow("UTF-16 with a lone surrogate")
             << QByteArray("\xff\xfe") +
                    encodeText(u"<a><c>old</c>"_s, QStringConverter::Utf16LE, false) +
                    QByteArray("\0\xd8", 2) +
@@ -223,7 +223,7 @@ private slots:
         QTest::newRow("UTF-8") << text.toUtf8();
         QTest::newRow("Latin 1") << QByteArray(
             "<?xml version='1.0' encoding='ISO-8859-1'?><a><c>old</c>\xe9\xff</a>");
-        QTest::newRow("megabyte of an attribute")
+        QTest::newRow("attribute of almost one megabyte")
             << "<a d=\"" + QByteArray(kMegabyte - 1000, '>') + "\"><c>old</c></a>";
         QTest::newRow("attributes, in a comment and in a CDATA section")
             << "<a><!-- <x" + QByteArray(" y='z'").repeated(2000) + "> --><![CDATA[<x" +

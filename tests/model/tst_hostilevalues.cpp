@@ -70,27 +70,27 @@ Result<> writeGeneratedFiles(const ClusterPlan &plan, const Secrets &secrets, co
     return {};
 }
 
-/// Returns true if validation reports an error with a fix for the plan key `where`.
-bool isRefused(const ClusterPlan &plan, const QString &where)
+/// Returns true if validating `plan` reports an error for the setting `planKey`, and offers a fix.
+bool isRefused(const ClusterPlan &plan, const QString &planKey)
 {
     const QList<Issue> issues = validate(plan, profileById(kSamplePackProductId));
     return std::ranges::any_of(issues, [&](const Issue &issue) {
-        return issue.severity == Severity::Error && issue.where.startsWith(where) &&
+        return issue.severity == Severity::Error && issue.where.startsWith(planKey) &&
                !issue.message.isEmpty() && !issue.fix.label.isEmpty();
     });
 }
 
-/// Runs readback.py, which parses the generated files with independent parsers and returns the
-/// values that did not survive. `reference` has the files for a harmless value. Each item of
-/// `cases` is a test value and the folder with the files generated for it.
-QStringList readBackMismatches(const QString &reference,
+/// Runs readback.py, which reads the generated files with independent parsers. Returns the test
+/// values that it did not read back unchanged. `referenceFolder` has the files for a value without
+/// special characters. Each item of `cases` is a test value and the folder with its files.
+QStringList readBackMismatches(const QString &referenceFolder,
                                const QList<std::pair<QString, QString>> &cases)
 {
     QJsonArray rows;
     for (const auto &[value, folder] : cases)
         rows.append(QJsonObject{{u"value"_s, value}, {u"folder"_s, folder}});
     const QJsonObject manifest{
-        {u"harmless"_s, kHarmlessValue}, {u"reference"_s, reference}, {u"cases"_s, rows}};
+        {u"harmless"_s, kHarmlessValue}, {u"reference"_s, referenceFolder}, {u"cases"_s, rows}};
     QProcess python;
     const QTemporaryDir
         workingFolder; // A value that is executed as a command would create a file here.
@@ -134,8 +134,9 @@ private slots:
         const auto planWithFieldValue = [&](const QString &value) {
             return test::samplePlanWithValue(textField, value, folder.path());
         };
-        const QString reference = folder.filePath(u"reference"_s);
-        QVERIFY_OK(writeGeneratedFiles(planWithFieldValue(kHarmlessValue), secrets, reference));
+        const QString referenceFolder = folder.filePath(u"reference"_s);
+        QVERIFY_OK(
+            writeGeneratedFiles(planWithFieldValue(kHarmlessValue), secrets, referenceFolder));
         QList<std::pair<QString, QString>> cases;
         int refusedCount = 0;
         for (const HostileValue &value : test::hostileValues()) {
@@ -157,11 +158,11 @@ private slots:
             cases.append({value.value, caseFolder});
         }
         QCOMPARE_GT(refusedCount, 8); // Every field refuses values such as control characters.
-        QCOMPARE(readBackMismatches(reference, cases).join(u'\n'), QString());
+        QCOMPARE(readBackMismatches(referenceFolder, cases).join(u'\n'), QString());
     }
 
-    /// The launchers of EI get a Java option and a shell variable. The sample pack has no such
-    /// launcher, so the test uses a small script.
+    /// In the start scripts of WSO2 Enterprise Integrator, DAS Setup sets a Java option and a shell
+    /// variable. The test uses a small script with the same structure.
     void launcher_passes_the_exact_value_to_java()
     {
         const QByteArray script = "#!/bin/sh\n"
@@ -217,10 +218,10 @@ private slots:
         const QTemporaryDir folder;
         const ClusterPlan plan =
             test::samplePlanWithValue(test::planTextFields().first(), u"10.0.0.1"_s, folder.path());
-        const QString reference = folder.filePath(u"reference"_s);
+        const QString referenceFolder = folder.filePath(u"reference"_s);
         QVERIFY_OK(writeGeneratedFiles(
             plan, {{kDatabasePasswordName, kHarmlessValue}, {kSvnPasswordName, kHarmlessValue}},
-            reference));
+            referenceFolder));
         QList<std::pair<QString, QString>> cases;
         QStringList refusedValues;
         for (const HostileValue &value : test::hostileValues()) {
@@ -238,7 +239,7 @@ private slots:
         }
         QCOMPARE(refusedValues.join(u", "_s),
                  u"variable, line break, return, tab, NUL, escape, no character, half a pair"_s);
-        QCOMPARE(readBackMismatches(reference, cases).join(u'\n'), QString());
+        QCOMPARE(readBackMismatches(referenceFolder, cases).join(u'\n'), QString());
     }
 };
 

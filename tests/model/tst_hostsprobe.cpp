@@ -78,9 +78,10 @@ private slots:
         QTest::addColumn<int>("offset");
         QTest::addColumn<ProbeStatus>("status");
         QTest::addColumn<QString>("words");
-        QTest::newRow("everywhere") << u"0.0.0.0"_s << 9443 << 0 << ProbeStatus::Failed
-                                    << u"9443 (Web console and services (HTTPS))"_s;
-        QTest::newRow("one address of many")
+        QTest::newRow("listener on all addresses")
+            << u"0.0.0.0"_s << 9443 << 0 << ProbeStatus::Failed
+            << u"9443 (Web console and services (HTTPS))"_s;
+        QTest::newRow("listener on one address")
             << u"127.0.0.1"_s << 9443 << 0 << ProbeStatus::Failed << u"9443 (Web console"_s;
         QTest::newRow("IPv6") << u"::"_s << 9443 << 0 << ProbeStatus::Failed << u"9443 ("_s;
         QTest::newRow("with the offset")
@@ -91,7 +92,7 @@ private slots:
                                       << u"4000 (Cluster membership (Hazelcast))"_s;
         QTest::newRow("cluster port at another address")
             << u"127.0.0.2"_s << 4000 << 0 << ProbeStatus::Passed << u"are free"_s;
-        QTest::newRow("a port that is not used")
+        QTest::newRow("port of a feature that is not used")
             << u"0.0.0.0"_s << 8000 << 0 << ProbeStatus::Warned << u"8000 (Embedded Kerberos"_s;
     }
     void port_in_use_is_reported()

@@ -181,7 +181,7 @@ private slots:
         addRow("member unknown", kAnalyzer2, kAxis2Xml, u"</members>"_s,
                u"<member><hostName>10.0.0.1</hostName><port>4000</port></member></members>"_s,
                u"import.member.unknown"_s);
-        addRow("stock member", kAnalyzer2, kAxis2Xml, u"<members>"_s,
+        addRow("loopback member from the original file", kAnalyzer2, kAxis2Xml, u"<members>"_s,
                u"<members>\n<member><hostName>127.0.0.1</hostName><port>4000</port></member>"_s,
                u"import.member.loopback"_s, u"127\\.0\\.0\\.1</hostName>"_s);
         addRow("clustering off", kAnalyzer2, kAxis2Xml, u"enable=\"true\""_s, u"enable=\"false\""_s,
@@ -190,8 +190,8 @@ private slots:
                u"import.clustering.scheme"_s);
         addRow("database", kAnalyzer2, kMasterDatasources, u"/regdb<"_s, u"/regdb2<"_s,
                u"import.database"_s);
-        addRow("own database of another", kAnalyzer2, kMasterDatasources, u"/dasanalyzer2<"_s,
-               u"/dasanalyzer1<"_s, u"node.database.shared"_s);
+        addRow("local database of another node", kAnalyzer2, kMasterDatasources,
+               u"/dasanalyzer2<"_s, u"/dasanalyzer1<"_s, u"node.database.shared"_s);
         addRow("MySQL host", kAnalyzer2, kMasterDatasources, u"192\\.0\\.2\\.53:3306/userdb"_s,
                u"192.0.2.54:3306/userdb"_s, u"import.mysql.host"_s);
         addRow("MySQL port", kAnalyzer2, kMetricsDatasources, u":3306/"_s, u":3307/"_s,
@@ -212,31 +212,31 @@ private slots:
                u"<username svns:secretAlias=\"a\">x"_s, u"import.vault"_s);
         addRow("driver class", kAnalyzer2, kMetricsDatasources, u"com\\.mysql\\.jdbc\\.Driver"_s,
                u"com.mysql.cj.jdbc.Driver"_s, u"import.mysql.driver"_s);
-        addRow("H2", kAnalyzer2, kMetricsDatasources,
+        addRow("H2 for the metrics", kAnalyzer2, kMetricsDatasources,
                u"jdbc:mysql://192\\.0\\.2\\.53:3306/metrics"_s, u"jdbc:h2:repository/database/M"_s,
                u"import.database.own-file"_s);
-        addRow("H2 for all", kAnalyzer2, kMasterDatasources,
+        addRow("H2 for the shared user database", kAnalyzer2, kMasterDatasources,
                u"jdbc:mysql://192\\.0\\.2\\.53:3306/userdb"_s, u"jdbc:h2:repository/database/U"_s,
                u"import.database.embedded"_s);
         addRow("datasource missing", kAnalyzer2, kUserMgtXml, u"jdbc/WSO2_DAS_UM"_s,
                u"jdbc/Nothing"_s, u"import.datasource.missing"_s);
-        addRow("users of its own", kAnalyzer2, kUserMgtXml, u"jdbc/WSO2_DAS_UM"_s,
+        addRow("users in the local database", kAnalyzer2, kUserMgtXml, u"jdbc/WSO2_DAS_UM"_s,
                u"jdbc/WSO2CarbonDB"_s, u"import.database.local"_s);
         addRow("mount missing", kAnalyzer2, kRegistryXml,
                u"(?s)<mount path=\"/_system/config\"[^>]*>\\s*<instanceId>gov.*?</mount>"_s,
                u"<!-- -->"_s, u"import.mount.missing"_s, u"<wso2registry>"_s);
         addRow("mount elsewhere", kAnalyzer2, kRegistryXml, u"<targetPath>/_system/config<"_s,
                u"<targetPath>/_system/das<"_s, u"import.mount.target"_s);
-        addRow("mount of no instance", kAnalyzer2, kRegistryXml,
+        addRow("mount of an unknown instance", kAnalyzer2, kRegistryXml,
                u"(<mount path=\"/_system/config\"[^>]*>\\s*)<instanceId>gov<"_s,
                u"<mount path=\"/_system/config\" overwrite=\"true\">\n<instanceId>registry<"_s,
                u"import.mount.broken"_s, u"<instanceId>registry<"_s);
         addRow("datasource twice", kAnalyzer2, kMasterDatasources, u"</datasources>"_s,
                u"<datasource><name>WSO2_DAS_UM</name></datasource></datasources>"_s,
                u"import.datasource.twice"_s);
-        addRow("blank behind the name of a datasource", kAnalyzer2, kUserMgtXml,
-               u"jdbc/WSO2_DAS_UM"_s, u"jdbc/WSO2_DAS_UM "_s, u"import.datasource.missing"_s);
-        addRow("user store in an element of another spelling", kAnalyzer2, kUserMgtXml,
+        addRow("space after the datasource name", kAnalyzer2, kUserMgtXml, u"jdbc/WSO2_DAS_UM"_s,
+               u"jdbc/WSO2_DAS_UM "_s, u"import.datasource.missing"_s);
+        addRow("misspelled dataSource property", kAnalyzer2, kUserMgtXml,
                u"<Property name=\"dataSource\">"_s, u"<Property name=\"datasource\">"_s,
                u"import.datasource.unnamed"_s, u"<Configuration>"_s);
         addRow("second host name", kAnalyzer2, kCarbonXml, u"</Server>"_s,
@@ -244,7 +244,7 @@ private slots:
         addRow("Spark master of another version", kAnalyzer2, kSparkDefaults,
                u"(?m)^carbon\\.spark\\.master\\s+local"_s, u"carbon.spark.master carbon"_s,
                u"import.spark.master"_s, u"carbon\\.spark\\.master carbon"_s);
-        addRow("no blank behind the count", kAnalyzer2, kSparkDefaults,
+        addRow("no space between Spark key and value", kAnalyzer2, kSparkDefaults,
                u"(?m)^carbon\\.spark\\.master\\.count\\s+2"_s,
                u"carbon.spark.master.count 2\ncarbon.spark.master.count2"_s,
                u"import.spark.blank"_s, u"carbon\\.spark\\.master\\.count2"_s);
@@ -263,8 +263,9 @@ private slots:
                u"import.sync.url"_s);
         addRow("other Subversion user", kAnalyzer2, kCarbonXml, u"<SvnUser>das<"_s,
                u"<SvnUser>jo<"_s, u"import.sync.user"_s);
-        addRow("tenant's folder", kAnalyzer2, kCarbonXml, u"<SvnUrlAppendTenantId>true"_s,
-               u"<SvnUrlAppendTenantId>false"_s, u"import.sync.tenant"_s);
+        addRow("tenant ID not appended to the SVN URL", kAnalyzer2, kCarbonXml,
+               u"<SvnUrlAppendTenantId>true"_s, u"<SvnUrlAppendTenantId>false"_s,
+               u"import.sync.tenant"_s);
         addRow("no host name", kAnalyzer2, kCarbonXml, u"<HostName>[^<]*</HostName>"_s,
                u"<!-- -->"_s, u"node.host-name.missing"_s, u"<Server "_s);
         addRow("offset is no number", kAnalyzer2, kCarbonXml, u"<Offset>0"_s, u"<Offset>a"_s,
@@ -317,8 +318,8 @@ private slots:
         QStringList newIssues = issueText(errorsAndWarnings);
         for (const QString &baselineIssue : baselineIssues)
             newIssues.removeOne(baselineIssue);
-        // A misspelled XML element causes a second issue, because the node then differs from the
-        // other analyzer. Ignore that issue.
+        // The test row that misspells "dataSource" causes a second issue, because the edited node
+        // then differs from the other analyzer. Ignore that issue.
         newIssues.removeIf(
             [](const QString &texts) { return texts.contains("datasource is set"_L1); });
         QVERIFY2(newIssues.size() == 1, qPrintable(newIssues.join(u'\n')));
@@ -491,7 +492,7 @@ private slots:
             QVERIFY2(issue.severity != Severity::Error, qPrintable(issueText(issue)));
     }
 
-    void duplicate_element_is_resolved_as_the_product_resolves_it()
+    void duplicate_xml_element_is_read_the_way_the_server_reads_it()
     {
         InMemoryHomes homes(sevenNodePlan());
         homes.edit(kAnalyzer2, kAxis2Xml, u"<parameter name=\"domain\">"_s,
@@ -556,8 +557,9 @@ private slots:
         QCOMPARE(issueIds.filter(u" nodes/3"_s), QStringList{u"import.home.stock nodes/3"_s});
     }
 
-    /// WSO2's guide for seven nodes lists only five members, does not switch the record stores,
-    /// leaves HA mode off, and repeats the port in the cacheId.
+    /// WSO2's guide for seven nodes contains mistakes that an import must report: an incomplete
+    /// member list, unchanged record stores, disabled high availability, and a duplicated port in
+    /// the <cacheId> of registry.xml.
     void mistakes_in_the_seven_node_guide_are_reported()
     {
         InMemoryHomes homes(sevenNodePlan());
@@ -581,8 +583,9 @@ private slots:
         QCOMPARE(imported->plan.pattern, Pattern::FullyDistributed);
     }
 
-    /// WSO2's guide for two nodes enables HA mode without disabling the single mode, puts localhost
-    /// into the cacheId, and omits the space between the key and value of the Spark link.
+    /// WSO2's guide for two nodes contains mistakes that an import must report: single-node mode
+    /// stays enabled, the <cacheId> in registry.xml names localhost, and no space separates
+    /// carbon.das.symbolic.link from its value.
     void mistakes_in_the_two_node_guide_are_reported()
     {
         const QString conf = u"wso2/analytics/conf/"_s;
@@ -613,13 +616,13 @@ private slots:
         QTest::addColumn<QStringList>("ids");
         QTest::newRow("own folder") << QStringList{u"/srv/receiver1"_s, u"/srv/indexer 1"_s}
                                     << QStringList{u"receiver1"_s, u"indexer-1"_s};
-        QTest::newRow("folder above") << QStringList{u"/a/wso2das-3.0.0"_s, u"/b/wso2das-3.0.0"_s}
-                                      << QStringList{u"a"_s, u"b"_s};
-        QTest::newRow("none tells them apart")
+        QTest::newRow("parent folder") << QStringList{u"/a/wso2das-3.0.0"_s, u"/b/wso2das-3.0.0"_s}
+                                       << QStringList{u"a"_s, u"b"_s};
+        QTest::newRow("no folder name is unique")
             << QStringList{u"/a/x/das"_s, u"/b/x/DAS"_s, u"/a/y/das"_s}
             << QStringList{u"node1"_s, u"node2"_s, u"node3"_s};
-        QTest::newRow("single") << QStringList{u"/srv/one/wso2das-3.0.0"_s}
-                                << QStringList{u"one"_s};
+        QTest::newRow("single node")
+            << QStringList{u"/srv/one/wso2das-3.0.0"_s} << QStringList{u"one"_s};
     }
 
     void node_ids_come_from_the_folder_names()

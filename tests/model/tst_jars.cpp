@@ -62,7 +62,7 @@ private slots:
         QTest::newRow("WSO2's SVNKit")
             << u"svnkit-all-1.8.7.wso2v1.jar"_s << osgiManifest("svnkit-all", "1.8.7.wso2v1")
             << JarKind::SvnKit << u"1.8.7"_s << true;
-        QTest::newRow("the SVNKit that is public")
+        QTest::newRow("public SVNKit")
             << u"svnkit-1.8.9.jar"_s << kPlainManifest << JarKind::SvnKit << u"1.8.9"_s << false;
         QTest::newRow("Trilead") << u"trilead-ssh2-1.0.0-build217.jar"_s << kPlainManifest
                                  << JarKind::Trilead << u"1.0.0"_s << false;
@@ -113,8 +113,8 @@ private slots:
         QCOMPARE(pathsInTestFolder, (QStringList{mavenJar, olderJar, jarBesidePack, svnKitJarPath,
                                                  trileadSshJarPath}));
 
-        // Validation reports the jars that the plan lacks. The automatic fix of each such issue
-        // must add the jars that were found above to the plan.
+        // For each kind of jar that the plan lacks, validation offers an automatic fix. Applying
+        // the fixes must add the discovered jar files to the plan.
         ClusterPlan plan = samplePlan(Pattern::Custom, u"wso2das-3.0.0"_s);
         const auto applyFix = [&](const QString &rule) {
             for (const Issue &issue : validateWithJars(plan, jars)) {

@@ -23,7 +23,7 @@ private slots:
         QTest::newRow("case of the host")
             << u"Das"_s << u"DB.example.com"_s << 3307 << u"mysql://Das@db.example.com:3307"_s;
         QTest::newRow("IPv6") << u"das"_s << u"::1"_s << 3306 << u"mysql://das@[::1]:3306"_s;
-        QTest::newRow("a user like a host")
+        QTest::newRow("user name with @ and :")
             << u"a@b:1"_s << u"c"_s << 3306 << u"mysql://a%40b%3A1@c:3306"_s;
         QTest::newRow("no user") << u""_s << u"c"_s << 3306 << QString();
         QTest::newRow("no host") << u"das"_s << u""_s << 3306 << QString();
@@ -72,12 +72,12 @@ private slots:
         QTest::addColumn<QString>("key");
         QTest::newRow("plain") << u"das"_s << u"http://svn.example.com/svn/das"_s
                                << u"svn das http://svn.example.com/svn/das"_s;
-        QTest::newRow("the same repository") << u"das"_s << u"HTTP://SVN.example.com/svn/./das/"_s
-                                             << u"svn das http://svn.example.com/svn/das"_s;
+        QTest::newRow("URL is normalized") << u"das"_s << u"HTTP://SVN.example.com/svn/./das/"_s
+                                           << u"svn das http://svn.example.com/svn/das"_s;
         QTest::newRow("port") << u"das"_s << u"svn://h:3691/r"_s << u"svn das svn://h:3691/r"_s;
-        QTest::newRow("an account in the URL")
+        QTest::newRow("credentials in the URL")
             << u"das"_s << u"http://x:s3cret@h/r"_s << u"svn das http://h/r"_s;
-        QTest::newRow("a user of two words")
+        QTest::newRow("user name with a space")
             << u"d as"_s << u"http://h/r"_s << u"svn d%20as http://h/r"_s;
         QTest::newRow("no user") << u""_s << u"http://h/r"_s << QString();
         QTest::newRow("no URL") << u"das"_s << u"h/r"_s << QString();

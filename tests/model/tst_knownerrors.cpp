@@ -473,7 +473,7 @@ class TestKnownErrors : public QObject {
     Q_OBJECT
 
 private slots:
-    void mistake_in_the_table_is_reported_with_file_and_line_data()
+    void invalid_known_errors_xml_is_reported_with_file_and_line_data()
     {
         QTest::addColumn<QByteArray>("row");
         QTest::addColumn<QString>("message");
@@ -490,7 +490,7 @@ private slots:
         QTest::newRow("broken XML") << "<error></warning>"_ba << QString();
     }
 
-    void mistake_in_the_table_is_reported_with_file_and_line()
+    void invalid_known_errors_xml_is_reported_with_file_and_line()
     {
         QFETCH(const QByteArray, row);
         QFETCH(const QString, message);
@@ -557,12 +557,12 @@ private slots:
         }
     }
 
-    void innermost_cause_is_quoted_data()
+    void error_text_includes_the_innermost_exception_data()
     {
         QTest::addColumn<QString>("message");
         QTest::addColumn<QByteArray>("more");
         QTest::addColumn<QString>("text");
-        QTest::newRow("none") << u"broken"_s << QByteArray("second line\n") << u"broken"_s;
+        QTest::newRow("no exception") << u"broken"_s << QByteArray("second line\n") << u"broken"_s;
         QTest::newRow("first exception")
             << u"broken"_s << QByteArray("a.b.NoLuckException: why\n\tat a.b.C.d(C.java:1)\n")
             << u"broken Caused by: NoLuckException: why"_s;
@@ -574,10 +574,10 @@ private slots:
         QTest::newRow("without a reason")
             << u"broken: null"_s << QByteArray("java.lang.NullPointerException\n")
             << u"broken: null Caused by: NullPointerException"_s;
-        QTest::newRow("said already")
+        QTest::newRow("cause is already in the message")
             << u"broken: why"_s << QByteArray("a.b.CException: why\n") << u"broken: why"_s;
         // In this message of Carbon kernel 4.5.1, the cause follows a very long description.
-        QTest::newRow("of the framework")
+        QTest::newRow("long message of the OSGi framework")
             << u"[SCR] Error while trying to bind reference Reference[name = configuration."
                "contextService.service, interface = org.wso2.carbon.utils.ConfigurationContext"
                "Service, policy = dynamic, cardinality = 0..1, target = null, bind = set"
@@ -590,7 +590,7 @@ private slots:
                "[name = configuration.contextService.service, interface = org.wso2.carbon."
                "utils.ConfigurationContextService,..."_s;
     }
-    void innermost_cause_is_quoted()
+    void error_text_includes_the_innermost_exception()
     {
         QFETCH(const QString, message);
         QFETCH(const QByteArray, more);
@@ -600,7 +600,7 @@ private slots:
             text);
     }
 
-    void low_level_events_match_only_errors_that_name_a_logger_class()
+    void error_texts_in_unrelated_info_and_warning_lines_are_ignored()
     {
         QCOMPARE(
             parseLogFacts(makeLogLine("INFO", "a.B", u"Address already in use"_s)).errors.size(),
@@ -661,18 +661,18 @@ private slots:
         QVERIFY(facts.errors[0].text().endsWith(u": b"_s));
     }
 
-    void using_password_hint_is_not_masked()
+    void mysql_text_using_password_yes_is_not_masked()
     {
         const QString text = u"Access denied for user 'a'@'b' (using password: YES)"_s;
         QCOMPARE(parseLogFacts(makeLogLine("ERROR", "a.B", text)).errors.at(0).text(), text);
     }
 
-    void passwords_are_not_quoted_data()
+    void passwords_are_masked_in_log_excerpts_data()
     {
         QTest::addColumn<QString>("text");
         QTest::newRow("option") << u"jdbc:mysql://h/d?user=u&password=s3cret&x=1"_s;
         QTest::newRow("URL") << u"Provided SVN URL is malformed: http://u:s3cret@h/r"_s;
-        QTest::newRow("at sign in it") << u"svn http://u:a@s3cret@h/r"_s;
+        QTest::newRow("at sign in the password") << u"svn http://u:a@s3cret@h/r"_s;
         QTest::newRow("property") << u"{password = s3cret, user = u}"_s;
         QTest::newRow("upper case") << u"PASSWORD:s3cret"_s;
         QTest::newRow("quoted") << u"\"password\": \"s3cret\""_s;
@@ -684,9 +684,10 @@ private slots:
         QTest::newRow("slash") << u"http://u:a/s3cret@h/r"_s;
         QTest::newRow("key") << u"secretKey=s3cret"_s;
         QTest::newRow("header") << u"Authorization: Basic s3cret"_s;
-        QTest::newRow("cut") << QString(185, u'x') + u"://u:s3cret-and-longer@h/r"_s;
+        QTest::newRow("password where the text is truncated")
+            << QString(185, u'x') + u"://u:s3cret-and-longer@h/r"_s;
     }
-    void passwords_are_not_quoted()
+    void passwords_are_masked_in_log_excerpts()
     {
         QFETCH(const QString, text);
         const LogFacts facts = parseLogFacts(makeLogLine("ERROR", "a.B", text));

@@ -11,8 +11,8 @@ namespace das {
 
 namespace {
 
-/// The folders of model/, from the lowest layer to the highest. A folder may include only itself
-/// and earlier folders. DAS_MODEL_FOLDERS gives the link order.
+/// The folders of model/, from the lowest layer to the highest. A source file may include headers
+/// only from its own folder and from earlier ones. CMake defines DAS_MODEL_FOLDERS.
 const QStringList kModelLayers =
     QStringLiteral(DAS_MODEL_FOLDERS " probe sandbox keyring").split(u' ');
 

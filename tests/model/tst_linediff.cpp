@@ -51,22 +51,25 @@ private slots:
     {
         QTest::addColumn<QByteArray>("before");
         QTest::addColumn<QByteArray>("after");
-        QByteArray numbers;
+        QByteArray numberedLines;
         for (int i = 0; i < 60; ++i)
-            numbers += QByteArray::number(i) + '\n';
-        QByteArray ordered;
+            numberedLines += QByteArray::number(i) + '\n';
+        QByteArray orderedLines;
         QByteArray shuffledLines;
-        // 4001 is prime, so `shuffledLines` also contains each number once.
+        // Multiplying modulo the prime 4001 permutes the numbers, so both texts have the same lines
+        // in a different order.
         for (int i = 0; i < 4001; ++i) {
-            ordered += QByteArray::number(i) + '\n';
+            orderedLines += QByteArray::number(i) + '\n';
             shuffledLines += QByteArray::number(i * 1234 % 4001) + '\n';
         }
-        QTest::newRow("thousands of lines elsewhere") << ordered << shuffledLines;
+        QTest::newRow("thousands of moved lines") << orderedLines << shuffledLines;
         QTest::newRow("two far hunks")
-            << numbers << QByteArray(numbers).replace("\n5\n", "\nfive\n").replace("\n50\n", "\n");
+            << numberedLines
+            << QByteArray(numberedLines).replace("\n5\n", "\nfive\n").replace("\n50\n", "\n");
         QTest::newRow("hunks that touch")
-            << numbers << QByteArray(numbers).replace("\n5\n", "\nx\n").replace("\n11\n", "\ny\n");
-        QTest::newRow("first and last line") << numbers << "new\n" + numbers + "end\n";
+            << numberedLines
+            << QByteArray(numberedLines).replace("\n5\n", "\nx\n").replace("\n11\n", "\ny\n");
+        QTest::newRow("first and last line") << numberedLines << "new\n" + numberedLines + "end\n";
         QTest::newRow("no final newline before") << QByteArray("a\nb") << QByteArray("a\nb\n");
         QTest::newRow("no final newline after") << QByteArray("a\nb\n") << QByteArray("a\nB");
         QTest::newRow("no final newline in both") << QByteArray("a\nb\nc") << QByteArray("A\nb\nc");
@@ -166,14 +169,14 @@ private slots:
         QTest::addColumn<QString>("masked");
         QTest::newRow("element") << u"<password>x y</password>"_s
                                  << u"<password>********</password>"_s;
-        QTest::newRow("attribute on it")
+        QTest::newRow("element with an attribute")
             << u"<password svns:secretAlias=\"a\">x</password>"_s
             << u"<password svns:secretAlias=\"a\">********</password>"_s;
         QTest::newRow("SvnPassword") << u"<SvnPassword>p&amp;&lt;q</SvnPassword>"_s
                                      << u"<SvnPassword>********</SvnPassword>"_s;
         QTest::newRow("in a comment")
             << u"<!-- <Password>x</Password> -->"_s << u"<!-- <Password>********</Password> -->"_s;
-        QTest::newRow("glued comment")
+        QTest::newRow("comment markers merged with the tags")
             << u"<!--password>x</password-->"_s << u"<!--password>********</password-->"_s;
         QTest::newRow("over two lines")
             << u"<password>x\ny</password>"_s << u"<password>********\n</password>"_s;
@@ -207,30 +210,29 @@ private slots:
         QTest::newRow("words in a comment")
             << u"<a/><!-- the old password was x -->\n<b>c</b>"_s
             << u"<a/><!-- the old password ******** -->\n<b>c</b>"_s;
-        QTest::newRow("comment that names none")
+        QTest::newRow("comment without a password value")
             << u"<!-- Private Key password-->"_s << u"<!-- Private Key password-->"_s;
         QTest::newRow("elements in a password element stay")
             << u"<Password>\n  <a>b</a>\n</Password>"_s << u"<Password>\n  <a>b</a>\n</Password>"_s;
         QTest::newRow("user name stays")
             << u"<username>root</username>"_s << u"<username>root</username>"_s;
         QTest::newRow("empty stays") << u"<password></password>"_s << u"<password></password>"_s;
-        QTest::newRow("key of Amazon")
+        QTest::newRow("AWS secret key")
             << u"<parameter name=\"secretKey\">x</parameter><parameter name=\"accessKey\">y"_s
             << u"<parameter name=\"secretKey\">********</parameter><parameter name=\"accessKey\">y"_s;
-        QTest::newRow("key of Hadoop") << u"<property>\nfs.s3a.secret.key = x"_s
-                                       << u"<property>\nfs.s3a.secret.key = ********"_s;
+        QTest::newRow("Hadoop secret key") << u"<property>\nfs.s3a.secret.key = x"_s
+                                           << u"<property>\nfs.s3a.secret.key = ********"_s;
         QTest::newRow("Spark, with a blank")
             << u"a 1\nspark.authenticate.secret  x y\nspark.ssl.keyPassword\tz"_s
             << u"a 1\nspark.authenticate.secret  ********\nspark.ssl.keyPassword\t********"_s;
         QTest::newRow("option of Java")
             << u"java -Djavax.net.ssl.keyStorePassword=x -Dcarbon.home=y \\"_s
             << u"java -Djavax.net.ssl.keyStorePassword=******** -Dcarbon.home=y \\"_s;
-        QTest::newRow("whatever the vault stores")
-            << u"Datasources.A.Configuration.Url=[x y]"_s
-            << u"Datasources.A.Configuration.Url=[********]"_s;
+        QTest::newRow("any Secure Vault value") << u"Datasources.A.Configuration.Url=[x y]"_s
+                                                << u"Datasources.A.Configuration.Url=[********]"_s;
         QTest::newRow("list stays")
             << u"loggers = [\"a\"]\nlayout=[%d] %m%n"_s << u"loggers = [\"a\"]\nlayout=[%d] %m%n"_s;
-        QTest::newRow("setting of passwords stays")
+        QTest::newRow("option about passwords stays")
             << u"<Property name=\"StoreSaltedPassword\">true</Property>"_s
             << u"<Property name=\"StoreSaltedPassword\">true</Property>"_s;
         QTest::newRow("two in a line")

@@ -75,7 +75,7 @@ private slots:
         QVERIFY(readFile(m_fixture->folder.filePath(u"outside/folder/file"_s)));
     }
 
-    void history_and_job_are_not_written_through_links_out_of_the_home()
+    void lock_stop_and_unlock_do_not_follow_links_out_of_the_home()
     {
         for (const QString &command : {u"lock"_s, u"stop"_s, u"unlock"_s}) {
             const test::ScriptRun run = m_fixture->run(

@@ -113,14 +113,14 @@ private slots:
         QTest::newRow("docker logs") << QByteArray() << QByteArray(" ");
         QTest::newRow("EI") << QByteArray() << QByteArray(" [EI-Analytics]  ");
         QTest::newRow("tenant") << QByteArray() << QByteArray(" admin@a.com[1] ");
-        QTest::newRow("with its time")
+        QTest::newRow("docker logs with timestamps")
             << QByteArray("2026-03-02T10:00:00.123456789Z ") << QByteArray("  ");
-        QTest::newRow("with a zone's time")
+        QTest::newRow("timestamp with a zone offset")
             << QByteArray("2026-03-02T10:00:00.123456789+05:30 ") << QByteArray("  ");
         QTest::newRow("compose") << QByteArray("das1-1   | ") << QByteArray("  ");
         QTest::newRow("compose in colour")
             << QByteArray("\x1b[36mdas1_1  |\x1b[0m ") << QByteArray("  ");
-        QTest::newRow("compose with its time")
+        QTest::newRow("compose with timestamps")
             << QByteArray("das1-1  | 2026-03-02T10:00:00.123456789Z ") << QByteArray("  ");
         QTest::newRow("kubectl --prefix --timestamps")
             << QByteArray("[pod/das-0/das] 2026-03-02T10:00:00.123456789Z ") << QByteArray("  ");
@@ -217,8 +217,8 @@ private slots:
         QTest::newRow("noise") << noise;
         QTest::newRow("NUL") << QByteArray(100'000, '\0');
         QTest::newRow("line breaks") << QByteArray(100'000, '\n');
-        QTest::newRow("returns") << QByteArray(100'000, '\r');
-        QTest::newRow("levels without end")
+        QTest::newRow("carriage returns") << QByteArray(100'000, '\r');
+        QTest::newRow("log level repeated endlessly")
             << "TID: [-1] [] [2016-09-21 11:15:25,984] " + QByteArray("INFO {").repeated(50'000);
         QTest::newRow("nothing") << QByteArray();
     }

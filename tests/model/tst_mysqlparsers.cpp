@@ -105,7 +105,7 @@ private slots:
         QTest::addColumn<QString>("database");
         QTest::addColumn<QString>("missing");
         const QString allPrivileges = requiredTablePrivileges().join(u',');
-        QTest::newRow("nothing but a login")
+        QTest::newRow("USAGE only")
             << QStringList{u"GRANT USAGE ON *.* TO `das`@`%`"_s} << u"regdb"_s << allPrivileges;
         QTest::newRow("everything") << QStringList{u"GRANT ALL PRIVILEGES ON *.* TO `r`@`%` WITH "
                                                    "GRANT OPTION"_s}
@@ -132,11 +132,11 @@ private slots:
         QTest::newRow("escaped wildcard, the name itself")
             << QStringList{u"GRANT ALL PRIVILEGES ON `das\\_1`.* TO `d`@`%`"_s} << u"das_1"_s
             << QString();
-        QTest::newRow("the most specific pattern counts alone")
+        QTest::newRow("only the most specific pattern counts")
             << QStringList{u"GRANT ALL PRIVILEGES ON `das%`.* TO `d`@`%`"_s,
                            u"GRANT SELECT ON `das\\_1`.* TO `d`@`%`"_s}
             << u"das_1"_s << u"INSERT,UPDATE,DELETE,CREATE,ALTER,INDEX,DROP,REFERENCES"_s;
-        QTest::newRow("those of a role are added")
+        QTest::newRow("privileges of a role are added")
             << QStringList{u"GRANT `app` TO `d`@`%`"_s, u"GRANT SELECT ON `regdb`.* TO `d`@`%`"_s,
                            u"GRANT ALL PRIVILEGES ON `reg%`.* TO `app`"_s}
             << u"regdb"_s << QString();
@@ -154,7 +154,7 @@ private slots:
             << QString();
         QTest::newRow("not ASCII") << QStringList{u"GRANT ALL PRIVILEGES ON `größe`.* TO `d`@`%`"_s}
                                    << u"größe"_s << QString();
-        QTest::newRow("taken away in part")
+        QTest::newRow("partial revoke")
             << QStringList{u"GRANT SELECT, INSERT, UPDATE, DELETE, CREATE, ALTER, INDEX, DROP, "
                            "REFERENCES ON *.* TO `d`@`%`"_s,
                            u"REVOKE INSERT, DROP ON `regdb`.* FROM `d`@`%`"_s}
@@ -198,10 +198,10 @@ private slots:
         QTest::newRow("nothing") << QString() << encryptIfOffered << false;
         QTest::newRow("other options") << u"autoReconnect=true"_s << encryptIfOffered << false;
         QTest::newRow("off") << u"a=b&useSSL=false"_s << neverEncrypt << false;
-        QTest::newRow("off counts before required")
+        QTest::newRow("useSSL=false overrides requireSSL")
             << u"useSSL=false&requireSSL=true"_s << neverEncrypt << false;
         QTest::newRow("on") << u"useSSL=true"_s << encryptIfOffered << true;
-        QTest::newRow("on, unchecked")
+        QTest::newRow("on, certificate not verified")
             << u"usessl=TRUE&verifyServerCertificate=false"_s << encryptIfOffered << false;
         QTest::newRow("required") << u"useSSL=true&requireSSL=true"_s << alwaysEncrypt << true;
         QTest::newRow("mode off") << u"sslMode=DISABLED&useSSL=true"_s << neverEncrypt << false;

@@ -59,7 +59,7 @@ class TestMysqlVerdicts : public QObject {
     Q_OBJECT
 
 private slots:
-    void character_sets_are_judged_by_version_and_product_data()
+    void character_set_check_depends_on_mysql_version_and_product_data()
     {
         QTest::addColumn<QString>("product");
         QTest::addColumn<Variables>("variables");
@@ -89,7 +89,7 @@ private slots:
         QTest::newRow("8 latin1, EI")
             << u"wso2ei-6.3.0"_s << kMySql8 << u"latin1"_s << kPassed << QString();
     }
-    void character_sets_are_judged_by_version_and_product()
+    void character_set_check_depends_on_mysql_version_and_product()
     {
         QFETCH(const QString, product);
         QFETCH(const Variables, variables);
@@ -237,7 +237,7 @@ private slots:
     {
         QTest::addColumn<qint64>("ahead");
         QTest::addColumn<QString>("words");
-        QTest::newRow("in step") << qint64(-30) << u"server settings are correct"_s;
+        QTest::newRow("synchronized") << qint64(-30) << u"server settings are correct"_s;
         QTest::newRow("ahead") << qint64(90) << u"90 s ahead of this computer's"_s;
         QTest::newRow("behind") << qint64(-90) << u"90 s behind this computer's"_s;
     }
@@ -262,8 +262,8 @@ private slots:
         QTest::addColumn<int>("advised");
         const QString das300 = u"wso2das-3.0.0"_s;
         const QString das310 = u"wso2das-3.1.0"_s;
-        // There are seven nodes with 50 connections per pool. The server has 12 open connections,
-        // including that of the connection test.
+        // The expected numbers assume seven nodes with 50 connections in each connection pool. The
+        // simulated server already has 12 open connections, one of which is DAS Setup's own.
         QTest::newRow("HBase") << das310 << EventStoreKind::HBase << 151 << kWarned << 1750 << 1800;
         QTest::newRow("MySQL") << das310 << EventStoreKind::Database << 151 << kWarned << 2100
                                << 2200;
@@ -316,13 +316,13 @@ private slots:
                                const QString &words = {}) {
             QTest::newRow(name) << greeting << tls << jar << options << status << words;
         };
-        addRow("5.7, told nothing, 5.1.38", u"5.7.44"_s, legacyTls, driver5138, {}, kWarned,
+        addRow("5.7, no TLS parameters, 5.1.38", u"5.7.44"_s, legacyTls, driver5138, {}, kWarned,
                u"since 8u291"_s);
-        addRow("5.7, told nothing, 5.1.46", u"5.7.44"_s, legacyTls, driver5146, {}, kWarned,
+        addRow("5.7, no TLS parameters, 5.1.46", u"5.7.44"_s, legacyTls, driver5146, {}, kWarned,
                u"since 8u291"_s);
-        addRow("5.7, told nothing, 5.1.49", u"5.7.44"_s, legacyTls, driver5149, {}, kPassed);
-        addRow("5.7, told nothing, 8", u"5.7.44"_s, legacyTls, driver8, {}, kPassed);
-        addRow("5.7, told nothing, no jar", u"5.7.44"_s, legacyTls, {}, {}, kWarned,
+        addRow("5.7, no TLS parameters, 5.1.49", u"5.7.44"_s, legacyTls, driver5149, {}, kPassed);
+        addRow("5.7, no TLS parameters, 8", u"5.7.44"_s, legacyTls, driver8, {}, kPassed);
+        addRow("5.7, no TLS parameters, no jar", u"5.7.44"_s, legacyTls, {}, {}, kWarned,
                u"Not every Connector/J can connect"_s);
         addRow("5.7, off, 5.1.38", u"5.7.44"_s, legacyTls, driver5138, tlsOff, kPassed);
         addRow("5.7, off, no jar", u"5.7.44"_s, legacyTls, {}, tlsOff, kPassed);
@@ -339,20 +339,20 @@ private slots:
                kPassed);
         addRow("9.7, off with the key, no jar", u"9.7.4"_s, modernTls, {}, tlsOffWithKeyRetrieval,
                kWarned, u"every"_s);
-        addRow("MariaDB 10, told nothing, 5.1.38", u"5.5.5-10.11.6-MariaDB"_s, modernTls,
+        addRow("MariaDB 10, no TLS parameters, 5.1.38", u"5.5.5-10.11.6-MariaDB"_s, modernTls,
                driver5138, {}, kPassed);
         addRow("MariaDB 10, on, 5.1.49", u"5.5.5-10.11.6-MariaDB"_s, modernTls, driver5149, tlsOn,
                kFailed, u"too old"_s);
-        addRow("MariaDB 10, on and told, 5.1.49", u"5.5.5-10.11.6-MariaDB"_s, modernTls, driver5149,
-               tlsOnWithProtocol, kPassed);
-        addRow("MariaDB 10, on and told, 5.1.38", u"5.5.5-10.11.6-MariaDB"_s, modernTls, driver5138,
-               tlsOnWithProtocol, kFailed, u"too old"_s);
-        addRow("MariaDB 11, told nothing, 5.1.38", u"11.8.9-MariaDB"_s, modernTls, driver5138, {},
-               kFailed, u"too old for MariaDB 11.8.9"_s);
+        addRow("MariaDB 10, TLS on with protocol, 5.1.49", u"5.5.5-10.11.6-MariaDB"_s, modernTls,
+               driver5149, tlsOnWithProtocol, kPassed);
+        addRow("MariaDB 10, TLS on with protocol, 5.1.38", u"5.5.5-10.11.6-MariaDB"_s, modernTls,
+               driver5138, tlsOnWithProtocol, kFailed, u"too old"_s);
+        addRow("MariaDB 11, no TLS parameters, 5.1.38", u"11.8.9-MariaDB"_s, modernTls, driver5138,
+               {}, kFailed, u"too old for MariaDB 11.8.9"_s);
         addRow("MariaDB 11, off, 5.1.38", u"11.8.9-MariaDB"_s, modernTls, driver5138, tlsOff,
                kPassed);
-        addRow("MariaDB 11, told nothing, 5.1.46", u"11.8.9-MariaDB"_s, modernTls, driver5146, {},
-               kPassed);
+        addRow("MariaDB 11, no TLS parameters, 5.1.46", u"11.8.9-MariaDB"_s, modernTls, driver5146,
+               {}, kPassed);
     }
     void driver_is_checked_against_the_server_version()
     {
@@ -389,23 +389,26 @@ private slots:
         const QString mariaDbClass = u"org.mariadb.jdbc.Driver"_s;
         const QString mariaDbParameters = u"permitMysqlScheme=true&useMysqlMetadata=true"_s;
         QTest::newRow("none") << QString() << QString() << QString() << u"has no driver class"_s;
-        QTest::newRow("the new one in an old jar")
+        QTest::newRow("Connector/J 8 class in a 5.1 jar")
             << u"com.mysql.cj.jdbc.Driver"_s << u"mysql-connector-java-5.1.49.jar"_s << QString()
             << u"does not contain the class"_s;
-        QTest::newRow("MySQL's in MariaDB's jar")
+        QTest::newRow("MySQL class in a MariaDB jar")
             << u"com.mysql.jdbc.Driver"_s << u"mariadb-java-client-2.7.12.jar"_s
             << mariaDbParameters << u"does not contain the class"_s;
-        QTest::newRow("MariaDB's without its options")
+        QTest::newRow("MariaDB driver without its URL parameters")
             << mariaDbClass << u"mariadb-java-client-3.5.11.jar"_s << u"useMysqlMetadata=true"_s
             << u"requires URL parameters"_s;
-        QTest::newRow("MariaDB's with them") << mariaDbClass << u"mariadb-java-client-3.5.11.jar"_s
-                                             << mariaDbParameters << QString();
-        QTest::newRow("an old one of MariaDB")
+        QTest::newRow("MariaDB driver with its URL parameters")
+            << mariaDbClass << u"mariadb-java-client-3.5.11.jar"_s << mariaDbParameters
+            << QString();
+        QTest::newRow("MariaDB driver 2.3 needs no parameters")
             << mariaDbClass << u"mariadb-java-client-2.3.0.jar"_s << QString() << QString();
-        QTest::newRow("one that never works") << mariaDbClass << u"mariadb-java-client-1.8.0.jar"_s
-                                              << mariaDbParameters << u"is not supported"_s;
-        QTest::newRow("one for Java 17") << mariaDbClass << u"mariadb-java-client-4.0.0.jar"_s
-                                         << mariaDbParameters << u"is not supported"_s;
+        QTest::newRow("MariaDB driver 1.8 is too old")
+            << mariaDbClass << u"mariadb-java-client-1.8.0.jar"_s << mariaDbParameters
+            << u"is not supported"_s;
+        QTest::newRow("MariaDB driver 4 is too new")
+            << mariaDbClass << u"mariadb-java-client-4.0.0.jar"_s << mariaDbParameters
+            << u"is not supported"_s;
     }
     void driver_jar_without_the_driver_class_fails()
     {

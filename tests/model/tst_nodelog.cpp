@@ -71,7 +71,7 @@ private slots:
         QVERIFY(m_folder->isValid());
     }
 
-    void log_lines_are_parsed_into_facts_data()
+    void node_state_is_extracted_from_log_lines_data()
     {
         using Member = LogFact LogFacts::*;
         QTest::addColumn<QByteArray>("log");
@@ -150,10 +150,10 @@ private slots:
                                             u"Sent [SynchronizeRepositoryRequest{tenantId=-1234, "
                                             "tenantDomain='carbon.super', messageId=0a-1b}]"_s)
                                 << &LogFacts::commit << u"0a-1b"_s;
-        QTest::newRow("another class says the same")
+        QTest::newRow("same message from another logger")
             << infoLine(u"a.Other"_s, u"Cluster domain: a.b"_s) << &LogFacts::domain << QString();
     }
-    void log_lines_are_parsed_into_facts()
+    void node_state_is_extracted_from_log_lines()
     {
         using Member = LogFact LogFacts::*;
         QFETCH(const QByteArray, log);
@@ -216,7 +216,7 @@ private slots:
         QCOMPARE(facts.awaitedTaskTypes.first().value, u"2"_s);
     }
 
-    void only_the_last_run_counts()
+    void only_the_log_since_the_last_server_start_counts()
     {
         const LogFacts facts =
             parseLogFacts(errorLine(u"before"_s) + startingLine() + errorLine(u"old"_s) +
@@ -228,7 +228,7 @@ private slots:
         QVERIFY(!facts.domain.isKnown());
     }
 
-    void facts_follow_a_growing_log()
+    void parsed_state_is_updated_as_the_log_grows()
     {
         NodeLog log;
         log.beginFile(u"a.log"_s);
@@ -248,9 +248,9 @@ private slots:
         QCOMPARE(log.facts().errors.size(), 1);
     }
 
-    /// NodeLog skips most events without decoding them. Decoding all events must give the same
-    /// facts.
-    void skipped_events_do_not_affect_the_facts()
+    /// For speed, NodeLog skips most log entries without decoding them. The information that it
+    /// extracts must be the same as when every entry is decoded.
+    void skipping_irrelevant_log_entries_does_not_change_the_result()
     {
         QDirIterator logs(test::testSourcesFolder() + u"/data/logs"_s, {u"*.log"_s}, QDir::Files,
                           QDirIterator::Subdirectories);
@@ -338,7 +338,7 @@ private slots:
         QVERIFY_OK(readLog({pathInFolder(u"one.log"_s)}));
     }
 
-    void facts_of_a_hostile_log_are_bounded()
+    void data_kept_from_a_hostile_log_is_limited_in_size()
     {
         QByteArray log;
         for (int i = 0; i < 20'000; ++i) {

@@ -80,7 +80,7 @@ private slots:
                  qPrintable(m_lastRun.output));
     }
 
-    void pack_is_unpacked_into_an_empty_folder_that_stays()
+    void existing_empty_folder_is_used_for_unpacking_and_kept_on_undo()
     {
         const QString options = createPack();
         m_fixture->home = m_fixture->folder.filePath(u"empty"_s);
@@ -171,7 +171,7 @@ private slots:
         QCOMPARE(test::firstDifference(test::snapshotTree(m_fixture->home), before), QString());
     }
 
-    void restart_restores_the_files_with_which_the_server_does_not_start()
+    void restart_restores_the_old_files_if_the_server_fails_with_the_new_ones()
     {
         m_fixture->addServerLauncher();
         const QString launcher = m_fixture->home + u"/bin/wso2server.sh"_s;

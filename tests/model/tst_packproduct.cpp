@@ -80,17 +80,20 @@ private slots:
                                const QString &configuration = u"repository/conf"_s) {
             QTest::newRow(name) << QByteArray(version) << configuration << part;
         };
-        addRow("first of the Stream Processor kind", "WSO2 Enterprise Integrator v6.4.0",
+        addRow("first EI based on Stream Processor", "WSO2 Enterprise Integrator v6.4.0",
                u"based on Stream Processor"_s);
-        addRow("a later one", "WSO2 Enterprise Integrator v6.10.0", u"based on Stream Processor"_s);
+        addRow("later EI based on Stream Processor", "WSO2 Enterprise Integrator v6.10.0",
+               u"based on Stream Processor"_s);
         addRow("Stream Processor", "WSO2 Stream Processor v4.4.0", u"the successor of"_s);
         addRow("unknown version of DAS", "WSO2 Data Analytics Server v2.9.9",
                u"this version of WSO2 Data Analytics Server v2.9.9 is not supported"_s);
         addRow("unknown version of EI", "WSO2 Enterprise Integrator v5.0.0",
                u"this version of WSO2 Enterprise Integrator v5.0.0 is not supported"_s);
-        addRow("API Manager Analytics of that kind", "WSO2 API Manager Analytics v2.6.0",
+        addRow("API Manager Analytics based on Stream Processor",
+               "WSO2 API Manager Analytics v2.6.0",
                u"from version 2.6 on, it is based on Stream Processor"_s);
-        addRow("Identity Server Analytics of that kind", "WSO2 Identity Server Analytics v5.7.0",
+        addRow("Identity Server Analytics based on Stream Processor",
+               "WSO2 Identity Server Analytics v5.7.0",
                u"from version 5.7 on, it is based on Stream Processor"_s);
         addRow("another product", "WSO2 API Manager v2.1.0",
                u"does not contain Data Analytics Server"_s);
@@ -116,40 +119,44 @@ private slots:
                  qPrintable(pack->errorMessage));
     }
 
-    /// WSO2 released packs whose version.txt still contains the placeholders of the build.
+    /// In some product packs, version.txt contains unexpanded build placeholders instead of a
+    /// version. The product must then be identified from other files.
     void pack_without_a_version_is_recognised_by_other_files_data()
     {
-        QTest::addColumn<QString>("packProductId"); // The product ID of the stand-in pack.
+        QTest::addColumn<QString>("packProductId"); // The product that the fake pack imitates.
         QTest::addColumn<QStringList>("files");
         QTest::addColumn<QString>("chosenProductId"); // The product ID that the user chose, if any.
         // The recognised product ID, or the IDs of the candidates.
         QTest::addColumn<QString>("expectedProductIds");
         const QString kernelVersionPrefix = u"bin/wso2carbon-version.txt=WSO2 Carbon Framework v"_s;
         const QString bundle = u"wso2/components/plugins/org.wso2.carbon.core_"_s;
-        QTest::newRow("kernel") << u"wso2ei-6.0.0"_s
-                                << QStringList{kernelVersionPrefix + u"4.4.14"_s} << QString()
-                                << u"wso2ei-6.0.0"_s;
-        QTest::newRow("bundle") << u"wso2ei-6.2.0"_s << QStringList{bundle + u"4.4.26.jar="_s}
-                                << QString() << u"wso2ei-6.2.0"_s;
-        QTest::newRow("name") << u"wso2das-3.1.0"_s << QStringList{kernelVersionPrefix + u"4.4.9"_s}
-                              << QString() << u"wso2das-3.1.0"_s;
-        QTest::newRow("sibling of one kernel")
+        QTest::newRow("by the kernel version file")
+            << u"wso2ei-6.0.0"_s << QStringList{kernelVersionPrefix + u"4.4.14"_s} << QString()
+            << u"wso2ei-6.0.0"_s;
+        QTest::newRow("by the version of an OSGi bundle")
+            << u"wso2ei-6.2.0"_s << QStringList{bundle + u"4.4.26.jar="_s} << QString()
+            << u"wso2ei-6.2.0"_s;
+        QTest::newRow("by product name and kernel version")
+            << u"wso2das-3.1.0"_s << QStringList{kernelVersionPrefix + u"4.4.9"_s} << QString()
+            << u"wso2das-3.1.0"_s;
+        QTest::newRow("kernel version shared with another product")
             << u"wso2is-analytics-5.5.0"_s << QStringList{kernelVersionPrefix + u"4.4.26"_s}
             << QString() << u"wso2is-analytics-5.5.0"_s;
         QTest::newRow("two releases, one profile")
             << u"wso2am-analytics-2.2.0"_s << QStringList{kernelVersionPrefix + u"4.4.32"_s}
             << QString() << u"wso2am-analytics-2.2.0"_s;
-        QTest::newRow("two of one kernel")
+        QTest::newRow("two releases with the same kernel version")
             << u"wso2ei-6.1.1"_s << QStringList{kernelVersionPrefix + u"4.4.16"_s} << QString()
             << u"wso2ei-6.1.0 wso2ei-6.1.1"_s;
-        QTest::newRow("told") << u"wso2ei-6.1.1"_s << QStringList{kernelVersionPrefix + u"4.4.16"_s}
-                              << u"wso2ei-6.1.0"_s << u"wso2ei-6.1.0"_s;
-        QTest::newRow("told what it is not")
+        QTest::newRow("user's choice resolves the ambiguity")
+            << u"wso2ei-6.1.1"_s << QStringList{kernelVersionPrefix + u"4.4.16"_s}
+            << u"wso2ei-6.1.0"_s << u"wso2ei-6.1.0"_s;
+        QTest::newRow("user's choice contradicts the kernel version")
             << u"wso2ei-6.1.1"_s << QStringList{kernelVersionPrefix + u"4.4.14"_s}
             << u"wso2ei-6.1.0"_s << u"wso2ei-6.0.0"_s;
-        QTest::newRow("folder") << u"wso2ei-6.1.1"_s
-                                << QStringList{kernelVersionPrefix + u"4.4.16"_s, u"named"_s}
-                                << QString() << u"wso2ei-6.1.1"_s;
+        QTest::newRow("folder name resolves the ambiguity")
+            << u"wso2ei-6.1.1"_s << QStringList{kernelVersionPrefix + u"4.4.16"_s, u"named"_s}
+            << QString() << u"wso2ei-6.1.1"_s;
         QTest::newRow("no kernel") << u"wso2das-3.0.0"_s << QStringList() << QString()
                                    << u"wso2das-3.0.0 wso2das-3.0.1 wso2das-3.1.0 wso2das-3.2.0"_s;
         QTest::newRow("unknown kernel")

@@ -214,7 +214,8 @@ void TestPackRules::configured_files_are_detected()
         if (!edited.isEmpty())
             detectedFiles.insert(file.path.mid(profile.configuration.size() + 1));
     }
-    // MySQL is the event store here, so analytics-config.xml stays as it is.
+    // analytics-config.xml is not listed, because a plan that stores its events in MySQL does not
+    // change that file.
     const QSet<QString> expected{u"axis2/axis2.xml"_s,
                                  u"carbon.xml"_s,
                                  u"registry.xml"_s,
@@ -239,10 +240,11 @@ void TestPackRules::copies_of_datasource_files_are_found_data()
     QTest::newRow("copy that is read first")
         << u"a-datasources.xml"_s << QByteArray()
         << Copies{{u"a-datasources.xml"_s, {u"WSO2_CARBON_DB"_s}}};
-    QTest::newRow("renamed well") << u"master-datasources.xml.bak"_s << QByteArray() << Copies{};
+    QTest::newRow("backup with a suffix that the server ignores")
+        << u"master-datasources.xml.bak"_s << QByteArray() << Copies{};
     QTest::newRow("no XML") << u"x-datasources.xml"_s << QByteArray("<a")
                             << Copies{{u"x-datasources.xml"_s, {}}};
-    QTest::newRow("one's own data source")
+    QTest::newRow("custom datasource")
         << u"own-datasources.xml"_s
         << QByteArray("<datasources-configuration><datasources><datasource><name>OWN</name>"
                       "</datasource></datasources></datasources-configuration>")
@@ -351,7 +353,7 @@ void TestPackRules::each_trace_of_earlier_use_gives_an_issue_data()
         return *packs.homes.insert(plan.nodes[node].home, inspectionWithoutIssues());
     };
 
-    addRow("good packs", {}, {},
+    addRow("no issues", {}, {},
            [addHomeInspection](ClusterPlan &plan, PackInspectionResults &packs) {
                addHomeInspection(plan, packs, 0);
            });
@@ -367,8 +369,8 @@ void TestPackRules::each_trace_of_earlier_use_gives_an_issue_data()
            u"repository/conf/a.xml is missing"_s, [](ClusterPlan &, PackInspectionResults &packs) {
                packs.source->missingFiles = {kConfigurationFolder + u"a.xml"_s};
            });
-    addRow("home is no pack", {u"warning pack.home nodes/1/home"_s}, u"intake2"_s,
-           [addHomeInspection](ClusterPlan &plan, PackInspectionResults &packs) {
+    addRow("installation folder without a product", {u"warning pack.home nodes/1/home"_s},
+           u"intake2"_s, [addHomeInspection](ClusterPlan &plan, PackInspectionResults &packs) {
                addHomeInspection(plan, packs, 1).problem = u"empty"_s;
            });
     addRow("home of another version", {u"warning pack.home nodes/1/home"_s}, u"WSO2 DAS 3.1.0"_s,
@@ -395,8 +397,7 @@ void TestPackRules::each_trace_of_earlier_use_gives_an_issue_data()
     addRow("server runs in a home", {u"warning pack.pid nodes/2/home"_s},
            u"The installation folder of evaluation1 has a running server: process 7"_s,
            [addHomeInspection](ClusterPlan &plan, PackInspectionResults &packs) {
-               addHomeInspection(plan, packs, 1).processId =
-                   6; // A server that has exited causes no issue.
+               addHomeInspection(plan, packs, 1).processId = 6; // A stale PID file causes no issue.
                PackInspectionResult &running = addHomeInspection(plan, packs, 2);
                running.processId = 7;
                running.isRunning = true;
@@ -410,7 +411,7 @@ void TestPackRules::each_trace_of_earlier_use_gives_an_issue_data()
                addHomeInspection(plan, packs, 0).mailSenderAndHost =
                    u"das@a.example, smtp.a.example"_s;
                addHomeInspection(plan, packs, 1);
-               addHomeInspection(plan, packs, 2); // This node is not a receiver.
+               addHomeInspection(plan, packs, 2); // Only receivers are compared.
            });
     addRow("default password in configured folders", {u"hint pack.administrator nodes/0/home"_s},
            u"admin, on intake1, evaluation1"_s,
@@ -427,7 +428,7 @@ void TestPackRules::each_trace_of_earlier_use_gives_an_issue_data()
            u"default administrator"_s, [](ClusterPlan &, PackInspectionResults &packs) {
                packs.source->hasDefaultAdminPassword = true;
            });
-    addRow("key store as it came",
+    addRow("default keystore",
            {u"warning pack.key nodes/1/home"_s, u"hint pack.key-password nodes/2/home"_s},
            u"intake2"_s, [addHomeInspection](ClusterPlan &plan, PackInspectionResults &packs) {
                const QDateTime futureExpiry = QDateTime::currentDateTimeUtc().addYears(1);
@@ -450,7 +451,7 @@ void TestPackRules::each_trace_of_earlier_use_gives_an_issue_data()
                    ServerCertificate{.expiryTime = QDateTime::currentDateTimeUtc().addYears(1),
                                      .hasRsaKey = false};
            });
-    addRow("certificates that end",
+    addRow("expiring certificates",
            {u"warning pack.certificate nodes/1/home"_s, u"warning pack.certificate nodes/2/home"_s},
            u"(on intake2)"_s, [addHomeInspection](ClusterPlan &plan, PackInspectionResults &packs) {
                const QDateTime now = QDateTime::currentDateTimeUtc();
@@ -471,12 +472,12 @@ void TestPackRules::each_trace_of_earlier_use_gives_an_issue_data()
                    pack.inspect(kProductId).databasesWithoutInsertSql;
                QCOMPARE(packs.source->databasesWithoutInsertSql, {u"mysql"_s});
            });
-    addRow("a scheme that only the nodes have", {u"warning pack.membership source"_s},
+    addRow("existing membership scheme is not in the pack", {u"warning pack.membership source"_s},
            u"membership"_s, [](ClusterPlan &plan, PackInspectionResults &) {
                plan.cluster.membership = Membership::KeepExisting;
            });
-    addRow("a member that only counts", {u"hint pack.quorum cluster/domain"_s}, u"quorum"_s,
-           [addHomeInspection](ClusterPlan &plan, PackInspectionResults &packs) {
+    addRow("member that only serves the quorum", {u"hint pack.quorum cluster/domain"_s},
+           u"quorum"_s, [addHomeInspection](ClusterPlan &plan, PackInspectionResults &packs) {
                plan = test::samplePlanWithGuidePaths(Pattern::MinimumHa, plan.product);
                addHomeInspection(plan, packs, 0).isQuorumEnabled = true;
            });
@@ -535,7 +536,7 @@ void TestPackRules::each_trace_of_earlier_use_gives_an_issue_data()
            [addHomeInspection](ClusterPlan &plan, PackInspectionResults &packs) {
                addHomeInspection(plan, packs, 3).driverJarByDatabaseType.clear();
            });
-    addRow("no driver in several homes is told once",
+    addRow("driver missing on several nodes is reported once",
            {u"warning pack.driver connections/main/driverJar"_s},
            u"The installation folders of intake1, evaluation2 have no MySQL driver"_s,
            [addHomeInspection](ClusterPlan &plan, PackInspectionResults &packs) {

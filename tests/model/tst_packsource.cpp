@@ -37,11 +37,11 @@ void makeZip(const QString &path, const QString &lines)
         "    i.external_attr = (kind | mode) << 16\n"
         "    return i\n"
         "with zipfile.ZipFile(sys.argv[1], 'w', zipfile.ZIP_DEFLATED) as z:\n"_s;
-    QString indented = lines;
-    indented.replace(u'\n', u"\n    "_s);
+    QString indentedStatements = lines;
+    indentedStatements.replace(u'\n', u"\n    "_s);
     QProcess python;
     python.start(u"python3"_s,
-                 {u"-W"_s, u"ignore"_s, u"-c"_s, program + u"    "_s + indented, path});
+                 {u"-W"_s, u"ignore"_s, u"-c"_s, program + u"    "_s + indentedStatements, path});
     QVERIFY(python.waitForFinished());
     QVERIFY2(python.exitCode() == 0, python.readAllStandardError().constData());
 }
@@ -54,7 +54,7 @@ class TestPackSource : public QObject {
     Q_OBJECT
 
 private slots:
-    void folder_gives_bytes_and_mode()
+    void file_content_and_permissions_are_read_from_a_folder()
     {
         const QTemporaryDir folder;
         createFile(folder.filePath(kVersionFile), "version\r\n");
@@ -150,7 +150,7 @@ private slots:
         QVERIFY_ERROR((*pack)->read(u"bin"_s), u"is not a regular file"_s);
     }
 
-    void zip_gives_bytes_and_mode()
+    void file_content_and_permissions_are_read_from_a_zip()
     {
         const QTemporaryDir folder;
         const QString path = folder.filePath(u"pack.zip"_s);
@@ -191,8 +191,8 @@ private slots:
     void zip_with_names_outside_its_folder_is_refused_data()
     {
         QTest::addColumn<QString>("name");
-        QTest::newRow("climbs out") << u"pack/../../etc/passwd"_s;
-        QTest::newRow("climbs out at once") << u"../x"_s;
+        QTest::newRow("parent folder after the top folder") << u"pack/../../etc/passwd"_s;
+        QTest::newRow("parent folder at the start") << u"../x"_s;
         QTest::newRow("absolute") << u"/etc/passwd"_s;
         QTest::newRow("backslash") << u"pack\\\\..\\\\x"_s;
         QTest::newRow("drive") << u"C:/x"_s;

@@ -77,13 +77,14 @@ private slots:
                "2 node2: b is set, but is missing on node1");
         addRow("order, comments and spaces", xml, "<a><p name='b'>1</p><p name='c'>2</p></a>",
                "<a><!-- x --><p name='c'> 2</p>\r\n<p name='b'>1</p></a>", "");
-        addRow("own names", xml, "<a b='https://node1.example.com/x' c='192.0.2.217'/>",
+        addRow("each node's own name and address", xml,
+               "<a b='https://node1.example.com/x' c='192.0.2.217'/>",
                "<a b='https://node2.example.com/x' c='0.0.0.0'/>", "");
         addRow("malformed file", xml, "<a/>", "<a>", "");
         const QString properties = kConfFolder + u"log4j.properties"_s;
         addRow("property", properties, "# a\nlog.a=INFO", "log.a = DEBUG",
                R"(1 node2: log.a is "DEBUG", but "INFO" on node1)");
-        addRow("noted password", properties, "a.b=1", "a.b=1\nQq",
+        addRow("stray password in a properties file", properties, "a.b=1", "a.b=1\nQq",
                "2 node2: a setting differs from that of node1");
         addRow("portal", u"repository/deployment/server/jaggeryapps/portal/configs/designer.json"_s,
                R"({"a": {"b": 1}})", R"({"a": {"b": 2}})",
@@ -104,7 +105,7 @@ private slots:
         QCOMPARE(reportedDifferences(homes), expected);
     }
 
-    void pool_of_the_local_registry_is_compared()
+    void connection_pool_settings_of_the_local_registry_are_compared()
     {
         InMemoryHomes homes(makePlan(Pattern::MinimumHa));
         const QString path = kConfFolder + u"datasources/master-datasources.xml"_s;
@@ -114,7 +115,7 @@ private slots:
                  uR"(node2: maxActive is "80", but "50" on node1)"_s);
     }
 
-    void only_nodes_of_one_role_are_compared()
+    void only_nodes_with_the_same_role_are_compared()
     {
         InMemoryHomes homes(makePlan(Pattern::FullyDistributed), u"seven"_s);
         homes.edited[0]->files.insert(kConfFolder + u"own.xml"_s, "<a/>");

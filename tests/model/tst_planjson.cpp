@@ -183,23 +183,23 @@ void TestPlanJson::invalid_version_2_content_is_refused_data()
     };
     addRow("no connection", "\"main\": {", "\"main\": {}, \"rest\": {",
            u"connections/main/type: is missing"_s);
-    addRow("other server", "\"type\": \"mysql\"", "\"type\": \"db2\"",
+    addRow("unsupported database type", "\"type\": \"mysql\"", "\"type\": \"db2\"",
            u"9: connections/main/type: \"db2\" is not valid; use \"mysql\""_s);
     addRow("port as text", "3306", "\"3306\"",
            u"11: connections/main/port: must be a whole number"_s);
     addRow("database as text", "\"local\": {", "\"local\": \"x\", \"rest\": {",
            u"databases/local: must be a JSON object: {...}"_s);
-    addRow("other file database", "\"name\": \"userdb\"", "\"type\": \"derby\"",
+    addRow("unsupported embedded database", "\"name\": \"userdb\"", "\"type\": \"derby\"",
            u"21: databases/users/type: \"derby\" is not valid; use \"h2\""_s);
     addRow("external master", "\"masterCount\"", "\"master\": \"http://x\", \"masterCount\"",
            u"spark/master: \"http://x\" is not valid; use \"spark://host:port\""_s);
     addRow("relative znode", "\"/hbase\"", "\"\"",
            u"eventStore/znodeParent: \"\" is not valid; use \"/hbase\""_s);
-    addRow("other connection", "\"connection\": \"main\"", "\"connection\": \"x\"",
+    addRow("unknown connection", "\"connection\": \"main\"", "\"connection\": \"x\"",
            u"20: databases/users/connection: \"x\" is not valid; use main"_s);
     addRow("password", "\"name\": \"userdb\"", "\"password\": \"s3cret\"",
            u"21: databases/users/password: a plan cannot contain a password"_s);
-    addRow("scheme", "\"domain\":", "\"membership\": \"aws\", \"domain\":",
+    addRow("unknown membership scheme", "\"domain\":", "\"membership\": \"aws\", \"domain\":",
            u"cluster/membership: \"aws\" is not valid; use \"wka\" or \"keep\""_s);
 }
 
@@ -252,7 +252,7 @@ void TestPlanJson::invalid_plan_is_refused_with_its_line_data()
     addRow("empty file", "", u"1: not valid JSON: "_s);
     addRow("comma missing", sampleJsonWith("\"version\": 1,", "\"version\": 1"),
            u"4: not valid JSON: "_s);
-    addRow("something behind the end", sampleJson() + "\n{}",
+    addRow("text after the end", sampleJson() + "\n{}",
            u"not valid JSON: "_s.prepend(QString::number(sampleJson().count('\n') + 2) + u": "_s));
     addRow("NUL byte", QByteArray("{\n\0}", 4), u"2: not valid JSON: it contains a NUL byte"_s);
     addRow("not UTF-8", sampleJsonWith("192.0.2.53", "\xff"), u"8: not valid JSON: "_s);
@@ -262,7 +262,8 @@ void TestPlanJson::invalid_plan_is_refused_with_its_line_data()
            u"1: not valid JSON: it contains a NUL byte"_s);
     addRow("too large a number", sampleJsonWith("3306", "1e999"),
            u"9: not valid JSON: Number too big"_s);
-    addRow("many zeros behind the point", sampleJsonWith("3306", "0." + QByteArray(800, '0')),
+    addRow("many zeros after the decimal point",
+           sampleJsonWith("3306", "0." + QByteArray(800, '0')),
            u"9: mysql/port: must be a whole number"_s);
     addRow("number with an exponent", sampleJsonWith("3306", "3306e0"),
            u"9: mysql/port: must be a whole number"_s);
@@ -270,11 +271,11 @@ void TestPlanJson::invalid_plan_is_refused_with_its_line_data()
     addRow("infinity", sampleJsonWith("3306", "-Infinity"), u"9: not valid JSON: "_s);
     addRow("beyond 64 bits", sampleJsonWith("3306", "99999999999999999999"),
            u"9: mysql/port: must be a whole number"_s);
-    addRow("half a pair", sampleJsonWith("192.0.2.53", "\\ud800"), u"8: not valid JSON: "_s);
-    addRow("half a pair in UTF-8", sampleJsonWith("192.0.2.53", "\xed\xa0\x80"),
+    addRow("lone surrogate", sampleJsonWith("192.0.2.53", "\\ud800"), u"8: not valid JSON: "_s);
+    addRow("lone surrogate in UTF-8", sampleJsonWith("192.0.2.53", "\xed\xa0\x80"),
            u"8: not valid JSON: "_s);
     addRow("comment", "// a plan\n" + sampleJson(), u"1: not valid JSON: "_s);
-    addRow("comma too many", sampleJsonWith("\"version\": 1,", "\"version\": 1,,"),
+    addRow("extra comma", sampleJsonWith("\"version\": 1,", "\"version\": 1,,"),
            u"3: not valid JSON: "_s);
     addRow("version as a fraction", sampleJsonWith("\"version\": 1,", "\"version\": 1.0,"),
            u"3: version: must be a whole number"_s);

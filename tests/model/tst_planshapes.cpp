@@ -109,7 +109,7 @@ class TestPlanShapes : public QObject {
 private slots:
     /// Puts a value of every JSON type at every path. The reader must either refuse it with its
     /// path and line, or keep it unchanged.
-    void any_value_anywhere_is_refused_or_kept_data()
+    void any_json_value_at_any_key_is_refused_or_preserved_data()
     {
         QTest::addColumn<QString>("path");
         QStringList paths;
@@ -117,7 +117,7 @@ private slots:
         for (const QString &path : std::as_const(paths))
             QTest::newRow(qPrintable(path)) << path;
     }
-    void any_value_anywhere_is_refused_or_kept()
+    void any_json_value_at_any_key_is_refused_or_preserved()
     {
         QFETCH(const QString, path);
         const QJsonValue originalPlan = completePlan();
@@ -189,9 +189,9 @@ private slots:
         QStringList omittableKeys;
         for (const QString &path : std::as_const(paths)) {
             const QString key = path.section(u'/', -1);
+            // Skip array indexes, and keys that are user-defined host or connection names.
             if (key[0].isDigit() || path.startsWith(u"hosts/"_s) || path == u"connections/main"_s)
-                continue; // Skip array indexes and the keys that the user names (hosts,
-                          // connections).
+                continue;
             const QByteArray json =
                 toJsonBytes(withValueAt(completePlan(), path, QJsonValue::Undefined));
             const Result<ClusterPlan> parsed = planFromJson(json, u"x.dasplan"_s);

@@ -180,8 +180,8 @@ void appendFlattenedValues(const QString &key, const QJsonValue &value, QStringL
         values.append(key + u": "_s + value.toVariant().toString());
 }
 
-/// Returns every value of the plan as "KEY: VALUE". Databases get an explicit connection name,
-/// because the first connection may also be implicit.
+/// Returns every value of the plan as "KEY: VALUE". A database that uses the default connection
+/// gets that connection's name, so that equivalent plans compare equal.
 QStringList allPlanValues(ClusterPlan plan)
 {
     plan.source.clear(); // An import cannot read the pack's path or the hosts table.
@@ -210,8 +210,8 @@ QString describeDifferences(const QStringList &written, const QStringList &read)
     return lines.join(u'\n');
 }
 
-/// Returns the same password under every password name of the plan, because an import may give the
-/// connections other names.
+/// Returns the password "secret" for every database user and for Subversion. With one password for
+/// all, it does not matter if an import renames the database connections.
 Secrets uniformSecrets(const ClusterPlan &plan)
 {
     QStringList names = databasePasswordNames(plan) + perDatabasePasswordNames(plan);

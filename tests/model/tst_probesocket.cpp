@@ -116,9 +116,11 @@ private slots:
         QTest::newRow("http") << "HTTP/1.1 400 Bad Request\r\n"_ba << u"it responds with HTTP"_s;
         QTest::newRow("tls") << "\x15\x03\x01\x00\x02\x02\x28"_ba << u"it responds with TLS"_s;
         QTest::newRow("ssh") << "SSH-2.0-OpenSSH_9.2\r\n"_ba << u"it responds with SSH"_s;
-        QTest::newRow("words") << "+OK ready\r\n"_ba << u"response: “+OK ready”"_s;
-        QTest::newRow("bytes") << "\xff\x00\xfe"_ba << u"it uses another protocol"_s;
-        QTest::newRow("password") << "hello s3cret you"_ba << u"response: “hello •••••••• you”"_s;
+        QTest::newRow("unknown text protocol") << "+OK ready\r\n"_ba << u"response: “+OK ready”"_s;
+        QTest::newRow("unknown binary protocol")
+            << "\xff\x00\xfe"_ba << u"it uses another protocol"_s;
+        QTest::newRow("response that contains the password")
+            << "hello s3cret you"_ba << u"response: “hello •••••••• you”"_s;
     }
     void other_protocols_are_identified()
     {

@@ -76,7 +76,7 @@ private slots:
             u"MariaDB 10.11.19"_s);
     }
 
-    void reports_mark_the_box_of_their_service_data()
+    void test_results_set_the_status_of_the_service_in_the_diagram_data()
     {
         QTest::addColumn<QList<ProbeReport>>("reports");
         QTest::addColumn<StatusMark>("mark");
@@ -91,13 +91,13 @@ private slots:
             << QList{mySqlReport(Passed), mySqlReport(Warned)} << StatusMark::Warning << true;
         QTest::newRow("no answer at all: cannot be reached")
             << QList{mySqlReport(Failed), mySqlReport(Skipped)} << StatusMark::Error << false;
-        QTest::newRow("nothing was asked: not tested")
+        QTest::newRow("all checks skipped: not tested")
             << QList{mySqlReport(Skipped)} << StatusMark::Unknown << true;
-        QTest::newRow("the name resolves: no proof")
+        QTest::newRow("only the name resolves: not tested")
             << QList{makeReport(u"hosts"_s, u"192.0.2.53"_s, u"connections/main/host"_s, Passed)}
             << StatusMark::Unknown << true;
     }
-    void reports_mark_the_box_of_their_service()
+    void test_results_set_the_status_of_the_service_in_the_diagram()
     {
         QFETCH(const QList<ProbeReport>, reports);
         const ElementState box = topologyWithReports(reports).element(kDatabaseCardId);
@@ -105,7 +105,7 @@ private slots:
         QTEST(box.reachable, "reachable");
     }
 
-    void every_service_has_its_box()
+    void every_service_has_a_box_in_the_diagram()
     {
         const TopologyState state = topologyWithReports(
             {makeReport(u"hbase"_s, u"m:60000"_s, u"eventStore/hbaseMaster"_s, Passed),
@@ -119,14 +119,14 @@ private slots:
         QVERIFY(state.element(u"node:receiver1"_s).mark == StatusMark::None);
     }
 
-    void reported_version_is_stored_for_the_box()
+    void reported_server_version_is_stored_for_the_diagram()
     {
         const TopologyState state = topologyWithReports(
             {mySqlReport(Passed, {{u"version"_s, u"5.7.44"_s}}), mySqlReport(Passed)});
         QCOMPARE(state.element(kDatabaseCardId).version, u"5.7.44"_s);
     }
 
-    void members_of_the_quorum_have_their_own_marks()
+    void each_zookeeper_server_has_its_own_status()
     {
         const QStringList members = sevenNodePlan().eventStore.zookeeperQuorum;
         const TopologyState state = topologyWithReports(quorumReports({Passed, Passed, Failed}));
@@ -134,21 +134,21 @@ private slots:
         QVERIFY(state.element(quorumKey(members[2])).mark == StatusMark::Error);
     }
 
-    void quorum_state_marks_the_hbase_box_data()
+    void zookeeper_quorum_state_sets_the_status_of_hbase_data()
     {
         QTest::addColumn<QList<ProbeStatus>>("members");
         QTest::addColumn<StatusMark>("mark");
         QTest::addColumn<bool>("reachable");
-        QTest::newRow("all answer: HBase itself is not proved")
+        QTest::newRow("all respond: HBase itself is not tested")
             << QList{Passed, Passed, Passed} << StatusMark::Unknown << true;
-        QTest::newRow("two of three hold")
+        QTest::newRow("two of three respond")
             << QList{Passed, Passed, Failed} << StatusMark::Warning << true;
-        QTest::newRow("one of three does not")
+        QTest::newRow("one of three responds")
             << QList{Passed, Failed, Failed} << StatusMark::Error << true;
-        QTest::newRow("none answers")
+        QTest::newRow("none responds")
             << QList{Failed, Failed, Failed} << StatusMark::Error << false;
     }
-    void quorum_state_marks_the_hbase_box()
+    void zookeeper_quorum_state_sets_the_status_of_hbase()
     {
         QFETCH(const QList<ProbeStatus>, members);
         const ElementState box = topologyWithReports(quorumReports(members)).element(kHBaseCardId);
@@ -170,7 +170,7 @@ private slots:
                 StatusMark::Warning);
     }
 
-    void scope_changes_only_with_values_that_the_probe_uses_data()
+    void connection_test_scope_ignores_unrelated_plan_changes_data()
     {
         using Change = std::function<void(ClusterPlan &)>;
         QTest::addColumn<QString>("probe");
@@ -207,7 +207,7 @@ private slots:
         addRow("unknown: anything", u"other"_s, true,
                [](ClusterPlan &plan) { plan.source = u"x"_s; });
     }
-    void scope_changes_only_with_values_that_the_probe_uses()
+    void connection_test_scope_ignores_unrelated_plan_changes()
     {
         QFETCH(const QString, probe);
         QFETCH(const std::function<void(ClusterPlan &)>, change);
@@ -218,7 +218,7 @@ private slots:
         QTEST(!isScopeUnchanged, "isInside");
     }
 
-    void scope_includes_the_address_of_the_target_host_name()
+    void connection_test_scope_includes_the_ip_address_of_its_host()
     {
         ClusterPlan planWithHostName = sevenNodePlan();
         planWithHostName.hosts.append({u"db.example.com"_s, u"10.1.1.1"_s});
@@ -229,7 +229,7 @@ private slots:
                 probeScope(u"databases"_s, {planWithNewAddress, nullptr, {}}));
     }
 
-    void password_is_required_only_by_probes_that_use_it()
+    void password_is_required_only_by_connection_tests_that_use_it()
     {
         ClusterPlan planWithoutSynchronizer = sevenNodePlan();
         planWithoutSynchronizer.deploymentSync.kind = SyncKind::None;

@@ -128,9 +128,8 @@ QByteArray joinAndSimplify(const QList<QByteArray> &lines)
     return lines.join('\n').simplified();
 }
 
-/// Returns true if this block of changed lines belongs to one of the `changes` that the program
-/// reported. That is the case if the change's line number is in or next to the block, or if its
-/// text contains the added lines, as for a list that spans several blocks.
+/// Returns true if one of the reported `changes` accounts for the diff hunk. A change does so if
+/// its line number is in or next to the hunk, or if its new text contains the hunk's added lines.
 bool isExplainedByChanges(const Hunk &hunk, const QList<Change> &changes)
 {
     const qsizetype first = hunk.firstLineInNewFile;
@@ -234,8 +233,9 @@ void TestProductValues::configured_files_contain_the_expected_values_data()
                               isHBase ? "HBase" : "MySQL")
                     << pack << pattern << store << tables;
             };
-            // The tables of expected values for the start script. They stay empty for the original
-            // packs, whose test copies contain no start script.
+            // The names of the tables with the expected values in the start script. The list stays
+            // empty for WSO2's original product packs, because the test data omits their start
+            // scripts.
             QStringList launcherTables;
             if (product == u"wso2das-3.0.0"_s && pack != product)
                 launcherTables.append(u"wso2das-3.0.0-launcher"_s);

@@ -46,7 +46,7 @@ class TestPublicName : public QObject {
     Q_OBJECT
 
 private slots:
-    void every_product_gets_names_port_and_portal_address()
+    void public_name_sets_host_names_port_and_portal_address_in_every_product()
     {
         for (const ProductProfile &profile : builtInProfiles()) {
             InMemoryHomes homes(makePlan(Pattern::MinimumHa, profile.id));
@@ -66,7 +66,7 @@ private slots:
         }
     }
 
-    void non_dashboard_nodes_get_the_portal_address_only_with_the_synchronizer()
+    void non_dashboard_nodes_get_the_portal_address_only_if_they_sync_artifacts()
     {
         InMemoryHomes homes(makePlan(Pattern::FullyDistributed), u"seven"_s);
         addTomcatAndPortal(homes);

@@ -109,15 +109,16 @@ private slots:
         QTest::addColumn<QStringList>("editOfSecondNode");
         QTest::addColumn<QString>("issueId");
         const QString allTables = tableList(u".*"_s);
-        QTest::newRow("on one node")
+        QTest::newRow("enabled on one node only")
             << kDasProductId << allTables << QStringList{u"enable>true"_s, u"enable>false"_s}
             << u"import.purging.differs"_s;
-        QTest::newRow("other days") << kDasProductId << allTables << QStringList{u"365"_s, u"30"_s}
-                                    << u"import.purging.differs"_s;
+        QTest::newRow("different retention periods")
+            << kDasProductId << allTables << QStringList{u"365"_s, u"30"_s}
+            << u"import.purging.differs"_s;
         QTest::newRow("misspelled list")
             << kDasProductId << QString(allTables).replace(u"tables"_s, u"patterns"_s)
             << QStringList() << u"import.purging.no-table"_s;
-        QTest::newRow("summaries")
+        QTest::newRow("summary tables are purged too")
             << kApiManagerProductId << allTables << QStringList() << u"import.purging.all-tables"_s;
     }
     void faulty_purging_is_reported_and_not_imported()

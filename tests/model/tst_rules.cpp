@@ -32,7 +32,7 @@ QStringList issueLines(const QList<Issue> &issues)
 
 /// Returns a plan without any issue. Nodes 0 and 1 are receivers, 2 and 3 analyzers, 4 and 5
 /// indexers, and 6 and 7 dashboards.
-ClusterPlan faultlessPlan()
+ClusterPlan planWithoutIssues()
 {
     ClusterPlan plan = samplePlan(Pattern::FullyDistributed, u"wso2das-3.0.0"_s);
     plan.connection().driverJar = u"/srv/mysql-connector-java-5.1.49-bin.jar"_s;
@@ -75,14 +75,14 @@ class TestRules : public QObject {
 private slots:
     void fully_qualified_names_need_no_hosts_table()
     {
-        ClusterPlan plan = faultlessPlan();
+        ClusterPlan plan = planWithoutIssues();
         plan.eventStore.hbaseMaster = u"hadoop1.example.com:60000"_s;
         QCOMPARE(issueLines(validatePlan(plan)), QStringList());
     }
 
     void removing_the_port_of_a_quorum_host_changes_no_other_entry()
     {
-        ClusterPlan plan = faultlessPlan();
+        ClusterPlan plan = planWithoutIssues();
         plan.eventStore.zookeeperQuorum = {u"zk1:218"_s, u"zk1:2181"_s};
         const QList<Issue> issues = validatePlan(plan);
         const auto issue = std::ranges::find(issues, u"hbase.quorum.invalid"_s, &Issue::id);
@@ -94,7 +94,7 @@ private slots:
     void plan_with_a_remark_is_readable_and_keeps_it()
     {
         const QByteArray remark = R"("remark": "The password stays in ${db.password}")";
-        const QByteArray json = '{' + remark + ',' + planToJson(faultlessPlan()).sliced(1);
+        const QByteArray json = '{' + remark + ',' + planToJson(planWithoutIssues()).sliced(1);
         const Result<ClusterPlan> plan = planFromJson(json, {});
         QVERIFY(plan.has_value());
         QCOMPARE(issueLines(validatePlan(*plan)), QStringList());
@@ -103,7 +103,7 @@ private slots:
 
     void ssh_settings_are_valid_and_saved_only_if_set()
     {
-        ClusterPlan plan = faultlessPlan();
+        ClusterPlan plan = planWithoutIssues();
         QVERIFY(!planToJson(plan).contains("\"ssh\""));
         plan.ssh = {u"admin"_s, 2222, u"~/my keys/id"_s, u"me@[2001:db8::1]:22"_s, u"wso2"_s, {}};
         QCOMPARE(issueLines(validatePlan(plan)), QStringList());
@@ -120,11 +120,11 @@ private slots:
     void home_starting_with_a_tilde_is_not_absolute();
     void every_rule_has_a_test_row();
     void rule_ids_are_unique();
-    void committer_sharing_the_id_of_a_receiver_is_not_an_issue();
-    void committer_is_not_an_issue_without_receivers();
+    void svn_commit_node_with_the_id_of_a_receiver_is_accepted();
+    void any_svn_commit_node_is_accepted_if_there_are_no_receivers();
     void issues_are_sorted_by_severity_then_plan_order();
     void plan_with_an_unknown_product_is_still_checked();
-    void nodes_may_share_a_loopback_address_other_than_the_first();
+    void nodes_may_share_a_loopback_address_other_than_127_0_0_1();
     void empty_plan_reports_missing_values();
     void no_issue_shows_a_password();
     void fixes_separate_the_ports_of_nodes_on_one_host();
@@ -135,7 +135,7 @@ private:
 
 void TestRules::valid_plan_has_no_issues()
 {
-    QCOMPARE(issueLines(validatePlan(faultlessPlan())), QStringList());
+    QCOMPARE(issueLines(validatePlan(planWithoutIssues())), QStringList());
 }
 
 void TestRules::sample_plans_have_no_errors_data()
@@ -612,7 +612,7 @@ void TestRules::each_mistake_is_reported_and_its_fix_resolves_it()
 {
     QFETCH(QString, line);
     QFETCH(PlanMutation, change);
-    ClusterPlan plan = faultlessPlan();
+    ClusterPlan plan = planWithoutIssues();
     change(plan);
     const QList<Issue> issues = validatePlan(plan);
     QStringList lines = issueLines(issues);
@@ -636,7 +636,7 @@ void TestRules::unsupported_pattern_is_reported()
 {
     ProductProfile profile = *profileById(u"wso2das-3.0.0");
     profile.patterns = {Pattern::MinimumHa};
-    ClusterPlan plan = faultlessPlan();
+    ClusterPlan plan = planWithoutIssues();
     const QList<Issue> issues = validate(plan, &profile);
     QCOMPARE(issueLines(issues), QStringList{u"error pattern.unsupported pattern"_s});
     issues.first().fix.apply(plan);
@@ -645,11 +645,11 @@ void TestRules::unsupported_pattern_is_reported()
 
 void TestRules::mistyped_ip_address_is_not_accepted_as_a_host_name()
 {
-    ClusterPlan plan = faultlessPlan();
+    ClusterPlan plan = planWithoutIssues();
     plan.connection().host = u"192.0.2.530"_s;
     QCOMPARE(issueLines(validatePlan(plan)),
              QStringList{u"error mysql.host.invalid connections/main/host"_s});
-    plan = faultlessPlan();
+    plan = planWithoutIssues();
     plan.hosts.append({u"192.0.2.172"_s, u"192.0.2.167"_s});
     QCOMPARE(issueLines(validatePlan(plan)),
              QStringList{u"error hosts.name.invalid hosts/192.0.2.172"_s});
@@ -658,7 +658,7 @@ void TestRules::mistyped_ip_address_is_not_accepted_as_a_host_name()
 /// The shell expands ~ to a different folder for each user.
 void TestRules::home_starting_with_a_tilde_is_not_absolute()
 {
-    ClusterPlan plan = faultlessPlan();
+    ClusterPlan plan = planWithoutIssues();
     plan.nodes[0].home = u"~/das"_s;
     const QList<Issue> issues = validatePlan(plan);
     QCOMPARE(issueLines(issues), QStringList{u"error node.home.not-absolute nodes/0/home"_s});
@@ -689,12 +689,12 @@ void TestRules::rule_ids_are_unique()
     QCOMPARE(ids.removeDuplicates(), 0);
 }
 
-/// Validation normally reports it if the node that commits to Subversion is not a receiver. It must
-/// not do so if a receiver has the same node ID, because the automatic fix would select that ID
-/// again and change nothing.
-void TestRules::committer_sharing_the_id_of_a_receiver_is_not_an_issue()
+/// The node that commits to Subversion should be a receiver. Here, it is an analyzer that has the
+/// same ID as a receiver. Validation must not suggest switching to that receiver, because the plan
+/// would not change.
+void TestRules::svn_commit_node_with_the_id_of_a_receiver_is_accepted()
 {
-    ClusterPlan plan = faultlessPlan();
+    ClusterPlan plan = planWithoutIssues();
     plan.nodes[2].id = plan.nodes[0].id;
     plan.nodes.move(2, 0);
     plan.deploymentSync.autoCommitNode = plan.nodes[0].id;
@@ -702,9 +702,9 @@ void TestRules::committer_sharing_the_id_of_a_receiver_is_not_an_issue()
     QVERIFY(issueLines(validatePlan(plan)).filter(u"sync.commit-node"_s).isEmpty());
 }
 
-void TestRules::committer_is_not_an_issue_without_receivers()
+void TestRules::any_svn_commit_node_is_accepted_if_there_are_no_receivers()
 {
-    ClusterPlan plan = faultlessPlan();
+    ClusterPlan plan = planWithoutIssues();
     for (NodePlan &node : plan.nodes)
         node.roles.setFlag(Role::Receiver, false);
     QVERIFY(issueLines(validatePlan(plan)).filter(u"sync.commit-node"_s).isEmpty());
@@ -712,7 +712,7 @@ void TestRules::committer_is_not_an_issue_without_receivers()
 
 void TestRules::issues_are_sorted_by_severity_then_plan_order()
 {
-    ClusterPlan plan = faultlessPlan();
+    ClusterPlan plan = planWithoutIssues();
     plan.source.clear();
     plan.nodes[1].ip.clear();
     plan.nodes[0].hostName.clear();
@@ -728,7 +728,7 @@ void TestRules::issues_are_sorted_by_severity_then_plan_order()
 
 void TestRules::plan_with_an_unknown_product_is_still_checked()
 {
-    ClusterPlan plan = faultlessPlan();
+    ClusterPlan plan = planWithoutIssues();
     plan.product = u"other"_s;
     plan.nodes[0].ip = u"127.0.0.1"_s;
     plan.nodes[4].port = 0;
@@ -738,10 +738,10 @@ void TestRules::plan_with_an_unknown_product_is_still_checked()
                      u"error node.port.range nodes/4/port"_s}));
 }
 
-void TestRules::nodes_may_share_a_loopback_address_other_than_the_first()
+void TestRules::nodes_may_share_a_loopback_address_other_than_127_0_0_1()
 {
     const auto hasLoopbackError = [](const QString &firstAddress, const QString &otherAddress) {
-        ClusterPlan plan = faultlessPlan();
+        ClusterPlan plan = planWithoutIssues();
         for (NodePlan &node : plan.nodes)
             node.ip = otherAddress;
         plan.nodes[0].ip = firstAddress;
@@ -761,7 +761,7 @@ void TestRules::empty_plan_reports_missing_values()
 
 void TestRules::no_issue_shows_a_password()
 {
-    ClusterPlan plan = faultlessPlan();
+    ClusterPlan plan = planWithoutIssues();
     plan.connection().urlOptions = u"?password=s3cret&amp;bad"_s;
     plan.deploymentSync.url = u"git://das:s3cret@svn"_s;
     const QList<Issue> issues = validatePlan(plan);

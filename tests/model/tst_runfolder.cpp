@@ -41,8 +41,8 @@ private slots:
         QVERIFY(parentFolder.mkdir(u"das-setup-killed"_s));
         QVERIFY(
             writeFile(parentFolder.filePath(u"das-setup-killed/of-a-run"_s), {}, kPrivateFileMode));
-        QVERIFY(parentFolder.mkdir(
-            u"das-setup-orders"_s)); // This folder lacks the marker file of a run.
+        // This folder must be kept: it lacks the file "of-a-run", so DAS Setup did not create it.
+        QVERIFY(parentFolder.mkdir(u"das-setup-orders"_s));
 
         const RunFolder first;
         const RunFolder second;
@@ -53,16 +53,18 @@ private slots:
         QCOMPARE(parentFolder.entryList(QDir::Dirs | QDir::NoDotAndDotDot, QDir::Name), expected);
     }
 
-    void folder_that_cannot_be_marked_reports_an_error()
+    void failure_to_create_the_marker_file_is_reported()
     {
         const QTemporaryDir temporaryFolder(QDir::currentPath() + u"/runfolder-XXXXXX"_s);
         qputenv("TMPDIR", temporaryFolder.path().toLocal8Bit());
-        // The undefined-behaviour sanitizer needs free file descriptors for its first check of a
-        // type. Let it check the translator now, which the error message will use.
+        // UBSan needs free file descriptors when it first checks a C++ type, and this test is about
+        // to use them all up. Translate a text now, so that UBSan has already checked the
+        // translator's type when the error message is translated.
         QCOMPARE(QCoreApplication::translate("das", "a text"), u"a text"_s);
         rlimit originalLimit{};
         QCOMPARE(::getrlimit(RLIMIT_NOFILE, &originalLimit), 0);
-        // The lock takes the last free file descriptor, so the marker file cannot be created.
+        // Leave only one file descriptor free. RunFolder uses it for its lock, and then fails to
+        // create the file that marks the folder as its own.
         const int lastDescriptor = ::dup(STDOUT_FILENO);
         ::close(lastDescriptor);
         const rlimit loweredLimit{rlim_t(lastDescriptor) + 1, originalLimit.rlim_max};

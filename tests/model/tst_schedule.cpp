@@ -68,8 +68,9 @@ class TestSchedule : public QObject {
         return formerNode;
     }
 
-    /// Adds an index shard that belongs to the index node ID `id`, and gives that ID to `node`
-    /// unless `node` is -1. An empty `address` means that the owner is not a cluster member.
+    /// Simulates an index shard whose owner has the index node ID `id`. `node` is the position of
+    /// the node that has this ID, or -1 if none has. An empty `address` means that the owner is not
+    /// a cluster member.
     void addShardOwner(qsizetype node, const QString &id, const QString &address = u"member"_s)
     {
         if (node >= 0)
@@ -151,7 +152,7 @@ private slots:
                  u"lock r1 r2 i1, restart i1, restart r1, restart r2"_s);
     }
 
-    void added_indexer_inherits_from_a_removed_one_of_another_name()
+    void new_indexer_takes_over_the_index_id_of_a_removed_node()
     {
         addFormerNode(u"old"_s);
         addShardOwner(3, u"abc"_s);
@@ -162,7 +163,7 @@ private slots:
         QCOMPARE(inheritedIndexNodeId(), u"abc"_s);
     }
 
-    void added_indexer_inherits_only_an_id_that_no_server_uses()
+    void new_indexer_takes_over_only_an_unused_index_id()
     {
         addNode(u"i2"_s, Role::Indexer, u"192.0.2.14"_s);
         addShardOwner(2, u"dropped-out"_s, {});
@@ -185,7 +186,7 @@ private slots:
         QVERIFY(std::get<RemoveNode>(currentSchedule().batches[1][0].action).releasesShards);
     }
 
-    void inherited_id_is_never_used_twice()
+    void two_nodes_never_get_the_same_index_id()
     {
         addShardOwner(2, u"abc"_s);
         addNode(u"old"_s, Role::Indexer, u"192.0.2.99"_s);
@@ -217,7 +218,7 @@ private slots:
         QCOMPARE(describeBatches(currentSchedule()), u"lock r1 r2 i1"_s);
     }
 
-    void tested_new_password_restarts_all_nodes_together()
+    void all_nodes_restart_together_if_the_database_already_has_the_new_password()
     {
         changeFileOnAllNodes({u"master-datasources.xml"_s, EditEffect::NeedsRestart, true});
         QVERIFY(describeBatches(currentSchedule()).contains("restart i1"_L1));
@@ -232,7 +233,7 @@ private slots:
         QVERIFY(!schedule(m_plan, m_state, m_input));
     }
 
-    void server_that_predates_its_files_restarts_and_the_deployment_resumes()
+    void resumed_deployment_restarts_a_server_that_still_runs_with_old_files()
     {
         addSecondBackup(1, u"running"_s);
         QCOMPARE(describeBatches(currentSchedule()), u"lock r1 r2 i1, restart r2"_s);

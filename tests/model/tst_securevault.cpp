@@ -247,10 +247,10 @@ private slots:
                                  << u"A must have the form FILE//XPATH,false"_s;
         QTest::newRow("no XPath") << "A=repository/conf/carbon.xml//a[,false"_ba
                                   << u"the XPath of A matches nothing"_s;
-        QTest::newRow("path that may take for ever")
+        QTest::newRow("XPath with nested wildcard predicates")
             << "A=repository/conf/carbon.xml//*[//*[//*[//*]]],false"_ba
             << u":5: the XPath of A is not supported"_s;
-        QTest::newRow("path that leads up")
+        QTest::newRow("XPath with a parent step")
             << "A=repository/conf/carbon.xml//Server/../Server,false"_ba
             << u"the XPath of A is not supported"_s;
         QTest::newRow("file that cannot be read as XML")
@@ -324,24 +324,24 @@ private slots:
 
     /// ciphertool.sh reads the passwords only from cipher-text.properties (facts: vault,
     /// ciphertool.sh).
-    void vault_gets_the_passwords_that_the_files_hold_data()
+    void existing_passwords_are_copied_from_configuration_files_into_the_vault_data()
     {
         QTest::addColumn<QString>("file");
         QTest::addColumn<QByteArray>("before");
         QTest::addColumn<QByteArray>("after");
         QTest::addColumn<QString>("alias");
-        QTest::newRow("own key store")
+        QTest::newRow("custom keystore password")
             << u"carbon.xml"_s << "<KeyPassword>wso2carbon<"_ba
             << "<KeyPassword>a&amp;b<"_ba << u"Carbon.Security.KeyStore.KeyPassword"_s;
         QTest::newRow("attribute")
             << u"tomcat/catalina-server.xml"_s << "keystorePass=\"wso2carbon\""_ba
             << "keystorePass=\"a&amp;b\""_ba << u"Server.Service.Connector.keystorePass"_s;
-        QTest::newRow("directory of the users")
+        QTest::newRow("connection password of the user store")
             << u"user-mgt.xml"_s << "JDBCUserStoreManager\">"_ba
             << "JDBCUserStoreManager\"><Property name=\"ConnectionPassword\">a&amp;b</Property>"_ba
             << u"UserStoreManager.Property.ConnectionPassword"_s;
     }
-    void vault_gets_the_passwords_that_the_files_hold()
+    void existing_passwords_are_copied_from_configuration_files_into_the_vault()
     {
         QFETCH(QString, file);
         QFETCH(QByteArray, before);
@@ -356,7 +356,7 @@ private slots:
             edited.path = folder + file;
             edited.after = packFileContent(**pack, edited.path);
             if (!edited.after.contains(before))
-                continue; // This reduced test pack lacks the setting to modify.
+                continue; // This product's test files lack the setting to modify.
             edited.after.replace(before, after);
             NodeChanges home;
             home.files.append(edited);

@@ -42,14 +42,14 @@ private slots:
         m_node->addServerLauncher();
     }
 
-    void job_starts_the_server_as_the_owner_of_its_folder_data()
+    void server_is_started_as_the_owner_of_its_installation_folder_data()
     {
         QTest::addColumn<unsigned>("owner");
         QTest::newRow("daemon") << kDaemonUid;
         QTest::newRow("root") << kRootUid;
     }
 
-    void job_starts_the_server_as_the_owner_of_its_folder()
+    void server_is_started_as_the_owner_of_its_installation_folder()
     {
         QFETCH(const unsigned, owner);
         m_node->chownInstallationFolder(owner);

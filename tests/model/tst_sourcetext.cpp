@@ -35,8 +35,8 @@ private slots:
                                  << "ISO-8859-1"_ba << u"é\r\n"_s;
         QTest::newRow("latin-1 that looks like a byte order mark") << "\xEF\xBB\xBF"_ba
                                                                    << "ISO-8859-1"_ba << u"ï»¿"_s;
-        QTest::newRow("utf-16 with byte order mark, big end first") << "\xFE\xFF\0x"_ba
-                                                                    << "UTF-16"_ba << u"x"_s;
+        QTest::newRow("big-endian utf-16 with byte order mark") << "\xFE\xFF\0x"_ba
+                                                                << "UTF-16"_ba << u"x"_s;
         QTest::newRow("every kind of line end") << "1\r2\n3\r\n"_ba
                                                 << "UTF-8"_ba << u"1\r2\n3\r\n"_s;
     }
@@ -116,9 +116,9 @@ private slots:
         QTest::addColumn<qsizetype>("end");
         QTest::newRow("overlap") << qsizetype(1) << qsizetype(3);
         QTest::newRow("inside") << qsizetype(3) << qsizetype(3);
-        QTest::newRow("behind the end") << qsizetype(6) << qsizetype(8);
-        QTest::newRow("before the begin") << qsizetype(-1) << qsizetype(0);
-        QTest::newRow("turned round") << qsizetype(6) << qsizetype(5);
+        QTest::newRow("past the end") << qsizetype(6) << qsizetype(8);
+        QTest::newRow("before the start") << qsizetype(-1) << qsizetype(0);
+        QTest::newRow("end before start") << qsizetype(6) << qsizetype(5);
     }
     void overlapping_or_invalid_spans_are_refused()
     {
@@ -134,7 +134,8 @@ private slots:
         QTest::addColumn<QString>("text");
         QTest::newRow("single quotes")
             << "<?xml version='1.0' encoding='iso-8859-1'?>\n<a>\xE9</a>"_ba << u">é<"_s;
-        QTest::newRow("none is UTF-8") << "<?xml version='1.0'?>\n<a>\xC3\xA9</a>"_ba << u">é<"_s;
+        QTest::newRow("no declared encoding means UTF-8")
+            << "<?xml version='1.0'?>\n<a>\xC3\xA9</a>"_ba << u">é<"_s;
         QTest::newRow("only the declaration counts")
             << "<a encoding='ISO-8859-1'>\xC3\xA9</a>"_ba << u">é<"_s;
     }

@@ -163,8 +163,9 @@ private slots:
         QTest::newRow("three of each")
             << QList<Roles>{kReceiver, kReceiver, kReceiver, kAnalyzer, kAnalyzer, kAnalyzer}
             << u"2"_s;
-        // The task server count must be 1 here. With 2, the first receiver would wait for an
-        // analyzer that is only started after it.
+        // The server waits at startup until taskServerCount nodes are up, so the count must be 1
+        // here. With 2, the first receiver would wait for an analyzer that is only started after
+        // it.
         QTest::newRow("one analyzer among the receivers")
             << QList<Roles>{kReceiver | kAnalyzer, kReceiver, kAnalyzer} << u"1"_s;
         QTest::newRow("two analyzers among the receivers")

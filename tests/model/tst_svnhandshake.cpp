@@ -69,7 +69,7 @@ private slots:
         QTest::addColumn<int>("status");
         QTest::addColumn<QString>("server");
         QTest::addColumn<QString>("version");
-        QTest::newRow("Apache, all of it")
+        QTest::newRow("Apache with version details")
             << "HTTP/1.1 401 Unauthorized\r\nServer: Apache/2.4.62 (Debian) SVN/1.14.2\r\n\r\n"_ba
             << 401 << u"Apache/2.4.62 (Debian) SVN/1.14.2"_s << u"1.14.2"_s;
         QTest::newRow("Apache, its name only")

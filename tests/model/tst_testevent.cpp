@@ -138,7 +138,7 @@ private slots:
         QVERIFY(!cluster.backend.unencryptedBytes.contains(kPassword.toUtf8()));
     }
 
-    void without_subversion_each_receiver_gets_the_files()
+    void without_subversion_the_test_artifacts_are_copied_to_each_receiver()
     {
         EventCluster cluster(m_localhostTls);
         cluster.plan.deploymentSync.kind = SyncKind::None;
@@ -173,7 +173,7 @@ private slots:
         QCOMPARE(cluster.backend.signInCount, 1);
     }
 
-    void refused_default_password_asks_for_that_of_the_configured_user()
+    void admin_password_is_requested_if_the_default_password_is_refused()
     {
         EventCluster cluster(m_localhostTls);
         const QString file = cluster.home(u"receiver1"_s) + u"/repository/conf/user-mgt.xml"_s;
@@ -199,7 +199,7 @@ private slots:
         QVERIFY2(message.endsWith(u"LDAP has refused ***"_s), qPrintable(message));
     }
 
-    void password_is_not_sent_to_another_certificate()
+    void password_is_not_sent_to_a_server_with_an_unexpected_certificate()
     {
         EventCluster cluster(m_localhostTls);
         cluster.options.password = kPassword;
@@ -241,7 +241,7 @@ private slots:
         QVERIFY(!result.hasPassed);
     }
 
-    void stopped_committing_node_gets_no_files()
+    void test_artifacts_are_not_written_to_a_stopped_svn_commit_node()
     {
         EventCluster cluster(m_localhostTls);
         cluster.servers.erase(u"receiver1"_s);
@@ -261,7 +261,7 @@ private slots:
         QCOMPARE(cluster.remainingFiles(), QStringList());
     }
 
-    void nothing_is_deployed_while_a_receiver_is_unknown()
+    void test_stream_is_not_deployed_if_a_receiver_cannot_be_inspected()
     {
         EventCluster cluster(m_localhostTls);
         QVERIFY(QFile::remove(cluster.home(u"receiver2"_s) + u"/bin/version.txt"_s));
@@ -303,7 +303,7 @@ private slots:
         QVERIFY(firstStepThatDidNotPass(result).remedy.startsWith(u"Start the indexers"_s));
     }
 
-    void unexpected_response_is_not_a_lost_event_data()
+    void unexpected_http_response_is_not_reported_as_a_lost_event_data()
     {
         QTest::addColumn<QByteArray>("request");
         QTest::addColumn<QByteArray>("response");
@@ -323,7 +323,7 @@ private slots:
             index);
         row("no number", "POST", "HTTP/1.1 200 \r\n\r\n[]", index);
     }
-    void unexpected_response_is_not_a_lost_event()
+    void unexpected_http_response_is_not_reported_as_a_lost_event()
     {
         QFETCH(QByteArray, request);
         QFETCH(QByteArray, response);
@@ -335,7 +335,7 @@ private slots:
         QVERIFY(result.summary.contains(u"could not be read back"_s));
     }
 
-    void cancelling_removes_the_files()
+    void cancelling_removes_the_test_artifacts()
     {
         EventCluster cluster(m_localhostTls);
         qsizetype fileCount = 0;
@@ -364,7 +364,7 @@ private slots:
         QCOMPARE(cluster.remainingFiles(), QStringList{blockingFilePath});
     }
 
-    void stream_of_a_killed_test_is_undeployed_first()
+    void event_stream_left_by_an_interrupted_run_is_undeployed_first()
     {
         EventCluster cluster(m_localhostTls);
         const QString repository = cluster.home(u"receiver1"_s) + u"/repository/"_s;

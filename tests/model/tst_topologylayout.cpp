@@ -197,7 +197,7 @@ private slots:
         QTest::newRow("full width") << u"\u6771\u4eac"_s.repeated(30);
         QTest::newRow("joined emoji")
             << u"\U0001F468\u200d\U0001F469\u200d\U0001F467"_s.repeated(20);
-        QTest::newRow("half a pair") << QString(QChar(0xdc00)).repeated(30);
+        QTest::newRow("lone surrogate") << QString(QChar(0xdc00)).repeated(30);
         QTest::newRow("line breaks") << u"a\nb\r\n\u2028c\t"_s;
         QTest::newRow("digits") << u"1234567890"_s.repeated(9);
     }
@@ -237,7 +237,7 @@ private slots:
         QVERIFY(hasText(layoutPlan(plan), u"node:node4"_s, u"Receiver, Indexer"_s));
     }
 
-    void arrows_follow_the_events()
+    void arrows_show_the_flow_of_events()
     {
         QCOMPARE(eventFlows(layoutPlan(sevenNodePlan())),
                  (QStringList{u"publishers > receivers"_s, u"receivers > event-store"_s,
@@ -260,7 +260,7 @@ private slots:
         }
     }
 
-    void pair_is_one_group_that_writes_and_reads()
+    void ha_pair_is_drawn_as_one_group_with_arrows_to_and_from_the_event_store()
     {
         const ClusterPlan plan = samplePlan(Pattern::MinimumHa, u"wso2das-3.1.0"_s);
         const TopologyDiagram diagram = layoutPlan(plan);
@@ -300,7 +300,7 @@ private slots:
             boxNamed(layoutTopology(sevenNodePlan(), profile, {}), u"node:indexer2"_s)->rect);
     }
 
-    void different_offsets_move_the_ports_to_the_cards()
+    void ports_are_shown_per_node_if_the_port_offsets_differ()
     {
         ClusterPlan plan = sevenNodePlan();
         plan.nodes[0].portOffset = 1;
@@ -321,7 +321,7 @@ private slots:
         QVERIFY(hasText(diagram, u"group:event-store"_s, u"ZooKeeper: 1 of 3 responded"_s));
     }
 
-    void services_follow_the_plan_data()
+    void diagram_shows_the_services_that_the_plan_uses_data()
     {
         QTest::addColumn<QString>("product");
         QTest::addColumn<EventStoreKind>("store");
@@ -347,7 +347,7 @@ private slots:
             << QStringList{u"JDBC 3306"_s, u"ZooKeeper 2181"_s, u"SVN 3690"_s};
     }
 
-    void services_follow_the_plan()
+    void diagram_shows_the_services_that_the_plan_uses()
     {
         QFETCH(QString, product);
         QFETCH(EventStoreKind, store);
@@ -363,7 +363,7 @@ private slots:
         QCOMPARE(actualLinks, links);
     }
 
-    void issues_mark_their_box_data()
+    void issues_are_shown_on_the_affected_diagram_box_data()
     {
         QTest::addColumn<QString>("where");
         QTest::addColumn<QString>("box");
@@ -374,7 +374,7 @@ private slots:
         QTest::newRow("repository") << u"deploymentSync/url"_s << QString(kSubversionCardId);
     }
 
-    void issues_mark_their_box()
+    void issues_are_shown_on_the_affected_diagram_box()
     {
         QFETCH(QString, where);
         QFETCH(QString, box);

@@ -63,7 +63,7 @@ private slots:
         QTest::newRow("end of CDATA") << u"]]>"_s;
         QTest::newRow("control characters") << u"a\u0001b\u0000c\u001bd\u0085e"_s;
         QTest::newRow("noncharacters") << u"a\uffffb\ufffe"_s;
-        QTest::newRow("half a pair") << QString(QChar(0xd83d)) + u"x"_s;
+        QTest::newRow("lone surrogate") << QString(QChar(0xd83d)) + u"x"_s;
         QTest::newRow("direction marks") << u"a\u202eb\u2066c"_s;
         QTest::newRow("combining") << u"e\u0301\u0301\u0301"_s.repeated(40);
         QTest::newRow("right to left") << u"\u05e9\u05dc\u05d5\u05dd"_s.repeated(20);
@@ -121,7 +121,7 @@ private slots:
                  u"WSO2 DAS 3.0.0, fully distributed, 7 nodes, 1 error, 2 warnings"_s);
     }
 
-    void origin_is_printed_only_when_given()
+    void line_with_creator_and_date_is_printed_only_when_given()
     {
         const ClusterPlan plan = sevenNodePlan();
         const TopologyDiagram diagram =

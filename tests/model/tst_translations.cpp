@@ -82,7 +82,7 @@ QString findInconsistency(const Message &message, const QString &text, bool mayO
         return u"is empty"_s;
     QStringList expected = placeholdersIn(message.source);
     QStringList found = placeholdersIn(text);
-    if (mayOmitCount) { // Forms such as "no node" and "two nodes" need no number.
+    if (mayOmitCount) { // Some plural forms spell the number out, as in "two nodes".
         expected.removeAll(u"%n"_s);
         found.removeAll(u"%n"_s);
     }
@@ -190,11 +190,11 @@ private slots:
         QTest::newRow("C") << QStringList{u"C"_s} << u"en"_s;
         QTest::newRow("another country") << QStringList{u"de-CH"_s} << u"de"_s;
         QTest::newRow("Portugal") << QStringList{u"pt-PT"_s, u"pt"_s} << u"pt_BR"_s;
-        QTest::newRow("simplified") << QStringList{u"zh-Hans-SG"_s} << u"zh_CN"_s;
-        QTest::newRow("traditional") << QStringList{u"zh-Hant-TW"_s} << u"en"_s;
+        QTest::newRow("simplified Chinese") << QStringList{u"zh-Hans-SG"_s} << u"zh_CN"_s;
+        QTest::newRow("traditional Chinese") << QStringList{u"zh-Hant-TW"_s} << u"en"_s;
         QTest::newRow("second choice") << QStringList{u"fi-FI"_s, u"es-MX"_s} << u"es"_s;
         QTest::newRow("first choice") << QStringList{u"ar-EG"_s, u"es-MX"_s} << u"ar"_s;
-        QTest::newRow("no name") << QStringList{u"../../x"_s} << u"en"_s;
+        QTest::newRow("invalid language name") << QStringList{u"../../x"_s} << u"en"_s;
     }
     void best_matching_language_is_chosen()
     {

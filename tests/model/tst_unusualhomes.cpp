@@ -448,9 +448,10 @@ private slots:
         QTest::addColumn<int>("pattern");
         QTest::addColumn<int>("node");
         QTest::addColumn<bool>("isCertain");
-        QTest::newRow("pair") << int(Pattern::MinimumHa) << 1 << true;
-        QTest::newRow("receiver of seven") << int(Pattern::FullyDistributed) << 1 << true;
-        QTest::newRow("it may have moved") << int(Pattern::FullyDistributed) << 4 << false;
+        QTest::newRow("node of an HA pair") << int(Pattern::MinimumHa) << 1 << true;
+        QTest::newRow("receiver among seven nodes") << int(Pattern::FullyDistributed) << 1 << true;
+        QTest::newRow("node whose address may really have changed")
+            << int(Pattern::FullyDistributed) << 4 << false;
     }
     void wrong_local_member_address_gives_one_issue()
     {
@@ -485,7 +486,7 @@ private slots:
         }
     }
 
-    void node_on_another_database_server_gives_one_error_with_all_places()
+    void node_on_another_database_server_gives_one_error_listing_all_locations()
     {
         InMemoryHomes homes(test::samplePlanWithGuidePaths(Pattern::MinimumHa, u"wso2das-3.1.0"_s));
         for (const QString &file : {kMasterDatasources, kMetricsDatasources, kAnalyticsDatasources})
@@ -611,8 +612,8 @@ private slots:
         InMemoryHomes homes(plan, u"with a third"_s);
         const QString axis2 = u"repository/conf/axis2/axis2.xml"_s;
         homes.edited[2]->files = {{axis2, homes.bytes(2, axis2)}};
-        // Unless <static-quorum> is enabled in analytics-config.xml, the third cluster member may
-        // be a partly configured node, so the import includes it.
+        // The third server has only clustering configured. Without <static-quorum> in
+        // analytics-config.xml, it could be an unfinished node, so the import includes it.
         QCOMPARE(importHomes(homes.opened)->plan.nodes.size(), 3);
 
         for (const qsizetype node : {0, 1})

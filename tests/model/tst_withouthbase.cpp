@@ -39,8 +39,9 @@ Result<QStringList> readValues(const PackSource &home, const QString &file, cons
 
 } // namespace
 
-/// Tests that every product can store its events in MySQL in every pattern. No change then mentions
-/// HBase or HDFS, and no record store stays in a local file (facts: event store, stores).
+/// Tests that every product and cluster layout can store its events in MySQL instead of HBase. The
+/// configuration changes must not mention HBase or HDFS, and no record store may remain in a local
+/// file (facts: event store, stores).
 class TestWithoutHBase : public QObject {
     Q_OBJECT
 

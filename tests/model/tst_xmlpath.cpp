@@ -47,10 +47,10 @@ private slots:
         QTest::newRow("empty") << u""_s << 1;
         QTest::newRow("relative") << u"a/b"_s << 1;
         QTest::newRow("only a slash") << u"/"_s << 2;
-        QTest::newRow("anywhere") << u"//a"_s << 2;
+        QTest::newRow("descendant axis") << u"//a"_s << 2;
         QTest::newRow("trailing slash") << u"/a/"_s << 4;
         QTest::newRow("attribute without element") << u"/@a"_s << 2;
-        QTest::newRow("something behind an attribute") << u"/a/@b/c"_s << 6;
+        QTest::newRow("step after an attribute") << u"/a/@b/c"_s << 6;
         QTest::newRow("wildcard") << u"/a/*"_s << 4;
         QTest::newRow("position") << u"/a[1]"_s << 4;
         QTest::newRow("unquoted value") << u"/a[b=c]"_s << 6;
@@ -81,14 +81,14 @@ private slots:
         QTest::addColumn<int>("count");
         QTest::newRow("root") << u"/r"_s << 1;
         QTest::newRow("other root") << u"/x"_s << 0;
-        QTest::newRow("all of a name") << u"/r/p"_s << 3;
+        QTest::newRow("all elements with one name") << u"/r/p"_s << 3;
         QTest::newRow("by attribute") << u"/r/p[@n='1']"_s << 2;
         QTest::newRow("by two predicates") << u"/r/p[@n='1'][c='x']"_s << 1;
         QTest::newRow("by own text, trimmed") << u"/r/p[.='t & u']"_s << 1;
         QTest::newRow("own text is not that of children") << u"/r/p[.='x']"_s << 0;
-        QTest::newRow("below several") << u"/r/p/c"_s << 2;
+        QTest::newRow("children of several parents") << u"/r/p/c"_s << 2;
         QTest::newRow("case counts") << u"/r/P"_s << 0;
-        QTest::newRow("an attribute does not") << u"/r/p/@missing"_s << 3;
+        QTest::newRow("attribute step is ignored") << u"/r/p/@missing"_s << 3;
     }
     void elements_are_found()
     {

@@ -47,7 +47,7 @@ private slots:
         QTest::newRow("http") << "HTTP"_ba << 0;
         QTest::newRow("huge") << QByteArray("\x7f\xff\xff\xff", 4) << 0;
         QTest::newRow("negative") << QByteArray("\xff\xff\xff\xdb", 4) << 0;
-        QTest::newRow("cut") << QByteArray("\0\0\0", 3) << 0;
+        QTest::newRow("truncated") << QByteArray("\0\0\0", 3) << 0;
         QTest::newRow("empty") << QByteArray() << 0;
     }
     void response_size_is_read_and_other_protocols_are_rejected()
@@ -64,7 +64,7 @@ private slots:
         QTest::newRow("before 3.4") << connectResponse("") << true;
         QTest::newRow("read-only") << connectResponse("01") << true;
         QTest::newRow("too long") << connectResponse("0000") << false;
-        QTest::newRow("cut") << connectResponse().first(20) << false;
+        QTest::newRow("truncated") << connectResponse().first(20) << false;
         QTest::newRow("empty") << QByteArray() << false;
         QTest::newRow("other version") << connectResponse().replace(0, 1, "\x01") << false;
         QTest::newRow("password of another size")
