@@ -33,7 +33,7 @@ class TestClusterLifecycle : public QObject {
     ClusterPlan &m_plan = m_cluster.plan;
     /// The roles of every node that was ever deployed, by installation folder.
     QHash<QString, Roles> m_rolesByHome;
-    /// The number of entries in the start and stop history that were already returned.
+    /// The number of server starts and stops that takeStartsAndStops() has already returned.
     qsizetype m_consumedHistoryEntryCount = 0;
 
     test::CliRun runDeployment(const QStringList &extraArguments = {})
@@ -115,7 +115,8 @@ private slots:
         takeStartsAndStops();
     }
 
-    /// The cluster was deployed by root, and the plan names no owner for the files.
+    /// Root has deployed the cluster, and the plan specifies no user. The servers must still run as
+    /// the owner of their installation folder, and not as root.
     void servers_run_as_the_owner_of_their_installation_folder()
     {
         for (const NodePlan &node : std::as_const(m_plan.nodes)) {

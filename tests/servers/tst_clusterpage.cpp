@@ -95,8 +95,8 @@ ClusterPlan remotePairPlan()
 
 } // namespace
 
-/// Runs the real node.sh on seven installation folders on this computer, with a stand-in for Java.
-/// The tests of signing in use a stand-in for ssh.
+/// Tests the wizard's Cluster page with seven installation folders on this computer. The script
+/// node.sh is real, but java is a fake, and so is ssh in the sign-in tests.
 class TestClusterPage : public QObject {
     Q_OBJECT
 
@@ -110,13 +110,14 @@ class TestClusterPage : public QObject {
         return controlServer({m_plan, {}, {}, profileById(m_plan.product)},
                              {.settings = {.areOnThisComputer = true}}, node, NodeControl::Start);
     }
-    int serverProcessIdOf(const QString &node) const
+    int serverProcessIdForNode(const QString &node) const
     {
         return test::StandInJava::serverProcessId(m_plan.node(node)->home);
     }
     bool killServer(const QString &node) const
     {
-        return serverProcessIdOf(node) > 0 && ::kill(serverProcessIdOf(node), SIGKILL) == 0;
+        return serverProcessIdForNode(node) > 0 &&
+               ::kill(serverProcessIdForNode(node), SIGKILL) == 0;
     }
 
 private slots:
@@ -287,11 +288,11 @@ private slots:
         QCOMPARE(page.driver.dialogs().shownTexts, QStringList());
     }
 
-    void restart_asks_first()
+    void restart_asks_for_confirmation()
     {
         ClusterPageFixture page(m_plan);
         QVERIFY(page.waitForLabel(u"dashboard"_s, u"Running"_s));
-        const int oldProcessId = serverProcessIdOf(u"dashboard"_s);
+        const int oldProcessId = serverProcessIdForNode(u"dashboard"_s);
         page.view->selectCard(u"node:dashboard"_s);
         page.driver.dialogs().shouldAcceptQuestions = false;
         page.driver.click(u"controlServerButton"_s);
@@ -301,7 +302,7 @@ private slots:
         page.driver.dialogs().shouldAcceptQuestions = true;
         page.driver.click(u"controlServerButton"_s);
         QVERIFY(page.waitForLabel(u"dashboard"_s, u"Running"_s));
-        QVERIFY(serverProcessIdOf(u"dashboard"_s) != oldProcessId);
+        QVERIFY(serverProcessIdForNode(u"dashboard"_s) != oldProcessId);
     }
 
     void log_is_limited_to_its_last_lines()
@@ -314,7 +315,7 @@ private slots:
                  qPrintable(*log));
     }
 
-    void dead_cluster_has_nothing_green()
+    void no_status_is_green_when_all_servers_are_down()
     {
         ClusterPageFixture page(m_plan);
         QVERIFY(page.waitForLabel(u"receiver1"_s, u"Running"_s));

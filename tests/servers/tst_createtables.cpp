@@ -92,7 +92,7 @@ private slots:
     {
         QTest::addColumn<QString>("product");
         QTest::addColumn<TableScriptsByPath>("scripts");
-        QTest::newRow("the old script, with dates that are none")
+        QTest::newRow("the old script with zero dates")
             << u"wso2das-3.0.0"_s
             << TableScriptsByPath{{u"dbscripts/mysql.sql"_s, kMySql56Script},
                                   {u"dbscripts/metrics/mysql.sql"_s, kMetricsScript}};

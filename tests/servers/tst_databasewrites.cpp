@@ -51,14 +51,14 @@ QVersionNumber pgBouncerVersion()
 #define VERIFY_SETTINGS(expectedStatus, expectedText)                                              \
     VERIFY_CHECK(u"settings"_s, expectedStatus, expectedText)
 
-/// Tests database servers that allow a user to sign in with all privileges, and still refuse or
-/// lose writes. Group replication needs MySQL, so tests/realservers/writes.py covers it.
+/// Tests the detection of database servers that refuse or lose writes although the user has all
+/// privileges. tests/realservers/writes.py covers group replication, which MariaDB lacks.
 class TestDatabaseWrites : public QObject {
     Q_OBJECT
 
     test::MariaDbServer m_mariaDb;
     test::PostgresProcess m_postgres;
-    std::unique_ptr<test::ServerProcess> m_pooler;
+    std::unique_ptr<test::ServerProcess> m_pgBouncer;
     ClusterPlan m_plan;
     ProbeReport m_report;
 
@@ -103,7 +103,7 @@ class TestDatabaseWrites : public QObject {
     }
 
     /// Starts PgBouncer with entries for the plan's databases only, and points the plan to it.
-    void usePooler(QByteArray settings)
+    void usePgBouncer(QByteArray settings)
     {
         usePostgres();
         const int port = test::findFreePort();
@@ -114,20 +114,21 @@ class TestDatabaseWrites : public QObject {
             text += u"%1 = host=127.0.0.1 port=%2\n"_s.arg(database.name).arg(m_postgres.port());
         text += u"[pgbouncer]\nlisten_addr = 127.0.0.1\nlisten_port = %1\nunix_socket_dir =\n"
                 "auth_type = md5\nauth_file = users.txt\n"_s.arg(port);
-        m_pooler = std::make_unique<test::ServerProcess>();
-        text.replace(u"users.txt"_s, m_pooler->path(u"users.txt"_s));
-        m_pooler->writeFile(u"users.txt"_s, "\"das\" \"secret\"\n");
-        m_pooler->writeFile(u"pgbouncer.ini"_s, text.toUtf8() + settings + '\n');
-        QFile::setPermissions(m_pooler->folder(), QFile::permissions(m_pooler->folder()) |
-                                                      QFile::ReadOther | QFile::ExeOther);
+        m_pgBouncer = std::make_unique<test::ServerProcess>();
+        text.replace(u"users.txt"_s, m_pgBouncer->path(u"users.txt"_s));
+        m_pgBouncer->writeFile(u"users.txt"_s, "\"das\" \"secret\"\n");
+        m_pgBouncer->writeFile(u"pgbouncer.ini"_s, text.toUtf8() + settings + '\n');
+        QFile::setPermissions(m_pgBouncer->folder(), QFile::permissions(m_pgBouncer->folder()) |
+                                                         QFile::ReadOther | QFile::ExeOther);
         const QStringList user = ::geteuid() == 0 ? QStringList{u"--user=nobody"_s} : QStringList();
-        QVERIFY2(m_pooler->start(test::findProgram(u"pgbouncer"_s),
-                                 user + QStringList{m_pooler->path(u"pgbouncer.ini"_s)}, port),
-                 m_pooler->output().constData());
+        QVERIFY2(m_pgBouncer->start(test::findProgram(u"pgbouncer"_s),
+                                    user + QStringList{m_pgBouncer->path(u"pgbouncer.ini"_s)},
+                                    port),
+                 m_pgBouncer->output().constData());
         m_plan.connection().port = port;
     }
 
-    QByteArray queryThroughPooler(const QString &query) const
+    QByteArray queryThroughPgBouncer(const QString &query) const
     {
         const QString url =
             u"postgresql://das:secret@127.0.0.1:%1/regdb"_s.arg(m_plan.connection().port);
@@ -154,7 +155,7 @@ private slots:
 
     void init()
     {
-        m_pooler.reset();
+        m_pgBouncer.reset();
         m_plan = samplePlan(Pattern::MinimumHa, u"wso2das-3.1.0"_s);
         m_plan.eventStore.kind = EventStoreKind::Database;
         m_plan.databases.eventStore.name = u"events"_s;
@@ -223,7 +224,7 @@ private slots:
                  (QList<QStringList>{{u"7"_s}, {u"7"_s}}));
     }
 
-    void refused_myisam_is_fixed_by_innodb_or_by_substitution()
+    void disabled_myisam_fails_unless_innodb_or_engine_substitution_is_used()
     {
         useMariaDb();
         const QString createTableStatement =
@@ -250,7 +251,7 @@ private slots:
                  "done\n0\n");
     }
 
-    void publication_that_refuses_tables_without_a_key_fails_until_they_have_an_identity()
+    void postgresql_publication_requires_a_replica_identity_for_keyless_tables()
     {
         usePostgres();
         QVERIFY(!m_postgres.run({u"CREATE PUBLICATION p FOR ALL TABLES"_s}, u"regdb"_s).isEmpty());
@@ -273,9 +274,9 @@ private slots:
     void transaction_pooling_fails_until_the_fix_is_applied()
     {
         QFETCH(const QByteArray, settings);
-        usePooler("pool_mode = transaction\n" + settings);
+        usePgBouncer("pool_mode = transaction\n" + settings);
         VERIFY_SETTINGS(Failed, u"prepareThreshold=0"_s);
-        QCOMPARE(queryThroughPooler(u"SELECT count(*) FROM pg_prepared_statements"_s), "0");
+        QCOMPARE(queryThroughPgBouncer(u"SELECT count(*) FROM pg_prepared_statements"_s), "0");
         applyOfferedFix();
         QCOMPARE(m_plan.connection().urlOptions, u"prepareThreshold=0"_s);
         QVERIFY_OK(createMissingDatabases(probeInput()));
@@ -283,22 +284,22 @@ private slots:
         VERIFY_SETTINGS(Passed, u"a test write succeeded"_s);
     }
 
-    void next_client_of_the_pooler_inherits_no_setting()
+    void connection_test_leaves_no_session_settings_behind_in_pgbouncer()
     {
-        usePooler("pool_mode = transaction\ndefault_pool_size = 1");
+        usePgBouncer("pool_mode = transaction\ndefault_pool_size = 1");
         VERIFY_SETTINGS(Failed, u"PgBouncer"_s);
-        QCOMPARE(queryThroughPooler(u"SHOW bytea_output"_s), "hex");
+        QCOMPARE(queryThroughPgBouncer(u"SHOW bytea_output"_s), "hex");
     }
 
     void session_pooling_passes()
     {
-        usePooler("pool_mode = session");
+        usePgBouncer("pool_mode = session");
         VERIFY_SETTINGS(Passed, u"a test write succeeded"_s);
     }
 
     void statement_pooling_fails()
     {
-        usePooler("pool_mode = statement");
+        usePgBouncer("pool_mode = statement");
         VERIFY_SETTINGS(Failed, u"A test transaction in"_s);
     }
 
@@ -306,18 +307,18 @@ private slots:
     {
         if (pgBouncerVersion() < QVersionNumber(1, 21))
             QSKIP("PgBouncer manages prepared statements since version 1.21");
-        usePooler("pool_mode = transaction\nmax_prepared_statements = 10");
+        usePgBouncer("pool_mode = transaction\nmax_prepared_statements = 10");
         VERIFY_SETTINGS(Passed, u"a test write succeeded"_s);
     }
 
     void startup_parameters_that_the_pooler_refuses_are_reported()
     {
-        usePooler("pool_mode = session");
+        usePgBouncer("pool_mode = session");
         VERIFY_CHECK(u"driver"_s, Failed, u"ignore_startup_parameters = extra_float_digits"_s);
         m_plan.connection().driverJar = u"postgresql-42.7.8.jar"_s;
         VERIFY_CHECK(u"driver"_s, Passed, QString());
-        m_pooler.reset();
-        usePooler("ignore_startup_parameters = extra_float_digits");
+        m_pgBouncer.reset();
+        usePgBouncer("ignore_startup_parameters = extra_float_digits");
         VERIFY_CHECK(u"driver"_s, Passed, QString());
         m_plan.databases.users.schema = u"public"_s;
         VERIFY_CHECK(u"driver"_s, Failed, u"currentSchema"_s);

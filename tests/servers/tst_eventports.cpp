@@ -19,7 +19,7 @@ namespace {
 constexpr quint16 kThriftPort = 7611;
 constexpr int kTimeoutMs = 120'000;
 
-QByteArray shellOutputOf(const QString &command)
+QByteArray runShellCommand(const QString &command)
 {
     QProcess shell;
     shell.start(u"sh"_s, {u"-c"_s, u"PATH=$PATH:/usr/sbin; "_s + command});
@@ -62,8 +62,8 @@ class TestEventPorts : public QObject {
     static QByteArray firewallRules()
     {
         QFETCH_GLOBAL(const QString, firewall);
-        return shellOutputOf(firewall == "nft"_L1 ? u"nft list ruleset | grep -A 9 das_setup"_s
-                                                  : u"iptables -S | grep das_setup"_s);
+        return runShellCommand(firewall == "nft"_L1 ? u"nft list ruleset | grep -A 9 das_setup"_s
+                                                    : u"iptables -S | grep das_setup"_s);
     }
 
     /// Starts a command of node.sh. Every firewall program except the one under test is made to
@@ -192,19 +192,19 @@ private slots:
         verifyExitWithOpenPorts(0);
     }
 
-    void guard_removes_the_rule_of_a_killed_job()
+    void watchdog_removes_the_firewall_rule_of_a_killed_restart()
     {
         beginRestart();
         // Kill the process that performs the restart while the event ports are blocked. The
         // watchdog process that it started must survive and remove the firewall rule.
-        shellOutputOf(
+        runShellCommand(
             uR"(kill -9 $(grep -l -s -x 'PPid:.%1' /proc/[0-9]*/status | cut -d / -f 3))"_s.arg(
                 jobProcessId()));
         QTRY_COMPARE_WITH_TIMEOUT(firewallRules(), QByteArray(), kTimeoutMs);
         verifyExitWithOpenPorts(3);
     }
 
-    void rule_expires_if_its_guard_is_killed_too_and_the_next_restart_removes_it()
+    void firewall_rule_expires_without_its_watchdog_and_is_removed_later()
     {
         QByteArray script = readFile(m_fixture->script()).value();
         BundleScriptFixture::createFile(m_fixture->script(),
@@ -219,7 +219,7 @@ private slots:
         verifyExitWithOpenPorts(0);
     }
 
-    void standby_holds_its_clients_until_it_is_active()
+    void standby_receiver_blocks_its_clients_until_it_becomes_active()
     {
         appendToServerLog("Became CEP HA Passive Member");
         startNodeCommand(u"standby"_s);

@@ -100,8 +100,8 @@ private slots:
     void hbase_waiting_for_hdfs_fails_data()
     {
         QTest::addColumn<bool>("isGone");
-        QTest::newRow("the name of who served before the crash") << false;
-        QTest::newRow("nobody ever served") << true;
+        QTest::newRow("stale znode from before a crash") << false;
+        QTest::newRow("znode does not exist") << true;
     }
     void hbase_waiting_for_hdfs_fails()
     {
@@ -125,15 +125,15 @@ private slots:
         QTest::addColumn<Fault>("fault");
         QTest::addColumn<QByteArray>("answer");
         QTest::addColumn<QString>("words");
-        QTest::newRow("waiting") << Fault::None
-                                 << test::hbaseRpcResponse("org.x.ServerNotRunningYetException")
-                                 << u"is not ready yet: ServerNotRunningYetException"_s;
+        QTest::newRow("not ready yet")
+            << Fault::None << test::hbaseRpcResponse("org.x.ServerNotRunningYetException")
+            << u"is not ready yet: ServerNotRunningYetException"_s;
         QTest::newRow("frozen") << Fault::Silent << QByteArray() << u"does not respond"_s;
         QTest::newRow("Kerberos") << Fault::None
                                   << test::hbaseRpcResponse("org.x.AccessDeniedException")
                                   << u"requires Kerberos"_s;
-        QTest::newRow("another") << Fault::WrongProtocol << QByteArray()
-                                 << u"it responds with HTTP"_s;
+        QTest::newRow("another protocol")
+            << Fault::WrongProtocol << QByteArray() << u"it responds with HTTP"_s;
     }
     void faulty_master_or_region_server_fails()
     {
@@ -230,8 +230,8 @@ private slots:
         QTest::addColumn<QString>("expected");
         QTest::newRow("too old") << "1.0.3"_ba << u"version:warned"_s;
         QTest::newRow("just new enough") << "1.1.2"_ba << QString();
-        QTest::newRow("of a distribution") << "1.2.0-cdh5.9.0"_ba << QString();
-        QTest::newRow("not told") << ""_ba << u"version:skipped"_s;
+        QTest::newRow("version with a vendor suffix") << "1.2.0-cdh5.9.0"_ba << QString();
+        QTest::newRow("version not reported") << ""_ba << u"version:skipped"_s;
     }
     void old_versions_are_reported()
     {

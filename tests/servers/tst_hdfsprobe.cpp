@@ -127,8 +127,9 @@ private slots:
                                      << ProbeStatus::Failed << u"version 4 of Hadoop's IPC"_s;
         QTest::newRow("other server") << Setup{.state = State::NonNameNodeService} << u"server"_s
                                       << ProbeStatus::Failed << u"but not a NameNode"_s;
-        QTest::newRow("mute web server") << Setup{.state = State::HttpServer} << u"server"_s
-                                         << ProbeStatus::Failed << u"it responds with HTTP"_s;
+        QTest::newRow("web server instead of a NameNode")
+            << Setup{.state = State::HttpServer} << u"server"_s << ProbeStatus::Failed
+            << u"it responds with HTTP"_s;
         QTest::newRow("safe mode") << Setup{.isInSafeMode = true} << u"safe-mode"_s
                                    << ProbeStatus::Warned << u"in safe mode"_s;
         QTest::newRow("before 2.6")
@@ -140,13 +141,13 @@ private slots:
             << Setup{.remainingBytes = 10} << u"capacity"_s << ProbeStatus::Warned << u"Only 10"_s;
         QTest::newRow("missing blocks") << Setup{.missingBlockCount = 2} << u"capacity"_s
                                         << ProbeStatus::Warned << u"2 blocks are missing"_s;
-        QTest::newRow("a folder of somebody else")
+        QTest::newRow("data folder not writable")
             << Setup{.mode = 0755} << u"writing"_s << ProbeStatus::Warned
             << u"Only das can write to /_data"_s;
-        QTest::newRow("a root of somebody else")
+        QTest::newRow("root folder not writable")
             << Setup{.hasDataFolder = false, .mode = 0755} << u"writing"_s << ProbeStatus::Warned
             << u"Only das can write to /,"_s;
-        QTest::newRow("version is a secret")
+        QTest::newRow("version query denied")
             << Setup{.allowsHadoopVersionQuery = false} << u"server"_s << ProbeStatus::Passed
             << u"superuser"_s;
     }
@@ -228,7 +229,7 @@ private slots:
         QCOMPARE_LT(timer.elapsed(), 2000);
     }
 
-    void targets_follow_the_plan_data()
+    void hdfs_address_to_test_comes_from_the_plan_data()
     {
         QTest::addColumn<QString>("hdfs");
         QTest::addColumn<bool>("hasFileSystem");
@@ -239,7 +240,7 @@ private slots:
         QTest::newRow("empty") << QString() << true << QString();
         QTest::newRow("not an address") << u"nn:9000"_s << true << QString();
     }
-    void targets_follow_the_plan()
+    void hdfs_address_to_test_comes_from_the_plan()
     {
         QFETCH(const QString, hdfs);
         QFETCH(const bool, hasFileSystem);

@@ -133,9 +133,9 @@ void TestKeyringPasswords::password_is_reported_missing_without_a_keyring_data()
 {
     QTest::addColumn<QString>("address");
     QTest::newRow("no bus") << QString();
-    QTest::newRow("an address of no bus") << u"disabled:"_s;
+    QTest::newRow("invalid bus address") << u"disabled:"_s;
     QTest::newRow("a bus that is gone") << u"unix:path=/nonexistent/bus"_s;
-    QTest::newRow("a bus without a ring") << m_session.address();
+    QTest::newRow("bus without a keyring service") << m_session.address();
 }
 
 void TestKeyringPasswords::password_is_reported_missing_without_a_keyring()

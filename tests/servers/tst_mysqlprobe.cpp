@@ -120,7 +120,7 @@ private slots:
         QVERIFY(!test::textOf(reports).contains(kPassword));
     }
 
-    void probe_changes_nothing()
+    void connection_test_changes_nothing()
     {
         QVERIFY(dropDatabases());
         const QList<QStringList> before = m_server.rows(u"SHOW DATABASES"_s);
@@ -138,16 +138,16 @@ private slots:
         QTest::addColumn<QString>("words");
         const auto failedStatus = ProbeStatus::Failed;
         const auto warnedStatus = ProbeStatus::Warned;
-        QTest::newRow("nobody of that name") << QStringList() << u"nobody"_s << failedStatus
-                                             << u"sign-in"_s << u"wrong user or password"_s;
-        QTest::newRow("a user without rights")
+        QTest::newRow("unknown user") << QStringList() << u"nobody"_s << failedStatus
+                                      << u"sign-in"_s << u"wrong user or password"_s;
+        QTest::newRow("user without privileges")
             << createUserStatements(u"bare"_s) << u"bare"_s << failedStatus << u"databases"_s
             << u"missing, or not visible to bare@127.0.0.1"_s;
         QTest::newRow("a user that only reads")
             << createUserStatements(u"reader"_s, u"SELECT ON *.*"_s) << u"reader"_s << failedStatus
             << u"rights"_s
             << u"needs the privileges INSERT, UPDATE, DELETE, CREATE, ALTER, INDEX, DROP, REFERENCES on"_s;
-        QTest::newRow("a user of one database less")
+        QTest::newRow("user who lacks privileges on one database")
             << createUserStatements(u"most"_s, u"ALL PRIVILEGES ON `das%`.*"_s) +
                    QStringList{u"GRANT ALL ON userdb.* TO most@127.0.0.1"_s,
                                u"GRANT ALL ON metrics.* TO most@127.0.0.1"_s,
@@ -173,7 +173,7 @@ private slots:
         QTest::newRow("too few connections")
             << QStringList{u"SET GLOBAL max_connections = 151"_s} << u"das"_s << warnedStatus
             << u"connections"_s << u"up to 1750 connections; the server allows 151"_s;
-        QTest::newRow("an account with few connections")
+        QTest::newRow("user with a low connection limit")
             << createUserStatements(u"few"_s, u"ALL PRIVILEGES ON *.*"_s,
                                     u"WITH MAX_USER_CONNECTIONS 7"_s)
             << u"few"_s << warnedStatus << u"connections"_s << u"few@127.0.0.1 is limited to 7"_s;
@@ -290,12 +290,13 @@ private slots:
         QTest::addColumn<QString>("options");
         QTest::addColumn<ProbeStatus>("status");
         QTest::addColumn<bool>("isUsed");
-        QTest::newRow("nothing said") << QString() << ProbeStatus::Passed << false;
+        QTest::newRow("no URL parameters") << QString() << ProbeStatus::Passed << false;
         QTest::newRow("off") << u"useSSL=false"_s << ProbeStatus::Passed << false;
-        QTest::newRow("on, unchecked")
+        QTest::newRow("on, certificate not verified")
             << u"useSSL=true&verifyServerCertificate=false"_s << ProbeStatus::Passed << true;
-        QTest::newRow("on, checked") << u"useSSL=true"_s << ProbeStatus::Warned << true;
-        QTest::newRow("demanded") << u"sslMode=REQUIRED"_s << ProbeStatus::Passed << true;
+        QTest::newRow("on, certificate verified")
+            << u"useSSL=true"_s << ProbeStatus::Warned << true;
+        QTest::newRow("required") << u"sslMode=REQUIRED"_s << ProbeStatus::Passed << true;
     }
     void url_parameters_control_encryption()
     {

@@ -77,8 +77,8 @@ private slots:
                                  << u"blocks this computer"_s;
         QTest::newRow("not allowed") << "\xff\x6a\x04Host '127.0.0.1' is not allowed"_ba
                                      << u"does not allow connections from this computer"_s;
-        QTest::newRow("full") << "\xff\x10\x04#08004Too many connections"_ba
-                              << u"has too many connections"_s;
+        QTest::newRow("too many connections")
+            << "\xff\x10\x04#08004Too many connections"_ba << u"has too many connections"_s;
     }
     void refused_connection_reports_the_reason()
     {
@@ -178,9 +178,9 @@ private slots:
     void password_is_never_sent_in_clear_text_data()
     {
         QTest::addColumn<QByteArray>("plugin");
-        QTest::newRow("is not encrypted") << "mysql_clear_password"_ba;
-        QTest::newRow("asked at the terminal") << "dialog"_ba;
-        QTest::newRow("old") << "mysql_old_password"_ba;
+        QTest::newRow("clear-text plugin") << "mysql_clear_password"_ba;
+        QTest::newRow("dialog plugin") << "dialog"_ba;
+        QTest::newRow("old password plugin") << "mysql_old_password"_ba;
     }
     void password_is_never_sent_in_clear_text()
     {

@@ -44,10 +44,10 @@ class TestPasswordLeaks : public QObject {
 
 private slots:
     void initTestCase();
-    void verbs_without_passwords_leak_nothing();
+    void commands_that_need_no_password_leak_none();
     void deploy_leaks_no_password();
-    void probe_leaks_no_password();
-    void databases_verb_leaks_no_password();
+    void connection_test_leaks_no_password();
+    void databases_command_leaks_no_password();
     void diff_bundle_and_apply_leak_no_password_data();
     void diff_bundle_and_apply_leak_no_password();
     void password_change_and_restore_leak_no_password();
@@ -59,7 +59,7 @@ private slots:
     void refused_passwords_are_not_leaked();
     void broken_input_files_do_not_leak_their_passwords();
     void keystore_password_is_in_no_output_and_no_process_list();
-    void every_verb_was_tested_for_leaks();
+    void every_command_was_tested_for_leaks();
     void cleanup() { m_leakChecker.verifyNoFileLeaks(); }
 
 private:
@@ -121,7 +121,7 @@ void TestPasswordLeaks::storeInKeyring(const QString &key, const QString &passwo
     QCOMPARE(reply->kind, KeyringReply::Done);
 }
 
-void TestPasswordLeaks::verbs_without_passwords_leak_nothing()
+void TestPasswordLeaks::commands_that_need_no_password_leak_none()
 {
     QCOMPARE(run({u"products"_s, u"--check"_s}).exitCode, 0);
     QCOMPARE(run({u"explain"_s}).exitCode, 0);
@@ -146,7 +146,7 @@ void TestPasswordLeaks::deploy_leaks_no_password()
     QVERIFY2(refusedRun.exitCode == 1 || refusedRun.exitCode == 3, refusedRun.err.constData());
 }
 
-void TestPasswordLeaks::probe_leaks_no_password()
+void TestPasswordLeaks::connection_test_leaks_no_password()
 {
     const QStringList testArguments{u"test"_s, realServersPlanFile(), u"--only"_s, u"mysql,svn"_s};
     const TracedRun passedRun = run(testArguments, File);
@@ -166,7 +166,7 @@ void TestPasswordLeaks::probe_leaks_no_password()
              1);
 }
 
-void TestPasswordLeaks::databases_verb_leaks_no_password()
+void TestPasswordLeaks::databases_command_leaks_no_password()
 {
     QCOMPARE(run({u"databases"_s, realServersPlanFile()}).exitCode, 0);
     const TracedRun createRun = run({u"databases"_s, realServersPlanFile(), u"--create"_s}, File);
@@ -181,7 +181,7 @@ void TestPasswordLeaks::databases_verb_leaks_no_password()
 void TestPasswordLeaks::diff_bundle_and_apply_leak_no_password_data()
 {
     QTest::addColumn<int>("source");
-    QTest::newRow("key ring") << int(FromKeyring);
+    QTest::newRow("keyring") << int(FromKeyring);
     QTest::newRow("environment") << int(Environment);
     QTest::newRow("file") << int(File);
 }
@@ -374,8 +374,8 @@ void TestPasswordLeaks::broken_input_files_do_not_leak_their_passwords()
     }
 }
 
-/// keytool gets the password in its environment, which other users cannot read. PasswordLeakChecker
-/// forbids that, so this test traces the command itself.
+/// DAS Setup passes the keystore password to keytool in an environment variable, which other users
+/// cannot read. PasswordLeakChecker would report that as a leak, so this test does its own checks.
 void TestPasswordLeaks::keystore_password_is_in_no_output_and_no_process_list()
 {
     DAS_NEEDS_PROGRAM("keytool");
@@ -392,14 +392,14 @@ void TestPasswordLeaks::keystore_password_is_in_no_output_and_no_process_list()
         QVERIFY(!(keysRun.out + keysRun.err + readFile(plan).value()).contains(password));
         QByteArray commandLines;
         for (const QByteArray &execCall : keysRun.execCalls)
-            commandLines += execCall.left(execCall.indexOf("\"], [")); // The environment follows.
+            commandLines += execCall.left(execCall.indexOf("\"], [")); // Omit the environment.
         QVERIFY(commandLines.contains("-storepass"));
         QVERIFY2(!commandLines.contains(password), commandLines.constData());
     }
 }
 
 /// Fails if a command was added to das-setup without a test for password leaks in this file.
-void TestPasswordLeaks::every_verb_was_tested_for_leaks()
+void TestPasswordLeaks::every_command_was_tested_for_leaks()
 {
     const QString help = QString::fromUtf8(run({u"--help"_s}).out)
                              .section(u"\nCommands:"_s, 1)

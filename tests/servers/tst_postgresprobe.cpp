@@ -90,10 +90,10 @@ private slots:
                  qPrintable(test::textOf(reportsBefore)));
         QVERIFY(!m_server.run({u"CREATE DATABASE regdb OWNER das"_s}).isEmpty());
 
-        const Result<QStringList> created = createMissingDatabases(probeInput());
-        QVERIFY_OK(created);
-        QCOMPARE(created->size(), 10);
-        QVERIFY(!created->contains(u"regdb"_s));
+        const Result<QStringList> createdDatabases = createMissingDatabases(probeInput());
+        QVERIFY_OK(createdDatabases);
+        QCOMPARE(createdDatabases->size(), 10);
+        QVERIFY(!createdDatabases->contains(u"regdb"_s));
         const Result<QStringList> secondCreationResult = createMissingDatabases(probeInput());
         QVERIFY_OK(secondCreationResult);
         QCOMPARE(*secondCreationResult, QStringList());
@@ -144,45 +144,45 @@ private slots:
         QTest::addColumn<ProbeStatus>("status");
         QTest::addColumn<QString>("check");
         QTest::addColumn<QString>("words");
-        const auto failed = ProbeStatus::Failed;
-        const auto warned = ProbeStatus::Warned;
+        const auto failedStatus = ProbeStatus::Failed;
+        const auto warnedStatus = ProbeStatus::Warned;
         const QStringList noStatements;
-        QTest::newRow("nobody of that name")
-            << noStatements << u"nobody"_s << failed << u"sign-in"_s << u"wrong user or password"_s;
-        QTest::newRow("a role that does not sign in")
-            << QStringList{u"ALTER ROLE das NOLOGIN"_s} << u"das"_s << failed << u"sign-in"_s
-            << u"cannot sign in"_s;
-        QTest::newRow("a database less")
-            << QStringList{u"DROP DATABASE metrics"_s} << u"das"_s << warned << u"databases"_s
+        QTest::newRow("unknown user") << noStatements << u"nobody"_s << failedStatus << u"sign-in"_s
+                                      << u"wrong user or password"_s;
+        QTest::newRow("role with NOLOGIN") << QStringList{u"ALTER ROLE das NOLOGIN"_s} << u"das"_s
+                                           << failedStatus << u"sign-in"_s << u"cannot sign in"_s;
+        QTest::newRow("missing database")
+            << QStringList{u"DROP DATABASE metrics"_s} << u"das"_s << warnedStatus << u"databases"_s
             << u"1 of 11 databases are missing: metrics"_s;
-        QTest::newRow("a database less, and no right")
+        QTest::newRow("missing database that the user cannot create")
             << QStringList{u"DROP DATABASE metrics"_s, u"ALTER ROLE das NOCREATEDB"_s} << u"das"_s
-            << failed << u"databases"_s << u"das cannot create them: metrics"_s;
-        QTest::newRow("a database that says no")
+            << failedStatus << u"databases"_s << u"das cannot create them: metrics"_s;
+        QTest::newRow("no CONNECT privilege")
             << QStringList{u"REVOKE CONNECT ON DATABASE metrics FROM PUBLIC"_s,
                            u"ALTER DATABASE metrics OWNER TO postgres"_s}
-            << u"das"_s << failed << u"rights"_s << u"das does not have the privileges"_s;
-        QTest::newRow("the schema of somebody else")
+            << u"das"_s << failedStatus << u"rights"_s << u"das does not have the privileges"_s;
+        QTest::newRow("no CREATE privilege on the schema")
             << QStringList{u"ALTER DATABASE metrics OWNER TO postgres"_s,
                            u"GRANT ALL ON DATABASE metrics TO das"_s,
                            u"metrics: REVOKE CREATE ON SCHEMA public FROM PUBLIC"_s}
-            << u"das"_s << failed << u"rights"_s << u"das cannot create tables in metrics"_s;
-        QTest::newRow("tables of somebody else")
-            << QStringList{u"userdb: CREATE TABLE um_user (id int)"_s} << u"das"_s << failed
+            << u"das"_s << failedStatus << u"rights"_s << u"das cannot create tables in metrics"_s;
+        QTest::newRow("table of another owner")
+            << QStringList{u"userdb: CREATE TABLE um_user (id int)"_s} << u"das"_s << failedStatus
             << u"rights"_s << u"das cannot read and write 1 of the 1 tables in userdb"_s;
-        QTest::newRow("an encoding of few letters")
+        QTest::newRow("LATIN1 encoding")
             << QStringList{u"DROP DATABASE userdb"_s,
                            u"CREATE DATABASE userdb OWNER das ENCODING 'LATIN1' TEMPLATE template0"_s}
-            << u"das"_s << warned << u"encoding"_s << u"userdb (LATIN1)"_s;
-        QTest::newRow("an account with few connections")
-            << QStringList{u"ALTER ROLE das CONNECTION LIMIT 20"_s} << u"das"_s << warned
+            << u"das"_s << warnedStatus << u"encoding"_s << u"userdb (LATIN1)"_s;
+        QTest::newRow("user with a low connection limit")
+            << QStringList{u"ALTER ROLE das CONNECTION LIMIT 20"_s} << u"das"_s << warnedStatus
             << u"connections"_s << u"up to 1750 connections; das is limited to 20"_s;
-        QTest::newRow("a database with few connections")
-            << QStringList{u"ALTER DATABASE userdb CONNECTION LIMIT 30"_s} << u"das"_s << warned
-            << u"connections"_s << u"up to 350 connections; userdb is limited to 30"_s;
-        QTest::newRow("a server that takes no changes")
+        QTest::newRow("database with a low connection limit")
+            << QStringList{u"ALTER DATABASE userdb CONNECTION LIMIT 30"_s} << u"das"_s
+            << warnedStatus << u"connections"_s
+            << u"up to 350 connections; userdb is limited to 30"_s;
+        QTest::newRow("read-only transactions")
             << QStringList{u"ALTER ROLE das SET default_transaction_read_only = on"_s} << u"das"_s
-            << failed << u"settings"_s << u"read-only"_s;
+            << failedStatus << u"settings"_s << u"read-only"_s;
     }
     void each_problem_affects_only_its_own_check()
     {
@@ -386,9 +386,9 @@ private slots:
     {
         const QString specialName = u"a`b'c\"d\\e ß%_;--"_s;
         m_plan.nodes.first().database = specialName;
-        const Result<QStringList> created = createMissingDatabases(probeInput());
-        QVERIFY_OK(created);
-        QVERIFY(created->contains(specialName));
+        const Result<QStringList> createdDatabases = createMissingDatabases(probeInput());
+        QVERIFY_OK(createdDatabases);
+        QVERIFY(createdDatabases->contains(specialName));
         const QList<ProbeReport> reports = runProbe();
         QVERIFY2(checksWithStatus(reports, ProbeStatus::Failed).isEmpty(),
                  qPrintable(test::textOf(reports)));
@@ -403,10 +403,10 @@ private slots:
         file.write(planToJson(m_plan));
         file.close();
         qputenv("DAS_SETUP_MYSQL_PASSWORD", kPassword.toUtf8());
-        const test::CliRun created =
+        const test::CliRun creationRun =
             test::runCliCommand({u"databases"_s, file.fileName(), u"--create"_s});
-        QVERIFY2(created.exitCode == 0, created.err.constData());
-        QVERIFY(created.out.contains("created  metrics\n"));
+        QVERIFY2(creationRun.exitCode == 0, creationRun.err.constData());
+        QVERIFY(creationRun.out.contains("created  metrics\n"));
         const test::CliRun healthyRun =
             test::runCliCommand({u"test"_s, file.fileName(), u"--only"_s, u"mysql"_s, u"--json"_s});
         qunsetenv("DAS_SETUP_MYSQL_PASSWORD");

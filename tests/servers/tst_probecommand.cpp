@@ -140,7 +140,7 @@ private slots:
         QTest::newRow("svn path") << u"svn-path"_s << u"svn/repository"_s;
         QTest::newRow("svn user") << u"svn-user"_s << u"svn/sign-in"_s;
         QTest::newRow("svn reader") << u"svn-reader"_s << u"svn/commit"_s;
-        QTest::newRow("name that nobody knows") << u"svn-name"_s << u"svn/server"_s;
+        QTest::newRow("unresolvable host name") << u"svn-name"_s << u"svn/server"_s;
         QTest::newRow("zookeeper port") << u"zookeeper-port"_s << u"zookeeper/server"_s;
         QTest::newRow("port taken") << u"port-taken"_s << u"hosts/ports"_s;
     }
@@ -186,7 +186,8 @@ private slots:
         QVERIFY(!run.out.contains("s3cret"));
     }
 
-    /// The test provides no password for the Oracle server, because printing its script needs none.
+    /// Oracle databases must be created by an administrator, so "databases --create" only prints a
+    /// script for them. That needs no Oracle password, so the test provides none.
     void create_skips_databases_that_need_an_administrator()
     {
         DatabaseConnection oracle;
@@ -218,7 +219,7 @@ private slots:
                       u"An administrator must create the databases of SQL Server"_s);
     }
 
-    void only_option_selects_the_probes()
+    void option_only_selects_which_connection_tests_run()
     {
         const CliRun run = runTestCommand({u"--only"_s, u"hdfs,mysql"_s});
         QCOMPARE(run.exitCode, int(ExitDone));

@@ -95,7 +95,7 @@ private slots:
         setParentFolder(u"new"_s);
     }
 
-    void dry_run_announces_the_move()
+    void dry_run_announces_the_move_to_new_installation_folders()
     {
         QVERIFY2(runCommand(u"deploy"_s, {u"--dry-run"_s}) == ExitDone, m_lastOutput.constData());
         QVERIFY2(m_lastOutput.contains("analyzer1  moves from " +
@@ -115,7 +115,7 @@ private slots:
         verifyAnalyzerIsIn(u"homes"_s, "first");
     }
 
-    void nodes_move_one_at_a_time()
+    void nodes_move_to_their_new_folders_one_at_a_time()
     {
         writeIndex(u"homes"_s, "second");
         QVERIFY2(runCommand(u"deploy"_s) == ExitDone, m_lastOutput.constData());
@@ -139,7 +139,7 @@ private slots:
                  m_lastOutput.constData());
     }
 
-    void earlier_plan_also_returns_to_the_old_folders()
+    void deploying_the_earlier_plan_returns_to_the_old_folders()
     {
         QVERIFY2(runCommand(u"deploy"_s) == ExitDone, m_lastOutput.constData());
         writeIndex(u"new"_s, "fourth");

@@ -22,7 +22,7 @@ namespace {
 
 constexpr int kHangTimeoutMs = 240'000;
 
-QByteArray fileContentOf(const QString &path)
+QByteArray readFileContent(const QString &path)
 {
     return readFile(path).value_or(QByteArray());
 }
@@ -32,7 +32,7 @@ QList<QByteArray> commandLinesWith(const QString &text)
 {
     QList<QByteArray> commandLines;
     for (const QString &process : QDir(u"/proc"_s).entryList({u"[0-9]*"_s}, QDir::Dirs)) {
-        const QByteArray commandLine = fileContentOf(u"/proc/%1/cmdline"_s.arg(process));
+        const QByteArray commandLine = readFileContent(u"/proc/%1/cmdline"_s.arg(process));
         if (commandLine.contains(text.toUtf8()))
             commandLines.append(commandLine);
     }
@@ -67,7 +67,7 @@ class TestSandbox : public QObject {
 
     ClusterPlan readPlan() const
     {
-        return planFromJson(fileContentOf(m_planFile), {}).value_or(ClusterPlan());
+        return planFromJson(readFileContent(m_planFile), {}).value_or(ClusterPlan());
     }
 
 private slots:
@@ -94,16 +94,17 @@ private slots:
         const test::CliRun checkRun = test::runCliCommand({u"check"_s, m_planFile});
         QVERIFY2(checkRun.exitCode == 0 && !checkRun.out.contains("warning  "),
                  checkRun.out.constData());
-        QVERIFY(fileContentOf(m_folder + u"/node2/repository/conf/axis2/axis2.xml"_s)
+        QVERIFY(readFileContent(m_folder + u"/node2/repository/conf/axis2/axis2.xml"_s)
                     .contains("sandbox.domain"));
 
         QCOMPARE(QFile::permissions(m_secretsFile) & 0x77, QFile::Permissions());
-        const QJsonObject secrets = QJsonDocument::fromJson(fileContentOf(m_secretsFile)).object();
+        const QJsonObject secrets =
+            QJsonDocument::fromJson(readFileContent(m_secretsFile)).object();
         QCOMPARE(secrets.size(), 3);
         for (const QJsonValue password : secrets) {
             QVERIFY(password.toString().size() > 15);
             QVERIFY(commandLinesWith(password.toString()).isEmpty());
-            QVERIFY(!(sandbox.output + fileContentOf(m_planFile))
+            QVERIFY(!(sandbox.output + readFileContent(m_planFile))
                          .contains(password.toString().toUtf8()));
         }
 
@@ -136,19 +137,19 @@ private slots:
         ClusterPlan editedPlan = readPlan();
         editedPlan.cluster.domain = u"edited.domain"_s;
         QVERIFY_OK(writeFile(m_planFile, planToJson(editedPlan), kPublicFileMode));
-        const QByteArray secrets = fileContentOf(m_secretsFile);
+        const QByteArray secrets = readFileContent(m_secretsFile);
         QTcpServer otherProgram;
         QVERIFY(
             otherProgram.listen(QHostAddress::LocalHost, quint16(editedPlan.connection().port)));
 
         const test::CliRun run = test::runCliCommand(command);
         QVERIFY2(run.exitCode == 0, run.err.constData());
-        QCOMPARE(fileContentOf(m_secretsFile), secrets);
+        QCOMPARE(readFileContent(m_secretsFile), secrets);
         QCOMPARE(readPlan().cluster.domain, editedPlan.cluster.domain);
         QVERIFY(readPlan().connection().port != editedPlan.connection().port);
-        QVERIFY(
-            fileContentOf(m_folder + u"/node1/repository/conf/datasources/master-datasources.xml"_s)
-                .contains(':' + QByteArray::number(readPlan().connection().port)));
+        QVERIFY(readFileContent(m_folder +
+                                u"/node1/repository/conf/datasources/master-datasources.xml"_s)
+                    .contains(':' + QByteArray::number(readPlan().connection().port)));
 
         editedPlan.connection().host = u"192.0.2.53"_s;
         QVERIFY_OK(writeFile(m_planFile, planToJson(editedPlan), kPublicFileMode));

@@ -218,7 +218,7 @@ private slots:
         m_container.run({u"systemctl"_s, u"stop"_s, serviceName(m_node)});
     }
 
-    void unit_follows_a_node_that_moves()
+    void systemd_unit_is_updated_when_the_installation_folder_changes()
     {
         const QString newHome = u"/srv/updated"_s;
         const QString unitFile =

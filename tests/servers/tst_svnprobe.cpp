@@ -48,7 +48,7 @@ ProbeTask svnTaskFor(const QString &url, const QString &user = u"writer"_s,
 
 /// Summarizes the reports as "server passed, certificate failed". Skipped checks and the clock
 /// check are left out.
-QString outcomeOf(const QList<ProbeReport> &reports)
+QString summarizeChecks(const QList<ProbeReport> &reports)
 {
     QStringList checkOutcomes;
     for (const ProbeReport &report : reports) {
@@ -114,9 +114,9 @@ private slots:
             << m_servers->svnUrl(u"repo/used"_s) << outcomeWithoutTls;
         QTest::newRow("http, folder of the tenant")
             << m_servers->httpUrl(u"repo/used"_s) << outcomeWithoutTls;
-        QTest::newRow("svn, folders still to be made")
+        QTest::newRow("svn, folders do not exist yet")
             << m_servers->svnUrl(u"repo/not/yet"_s) << outcomeWithoutTls;
-        QTest::newRow("http, folders still to be made")
+        QTest::newRow("http, folders do not exist yet")
             << m_servers->httpUrl(u"repo/not/yet"_s) << outcomeWithoutTls;
     }
     void user_with_write_access_passes()
@@ -124,7 +124,7 @@ private slots:
         QFETCH(const QString, url);
         QFETCH(const QString, expected);
         const QList<ProbeReport> reports = test::runProbeTask(svnTaskFor(url));
-        QVERIFY2(outcomeOf(reports) == expected, qPrintable(test::textOf(reports)));
+        QVERIFY2(summarizeChecks(reports) == expected, qPrintable(test::textOf(reports)));
         const QJsonObject facts = test::reportOf(reports, u"repository"_s).facts;
         QCOMPARE(facts.value("revision"_L1).toInt(), 1);
         QCOMPARE(facts.value("uuid"_L1).toString(), m_servers->uuid());
@@ -234,7 +234,7 @@ private slots:
         QVERIFY2(report.summary.contains(words), qPrintable(test::textOf(reports)));
         // An untrusted certificate is only a warning, because the WSO2 server's SVN client accepts
         // it silently. The connection test still sends no password to that server.
-        QCOMPARE(outcomeOf(reports), u"server passed, certificate warned"_s);
+        QCOMPARE(summarizeChecks(reports), u"server passed, certificate warned"_s);
         QCOMPARE(report.facts.value("sha256"_L1).toString(),
                  m_servers->sha256Fingerprint(certificate));
         QVERIFY(report.summary.contains(m_servers->sha256Fingerprint(certificate)));
@@ -291,7 +291,8 @@ private slots:
         QCOMPARE_LT(timer.elapsed(), 600 + 700);
     }
 
-    /// The server offers only plain-text authentication, for which libsvn would send the password.
+    /// The fake server offers only plain-text authentication. libsvn would then send the password
+    /// unencrypted, which the connection test must prevent.
     void svn_protocol_never_sends_a_plain_text_password()
     {
         test::ScriptedServer scriptedServer([](test::ScriptedServer &server, QTcpSocket &client) {
@@ -318,7 +319,7 @@ private slots:
         QTest::addColumn<bool>("isSent");
         QTest::newRow("Digest, then Basic")
             << "WWW-Authenticate: Digest realm=\"a\", nonce=\"b\", qop=\"auth\"\r\n"_ba << false;
-        QTest::newRow("Basic from the first")
+        QTest::newRow("Basic from the start")
             << "WWW-Authenticate: Basic realm=\"a\"\r\n"_ba << true;
     }
     void server_that_switches_to_basic_authentication_gets_no_password()
@@ -367,10 +368,10 @@ private slots:
         const QList<ProbeReport> reports = test::runProbeTask(svnTaskFor(url), 900ms);
         QCOMPARE_LT(timer.elapsed(), 900 + 700);
         if (bytes == 150)
-            QVERIFY2(!outcomeOf(reports).contains(u"certificate passed"_s),
+            QVERIFY2(!summarizeChecks(reports).contains(u"certificate passed"_s),
                      qPrintable(test::textOf(reports)));
         QVERIFY2(countWithStatus(reports, ProbeStatus::Failed) == 1 ||
-                     outcomeOf(reports).contains(u"commit passed"_s),
+                     summarizeChecks(reports).contains(u"commit passed"_s),
                  qPrintable(test::textOf(reports)));
     }
 
@@ -395,20 +396,22 @@ private slots:
         QTest::addColumn<QString>("words");
         QTest::newRow("svn+ssh") << u"svn+ssh://127.0.0.1/repo"_s << u"svn+ssh is not supported"_s;
         QTest::newRow("file") << u"file:///srv/svn/repo"_s << u"a folder on one host"_s;
-        QTest::newRow("stock") << u"http://svnrepo.example.com/repos/"_s << u"the example URL"_s;
+        QTest::newRow("example URL from the original files")
+            << u"http://svnrepo.example.com/repos/"_s << u"the example URL"_s;
         QTest::newRow("no scheme") << u"svn.test/repo"_s << u"has no scheme"_s;
         QTest::newRow("ftp") << u"ftp://127.0.0.1/repo"_s
                              << u"Subversion does not support ftp://"_s;
-        QTest::newRow("user") << u"http://writer:s3cret-of-svn@127.0.0.1/repo"_s
-                              << u"contains a user"_s;
-        QTest::newRow("gaps") << u"http://<host>/repo"_s << u"The URL is not valid"_s;
+        QTest::newRow("credentials in the URL")
+            << u"http://writer:s3cret-of-svn@127.0.0.1/repo"_s << u"contains a user"_s;
+        QTest::newRow("unfilled placeholder")
+            << u"http://<host>/repo"_s << u"The URL is not valid"_s;
     }
     void urls_that_the_servers_cannot_use_are_refused()
     {
         QFETCH(const QString, url);
         QFETCH(const QString, words);
         const QList<ProbeReport> reports = test::runProbeTask(svnTaskFor(url));
-        QCOMPARE(outcomeOf(reports), u"server failed"_s);
+        QCOMPARE(summarizeChecks(reports), u"server failed"_s);
         QVERIFY2(failedSummary(reports).contains(words), qPrintable(test::textOf(reports)));
         QVERIFY(!test::textOf(reports).contains(kPassword));
     }

@@ -46,9 +46,8 @@ constexpr std::array<quint16, 4> kServicePorts{80, 2181, 9000, 60000};
 
 } // namespace
 
-/// Plans, deploys and restores a cluster of seven nodes in the wizard. The simulated user has no
-/// saved settings and starts with the keyboard only. The hosts accept SSH, and the services that
-/// the guide requires are available.
+/// Plans, deploys and restores a cluster of seven nodes in the wizard, as a first-time user. The
+/// simulated hosts accept SSH, and the services that the cluster needs are reachable.
 class TestWindowDeployment : public QObject {
     Q_OBJECT
 
@@ -222,7 +221,8 @@ private slots:
     void cluster_is_planned()
     {
         m_keyboardUser->planCluster(m_inputValues);
-        // The new key pair changes the plan, which would outdate an earlier check of the nodes.
+        // Wait until the wizard has generated the keystore. That changes the plan, and would
+        // invalidate a node check that had already run.
         QTRY_VERIFY_WITH_TIMEOUT(hasKeystoreFile(driver().session().plan()), kDeploymentTimeoutMs);
     }
 

@@ -36,7 +36,7 @@ QList<ProbeTask> zooKeeperTasksFor(const QStringList &quorum, int port)
 }
 
 /// Returns the statuses of all checks, such as "failed skipped skipped".
-QString statusesOf(const QList<ProbeReport> &reports)
+QString summarizeStatuses(const QList<ProbeReport> &reports)
 {
     QStringList statuses;
     for (const ProbeReport &report : reports)
@@ -79,7 +79,7 @@ private slots:
         QStringList modes;
         for (const ProbeTask &task : tasks) {
             const QList<ProbeReport> reports = test::runProbeTask(task);
-            QVERIFY2(statusesOf(reports) == u"passed passed passed"_s,
+            QVERIFY2(summarizeStatuses(reports) == u"passed passed passed"_s,
                      qPrintable(test::textOf(reports)));
             QVERIFY(
                 test::reportOf(reports, u"session"_s).summary.contains(u"quorum is complete"_s));
@@ -115,7 +115,7 @@ private slots:
         const bool areOtherMembersHealthy = waitForStatus(m_quorum.at(1), ProbeStatus::Passed) &&
                                             waitForStatus(m_quorum.at(2), ProbeStatus::Passed);
         m_members.front().thaw();
-        QCOMPARE(statusesOf(hangingMemberReports), u"failed skipped skipped"_s);
+        QCOMPARE(summarizeStatuses(hangingMemberReports), u"failed skipped skipped"_s);
         QVERIFY2(hangingMemberReports.first().summary.contains(u"does not respond within 0.8 s"_s),
                  qPrintable(hangingMemberReports.first().summary));
         QVERIFY2(hangingMemberReports.first().hint.contains(u"2 of its 3 servers"_s),
@@ -147,7 +147,7 @@ private slots:
         m_members.front().kill();
         const QList<ProbeReport> stoppedMemberReports =
             test::runProbeTask(zooKeeperTasksFor(m_quorum, m_port).first());
-        QCOMPARE(statusesOf(stoppedMemberReports), u"failed skipped skipped"_s);
+        QCOMPARE(summarizeStatuses(stoppedMemberReports), u"failed skipped skipped"_s);
         QVERIFY(stoppedMemberReports.first().summary.contains(u"refuses the connection"_s));
         QVERIFY(waitForStatus(m_quorum.at(1), ProbeStatus::Passed));
         QVERIFY(waitForStatus(m_quorum.at(2), ProbeStatus::Passed));
@@ -160,7 +160,7 @@ private slots:
         QVERIFY(waitForStatus(m_quorum.at(1), ProbeStatus::Failed));
         const QList<ProbeReport> lastMemberReports =
             test::runProbeTask(zooKeeperTasksFor(m_quorum, m_port).at(1));
-        QCOMPARE(statusesOf(lastMemberReports), u"failed skipped skipped"_s);
+        QCOMPARE(summarizeStatuses(lastMemberReports), u"failed skipped skipped"_s);
         QVERIFY2(lastMemberReports.first().summary.contains(u"has no quorum"_s),
                  qPrintable(lastMemberReports.first().summary));
     }
@@ -173,12 +173,12 @@ private slots:
         QVERIFY(waitForStatus(u"127.0.0.1"_s, ProbeStatus::Passed, port));
         const QList<ProbeReport> standaloneReports =
             test::runProbeTask(zooKeeperTasksFor({u"127.0.0.1"_s}, port).first());
-        QCOMPARE(statusesOf(standaloneReports), u"passed passed passed"_s);
+        QCOMPARE(summarizeStatuses(standaloneReports), u"passed passed passed"_s);
         QCOMPARE(test::reportOf(standaloneReports, u"role"_s).facts.value(u"mode"_s),
                  u"standalone"_s);
         const QList<ProbeReport> quorumMemberReports =
             test::runProbeTask(zooKeeperTasksFor({u"127.0.0.1"_s, u"127.0.0.2"_s}, port).first());
-        QCOMPARE(statusesOf(quorumMemberReports), u"passed passed failed"_s);
+        QCOMPARE(summarizeStatuses(quorumMemberReports), u"passed passed failed"_s);
         QVERIFY(
             test::reportOf(quorumMemberReports, u"role"_s).summary.contains(u"runs standalone"_s));
     }
@@ -197,7 +197,7 @@ private slots:
         const QList<ProbeReport> reports =
             test::runProbeTask(zooKeeperTasksFor({u"127.0.0.1"_s}, server.port()).first(), 600ms);
         QCOMPARE_LT(timer.elapsed(), 600 + 1000);
-        QCOMPARE(statusesOf(reports), u"failed skipped skipped"_s);
+        QCOMPARE(summarizeStatuses(reports), u"failed skipped skipped"_s);
         QVERIFY2(reports.first().summary.contains(words), qPrintable(test::textOf(reports)));
         QVERIFY(!reports.first().hint.isEmpty());
     }
