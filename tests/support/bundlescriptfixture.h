@@ -89,8 +89,8 @@ struct BundleScriptFixture {
         return tree;
     }
 
-    /// Adds a launcher that writes the ID of its user to the file "started-as". Its server logs a
-    /// successful start, and runs until it is stopped or that file is deleted.
+    /// Adds a fake start script that writes its user ID to the file "started-as". The simulated
+    /// server logs a successful start, and runs until it is stopped or "started-as" is deleted.
     void addServerLauncher() const
     {
         createFile(home + QStringLiteral("/bin/wso2server.sh"),
@@ -105,8 +105,8 @@ struct BundleScriptFixture {
 
     QString script() const { return bundle + QStringLiteral("/das-setup/node.sh"); }
 
-    /// Returns the arguments with which a shell runs `command`. An installation skips the check of
-    /// the host, because the plan does not describe this computer.
+    /// Returns the shell arguments that run "node.sh `command`". For "install", they skip the host
+    /// check, because the plan does not describe this computer.
     QStringList arguments(const QString &command, QStringList options = {}) const
     {
         if (command == QStringLiteral("install"))

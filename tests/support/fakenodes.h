@@ -7,9 +7,9 @@
 
 namespace das::test {
 
-/// Puts stand-ins for ssh and ansible-playbook first in PATH. They print what node.sh would print,
-/// so a deployment runs without any host. Nodes are identified by their address. At first, every
-/// node is reachable, has the unchanged product, and is stopped.
+/// Simulates cluster nodes, so that a test can deploy without any host. It puts fake ssh and
+/// ansible-playbook programs first in PATH, which print what node.sh would print. Nodes are
+/// identified by their address. Initially, each is reachable, unconfigured and stopped.
 class FakeNodes {
 public:
     FakeNodes();
@@ -41,7 +41,7 @@ public:
     /// Returns the arguments of the last call of the node.sh command `command` on the node at
     /// `address`.
     QStringList lastArguments(const QString &address, const QString &command) const;
-    /// Returns true if ssh has run since the last call.
+    /// Returns true if the fake ssh has run since this function was last called.
     bool wasContactedSinceLastCall() const;
 
 private:

@@ -18,7 +18,8 @@ void KeyboardUser::planCluster(const WizardInputValues &inputValues)
 
         [&] { replaceFocusedText(u"Orders"_s); }, [&] { tabTo(u"sourceEdit"_s); },
         [&] { replaceFocusedText(inputValues.pack); }, [&] { advanceToPage(u"nodes"_s); },
-        // New nodes get their installation folder from the product, which the pack determines.
+        // The product pack determines the product, and thereby the default installation folder of
+        // new nodes.
         [&] {
             QTRY_VERIFY_WITH_TIMEOUT(m_user.driver().session().packs().source.has_value(),
                                      kBackgroundWorkTimeoutMs);
