@@ -18,9 +18,8 @@ constexpr int kDeploymentTimeoutMs = 600'000; ///< Long enough for a busy comput
 
 } // namespace
 
-/// Deploys a pair of real servers and sends a test event with the window alone, as a new user
-/// would. pair.py creates the hosts, and passes the values that the user types in environment
-/// variables.
+/// Uses only the graphical wizard to deploy two real servers and send a test event, as a new user
+/// would. pair.py creates the hosts, and provides the values to type through environment variables.
 class FirstHour : public QObject {
     Q_OBJECT
 

@@ -27,7 +27,7 @@ Subsystem sftp internal-sftp
 SetEnv JAVA_HOME=/opt/java "JAVA_OPTS={JAVA_OPTIONS} -Xmx640m"
 '''
 SSH_OPTIONS = ('-F', 'none', '-o', 'StrictHostKeyChecking=no', '-o', 'UserKnownHostsFile=/dev/null', '-o', 'LogLevel=ERROR')
-# The command svn is hidden so that the servers must use the SVN client libraries.
+# Sets up a simulated host and starts its SSH server. It hides /usr/bin/svn, so that the WSO2 servers must use SVNKit.
 BOOT_SCRIPT = '''
 hostname "$1"
 mount --bind "$3" "$2/opt/java"

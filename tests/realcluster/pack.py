@@ -15,11 +15,13 @@ MANIFEST = 'META-INF/MANIFEST.MF'
 SAMPLE_PACK = HERE.parent.parent / 'resources/samplepack/wso2das-3.0.0'
 SVN_CLIENT_ADAPTER = Path('/usr/share/java/svnClientAdapter.jar')
 
-# These configuration files must match the version of the kernel, so the product's original files do not replace them.
+# The test pack combines files of DAS with a newer Carbon kernel. These configuration files depend on the kernel version, so
+# they are not replaced by those of DAS.
 KERNEL_SPECIFIC = tuple(CONF + name for name in (
     'tomcat/', 'etc/launch.ini', 'etc/carboncontext-osgi-services.properties', 'etc/logging-bridge.properties'))
 
-# Adds the product's role options to the kernel's launcher (facts: launcher, flags), and two variables for Spark's workers.
+# Shell code that is inserted into wso2server.sh. It implements DAS's options such as -receiverNode (facts: launcher, flags),
+# and exports two variables that Spark's workers need.
 LAUNCHER_ADDITION = '''
 export _SPARK_ASSEMBLY=none SPARK_SCALA_VERSION=2.10
 spark='AnalyticsEngine AnalyticsExecution AnalyticsSparkCtx'
@@ -33,8 +35,8 @@ esac
 for feature in $disabled; do JAVA_OPTS="$JAVA_OPTS -Ddisable$feature=true"; done
 '''
 
-# HBase's client logs an error whenever the stand-in record store reads a missing table. If that happens twice on a node,
-# `das-setup status` rightly reports a recurring error.
+# The loggers to quieten. AsyncProcess is off because it logs an error whenever the test's record store reads a missing HBase
+# table, and `das-setup status` would report that as a recurring error.
 LOG_LEVELS = {'org.apache.spark': 'WARN', 'org.spark-project': 'WARN', 'akka': 'WARN', 'org.apache.hadoop.hbase.client.AsyncProcess': 'OFF'}
 
 # Regular expressions and their replacements, by file. They make the files of kernel 4.5 behave like those of DAS 3.1.0.
@@ -44,7 +46,7 @@ KERNEL_EDITS = {
         r'\$\{product.name}': 'WSO2 Data Analytics Server', r'\$\{product.key}': 'DAS', r'\$\{product.version}': '3.1.0',
         r'\$\{default.server.role}': 'DataAnalyticsServer', '<ForceLocalCache>true': '<ForceLocalCache>false'},
     CONF + 'axis2/axis2.xml': {r'\$\{hot(deployment|update)}': 'true'},
-    # Kernel 4.5 keeps users and the shared registry in a second database.
+    # Carbon kernel 4.5 keeps users and the shared registry in a second database. DAS has none, so remove its uses.
     CONF + 'user-mgt.xml': {'jdbc/SHARED_DB': 'jdbc/WSO2CarbonDB'},
     CONF + 'registry.xml': {r'(?s)<dbConfig name="govregistry">.*?/_system/config</targetPath>\s*</mount>': ''},
     CONF + 'datasources/master-datasources.xml': {r'(?s)<datasource>\s*<name>WSO2_SHARED_DB<.*?</datasource>': ''},
@@ -57,10 +59,11 @@ KERNEL_EDITS = {
                             + 'loggers = ' + ''.join(f'quiet{index}, ' for index in range(len(LOG_LEVELS)))},
 }
 
-# The imports of these OSGi bundles are made dynamic. The first three are from other releases than DAS 3.1.0 and import
-# versions that the pack lacks. Kryo loads Spark's classes by name.
+# Matches the OSGi bundles that need dynamic package imports. The first three come from other releases than DAS 3.1.0, and ask
+# for package versions that are not installed. Kryo loads Spark's classes by name.
 DYNAMIC_IMPORTERS = re.compile(r'eventsink|analytics\.api|reader\.hadoop|kryo-')
-# Spark's executors are plain Java processes. The server's list of their jars lacks these jars of kernel 4.5.
+# Matches the jars of Carbon kernel 4.5 that Spark's executors need. The executors run outside OSGi, and the class path that the
+# server gives them lacks these jars.
 EXECUTOR_LIBRARIES = re.compile(r'/(xercesImpl|tomcat-juli|org.wso2(.carbon)?.securevault|org.apache.commons.commons-codec|org.eclipse.osgi.services)')
 
 
@@ -195,8 +198,8 @@ class PackBuilder:
                 | make_osgi_bundle('spark', '1.6.2', spark, export=('org.apache.spark', 'scala'), headers={'Bundle-ClassPath': '.,binder.jar'})
                 | make_osgi_bundle('executors', '1.0.0', executors, export=())
                 | make_osgi_bundle('hbase-store', '1.2.7', [self._compile('hbase')])
-                # OSGi bundles start in alphabetical order. This name makes the stand-in start together with the data bridge, without
-                # which the Thrift port stays closed.
+                # OSGi bundles start in alphabetical order. This test bundle is named so that it starts together with WSO2's
+                # databridge bundles. Otherwise, the Thrift port would stay closed.
                 | make_osgi_bundle('org.wso2.carbon.databridge.standin', '1.0.0', [self._compile('events')], export=(),
                                    headers={'Bundle-Activator': 'standin.Activator'}))
 

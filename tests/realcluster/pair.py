@@ -83,8 +83,8 @@ class SmallCluster(Cluster):
     def expect_running(self, *nodes):
         wait_for('all servers finish starting', lambda: all(self.hosts[node].has_logged(STARTED_MESSAGE) for node in nodes))
         expect(f'{", ".join(nodes)} run', tuple(self.servers()) == nodes, self.servers())
-        # A server that is still trying to reach a stopped member does not log which members have joined, so wait until those
-        # retries end (facts: logs, members).
+        # Wait until the servers have given up connecting to stopped cluster members. Until then, they do not log which members
+        # have joined (facts: logs, members).
         outcome = wait_for('no server waits for a member', lambda: self.verify(nodes),
                            lambda outcome: 'member.missing' not in outcome.output or 'cluster.member-retry' not in outcome.output, interval=4)
         expect('das-setup verify reports that each node sees the others', have_all_joined(outcome.output, nodes), outcome)

@@ -18,7 +18,7 @@ RECEIVERS = ('receiver1', 'receiver2')
 ANALYZERS = ('analyzer1', 'analyzer2')
 INDEXERS = ('indexer1', 'indexer2')
 EXECUTOR_CLASS = 'org.apache.spark.executor.CoarseGrainedExecutorBackend'
-# Only the leading analyzer runs the Spark application.
+# Only the analyzer that was elected Spark leader logs this message.
 LEADER_MESSAGE = 'Started Spark CLIENT'
 # The number of events in each named batch. One batch is sent to each receiver URL that the generated clients.md lists. The
 # sizes differ so that a mix-up changes the totals.
@@ -115,7 +115,8 @@ class SevenNodes(EventCluster):
             self.query(leader, *QUERY_SETUP, SELECT_TOTALS)
             return [node for node in ANALYZERS if not any('from the HBase table ORDERS' in read_log(log) for log in self.executor_logs(node)[-1:])]
 
-        # An executor that is still starting gets no task, so the query may have to run more than once.
+        # Repeat the query until both analyzers have taken part, because Spark gives no task to an executor that is still
+        # starting.
         expect_eventually('the executors of both analyzers read events from HBase', count_events_and_find_idle_analyzers, lambda idle: not idle)
         executors = self.executors()
         self.query(standby, *QUERY_SETUP, DECLARE_TOTALS, f'INSERT OVERWRITE TABLE totals {SELECT_TOTALS}')

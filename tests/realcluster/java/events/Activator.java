@@ -27,8 +27,8 @@ public class Activator implements BundleActivator {
         whenAvailable(context, CarbonTomcatService.class,
             tomcat -> tomcat.getTomcat().getServer().findServices()[0].getContainer().getPipeline().addValve(new RestApi(context)));
 
-        // Spark starts on the thread that registers the data service, and loads its classes with that thread's class loader.
-        // In kernel 4.5 this class loader cannot see them.
+        // Spark starts on the thread that registers AnalyticsDataService, and uses that thread's context class loader. In
+        // Carbon kernel 4.5, that loader cannot find Spark's classes, so this hook replaces it with Spark's own loader.
         context.registerService(EventListenerHook.class, (event, listeners) -> {
             if (event.getServiceReference().toString().contains(".AnalyticsDataService}")) {
                 Thread.currentThread().setContextClassLoader(org.apache.spark.SparkConf.class.getClassLoader());
