@@ -105,7 +105,8 @@ def compare_databases(server, sources):
     world.print_row(server.title, 'record tables of DAS, a store in utf8mb4', world.test_connection(plan, 'mysql'),
                     sources.request('run', '5.1.49', client_plan, store, NARROW))
     server.sql('DROP TABLE analytics_processed_data_store.wide')
-    # Another URL forces a new connection. In MariaDB, an open connection keeps the database's earlier character set.
+    # Change the JDBC URL to force a new connection. In MariaDB, an open connection would still use the character set that the
+    # database had before it was altered.
     reconnecting_plan = plan_for(server, 'fresh', '5.1.49', DEFAULT_URL_OPTIONS + '&tcpKeepAlive=true')
     world.print_row(server.title, 'record tables of EI, a store in utf8mb4', world.test_connection(ei, 'mysql'),
                     sources.request('run', '5.1.49', reconnecting_plan, store, WIDE))
