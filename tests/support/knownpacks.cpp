@@ -36,7 +36,8 @@ QString productIdOfPack(const QString &packName)
 ClusterPlan samplePlanWithEventStore(Pattern pattern, const QString &product, EventStoreKind store)
 {
     ClusterPlan plan = samplePlan(pattern, product);
-    // The tests expect the JDBC URLs from WSO2's guides, so remove the sample's URL parameters.
+    // Remove the sample plan's JDBC URL parameters. The tests compare the generated URLs with those
+    // in WSO2's guides, which do not have these parameters.
     plan.connection().urlOptions.clear();
     if (store == EventStoreKind::HBase && pattern == Pattern::MinimumHa) {
         const bool isDas = product.startsWith("wso2das-"_L1);

@@ -20,18 +20,18 @@ namespace {
 constexpr int kPermissionBits = 07777;
 constexpr int kGroupAndOtherBits = 0077;
 
-/// Returns the strings to search for in order to find a leaked test password in Base64 data.
-/// `passwordMarker` is the unique part of that password. Base64 encodes groups of three bytes, so
-/// there is one string for each byte of a group at which the marker can start.
+/// Returns the three forms in which `passwordMarker`, the unique part of a test password, can
+/// appear inside Base64 data. There are three because Base64 encodes groups of three bytes, and the
+/// text can start at any byte of a group.
 QList<QByteArray> base64Encodings(const QByteArray &passwordMarker)
 {
     QList<QByteArray> encodedPasswords;
     for (int padding = 0; padding < 3; ++padding) {
-        const QByteArray paddedMarkerBase64 =
+        const QByteArray base64WithLeadingPadding =
             (QByteArray(padding, ' ') + passwordMarker).toBase64();
         const qsizetype begin = (padding * 8 + 5) / 6;
         const qsizetype end = (padding + passwordMarker.size()) * 8 / 6;
-        encodedPasswords.append(paddedMarkerBase64.mid(begin, end - begin));
+        encodedPasswords.append(base64WithLeadingPadding.mid(begin, end - begin));
     }
     return encodedPasswords;
 }

@@ -7,11 +7,9 @@
 
 namespace das::test {
 
-/// Returns the byte sequences to search for when looking for leaked passwords: each marker as plain
-/// text, Base64, hexadecimal and UTF-16.
-///
-/// A marker is a unique part of a test password. It is alphanumeric, so escaping does not change
-/// it.
+/// Returns the byte sequences that reveal a leaked test password. `passwordMarkers` holds a unique
+/// alphanumeric substring of each password, which no escaping changes. The result has each
+/// substring as plain text, Base64, hexadecimal and UTF-16.
 QList<QByteArray> encodingsOfPasswords(const QList<QByteArray> &passwordMarkers);
 
 bool containsPassword(const QByteArray &bytes, const QList<QByteArray> &encodedPasswords);

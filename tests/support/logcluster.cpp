@@ -68,11 +68,12 @@ void LogCluster::start(const QString &name)
     const QString leader = reachableNodes.isEmpty() ? name : reachableNodes.first();
     add(name, u"INFO"_s, kClusterManagerLoggerName,
         u"Checking for leader of the Group : __ANALYTICS_DATASERVICE_GROUP__. This member = Member "
-        "%1 this , current leader = Member %2"_s.arg(withHostInBrackets(addressOf(name)),
-                                                     withHostInBrackets(addressOf(leader))));
+        "%1 this , current leader = Member %2"_s.arg(
+            withHostInBrackets(clusterAddressOfNode(name)),
+            withHostInBrackets(clusterAddressOfNode(leader))));
     add(name, u"INFO"_s, u"org.wso2.carbon.analytics.dataservice.core.AnalyticsDataServiceImpl"_s,
         u"Current Node Data Purging: Yes"_s);
-    logRoleStartup(node);
+    logStartupOfNodeRoles(node);
     add(name, u"INFO"_s, kStartupFinalizerLoggerName, u"WSO2 Carbon started in 42 sec"_s);
 }
 
@@ -108,7 +109,7 @@ void LogCluster::kill(const QString &node)
     m_activeReceiver.clear();
     for (const QString &otherNode : reachableNodes) {
         if (m_plan.node(otherNode)->roles.testFlag(Role::Receiver))
-            logReceiverRole(otherNode);
+            logActiveOrStandbyReceiver(otherNode);
     }
 }
 
@@ -143,8 +144,9 @@ void LogCluster::logShardMapping(const QStringList &droppedIndexers)
         const bool isMember =
             m_runningNodes.contains(indexer.id) && !droppedIndexers.contains(indexer.id);
         owners.append(u"index-%1=%2"_s.arg(
-            indexer.id,
-            isMember ? u"Member "_s + withHostInBrackets(addressOf(indexer.id)) : u"null"_s));
+            indexer.id, isMember
+                            ? u"Member "_s + withHostInBrackets(clusterAddressOfNode(indexer.id))
+                            : u"null"_s));
     }
     const QString time = nextTimestamp();
     for (const QString &node : std::as_const(m_runningNodes))
@@ -188,7 +190,7 @@ void LogCluster::logMembershipChange(const QString &loggingNode, const QString &
                                      const QString &event)
 {
     add(loggingNode, u"INFO"_s, kMembershipLoggerName,
-        u"Member %1 [%2]: /%3"_s.arg(event, m_memberIdByNodeId[node], addressOf(node)));
+        u"Member %1 [%2]: /%3"_s.arg(event, m_memberIdByNodeId[node], clusterAddressOfNode(node)));
 }
 
 void LogCluster::electCoordinator(const QString &node)
@@ -198,7 +200,7 @@ void LogCluster::electCoordinator(const QString &node)
         u"Elected this member [%1] as the Coordinator node"_s.arg(m_memberIdByNodeId[node]));
 }
 
-void LogCluster::logRoleStartup(const NodePlan &node)
+void LogCluster::logStartupOfNodeRoles(const NodePlan &node)
 {
     const bool isIndexer = node.roles.testFlag(Role::Indexer);
     add(node.id, u"INFO"_s, kIndexLoggerName, u"My Analytics Node ID: index-"_s + node.id);
@@ -213,10 +215,10 @@ void LogCluster::logRoleStartup(const NodePlan &node)
             "application name : CarbonAnalytics and UI port : 4040"_s.arg(node.ip));
     }
     if (node.roles.testFlag(Role::Receiver))
-        logReceiverRole(node.id);
+        logActiveOrStandbyReceiver(node.id);
 }
 
-void LogCluster::logReceiverRole(const QString &node)
+void LogCluster::logActiveOrStandbyReceiver(const QString &node)
 {
     if (m_activeReceiver.isEmpty())
         m_activeReceiver = node;
@@ -236,7 +238,7 @@ QStringList LogCluster::runningNodesOnSameNetwork(const QString &node) const
     return reachableNodes;
 }
 
-QString LogCluster::addressOf(const QString &node) const
+QString LogCluster::clusterAddressOfNode(const QString &node) const
 {
     const NodePlan *plan = m_plan.node(node);
     return plan->ip + u':' + QString::number(plan->port);

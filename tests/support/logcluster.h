@@ -35,9 +35,10 @@ public:
     /// Appends a line to the log of `node`.
     void add(const QString &node, const QString &level, const QString &logger,
              const QString &message);
-    /// Writes a line to the log of every running node that lists the owners of the search index's
-    /// two shards. Every indexer node owns both shards. Stopped indexers and `droppedIndexers`
-    /// appear as "null", which means that they are not cluster members.
+    /// Simulates the log message that lists which indexer nodes hold the shards of the search
+    /// index. The message goes to the log of every running node. Stopped indexers and
+    /// `droppedIndexers` are listed as "null", as a real server lists nodes that have left the
+    /// cluster.
     void logShardMapping(const QStringList &droppedIndexers = {});
     /// Advances the simulated time that appears in the log timestamps. Writing a log line also
     /// advances it by one second.
@@ -54,10 +55,10 @@ private:
     QString nextTimestamp();
     void logMembershipChange(const QString &loggingNode, const QString &node, const QString &event);
     void electCoordinator(const QString &node);
-    void logRoleStartup(const NodePlan &node);
-    void logReceiverRole(const QString &node);
+    void logStartupOfNodeRoles(const NodePlan &node);
+    void logActiveOrStandbyReceiver(const QString &node);
     QStringList runningNodesOnSameNetwork(const QString &node) const;
-    QString addressOf(const QString &node) const;
+    QString clusterAddressOfNode(const QString &node) const;
 
     ClusterPlan m_plan;
     QHash<QString, QByteArray> m_logByNodeId;

@@ -80,8 +80,9 @@ PasswordLeakChecker::PasswordLeakChecker(QString program)
     }
 }
 
-QProcessEnvironment PasswordLeakChecker::environmentWith(PasswordSource source,
-                                                         const TestPasswords &testPasswords) const
+QProcessEnvironment
+PasswordLeakChecker::environmentForPasswordSource(PasswordSource source,
+                                                  const TestPasswords &testPasswords) const
 {
     QProcessEnvironment environment = m_session.environment();
     for (const auto &name : {"HOME"_L1, "XDG_DATA_HOME"_L1, "XDG_CONFIG_HOME"_L1,
@@ -106,8 +107,9 @@ TracedRun PasswordLeakChecker::run(const QStringList &arguments, PasswordSource 
     QStringList commandLine = arguments;
     if (source == PasswordSource::File)
         commandLine += {u"--secrets"_s, inputPath(testPasswords.name)};
-    TracedRun run = runTraced(m_program, commandLine, environmentWith(source, testPasswords),
-                              path(u"cwd"_s), faultInjectionSpec);
+    TracedRun run =
+        runTraced(m_program, commandLine, environmentForPasswordSource(source, testPasswords),
+                  path(u"cwd"_s), faultInjectionSpec);
     verifyRunHasNoLeak(run, commandLine.join(u' ').toUtf8());
     return run;
 }

@@ -30,8 +30,9 @@ public:
 
     static const TestPasswords kOldPasswords;
     static const TestPasswords kNewPasswords;
-    /// Passwords for verifying that error messages do not reveal a password. A test provokes such
-    /// an error by appending a character that cannot be written to the configuration files.
+    /// Passwords for testing that error messages do not reveal a password. The test appends a
+    /// character that the configuration files cannot store, so that das-setup reports an error
+    /// about the password.
     static const TestPasswords kUnencodablePasswords;
 
     /// Returns the path of `name` in the output folder, which is searched for leaked passwords.
@@ -51,8 +52,8 @@ public:
     void verifyNoFileLeaks() const;
 
 private:
-    QProcessEnvironment environmentWith(PasswordSource source,
-                                        const TestPasswords &testPasswords) const;
+    QProcessEnvironment environmentForPasswordSource(PasswordSource source,
+                                                     const TestPasswords &testPasswords) const;
     void verifyRunHasNoLeak(const TracedRun &run, const QByteArray &failureContext) const;
 
     QString m_program;

@@ -193,7 +193,8 @@ void randomizeNodeHosts(ClusterPlan &plan, RandomChooser &chooser)
             areAllNodesOnOneHost ? 4000 + int(i) : (chooser.isTrueOneTimeIn(4) ? 4100 : 4000);
         node.portOffset +=
             areAllNodesOnOneHost ? int(i) * 10 : (chooser.isTrueOneTimeIn(4) ? 5 : 0);
-        // An import takes a host name that all dashboards share for the name of a load balancer.
+        // Never give dashboard nodes a shared host name. Importing such a cluster would mistake
+        // that name for the name of a load balancer.
         const bool sharesHostName =
             chooser.isTrueOneTimeIn(4) && !node.roles.testFlag(Role::Dashboard);
         node.hostName = sharesHostName ? u"das.example.com"_s : node.id + u".example.com"_s;
@@ -201,8 +202,8 @@ void randomizeNodeHosts(ClusterPlan &plan, RandomChooser &chooser)
     }
 }
 
-/// Randomly either leaves the plan unchanged, or chooses the nodes of one role as Hazelcast's
-/// well-known members. A starting node contacts these members to join the cluster.
+/// Sets Hazelcast's well-known members, which a starting node contacts to join the cluster, to the
+/// nodes of a random role. For some random plans, it leaves the setting unchanged.
 void randomizeWellKnownMembers(ClusterPlan &plan, RandomChooser &chooser)
 {
     const QList<NodePlan> wellKnownNodes =

@@ -24,10 +24,10 @@ using ResultSemaphore = std::shared_ptr<QSemaphore>;
 
 /// Returns a fake connection test that reports `predefinedResults` without using the network.
 /// If `resultPermits` is set, the fake test waits for a permit before it reports each result.
-inline ProbeTask fakeProbeTask(const QString &probeId, const QString &target,
-                               const QString &planFieldKey,
-                               const QList<FakeCheckResult> &predefinedResults,
-                               const ResultSemaphore &resultPermits = {})
+inline ProbeTask fakeConnectionTest(const QString &probeId, const QString &target,
+                                    const QString &planFieldKey,
+                                    const QList<FakeCheckResult> &predefinedResults,
+                                    const ResultSemaphore &resultPermits = {})
 {
     ProbeTask task;
     task.probe = probeId;
@@ -49,12 +49,12 @@ inline ProbeTask fakeProbeTask(const QString &probeId, const QString &target,
 }
 
 /// Returns a fake connection test that reports nothing until it times out or is cancelled.
-inline ProbeTask hangingTask(const QString &probeId, const QString &target,
-                             const QString &planFieldKey)
+inline ProbeTask hangingConnectionTest(const QString &probeId, const QString &target,
+                                       const QString &planFieldKey)
 {
-    return fakeProbeTask(probeId, target, planFieldKey,
-                         {{QStringLiteral("Answer"), ProbeStatus::Failed}},
-                         std::make_shared<QSemaphore>());
+    return fakeConnectionTest(probeId, target, planFieldKey,
+                              {{QStringLiteral("Answer"), ProbeStatus::Failed}},
+                              std::make_shared<QSemaphore>());
 }
 
 } // namespace das::test

@@ -43,9 +43,9 @@ void SshCluster::start(const QStringList &nodes)
 {
     plan = samplePlanWithHomes(m_folder.path());
     plan.source = u"sample/wso2das-3.0.0-sample.zip"_s;
-    // Turn the second analyzer (Spark) node into an indexer node. Spark needs a symbolic link to
-    // the installation folder at the same path on every analyzer, so two analyzers cannot share
-    // this computer.
+    // Keep only one analyzer (Spark) node, by turning the second one into an indexer. Each analyzer
+    // needs a symbolic link at the same fixed path to its own installation folder. Two analyzers on
+    // this computer would compete for that path.
     plan.nodes[3].roles = Role::Indexer;
     plan.spark.masterCount = 1;
     plan.spark.symbolicLink = path(u"links/das"_s);
@@ -107,7 +107,8 @@ QByteArray SshCluster::settings() const
            "/{{ inventory_hostname }}\nansible_python_interpreter: /usr/bin/python3"
            "\nansible_ssh_private_key_file: " +
            path(u"key"_s).toUtf8() + "\nansible_remote_tmp: " + path(u"remote"_s).toUtf8() +
-           // Ansible reuses SSH connections, so each test cluster needs its own control sockets.
+           // Keep the SSH control sockets of each test cluster in a separate folder. Otherwise,
+           // Ansible could reuse a connection to another test's SSH server.
            "\nansible_control_path_dir: " + path(u"c%1"_s.arg(servers.front().port())).toUtf8() +
            '\n';
 }

@@ -31,7 +31,8 @@ public:
     /// Makes kServerUserName the owner of `folder` and its contents. Aborts on failure.
     static void chownToServerUser(const QString &folder);
 
-    /// Simulates the host of `node`: starts an SSH server and creates a stand-in for /etc/hosts.
+    /// Simulates the host of `node`: starts an SSH server and creates a file that plays the role of
+    /// the host's /etc/hosts.
     void addHost(const NodePlan &node);
 
     /// Enables the host checks that run before a deployment. Listens on the ports of the plan's
@@ -55,8 +56,8 @@ public:
     QString changesSinceSnapshot() const;
 
     StandInJava java;
-    /// The Unix user that runs the servers. If this is empty, the SSH user runs them, which makes
-    /// the tests three times faster.
+    /// The Unix user that runs the simulated DAS servers. If this is empty, Ansible does not switch
+    /// users after signing in, which makes the tests three times faster.
     QByteArray serverUser = kServerUserName;
     ClusterPlan plan;
     std::list<SshServer> servers;

@@ -34,8 +34,8 @@ bool SshServer::start(const QString &publicKeyFile, const SimulatedHostSettings 
     configure(publicKeyFile, "ListenAddress " + hostSettings.address.toUtf8() + ":22\n",
               "JAVA_HOME=" + hostSettings.javaHome.toUtf8() +
                   " TMPDIR=" + m_process.path(u"tmp"_s).toUtf8());
-    // Give each simulated host a separate TMPDIR. Temporary files are named after the installation
-    // folder, so the files of two hosts would otherwise collide.
+    // Give each simulated host its own TMPDIR. The names of temporary files are derived from the
+    // installation path, so hosts with the same path would overwrite each other's files.
     QDir().mkpath(m_process.path(u"tmp"_s));
     QFile::copy(u"/etc/hosts"_s, m_process.path(u"hosts"_s));
     const QString mountScript =

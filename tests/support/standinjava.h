@@ -25,8 +25,8 @@ public:
     static int serverProcessId(const QString &home);
     /// Returns the number of running servers.
     int runningServerCount() const;
-    /// Makes the servers listen on `ports` of their cluster addresses from their next start on.
-    /// Each server needs an address of its own.
+    /// Makes each fake server listen on `ports` when it next starts. A server binds to the IP
+    /// address of its node, so all nodes must have different addresses.
     void setPorts(const QList<int> &ports) const;
     /// Makes the server in the installation folder `home` misbehave from its next start on. To turn
     /// the fault off for all servers, pass an empty `home`. The values of `faultName` are:

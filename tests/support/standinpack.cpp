@@ -38,7 +38,7 @@ QByteArray productDisplayName(const QString &productId)
 
 /// Returns whether the product's event-processor.xml has the format of DAS 3.2.0, which names the
 /// single-node mode "Single" (facts: event processing, modes).
-bool hasDas320EventProcessorFormat(const QString &productId)
+bool usesEventProcessorXmlOfDas320(const QString &productId)
 {
     return QStringList{u"wso2das-3.2.0"_s,          u"wso2ei-6.2.0"_s,
                        u"wso2ei-6.3.0"_s,           u"wso2am-analytics-2.2.0"_s,
@@ -46,8 +46,8 @@ bool hasDas320EventProcessorFormat(const QString &productId)
         .contains(productId);
 }
 
-/// Finds `containedText` in `bytes`, and removes everything from the preceding `begin` string to
-/// the following `end` string, for example a whole XML element.
+/// Removes the block of `bytes` that starts with `begin`, contains `containedText` and ends with
+/// `end`, for example a whole XML element.
 void removeEnclosingBlock(QByteArray &bytes, const QByteArray &begin,
                           const QByteArray &containedText, const QByteArray &end)
 {
@@ -185,7 +185,7 @@ void StandInPack::copySamplePack()
     const bool isDas310OrLater =
         m_productId == u"wso2das-3.1.0"_s || m_productId == u"wso2das-3.2.0"_s;
     if (m_productId == u"wso2das-3.0.1"_s || isDas310OrLater)
-        file(u"carbon.xml"_s).chop(1); // In these versions, the file has no final line break.
+        file(u"carbon.xml"_s).chop(1); // These DAS versions end carbon.xml without a newline.
     const bool isApiManager = m_productId.startsWith("wso2am-"_L1);
     if (isApiManager)
         file(u"datasources/stats-datasources.xml"_s) = datasourceFileXml("WSO2AM_STATS_DB");
@@ -249,16 +249,16 @@ void StandInPack::adaptEventProcessorXml()
             "            <persistenceIntervalInMinutes>15</persistenceIntervalInMinutes>\n"
             "        </persistence>\n"
             "        <checkMemberUpdateInterval>");
-    if (hasDas320EventProcessorFormat(m_productId))
+    if (usesEventProcessorXmlOfDas320(m_productId))
         replace(eventProcessorXml, "name=\"SingleNode\"", "name=\"Single\"");
     else
         removeEnclosingBlock(eventProcessorXml, "    <!-- The first mode", "name=\"SingleNode\"",
                              "</mode>\n\n");
 }
 
-/// Adds the start script wso2server.sh, adapted to the product version. In Enterprise Integrator
-/// 6.2.0 and later, the script overwrites the variables that load-spark-env-vars.sh has set
-/// (facts: spark, link options).
+/// Adds the start script wso2server.sh, with the differences of the imitated product version. For
+/// example, the script of Enterprise Integrator 6.2.0 and later overwrites Spark's environment
+/// variables (facts: spark, link options).
 void StandInPack::addStartScript()
 {
     const PackFile sample = samplePack()->read(u"bin/wso2server.sh"_s)->value();
@@ -272,7 +272,7 @@ void StandInPack::addStartScript()
                 "| stop");
     if (m_isEnterpriseIntegrator)
         replace(launcher, "/repository/conf\"", "/conf\"");
-    if (m_isEnterpriseIntegrator && hasDas320EventProcessorFormat(m_productId)) {
+    if (m_isEnterpriseIntegrator && usesEventProcessorXmlOfDas320(m_productId)) {
         const QByteArray sparkEnvScript = "export CARBON_CONFIG_DIR_PATH=$CARBON_HOME/conf\n";
         const QByteArray exportStatements =
             "[ ! -e \"$CARBON_HOME/bin/load-spark-env-vars.sh\" ] ||\n"

@@ -32,8 +32,8 @@ QByteArray keystoreWithCertificate(const QByteArray &certificate)
     return keystore + QByteArray(20, '\0');
 }
 
-/// Writes a keystore with `certificate`, and adds it to carbon.xml, because the sample pack has no
-/// keystore.
+/// Creates a keystore that contains `certificate` in the installation folder `home`, and refers to
+/// it in carbon.xml. The sample product files come without a keystore.
 void installKeystore(const QString &home, const QSslCertificate &certificate)
 {
     const QString path = home + u"/repository/resources/security/wso2carbon.jks"_s;
@@ -108,22 +108,22 @@ void StandInReceiver::deployArtifactsFrom(const QString &home)
     const Result<QByteArray> receiverFile =
         readFile(home + u"/repository/deployment/server/eventreceivers/DAS_SETUP_TEST.xml"_s);
     const qsizetype fileCount = deployedFiles(home).size();
-    if (m_hasStream && fileCount == 0) {
+    if (m_hasEventStream && fileCount == 0) {
         log("INFO", eventSinkLoggerName,
             "Undeploying analytics event store: eventsink/DAS_SETUP_TEST.xml");
         log("INFO", streamLoggerName,
             "Stream Definition was undeployed successfully : DAS_SETUP_TEST_1.0.0.json");
         if (m_hasEventReceiver)
             log("ERROR", receiverLoggerName, "DAS_SETUP_TEST.xml cannot be found");
-        m_hasStream = false;
+        m_hasEventStream = false;
     }
     if (!receiverFile && std::exchange(m_hasEventReceiver, false))
         log("INFO", receiverLoggerName,
             "Event Receiver undeployed successfully: DAS_SETUP_TEST.xml");
-    if (m_hasStream || fileCount != 3)
+    if (m_hasEventStream || fileCount != 3)
         return;
-    m_hasStream = m_hasEventReceiver = true;
-    m_deployedReceiverFileContents.append(*receiverFile);
+    m_hasEventStream = m_hasEventReceiver = true;
+    m_loadedReceiverDefinitions.append(*receiverFile);
     log("INFO", eventSinkLoggerName,
         "Deployed successfully analytics event store: DAS_SETUP_TEST.xml");
     log("INFO", receiverLoggerName,
@@ -210,10 +210,11 @@ QByteArray StandInReceiver::respondToBinaryProtocol(const QByteArray &request)
     QByteArray receiver;
     QByteArray token;
     QDataStream(event) >> time >> stream >> receiver >> token;
-    // Like a real server, drop the events if an identical event receiver file was deployed before
-    // (facts: clients, test stream in a pair).
-    const bool isReceiving = m_hasEventReceiver && m_deployedReceiverFileContents.count(
-                                                       m_deployedReceiverFileContents.last()) == 1;
+    // A real server loses events if an event receiver reuses the name of a removed one. Imitate
+    // this by dropping the events if the same definition file was loaded before (facts: clients,
+    // test stream in a pair).
+    const bool isReceiving = m_hasEventReceiver && m_loadedReceiverDefinitions.count(
+                                                       m_loadedReceiverDefinitions.last()) == 1;
     if (isReceiving && m_backend.storesEvents && count == 1 && stream == "DAS_SETUP_TEST:1.0.0")
         m_backend.eventTokenByReceiverName.insert(receiver, token);
     return {1, '\0'};

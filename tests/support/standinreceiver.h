@@ -12,7 +12,8 @@ namespace das::test {
 /// Creates a key and a self-signed certificate for the name `commonName`.
 QSslConfiguration selfSignedConfiguration(const QString &commonName);
 
-/// The state that the simulated servers of one cluster share. Tests change it to inject a fault.
+/// The credentials, stored events and counters that all simulated DAS servers of a cluster share.
+/// Tests change the members to simulate failures.
 struct StandInBackend {
     QByteArray user = "admin";
     QByteArray password = "admin";
@@ -23,8 +24,8 @@ struct StandInBackend {
     QMap<QByteArray, QByteArray> httpResponses = {};
     QByteArray signInException = {}; ///< If set, every sign-in fails with this message.
 
-    /// The test events that the simulated cluster has stored. Maps the name of the receiver node in
-    /// each event to the token that identifies the event.
+    /// The test events that the simulated cluster has stored. The key is the node that the event
+    /// was sent to, and the value is the event's unique token.
     QMap<QByteArray, QByteArray> eventTokenByReceiverName = {};
     int signInCount = 0;
     int openSessionCount = 0;
@@ -39,9 +40,9 @@ class StandInReceiver {
 public:
     StandInReceiver(const NodePlan &node, const QSslConfiguration &tls, StandInBackend &backend);
 
-    /// Imitates the hot deployment of a real server: detects whether the files that define DAS
-    /// Setup's test event stream were added to or removed from the installation folder `home`, and
-    /// logs the same messages as a real server.
+    /// Imitates a real server's hot deployment. Checks whether the files that define the test event
+    /// stream have appeared in or disappeared from the installation folder `home`, and writes the
+    /// matching messages to the server log.
     void deployArtifactsFrom(const QString &home);
     void log(const QByteArray &level, const QByteArray &source, const QByteArray &message) const;
 
@@ -60,10 +61,11 @@ private:
     QString m_home;
     StandInBackend &m_backend;
     StandInServer m_process;
-    bool m_hasStream = false;
+    bool m_hasEventStream = false;
     bool m_hasEventReceiver = false;
-    /// The content of each event receiver file that was deployed so far, oldest first.
-    QByteArrayList m_deployedReceiverFileContents;
+    /// The content of every event receiver definition (an XML file) that this simulated server has
+    /// loaded, oldest first.
+    QByteArrayList m_loadedReceiverDefinitions;
 };
 
 /// Returns the paths of all files below repository/deployment of an installation folder.

@@ -25,7 +25,7 @@ QString projectRootFolder();
 
 } // namespace das::test
 
-/// Skips the test if WSO2's original files are missing. Fails the test instead in CI.
+/// Skips the test if the unpacked WSO2 products are not available. In CI, the test fails instead.
 #define DAS_NEEDS_STOCK()                                                                          \
     do {                                                                                           \
         if (das::test::unpackedPacksFolder().isEmpty()) {                                          \

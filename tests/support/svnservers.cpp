@@ -15,7 +15,7 @@ namespace {
 struct CertificateSpec {
     QString name;
     QString subject;
-    QString validityDaysArgument;
+    QString validityInDays;
     bool isSignedByCa;
 };
 
@@ -125,11 +125,11 @@ void SvnServers::makeCertificates()
                                        ? QStringList{u"-CA"_s, file(u"ca.pem"_s), u"-CAkey"_s,
                                                      file(u"ca.key"_s), u"-CAcreateserial"_s}
                                        : QStringList{u"-signkey"_s, key};
-        runProgram(u"openssl"_s, QStringList{u"x509"_s, u"-req"_s, u"-in"_s, request, u"-out"_s,
-                                             file(certificateSpec.name + u".pem"_s), u"-days"_s,
-                                             certificateSpec.validityDaysArgument, u"-extfile"_s,
-                                             file(u"names"_s)} +
-                                     issuer);
+        runProgram(u"openssl"_s,
+                   QStringList{u"x509"_s, u"-req"_s, u"-in"_s, request, u"-out"_s,
+                               file(certificateSpec.name + u".pem"_s), u"-days"_s,
+                               certificateSpec.validityInDays, u"-extfile"_s, file(u"names"_s)} +
+                       issuer);
     }
 }
 

@@ -18,7 +18,7 @@ namespace {
 
 constexpr qint64 kNanosecondsPerSecond = 1'000'000'000;
 
-TreeEntry snapshotEntry(const QString &path)
+TreeEntry readTreeEntry(const QString &path)
 {
     struct stat status {};
     const std::string name = QFile::encodeName(path).toStdString();
@@ -52,7 +52,7 @@ FolderSnapshot snapshotTree(const QString &folder)
         const QString path = iterator.next();
         const QString name = path.mid(folder.size() + 1);
         if (!name.split(u'/').contains(u"das-setup-backup"_s))
-            tree.insert(name, snapshotEntry(path));
+            tree.insert(name, readTreeEntry(path));
     }
     return tree;
 }

@@ -182,7 +182,8 @@ Result<QStringList> javaArgumentsFromStartScript(const QByteArray &launcherScrip
     return QString::fromUtf8(*output).split(u'\n', Qt::SkipEmptyParts);
 }
 
-Result<QStringList> launcherOptionValues(const QByteArray &launcherScript, const QString &option)
+Result<QStringList> javaOptionValuesFromStartScript(const QByteArray &launcherScript,
+                                                    const QString &option)
 {
     const Result<QStringList> arguments = javaArgumentsFromStartScript(launcherScript);
     if (!arguments)
@@ -224,7 +225,7 @@ Result<QList<ExpectedValue>> readValueTable(const QString &name)
 Result<QStringList> valuesAt(const QString &file, const QByteArray &bytes, const QString &place)
 {
     if (file.endsWith(u".sh"_s))
-        return launcherOptionValues(bytes, place);
+        return javaOptionValuesFromStartScript(bytes, place);
     if (!file.endsWith(u".xml"_s)) {
         const QMap<QString, QString> entries = parseProperties(bytes);
         return entries.contains(place) ? QStringList{entries.value(place)} : QStringList();

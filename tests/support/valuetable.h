@@ -13,8 +13,8 @@ namespace das::test {
 /// table in tests/data/values.
 struct ExpectedValue {
     QStringList nodes; ///< The node IDs; "*" selects all nodes.
-    /// The path of the configuration file to check, relative to the installation folder. In a
-    /// "(changed files)" row, it is the path of the folder whose files are expected to change.
+    /// The configuration file to check, relative to the installation folder. If the row lists the
+    /// files that must change (see kChangedFilesKeyword), this is the folder of those files.
     QString file;
     /// The XML path, property key or Java option to look up. If this is kChangedFilesKeyword,
     /// `values` lists the names of the files that must change.
@@ -23,8 +23,8 @@ struct ExpectedValue {
     QString where; ///< The row's location for failure messages, such as "table.txt:12".
 };
 
-/// Marks a table row that lists the names of the files that are expected to change in a folder,
-/// instead of configuration values.
+/// A keyword for the tables of expected values in tests/data/values. A row with this keyword lists
+/// the files that must change in a folder, instead of the values of a setting.
 inline constexpr QStringView kChangedFilesKeyword = u"(changed files)";
 
 /// Reads the expected settings from tests/data/values/NAME.txt. Fails if the file is unreadable or

@@ -70,7 +70,7 @@ bool isLineEditAction(const QWidget &widget)
     return qobject_cast<const QLineEdit *>(widget.parentWidget()) != nullptr;
 }
 
-QString textOf(const QWidget &widget)
+QString displayedText(const QWidget &widget)
 {
     if (const auto *label = qobject_cast<const QLabel *>(&widget))
         return label->text();
@@ -89,12 +89,12 @@ bool hasWordWrap(const QWidget &widget)
 
 } // namespace
 
-QList<WindowText> textsOf(QWidget &window)
+QList<WindowText> visibleTextsInWindow(QWidget &window)
 {
     QList<WindowText> texts;
     for (QWidget *widget : visibleWidgets(window)) {
         TextCollector collector(*widget);
-        collector.addText(textOf(*widget), u"text"_s);
+        collector.addText(displayedText(*widget), u"text"_s);
         collector.addText(widget->toolTip(), u"tool tip"_s);
         collector.addText(widget->accessibleName(), u"name"_s);
         collector.addText(widget->accessibleDescription(), u"description"_s);
@@ -119,7 +119,7 @@ QList<WindowText> truncatedTexts(QWidget &window)
 {
     QList<WindowText> truncatedWidgetTexts;
     for (const QWidget *widget : visibleWidgets(window)) {
-        const QString text = textOf(*widget);
+        const QString text = displayedText(*widget);
         const auto *tabs = qobject_cast<const QTabBar *>(widget);
         const bool isElided = (!text.isEmpty() && widget->toolTip() == text) ||
                               qobject_cast<const ElidedLabel *>(widget) != nullptr ||
@@ -160,7 +160,7 @@ QList<WindowText> duplicateMnemonics(QWidget &window)
         const bool isElidedLabel = qobject_cast<const ElidedLabel *>(widget) != nullptr;
         if (isElidedLabel || (label != nullptr && label->buddy() == nullptr))
             continue;
-        recordMnemonic(textOf(*widget), *widget);
+        recordMnemonic(displayedText(*widget), *widget);
         if (const auto *tabs = qobject_cast<const QTabBar *>(widget)) {
             for (int i = 0; i < tabs->count(); ++i)
                 recordMnemonic(tabs->tabText(i), *widget);

@@ -16,7 +16,7 @@ struct WindowText {
 
 /// Returns the texts, tool tips and accessible names of all visible widgets in `window`. The text
 /// of shell commands is left out.
-QList<WindowText> textsOf(QWidget &window);
+QList<WindowText> visibleTextsInWindow(QWidget &window);
 
 /// Returns the labels, buttons and tab bars that are too narrow for their text.
 QList<WindowText> truncatedTexts(QWidget &window);

@@ -81,7 +81,8 @@ TemporarySettings::TemporarySettings()
     qputenv("XDG_CACHE_HOME", m_folder.filePath(u"cache"_s).toLocal8Bit());
     QSettings::setPath(QSettings::NativeFormat, QSettings::UserScope,
                        m_folder.filePath(u"settings"_s));
-    // Preselect "create node bundles", because the default deployment target connects to the nodes.
+    // Preselect node bundles as the deployment method. Otherwise, the wizard would preselect SSH on
+    // computers that have Ansible installed.
     QSettings().setValue(u"write/target"_s, u"bundles"_s);
 }
 
