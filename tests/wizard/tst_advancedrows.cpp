@@ -68,7 +68,7 @@ private slots:
         QVERIFY(driver.session().plan().cluster.secureVault);
     }
 
-    void public_name_field_changes_the_plan()
+    void public_host_name_field_changes_the_plan()
     {
         test::WizardDriver driver(samplePlan(Pattern::MinimumHa, u"wso2das-3.1.0"_s));
         showAdvancedRows(driver);
@@ -79,15 +79,15 @@ private slots:
         driver.saveScreenshot(u"review-public-name"_s);
     }
 
-    void days_to_keep_events_change_the_plan()
+    void event_retention_field_changes_the_plan()
     {
         test::WizardDriver driver(samplePlan(Pattern::MinimumHa, u"wso2das-3.1.0"_s));
         QVERIFY(driver.wizard().goToStep(u"event-store"_s));
-        auto *days = driver.find<QSpinBox>(u"keepDaysEdit"_s);
-        QCOMPARE(days->text(), u"Not set"_s);
+        auto *retentionDaysSpinBox = driver.find<QSpinBox>(u"keepDaysEdit"_s);
+        QCOMPARE(retentionDaysSpinBox->text(), u"Not set"_s);
         driver.saveScreenshot(u"event-store-purging-not-set"_s);
-        days->selectAll();
-        QTest::keyClicks(days, u"90"_s);
+        retentionDaysSpinBox->selectAll();
+        QTest::keyClicks(retentionDaysSpinBox, u"90"_s);
         QCOMPARE(driver.session().plan().eventStore.keepDays, 90);
     }
 
@@ -104,7 +104,7 @@ private slots:
         QCOMPARE(edit->text(), u"orders.domain"_s);
     }
 
-    void empty_domain_is_an_error_of_the_page()
+    void page_reports_an_empty_cluster_domain_as_an_error()
     {
         test::WizardDriver driver(samplePlan(Pattern::FullyDistributed, u"wso2das-3.0.0"_s));
         showAdvancedRows(driver);
@@ -115,7 +115,7 @@ private slots:
         driver.saveScreenshot(u"cluster-error"_s);
     }
 
-    void advanced_section_opens_only_for_its_own_fields()
+    void advanced_section_expands_only_when_navigating_to_a_field_inside_it()
     {
         test::WizardDriver driver(samplePlan(Pattern::FullyDistributed, u"wso2das-3.0.0"_s));
         driver.wizard().goToField(u"deploymentSync/url"_s);

@@ -65,13 +65,14 @@ private slots:
         QTest::addColumn<QString>("after");
         QTest::addColumn<QString>("markedBefore");
         QTest::addColumn<QString>("markedAfter");
-        QTest::newRow("whole words") << u"<Enabled>false</Enabled>"_s
-                                     << u"<Enabled>true</Enabled>"_s << u"false"_s << u"true"_s;
+        QTest::newRow("changed word is marked as a whole")
+            << u"<Enabled>false</Enabled>"_s << u"<Enabled>true</Enabled>"_s << u"false"_s
+            << u"true"_s;
         QTest::newRow("equal lines") << u"same"_s << u"same"_s << u""_s << u""_s;
-        QTest::newRow("little in common: the text")
+        QTest::newRow("dissimilar lines are marked completely")
             << u"  <!--HostName>www.wso2.org</HostName-->"_s << u"  <Host>a</Host>"_s
             << u"<!--HostName>www.wso2.org</HostName-->"_s << u"<Host>a</Host>"_s;
-        QTest::newRow("something added")
+        QTest::newRow("added attribute")
             << u"<a b=\"1\">"_s << u"<a b=\"1\" c=\"2\">"_s << u""_s << u" c=\"2\""_s;
     }
     void changed_words_are_marked()

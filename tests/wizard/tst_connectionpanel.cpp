@@ -27,8 +27,8 @@ using namespace Qt::StringLiterals;
 namespace das {
 
 using test::FakeCheckResult;
-using test::fakeProbeTask;
-using test::hangingTask;
+using test::fakeConnectionTest;
+using test::hangingConnectionTest;
 using test::ResultSemaphore;
 
 namespace {
@@ -58,17 +58,17 @@ QList<FakeCheckResult> sampleMysqlResults()
              {{u"advised"_s, 2200}}}};
 }
 
-ProbeTask mysqlTask(const QList<FakeCheckResult> &checkResults,
-                    const ResultSemaphore &resultSemaphore = {})
+ProbeTask fakeMysqlTest(const QList<FakeCheckResult> &checkResults,
+                        const ResultSemaphore &resultSemaphore = {})
 {
-    return fakeProbeTask(u"databases"_s, u"192.0.2.53:3306"_s, u"connections/main/host"_s,
-                         checkResults, resultSemaphore);
+    return fakeConnectionTest(u"databases"_s, u"192.0.2.53:3306"_s, u"connections/main/host"_s,
+                              checkResults, resultSemaphore);
 }
 
-ProbeTask zookeeperTask(const QString &host, const QList<FakeCheckResult> &checkResults)
+ProbeTask fakeZooKeeperTest(const QString &host, const QList<FakeCheckResult> &checkResults)
 {
-    return fakeProbeTask(u"zookeeper"_s, host + u":2181"_s, u"eventStore/zookeeperQuorum"_s,
-                         checkResults);
+    return fakeConnectionTest(u"zookeeper"_s, host + u":2181"_s, u"eventStore/zookeeperQuorum"_s,
+                              checkResults);
 }
 
 /// Shows the wizard page `step`, and replaces the connection tests of the plan with `tasks`.
@@ -133,11 +133,11 @@ class TestConnectionPanel : public QObject {
     Q_OBJECT
 
 private slots:
-    void each_state_has_its_button_and_status_text()
+    void button_and_status_text_follow_the_connection_test_state()
     {
         const ResultSemaphore resultSemaphore = std::make_shared<QSemaphore>();
         ConnectionPanelFixture fixture(u"databases"_s,
-                                       {mysqlTask(sampleMysqlResults(), resultSemaphore)});
+                                       {fakeMysqlTest(sampleMysqlResults(), resultSemaphore)});
         QCOMPARE(fixture.buttonText(), u"Test connection"_s);
         QCOMPARE(fixture.status(), u"Not tested"_s);
         QVERIFY(!fixture.hasResults());
@@ -174,7 +174,7 @@ private slots:
 
     void unrelated_plan_change_keeps_the_test_result()
     {
-        ConnectionPanelFixture fixture(u"databases"_s, {mysqlTask(sampleMysqlResults())});
+        ConnectionPanelFixture fixture(u"databases"_s, {fakeMysqlTest(sampleMysqlResults())});
         fixture.runConnectionTest();
         const QString status = fixture.status();
         fixture.driver.session().update(u"domain"_s,
@@ -184,8 +184,9 @@ private slots:
 
     void stop_ends_the_test_immediately()
     {
-        ConnectionPanelFixture fixture(u"databases"_s, {hangingTask(u"databases"_s, u"db:3306"_s,
-                                                                    u"connections/main/host"_s)});
+        ConnectionPanelFixture fixture(
+            u"databases"_s,
+            {hangingConnectionTest(u"databases"_s, u"db:3306"_s, u"connections/main/host"_s)});
         fixture.driver.click(kTestButtonName);
         QCOMPARE(fixture.buttonText(), u"Stop test"_s);
         QElapsedTimer timer;
@@ -218,7 +219,8 @@ private slots:
         QFETCH(const QString, step);
         QFETCH(const QString, probe);
         QFETCH(const QString, field);
-        ConnectionPanelFixture fixture(step, {fakeProbeTask(probe, u"x:1"_s, {}, {{u"Server"_s}})});
+        ConnectionPanelFixture fixture(step,
+                                       {fakeConnectionTest(probe, u"x:1"_s, {}, {{u"Server"_s}})});
         fixture.driver.session().setSecrets({});
         fixture.driver.click(kTestButtonName);
         QCOMPARE(QApplication::focusWidget(), fixture.driver.find(field));
@@ -250,27 +252,27 @@ private slots:
         QList<ProbeTask> tasks;
         for (const QString &probe :
              {u"databases"_s, u"zookeeper"_s, u"hbase"_s, u"hdfs"_s, u"svn"_s, u"hosts"_s})
-            tasks.append(fakeProbeTask(probe, u"x:1"_s, {}, {{u"Server"_s}}));
+            tasks.append(fakeConnectionTest(probe, u"x:1"_s, {}, {{u"Server"_s}}));
         ConnectionPanelFixture fixture(step, tasks);
         QTest::keyClick(&fixture.driver.wizard(), Qt::Key_T, Qt::ControlModifier);
-        QStringList testedProbes;
-        const auto collectTestedProbes = [&fixture, &testedProbes] {
-            testedProbes.clear();
+        QStringList startedTestKinds;
+        const auto collectStartedTestKinds = [&fixture, &startedTestKinds] {
+            startedTestKinds.clear();
             for (const ConnectionTest &test : ConnectionTests::of(fixture.driver.session()).tests())
                 if (test.hasPassed())
-                    testedProbes.append(test.task.probe);
-            return !testedProbes.isEmpty() &&
+                    startedTestKinds.append(test.task.probe);
+            return !startedTestKinds.isEmpty() &&
                    ConnectionTests::of(fixture.driver.session()).counts().runningCount == 0;
         };
-        QTRY_VERIFY(collectTestedProbes());
-        QTEST(testedProbes, "probes");
+        QTRY_VERIFY(collectStartedTestKinds());
+        QTEST(startedTestKinds, "probes");
         if (step == "databases"_L1)
             QVERIFY(fixture.driver.find(kTestButtonName)->isVisible());
     }
 
     void missing_databases_are_created_on_request()
     {
-        ConnectionPanelFixture fixture(u"databases"_s, {mysqlTask(sampleMysqlResults())});
+        ConnectionPanelFixture fixture(u"databases"_s, {fakeMysqlTest(sampleMysqlResults())});
         int creationCount = 0;
         fixture.page()->findChild<DatabaseCreation *>()->setDatabaseCreator(
             [&creationCount](const ProbeInput &input, const std::function<bool()> &) {
@@ -297,7 +299,7 @@ private slots:
 
     void failed_database_creation_shows_the_error()
     {
-        ConnectionPanelFixture fixture(u"databases"_s, {mysqlTask(sampleMysqlResults())});
+        ConnectionPanelFixture fixture(u"databases"_s, {fakeMysqlTest(sampleMysqlResults())});
         fixture.page()->findChild<DatabaseCreation *>()->setDatabaseCreator(
             [](const ProbeInput &, const std::function<bool()> &) {
                 return Result<QStringList>(fail(u"root may not create metrics"_s));
@@ -312,7 +314,8 @@ private slots:
     {
         const QString serverMessage = u"<b>bold</b> & <img src='x'>"_s;
         ConnectionPanelFixture fixture(
-            u"event-store"_s, {zookeeperTask(u"zk1"_s, {{u"Server"_s, Failed, serverMessage}})});
+            u"event-store"_s,
+            {fakeZooKeeperTest(u"zk1"_s, {{u"Server"_s, Failed, serverMessage}})});
         fixture.runConnectionTest();
         for (const QLabel *label :
              fixture.driver.find(u"testConnectionResults"_s)->findChildren<QLabel *>())
@@ -322,7 +325,7 @@ private slots:
 
     void suggested_setting_is_copied_to_the_clipboard()
     {
-        ConnectionPanelFixture fixture(u"databases"_s, {mysqlTask(sampleMysqlResults())});
+        ConnectionPanelFixture fixture(u"databases"_s, {fakeMysqlTest(sampleMysqlResults())});
         fixture.runConnectionTest();
         QCOMPARE(fixture.driver.find<QPushButton>(u"connectionFix2"_s)->text(), u"Copy setting"_s);
         fixture.driver.click(u"connectionFix2"_s);
@@ -330,10 +333,11 @@ private slots:
         QCOMPARE(fixture.status(), u"Copied: max_connections = 2200"_s);
     }
 
-    void failed_test_is_counted_everywhere_until_it_is_outdated()
+    void failed_connection_test_counts_as_an_error_until_its_settings_change()
     {
         ConnectionPanelFixture fixture(
-            u"event-store"_s, {zookeeperTask(u"zk1"_s, {{u"Session"_s, Failed, u"No session"_s}})});
+            u"event-store"_s,
+            {fakeZooKeeperTest(u"zk1"_s, {{u"Session"_s, Failed, u"No session"_s}})});
         fixture.driver.session().markVisited(u"review"_s);
         const QWidget *issuesButton =
             fixture.driver.wizard().findChild<SidePanel *>()->issuesButton();
@@ -354,7 +358,7 @@ private slots:
 
     void enter_in_the_password_field_tests_again()
     {
-        ConnectionPanelFixture fixture(u"databases"_s, {mysqlTask(sampleMysqlResults())});
+        ConnectionPanelFixture fixture(u"databases"_s, {fakeMysqlTest(sampleMysqlResults())});
         fixture.runConnectionTest();
         auto *password = fixture.driver.find(u"mysqlPasswordEdit"_s);
         password->setFocus();
@@ -363,10 +367,10 @@ private slots:
         QCOMPARE(fixture.buttonText(), u"Stop test"_s);
     }
 
-    void test_warning_is_counted_with_the_field_warnings()
+    void connection_test_warning_adds_to_the_warning_count_of_the_page()
     {
         ConnectionPanelFixture fixture(u"databases"_s,
-                                       {mysqlTask({{u"Server"_s, Warned, u"Old"_s}})});
+                                       {fakeMysqlTest({{u"Server"_s, Warned, u"Old"_s}})});
         fixture.driver.session().update(
             u"user"_s, [](ClusterPlan &plan) { plan.connection().user = u"root"_s; });
         const qsizetype warningCountBefore = countIssues(fixture.page()->pageIssues()).warnings;
@@ -378,7 +382,7 @@ private slots:
 
     void accessible_status_includes_the_test_result()
     {
-        ConnectionPanelFixture fixture(u"databases"_s, {mysqlTask(sampleMysqlResults())});
+        ConnectionPanelFixture fixture(u"databases"_s, {fakeMysqlTest(sampleMysqlResults())});
         fixture.runConnectionTest();
         QCOMPARE(fixture.driver.find(kStatusLabelName)->accessibleName(),
                  fixture.status() + u" The test failed."_s);
@@ -392,8 +396,8 @@ private slots:
         {
             QList<ProbeTask> tasks;
             for (int i = 0; i < 20; ++i)
-                tasks.append(
-                    hangingTask(u"databases"_s, QString::number(i), u"connections/main/host"_s));
+                tasks.append(hangingConnectionTest(u"databases"_s, QString::number(i),
+                                                   u"connections/main/host"_s));
             ConnectionPanelFixture fixture(u"databases"_s, tasks);
             fixture.driver.click(kTestButtonName);
             QCOMPARE(fixture.buttonText(), u"Stop test"_s);
@@ -422,21 +426,21 @@ private slots:
         QCOMPARE_LT(timer.elapsed(), 2000);
     }
 
-    void event_store_has_a_row_for_each_target()
+    void event_store_page_shows_a_test_result_for_each_server()
     {
         ConnectionPanelFixture fixture(
             u"event-store"_s,
-            {zookeeperTask(u"zk1"_s, {{u"Role"_s, Passed, u"ZooKeeper 3.4.6, leader"_s}}),
-             zookeeperTask(u"zk2"_s, {{u"Role"_s, Passed, u"ZooKeeper 3.4.6, follower"_s}}),
-             zookeeperTask(u"zk3"_s,
-                           {{u"Server"_s, Failed, u"zk3:2181 did not respond within 3 s"_s,
-                             u"The quorum holds with two of three"_s}}),
-             fakeProbeTask(u"hbase"_s, u"master:60000"_s, u"eventStore/hbaseMaster"_s,
-                           {{u"Version"_s, Passed, u"HBase 1.1.2"_s},
-                            {u"Master"_s, Passed, u"The active master is master:60000"_s}}),
-             fakeProbeTask(u"hdfs"_s, u"master:9000"_s, u"eventStore/hdfs"_s,
-                           {{u"Safe mode"_s, Warned, u"master:9000 is in safe mode"_s,
-                             u"Start DAS when it has left"_s}})});
+            {fakeZooKeeperTest(u"zk1"_s, {{u"Role"_s, Passed, u"ZooKeeper 3.4.6, leader"_s}}),
+             fakeZooKeeperTest(u"zk2"_s, {{u"Role"_s, Passed, u"ZooKeeper 3.4.6, follower"_s}}),
+             fakeZooKeeperTest(u"zk3"_s,
+                               {{u"Server"_s, Failed, u"zk3:2181 did not respond within 3 s"_s,
+                                 u"The quorum holds with two of three"_s}}),
+             fakeConnectionTest(u"hbase"_s, u"master:60000"_s, u"eventStore/hbaseMaster"_s,
+                                {{u"Version"_s, Passed, u"HBase 1.1.2"_s},
+                                 {u"Master"_s, Passed, u"The active master is master:60000"_s}}),
+             fakeConnectionTest(u"hdfs"_s, u"master:9000"_s, u"eventStore/hdfs"_s,
+                                {{u"Safe mode"_s, Warned, u"master:9000 is in safe mode"_s,
+                                  u"Start DAS when it has left"_s}})});
         fixture.runConnectionTest();
         const QStringList texts = fixture.resultTexts();
         for (const QString &text :
@@ -451,7 +455,7 @@ private slots:
 
     void mysql_event_store_hides_the_test_button()
     {
-        ConnectionPanelFixture fixture(u"event-store"_s, {mysqlTask(sampleMysqlResults())});
+        ConnectionPanelFixture fixture(u"event-store"_s, {fakeMysqlTest(sampleMysqlResults())});
         QVERIFY(fixture.driver.find(kTestButtonName)->isVisible());
         fixture.driver.click(u"databaseRadio"_s);
         QVERIFY(!fixture.driver.find(kTestButtonName)->isVisible());
@@ -463,13 +467,13 @@ private slots:
     {
         ConnectionPanelFixture fixture(
             u"deployment-synchronizer"_s,
-            {fakeProbeTask(u"svn"_s, u"http://svn.example.com/svn"_s, u"deploymentSync/url"_s,
-                           {{u"Server"_s, Passed, u"svn.example.com:80 answers"_s},
-                            {u"Sign-in"_s, Passed, u"das may sign in"_s},
-                            {u"Repository"_s, Passed, u"A repository, revision 4711"_s},
-                            {u"Committing"_s, Failed, u"das may not commit"_s,
-                             u"Give the account write access"_s},
-                            {u"Version"_s, Skipped, u"Needs the right to commit"_s}})});
+            {fakeConnectionTest(u"svn"_s, u"http://svn.example.com/svn"_s, u"deploymentSync/url"_s,
+                                {{u"Server"_s, Passed, u"svn.example.com:80 answers"_s},
+                                 {u"Sign-in"_s, Passed, u"das may sign in"_s},
+                                 {u"Repository"_s, Passed, u"A repository, revision 4711"_s},
+                                 {u"Committing"_s, Failed, u"das may not commit"_s,
+                                  u"Give the account write access"_s},
+                                 {u"Version"_s, Skipped, u"Needs the right to commit"_s}})});
         fixture.driver.wizard().resize(1024, 700);
         fixture.driver.find(kTestButtonName)->setFocus();
         fixture.runConnectionTest();

@@ -10,7 +10,7 @@ using namespace Qt::StringLiterals;
 namespace das {
 
 using test::FakeCheckResult;
-using test::fakeProbeTask;
+using test::fakeConnectionTest;
 
 namespace {
 
@@ -19,16 +19,16 @@ constexpr auto Warned = ProbeStatus::Warned;
 constexpr auto Failed = ProbeStatus::Failed;
 constexpr auto Skipped = ProbeStatus::Skipped;
 
-ProbeTask mysqlTask(const QList<FakeCheckResult> &checkResults)
+ProbeTask fakeMysqlTest(const QList<FakeCheckResult> &checkResults)
 {
-    return fakeProbeTask(u"databases"_s, u"192.0.2.53:3306"_s, u"connections/main/host"_s,
-                         checkResults);
+    return fakeConnectionTest(u"databases"_s, u"192.0.2.53:3306"_s, u"connections/main/host"_s,
+                              checkResults);
 }
 
-ProbeTask zookeeperTask(const QString &host, const QList<FakeCheckResult> &checkResults)
+ProbeTask fakeZooKeeperTest(const QString &host, const QList<FakeCheckResult> &checkResults)
 {
-    return fakeProbeTask(u"zookeeper"_s, host + u":2181"_s, u"eventStore/zookeeperQuorum"_s,
-                         checkResults);
+    return fakeConnectionTest(u"zookeeper"_s, host + u":2181"_s, u"eventStore/zookeeperQuorum"_s,
+                              checkResults);
 }
 
 ConnectionTest createConnectionTest(const ProbeTask &task, TestState state,
@@ -59,40 +59,40 @@ class TestConnectionRows : public QObject {
     Q_OBJECT
 
 private slots:
-    void check_rows_show_the_state_of_each_check_data()
+    void each_connection_test_step_has_a_row_with_its_state_data()
     {
         QTest::addColumn<TestState>("state");
         QTest::addColumn<QList<ProbeStatus>>("statuses");
         QTest::addColumn<QStringList>("rows");
-        QTest::newRow("never: no rows")
+        QTest::newRow("untested server has no rows")
             << TestState::Untested << QList<ProbeStatus>() << QStringList();
-        QTest::newRow("running: done, testing, waiting")
+        QTest::newRow("running test has passed, running and waiting steps")
             << TestState::Running << QList{Passed}
             << QStringList{u"ok|passed|A|found 0"_s, u"running|testing|B|testing"_s,
                            u"todo|waiting|C|waiting"_s};
-        QTest::newRow("stopped: the rest was not tested")
+        QTest::newRow("stopped test marks the remaining steps as not tested")
             << TestState::Stopped << QList{Passed}
             << QStringList{u"ok|passed|A|found 0"_s, u"skipped|skipped|B|not tested: stopped"_s,
                            u"skipped|skipped|C|not tested: stopped"_s};
-        QTest::newRow("done: warned, failed, skipped")
+        QTest::newRow("finished test has warned, failed and skipped steps")
             << TestState::Done << QList{Warned, Failed, Skipped}
             << QStringList{u"warning|warning|A|found 0"_s, u"error|failed|B|found 1"_s,
                            u"skipped|skipped|C|found 2"_s};
     }
-    void check_rows_show_the_state_of_each_check()
+    void each_connection_test_step_has_a_row_with_its_state()
     {
         QFETCH(const TestState, state);
         QFETCH(const QList<ProbeStatus>, statuses);
         QStringList lines;
         for (const ConnectionRow &row : rowsPerCheck({createConnectionTest(
-                 mysqlTask({{u"A"_s}, {u"B"_s}, {u"C"_s}}), state, statuses)}))
+                 fakeMysqlTest({{u"A"_s}, {u"B"_s}, {u"C"_s}}), state, statuses)}))
             lines.append(formatRow(row));
         QTEST(lines, "rows");
     }
 
     void rows_of_a_stale_test_are_marked_outdated()
     {
-        ConnectionTest test = createConnectionTest(mysqlTask({{u"A"_s}, {u"Connections"_s}}),
+        ConnectionTest test = createConnectionTest(fakeMysqlTest({{u"A"_s}, {u"Connections"_s}}),
                                                    TestState::Done, {Passed, Failed});
         test.reports[1].facts = {{u"advised"_s, 2200}};
         QCOMPARE(rowsPerCheck({test})[1].fixLabel, u"Copy setting"_s);
@@ -105,9 +105,9 @@ private slots:
         }
     }
 
-    void target_has_a_row_for_each_problem()
+    void tested_server_gets_a_row_for_each_warning_and_failure()
     {
-        const ProbeTask task = zookeeperTask(u"zk1"_s, {{u"A"_s}, {u"B"_s}, {u"C"_s}});
+        const ProbeTask task = fakeZooKeeperTest(u"zk1"_s, {{u"A"_s}, {u"B"_s}, {u"C"_s}});
         const auto rowsForState = [&task](TestState state, const QList<ProbeStatus> &statuses) {
             QStringList formattedRows;
             for (const ConnectionRow &row :
@@ -124,28 +124,28 @@ private slots:
                  QStringList{u"running|testing|ZooKeeper|zk1:2181, testing"_s});
     }
 
-    void many_targets_are_summarised_as_a_count_data()
+    void results_of_many_servers_collapse_into_summary_rows_data()
     {
         QTest::addColumn<int>("failing");
         QTest::addColumn<QStringList>("texts");
-        QTest::newRow("all passed: one row") << 0 << QStringList{u"20 passed"_s};
-        QTest::newRow("what is wrong stays")
+        QTest::newRow("passed servers collapse into one row") << 0 << QStringList{u"20 passed"_s};
+        QTest::newRow("a few problems keep their own rows")
             << 2 << QStringList{u"h0:2181: found 0"_s, u"h1:2181: found 0"_s, u"18 passed"_s};
-        QTest::newRow("too much is wrong")
+        QTest::newRow("excess problems collapse into one row")
             << 19
             << QStringList{u"h0:2181: found 0"_s, u"h1:2181: found 0"_s, u"17 similar"_s,
                            u"1 passed"_s};
-        QTest::newRow("everything is wrong")
+        QTest::newRow("all servers have problems")
             << 20
             << QStringList{u"h0:2181: found 0"_s, u"h1:2181: found 0"_s, u"h2:2181: found 0"_s,
                            u"17 similar"_s};
     }
-    void many_targets_are_summarised_as_a_count()
+    void results_of_many_servers_collapse_into_summary_rows()
     {
         QFETCH(const int, failing);
         QList<ConnectionTest> tests;
         for (int i = 0; i < 20; ++i)
-            tests.append(createConnectionTest(zookeeperTask(u"h%1"_s.arg(i), {{u"A"_s}}),
+            tests.append(createConnectionTest(fakeZooKeeperTest(u"h%1"_s.arg(i), {{u"A"_s}}),
                                               TestState::Done, {i < failing ? Failed : Passed}));
         QStringList texts;
         for (const ConnectionRow &row : rowsGroupedByServer(tests, 4))
@@ -153,10 +153,10 @@ private slots:
         QTEST(texts, "texts");
     }
 
-    void database_that_the_user_may_not_create_is_not_offered()
+    void creating_a_database_is_not_offered_without_the_privilege()
     {
         ConnectionTest test =
-            createConnectionTest(mysqlTask({{u"Databases"_s}}), TestState::Done, {Failed});
+            createConnectionTest(fakeMysqlTest({{u"Databases"_s}}), TestState::Done, {Failed});
         test.reports[0].facts = {{u"missing"_s, QJsonArray{u"a"_s, u"b"_s}},
                                  {u"notCreatable"_s, QJsonArray{u"b"_s}}};
         QCOMPARE(rowsPerCheck({test})[0].databases, QStringList{u"a"_s});

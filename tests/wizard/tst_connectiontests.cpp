@@ -12,7 +12,7 @@ using namespace Qt::StringLiterals;
 
 namespace das {
 
-using test::fakeProbeTask;
+using test::fakeConnectionTest;
 using test::ResultSemaphore;
 
 namespace {
@@ -21,7 +21,7 @@ namespace {
 struct ConnectionTestsFixture {
     ConnectionTestsFixture()
     {
-        installFakeTasks();
+        installFakeConnectionTests();
         ClusterPlan plan = samplePlan(Pattern::FullyDistributed, u"wso2das-3.0.0"_s);
         plan.eventStore.zookeeperQuorum = {u"zk1"_s, u"zk2"_s};
         session.start(plan);
@@ -33,20 +33,20 @@ struct ConnectionTestsFixture {
     void pauseAfterChecks(int permits)
     {
         resultSemaphore = std::make_shared<QSemaphore>(permits);
-        installFakeTasks();
+        installFakeConnectionTests();
     }
-    void installFakeTasks()
+    void installFakeConnectionTests()
     {
         tests().setTaskFactory([this](const ProbeInput &input) {
-            QList<ProbeTask> tasks{
-                fakeProbeTask(u"databases"_s, input.plan.connection().host + u":3306"_s,
-                              u"connections/main/host"_s,
-                              {{u"Server"_s, ProbeStatus::Passed}, {u"Sign-in"_s, signInStatus}},
-                              resultSemaphore)};
+            QList<ProbeTask> tasks{fakeConnectionTest(
+                u"databases"_s, input.plan.connection().host + u":3306"_s,
+                u"connections/main/host"_s,
+                {{u"Server"_s, ProbeStatus::Passed}, {u"Sign-in"_s, signInStatus}},
+                resultSemaphore)};
             for (const QString &host : input.plan.eventStore.zookeeperQuorum)
-                tasks.append(fakeProbeTask(u"zookeeper"_s, host + u":2181"_s,
-                                           u"eventStore/zookeeperQuorum"_s,
-                                           {{u"Session"_s, ProbeStatus::Passed}}));
+                tasks.append(fakeConnectionTest(u"zookeeper"_s, host + u":2181"_s,
+                                                u"eventStore/zookeeperQuorum"_s,
+                                                {{u"Session"_s, ProbeStatus::Passed}}));
             return tasks;
         });
     }
@@ -71,7 +71,7 @@ class TestConnectionTests : public QObject {
     Q_OBJECT
 
 private slots:
-    void new_targets_count_as_not_tested()
+    void new_servers_count_as_not_tested()
     {
         ConnectionTestsFixture fixture;
         QCOMPARE(fixture.counts().targetCount, 3);
@@ -81,7 +81,7 @@ private slots:
         QVERIFY(fixture.tests().reports().isEmpty());
     }
 
-    void reports_are_in_target_order()
+    void results_are_in_the_order_of_the_tested_servers()
     {
         ConnectionTestsFixture fixture;
         fixture.runTests();
@@ -110,7 +110,7 @@ private slots:
         QCOMPARE(fixture.tests().reports().size(), 2);
     }
 
-    void only_the_requested_probes_run()
+    void only_the_requested_connection_tests_run()
     {
         ConnectionTestsFixture fixture;
         fixture.runTests({u"zookeeper"_s});
@@ -124,16 +124,16 @@ private slots:
         QTest::addColumn<int>("notProved");
         QTest::addColumn<int>("failed");
         QTest::addColumn<int>("warned");
-        QTest::newRow("passed is proved") << ProbeStatus::Passed << 0 << 0 << 0;
-        QTest::newRow("warned is proved") << ProbeStatus::Warned << 0 << 0 << 1;
-        QTest::newRow("failed is not proved") << ProbeStatus::Failed << 1 << 1 << 0;
+        QTest::newRow("success counts as passed") << ProbeStatus::Passed << 0 << 0 << 0;
+        QTest::newRow("warning counts as passed") << ProbeStatus::Warned << 0 << 0 << 1;
+        QTest::newRow("failure counts as not passed") << ProbeStatus::Failed << 1 << 1 << 0;
     }
     void test_counts_depend_on_the_report_status()
     {
         QFETCH(const ProbeStatus, status);
         ConnectionTestsFixture fixture;
         fixture.signInStatus = status;
-        fixture.installFakeTasks();
+        fixture.installFakeConnectionTests();
         fixture.runTests({u"databases"_s});
         QTEST(fixture.counts({u"databases"_s}).notPassedCount, "notProved");
         QTEST(fixture.counts({u"databases"_s}).failedCount, "failed");
@@ -149,22 +149,22 @@ private slots:
         QTest::addColumn<Change>("change");
         QTest::addColumn<bool>("mysql");
         QTest::addColumn<bool>("zookeeper");
-        QTest::newRow("the host") << changePlan([](ClusterPlan &editedPlan) {
-            editedPlan.connection().host = u"db2"_s;
-        }) << true << false;
-        QTest::newRow("a database") << changePlan([](ClusterPlan &editedPlan) {
+        QTest::newRow("database host")
+            << changePlan([](ClusterPlan &editedPlan) { editedPlan.connection().host = u"db2"_s; })
+            << true << false;
+        QTest::newRow("database name of a node") << changePlan([](ClusterPlan &editedPlan) {
             editedPlan.nodes[0].database = u"other"_s;
         }) << true << false;
-        QTest::newRow("the password") << Change([](PlanSession &editedSession) {
+        QTest::newRow("database password") << Change([](PlanSession &editedSession) {
             editedSession.setSecrets({{kDatabasePasswordName, u"other"_s}});
         }) << true << false;
-        QTest::newRow("the quorum") << changePlan([](ClusterPlan &editedPlan) {
+        QTest::newRow("ZooKeeper port") << changePlan([](ClusterPlan &editedPlan) {
             editedPlan.eventStore.zookeeperPort = 2182;
         }) << false << true;
-        QTest::newRow("the cluster's domain")
+        QTest::newRow("cluster domain affects no test")
             << changePlan([](ClusterPlan &editedPlan) { editedPlan.cluster.domain = u"other"_s; })
             << false << false;
-        QTest::newRow("the folder of a node")
+        QTest::newRow("installation folder affects no test")
             << changePlan([](ClusterPlan &editedPlan) { editedPlan.nodes[0].home = u"/opt/x"_s; })
             << false << false;
     }
@@ -194,28 +194,28 @@ private slots:
         QCOMPARE(fixture.counts().notPassedCount, 0);
     }
 
-    void host_name_test_counts_only_after_it_fails()
+    void host_name_lookup_counts_as_not_passed_only_if_it_failed()
     {
         ConnectionTestsFixture fixture;
         fixture.tests().setTaskFactory([](const ProbeInput &) {
             return QList<ProbeTask>{
-                fakeProbeTask(u"hosts"_s, u"a"_s, u"nodes/0/ip"_s, {{u"Name"_s}}),
-                fakeProbeTask(u"hosts"_s, u"b"_s, u"nodes/1/ip"_s,
-                              {{u"Name"_s, ProbeStatus::Failed}})};
+                fakeConnectionTest(u"hosts"_s, u"a"_s, u"nodes/0/ip"_s, {{u"Name"_s}}),
+                fakeConnectionTest(u"hosts"_s, u"b"_s, u"nodes/1/ip"_s,
+                                   {{u"Name"_s, ProbeStatus::Failed}})};
         });
         QCOMPARE(fixture.counts().notPassedCount, 0);
         fixture.runTests();
         QCOMPARE(fixture.counts().notPassedCount, 1);
     }
 
-    void every_test_run_creates_new_tasks()
+    void connection_tests_are_rebuilt_for_every_run()
     {
         ConnectionTestsFixture fixture;
         int factoryCallCount = 0;
         fixture.tests().setTaskFactory([&factoryCallCount](const ProbeInput &) {
             ++factoryCallCount;
             return QList<ProbeTask>{
-                fakeProbeTask(u"hosts"_s, u"a"_s, u"nodes/0/ip"_s, {{u"Name"_s}})};
+                fakeConnectionTest(u"hosts"_s, u"a"_s, u"nodes/0/ip"_s, {{u"Name"_s}})};
         });
         fixture.runTests();
         const int callCountBefore = factoryCallCount;
@@ -223,7 +223,7 @@ private slots:
         QCOMPARE(factoryCallCount, callCountBefore + 1);
     }
 
-    void targets_removed_from_the_plan_are_dropped()
+    void servers_removed_from_the_plan_leave_the_test_list()
     {
         ConnectionTestsFixture fixture;
         fixture.runTests();
@@ -243,7 +243,7 @@ private slots:
         QCOMPARE(fixture.counts().notPassedCount, 3);
     }
 
-    void probe_does_not_start_without_its_password()
+    void connection_test_does_not_start_without_its_password()
     {
         ConnectionTestsFixture fixture;
         fixture.session.setSecrets({});
@@ -295,7 +295,8 @@ private slots:
             tests.setTaskFactory([](const ProbeInput &) {
                 QList<ProbeTask> tasks;
                 for (int i = 0; i < 20; ++i)
-                    tasks.append(test::hangingTask(u"hosts"_s, QString::number(i), u"hosts"_s));
+                    tasks.append(
+                        test::hangingConnectionTest(u"hosts"_s, QString::number(i), u"hosts"_s));
                 return tasks;
             });
             session.start(samplePlan(Pattern::FullyDistributed, u"wso2das-3.0.0"_s));

@@ -100,8 +100,8 @@ private slots:
     void second_connection_has_its_own_fields();
     void databases_of_a_removed_connection_move_to_the_first();
     void removing_the_first_connection_removes_its_password();
-    void focus_field_selects_the_tab_widget_and_cell_data();
-    void focus_field_selects_the_tab_widget_and_cell();
+    void navigating_to_a_setting_selects_its_tab_and_field_data();
+    void navigating_to_a_setting_selects_its_tab_and_field();
     void test_result_shows_the_state_of_each_database();
     void failed_test_leaves_the_databases_untested();
     void connection_without_a_host_is_incomplete();
@@ -119,8 +119,8 @@ void TestDatabasesPage::typing_changes_the_plan_data()
     QTest::newRow("host") << QByteArray("mysqlHostEdit") << u"10.0.0.9"_s
                           << &DatabaseConnection::host;
     QTest::newRow("user") << QByteArray("mysqlUserEdit") << u"das"_s << &DatabaseConnection::user;
-    QTest::newRow("no host") << QByteArray("mysqlHostEdit") << QString()
-                             << &DatabaseConnection::host;
+    QTest::newRow("empty host") << QByteArray("mysqlHostEdit") << QString()
+                                << &DatabaseConnection::host;
 }
 
 void TestDatabasesPage::typing_changes_the_plan()
@@ -242,17 +242,19 @@ void TestDatabasesPage::entered_url_is_split_into_fields_data()
     QTest::newRow("several hosts")
         << u"jdbc:mysql://db1:3306,db2:3306/{database}?autoReconnect=true"_s << u"mysql"_s
         << u"db1,db2"_s << u"autoReconnect=true"_s << QString();
-    QTest::newRow("without a port") << u"jdbc:mysql://db1/userdb?useSSL=false"_s << u"mysql"_s
-                                    << u"db1"_s << u"useSSL=false"_s << QString();
-    QTest::newRow("with a password") << u"jdbc:mysql://db1/{database}?password=s3cret"_s
-                                     << u"mysql"_s << u"db1"_s << QString() << QString();
-    QTest::newRow("of another kind") << u"jdbc:postgresql://pg1:5432/{database}"_s
-                                     << u"postgresql"_s << u"pg1"_s << QString() << QString();
+    QTest::newRow("URL without a port") << u"jdbc:mysql://db1/userdb?useSSL=false"_s << u"mysql"_s
+                                        << u"db1"_s << u"useSSL=false"_s << QString();
+    QTest::newRow("URL with a password") << u"jdbc:mysql://db1/{database}?password=s3cret"_s
+                                         << u"mysql"_s << u"db1"_s << QString() << QString();
+    QTest::newRow("URL of another database type")
+        << u"jdbc:postgresql://pg1:5432/{database}"_s << u"postgresql"_s << u"pg1"_s << QString()
+        << QString();
     const QString loadBalancedUrl = u"jdbc:mysql:loadbalance://db1,db2/{database}"_s;
-    QTest::newRow("that no fields hold") << loadBalancedUrl << u"mysql"_s << u"db1,db2"_s
-                                         << u"useSSL=false&allowPublicKeyRetrieval=true&"
-                                            "characterEncoding=UTF-8"_s
-                                         << loadBalancedUrl;
+    QTest::newRow("URL that the fields cannot represent")
+        << loadBalancedUrl << u"mysql"_s << u"db1,db2"_s
+        << u"useSSL=false&allowPublicKeyRetrieval=true&"
+           "characterEncoding=UTF-8"_s
+        << loadBalancedUrl;
 }
 
 void TestDatabasesPage::entered_url_is_split_into_fields()
@@ -436,7 +438,7 @@ void TestDatabasesPage::removing_the_first_connection_removes_its_password()
     QCOMPARE(fixture.session.secrets(), bothPasswords);
 }
 
-void TestDatabasesPage::focus_field_selects_the_tab_widget_and_cell_data()
+void TestDatabasesPage::navigating_to_a_setting_selects_its_tab_and_field_data()
 {
     QTest::addColumn<QString>("where");
     QTest::addColumn<QString>("widget");
@@ -455,7 +457,7 @@ void TestDatabasesPage::focus_field_selects_the_tab_widget_and_cell_data()
     addCase("databases/metrics/name", "databasesTable", 1, 2);
 }
 
-void TestDatabasesPage::focus_field_selects_the_tab_widget_and_cell()
+void TestDatabasesPage::navigating_to_a_setting_selects_its_tab_and_field()
 {
     QFETCH(const QString, where);
     QFETCH(const int, row);
@@ -480,7 +482,7 @@ void TestDatabasesPage::test_result_shows_the_state_of_each_database()
         {u"tableCounts"_s, QJsonObject{{u"userdb"_s, 40}, {u"regdb"_s, 0}}}};
     ConnectionTests &tests = ConnectionTests::of(fixture.session);
     tests.setTaskFactory([databaseReportDetails](const ProbeInput &) {
-        return QList<ProbeTask>{test::fakeProbeTask(
+        return QList<ProbeTask>{test::fakeConnectionTest(
             kDatabaseProbeName, u"192.0.2.53:3306"_s, u"connections/main/host"_s,
             {{u"Databases"_s, ProbeStatus::Warned, u"1 is missing"_s, {}, databaseReportDetails}})};
     });
@@ -506,7 +508,7 @@ void TestDatabasesPage::failed_test_leaves_the_databases_untested()
     PageFixture fixture;
     ConnectionTests &tests = ConnectionTests::of(fixture.session);
     tests.setTaskFactory([](const ProbeInput &) {
-        return QList<ProbeTask>{test::fakeProbeTask(
+        return QList<ProbeTask>{test::fakeConnectionTest(
             kDatabaseProbeName, u"10.20.0.10:3306"_s, u"connections/main/host"_s,
             {{u"Reachable"_s, ProbeStatus::Failed}, {u"Databases"_s, ProbeStatus::Skipped}})};
     });
@@ -516,8 +518,8 @@ void TestDatabasesPage::failed_test_leaves_the_databases_untested()
     QTRY_COMPARE(countIssues(fixture.page->pageIssues()).errors, 1);
     QTRY_COMPARE(columnTexts(fixture, Column::StateColumn).first(), u"not tested"_s);
 
-    // Choosing another JDBC driver marks the failed connection test as outdated. That removes the
-    // error, but the page must not count as completed until a new test has passed.
+    // Choosing another JDBC driver makes the failed connection test outdated, so its error
+    // disappears. The page must still count as incomplete until a new test passes.
     fixture.dialogs.path = u"/srv/mysql-connector-java-5.1.49-bin.jar"_s;
     fixture.click("mysqlDriverJarButton");
     QVERIFY(tests.counts().isStale);

@@ -17,16 +17,16 @@ class TestDeploymentSyncPage : public QObject {
 
 private slots:
     void choosing_none_hides_the_subversion_fields();
-    void choosing_subversion_makes_the_first_receiver_commit();
+    void first_receiver_node_is_the_default_svn_committer();
     void typing_changes_the_plan();
     void password_is_stored_only_in_the_secrets();
     void svn_committer_list_starts_with_the_receiver_nodes();
-    void arrow_keys_choose_the_committer();
+    void arrow_keys_choose_the_node_that_commits_to_svn();
     void jars_are_added_and_removed();
     void same_jar_is_added_only_once();
     void tab_visits_the_fields_from_top_to_bottom();
-    void focus_field_finds_each_field_data();
-    void focus_field_finds_each_field();
+    void navigating_to_a_setting_focuses_its_field_data();
+    void navigating_to_a_setting_focuses_its_field();
 };
 
 void TestDeploymentSyncPage::choosing_none_hides_the_subversion_fields()
@@ -43,7 +43,7 @@ void TestDeploymentSyncPage::choosing_none_hides_the_subversion_fields()
     QVERIFY(fixture.find<QLineEdit>("svnUrlEdit")->isVisible());
 }
 
-void TestDeploymentSyncPage::choosing_subversion_makes_the_first_receiver_commit()
+void TestDeploymentSyncPage::first_receiver_node_is_the_default_svn_committer()
 {
     ClusterPlan plan = samplePlan(Pattern::FullyDistributed, u"wso2das-3.0.0"_s);
     plan.deploymentSync = {};
@@ -88,7 +88,7 @@ void TestDeploymentSyncPage::svn_committer_list_starts_with_the_receiver_nodes()
     QCOMPARE(box->currentText(), u"receiver1"_s);
 }
 
-void TestDeploymentSyncPage::arrow_keys_choose_the_committer()
+void TestDeploymentSyncPage::arrow_keys_choose_the_node_that_commits_to_svn()
 {
     const PageFixture fixture;
     QTest::keyClick(fixture.find<QComboBox>("committerBox"), Qt::Key_Down);
@@ -136,17 +136,17 @@ void TestDeploymentSyncPage::tab_visits_the_fields_from_top_to_bottom()
                                "svnUserEdit svnPasswordEdit committerBox advancedButton"_s);
 }
 
-void TestDeploymentSyncPage::focus_field_finds_each_field_data()
+void TestDeploymentSyncPage::navigating_to_a_setting_focuses_its_field_data()
 {
     QTest::addColumn<QString>("where");
     QTest::newRow("url") << u"deploymentSync/url"_s;
     QTest::newRow("user") << u"deploymentSync/user"_s;
-    QTest::newRow("jars") << u"deploymentSync/clientJars"_s;
+    QTest::newRow("SVN client libraries") << u"deploymentSync/clientJars"_s;
     QTest::newRow("committing node") << u"deploymentSync/autoCommitNode"_s;
-    QTest::newRow("kind") << u"deploymentSync/kind"_s;
+    QTest::newRow("synchronization method") << u"deploymentSync/kind"_s;
 }
 
-void TestDeploymentSyncPage::focus_field_finds_each_field()
+void TestDeploymentSyncPage::navigating_to_a_setting_focuses_its_field()
 {
     QFETCH(const QString, where);
     const PageFixture fixture;

@@ -109,7 +109,7 @@ private slots:
         QCOMPARE(wizardFiles, readFilesBelow(fixture.path(u"cli"_s)));
     }
 
-    void full_bundles_equal_those_from_the_command_line()
+    void bundles_that_include_the_product_equal_those_from_the_command_line()
     {
         SampleWizardFixture fixture;
         fixture.driver.fill(u"writeFolderEdit"_s, fixture.path(u"wizard"_s));
@@ -129,7 +129,7 @@ private slots:
         QCOMPARE(readFilesBelow(fixture.path(u"wizard"_s)), readFilesBelow(fixture.path(u"cli"_s)));
     }
 
-    void full_bundles_need_a_zip_as_source()
+    void including_the_product_in_bundles_requires_the_product_zip()
     {
         SampleWizardFixture fixture;
         auto *includeProductCheckBox = fixture.driver.find<QCheckBox>(u"wholePacksCheck"_s);
@@ -147,8 +147,8 @@ private slots:
         const QString outputFolder = fixture.path(u"out"_s);
         ClusterPlan plan = fixture.driver.session().plan();
         plan.source = fixture.driver.session().resolvePath(plan.source);
-        // Turn off the options that need generated passwords, because this test replaces all
-        // secrets with just the database and Subversion passwords.
+        // Turn off the security options, which need generated passwords. This test overwrites the
+        // session's passwords, and would lose the generated ones.
         plan.security = {};
         fixture.driver.fill(u"writeFolderEdit"_s, outputFolder);
         const auto createBundles = [&](const QString &password) {

@@ -46,9 +46,11 @@ class TestDiagramExport : public QObject {
 private slots:
     void svg_and_png_are_the_same_bytes_each_time()
     {
-        const DiagramExportData sheet = createDiagramExportData(planWithManyNodes());
-        QCOMPARE(renderExport(ExportFormat::Svg, sheet), renderExport(ExportFormat::Svg, sheet));
-        QCOMPARE(renderExport(ExportFormat::Png, sheet), renderExport(ExportFormat::Png, sheet));
+        const DiagramExportData exportData = createDiagramExportData(planWithManyNodes());
+        QCOMPARE(renderExport(ExportFormat::Svg, exportData),
+                 renderExport(ExportFormat::Svg, exportData));
+        QCOMPARE(renderExport(ExportFormat::Png, exportData),
+                 renderExport(ExportFormat::Png, exportData));
     }
 
     void svg_is_well_formed()

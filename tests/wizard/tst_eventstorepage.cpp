@@ -39,7 +39,7 @@ private slots:
     void hosts_text_is_parsed();
     void hosts_model_stays_consistent();
     void tab_visits_the_fields_from_top_to_bottom();
-    void focus_field_selects_the_host_row();
+    void navigating_to_a_host_setting_selects_its_row();
 };
 
 void TestEventStorePage::visible_fields_depend_on_store_and_product_data()
@@ -50,8 +50,9 @@ void TestEventStorePage::visible_fields_depend_on_store_and_product_data()
     QTest::addColumn<bool>("showsHdfs");
     QTest::newRow("DAS 3.0.0 has HDFS") << u"wso2das-3.0.0"_s << true << true << true;
     QTest::newRow("DAS 3.1.0 has no HDFS") << u"wso2das-3.1.0"_s << true << true << false;
-    QTest::newRow("no product, no HDFS") << QString() << true << true << false;
-    QTest::newRow("MySQL has neither") << u"wso2das-3.0.0"_s << false << false << false;
+    QTest::newRow("HDFS fields are hidden without a product") << QString() << true << true << false;
+    QTest::newRow("MySQL store hides the HBase and HDFS fields")
+        << u"wso2das-3.0.0"_s << false << false << false;
 }
 
 void TestEventStorePage::visible_fields_depend_on_store_and_product()
@@ -146,8 +147,8 @@ void TestEventStorePage::hosts_table_shows_the_services_of_each_host()
     QCOMPARE(model->rowCount(), 3);
     QCOMPARE(model->index(0, 2).data().toString(), u"ZooKeeper, HBase master, NameNode"_s);
     QCOMPARE(model->index(2, 2).data().toString(), u"ZooKeeper"_s);
-    // Enter only the third host, by its IP address, as the ZooKeeper quorum. A new plan derives the
-    // HBase master and the HDFS NameNode from the quorum, so that host now runs all three.
+    // Make the third host the only ZooKeeper server. In a new plan, the HBase master and the HDFS
+    // NameNode default to a ZooKeeper host, so they move to the third host too.
     fixture.session.update(u"x"_s, [](ClusterPlan &plan) {
         plan.eventStore.zookeeperQuorum = {plan.hosts[2].address};
     });
@@ -257,12 +258,12 @@ void TestEventStorePage::hosts_text_is_parsed_data()
                                 << QStringList{u"a=10.0.0.1"_s, u"a.example.com=10.0.0.1"_s};
     QTest::newRow("spreadsheet, name first")
         << u"a\t10.0.0.1\r\nb\t10.0.0.2"_s << QStringList{u"a=10.0.0.1"_s, u"b=10.0.0.2"_s};
-    QTest::newRow("the guide's line")
+    QTest::newRow("several pairs on one line, address first")
         << u"192.0.2.167 master 192.0.2.172 slave2 192.0.2.168 slave1"_s
         << QStringList{u"master=192.0.2.167"_s, u"slave2=192.0.2.172"_s, u"slave1=192.0.2.168"_s};
     QTest::newRow("several pairs, name first")
         << u"a 10.0.0.1, b 10.0.0.2"_s << QStringList{u"a=10.0.0.1"_s, u"b=10.0.0.2"_s};
-    QTest::newRow("a whole hosts file")
+    QTest::newRow("loopback entries are ignored")
         << u"127.0.0.1 localhost\n::1 ip6-localhost\n127.0.1.1 my-pc\n10.0.0.1 a"_s
         << QStringList{u"a=10.0.0.1"_s};
     QTest::newRow("no address") << u"just words"_s << QStringList{};
@@ -306,7 +307,7 @@ void TestEventStorePage::tab_visits_the_fields_from_top_to_bottom()
              "hdfsEdit keepDaysEdit advancedButton hostsTable addHostButton pasteHostsButton"_s);
 }
 
-void TestEventStorePage::focus_field_selects_the_host_row()
+void TestEventStorePage::navigating_to_a_host_setting_selects_its_row()
 {
     const PageFixture fixture;
     QVERIFY(fixture.page->focusField(u"hosts/hbase3.example.com"_s));

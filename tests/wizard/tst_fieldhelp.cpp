@@ -179,7 +179,7 @@ private slots:
         QCOMPARE(driver.requestHelp().section(u'\n', 1, 1).section(u':', 0, 0), u"Symbolic link"_s);
     }
 
-    void issue_replaces_the_accessible_help_until_it_is_fixed()
+    void accessible_description_changes_while_the_field_has_an_error()
     {
         AllPagesDriver driver;
         driver.wizard().goToField(u"cluster/domain"_s);

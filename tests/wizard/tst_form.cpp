@@ -20,8 +20,8 @@ namespace das {
 namespace {
 
 /// A visible form with two fields of the sample plan: the cluster domain and the database host.
-struct DomainForm {
-    DomainForm() : form(session)
+struct TwoFieldFormFixture {
+    TwoFieldFormFixture() : form(session)
     {
         session.start(samplePlan(Pattern::FullyDistributed, u"wso2das-3.0.0"_s));
         domainEdit = form.addRow()->addLineEdit({u"cluster/domain"_s, u"clusterDomainEdit"_s});
@@ -34,8 +34,8 @@ struct DomainForm {
         issue = form.findChild<FieldIssue *>(u"clusterDomainEditFinding"_s);
     }
 
-    ~DomainForm() { form.hide(); }
-    Q_DISABLE_COPY_MOVE(DomainForm)
+    ~TwoFieldFormFixture() { form.hide(); }
+    Q_DISABLE_COPY_MOVE(TwoFieldFormFixture)
 
     PlanSession session;
     Form form;
@@ -53,7 +53,7 @@ class TestForm : public QObject {
 private slots:
     void typing_changes_the_plan_in_one_undo_step()
     {
-        DomainForm fixture;
+        TwoFieldFormFixture fixture;
         QVERIFY(fixture.isActive);
         fixture.domainEdit->setFocus();
         fixture.domainEdit->selectAll();
@@ -64,7 +64,7 @@ private slots:
 
     void label_is_buddy_and_accessible_name_of_the_field()
     {
-        const DomainForm fixture;
+        const TwoFieldFormFixture fixture;
         QCOMPARE(fixture.domainEdit->accessibleName(), u"Cluster domain"_s);
         const QList<QLabel *> labels = fixture.form.findChildren<QLabel *>();
         QVERIFY(std::ranges::any_of(
@@ -73,7 +73,7 @@ private slots:
 
     void loading_an_unchanged_value_keeps_the_cursor_position()
     {
-        DomainForm fixture;
+        TwoFieldFormFixture fixture;
         fixture.domainEdit->setFocus();
         fixture.domainEdit->setCursorPosition(2);
         fixture.form.load(fixture.session.plan());
@@ -82,7 +82,7 @@ private slots:
 
     void issue_appears_after_a_typing_pause_and_disappears_immediately()
     {
-        DomainForm fixture;
+        TwoFieldFormFixture fixture;
         const QString help = fixture.domainEdit->accessibleDescription();
         fixture.domainEdit->setFocus();
         fixture.domainEdit->selectAll();
@@ -99,7 +99,7 @@ private slots:
 
     void issue_appears_at_once_when_the_field_is_left()
     {
-        DomainForm fixture;
+        TwoFieldFormFixture fixture;
         fixture.domainEdit->setFocus();
         fixture.domainEdit->selectAll();
         QTest::keyClick(fixture.domainEdit, Qt::Key_Delete);
@@ -110,7 +110,7 @@ private slots:
 
     void fix_resolves_the_issue_and_focuses_the_changed_field()
     {
-        DomainForm fixture;
+        TwoFieldFormFixture fixture;
         fixture.session.update(u"x"_s, [](ClusterPlan &plan) { plan.cluster.domain.clear(); });
         fixture.form.load(fixture.session.plan());
         QVERIFY(fixture.issue->isVisible());
@@ -124,7 +124,7 @@ private slots:
 
     void why_button_shows_the_reason_for_a_validation_rule()
     {
-        DomainForm fixture;
+        TwoFieldFormFixture fixture;
         fixture.session.update(u"x"_s, [](ClusterPlan &plan) { plan.cluster.domain.clear(); });
         fixture.form.load(fixture.session.plan());
         QTest::mouseClick(fixture.issue->findChild<QToolButton *>(u"whyButton"_s), Qt::LeftButton);
@@ -134,19 +134,19 @@ private slots:
         QVERIFY(text->toPlainText().contains("Read: "_L1));
     }
 
-    void closest_matching_field_takes_the_focus_data()
+    void setting_path_focuses_the_closest_matching_field_data()
     {
         QTest::addColumn<QString>("where");
         QTest::addColumn<bool>("isFound");
-        QTest::newRow("the field's key") << u"connections/*/host"_s << true;
-        QTest::newRow("a key below it") << u"connections/*/host/x"_s << true;
-        QTest::newRow("no field at all") << u"nodes/1/port"_s << false;
+        QTest::newRow("exact path of a field") << u"connections/*/host"_s << true;
+        QTest::newRow("path below that of a field") << u"connections/*/host/x"_s << true;
+        QTest::newRow("path without a matching field") << u"nodes/1/port"_s << false;
     }
-    void closest_matching_field_takes_the_focus()
+    void setting_path_focuses_the_closest_matching_field()
     {
         QFETCH(const QString, where);
         QFETCH(const bool, isFound);
-        DomainForm fixture;
+        TwoFieldFormFixture fixture;
         fixture.domainEdit->setFocus();
         QCOMPARE(fixture.form.focusField(where), isFound);
         QCOMPARE(fixture.hostEdit->hasFocus(), isFound);

@@ -138,7 +138,7 @@ private slots:
         QCOMPARE(fixture.password().size(), 20);
     }
 
-    void turning_the_password_off_and_on_restores_it()
+    void undo_restores_the_admin_password_after_its_option_was_turned_off()
     {
         SecurityTabFixture fixture;
         const QString password = fixture.password();
@@ -151,7 +151,7 @@ private slots:
         QTRY_COMPARE(fixture.password(), password);
     }
 
-    void saving_fails_without_a_place_for_the_password()
+    void saving_the_password_fails_without_a_keyring_or_a_writable_file()
     {
         SecurityTabFixture fixture(KeyringReply::NoKeyring);
         QVERIFY_ERROR(fixture.finishSaving(), u"Save the plan first"_s);

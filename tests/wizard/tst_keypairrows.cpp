@@ -61,7 +61,7 @@ class TestKeyPairRows : public QObject {
     Q_OBJECT
 
 private slots:
-    void new_plan_gets_its_key_pair_at_the_review()
+    void key_pair_is_generated_when_a_new_plan_is_reviewed()
     {
         KeyPairFixture fixture(createDefaultPlan().security.keystore);
         PlanSession &session = fixture.screen.session;
@@ -100,7 +100,7 @@ private slots:
         QCOMPARE(fixture.keystoreFiles(), QStringList{u"orders.jks"_s});
     }
 
-    void renewal_adds_the_name_of_a_changed_node()
+    void renewed_certificate_includes_a_changed_host_name()
     {
         KeyPairFixture fixture(kKeystoreToBeCreated);
         QVERIFY(fixture.requestReview());
@@ -111,7 +111,7 @@ private slots:
         QTRY_VERIFY_WITH_TIMEOUT(!fixture.hasIssue(u"keystore.names"_s), kKeytoolTimeoutMs);
     }
 
-    void own_keystore_is_checked_with_its_password()
+    void user_supplied_keystore_is_checked_with_its_password()
     {
         KeyPairFixture fixture({});
         const Result<KeyPair> ownKeyPair =
@@ -129,7 +129,7 @@ private slots:
         QCOMPARE(fixture.keystoreFiles(), QStringList{u"own.jks"_s});
     }
 
-    void key_pair_option_is_off_with_a_reason_without_keytool()
+    void missing_keytool_turns_off_the_key_pair_option_and_shows_why()
     {
         const QByteArray searchPath = qgetenv("PATH");
         const auto pathRestorer = qScopeGuard([&searchPath] { qputenv("PATH", searchPath); });

@@ -90,9 +90,8 @@ bool isLanguageNeutral(const QString &text, const QString &plan)
            plan.contains(text);
 }
 
-/// A translator that removes the keyboard mnemonic (&) from texts that have no translation yet.
-/// Such texts appear in English, and their mnemonics may clash with those of translated texts,
-/// which the test should not report.
+/// A translator that removes the keyboard mnemonic (&) from untranslated texts. This keeps the test
+/// from reporting clashes between English and translated mnemonics.
 class UntranslatedShortcutRemover : public QTranslator {
 public:
     QString translate(const char *context, const char *source, const char *disambiguation,
@@ -127,7 +126,7 @@ private slots:
         int translatedCount = 0;
         walker.visitPages([&](SetupWizard &wizard, const QString &page) {
             QList<test::WindowText> untranslatedTexts;
-            for (const test::WindowText &windowText : test::textsOf(wizard)) {
+            for (const test::WindowText &windowText : test::visibleTextsInWindow(wizard)) {
                 translatedCount += windowText.text.contains(test::kPseudoOpeningBracket) ? 1 : 0;
                 if (!windowText.text.contains(test::kPseudoOpeningBracket) &&
                     !isLanguageNeutral(windowText.text, plan))

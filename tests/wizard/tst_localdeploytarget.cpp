@@ -207,7 +207,7 @@ private slots:
         QCOMPARE(readFile(fixture.home(u"indexer1"_s) + indexPath).value_or("missing"), "new");
     }
 
-    void next_leads_to_the_deploy_tab_and_restores_nothing()
+    void next_button_leaves_the_backups_tab_without_restoring_files()
     {
         LocalDeploymentFixture fixture;
         fixture.enterPasswords();
@@ -362,7 +362,7 @@ private slots:
         QCOMPARE(fixture.differenceFromSnapshot(), QString());
     }
 
-    void next_start_offers_to_restore_an_interrupted_deployment()
+    void program_offers_to_undo_an_interrupted_deployment_at_startup()
     {
         LocalDeploymentFixture fixture;
         fixture.enterPasswords();
@@ -383,7 +383,7 @@ private slots:
         QVERIFY(fixture.driver.dialogs().shownTexts.isEmpty());
     }
 
-    void running_deployment_is_recorded_for_the_next_start()
+    void deployment_in_progress_is_recorded_in_the_settings()
     {
         const QString settingsKey = u"write/underWay"_s;
         LocalDeploymentFixture fixture;

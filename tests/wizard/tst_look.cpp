@@ -43,7 +43,7 @@ qreal contrastRatio(const QColor &a, const QColor &b)
 
 } // namespace
 
-class TestLook : public QObject {
+class TestAppearance : public QObject {
     Q_OBJECT
 
 private slots:
@@ -164,7 +164,7 @@ private slots:
         QCOMPARE(withoutMnemonic(u"Driver (JDBC)"_s), u"Driver (JDBC)"_s);
     }
 
-    void grid_grows_with_the_font()
+    void layout_spacing_grows_with_the_font_size()
     {
         QFont font = QApplication::font();
         font.setPointSizeF(10);
@@ -178,5 +178,5 @@ private slots:
 
 } // namespace das
 
-QTEST_MAIN(das::TestLook)
+QTEST_MAIN(das::TestAppearance)
 #include "tst_look.moc"

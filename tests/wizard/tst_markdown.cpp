@@ -82,8 +82,9 @@ private slots:
             const QStringList actualLines = renderDocuments(hostilePlan);
             const bool isJarPath = QByteArrayView(planField.where).endsWith("Jar") ||
                                    QByteArrayView(planField.where).endsWith("Jars");
-            // Skip the cases that cannot be compared. An invalid plan produces no documents, and
-            // the documents shorten a jar path to the part after its last slash.
+            // Skip test values that do not appear in full in the generated documents. This is the
+            // case if the value makes the plan invalid, or if it is a jar path with a slash, of
+            // which the documents show only the file name.
             if (actualLines.isEmpty() || (isJarPath && value.value.contains(u'/')))
                 continue;
             QStringList expected = harmlessLines;

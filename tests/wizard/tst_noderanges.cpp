@@ -27,29 +27,30 @@ private slots:
     void nodes_on_one_host_get_free_ports();
     void suggested_node_is_derived_from_its_neighbour_data();
     void suggested_node_is_derived_from_its_neighbour();
-    void new_analyzer_gets_the_folder_of_the_others();
+    void analyzers_on_different_hosts_get_the_same_installation_path();
 };
 
 void TestNodeRanges::range_expands_to_its_values_data()
 {
     QTest::addColumn<QString>("text");
     QTest::addColumn<QStringList>("values");
-    QTest::newRow("nothing is nothing") << QString() << QStringList();
-    QTest::newRow("plain text is itself") << u"das1"_s << QStringList{u"das1"_s};
+    QTest::newRow("empty text gives no values") << QString() << QStringList();
+    QTest::newRow("text without a range is unchanged") << u"das1"_s << QStringList{u"das1"_s};
     QTest::newRow("numbers within a name")
         << u"das[1-3].example.org"_s
         << QStringList{u"das1.example.org"_s, u"das2.example.org"_s, u"das3.example.org"_s};
     QTest::newRow("numbers of an address")
         << u"192.0.2.[26-27]"_s << QStringList{u"192.0.2.26"_s, u"192.0.2.27"_s};
-    QTest::newRow("zeros are kept") << u"n[08-10]"_s << QStringList{u"n08"_s, u"n09"_s, u"n10"_s};
-    QTest::newRow("the last bracket counts fastest")
+    QTest::newRow("leading zeros are kept")
+        << u"n[08-10]"_s << QStringList{u"n08"_s, u"n09"_s, u"n10"_s};
+    QTest::newRow("last range changes fastest")
         << u"r[1-2]n[1-2]"_s << QStringList{u"r1n1"_s, u"r1n2"_s, u"r2n1"_s, u"r2n2"_s};
     QTest::newRow("lists within a bracket")
         << u"10.0.0.[5,8-9]"_s << QStringList{u"10.0.0.5"_s, u"10.0.0.8"_s, u"10.0.0.9"_s};
     QTest::newRow("several patterns")
         << u"a[1-2], b c"_s << QStringList{u"a1"_s, u"a2"_s, u"b"_s, u"c"_s};
-    QTest::newRow("blanks within a bracket") << u"a[1, 2]"_s << QStringList{u"a1"_s, u"a2"_s};
-    QTest::newRow("one number") << u"a[7-7]"_s << QStringList{u"a7"_s};
+    QTest::newRow("spaces within brackets") << u"a[1, 2]"_s << QStringList{u"a1"_s, u"a2"_s};
+    QTest::newRow("range of one number") << u"a[7-7]"_s << QStringList{u"a7"_s};
 }
 
 void TestNodeRanges::range_expands_to_its_values()
@@ -66,16 +67,20 @@ void TestNodeRanges::invalid_range_is_refused_with_its_position_data()
     QTest::addColumn<QString>("text");
     QTest::addColumn<qsizetype>("position");
     QTest::addColumn<QString>("part");
-    QTest::newRow("open bracket") << u"das[1-3"_s << qsizetype(3) << u"\"]\" is missing"_s;
-    QTest::newRow("stray bracket") << u"das1-3]"_s << qsizetype(6) << u"\"[\" is missing"_s;
+    QTest::newRow("missing closing bracket")
+        << u"das[1-3"_s << qsizetype(3) << u"\"]\" is missing"_s;
+    QTest::newRow("missing opening bracket")
+        << u"das1-3]"_s << qsizetype(6) << u"\"[\" is missing"_s;
     QTest::newRow("empty bracket") << u"das[]"_s << qsizetype(4) << u"missing"_s;
-    QTest::newRow("no end") << u"das[1-]"_s << qsizetype(6) << u"end of the range is missing"_s;
-    QTest::newRow("letters") << u"das[a-c]"_s << qsizetype(4) << u"\"a\" is not a number"_s;
-    QTest::newRow("backwards") << u"das[7-1]"_s << qsizetype(4) << u"1 is less than 7"_s;
-    QTest::newRow("in a later pattern") << u"a[1-2] b[x]"_s << qsizetype(9) << u"\"x\""_s;
+    QTest::newRow("range without an end")
+        << u"das[1-]"_s << qsizetype(6) << u"end of the range is missing"_s;
+    QTest::newRow("letters instead of numbers")
+        << u"das[a-c]"_s << qsizetype(4) << u"\"a\" is not a number"_s;
+    QTest::newRow("descending range") << u"das[7-1]"_s << qsizetype(4) << u"1 is less than 7"_s;
+    QTest::newRow("error in the second pattern") << u"a[1-2] b[x]"_s << qsizetype(9) << u"\"x\""_s;
     QTest::newRow("too long a range") << u"n[1-1001]"_s << qsizetype(2) << u"1000"_s;
     QTest::newRow("too many combinations") << u"n[1-100]x[1-11]"_s << qsizetype(9) << u"1000"_s;
-    QTest::newRow("numbers beyond counting")
+    QTest::newRow("number too large for an integer")
         << u"n[1-99999999999]"_s << qsizetype(4) << u"not a number"_s;
 }
 
@@ -136,15 +141,15 @@ void TestNodeRanges::node_id_is_replaced_in_text_data()
                                << u"mgt.das.qa.x"_s;
     QTest::newRow("database") << u"dasreceiver1"_s << u"receiver1"_s << u"receiver2"_s
                               << u"dasreceiver2"_s;
-    QTest::newRow("database without hyphen")
+    QTest::newRow("database name omits the hyphen of the ID")
         << u"dasnode1"_s << u"no-de1"_s << u"no-de2"_s << u"dasnode2"_s;
     QTest::newRow("folder") << u"/home/node1/wso2das-3.0.0"_s << u"node1"_s << u"node2"_s
                             << u"/home/node2/wso2das-3.0.0"_s;
-    QTest::newRow("a longer number is another id")
+    QTest::newRow("node1 does not match node10")
         << u"node10"_s << u"node1"_s << u"node2"_s << QString();
-    QTest::newRow("a short id is not part of a word")
+    QTest::newRow("short ID does not match inside a word")
         << u"/data/d"_s << u"a"_s << u"b"_s << QString();
-    QTest::newRow("no id") << u"server"_s << QString() << u"b"_s << QString();
+    QTest::newRow("empty node ID") << u"server"_s << QString() << u"b"_s << QString();
 }
 
 void TestNodeRanges::node_id_is_replaced_in_text()
@@ -185,7 +190,7 @@ void TestNodeRanges::nodes_on_one_host_get_free_ports()
         QVERIFY2(!issue.id.contains("port"_L1), qPrintable(issue.message));
 }
 
-void TestNodeRanges::new_analyzer_gets_the_folder_of_the_others()
+void TestNodeRanges::analyzers_on_different_hosts_get_the_same_installation_path()
 {
     ClusterPlan plan = samplePlan(Pattern::FullyDistributed, u"wso2das-3.0.0"_s);
     plan.nodes.removeAt(3);
@@ -205,7 +210,7 @@ void TestNodeRanges::suggested_node_is_derived_from_its_neighbour_data()
 {
     QTest::addColumn<int>("neighbour");
     QTest::addColumn<QStringList>("values");
-    QTest::newRow("number counts to the next free one")
+    QTest::newRow("name gets the next free number")
         << 0
         << QStringList{u"receiver3"_s,
                        {},
@@ -213,14 +218,15 @@ void TestNodeRanges::suggested_node_is_derived_from_its_neighbour_data()
                        u"mgt.receiver3.example.com"_s,
                        u"dasreceiver3"_s,
                        u"/home/receiver3/wso2das-3.0.0"_s};
-    QTest::newRow("the second of a kind") << 6
-                                          << QStringList{u"dashboard2"_s,
-                                                         {},
-                                                         u"dashboard2.example.com"_s,
-                                                         u"mgt.dashboard2.example.com"_s,
-                                                         u"dasdashboard2"_s,
-                                                         u"/home/dashboard2/wso2das-3.0.0"_s};
-    QTest::newRow("nothing to go by") << -1 << QStringList{u"node1"_s, {}, {}, {}, {}, {}};
+    QTest::newRow("name without a number gets the number 2")
+        << 6
+        << QStringList{u"dashboard2"_s,
+                       {},
+                       u"dashboard2.example.com"_s,
+                       u"mgt.dashboard2.example.com"_s,
+                       u"dasdashboard2"_s,
+                       u"/home/dashboard2/wso2das-3.0.0"_s};
+    QTest::newRow("no neighbouring node") << -1 << QStringList{u"node1"_s, {}, {}, {}, {}, {}};
 }
 
 void TestNodeRanges::suggested_node_is_derived_from_its_neighbour()

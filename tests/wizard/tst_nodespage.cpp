@@ -38,16 +38,16 @@ private slots:
     void enter_moves_to_the_cell_below();
     void port_out_of_range_is_kept_and_disables_next();
     void paste_changes_nothing_until_it_is_accepted();
-    void columns_of_a_paste_can_be_chosen();
+    void user_can_choose_the_meaning_of_pasted_columns();
     void single_value_is_pasted_into_the_current_cell();
     void copied_rows_can_be_pasted();
     void dragging_a_row_number_reorders_the_nodes();
     void range_in_a_cell_fills_the_rows_below();
     void delete_clears_a_cell_and_keeps_its_node();
-    void views_share_the_selection();
+    void row_selection_is_kept_when_switching_table_tabs();
     void database_column_is_shown_only_when_nodes_have_databases();
     void issue_selects_its_cell_and_can_be_fixed();
-    void issue_strip_leaves_room_for_the_table();
+    void issue_list_leaves_room_for_the_node_table();
     void empty_state_is_shown_only_without_nodes();
     void range_adds_two_hundred_nodes_with_unique_names();
 
@@ -237,7 +237,7 @@ void TestNodesPage::paste_changes_nothing_until_it_is_accepted()
     QCOMPARE(undoStack().count(), 1);
 }
 
-void TestNodesPage::columns_of_a_paste_can_be_chosen()
+void TestNodesPage::user_can_choose_the_meaning_of_pasted_columns()
 {
     QApplication::clipboard()->setText(u"10.0.0.1\tx1\n10.0.0.2\tx2"_s);
     QTest::keyClick(&table(), Qt::Key_V, Qt::ControlModifier);
@@ -321,7 +321,7 @@ void TestNodesPage::delete_clears_a_cell_and_keeps_its_node()
     QCOMPARE(plan().nodes[1].ip, QString());
 }
 
-void TestNodesPage::views_share_the_selection()
+void TestNodesPage::row_selection_is_kept_when_switching_table_tabs()
 {
     table().selectRows({2, 3});
     m_driver->find<QTabBar>(u"nodesViewTabs"_s)->setCurrentIndex(1);
@@ -367,7 +367,7 @@ void TestNodesPage::issue_selects_its_cell_and_can_be_fixed()
     QVERIFY(table().hasFocus());
 }
 
-void TestNodesPage::issue_strip_leaves_room_for_the_table()
+void TestNodesPage::issue_list_leaves_room_for_the_node_table()
 {
     const auto *issueStrip = m_driver->find(u"nodesFindings"_s);
     m_driver->session().update(u"x"_s, [](ClusterPlan &plan) {
@@ -385,7 +385,7 @@ void TestNodesPage::issue_strip_leaves_room_for_the_table()
     const auto *issuesPopover = m_driver->find(u"findingsPopover"_s);
     QVERIFY(issuesPopover->isVisible());
     QVERIFY(issuesPopover->findChildren<QPushButton *>().size() >
-            1); // Each issue has its fix button.
+            1); // The popover shows several fix buttons.
 }
 
 void TestNodesPage::empty_state_is_shown_only_without_nodes()

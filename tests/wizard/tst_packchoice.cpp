@@ -90,7 +90,7 @@ private slots:
     void pack_without_a_version_asks_for_the_version();
     void missing_pack_is_a_warning();
     void window_can_close_while_a_pack_is_inspected();
-    void pack_of_another_version_offers_its_product();
+    void mismatching_product_pack_offers_to_change_the_version_in_the_plan();
     void traces_of_an_earlier_server_run_are_reported_data();
     void traces_of_an_earlier_server_run_are_reported();
     void missing_jars_are_reported_at_their_fields();
@@ -162,10 +162,10 @@ void TestPackChoice::unusable_pack_disables_next_data()
     QTest::addColumn<QString>("versionLine"); // If empty, the test uses an invalid zip.
     QTest::addColumn<QString>("title");
     QTest::addColumn<QString>("detail");
-    QTest::newRow("integrator of the stream processor")
+    QTest::newRow("Enterprise Integrator based on Stream Processor")
         << u"WSO2 Enterprise Integrator v6.4.0"_s
         << u"WSO2 Enterprise Integrator v6.4.0 is not supported"_s << u"Stream Processor"_s;
-    QTest::newRow("another product")
+    QTest::newRow("unsupported product")
         << u"WSO2 API Manager v2.1.0"_s << u"WSO2 API Manager v2.1.0 is not supported"_s
         << u"does not contain"_s;
     QTest::newRow("broken zip") << QString() << u"pack.zip is not a valid product pack"_s
@@ -229,7 +229,7 @@ void TestPackChoice::window_can_close_while_a_pack_is_inspected()
     QCoreApplication::processEvents();
 }
 
-void TestPackChoice::pack_of_another_version_offers_its_product()
+void TestPackChoice::mismatching_product_pack_offers_to_change_the_version_in_the_plan()
 {
     test::WizardDriver driver(planForProduct(u"wso2das-3.1.0"_s));
     const QString folder = unpackSamplePack(driver.files(), {});
@@ -251,15 +251,16 @@ void TestPackChoice::traces_of_an_earlier_server_run_are_reported_data()
     QTest::addColumn<QStringList>("files");
     QTest::addColumn<QString>("notice"); // A part of the expected notice; empty for none.
     const QString conf = u"repository/conf/"_s;
-    QTest::newRow("stock pack") << u"3.0.0"_s << QStringList() << QString();
-    QTest::newRow("node id") << u"3.1.0"_s << QStringList{conf + u"analytics/my-node-id.dat"_s}
-                             << u"my-node-id.dat"_s;
-    QTest::newRow("process id") << u"3.0.0"_s << QStringList{u"wso2carbon.pid"_s}
-                                << u"wso2carbon.pid"_s;
-    QTest::newRow("broken data sources") << u"3.0.0"_s
-                                         << QStringList{conf + u"datasources/old-datasources.xml"_s,
-                                                        conf + u"datasources/notes.txt"_s}
-                                         << u"the server also loads old-datasources.xml"_s;
+    QTest::newRow("unmodified product pack") << u"3.0.0"_s << QStringList() << QString();
+    QTest::newRow("leftover node ID file")
+        << u"3.1.0"_s << QStringList{conf + u"analytics/my-node-id.dat"_s} << u"my-node-id.dat"_s;
+    QTest::newRow("leftover PID file")
+        << u"3.0.0"_s << QStringList{u"wso2carbon.pid"_s} << u"wso2carbon.pid"_s;
+    QTest::newRow("extra datasource file")
+        << u"3.0.0"_s
+        << QStringList{conf + u"datasources/old-datasources.xml"_s,
+                       conf + u"datasources/notes.txt"_s}
+        << u"the server also loads old-datasources.xml"_s;
     QTest::newRow("hazelcast.xml")
         << u"3.1.0"_s << QStringList{conf + u"etc/hazelcast.xml"_s} << u"hazelcast.xml"_s;
     QTest::newRow("3.0.0 does not read hazelcast.xml")
@@ -272,7 +273,8 @@ void TestPackChoice::traces_of_an_earlier_server_run_are_reported()
     QFETCH(QStringList, files);
     QFETCH(const QString, notice);
     test::WizardDriver driver(planForProduct(u"wso2das-"_s + version));
-    // Add tasks-config.xml, so that the sample pack (DAS 3.0.0) can pass for a later version.
+    // This test disguises the sample product files (DAS 3.0.0) as later versions, which also have
+    // the file tasks-config.xml.
     files.append(u"repository/conf/etc/tasks-config.xml"_s);
     const QString folder = unpackSamplePack(driver.files(), files);
     QVERIFY_OK(writeFile(folder + u"/bin/version.txt"_s,
@@ -289,7 +291,8 @@ void TestPackChoice::traces_of_an_earlier_server_run_are_reported()
     QVERIFY2(notices.first().contains(notice), qPrintable(notices.first()));
     QCOMPARE(pageIssues.first().message, notices.first());
 
-    // The notice also appears in the list of all issues, and activating it opens the Product page.
+    // The warning about the product pack also appears in the window's list of all issues.
+    // Activating it there opens the Product page.
     driver.session().markVisited(u"nodes"_s);
     QVERIFY(driver.wizard().goToStep(u"nodes"_s));
     driver.click(u"allFindingsButton"_s);
@@ -309,10 +312,10 @@ void TestPackChoice::missing_jars_are_reported_at_their_fields()
     // fields.
     QTRY_VERIFY(!driver.session().issuesForSettings({u"connections/main/driverJar"_s}).isEmpty());
     QVERIFY(!driver.session().issuesForSettings({u"deploymentSync/clientJars"_s}).isEmpty());
-    const auto ruleIdAt = [&driver](const QString &where) {
+    const auto issueRuleIdForSetting = [&driver](const QString &where) {
         return driver.session().issuesForSettings({where}).first().id;
     };
-    QTRY_COMPARE(ruleIdAt(u"connections/main/driverJar"_s), u"pack.driver"_s);
+    QTRY_COMPARE(issueRuleIdForSetting(u"connections/main/driverJar"_s), u"pack.driver"_s);
     driver.session().update(u"x"_s, [](ClusterPlan &plan) {
         plan.connection().driverJar = u"/srv/mysql-connector-java-5.1.49-bin.jar"_s;
     });
@@ -330,16 +333,16 @@ void TestPackChoice::local_installation_folders_are_checked()
         node.home = folder;
         plan.nodes = {node};
     });
-    const auto homeRuleIds = [&driver] {
+    const auto folderIssueRuleIds = [&driver] {
         QStringList ids;
         for (const Issue &issue : driver.session().issuesForSettings({u"nodes/*/home"_s}))
             ids.append(issue.id);
         return ids;
     };
-    QTRY_VERIFY(homeRuleIds().contains(u"pack.datasources"_s));
+    QTRY_VERIFY(folderIssueRuleIds().contains(u"pack.datasources"_s));
     driver.session().update(u"x"_s, [](ClusterPlan &plan) { plan.nodes[0].home = u"/nowhere"_s; });
     QTRY_VERIFY(driver.session().packs().homes.isEmpty());
-    QCOMPARE(homeRuleIds(), QStringList());
+    QCOMPARE(folderIssueRuleIds(), QStringList());
 }
 
 void TestPackChoice::only_the_last_chosen_path_is_used()

@@ -17,7 +17,7 @@ private slots:
     void clipboard_text_is_split_into_cells();
     void column_meanings_are_detected_data();
     void column_meanings_are_detected();
-    void addresses_alone_fill_the_nodes_in_order();
+    void pasted_addresses_without_names_update_the_nodes_in_order();
     void rows_update_the_nodes_with_the_same_name();
     void new_node_derives_its_values_from_its_name_and_other_nodes();
     void existing_names_can_be_pasted_as_new_nodes();
@@ -53,13 +53,14 @@ void TestPastedNodes::clipboard_text_is_split_into_cells_data()
     QTest::newRow("Windows line ends")
         << u"a\tb\r\nc\td\r\n"_s << Cells{{u"a"_s, u"b"_s}, {u"c"_s, u"d"_s}};
     QTest::newRow("commas") << u"a, b\nc,d"_s << Cells{{u"a"_s, u"b"_s}, {u"c"_s, u"d"_s}};
-    QTest::newRow("a comma between tabs stays") << u"a,b\tc"_s << Cells{{u"a,b"_s, u"c"_s}};
+    QTest::newRow("comma is kept in tab-separated text")
+        << u"a,b\tc"_s << Cells{{u"a,b"_s, u"c"_s}};
     QTest::newRow("quoted comma") << u"\"a,b\",c"_s << Cells{{u"a,b"_s, u"c"_s}};
     QTest::newRow("doubled quote") << u"\"a \"\"b\"\"\",c"_s << Cells{{u"a \"b\""_s, u"c"_s}};
     QTest::newRow("line end in quotes") << u"\"a\nb\",c"_s << Cells{{u"a\nb"_s, u"c"_s}};
     QTest::newRow("empty lines are left out") << u"\na\n\n\t\n"_s << Cells{{u"a"_s}};
     QTest::newRow("empty cells stay") << u"a\t\tb"_s << Cells{{u"a"_s, {}, u"b"_s}};
-    QTest::newRow("nothing") << QString() << Cells();
+    QTest::newRow("empty text") << QString() << Cells();
 }
 
 void TestPastedNodes::clipboard_text_is_split_into_cells()
@@ -72,8 +73,8 @@ void TestPastedNodes::column_meanings_are_detected_data()
 {
     QTest::addColumn<QString>("text");
     QTest::addColumn<QStringList>("goals");
-    QTest::newRow("titles") << u"Name\trole\tIP\track\nr3\treceiver\t10.0.0.1\tA12"_s
-                            << QStringList{u"Node"_s, u"Roles"_s, u"Address"_s, u"Skip"_s};
+    QTest::newRow("header row") << u"Name\trole\tIP\track\nr3\treceiver\t10.0.0.1\tA12"_s
+                                << QStringList{u"Node"_s, u"Roles"_s, u"Address"_s, u"Skip"_s};
     QTest::newRow("name and address")
         << u"edge1, 10.0.0.1\nedge2, 10.0.0.2"_s << QStringList{u"Node"_s, u"Address"_s};
     QTest::newRow("address and name")
@@ -81,14 +82,14 @@ void TestPastedNodes::column_meanings_are_detected_data()
     QTest::newRow("addresses") << u"10.0.0.1\n10.0.0.2"_s << QStringList{u"Address"_s};
     QTest::newRow("host names") << u"a.example\nb.example"_s << QStringList{u"Address"_s};
     QTest::newRow("short host names") << u"das-a\ndas-b"_s << QStringList{u"Address"_s};
-    QTest::newRow("ticks, port and offset")
+    QTest::newRow("yes/no role columns, port and port offset")
         << u"i3,no,yes,no,no,10.0.0.1,4000,0"_s
         << QStringList{u"Node"_s,      u"Receiver"_s, u"Analyzer"_s,     u"Indexer"_s,
                        u"Dashboard"_s, u"Address"_s,  u"Cluster port"_s, u"Port offset"_s};
-    QTest::newRow("titles of other tables")
+    QTest::newRow("header row with alternative column titles")
         << u"Name\tIP address\tOffset\tHome\nn1\t10.0.0.1\t1\t/opt/das"_s
         << QStringList{u"Node"_s, u"Address"_s, u"Port offset"_s, u"Installation folder"_s};
-    QTest::newRow("roles and home")
+    QTest::newRow("roles, address and installation folder")
         << u"receiver+indexer\t10.0.0.1\t/opt/das"_s
         << QStringList{u"Roles"_s, u"Address"_s, u"Installation folder"_s};
 }
@@ -102,7 +103,7 @@ void TestPastedNodes::column_meanings_are_detected()
     QTEST(targets, "goals");
 }
 
-void TestPastedNodes::addresses_alone_fill_the_nodes_in_order()
+void TestPastedNodes::pasted_addresses_without_names_update_the_nodes_in_order()
 {
     const ClusterPlan planBefore = m_plan;
     for (qsizetype i = 2; i < m_plan.nodes.size(); ++i)
@@ -137,8 +138,8 @@ void TestPastedNodes::new_node_derives_its_values_from_its_name_and_other_nodes(
     // The pasted row for indexer3 has no roles, so the node inherits the role of the similarly
     // named nodes indexer1 and indexer2.
     QCOMPARE(m_plan.nodes[8].roles, Roles(Role::Indexer));
-    // If the existing host names are not based on the node names, a pasted node gets its node name
-    // as its host name. The series srv17, srv18 must not be continued.
+    // Give existing nodes host names that are unrelated to their node names. A pasted node must
+    // then get its own name as its host name, and not the next in the series, "srv19".
     m_plan.nodes[1].hostName = u"srv17.example"_s;
     m_plan.nodes[7].hostName = u"srv18.example"_s;
     pasteRows(u"edge2\treceiver\t10.0.0.3"_s);
@@ -168,11 +169,12 @@ void TestPastedNodes::invalid_row_is_skipped_with_a_reason_data()
 {
     QTest::addColumn<QString>("text");
     QTest::addColumn<QString>("problem");
-    QTest::newRow("a word for a number")
+    QTest::newRow("port is not a number")
         << u"Node\tCluster port\nreceiver1\tmany"_s << u"not a number"_s;
-    QTest::newRow("neither yes nor no") << u"Node\tReceiver\nreceiver1\tmaybe"_s << u"yes or no"_s;
-    QTest::newRow("no role") << u"Node\tRole\nreceiver1\tmanager"_s << u"is not a role"_s;
-    QTest::newRow("one name twice")
+    QTest::newRow("role column is neither yes nor no")
+        << u"Node\tReceiver\nreceiver1\tmaybe"_s << u"yes or no"_s;
+    QTest::newRow("unknown role") << u"Node\tRole\nreceiver1\tmanager"_s << u"is not a role"_s;
+    QTest::newRow("duplicate node name")
         << u"Node\tAddress\nreceiver1\t10.0.0.1\nreceiver1\t10.0.0.2"_s << u"Duplicate name"_s;
 }
 

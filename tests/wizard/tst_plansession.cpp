@@ -109,7 +109,7 @@ private slots:
         QCOMPARE(session.undoStack().undoText(), issues.first().fix.label);
     }
 
-    void deferred_check_reports_no_issues_until_it_runs()
+    void deferred_validation_reports_no_issues_until_it_is_resumed()
     {
         PlanSession session;
         session.deferValidation();
@@ -119,7 +119,7 @@ private slots:
         session.resumeValidation();
         QCOMPARE(changedSpy.count(), 1);
         QVERIFY(!session.issues().isEmpty());
-        // Resuming a second time must not emit another signal.
+        // Validation is already running, so another call must not emit issuesChanged() again.
         session.resumeValidation();
         QCOMPARE(changedSpy.count(), 1);
     }
@@ -209,8 +209,8 @@ private slots:
         QVERIFY_OK(session.open(path));
         QVERIFY(!session.isAutoDeriveEnabled());
 
-        // Start the session with an existing, unsaved plan, as the wizard does after importing a
-        // cluster.
+        // Start the session with a plan that has no file yet, as the wizard does after it has
+        // imported a cluster.
         originalSession.start(session.plan(), true);
         QVERIFY_OK(originalSession.save(path));
         QVERIFY_OK(session.open(path));
@@ -270,16 +270,16 @@ private slots:
         QVERIFY(countIssues(session.issues()).errors > 0);
     }
 
-    void prefix_matches_only_whole_key_segments_data()
+    void setting_prefix_matches_only_whole_path_segments_data()
     {
         QTest::addColumn<QString>("where");
         QTest::addColumn<bool>("isUnderMysql");
-        QTest::newRow("the key itself") << u"mysql"_s << true;
-        QTest::newRow("below it") << u"mysql/host"_s << true;
-        QTest::newRow("another key that begins so") << u"mysqlx/host"_s << false;
-        QTest::newRow("empty") << QString() << false;
+        QTest::newRow("path equals the prefix") << u"mysql"_s << true;
+        QTest::newRow("path is below the prefix") << u"mysql/host"_s << true;
+        QTest::newRow("first segment only starts with the prefix") << u"mysqlx/host"_s << false;
+        QTest::newRow("empty path") << QString() << false;
     }
-    void prefix_matches_only_whole_key_segments()
+    void setting_prefix_matches_only_whole_path_segments()
     {
         QFETCH(const QString, where);
         QFETCH(const bool, isUnderMysql);

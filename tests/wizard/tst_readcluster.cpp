@@ -126,7 +126,7 @@ private slots:
         QCOMPARE(driver.find<QPushButton>(u"readHomesButton"_s)->text(), u"Import 7 nodes"_s);
     }
 
-    void mismatch_is_listed_with_file_and_line()
+    void setting_that_differs_between_nodes_is_listed_with_file_and_line()
     {
         const QString home = m_plan.nodes[3].home;
         const Result<QByteArray> originalContent = readFile(home + kAxis2Path);

@@ -98,8 +98,9 @@ public:
         writtenFiles.removeIf(
             [&filesBefore](Files::iterator file) { return filesBefore[file.key()] == *file; });
         QCOMPARE(writtenFiles.keys(), reviewedFiles.keys());
-        // Each written file must equal its preview. The exception is a plan that was imported from
-        // snapshots of the nodes' files, because its previews have placeholders for passwords.
+        // Each deployed file must have the content that the Review page showed. Skip this check if
+        // the plan was imported from saved copies (snapshots) of the nodes' files, because the
+        // Review page then shows placeholders instead of passwords.
         for (const auto &[name, content] : writtenFiles.asKeyValueRange())
             QVERIFY2(content == reviewedFiles[name] ||
                          !driver.session().plan().nodes[0].snapshot.isEmpty(),
@@ -142,9 +143,9 @@ public:
     void setSignInResult(ProbeStatus status)
     {
         ConnectionTests::of(driver.session()).setTaskFactory([status](const ProbeInput &) {
-            return QList{test::fakeProbeTask(kDatabaseProbeName, u"db"_s,
-                                             u"connections/main/host"_s,
-                                             {{u"Sign-in"_s, status, u"Access denied"_s}})};
+            return QList{test::fakeConnectionTest(kDatabaseProbeName, u"db"_s,
+                                                  u"connections/main/host"_s,
+                                                  {{u"Sign-in"_s, status, u"Access denied"_s}})};
         });
     }
 
@@ -233,7 +234,7 @@ private slots:
         QVERIFY(!window.productFiles().values().join().contains("db-mistyped"));
     }
 
-    void review_lists_the_files_of_the_diff_command()
+    void review_page_lists_the_same_files_as_the_diff_command()
     {
         LocalClusterFixture window;
         window.importCluster(false);
@@ -252,7 +253,7 @@ private slots:
         QVERIFY(window.driver.find<QRadioButton>(u"homesTargetRadio"_s)->isChecked());
     }
 
-    void new_password_is_written_only_after_it_has_passed_a_test()
+    void new_password_is_deployed_only_after_a_successful_connection_test()
     {
         LocalClusterFixture window;
         window.deployAsReviewed(u"homes"_s);

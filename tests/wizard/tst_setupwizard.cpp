@@ -205,7 +205,7 @@ private slots:
         QCOMPARE(driver.step(), u"c"_s);
         driver.clickBack();
         QCOMPARE(driver.step(), u"a"_s);
-        // The user can still open the step from the side list.
+        // Next and Back skip page "b", but the user can still open it from the list of steps.
         QVERIFY(driver.wizard().isReachable(u"b"_s));
     }
 
@@ -402,10 +402,11 @@ private slots:
         QTest::addColumn<SaveAnswer>("answer");
         QTest::addColumn<bool>("closes");
         QTest::addColumn<bool>("isSaved");
-        QTest::newRow("nothing to lose") << false << SaveAnswer::KeepEditing << true << false;
-        QTest::newRow("go on editing") << true << SaveAnswer::KeepEditing << false << false;
-        QTest::newRow("without saving") << true << SaveAnswer::CloseWithoutSaving << true << false;
-        QTest::newRow("save") << true << SaveAnswer::Save << true << true;
+        QTest::newRow("no unsaved changes") << false << SaveAnswer::KeepEditing << true << false;
+        QTest::newRow("user keeps editing") << true << SaveAnswer::KeepEditing << false << false;
+        QTest::newRow("user closes without saving")
+            << true << SaveAnswer::CloseWithoutSaving << true << false;
+        QTest::newRow("user saves") << true << SaveAnswer::Save << true << true;
     }
     void closing_with_changes_asks_first()
     {

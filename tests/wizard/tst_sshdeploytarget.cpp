@@ -125,8 +125,8 @@ private slots:
     void files_that_were_not_reviewed_are_shown_before_they_change()
     {
         WizardWithFakeNodes fixture(false);
-        // Record a deployment that never happened. The Review page then expects no changes,
-        // although the nodes are still unconfigured.
+        // Add a fake successful deployment to the history. The Review page then assumes that the
+        // nodes are up to date, although they are still unconfigured.
         QList<NodeProgress> deployed = initialProgress(fixture.plan());
         for (NodeProgress &node : deployed) {
             node.step = DeploymentStep::Joined;
@@ -176,12 +176,12 @@ private slots:
         QTRY_COMPARE_WITH_TIMEOUT(fixture.headline(), u"7 nodes restored"_s,
                                   test::kBackgroundWorkTimeoutMs);
         QCOMPARE(fixture.driver.dialogs().shownTexts.size(), 1);
-        QVERIFY(!fixture.page()->validatePage()); // Next would start another deployment.
+        QVERIFY(!fixture.page()->validatePage()); // After the undo, Next deploys again.
         QTRY_VERIFY_WITH_TIMEOUT(!fixture.page()->blocksNavigation(),
                                  test::kBackgroundWorkTimeoutMs);
     }
 
-    void new_hosts_are_trusted_together()
+    void unknown_ssh_host_keys_are_trusted_in_one_step()
     {
         WizardWithFakeNodes fixture;
         fixture.enterPasswords();
@@ -237,7 +237,7 @@ private slots:
         fixture.driver.saveScreenshot(u"rollout-denied"_s);
     }
 
-    void progress_names_the_phase_before_any_file_changes()
+    void progress_headline_shows_that_nodes_are_being_inspected()
     {
         WizardWithFakeNodes fixture;
         fixture.enterPasswords();
@@ -353,7 +353,7 @@ private slots:
         QVERIFY(fixture.driver.find(u"sshDeployTable"_s)->isVisible());
     }
 
-    void next_start_reports_an_interrupted_deployment()
+    void program_reports_an_interrupted_deployment_at_startup()
     {
         WizardWithFakeNodes fixture;
         const QString plan = fixture.path(u"sample.dasplan"_s);
@@ -385,7 +385,7 @@ private slots:
         QCOMPARE(fixture.driver.step(), u"start"_s);
     }
 
-    void running_servers_change_only_after_the_order_is_shown()
+    void rolling_update_starts_only_after_the_restart_order_is_shown()
     {
         WizardWithFakeNodes fixture;
         fixture.enterPasswords();
@@ -449,7 +449,7 @@ private slots:
         QCOMPARE(fixture.driver.find<QLineEdit>(u"sshDeployOwnerEdit"_s)->text(), QString());
     }
 
-    void failure_to_update_the_snapshots_is_reported()
+    void undo_warns_if_saved_copies_of_node_files_cannot_be_updated()
     {
         WizardWithFakeNodes fixture;
         fixture.enterPasswords();

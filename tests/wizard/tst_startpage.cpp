@@ -116,7 +116,7 @@ private slots:
         QCOMPARE(driver.session().plan().product, u"wso2das-3.1.0"_s);
     }
 
-    void entered_values_are_never_replaced()
+    void changing_the_deployment_pattern_keeps_entered_values()
     {
         ClusterPlan plan = samplePlan(Pattern::FullyDistributed, defaultProductId());
         plan.nodes[0].ip = u"10.0.0.1"_s;

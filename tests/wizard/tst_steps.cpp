@@ -87,36 +87,37 @@ private slots:
         QTest::addColumn<bool>("visited");
         QTest::addColumn<QList<Severity>>("severities");
         QTest::addColumn<StepStatus>("shown");
-        const StepStatus plainStatus{.summary = u"2 Spark masters"_s};
+        const StepStatus statusWithSummaryOnly{.summary = u"2 Spark masters"_s};
         const StepStatus statusWithSubject{.summary = u"7 nodes"_s, .subject = u"7 nodes"_s};
         const StepStatus untestedStatus{.summary = u"1 connection not tested"_s,
                                         .state = StepState::Warning};
         const StepStatus lockedStatus{.summary = u"written 14:21"_s, .state = StepState::Locked};
         const StepStatus undeployedStatus{.summary = u"Not deployed"_s,
                                           .state = StepState::NotVisited};
-        QTest::newRow("value without findings")
-            << plainStatus << true << QList<Severity>{} << plainStatus;
+        QTest::newRow("summary is unchanged without issues")
+            << statusWithSummaryOnly << true << QList<Severity>{} << statusWithSummaryOnly;
         QTest::newRow("hints do not count")
-            << plainStatus << true << QList<Severity>{Severity::Hint} << plainStatus;
-        QTest::newRow("not visited says nothing")
-            << plainStatus << false << QList<Severity>{Severity::Error}
+            << statusWithSummaryOnly << true << QList<Severity>{Severity::Hint}
+            << statusWithSummaryOnly;
+        QTest::newRow("unvisited page shows no summary")
+            << statusWithSummaryOnly << false << QList<Severity>{Severity::Error}
             << StepStatus{.summary = {}, .state = StepState::NotVisited};
-        QTest::newRow("own state not visited keeps its words")
+        QTest::newRow("page that reports NotVisited itself keeps its summary")
             << undeployedStatus << true << QList<Severity>{} << undeployedStatus;
         QTest::newRow("errors and warnings are counted")
-            << plainStatus << true
+            << statusWithSummaryOnly << true
             << QList<Severity>{Severity::Error, Severity::Error, Severity::Warning}
             << StepStatus{.summary = u"2 errors, 1 warning"_s, .state = StepState::Error};
-        QTest::newRow("subject stands before the counts")
+        QTest::newRow("subject precedes the issue counts")
             << statusWithSubject << true << QList<Severity>{Severity::Error}
             << StepStatus{.summary = u"7 nodes, 1 error"_s,
                           .state = StepState::Error,
                           .subject = u"7 nodes"_s};
-        QTest::newRow("connection and warning")
+        QTest::newRow("untested connection and a warning are both shown")
             << untestedStatus << true << QList<Severity>{Severity::Warning}
             << StepStatus{.summary = u"1 connection not tested, 1 warning"_s,
                           .state = StepState::Warning};
-        QTest::newRow("locked stays locked")
+        QTest::newRow("locked page ignores errors")
             << lockedStatus << true << QList<Severity>{Severity::Error} << lockedStatus;
     }
     void status_combines_page_state_and_issues()

@@ -18,7 +18,7 @@ using namespace Qt::StringLiterals;
 namespace das {
 
 using test::FakeCheckResult;
-using test::fakeProbeTask;
+using test::fakeConnectionTest;
 
 namespace {
 
@@ -29,7 +29,7 @@ constexpr auto Skipped = ProbeStatus::Skipped;
 
 /// Returns a connection test that reads one byte from a real socket on `port`, as the real tests
 /// do.
-ProbeTask socketReadingProbeTask(const QString &probe, const QString &where, int port)
+ProbeTask connectionTestThatReadsSocket(const QString &probe, const QString &where, int port)
 {
     ProbeTask task;
     task.probe = probe;
@@ -47,37 +47,38 @@ ProbeTask socketReadingProbeTask(const QString &probe, const QString &where, int
     return task;
 }
 
-ProbeTask zookeeperTask(const QString &host, ProbeStatus status, const QString &summary)
+ProbeTask fakeZooKeeperTest(const QString &host, ProbeStatus status, const QString &summary)
 {
-    return fakeProbeTask(u"zookeeper"_s, host + u":2181"_s, u"eventStore/zookeeperQuorum"_s,
-                         {{u"Server"_s, status, summary}});
+    return fakeConnectionTest(u"zookeeper"_s, host + u":2181"_s, u"eventStore/zookeeperQuorum"_s,
+                              {{u"Server"_s, status, summary}});
 }
 
 /// Returns the simulated connection tests for the screenshots of the Review page. The Subversion
 /// server refuses the connection.
-QList<ProbeTask> sampleTasks()
+QList<ProbeTask> sampleConnectionTests()
 {
     return {
-        fakeProbeTask(
+        fakeConnectionTest(
             u"databases"_s, u"192.0.2.53:3306"_s, u"connections/main/host"_s,
             {{u"Server"_s, Passed, u"MySQL 5.7.44"_s, {}, {{u"version"_s, u"5.7.44"_s}}},
              {u"Connections"_s, Failed, u"The server allows 151, this cluster may open 2,100"_s,
               u"Set max_connections to 2200 in my.cnf"_s}}),
-        zookeeperTask(u"hbase1.example.com"_s, Passed, u"leader"_s),
-        zookeeperTask(u"hbase2.example.com"_s, Passed, u"follower"_s),
-        zookeeperTask(u"hbase3.example.com"_s, Failed,
-                      u"hbase3.example.com:2181 did not respond within 3 s"_s),
-        fakeProbeTask(u"hbase"_s, u"hbase1.example.com:60000"_s, u"eventStore/hbaseMaster"_s,
-                      {{u"Version"_s, Passed, u"HBase 1.1.2"_s, {}, {{u"version"_s, u"1.1.2"_s}}}}),
-        fakeProbeTask(u"hdfs"_s, u"hbase1.example.com:9000"_s, u"eventStore/hdfs"_s,
-                      {{u"Mode"_s, Warned, u"hbase1.example.com:9000 is in safe mode"_s}}),
-        fakeProbeTask(u"svn"_s, u"http://svn.example.com/svn"_s, u"deploymentSync/url"_s,
-                      {{u"Server"_s, Failed, u"svn.example.com:80 refuses the connection"_s,
-                        u"Start the server"_s},
-                       {u"Sign-in"_s, Skipped, u"The server does not respond"_s}}),
-        fakeProbeTask(u"hosts"_s, u"receiver2"_s, u"nodes/1/hostName"_s,
-                      {{u"Name"_s, Failed, u"receiver2.example.com does not resolve"_s,
-                        u"Add it to the DNS"_s}})};
+        fakeZooKeeperTest(u"hbase1.example.com"_s, Passed, u"leader"_s),
+        fakeZooKeeperTest(u"hbase2.example.com"_s, Passed, u"follower"_s),
+        fakeZooKeeperTest(u"hbase3.example.com"_s, Failed,
+                          u"hbase3.example.com:2181 did not respond within 3 s"_s),
+        fakeConnectionTest(
+            u"hbase"_s, u"hbase1.example.com:60000"_s, u"eventStore/hbaseMaster"_s,
+            {{u"Version"_s, Passed, u"HBase 1.1.2"_s, {}, {{u"version"_s, u"1.1.2"_s}}}}),
+        fakeConnectionTest(u"hdfs"_s, u"hbase1.example.com:9000"_s, u"eventStore/hdfs"_s,
+                           {{u"Mode"_s, Warned, u"hbase1.example.com:9000 is in safe mode"_s}}),
+        fakeConnectionTest(u"svn"_s, u"http://svn.example.com/svn"_s, u"deploymentSync/url"_s,
+                           {{u"Server"_s, Failed, u"svn.example.com:80 refuses the connection"_s,
+                             u"Start the server"_s},
+                            {u"Sign-in"_s, Skipped, u"The server does not respond"_s}}),
+        fakeConnectionTest(u"hosts"_s, u"receiver2"_s, u"nodes/1/hostName"_s,
+                           {{u"Name"_s, Failed, u"receiver2.example.com does not resolve"_s,
+                             u"Add it to the DNS"_s}})};
 }
 
 /// Shows the Review page, and replaces the connection tests of the plan with `tasks`.
@@ -122,7 +123,7 @@ struct ReviewPageFixture {
 
 } // namespace
 
-class TestTestAll : public QObject {
+class TestAllConnectionsButton : public QObject {
     Q_OBJECT
 
 private slots:
@@ -134,19 +135,21 @@ private slots:
         const test::FaultServer respondingServer(test::Fault::WrongProtocol);
         const test::FaultServer refusingServer(test::Fault::Refused);
         ReviewPageFixture fixture(
-            {socketReadingProbeTask(u"databases"_s, u"connections/main/host"_s,
-                                    respondingServer.port()),
-             socketReadingProbeTask(u"zookeeper"_s, u"eventStore/zookeeperQuorum"_s,
-                                    silentServer.port()),
-             socketReadingProbeTask(u"zookeeper"_s, u"eventStore/zookeeperQuorum"_s,
-                                    packetDroppingServer.port()),
-             socketReadingProbeTask(u"zookeeper"_s, u"eventStore/zookeeperQuorum"_s,
-                                    secondSilentServer.port()),
-             socketReadingProbeTask(u"hbase"_s, u"eventStore/hbaseMaster"_s,
-                                    respondingServer.port()),
-             socketReadingProbeTask(u"hdfs"_s, u"eventStore/hdfs"_s, respondingServer.port()),
-             socketReadingProbeTask(u"svn"_s, u"deploymentSync/url"_s, refusingServer.port()),
-             socketReadingProbeTask(u"hosts"_s, u"nodes/0/ip"_s, respondingServer.port())});
+            {connectionTestThatReadsSocket(u"databases"_s, u"connections/main/host"_s,
+                                           respondingServer.port()),
+             connectionTestThatReadsSocket(u"zookeeper"_s, u"eventStore/zookeeperQuorum"_s,
+                                           silentServer.port()),
+             connectionTestThatReadsSocket(u"zookeeper"_s, u"eventStore/zookeeperQuorum"_s,
+                                           packetDroppingServer.port()),
+             connectionTestThatReadsSocket(u"zookeeper"_s, u"eventStore/zookeeperQuorum"_s,
+                                           secondSilentServer.port()),
+             connectionTestThatReadsSocket(u"hbase"_s, u"eventStore/hbaseMaster"_s,
+                                           respondingServer.port()),
+             connectionTestThatReadsSocket(u"hdfs"_s, u"eventStore/hdfs"_s,
+                                           respondingServer.port()),
+             connectionTestThatReadsSocket(u"svn"_s, u"deploymentSync/url"_s,
+                                           refusingServer.port()),
+             connectionTestThatReadsSocket(u"hosts"_s, u"nodes/0/ip"_s, respondingServer.port())});
         fixture.driver.click(u"testAllButton"_s);
         QTRY_COMPARE(fixture.statusText(), u"Testing 5 of 8. You can keep working."_s);
         QCOMPARE(fixture.tests().counts().runningCount, 3);
@@ -171,7 +174,7 @@ private slots:
 
     void diagram_shows_the_test_results()
     {
-        ReviewPageFixture fixture(sampleTasks());
+        ReviewPageFixture fixture(sampleConnectionTests());
         QCOMPARE(fixture.buttonText(), u"Test all"_s);
         QCOMPARE(fixture.statusText(), u"7 connections to 4 services"_s);
         QVERIFY(fixture.cardLabel(kDatabaseCardId).contains("Not tested"_L1));
@@ -190,7 +193,7 @@ private slots:
 
     void panel_shows_the_worst_report_and_its_hint()
     {
-        ReviewPageFixture fixture(sampleTasks());
+        ReviewPageFixture fixture(sampleConnectionTests());
         fixture.runAllTests();
         fixture.view->selectCard(u"service:svn"_s);
         QCOMPARE(fixture.labelText(u"topologySelectionFinding"_s),
@@ -212,9 +215,9 @@ private slots:
         QCOMPARE(QApplication::focusWidget(), fixture.driver.find(u"svnUrlEdit"_s));
     }
 
-    void plan_change_clears_the_test_results_of_affected_targets()
+    void plan_change_clears_the_test_results_of_affected_servers()
     {
-        ReviewPageFixture fixture(sampleTasks());
+        ReviewPageFixture fixture(sampleConnectionTests());
         fixture.runAllTests();
         fixture.driver.session().update(
             u"host"_s, [](ClusterPlan &plan) { plan.connection().host = u"db2"_s; });
@@ -223,9 +226,9 @@ private slots:
         QVERIFY(fixture.statusText().startsWith("Changed since the test at"_L1));
     }
 
-    void target_without_a_password_is_reported()
+    void server_without_a_password_is_reported()
     {
-        ReviewPageFixture fixture(sampleTasks());
+        ReviewPageFixture fixture(sampleConnectionTests());
         fixture.driver.session().setSecrets({{kSvnPasswordName, u"s3cret"_s}});
         fixture.driver.click(u"testAllButton"_s);
         QTRY_VERIFY(fixture.statusText().endsWith("Password missing: MySQL."_L1));
@@ -235,7 +238,7 @@ private slots:
 
     void password_is_requested_if_nothing_else_can_be_tested()
     {
-        ReviewPageFixture fixture({sampleTasks().first()});
+        ReviewPageFixture fixture({sampleConnectionTests().first()});
         fixture.driver.session().setSecrets({});
         fixture.driver.click(u"testAllButton"_s);
         QCOMPARE(fixture.driver.step(), u"databases"_s);
@@ -244,7 +247,7 @@ private slots:
 
     void test_button_works_by_keyboard()
     {
-        ReviewPageFixture fixture(sampleTasks());
+        ReviewPageFixture fixture(sampleConnectionTests());
         auto *button = fixture.driver.find<QToolButton>(u"testAllButton"_s);
         QVERIFY(fixture.driver.wizard().page(u"review"_s)->tabStops().contains(button));
         button->setFocus();
@@ -252,7 +255,7 @@ private slots:
         QTRY_VERIFY(fixture.statusText().startsWith("Tested at"_L1));
     }
 
-    void button_is_disabled_without_targets()
+    void button_is_disabled_without_servers_to_test()
     {
         ReviewPageFixture fixture({});
         QVERIFY(!fixture.driver.find(u"testAllButton"_s)->isEnabled());
@@ -262,5 +265,5 @@ private slots:
 
 } // namespace das
 
-QTEST_MAIN(das::TestTestAll)
+QTEST_MAIN(das::TestAllConnectionsButton)
 #include "tst_testall.moc"

@@ -97,7 +97,7 @@ private slots:
         QCOMPARE(fixture.view->selectedCard().id, QString());
     }
 
-    void panel_appears_with_a_selection_and_keeps_its_height()
+    void details_panel_appears_on_selection_and_has_a_constant_height()
     {
         ReviewPageFixture fixture(planWithSharedAddress());
         QVERIFY(!fixture.driver.find(u"topologySelectionPanel"_s)->isVisible());
@@ -153,7 +153,8 @@ private slots:
         QMouseEvent secondClick(QEvent::MouseButtonDblClick, subversionCardCenter,
                                 subversionCardCenter, Qt::LeftButton, Qt::LeftButton, {});
         QApplication::sendEvent(fixture.view->viewport(), &secondClick);
-        // Select receiver2, which has an issue that links to one of the node's input fields.
+        // Select the node receiver2, which has a validation issue. The "Go to" button must request
+        // the input field that causes the issue.
         fixture.view->selectCard(u"node:receiver2"_s);
         fixture.driver.click(u"topologyGoToButton"_s);
         fixture.view->selectCard(u"node:analyzer1"_s);
@@ -169,7 +170,7 @@ private slots:
         QCOMPARE(requestedKeys[3], u"nodes/2"_s);
     }
 
-    void escape_clears_the_selection_and_never_closes()
+    void escape_clears_the_selection_and_keeps_the_window_open()
     {
         ReviewPageFixture fixture(planWithSharedAddress());
         fixture.view->selectCard(u"node:indexer1"_s);

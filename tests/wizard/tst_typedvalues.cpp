@@ -66,7 +66,7 @@ private slots:
         QVERIFY(QDir(existingClusterFolder).isEmpty());
     }
 
-    void seven_nodes_reach_their_bundles_with_ten_typed_values()
+    void creating_bundles_for_seven_nodes_needs_ten_typed_values()
     {
         test::KeyboardUser keyboardUser;
         const Result<QString> pack = writeSamplePack(keyboardUser.simulatedUser().path(u"packs"_s));

@@ -31,7 +31,7 @@ const QString kSvnPassword = u"Svn-s3cret"_s;
 
 /// A simulated user goes through every page, from an empty wizard to the node bundles. The test
 /// functions then check the results.
-class WholeWayTest : public QObject {
+class TestWalkthrough : public QObject {
     Q_OBJECT
 
 private slots:
@@ -48,7 +48,7 @@ private:
     void enterDatabases();
     void enterEventStore();
     void enterNodes();
-    void enterSynchronizer();
+    void enterDeploymentSyncSettings();
     void enterClusterSettings();
     void reviewChanges();
     void createBundles();
@@ -60,7 +60,7 @@ private:
     ClusterPlan m_samplePlan;
 };
 
-void WholeWayTest::initTestCase()
+void TestWalkthrough::initTestCase()
 {
     m_user = std::make_unique<SimulatedUser>(
         createInitialPlan(Pattern::FullyDistributed, defaultProductId()));
@@ -74,22 +74,23 @@ void WholeWayTest::initTestCase()
     m_samplePlan.name = u"Orders"_s;
     m_samplePlan.source = folder + u'/' + m_samplePlan.source;
     for (const auto step :
-         {&WholeWayTest::choosePattern, &WholeWayTest::choosePack, &WholeWayTest::enterNodes,
-          &WholeWayTest::enterDatabases, &WholeWayTest::enterEventStore,
-          &WholeWayTest::enterSynchronizer, &WholeWayTest::enterClusterSettings,
-          &WholeWayTest::reviewChanges, &WholeWayTest::createBundles}) {
+         {&TestWalkthrough::choosePattern, &TestWalkthrough::choosePack,
+          &TestWalkthrough::enterNodes, &TestWalkthrough::enterDatabases,
+          &TestWalkthrough::enterEventStore, &TestWalkthrough::enterDeploymentSyncSettings,
+          &TestWalkthrough::enterClusterSettings, &TestWalkthrough::reviewChanges,
+          &TestWalkthrough::createBundles}) {
         (this->*step)();
         if (QTest::currentTestFailed())
             return;
     }
 }
 
-void WholeWayTest::plan_contains_the_typed_values()
+void TestWalkthrough::plan_contains_the_typed_values()
 {
     QCOMPARE(m_user->plan(), m_samplePlan);
 }
 
-void WholeWayTest::recovery_file_contains_no_password()
+void TestWalkthrough::recovery_file_contains_no_password()
 {
     const auto listJsonDataFiles = [this] {
         return readFilesBelow(m_user->driver().files().path(u"data"_s)).keys().filter(u".json"_s);
@@ -100,7 +101,7 @@ void WholeWayTest::recovery_file_contains_no_password()
     m_user->driver().session().undoStack().undo();
 }
 
-void WholeWayTest::bundles_equal_those_from_the_command_line_for_the_saved_plan()
+void TestWalkthrough::bundles_equal_those_from_the_command_line_for_the_saved_plan()
 {
     const QString savedPlanFile = m_user->path(u"typed.dasplan"_s);
     m_user->driver().dialogs().path = savedPlanFile;
@@ -122,14 +123,14 @@ void WholeWayTest::bundles_equal_those_from_the_command_line_for_the_saved_plan(
         QVERIFY2(wizardFiles.contains(node.id + u".zip"_s), qPrintable(node.id));
     const QMap<QString, QByteArray> commandLineFiles = readFilesBelow(m_user->path(u"command"_s));
     QCOMPARE(wizardFiles.keys(), commandLineFiles.keys());
-    // Compare all files except .das-setup-files, which records the plan's file name. That name
-    // differs, because the wizard created its bundles before the plan was saved.
+    // Skip .das-setup-files, because it records the name of the plan file. The wizard created its
+    // bundles before the plan had a file, so that name differs.
     for (auto file = wizardFiles.cbegin(); file != wizardFiles.cend(); ++file)
         if (file.key() != ".das-setup-files"_L1)
             QVERIFY2(file.value() == commandLineFiles[file.key()], qPrintable(file.key()));
 }
 
-void WholeWayTest::going_back_and_forward_keeps_every_input()
+void TestWalkthrough::going_back_and_forward_keeps_every_input()
 {
     PlanSession &session = m_user->driver().session();
     const Secrets secrets = session.secrets();
@@ -151,7 +152,7 @@ void WholeWayTest::going_back_and_forward_keeps_every_input()
     QCOMPARE(session.undoStack().count(), undoStepCount);
 }
 
-void WholeWayTest::choosePattern()
+void TestWalkthrough::choosePattern()
 {
     QCOMPARE(m_user->driver().step(), u"start"_s);
     m_user->fill(u"clusterNameEdit"_s, m_samplePlan.name);
@@ -161,13 +162,13 @@ void WholeWayTest::choosePattern()
     QCOMPARE(m_user->plan().pattern, Pattern::FullyDistributed);
 }
 
-void WholeWayTest::choosePack()
+void TestWalkthrough::choosePack()
 {
     m_user->fill(u"sourceEdit"_s, m_samplePlan.source);
     advanceToPage(u"nodes"_s);
 }
 
-void WholeWayTest::enterDatabases()
+void TestWalkthrough::enterDatabases()
 {
     m_user->fill(u"mysqlHostEdit"_s, m_samplePlan.connection().host);
     m_user->fill(u"mysqlUserEdit"_s, m_samplePlan.connection().user);
@@ -187,7 +188,7 @@ void WholeWayTest::enterDatabases()
     advanceToPage(u"event-store"_s);
 }
 
-void WholeWayTest::enterEventStore()
+void TestWalkthrough::enterEventStore()
 {
     const EventStorePlan &store = m_samplePlan.eventStore;
     m_user->fill(u"zookeeperQuorumEdit"_s, store.zookeeperQuorum.join(u", "_s));
@@ -208,7 +209,7 @@ void WholeWayTest::enterEventStore()
     advanceToPage(u"deployment-synchronizer"_s);
 }
 
-void WholeWayTest::enterNodes()
+void TestWalkthrough::enterNodes()
 {
     auto *table = m_user->driver().find<QAbstractItemView>(u"nodesTable"_s);
     m_user->clickCell(table, 0, int(NodeColumn::Address));
@@ -230,7 +231,7 @@ void WholeWayTest::enterNodes()
     advanceToPage(u"databases"_s);
 }
 
-void WholeWayTest::enterSynchronizer()
+void TestWalkthrough::enterDeploymentSyncSettings()
 {
     const DeploymentSyncPlan &sync = m_samplePlan.deploymentSync;
     m_user->fill(u"svnUrlEdit"_s, sync.url);
@@ -239,7 +240,7 @@ void WholeWayTest::enterSynchronizer()
     QCOMPARE(m_user->plan().deploymentSync, sync);
 }
 
-void WholeWayTest::enterClusterSettings()
+void TestWalkthrough::enterClusterSettings()
 {
     m_user->driver().wizard().goToField(u"cluster/domain"_s);
     m_user->fill(u"clusterDomainEdit"_s, m_samplePlan.cluster.domain);
@@ -249,7 +250,7 @@ void WholeWayTest::enterClusterSettings()
     advanceToPage(u"review"_s);
 }
 
-void WholeWayTest::reviewChanges()
+void TestWalkthrough::reviewChanges()
 {
     QVERIFY(m_user->driver().find(u"topologyView"_s)->isVisible());
     QTRY_VERIFY_WITH_TIMEOUT(hasKeystoreFile(m_user->plan()), kBackgroundWorkTimeoutMs);
@@ -262,7 +263,7 @@ void WholeWayTest::reviewChanges()
     advanceToPage(u"write"_s);
 }
 
-void WholeWayTest::createBundles()
+void TestWalkthrough::createBundles()
 {
     m_user->fill(u"writeFolderEdit"_s, m_user->path(u"wizard"_s));
     QTRY_VERIFY2_WITH_TIMEOUT(m_user->driver().isNextEnabled(),
@@ -273,14 +274,14 @@ void WholeWayTest::createBundles()
     advanceToPage(u"cluster"_s);
 }
 
-void WholeWayTest::advanceToPage(const QString &step)
+void TestWalkthrough::advanceToPage(const QString &step)
 {
     m_user->advanceToPage(step);
     verifyNoPasswordLeaks();
 }
 
 /// Verifies that no password appears in a window title, or in a settings, data or recovery file.
-void WholeWayTest::verifyNoPasswordLeaks()
+void TestWalkthrough::verifyNoPasswordLeaks()
 {
     QSettings().sync();
     QStringList texts;
@@ -295,6 +296,6 @@ void WholeWayTest::verifyNoPasswordLeaks()
 
 } // namespace das
 
-QTEST_MAIN(das::WholeWayTest)
+QTEST_MAIN(das::TestWalkthrough)
 
 #include "tst_walkthrough.moc"

@@ -80,7 +80,7 @@ private slots:
         QCOMPARE(button.text(), u"Use /opt/das"_s);
     }
 
-    void typed_name_replaces_the_proposed_one()
+    void typing_in_the_save_dialog_replaces_the_suggested_file_name()
     {
         const test::TemporarySettings settings;
         QWidget window;
@@ -183,7 +183,7 @@ private slots:
         QCOMPARE(rows->layout()->heightForWidth(rows->width()), rows->height());
     }
 
-    void clicking_a_strip_row_activates_its_field()
+    void clicking_a_listed_issue_activates_its_field()
     {
         IssueStripWindow fixture(1);
         QSignalSpy activatedSpy(fixture.strip, &IssueStrip::issueActivated);
@@ -265,7 +265,7 @@ private slots:
         QVERIFY(anchor->hasFocus());
     }
 
-    void empty_state_covers_the_viewport()
+    void placeholder_of_an_empty_table_covers_its_viewport()
     {
         QTreeView table;
         table.setHeaderHidden(true);
