@@ -59,7 +59,7 @@ ClusterPage::ClusterPage(PlanSession &session)
     m_panel = new ClusterPanel(session, *m_cluster);
     body()->addWidget(m_panel);
     connect(m_cluster, &LiveCluster::changed, this, &ClusterPage::handleClusterChange);
-    connect(m_cluster, &LiveCluster::logRead, this, &ClusterPage::showLog);
+    connect(m_cluster, &LiveCluster::logTailReceived, this, &ClusterPage::showLog);
     connect(m_view, &DiagramView::selectionChanged, this, &ClusterPage::showSelection);
     connect(m_view, &DiagramView::selectionActivated, this, [this] { focusNextChild(); });
     connect(m_panel, &ClusterPanel::nodeCommandRequested, this,
@@ -69,13 +69,14 @@ ClusterPage::ClusterPage(PlanSession &session)
 
 StepStatus ClusterPage::status() const
 {
-    const ClusterDiagnosis &lastResult = m_cluster->lastDiagnosis();
-    if (lastResult.nodes.isEmpty())
+    const ClusterDiagnosis &lastKnownDiagnosis = m_cluster->lastDiagnosis();
+    if (lastKnownDiagnosis.nodes.isEmpty())
         return {.summary = tr("Not checked"), .state = StepState::NotVisited};
     const auto runningCount =
-        std::ranges::count(lastResult.nodes, ServerState::Running, &NodeDiagnosis::state);
-    const QString summary = tr("%1 of %2 running").arg(runningCount).arg(lastResult.nodes.size());
-    const StatusMark mark = overallClusterMark(lastResult);
+        std::ranges::count(lastKnownDiagnosis.nodes, ServerState::Running, &NodeDiagnosis::state);
+    const QString summary =
+        tr("%1 of %2 running").arg(runningCount).arg(lastKnownDiagnosis.nodes.size());
+    const StatusMark mark = overallClusterMark(lastKnownDiagnosis);
     if (!m_cluster->diagnosis().nodes.isEmpty())
         return {.summary = summary, .state = stepStateForStatusIcon(mark)};
     // The nodes have not been checked recently. Show the time of the last check, and no success
@@ -181,7 +182,8 @@ void ClusterPage::handleClusterChange()
         load(plan());
         selectNewlyFailedNode();
     }
-    if (const StepStatus current = status(); std::exchange(m_reportedStatus, current) != current)
+    if (const StepStatus current = status();
+        std::exchange(m_lastEmittedStepStatus, current) != current)
         emit statusChanged();
 }
 
@@ -234,8 +236,9 @@ void ClusterPage::updateDiagram()
     m_view->setDiagram(layoutTopology(plan(), session().profile(), state));
 }
 
-/// Selects a node in the cluster diagram if it has failed since the previous status check. The
-/// selection is left alone while another item is selected or a test event is shown.
+/// Draws attention to a node that has just failed by selecting it in the cluster diagram. Does not
+/// select it if the diagram already has a selection, or while the panel shows an end-to-end event
+/// test.
 void ClusterPage::selectNewlyFailedNode()
 {
     const QList<NodeDiagnosis> &nodes = m_cluster->diagnosis().nodes;
@@ -264,7 +267,7 @@ void ClusterPage::confirmAndRunNodeCommand(const QString &node, NodeControl comm
             return;
         // Move the focus away from the button, which is disabled while the command runs.
         m_view->setFocus();
-        m_cluster->controlNode(node, command);
+        m_cluster->startOrRestartServer(node, command);
     };
     if (command == NodeControl::Start)
         return runIfConfirmed(true);

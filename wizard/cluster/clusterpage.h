@@ -52,7 +52,7 @@ private:
     QPushButton *m_checkButton = nullptr;
     DiagramView *m_view;
     ClusterPanel *m_panel = nullptr;
-    StepStatus m_reportedStatus;
+    StepStatus m_lastEmittedStepStatus;
     QStringList m_failedNodes; ///< The nodes that had an error at the previous status check.
 };
 

@@ -50,8 +50,8 @@ QList<IssueRow> nodeDiagnosisRows(const NodeDiagnosis &node)
 }
 
 /// Returns one list row for each step of the end-to-end test that sends an event through the
-/// cluster. Steps that have not passed come before those that have. Each of these two groups is
-/// sorted newest first, except that the test's clean-up step comes last.
+/// cluster. Passed steps are listed last. Otherwise, the newest step comes first, except that
+/// clean-up steps follow the other steps.
 QList<IssueRow> testEventRows(QList<TestEventStep> eventSteps)
 {
     std::ranges::reverse(eventSteps);
@@ -115,7 +115,7 @@ ClusterPanel::ClusterPanel(PlanSession &session, LiveCluster &cluster)
     connect(m_startOrRestartButton, &QPushButton::clicked, this,
             [this] { emit nodeCommandRequested(m_node, m_startButtonCommand); });
     connect(m_copySettingsButton, &QPushButton::clicked, this,
-            &ClusterPanel::copyPublisherSettings);
+            &ClusterPanel::copyEventPublisherSettings);
     setHelp(*m_copyPasswordButton, tr("Copies the administrator's password to the clipboard."));
     connect(m_copyPasswordButton, &QPushButton::clicked, this,
             [this] { copyPasswordToClipboard(m_session.secrets().value(kAdminPasswordName)); });
@@ -180,7 +180,7 @@ void ClusterPanel::updatePasswordButton()
                                      m_session.secrets().contains(kAdminPasswordName));
 }
 
-void ClusterPanel::copyPublisherSettings()
+void ClusterPanel::copyEventPublisherSettings()
 {
     QStringList parts;
     for (const RunbookStep &step : clientSteps(*m_session.profile(), m_session.plan()))

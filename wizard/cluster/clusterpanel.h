@@ -28,7 +28,7 @@ signals:
 private:
     void showCluster();
     void updatePasswordButton();
-    void copyPublisherSettings();
+    void copyEventPublisherSettings();
 
     PlanSession &m_session;
     LiveCluster &m_cluster;

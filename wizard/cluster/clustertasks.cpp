@@ -35,8 +35,8 @@ ClusterTasks::ClusterTasks(PlanSession &session, const PlanPage &page)
     : m_session(session),
       m_page(page)
 {
-    // Do not limit the number of threads. A task that starts one server may wait for a task that
-    // starts another, so a queued task could block it.
+    // Do not limit the number of threads. A task that starts a server may wait for another server
+    // to start. If the task for that other server were stuck in the queue, both would wait.
     m_threadPool.setMaxThreadCount(std::numeric_limits<int>::max());
 }
 
@@ -53,8 +53,9 @@ std::shared_ptr<ClusterTask> ClusterTasks::start(const Function &function)
     m_tasks.append(task);
     DeploymentInput work = sessionDeploymentInput(m_session);
     work.secrets.clear(); // Passwords are not needed, because no task writes files to the nodes.
-    m_threadPool.start(
-        [function, task, work, options = optionsFor(*task)] { function(*task, work, options); });
+    m_threadPool.start([function, task, work, options = createMonitorOptions(*task)] {
+        function(*task, work, options);
+    });
     return task;
 }
 
@@ -74,8 +75,8 @@ void ClusterTasks::forgetPasswords()
 
 bool ClusterTasks::areNodesLocal() const
 {
-    // If a node's address belongs to another host, its folder on this computer is only a copy. The
-    // copy does not show the node's real state, and no server may be started from it.
+    // Check the nodes' addresses as well as their folders. A node on another host may have a copy
+    // of its folder on this computer, and that copy must not be monitored or started.
     const ClusterPlan &plan = m_session.plan();
     return areAllNodeAddressesLocal(plan) &&
            areNodesOnThisComputer(plan, DeploymentState::of(m_session).access());
@@ -86,7 +87,7 @@ Dialogs &ClusterTasks::dialogs() const
     return m_page.dialogs();
 }
 
-MonitorOptions ClusterTasks::optionsFor(ClusterTask &task)
+MonitorOptions ClusterTasks::createMonitorOptions(ClusterTask &task)
 {
     MonitorOptions options{.access = DeploymentState::of(m_session).access()};
     if (options.access.password.isEmpty())

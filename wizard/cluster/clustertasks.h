@@ -72,12 +72,12 @@ public:
     void cancelAll();
     /// Discards the passwords that the dialogs have asked for, so that the next task asks again.
     void forgetPasswords();
-    /// Returns true if the nodes are inspected on this computer, without any connection.
+    /// Returns true if all nodes run on this computer, so that the tasks need no SSH connection.
     bool areNodesLocal() const;
     Dialogs &dialogs() const;
 
 private:
-    MonitorOptions optionsFor(ClusterTask &task);
+    MonitorOptions createMonitorOptions(ClusterTask &task);
     void askToTrustHostKeys(const QList<HostKey> &keys,
                             const std::function<void(bool)> &answer) const;
     void askForPassword(PasswordKind kind, const QString &host,

@@ -14,7 +14,7 @@ namespace {
 constexpr std::chrono::milliseconds kPauseBetweenChecks = 3s;
 /// The status of the nodes counts as outdated if no newer status arrives within this time, for
 /// example because a host hangs.
-constexpr std::chrono::milliseconds kDiagnosisLifetime = 30s;
+constexpr std::chrono::milliseconds kMaxNodeStatusAge = 30s;
 constexpr int kShownLogLines = 1000;
 
 bool haveSameServerStates(const ClusterDiagnosis &a, const ClusterDiagnosis &b)
@@ -80,7 +80,7 @@ QDateTime LiveCluster::observedAt() const
     return oldestObservationTime.toLocalTime();
 }
 
-void LiveCluster::controlNode(const QString &node, NodeControl command)
+void LiveCluster::startOrRestartServer(const QString &node, NodeControl command)
 {
     m_runningCommandByNode.insert(node, command);
     const auto finish = [this, node](const Result<> &result) {
@@ -105,7 +105,7 @@ void LiveCluster::readLog(const QString &node)
         m_isReadingLog = false;
         emit changed();
         if (log)
-            emit logRead(node, *log);
+            emit logTailReceived(node, *log);
         else
             m_tasks.dialogs().showError(tr("The log of %1 cannot be read").arg(node), log.error());
     };
@@ -184,7 +184,7 @@ void LiveCluster::storeDiagnosis(const ClusterDiagnosis &diagnosis)
     if (m_testEvent && !m_testEvent->isRunning && !haveSameServerStates(diagnosis, m_lastDiagnosis))
         m_testEvent.reset();
     m_diagnosis = m_lastDiagnosis = diagnosis;
-    m_diagnosisExpiryTimer.start(kDiagnosisLifetime);
+    m_diagnosisExpiryTimer.start(kMaxNodeStatusAge);
     emit changed();
 }
 

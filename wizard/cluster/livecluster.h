@@ -11,7 +11,7 @@ namespace das {
 /// The state of an end-to-end test, running or finished, that sends one event through the cluster.
 struct TestEventState {
     QDateTime startedAt;
-    TestEventResult result = {}; ///< Until the test ends, only its list of steps is set.
+    TestEventResult result = {}; ///< While the test runs, only the steps so far are filled in.
     bool isRunning = true;
 };
 
@@ -26,8 +26,8 @@ public:
     /// Returns true if the plan has a supported product, and every node has a valid ID, address and
     /// folder.
     bool canConnect() const;
-    /// Sets whether the nodes are polled every few seconds. No connection is made unless the plan
-    /// was deployed over SSH, or checkNow() was called for it.
+    /// Turns the periodic polling of the nodes on or off. Even when it is on, polling begins only
+    /// after the plan has been deployed over SSH or checkNow() has been called.
     void setPollingEnabled(bool isPollingEnabled);
     /// Signs in to the nodes again, and asks for their state.
     void checkNow();
@@ -42,10 +42,10 @@ public:
     QDateTime observedAt() const;
 
     /// Starts or restarts a server. A failure is shown in a dialog.
-    void controlNode(const QString &node, NodeControl command);
+    void startOrRestartServer(const QString &node, NodeControl command);
     /// Returns the commands that are in progress, by node.
     const QHash<QString, NodeControl> &runningCommands() const { return m_runningCommandByNode; }
-    /// Reads the end of a node's log, and emits logRead(). A failure is shown in a dialog.
+    /// Reads the end of a node's log, and emits logTailReceived(). A failure is shown in a dialog.
     void readLog(const QString &node);
     bool isReadingLog() const { return m_isReadingLog; }
 
@@ -56,7 +56,7 @@ public:
 
 signals:
     void changed();
-    void logRead(const QString &node, const QString &text);
+    void logTailReceived(const QString &node, const QString &text);
 
 private:
     void handlePlanChange();
