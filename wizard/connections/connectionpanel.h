@@ -19,7 +19,8 @@ struct ConnectionPanelOptions {
     QStringList probes;
     /// If true, the panel groups the results by server. If false, it lists every test step.
     bool groupsResultsByServer = false;
-    /// The sentence that ends the status line after a test, such as "Nothing was changed."
+    /// The sentence that assures the user after a connection test that the test did no harm, such
+    /// as "Nothing was changed." It is appended to the status line.
     QString nothingChangedMessage;
     /// An optional function that builds the result rows. If it is set, the panel does not build its
     /// own rows for each server or test step.

@@ -107,7 +107,7 @@ QString prefixWithServerName(const ConnectionTest &test, const QString &summary)
 /// Returns one row that summarizes all checks of a server that has no warnings or failures so far.
 ConnectionRow overviewRowForServer(const ConnectionTest &test)
 {
-    ConnectionRow row{.title = probeTitle(test.task.probe),
+    ConnectionRow row{.title = connectionTestTitle(test.task.probe),
                       .toolTip = checkResultsToolTip(test),
                       .isOutdated = test.isStale};
     QStringList summaries;
@@ -134,7 +134,7 @@ QList<ConnectionRow> rowsForServer(const ConnectionTest &test)
         if (report.status != ProbeStatus::Failed && report.status != ProbeStatus::Warned)
             continue;
         ConnectionRow row = rowForReport(report, test.isStale);
-        row.title = probeTitle(report.probe);
+        row.title = connectionTestTitle(report.probe);
         row.text = prefixWithServerName(test, report.summary);
         row.toolTip = checkResultsToolTip(test);
         rows.append(row);
@@ -227,11 +227,11 @@ QList<ConnectionRow> rowsGroupedByServer(const QList<ConnectionTest> &tests, qsi
     return collapseExcessRows(rows, maxRows);
 }
 
-QString probeTitle(const QString &probe)
+QString connectionTestTitle(const QString &probe)
 {
-    const QList<Probe> &allProbes = probeCatalog();
-    const auto matchingProbe = std::ranges::find(allProbes, probe, &Probe::name);
-    return matchingProbe == allProbes.end() ? probe : matchingProbe->title;
+    const QList<Probe> &allTestKinds = probeCatalog();
+    const auto matchingTestKind = std::ranges::find(allTestKinds, probe, &Probe::name);
+    return matchingTestKind == allTestKinds.end() ? probe : matchingTestKind->title;
 }
 
 QStringList stringListFromReport(const ProbeReport &report, const QString &reportKey)

@@ -42,6 +42,6 @@ QStringList stringListFromReport(const ProbeReport &report, const QString &repor
 
 /// Returns the display name of a kind of connection test: "HBase" for "hbase". Returns `probe`
 /// itself if the name is unknown.
-QString probeTitle(const QString &probe);
+QString connectionTestTitle(const QString &probe);
 
 } // namespace das

@@ -9,9 +9,9 @@ namespace das {
 /// "PostgreSQL, Subversion".
 QString serviceTitlesForPasswords(const ClusterPlan &plan, const QStringList &passwordNames);
 
-/// Returns `pageStatus`, adjusted so that the page does not count as complete until all its
-/// connection tests have passed. Failures and warnings are not added here, because PlanSession
-/// already reports them as issues.
+/// Returns the status to show for a wizard page that has connection tests. If `pageStatus` is
+/// complete but some tests have not passed, the result is "Testing", "Test outdated" or "Not
+/// tested". Otherwise, the result is `pageStatus`.
 StepStatus statusWithPendingTests(const StepStatus &pageStatus, const ConnectionTestCounts &counts);
 
 /// Returns the status line of a connection test, such as "Testing 2 of 4. You can keep working."

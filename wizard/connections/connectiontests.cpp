@@ -30,8 +30,8 @@ void addToCounts(ConnectionTestCounts &counts, const ConnectionTest &test, bool 
         ++counts.stoppedCount;
     const ProbeStatus worstReportStatus = worstStatus(test.reports);
     const bool hasFailed = worstReportStatus == ProbeStatus::Failed && !isStale;
-    // Count the servers that have not passed a test with their current settings. The test "hosts",
-    // which only checks host names and opens no connection, is counted only if it has failed.
+    // Count the servers that still need a successful test with their current settings. Host name
+    // lookups (the "hosts" test) are an exception: they count only if they have failed.
     if (test.task.probe == "hosts"_L1 ? hasFailed : isStale || !test.hasPassed())
         ++counts.notPassedCount;
     if (hasFailed)
@@ -104,7 +104,7 @@ void ConnectionTests::setTaskFactory(const ProbeTaskFactory &factory)
 QList<ConnectionTest> ConnectionTests::tests(const QStringList &probeNames) const
 {
     QList<ConnectionTest> allTests;
-    for (const QString &probeName : probeNamesWithServersToTest(probeNames)) {
+    for (const QString &probeName : testKindsThatHaveServers(probeNames)) {
         const bool isStale = areResultsStale(probeName);
         for (ConnectionTest test : latestTests(probeName)) {
             test.isStale = isStale;
@@ -117,13 +117,13 @@ QList<ConnectionTest> ConnectionTests::tests(const QStringList &probeNames) cons
 ConnectionTestCounts ConnectionTests::counts(const QStringList &probeNames) const
 {
     ConnectionTestCounts counts;
-    for (const QString &probeName : probeNamesWithServersToTest(probeNames)) {
+    for (const QString &probeName : testKindsThatHaveServers(probeNames)) {
         const bool isStale = areResultsStale(probeName);
-        const QList<ConnectionTest> testsOfProbe = latestTests(probeName);
-        for (const ConnectionTest &test : testsOfProbe)
+        const QList<ConnectionTest> testsOfThisKind = latestTests(probeName);
+        for (const ConnectionTest &test : testsOfThisKind)
             addToCounts(counts, test, isStale);
-        const auto run = m_latestRunByProbe.find(probeName);
-        if (run == m_latestRunByProbe.end() || !run->second.endedAt.isValid())
+        const auto run = m_latestRunByTestKind.find(probeName);
+        if (run == m_latestRunByTestKind.end() || !run->second.endedAt.isValid())
             continue;
         if (!counts.lastTestEndedAt.isValid() || counts.lastTestEndedAt < run->second.endedAt)
             counts.lastTestEndedAt = run->second.endedAt;
@@ -150,7 +150,7 @@ QList<ProbeReport> ConnectionTests::reports(const QStringList &probeNames) const
 QStringList ConnectionTests::missingPasswordNames(const QStringList &probeNames) const
 {
     QStringList passwordNames;
-    for (const QString &probeName : probeNamesWithServersToTest(probeNames)) {
+    for (const QString &probeName : testKindsThatHaveServers(probeNames)) {
         if (const QString passwordName = firstMissingPasswordName(probeName, input());
             !passwordName.isEmpty())
             passwordNames.append(passwordName);
@@ -162,21 +162,22 @@ void ConnectionTests::start(const QStringList &probeNames)
 {
     // Discard the cached list of servers, so that the tests start from the current settings.
     invalidateTestCache();
-    for (const QString &probeName : probeNamesWithServersToTest(probeNames)) {
-        const auto run = m_latestRunByProbe.find(probeName);
-        const bool isAlreadyRunning = run != m_latestRunByProbe.end() && run->second.isRunning() &&
+    for (const QString &probeName : testKindsThatHaveServers(probeNames)) {
+        const auto run = m_latestRunByTestKind.find(probeName);
+        const bool isAlreadyRunning = run != m_latestRunByTestKind.end() &&
+                                      run->second.isRunning() &&
                                       run->second.scope == probeScope(probeName, input());
         if (!isAlreadyRunning && firstMissingPasswordName(probeName, input()).isEmpty())
-            startProbe(probeName);
+            startTestsOfKind(probeName);
     }
     emit changed();
 }
 
 void ConnectionTests::stop(const QStringList &probeNames)
 {
-    for (const QString &probeName : probeNamesWithServersToTest(probeNames)) {
-        const auto found = m_latestRunByProbe.find(probeName);
-        if (found == m_latestRunByProbe.end())
+    for (const QString &probeName : testKindsThatHaveServers(probeNames)) {
+        const auto found = m_latestRunByTestKind.find(probeName);
+        if (found == m_latestRunByTestKind.end())
             continue;
         ConnectionTestRun &run = found->second;
         run.cancel();
@@ -214,9 +215,9 @@ void ConnectionTests::invalidateTestCache()
 
 void ConnectionTests::discardAllRuns()
 {
-    for (auto &[probeName, run] : m_latestRunByProbe)
+    for (auto &[probeName, run] : m_latestRunByTestKind)
         run.cancel();
-    m_latestRunByProbe.clear();
+    m_latestRunByTestKind.clear();
     invalidateTestCache();
 }
 
@@ -225,54 +226,55 @@ ProbeInput ConnectionTests::input() const
     return {m_session.plan(), m_session.profile(), m_session.secrets()};
 }
 
-const QMap<QString, QList<ConnectionTest>> &ConnectionTests::cachedTestsByProbe() const
+const QMap<QString, QList<ConnectionTest>> &ConnectionTests::cachedTestsByKind() const
 {
     if (!m_isTestCacheValid) {
-        m_testCacheByProbe.clear();
-        m_probeNamesInDisplayOrder.clear();
+        m_cachedTestsByKind.clear();
+        m_testKindsInDisplayOrder.clear();
         for (const ProbeTask &task : m_taskFactory(input())) {
-            if (!m_probeNamesInDisplayOrder.contains(task.probe))
-                m_probeNamesInDisplayOrder.append(task.probe);
-            m_testCacheByProbe[task.probe].append({task, TestState::Untested, false, {}});
+            if (!m_testKindsInDisplayOrder.contains(task.probe))
+                m_testKindsInDisplayOrder.append(task.probe);
+            m_cachedTestsByKind[task.probe].append({task, TestState::Untested, false, {}});
         }
         m_isTestCacheValid = true;
     }
-    return m_testCacheByProbe;
+    return m_cachedTestsByKind;
 }
 
 QList<ConnectionTest> ConnectionTests::latestTests(const QString &probeName) const
 {
-    const auto run = m_latestRunByProbe.find(probeName);
-    return run == m_latestRunByProbe.end() ? cachedTestsByProbe().value(probeName)
-                                           : run->second.tests;
+    const auto run = m_latestRunByTestKind.find(probeName);
+    return run == m_latestRunByTestKind.end() ? cachedTestsByKind().value(probeName)
+                                              : run->second.tests;
 }
 
 /// Returns whether the user has changed the tested settings since the test last ran. `probeName` is
 /// the kind of connection test, such as "hbase".
 bool ConnectionTests::areResultsStale(const QString &probeName) const
 {
-    const auto run = m_latestRunByProbe.find(probeName);
-    return run != m_latestRunByProbe.end() && run->second.scope != probeScope(probeName, input());
+    const auto run = m_latestRunByTestKind.find(probeName);
+    return run != m_latestRunByTestKind.end() &&
+           run->second.scope != probeScope(probeName, input());
 }
 
 /// Returns the kinds of connection test, such as "hbase", that have at least one server or host
 /// name to test. If `probeNames` is not empty, only the kinds in that list are considered.
-QStringList ConnectionTests::probeNamesWithServersToTest(const QStringList &probeNames) const
+QStringList ConnectionTests::testKindsThatHaveServers(const QStringList &probeNames) const
 {
-    cachedTestsByProbe();
-    QStringList names = m_probeNamesInDisplayOrder;
+    cachedTestsByKind();
+    QStringList names = m_testKindsInDisplayOrder;
     if (!probeNames.isEmpty())
         names.removeIf([&probeNames](const QString &name) { return !probeNames.contains(name); });
     return names;
 }
 
-void ConnectionTests::startProbe(const QString &probeName)
+void ConnectionTests::startTestsOfKind(const QString &probeName)
 {
-    ConnectionTestRun &run = m_latestRunByProbe[probeName];
+    ConnectionTestRun &run = m_latestRunByTestKind[probeName];
     run.cancel();
     run = {};
     run.scope = probeScope(probeName, input());
-    run.tests = cachedTestsByProbe().value(probeName);
+    run.tests = cachedTestsByKind().value(probeName);
     for (ConnectionTest &test : run.tests)
         test.state = TestState::Running;
     for (qsizetype i = 0; i < run.tests.size(); ++i)
@@ -282,12 +284,12 @@ void ConnectionTests::startProbe(const QString &probeName)
 void ConnectionTests::watchTest(const QString &probeName, qsizetype index,
                                 const QFuture<ProbeReport> &future)
 {
-    ConnectionTestRun &run = m_latestRunByProbe[probeName];
+    ConnectionTestRun &run = m_latestRunByTestKind[probeName];
     run.watchers.push_back(std::make_unique<QFutureWatcher<ProbeReport>>());
     QFutureWatcher<ProbeReport> *watcher = run.watchers.back().get();
     connect(watcher, &QFutureWatcherBase::resultReadyAt, this,
             [this, watcher, probeName, index](int resultIndex) {
-                m_latestRunByProbe[probeName].tests[index].reports.append(
+                m_latestRunByTestKind[probeName].tests[index].reports.append(
                     watcher->resultAt(resultIndex));
                 scheduleChangedSignal();
             });
@@ -308,7 +310,7 @@ void ConnectionTests::scheduleChangedSignal()
 
 void ConnectionTests::endTest(const QString &probeName, qsizetype index, TestState state)
 {
-    ConnectionTestRun &run = m_latestRunByProbe[probeName];
+    ConnectionTestRun &run = m_latestRunByTestKind[probeName];
     if (run.tests[index].state != TestState::Running)
         return;
     run.tests[index].state = state;

@@ -73,12 +73,12 @@ public:
 
     /// Returns each server or host name to test, together with its latest test results.
     ///
-    /// If the settings change after a test, the list keeps the old servers until the next test.
-    /// While the user is typing, the list may lag behind the plan.
+    /// After a test has run, the list keeps the tested servers until the next test, even if the
+    /// plan changes. Before that, it follows the plan with a short delay.
     QList<ConnectionTest> tests(const QStringList &probeNames = {}) const;
     ConnectionTestCounts counts(const QStringList &probeNames = {}) const;
-    /// Returns the test results that are still valid for the current settings. An unfinished test
-    /// contributes only its warnings and failures, so that it does not appear to have passed.
+    /// Returns the test results that are still valid for the current settings. For an unfinished
+    /// test, the successful steps are left out, so that the test does not look as if it had passed.
     QList<ProbeReport> reports(const QStringList &probeNames = {}) const;
     /// Returns the names of the passwords (see plan/secrets.h) that the user must still enter.
     /// start() skips the connection tests that need them.
@@ -112,11 +112,11 @@ private:
     void invalidateTestCache();
     void discardAllRuns();
     ProbeInput input() const;
-    const QMap<QString, QList<ConnectionTest>> &cachedTestsByProbe() const;
+    const QMap<QString, QList<ConnectionTest>> &cachedTestsByKind() const;
     QList<ConnectionTest> latestTests(const QString &probeName) const;
     bool areResultsStale(const QString &probeName) const;
-    QStringList probeNamesWithServersToTest(const QStringList &probeNames) const;
-    void startProbe(const QString &probeName);
+    QStringList testKindsThatHaveServers(const QStringList &probeNames) const;
+    void startTestsOfKind(const QString &probeName);
     void watchTest(const QString &probeName, qsizetype index, const QFuture<ProbeReport> &future);
     void scheduleChangedSignal();
     void endTest(const QString &probeName, qsizetype index, TestState state);
@@ -124,14 +124,14 @@ private:
     PlanSession &m_session;
     ProbeTaskFactory m_taskFactory;
     /// A cache of the servers to test, keyed by the kind of test, such as "hbase".
-    mutable QMap<QString, QList<ConnectionTest>> m_testCacheByProbe;
+    mutable QMap<QString, QList<ConnectionTest>> m_cachedTestsByKind;
     /// The kinds of connection test, such as "hbase", in display order.
-    mutable QStringList m_probeNamesInDisplayOrder;
+    mutable QStringList m_testKindsInDisplayOrder;
     mutable bool m_isTestCacheValid = false;
     QTimer m_changedSignalTimer;
     QTimer m_testListRebuildTimer;
     ProbeRunner m_runner; ///< The runner's destructor cancels the tests that are still running.
-    std::map<QString, ConnectionTestRun> m_latestRunByProbe;
+    std::map<QString, ConnectionTestRun> m_latestRunByTestKind;
 };
 
 } // namespace das
