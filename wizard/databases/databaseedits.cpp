@@ -28,9 +28,9 @@ QString defaultDatabaseName(const SharedDatabase &sharedDatabase, const Database
                                    : QString(sharedDatabase.defaultDatabaseName);
 }
 
-/// Updates a database's settings when its server type changes, for example from MySQL to Oracle. If
-/// the database has the default name of the old type, it gets that of the new type. For Oracle, its
-/// user name is cleared, because the database name serves as the user name there.
+/// Adapts a database to a new server type, for example from MySQL to Oracle. A default database
+/// name is replaced by the new type's default name. For Oracle, the separate user name is cleared,
+/// because the database name is also the user name there.
 void adaptToDatabaseType(Database &database, const SharedDatabase &sharedDatabase,
                          const DatabaseType &oldType, const DatabaseType &newType)
 {
@@ -164,14 +164,14 @@ void clearRedundantCustomUrl(DatabaseConnection &connection)
         connection.url.clear();
 }
 
-bool hasSeparateUsers(const ClusterPlan &plan)
+bool hasPerDatabaseUsers(const ClusterPlan &plan)
 {
     return std::ranges::any_of(sharedDatabases(), [&plan](const SharedDatabase &sharedDatabase) {
         return !(plan.databases.*sharedDatabase.member).user.isEmpty();
     });
 }
 
-void setSeparateUsers(ClusterPlan &plan, bool useSeparateUsers)
+void setPerDatabaseUsers(ClusterPlan &plan, bool useSeparateUsers)
 {
     for (const SharedDatabase &sharedDatabase : sharedDatabases()) {
         Database &database = plan.databases.*sharedDatabase.member;

@@ -35,10 +35,10 @@ void clearRedundantCustomUrl(DatabaseConnection &connection);
 
 /// Returns whether any shared database has its own user name, which overrides the user name of the
 /// server connection.
-bool hasSeparateUsers(const ClusterPlan &plan);
+bool hasPerDatabaseUsers(const ClusterPlan &plan);
 /// Gives each cluster-wide database its own database user if `useSeparateUsers` is true. Otherwise,
 /// removes these users, so that the databases use the user of their connection.
-void setSeparateUsers(ClusterPlan &plan, bool useSeparateUsers);
+void setPerDatabaseUsers(ClusterPlan &plan, bool useSeparateUsers);
 
 /// Assigns a cluster-wide database, such as the shared registry, to the server connection called
 /// `connection`.

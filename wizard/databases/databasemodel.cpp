@@ -23,7 +23,7 @@ QString embeddedDatabaseText()
     return DatabaseModel::tr("H2 file on each node");
 }
 
-StateText noSetupNeededStatusText()
+StateText stateTextForNoSetupNeeded()
 {
     return {u"skipped"_s, DatabaseModel::tr("no setup needed")};
 }
@@ -33,7 +33,7 @@ bool isEditable(const DatabaseRow &row, int column)
     // For embedded H2 databases and for the nodes' own registry databases, the user can edit only
     // the storage location: a database server or an embedded file.
     const bool isOnlyLocationEditable =
-        row.purposeKey == kLocalRegistryJsonKey || row.canChooseStorageLocation;
+        row.databaseJsonKey == kLocalRegistryJsonKey || row.canChooseStorageLocation;
     switch (column) {
     case DatabaseModel::NameColumn:
         return !row.isSchema && (!isOnlyLocationEditable || row.canChooseStorageLocation);
@@ -114,10 +114,10 @@ bool DatabaseModel::setData(const QModelIndex &index, const QVariant &value, int
     } else if (index.column() == PasswordColumn) {
         setPassword(row, value.toString());
     } else if (index.column() == NameColumn || row.isSchema) {
-        rename(*sharedDatabaseForKey(row.purposeKey), text);
+        rename(*sharedDatabaseForKey(row.databaseJsonKey), text);
     } else {
         m_session.update(tr("change of a database user"), [&row, &text](ClusterPlan &plan) {
-            Database &database = plan.databases.*sharedDatabaseForKey(row.purposeKey)->member;
+            Database &database = plan.databases.*sharedDatabaseForKey(row.databaseJsonKey)->member;
             database.user = text == plan.connectionOf(database).user ? QString() : text;
         });
     }
@@ -126,8 +126,8 @@ bool DatabaseModel::setData(const QModelIndex &index, const QVariant &value, int
 
 QModelIndex DatabaseModel::cellForKey(const QString &settingPath) const
 {
-    const QString purposeKey = settingPath.section(u'/', 1, 1);
-    const auto row = std::ranges::find(rows(), purposeKey, &DatabaseRow::purposeKey);
+    const QString databaseJsonKey = settingPath.section(u'/', 1, 1);
+    const auto row = std::ranges::find(rows(), databaseJsonKey, &DatabaseRow::databaseJsonKey);
     if (!settingPath.startsWith("databases/"_L1) || row == rows().end())
         return {};
     const QString value = settingPath.section(u'/', 2);
@@ -148,7 +148,7 @@ bool DatabaseModel::shouldShowColumn(Column column) const
     case UserColumn:
     case PasswordColumn:
         return std::ranges::any_of(rows(), &DatabaseRow::isSchema) ||
-               hasSeparateUsers(m_session.plan());
+               hasPerDatabaseUsers(m_session.plan());
     default:
         return true;
     }
@@ -174,7 +174,7 @@ DatabaseRow DatabaseModel::rowForSharedDatabase(const SharedDatabase &sharedData
     const Database &database = plan.databases.*sharedDatabase.member;
     const DatabaseConnection &connection = plan.connectionOf(database);
     const QString name = databaseNameOf(plan, database);
-    DatabaseRow row{.purposeKey = sharedDatabase.key,
+    DatabaseRow row{.databaseJsonKey = sharedDatabase.key,
                     .purposeTitle = Text::tr(sharedDatabase.title),
                     .connection = connectionTitle(connection),
                     .isSchema = connection.type->usesUserAsDatabase};
@@ -183,7 +183,7 @@ DatabaseRow DatabaseModel::rowForSharedDatabase(const SharedDatabase &sharedData
         row.connection = embeddedDatabaseText();
         (row.isSchema ? row.user : row.name) =
             row.canChooseStorageLocation ? embeddedDatabaseText() : QString();
-        row.state = noSetupNeededStatusText();
+        row.state = stateTextForNoSetupNeeded();
         return row;
     }
     row.name = row.isSchema ? QString() : name;
@@ -191,8 +191,9 @@ DatabaseRow DatabaseModel::rowForSharedDatabase(const SharedDatabase &sharedData
     row.password = m_session.secrets().contains(databasePasswordName(sharedDatabase.key))
                        ? QString(8, u'●')
                        : tr("same as above");
-    // Test results are stored by connection, and a database with its own JDBC URL is tested as a
-    // separate connection. Add those connections to a copy of the plan to look up the result.
+    // Look up whether the connection test found this database. A database with a custom JDBC URL is
+    // tested through an extra connection, so use a copy of the plan that has these extra
+    // connections.
     const ClusterPlan planWithUrlConnections = withConnectionsForUrls(plan);
     const Database &testedDatabase = planWithUrlConnections.databases.*sharedDatabase.member;
     row.state = databaseExistenceState(ConnectionTests::of(m_session).tests({kDatabaseProbeName}),
@@ -206,7 +207,7 @@ DatabaseRow DatabaseModel::rowForLocalRegistries() const
     const ClusterPlan &plan = m_session.plan();
     const Database &localRegistry = plan.databases.local;
     const DatabaseConnection &connection = plan.connectionOf(localRegistry);
-    DatabaseRow row{.purposeKey = kLocalRegistryJsonKey,
+    DatabaseRow row{.databaseJsonKey = kLocalRegistryJsonKey,
                     .purposeTitle = tr("Local registry (one per node)"),
                     .connection = localRegistry.isEmbedded ? embeddedDatabaseText()
                                                            : connectionTitle(connection),
@@ -222,7 +223,7 @@ DatabaseRow DatabaseModel::rowForLocalRegistries() const
         name = tr("one per node");
     row.state =
         localRegistry.isEmbedded || names.isEmpty()
-            ? noSetupNeededStatusText()
+            ? stateTextForNoSetupNeeded()
             : databaseExistenceState(ConnectionTests::of(m_session).tests({kDatabaseProbeName}),
                                      connection, names);
     return row;
@@ -233,7 +234,7 @@ QStringList DatabaseModel::locationChoices(const DatabaseRow &row) const
     QStringList locationTitles;
     for (const DatabaseConnection &connection : m_session.plan().connections)
         locationTitles.append(connectionTitle(connection));
-    const SharedDatabase *sharedDatabase = sharedDatabaseForKey(row.purposeKey);
+    const SharedDatabase *sharedDatabase = sharedDatabaseForKey(row.databaseJsonKey);
     // An embedded H2 file cannot be shared between nodes, so offer it only for each node's own
     // registry database and for the metrics database (facts: databases, purposes).
     if (sharedDatabase == nullptr || sharedDatabase->tables == TableCreationMethod::MetricsScript)
@@ -244,7 +245,7 @@ QStringList DatabaseModel::locationChoices(const DatabaseRow &row) const
 void DatabaseModel::moveToStorageLocation(const DatabaseRow &row, int locationIndex)
 {
     m_session.update(tr("move of a database"), [&row, locationIndex](ClusterPlan &plan) {
-        const SharedDatabase *sharedDatabase = sharedDatabaseForKey(row.purposeKey);
+        const SharedDatabase *sharedDatabase = sharedDatabaseForKey(row.databaseJsonKey);
         const bool isEmbedded = locationIndex >= plan.connections.size();
         const QString connection = isEmbedded ? QString() : plan.connections[locationIndex].name;
         if (sharedDatabase != nullptr && isEmbedded)
@@ -274,7 +275,7 @@ void DatabaseModel::rename(const SharedDatabase &sharedDatabase, const QString &
 void DatabaseModel::setPassword(const DatabaseRow &row, const QString &password)
 {
     Secrets secrets = m_session.secrets();
-    const QString name = databasePasswordName(row.purposeKey);
+    const QString name = databasePasswordName(row.databaseJsonKey);
     if (password.isEmpty())
         secrets.remove(name);
     else

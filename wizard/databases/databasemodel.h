@@ -12,7 +12,7 @@ struct SharedDatabase;
 /// the "local registries", which are the registry databases that each node has for itself.
 struct DatabaseRow {
     /// The database's JSON key in the plan file, such as "users" or "local".
-    QString purposeKey;
+    QString databaseJsonKey;
     QString purposeTitle; ///< The purpose for display, such as "Shared registry".
     QString connection;
     QString name = {};
@@ -20,8 +20,7 @@ struct DatabaseRow {
     /// The text of the password cell: dots if the database has its own password, or a text such as
     /// "same as above". It is never the real password.
     QString password = {};
-    /// Whether the server, such as Oracle, stores this data in the schema of a database user
-    /// instead of in a named database.
+    /// True if this "database" is really the schema of a database user, as on Oracle.
     bool isSchema = false;
     /// If true, the Name column lets the user choose where the database is stored: on one of the
     /// servers or in an embedded H2 file. If false, it holds the database name.

@@ -172,7 +172,7 @@ void DatabasesPage::addDatabaseTable()
     connect(m_separateUsersCheckBox, &QCheckBox::clicked, this, [this](bool useSeparateUsers) {
         session().update(
             useSeparateUsers ? tr("separate database users") : tr("one user for all databases"),
-            [useSeparateUsers](ClusterPlan &plan) { setSeparateUsers(plan, useSeparateUsers); });
+            [useSeparateUsers](ClusterPlan &plan) { setPerDatabaseUsers(plan, useSeparateUsers); });
     });
     m_createButton = newButton({}, u"createDatabasesButton"_s);
     connect(m_createButton, &QPushButton::clicked, this,
@@ -263,7 +263,7 @@ void DatabasesPage::loadConnectionTabs(const ClusterPlan &plan)
 void DatabasesPage::loadTable(const ClusterPlan &plan)
 {
     m_model->reload();
-    const bool areAllDatabasesSchemas =
+    const bool usesOnlySchemas =
         std::ranges::all_of(plan.connections, [](const DatabaseConnection &connection) {
             return connection.type->usesUserAsDatabase;
         });
@@ -274,10 +274,10 @@ void DatabasesPage::loadTable(const ClusterPlan &plan)
     m_table->updateGeometry();
     m_databaseTableHint->setText(
         plan.connections.size() > 1 ? tr("Choose a connection for each database")
-        : areAllDatabasesSchemas    ? tr("In Oracle, each database is a user (schema)")
+        : usesOnlySchemas           ? tr("In Oracle, each database is a user (schema)")
                                     : QString());
-    m_separateUsersCheckBox->setVisible(!areAllDatabasesSchemas);
-    m_separateUsersCheckBox->setChecked(hasSeparateUsers(plan));
+    m_separateUsersCheckBox->setVisible(!usesOnlySchemas);
+    m_separateUsersCheckBox->setChecked(hasPerDatabaseUsers(plan));
     const auto missingDatabaseCount =
         static_cast<int>(databasesToCreate(databaseServerTests()).size());
     m_createButton->setText(tr("&Create %n databases...", nullptr, missingDatabaseCount));

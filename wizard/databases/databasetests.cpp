@@ -13,7 +13,7 @@ namespace das {
 
 namespace {
 
-const QString kMissingDatabasesReportKey = u"missing"_s;
+const QString kMissingDatabasesJsonKey = u"missing"_s;
 const QString kDatabasesCheckId = u"databases"_s;
 
 /// Returns the test report that lists the missing databases. Returns nullptr if there is none, for
@@ -21,8 +21,7 @@ const QString kDatabasesCheckId = u"databases"_s;
 const ProbeReport *findMissingDatabasesReport(const ConnectionTest &test)
 {
     const auto found = std::ranges::find_if(test.reports, [](const ProbeReport &report) {
-        return report.check == kDatabasesCheckId &&
-               report.facts.contains(kMissingDatabasesReportKey);
+        return report.check == kDatabasesCheckId && report.facts.contains(kMissingDatabasesJsonKey);
     });
     return found == test.reports.end() ? nullptr : &*found;
 }
@@ -85,7 +84,7 @@ StateText databaseExistenceState(const QList<ConnectionTest> &tests,
         if (report == nullptr)
             continue; // Try the test of the connection's next host, if it has several hosts.
         const QStringList missingDatabaseNames =
-            stringListFromReport(*report, kMissingDatabasesReportKey);
+            stringListFromReport(*report, kMissingDatabasesJsonKey);
         const QStringList uncreatableDatabases = stringListFromReport(*report, u"notCreatable"_s);
         const auto missingDatabaseCount = static_cast<int>(
             std::ranges::count_if(databaseNames, [&missingDatabaseNames](const QString &name) {
@@ -116,7 +115,7 @@ QStringList databasesToCreate(const QList<ConnectionTest> &tests)
         if (report == nullptr)
             continue;
         const QStringList uncreatableDatabases = stringListFromReport(*report, u"notCreatable"_s);
-        for (const QString &name : stringListFromReport(*report, kMissingDatabasesReportKey)) {
+        for (const QString &name : stringListFromReport(*report, kMissingDatabasesJsonKey)) {
             if (!uncreatableDatabases.contains(name) && !databaseNames.contains(name))
                 databaseNames.append(name);
         }
