@@ -25,14 +25,14 @@ QString editedText(const BackupRow &home)
         return BackupsModel::tr("checked before restoring");
     const QString names = shortFileList(editedFiles(home));
     return names.isEmpty() ? BackupsModel::tr("No")
-                           : BackupsModel::tr("%1, %2").arg(names, home.firstEditTimeText);
+                           : BackupsModel::tr("%1, %2").arg(names, home.firstManualEditTimeText);
 }
 
 QString iconForManualEditState(const BackupRow &home)
 {
-    return home.files.isEmpty()               ? u"todo"_s
-           : home.firstEditTimeText.isEmpty() ? u"ok"_s
-                                              : u"warning"_s;
+    return home.files.isEmpty()                     ? u"todo"_s
+           : home.firstManualEditTimeText.isEmpty() ? u"ok"_s
+                                                    : u"warning"_s;
 }
 
 QString restoredPathsText(const QList<RestoredFile> &files)

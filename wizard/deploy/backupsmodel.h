@@ -13,7 +13,7 @@ struct BackupRow {
     QList<RestoredFile> files = {};
     /// The time of the earliest edit to `files` after the deployment, as text. Empty if no file was
     /// edited.
-    QString firstEditTimeText = {};
+    QString firstManualEditTimeText = {};
     bool isChosen = true; ///< True if the user has selected the node to be restored.
 
     bool operator==(const BackupRow &) const = default;

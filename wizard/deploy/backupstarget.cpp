@@ -113,7 +113,7 @@ void BackupsTarget::refresh()
                            ? QString()
                            : tr("Last deployment: %1").arg(m_foundBackups.timeText));
     m_showChangesButton->setEnabled(!m_foundBackups.sets.isEmpty());
-    m_restoreButton->setText(actionText());
+    m_restoreButton->setText(nextButtonText());
     m_restoreButton->setEnabled(reasonNotReady().isEmpty());
 }
 
@@ -140,32 +140,34 @@ DeployMessage BackupsTarget::readyMessage() const
         return {{},
                 headline,
                 tr("Over SSH, the servers are stopped first. To undo this, deploy again.")};
-    QList<BackupRow> edited = selectedNodes();
-    edited.removeIf([](const BackupRow &home) { return home.firstEditTimeText.isEmpty(); });
-    if (edited.isEmpty())
+    QList<BackupRow> nodesWithEditedFiles = selectedNodes();
+    nodesWithEditedFiles.removeIf(
+        [](const BackupRow &home) { return home.firstManualEditTimeText.isEmpty(); });
+    if (nodesWithEditedFiles.isEmpty())
         return {{},
                 headline,
                 tr("The selected nodes get their previous files. Repeat this to undo earlier "
                    "deployments.")};
-    const BackupRow &first = edited.first();
+    const BackupRow &first = nodesWithEditedFiles.first();
     return {u"warning"_s, headline,
             tr("%1 has edited files: %2. They are restored too; the edited versions are kept in "
                "das-setup-backup.")
                 .arg(first.node, shortFileList(editedFiles(first))),
-            edited.size() == 1 ? tr("&Skip %1").arg(first.node) : tr("&Skip edited nodes")};
+            nodesWithEditedFiles.size() == 1 ? tr("&Skip %1").arg(first.node)
+                                             : tr("&Skip edited nodes")};
 }
 
-void BackupsTarget::remedy()
+void BackupsTarget::handleFixButtonClick()
 {
     if (m_foundBackups.problem)
         return reloadBackups();
     QList<BackupRow> homes = m_model->rows();
     for (BackupRow &home : homes)
-        home.isChosen = home.isChosen && home.firstEditTimeText.isEmpty();
+        home.isChosen = home.isChosen && home.firstManualEditTimeText.isEmpty();
     m_model->setRows(homes);
 }
 
-QString BackupsTarget::actionText() const
+QString BackupsTarget::nextButtonText() const
 {
     return count() == 0 ? tr("&Restore nodes...") : tr("&Restore %n nodes...", nullptr, count());
 }
@@ -181,20 +183,20 @@ void BackupsTarget::confirm(const std::function<void(bool)> &answer)
 void BackupsTarget::start()
 {
     QStringList homes;
-    // By default, the restore refuses to overwrite files that were edited after the deployment. The
-    // loop allows it if the Backups table has already warned the user about such edits.
-    EditedFilePolicy edited = EditedFilePolicy::Refuse;
+    // Overwrite files that were edited after the deployment only if the Backups table has warned
+    // the user about edits on one of the selected nodes.
+    EditedFilePolicy editedFilePolicy = EditedFilePolicy::Refuse;
     for (const BackupRow &home : selectedNodes()) {
         homes.append(home.home);
-        if (!home.firstEditTimeText.isEmpty())
-            edited = EditedFilePolicy::Replace;
+        if (!home.firstManualEditTimeText.isEmpty())
+            editedFilePolicy = EditedFilePolicy::Replace;
     }
     QList<BackupSet> sets = m_foundBackups.sets;
     sets.removeIf([&homes](const BackupSet &set) { return !homes.contains(set.home); });
     markFoldersInProgress(homes);
     m_fields->setEnabled(false);
-    startWriting([sets, edited](const ProgressCallback & /*progress*/) {
-        return undoDeployment(sets, edited, undoLocally);
+    startWriting([sets, editedFilePolicy](const ProgressCallback & /*progress*/) {
+        return undoDeployment(sets, editedFilePolicy, undoLocally);
     });
 }
 

@@ -26,10 +26,10 @@ public:
     void refresh() override;
     QString reasonNotReady() const override;
     DeployMessage readyMessage() const override;
-    void remedy() override;
+    void handleFixButtonClick() override;
     QStringList missingPasswords() const override { return {}; }
     bool requiresValidPlan() const override { return false; }
-    QString actionText() const override;
+    QString nextButtonText() const override;
     void confirm(const std::function<void(bool)> &answer) override;
     void start() override;
     QString showProgress(int completedCount) override;

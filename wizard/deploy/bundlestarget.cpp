@@ -115,14 +115,14 @@ DeployMessage BundlesTarget::readyMessage() const
             tr("Bundles contain passwords. Share them only over a secure channel.")};
 }
 
-void BundlesTarget::remedy()
+void BundlesTarget::handleFixButtonClick()
 {
     emit page().stepRequested(isProductPackMissing() ? u"start"_s : changes().stepToFix());
 }
 
-/// Handles the panel's second button: shows the runbook, which lists the commands to run by hand
-/// for the created bundles.
-void BundlesTarget::alternative()
+/// Shows RUNBOOK.md, which lists the commands that the user must run by hand after the bundles have
+/// been created.
+void BundlesTarget::handleSecondButtonClick()
 {
     const Result<QByteArray> text = readFile(folder() + u"/cluster/RUNBOOK.md"_s);
     if (!text)
@@ -130,12 +130,12 @@ void BundlesTarget::alternative()
     openTextViewer(page().window(), tr("Runbook"))->setMarkdown(QString::fromUtf8(*text));
 }
 
-QString BundlesTarget::actionText() const
+QString BundlesTarget::nextButtonText() const
 {
     return tr("&Create %n bundles", nullptr, count());
 }
 
-QString BundlesTarget::countText(int n) const
+QString BundlesTarget::formatItemCount(int n) const
 {
     return tr("%n bundles", nullptr, n);
 }

@@ -22,14 +22,14 @@ public:
     void refresh() override;
     QString reasonNotReady() const override;
     DeployMessage readyMessage() const override;
-    void remedy() override;
-    void alternative() override;
-    QString actionText() const override;
+    void handleFixButtonClick() override;
+    void handleSecondButtonClick() override;
+    QString nextButtonText() const override;
     void confirm(const std::function<void(bool)> &answer) override;
     void start() override;
     QString showProgress(int completedCount) override;
     int count() const override { return int(plan().nodes.size()); }
-    QString countText(int n) const override;
+    QString formatItemCount(int n) const override;
     QString folder() const override;
 
 private:

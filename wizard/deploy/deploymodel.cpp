@@ -49,12 +49,12 @@ QString deployStateText(const DeployRow &row)
 
 } // namespace
 
-DeployModel::DeployModel(const QString &nameTitle, const QList<RowColumn<DeployRow>> &moreColumns,
+DeployModel::DeployModel(const QString &nameTitle, const QList<RowColumn<DeployRow>> &extraColumns,
                          QObject *parent)
     : RowsModel(QList<RowColumn<DeployRow>>{{nameTitle, &DeployRow::name},
                                             {tr("State"), deployStateText, deployStateIcon,
                                              deployStateText}} +
-                    moreColumns,
+                    extraColumns,
                 parent)
 {
 }

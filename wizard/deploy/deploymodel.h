@@ -25,8 +25,8 @@ public:
     enum Column : int { NameColumn, StateColumn };
 
     /// Creates a model with a name column titled `nameTitle`, a state column, and then
-    /// `moreColumns`.
-    DeployModel(const QString &nameTitle, const QList<RowColumn<DeployRow>> &moreColumns,
+    /// `extraColumns`.
+    DeployModel(const QString &nameTitle, const QList<RowColumn<DeployRow>> &extraColumns,
                 QObject *parent = nullptr);
 
     /// Marks `row` as in progress, earlier rows as done and later rows as waiting. Skipped rows

@@ -34,7 +34,7 @@ DeployPage::DeployPage(PlanSession &session)
     : PlanPage(session, u"write"_s,
                tr("Deploy to the nodes, or create files for someone else to deploy.")),
       m_fields(new QStackedWidget(this)),
-      m_tables(new QStackedWidget(this)),
+      m_tableStack(new QStackedWidget(this)),
       m_passwords(new DeployPasswords(session)),
       m_panel(new DeployPanel),
       m_openFolder([](const QUrl &url) { QDesktopServices::openUrl(url); }),
@@ -56,12 +56,13 @@ DeployPage::DeployPage(PlanSession &session)
     body()->addSpacing(Grid(this).lines(1.0 / 3));
     body()->addWidget(m_panel);
     body()->addSpacing(Grid(this).lines(1.0 / 3));
-    body()->addWidget(m_tables, 1);
+    body()->addWidget(m_tableStack, 1);
     connect(m_panel, &DeployPanel::stopRequested, this, [this] { m_target->stop(); });
     connect(m_panel, &DeployPanel::openFolderRequested, this,
             [this] { m_openFolder(QUrl::fromLocalFile(m_target->folder())); });
     connect(m_panel, &DeployPanel::fixButtonClicked, this, &DeployPage::onFixButtonClicked);
-    connect(m_panel, &DeployPanel::secondButtonClicked, this, [this] { m_target->alternative(); });
+    connect(m_panel, &DeployPanel::secondButtonClicked, this,
+            [this] { m_target->handleSecondButtonClick(); });
     const auto refreshAfterEdit = [this] {
         discardResult();
         if (isVisible())
@@ -86,10 +87,10 @@ DeployPage::DeployPage(PlanSession &session)
 StepStatus DeployPage::status() const
 {
     if (m_phase == DeployPhase::Writing)
-        return {
-            .summary =
-                tr("%1 of %2").arg(m_deployedItemCount).arg(m_target->countText(m_target->count())),
-            .state = StepState::Running};
+        return {.summary = tr("%1 of %2")
+                               .arg(m_deployedItemCount)
+                               .arg(m_target->formatItemCount(m_target->count())),
+                .state = StepState::Running};
     if (m_lastSuccess)
         return {.summary = m_lastSuccess->summary};
     if (isDeployed())
@@ -191,22 +192,22 @@ void DeployPage::load(const ClusterPlan & /*plan*/)
     refresh();
 }
 
-/// Returns the deployment method to preselect. Writing into local folders is preselected for the
-/// trial cluster (sandbox), for a plan that assigns local folders to its nodes, and for a plan that
-/// was imported from folders. Other plans get the method that the user chose last.
+/// Returns the deployment method to preselect. A plan that is tied to folders on this computer,
+/// such as the trial cluster, gets the method that writes into local folders. Other plans get the
+/// method that the user chose last, if there is one.
 DeployTarget *DeployPage::defaultTarget() const
 {
-    const auto hasFolder = [](const NodePlan &node) {
+    const auto hasLocalFolder = [](const NodePlan &node) {
         return node.snapshot.isEmpty() && QFileInfo(node.folderOnThisComputer()).isDir();
     };
-    const bool hasFolders = std::ranges::any_of(plan().nodes, hasFolder);
-    const bool isSandbox = SandboxRun::of(session()).state() == SandboxRun::State::Open;
-    if (isSandbox || (hasFolders && plan().source.isEmpty()) ||
+    const bool hasAnyLocalFolder = std::ranges::any_of(plan().nodes, hasLocalFolder);
+    const bool isTrialCluster = SandboxRun::of(session()).state() == SandboxRun::State::Open;
+    if (isTrialCluster || (hasAnyLocalFolder && plan().source.isEmpty()) ||
         !std::ranges::all_of(plan().nodes, &QString::isEmpty, &NodePlan::localFolder))
         return m_foldersTarget;
     if (DeployTarget *lastUsedMethod = m_methodChooser->lastUsedMethod(); lastUsedMethod != nullptr)
         return lastUsedMethod;
-    if (hasFolders)
+    if (hasAnyLocalFolder)
         return m_foldersTarget;
     return findAnsible() ? m_sshTarget : m_bundlesTarget;
 }
@@ -222,7 +223,7 @@ void DeployPage::addTargets()
     for (DeployTarget *target : std::initializer_list<DeployTarget *>{
              m_sshTarget, m_foldersTarget, m_bundlesTarget, m_backupsTarget})
         addTarget(target);
-    m_tables->addWidget(m_sshTarget->drawing());
+    m_tableStack->addWidget(m_sshTarget->drawing());
     connect(m_methodChooser, &DeployTargets::chosen, this, &DeployPage::switchToChosenMethod);
     connect(m_backupsTarget, &BackupsTarget::sshDeploymentUndoRequested, this,
             [this](const ClusterPlan &deployed) {
@@ -231,8 +232,8 @@ void DeployPage::addTargets()
                 m_sshTarget->restoreNodes(deployed);
             });
     connect(m_tabs, &QTabBar::currentChanged, this, &DeployPage::showTab);
-    // Show the bundle method for now. load() selects the right deployment method once a plan
-    // exists.
+    // Show the fields for node bundles as a placeholder. load() selects the right deployment method
+    // once a plan exists.
     showTarget(m_bundlesTarget);
 }
 
@@ -240,7 +241,7 @@ void DeployPage::addTarget(DeployTarget *target)
 {
     QWidget *fields = target->fields();
     m_fields->addWidget(fields != nullptr ? fields : new QWidget);
-    m_tables->addWidget(target->table());
+    m_tableStack->addWidget(target->table());
     connect(target, &DeployTarget::changed, this, [this, target] {
         if (target == m_target)
             refresh();
@@ -253,7 +254,8 @@ void DeployPage::addTarget(DeployTarget *target)
         refresh();
     });
     connect(target, &DeployTarget::startRequested, this, &DeployPage::start);
-    connect(target, &DeployTarget::backupsRequested, this, [this] { m_tabs->setCurrentIndex(1); });
+    connect(target, &DeployTarget::backupsTabRequested, this,
+            [this] { m_tabs->setCurrentIndex(1); });
     connect(target, &DeployTarget::progressChanged, this, &DeployPage::showProgress);
     connect(target, &DeployTarget::finished, this, &DeployPage::finish);
 }
@@ -261,7 +263,7 @@ void DeployPage::addTarget(DeployTarget *target)
 void DeployPage::showTarget(DeployTarget *target)
 {
     m_target = target;
-    const int index = m_tables->indexOf(target->table());
+    const int index = m_tableStack->indexOf(target->table());
     const bool isBackupsTab = target == m_backupsTarget;
     if (!isBackupsTab) {
         m_selectedMethod = target;
@@ -282,7 +284,7 @@ void DeployPage::showTarget(DeployTarget *target)
 void DeployPage::setProgressDiagramVisible(bool isShown)
 {
     QWidget *drawing = m_sshTarget->drawing();
-    m_tables->setCurrentWidget(isShown ? drawing : m_target->table());
+    m_tableStack->setCurrentWidget(isShown ? drawing : m_target->table());
     m_fields->setVisible(!isShown && m_target->fields() != nullptr);
     m_passwords->setVisible(!isShown);
     m_methodChooser->setExplanationsVisible(!isShown);
@@ -336,9 +338,10 @@ void DeployPage::refresh()
         showPreDeploymentMessage();
     }
     const bool isDone = isDeployed();
-    const QString actionText = m_target == m_backupsTarget ? tr("&Next") : m_target->actionText();
-    setButtonText(QWizard::NextButton, isDone || isWriting ? tr("&Next") : actionText);
-    setButtonText(QWizard::FinishButton, isDone ? tr("&Close") : actionText);
+    const QString nextButtonText =
+        m_target == m_backupsTarget ? tr("&Next") : m_target->nextButtonText();
+    setButtonText(QWizard::NextButton, isDone || isWriting ? tr("&Next") : nextButtonText);
+    setButtonText(QWizard::FinishButton, isDone ? tr("&Close") : nextButtonText);
     emit statusChanged();
 }
 
@@ -391,7 +394,7 @@ void DeployPage::start()
     m_progressDelayTimer.start();
     setProgressDiagramVisible(m_target == m_sshTarget);
     // Move the focus away from the Next button, which is about to be disabled.
-    m_tables->currentWidget()->setFocus();
+    m_tableStack->currentWidget()->setFocus();
     refresh();
     m_target->start();
 }
@@ -420,15 +423,15 @@ void DeployPage::finish(DeployPhase finalPhase, const DeployMessage &message)
     m_lastSuccess.reset();
     if (finalPhase == DeployPhase::Written)
         m_lastSuccess = {tr("%1, today %2")
-                             .arg(m_target->countText(m_target->count()),
+                             .arg(m_target->formatItemCount(m_target->count()),
                                   QTime::currentTime().toString(u"HH:mm"_s)),
                          message};
     if (finalPhase == DeployPhase::Written && m_target != m_bundlesTarget)
         // Clear the issues that the cluster import found in the nodes' files, because the
         // deployment has just replaced those files.
         session().setImportIssues({});
-    // Recompute the pending changes, because the nodes' files may have changed. An unfinished
-    // deployment over SSH is the exception: it needs the reviewed changes to resume.
+    // Recompute the list of file changes to deploy, because the nodes' files may have changed.
+    // After a stopped or failed SSH deployment, keep the old list, which is needed to resume it.
     if (finalPhase == DeployPhase::Written || m_target != m_sshTarget) {
         PlannedChanges::of(session()).invalidate();
         PlannedChanges::of(session()).request();
@@ -437,7 +440,7 @@ void DeployPage::finish(DeployPhase finalPhase, const DeployMessage &message)
     if (finalPhase != DeployPhase::Written)
         return m_panel->showMessage(message);
     showDeploymentResult();
-    if (m_tables->currentWidget()->hasFocus())
+    if (m_tableStack->currentWidget()->hasFocus())
         wizard()->button(QWizard::NextButton)->setFocus();
 }
 
@@ -451,7 +454,7 @@ void DeployPage::onFixButtonClicked()
     if (m_phase == DeployPhase::Ready && hasErrors())
         emit goToFieldRequested(session().issues().first().where);
     else
-        m_target->remedy();
+        m_target->handleFixButtonClick();
 }
 
 bool DeployPage::isDeployed() const

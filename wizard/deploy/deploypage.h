@@ -80,7 +80,7 @@ private:
     /// The deployment method that is selected on the Deploy tab.
     DeployTarget *m_selectedMethod = nullptr;
     QStackedWidget *m_fields;
-    QStackedWidget *m_tables;
+    QStackedWidget *m_tableStack;
     DeployPasswords *m_passwords;
     DeployPanel *m_panel;
     QTimer m_progressDelayTimer;

@@ -41,13 +41,13 @@ DeployPanel::DeployPanel(QWidget *parent)
     showMessage({});
 }
 
-void DeployPanel::showMessage(const DeployMessage &message, bool hasFolder)
+void DeployPanel::showMessage(const DeployMessage &message, bool showsOpenFolderButton)
 {
-    m_openFolderButton->setVisible(hasFolder);
-    m_fixButton->setText(message.remedy);
-    m_fixButton->setVisible(!message.remedy.isEmpty());
-    m_secondButton->setText(message.alternative);
-    m_secondButton->setVisible(!message.alternative.isEmpty());
+    m_openFolderButton->setVisible(showsOpenFolderButton);
+    m_fixButton->setText(message.fixButtonText);
+    m_fixButton->setVisible(!message.fixButtonText.isEmpty());
+    m_secondButton->setText(message.secondButtonText);
+    m_secondButton->setVisible(!message.secondButtonText.isEmpty());
     m_icon->setIcon(message.icon);
     m_icon->setVisible(!message.icon.isEmpty());
     m_headline->setText(message.headline);

@@ -22,8 +22,8 @@ class DeployPanel : public Panel {
 public:
     explicit DeployPanel(QWidget *parent = nullptr);
 
-    /// Shows `message`, with an "Open folder" button if `hasFolder` is true.
-    void showMessage(const DeployMessage &message, bool hasFolder = false);
+    /// Shows `message`, with an "Open folder" button if `showsOpenFolderButton` is true.
+    void showMessage(const DeployMessage &message, bool showsOpenFolderButton = false);
     void showProgress(int done, int total, const QString &headline, const QString &detail);
     void setStopToolTip(const QString &text);
 

@@ -35,7 +35,7 @@ DeployTarget::~DeployTarget()
 void DeployTarget::startWriting(const WriteFunction &work)
 {
     m_writeWatcher.setFuture(
-        QtConcurrent::run([total = count(), work, isStopped = resetAndCreateCancelCheck()](
+        QtConcurrent::run([total = count(), work, isStopped = createFreshCancelCheck()](
                               QPromise<Result<QStringList>> &promise) {
             promise.setProgressRange(0, total);
             promise.addResult(work([&](int completedCount) {
@@ -45,7 +45,7 @@ void DeployTarget::startWriting(const WriteFunction &work)
         }));
 }
 
-CancelCheck DeployTarget::resetAndCreateCancelCheck()
+CancelCheck DeployTarget::createFreshCancelCheck()
 {
     m_isStopRequested = std::make_shared<std::atomic_bool>(false);
     return [isRequested = m_isStopRequested] { return isRequested->load(); };
@@ -63,7 +63,7 @@ QStringList DeployTarget::missingPasswords() const
                : changes().preview().bundlePasswords.missing;
 }
 
-QString DeployTarget::countText(int itemCount) const
+QString DeployTarget::formatItemCount(int itemCount) const
 {
     return tr("%n nodes", nullptr, itemCount);
 }

@@ -25,11 +25,11 @@ struct DeployMessage {
     QString headline;
     QString detail = {};
     /// The text of an optional button that resolves the problem in the message. Clicking it calls
-    /// DeployTarget::remedy().
-    QString remedy = {};
+    /// DeployTarget::handleFixButtonClick().
+    QString fixButtonText = {};
     /// The text of an optional second button, for example to skip nodes or to show a log. Clicking
-    /// it calls DeployTarget::alternative().
-    QString alternative = {};
+    /// it calls DeployTarget::handleSecondButtonClick().
+    QString secondButtonText = {};
 };
 
 /// Describes the card with which the user chooses a deployment method.
@@ -39,7 +39,8 @@ struct DeployCardInfo {
     QString explanation = {};
 };
 
-/// The phase of a deployment. The final phases are Written, Stopped and Failed.
+/// The phase of a deployment: not started (Ready), in progress (Writing), succeeded (Written),
+/// stopped or failed.
 enum class DeployPhase : quint8 { Ready, Writing, Written, Stopped, Failed };
 
 /// The base class of a deployment method, such as SSH or node bundles. Each method has its own
@@ -71,20 +72,21 @@ public:
     /// Returns the message that the panel shows before the deployment.
     virtual DeployMessage readyMessage() const = 0;
     /// Handles a click on the message panel's button that resolves a problem, for example by
-    /// trusting new host keys. The button's text is DeployMessage::remedy.
-    virtual void remedy() {}
+    /// trusting new host keys. The button's text is DeployMessage::fixButtonText.
+    virtual void handleFixButtonClick() {}
     /// Handles a click on the message panel's second button, which may skip unreachable nodes or
-    /// show a log. The button's text is DeployMessage::alternative.
-    virtual void alternative() {}
+    /// show a log. The button's text is DeployMessage::secondButtonText.
+    virtual void handleSecondButtonClick() {}
     /// Returns the names of the passwords that the user must enter first.
     virtual QStringList missingPasswords() const;
     /// Returns whether the plan must be free of errors before start() may be called.
     virtual bool requiresValidPlan() const { return true; }
 
-    /// Returns true if the nodes already match the plan, so that Next only leaves the page.
+    /// Returns true if the nodes already match the plan. The Next button then goes to the next page
+    /// without deploying.
     virtual bool isDone() const { return false; }
     /// Returns the text of the Next button, such as "Create 7 bundles".
-    virtual QString actionText() const = 0;
+    virtual QString nextButtonText() const = 0;
     /// Asks for any confirmation that the deployment needs, and passes the decision to `answer`.
     virtual void confirm(const std::function<void(bool)> &answer) { answer(true); }
     virtual void start() = 0;
@@ -100,7 +102,7 @@ public:
     /// Returns the number of nodes or bundles to deploy, which is the maximum of the progress bar.
     virtual int count() const = 0;
     /// Formats `itemCount` with the unit that this deployment method counts, such as "7 bundles".
-    virtual QString countText(int itemCount) const;
+    virtual QString formatItemCount(int itemCount) const;
     /// Returns the folder that contains everything that was written, if there is one.
     virtual QString folder() const { return {}; }
 
@@ -120,7 +122,7 @@ signals:
     /// Asks the page to call start() although the user has not clicked Next.
     void startRequested();
     /// Asks the page to show the Backups tab.
-    void backupsRequested();
+    void backupsTabRequested();
     void progressChanged(int completedCount);
     void finished(das::DeployPhase end, const das::DeployMessage &message);
 
@@ -135,7 +137,7 @@ protected:
     bool isWriteRunning() const { return m_writeWatcher.isRunning(); }
     /// Resets the stop request, and returns a thread-safe function that returns true once stop()
     /// has been called.
-    CancelCheck resetAndCreateCancelCheck();
+    CancelCheck createFreshCancelCheck();
     bool isStopRequested() const { return *m_isStopRequested; }
 
     PlanSession &session() const { return m_session; }

@@ -25,14 +25,15 @@ QString deploymentTimeText(const QDateTime &dateTime)
 BackupRow toBackupRow(const NodePlan &node, const QList<RestoredFile> &files)
 {
     BackupRow home{.node = node.id, .home = node.folderOnThisComputer(), .files = files};
-    QDateTime firstEditTimeText;
+    QDateTime firstManualEditTimeText;
     for (const RestoredFile &file : editedFiles(home)) {
         const QFileInfo info(node.folderOnThisComputer() + u'/' + file.file.path);
         const QDateTime time = info.exists() ? info.lastModified() : QDateTime::currentDateTime();
-        firstEditTimeText = firstEditTimeText.isValid() ? std::min(firstEditTimeText, time) : time;
+        firstManualEditTimeText =
+            firstManualEditTimeText.isValid() ? std::min(firstManualEditTimeText, time) : time;
     }
-    home.firstEditTimeText =
-        firstEditTimeText.isValid() ? deploymentTimeText(firstEditTimeText) : QString();
+    home.firstManualEditTimeText =
+        firstManualEditTimeText.isValid() ? deploymentTimeText(firstManualEditTimeText) : QString();
     return home;
 }
 
@@ -52,8 +53,8 @@ FoundBackups toFoundBackups(const LocalDeployment &deployment, const ClusterPlan
 {
     FoundBackups found;
     found.timeText = deploymentTimeText(deployment.time);
-    // The backups that have not been matched to a node yet. Nodes on different hosts can have the
-    // same folder path, so each backup is removed once matched, to avoid listing it twice.
+    // Match each backup to one node by its folder path. Several nodes can have the same path, so a
+    // matched backup is removed from this list to avoid showing it twice.
     QList<BackupSet> unmatchedBackups = deployment.sets;
     for (const NodePlan &node : plan.nodes) {
         const auto backupSet =
@@ -89,17 +90,19 @@ FoundBackups findBackups(const ClusterPlan &plan)
                          interruptedFolders->first()};
         return found;
     }
-    const Result<LocalDeployment> local = lastDeployment(homes);
-    if (!local) {
-        found.problem = local.error();
+    const Result<LocalDeployment> localDeployment = lastDeployment(homes);
+    if (!localDeployment) {
+        found.problem = localDeployment.error();
         return found;
     }
-    // Offer the latest SSH deployment for undoing, unless the backups in local folders are newer.
-    // An SSH deployment to this computer creates both, but its history record is written last.
+    // Find out whether the newest deployment went over SSH (it has a history record) or into local
+    // folders (it has backups there). An SSH deployment to this computer leaves both. It is still
+    // recognized as SSH, because its record is written after its backups.
     const QList<DeploymentRecord> records = deploymentRecords(plan);
-    if (!records.isEmpty() && (local->sets.isEmpty() || records.first().time >= local->time))
+    if (!records.isEmpty() &&
+        (localDeployment->sets.isEmpty() || records.first().time >= localDeployment->time))
         return toFoundBackups(records.first());
-    return toFoundBackups(*local, plan);
+    return toFoundBackups(*localDeployment, plan);
 }
 
 } // namespace das

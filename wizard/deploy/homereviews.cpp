@@ -16,10 +16,10 @@ namespace {
 
 Result<> inspectFolder(FolderReview &review, const ProductProfile &profile)
 {
-    const Result<QStringList> interrupted = interruptedHomes({review.changes.home});
-    if (!interrupted)
-        return tl::unexpected(interrupted.error());
-    review.isInterrupted = !interrupted->isEmpty();
+    const Result<QStringList> interruptedFolders = interruptedHomes({review.changes.home});
+    if (!interruptedFolders)
+        return tl::unexpected(interruptedFolders.error());
+    review.isInterrupted = !interruptedFolders->isEmpty();
     return openPackOfProduct(profile, review.changes.home).map([&](const auto &folder) {
         review.serverPid = serverProcessId(*folder, profile);
     });
@@ -36,7 +36,7 @@ Result<> checkCanUnpack(const NodePlan &node, const DeploymentInput &work)
     return {};
 }
 
-Result<> copyPreviewChanges(FolderReview &review, const ClusterPreview &preview)
+Result<> addPlannedChangesFromPreview(FolderReview &review, const ClusterPreview &preview)
 {
     const auto found =
         std::ranges::find(preview.nodes, review.changes.nodeId, &NodePreview::nodeId);
@@ -50,8 +50,8 @@ Result<> copyPreviewChanges(FolderReview &review, const ClusterPreview &preview)
     return node.refusalReason.isEmpty() ? Result<>() : fail(node.refusalReason);
 }
 
-/// Adapts `review` for a node whose installation is to be moved from one folder to another
-/// (`move`), so that the changes are written to the destination folder.
+/// Redirects the planned changes in `review` to the node's new installation folder, `move.to`.
+/// Records a problem in `review` if the node cannot move there yet.
 void applyFolderMove(FolderReview &review, const FolderMove &move, const DeploymentInput &work)
 {
     review.previousHome = move.from;
@@ -78,7 +78,7 @@ FolderReview reviewNodeFolder(const NodeSource &source, const Result<ClusterPrev
         (review.exists ? inspectFolder(review, *work.profile) : checkCanUnpack(source.node, work))
             .and_then([&] {
                 return preview.and_then([&](const ClusterPreview &clusterPreview) {
-                    return copyPreviewChanges(review, clusterPreview);
+                    return addPlannedChangesFromPreview(review, clusterPreview);
                 });
             });
     if (const std::optional<FolderMove> move = localFolderMove(source, work.plan))

@@ -25,14 +25,15 @@ struct FolderReview {
     bool isWritable() const { return isChosen() && !isInterrupted && !problem; }
 };
 
-/// Inspects the folders of all nodes in a worker thread, and takes their changes from `preview`. If
-/// the preview is an error, no folder is writable. The future can be cancelled.
+/// Inspects the installation folder of each node in a worker thread, and pairs it with its planned
+/// file changes from `preview`. If `preview` is an error, all folders are reported as not writable.
+/// The future can be cancelled.
 QFuture<QList<FolderReview>> reviewNodeFoldersAsync(const DeploymentInput &work,
                                                     const Result<ClusterPreview> &preview);
 
-/// Assigns each node a subfolder of `parent` as its local installation folder. An existing
-/// installation is preferred if it is named after the node's ID or its installation path.
-/// Otherwise, the node gets the subfolder with its ID as the name.
+/// Assigns each node a subfolder of `parent` as its installation folder on this computer. Prefers
+/// an existing installation that is named after the node's ID or its installation path. Otherwise,
+/// uses `parent`/NODE_ID.
 void assignLocalFolders(ClusterPlan &plan, const QString &parent);
 
 /// The installation folder of a node on this computer.

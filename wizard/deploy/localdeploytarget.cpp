@@ -25,7 +25,7 @@ bool isUpToDate(const FolderReview &review)
     return review.isWritable() && review.changes.files.isEmpty() && review.previousHome.isEmpty();
 }
 
-bool isChosenButNotWritable(const FolderReview &review)
+bool isDeploymentBlockedInFolder(const FolderReview &review)
 {
     return review.isChosen() && !review.isWritable();
 }
@@ -70,8 +70,9 @@ QList<RowColumn<DeployRow>> folderColumns()
 
 /// Deploys to the installation folders, and returns the paths of the written files. `notes`
 /// receives any messages for the user.
-Result<QStringList> writeFolders(const QList<FolderReview> &folders, const DeploymentInput &work,
-                                 const ProgressCallback &progress, QStringList &notes)
+Result<QStringList> deployToLocalFolders(const QList<FolderReview> &folders,
+                                         const DeploymentInput &work,
+                                         const ProgressCallback &progress, QStringList &notes)
 {
     QList<LocalFolder> localFolders;
     for (const FolderReview &folder : folders)
@@ -93,7 +94,7 @@ LocalDeployTarget::LocalDeployTarget(PlanPage &page, PlanSession &session)
     : DeployTarget(page, session,
                    {u"homes"_s, tr("In&to DAS_HOME folders"),
                     tr("Changes installation folders on this computer.")}),
-      m_restore(new LocalUndo(this)),
+      m_localUndo(new LocalUndo(this)),
       m_model(new DeployModel(tr("Node"), folderColumns(), this)),
       m_fields(new QWidget),
       m_table(newReadOnlyTable(m_model, u"homesTable"_s, tr("Nodes"), {14, 22, 7, 0, 13}, 3))
@@ -101,7 +102,7 @@ LocalDeployTarget::LocalDeployTarget(PlanPage &page, PlanSession &session)
     addFields();
     connect(m_table, &PlanTable::activated, this,
             [this](const QModelIndex &index) { chooseFolder(index.row()); });
-    connect(m_restore, &LocalUndo::finished, this, [this] {
+    connect(m_localUndo, &LocalUndo::finished, this, [this] {
         changes().invalidate();
         emit resultOutdated();
     });
@@ -140,12 +141,12 @@ QString LocalDeployTarget::reasonNotReady() const
         return tr("Check the folders again");
     if (m_reviewState != ReviewState::Done)
         return tr("Reading the installation folders");
-    if (m_restore->isRunning())
+    if (m_localUndo->isRunning())
         return tr("Restoring the files");
     if (!interruptedFolders().isEmpty())
         return tr("Restore the interrupted deployment first");
     if (const auto blockedFolder =
-            static_cast<int>(std::ranges::count_if(m_folderReviews, isChosenButNotWritable));
+            static_cast<int>(std::ranges::count_if(m_folderReviews, isDeploymentBlockedInFolder));
         blockedFolder > 0)
         return tr("%n nodes cannot be changed", nullptr, blockedFolder);
     return m_foldersToWrite.isEmpty() ? tr("Choose the folders") : QString();
@@ -160,7 +161,7 @@ DeployMessage LocalDeployTarget::readyMessage() const
                 tr("%n nodes may have both old and new files. Restore the previous files first.",
                    nullptr, static_cast<int>(homes.size())),
                 tr("&Restore")};
-    const auto blockedFolder = std::ranges::find_if(m_folderReviews, isChosenButNotWritable);
+    const auto blockedFolder = std::ranges::find_if(m_folderReviews, isDeploymentBlockedInFolder);
     if (blockedFolder != m_folderReviews.cend())
         return {u"error"_s, tr("%1 cannot be changed").arg(blockedFolder->changes.nodeId),
                 blockedFolder->problem->text(), tr("Chec&k again")};
@@ -196,7 +197,7 @@ DeployMessage LocalDeployTarget::plannedChangesMessage() const
             tr("&Review changes")};
 }
 
-void LocalDeployTarget::alternative()
+void LocalDeployTarget::handleSecondButtonClick()
 {
     emit page().stepRequested(u"review"_s);
 }
@@ -206,18 +207,18 @@ QStringList LocalDeployTarget::missingPasswords() const
     return changes().preview().passwords.missing;
 }
 
-void LocalDeployTarget::remedy()
+void LocalDeployTarget::handleFixButtonClick()
 {
     if (m_isResultShown)
-        return emit backupsRequested();
+        return emit backupsTabRequested();
     if (const QStringList homes = interruptedFolders(); !homes.isEmpty()) {
         return page().dialogs().confirm(
             tr("Restore %n nodes?", nullptr, static_cast<int>(homes.size())),
             tr("The nodes get the files that they had before the interrupted deployment."),
             tr("&Restore"), tr("Cancel"), [this, homes](bool isConfirmed) {
-                if (!isConfirmed || m_restore->isRunning())
+                if (!isConfirmed || m_localUndo->isRunning())
                     return;
-                m_restore->start(homes, page().dialogs());
+                m_localUndo->start(homes, page().dialogs());
                 emit changed();
             });
     }
@@ -229,10 +230,10 @@ bool LocalDeployTarget::isDone() const
 {
     return m_reviewState == ReviewState::Done && std::ranges::any_of(m_folderReviews, isUpToDate) &&
            m_foldersToWrite.isEmpty() &&
-           std::ranges::none_of(m_folderReviews, isChosenButNotWritable);
+           std::ranges::none_of(m_folderReviews, isDeploymentBlockedInFolder);
 }
 
-QString LocalDeployTarget::actionText() const
+QString LocalDeployTarget::nextButtonText() const
 {
     return count() == 0 ? tr("&Deploy") : tr("&Deploy to %n nodes", nullptr, count());
 }
@@ -254,7 +255,7 @@ void LocalDeployTarget::start()
     m_fields->setEnabled(false);
     startWriting([folders = m_foldersToWrite, work = sessionDeploymentInput(session()),
                   notes = m_deploymentNotes](const ProgressCallback &progress) {
-        return writeFolders(folders, work, progress, *notes);
+        return deployToLocalFolders(folders, work, progress, *notes);
     });
 }
 

@@ -25,11 +25,11 @@ public:
     void refresh() override;
     QString reasonNotReady() const override;
     DeployMessage readyMessage() const override;
-    void remedy() override;
-    void alternative() override;
+    void handleFixButtonClick() override;
+    void handleSecondButtonClick() override;
     QStringList missingPasswords() const override;
     bool isDone() const override;
-    QString actionText() const override;
+    QString nextButtonText() const override;
     void confirm(const std::function<void(bool)> &answer) override;
     void start() override;
     QString showProgress(int completedCount) override;
@@ -48,7 +48,7 @@ private:
     void finishWriting(const Result<QStringList> &paths) override;
     QStringList interruptedFolders() const;
 
-    LocalUndo *m_restore;
+    LocalUndo *m_localUndo;
     DeployModel *m_model;
     QWidget *m_fields;
     PlanTable *m_table;

@@ -10,7 +10,7 @@ namespace das {
 namespace {
 
 constexpr int kMaxFileNamesInMessage = 8;
-const QString kFoldersInProgressKey = u"write/underWay"_s;
+const QString kFoldersBeingWrittenSettingsKey = u"write/underWay"_s;
 
 QString truncatedNameList(const QStringList &names)
 {
@@ -37,7 +37,8 @@ void LocalUndo::start(const QStringList &homes, Dialogs &dialogs)
 
 void LocalUndo::offerRestoreAfterInterruption(Dialogs &dialogs)
 {
-    const QStringList foldersInProgress = QSettings().value(kFoldersInProgressKey).toStringList();
+    const QStringList foldersInProgress =
+        QSettings().value(kFoldersBeingWrittenSettingsKey).toStringList();
     const QStringList homes = interruptedHomes(foldersInProgress).value_or(foldersInProgress);
     if (homes.isEmpty())
         return clearFoldersInProgress();
@@ -92,14 +93,14 @@ void LocalUndo::confirmReplacingEditedFiles(const QList<EditedFile> &files)
 void markFoldersInProgress(const QStringList &homes)
 {
     QSettings settings;
-    settings.setValue(kFoldersInProgressKey, homes);
+    settings.setValue(kFoldersBeingWrittenSettingsKey, homes);
     // Save the list of folders before any of them is changed, so that it survives a crash.
     settings.sync();
 }
 
 void clearFoldersInProgress()
 {
-    QSettings().remove(kFoldersInProgressKey);
+    QSettings().remove(kFoldersBeingWrittenSettingsKey);
 }
 
 } // namespace das

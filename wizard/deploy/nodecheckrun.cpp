@@ -20,7 +20,7 @@ bool hasFailedReadinessCheck(const NodeProgress &node)
 
 /// If all failed nodes report the same error, shows that error and its advice in `message`. For
 /// example, every host rejects a wrong SSH user name.
-DeployMessage withErrorSharedByFailedNodes(DeployMessage message, QList<NodeProgress> nodes)
+DeployMessage withCommonNodeError(DeployMessage message, QList<NodeProgress> nodes)
 {
     nodes.removeIf([](const NodeProgress &node) { return !node.hasFailed; });
     const NodeProgress first = nodes.value(0);
@@ -68,9 +68,9 @@ void NodeCheckRun::update(const DeploymentInput &work, const SshAccess &access)
     m_hasStarted = std::exchange(m_isCheckRequested, false);
     if (!m_hasStarted)
         return;
-    m_watcher.setFuture(
-        QtConcurrent::run([work, baseOptions = optionsFor(DeploymentKind::Check, access)](
-                              QPromise<Result<DeploymentResult>> &promise) {
+    m_watcher.setFuture(QtConcurrent::run(
+        [work, baseOptions = createDeploymentOptions(DeploymentKind::Check, access)](
+            QPromise<Result<DeploymentResult>> &promise) {
             DeploymentOptions options = baseOptions;
             options.stopRequest = [&promise] {
                 return promise.isCanceled() ? StopRequest::Now : StopRequest::None;
@@ -79,7 +79,8 @@ void NodeCheckRun::update(const DeploymentInput &work, const SshAccess &access)
         }));
 }
 
-DeploymentOptions NodeCheckRun::optionsFor(DeploymentKind kind, const SshAccess &access) const
+DeploymentOptions NodeCheckRun::createDeploymentOptions(DeploymentKind kind,
+                                                        const SshAccess &access) const
 {
     DeploymentOptions options{.kind = kind, .access = access, .skippedNodes = m_skippedNodeIds};
     options.signIn.trustHostKeys = [accepted = m_trustedHostKeys](const QList<HostKey> &keys) {
@@ -131,11 +132,11 @@ DeployMessage NodeCheckRun::message() const
                    int(std::ranges::count_if(m_nodes, &NodeProgress::hasNewHostKey))),
                 tr("Compare the fingerprints in the table with those of the hosts."), tr("Tr&ust")};
     if (const int count = countUnreachableNodes(); count > 0)
-        return withErrorSharedByFailedNodes(
-            {u"error"_s, tr("%n nodes cannot be reached", nullptr, count),
-             tr("Select a node and press Enter for details."), tr("Chec&k again"),
-             count < m_nodes.size() ? tr("Skip th&ose nodes") : QString()},
-            m_nodes);
+        return withCommonNodeError({u"error"_s, tr("%n nodes cannot be reached", nullptr, count),
+                                    tr("Select a node and press Enter for details."),
+                                    tr("Chec&k again"),
+                                    count < m_nodes.size() ? tr("Skip th&ose nodes") : QString()},
+                                   m_nodes);
     if (const int count = countNodesNotReady(); count > 0)
         return {u"warning"_s, tr("%n nodes have issues", nullptr, count),
                 tr("Select a node and press Enter for details."), tr("Chec&k again")};

@@ -7,8 +7,8 @@
 
 namespace das {
 
-/// The estimated time to start one group of servers. A server starts in about a minute, but the
-/// servers of a group do not all start at once.
+/// The estimated time to start one group of servers; a deployment starts the groups one after
+/// another. One server takes about a minute, but not all servers of a group start at once.
 inline constexpr int kStartMinutesPerServerGroup = 3;
 
 /// Checks over SSH whether the nodes are ready for a deployment. The check runs in a worker thread
@@ -21,8 +21,8 @@ public:
     ~NodeCheckRun() override;
 
     /// Discards the results of the node check if the plan or the SSH settings have changed. Starts
-    /// a new check only after requestCheck(): unrequested SSH sign-ins that fail could trigger
-    /// security alerts on the hosts.
+    /// a new check only if requestCheck() was called. The check never starts by itself, because
+    /// failed SSH sign-ins could trigger security alerts on the hosts.
     void update(const DeploymentInput &work, const SshAccess &access);
     /// Marks the results as outdated, so that the next update() discards them.
     void discardResults();
@@ -33,8 +33,8 @@ public:
     const QList<NodeProgress> &nodes() const { return m_nodes; }
     /// Returns why the deployment cannot start yet, or an empty string if it can.
     QString reasonNotReady() const;
-    /// Returns the number of reachable nodes that lack a prerequisite which the user must provide,
-    /// because the deployment does not install it.
+    /// Returns the number of nodes that can be reached over SSH but have failed the readiness
+    /// check. The user must fix these hosts, because the deployment cannot.
     int countNodesNotReady() const;
     DeployMessage message() const;
 
@@ -47,10 +47,10 @@ public:
     {
         return std::ranges::any_of(m_nodes, &NodeProgress::hasNewHostKey);
     }
-    /// Returns deployment options that contain the host keys that the user has trusted and the
-    /// nodes that the user has skipped. A deployment with these options rejects any other unknown
-    /// host key, and reports it in NodeProgress::newHostKey.
-    DeploymentOptions optionsFor(DeploymentKind kind, const SshAccess &access) const;
+    /// Returns the options for a deployment, including the user's decisions during the node check:
+    /// which SSH host keys to trust, and which nodes to skip. The deployment rejects any other
+    /// unknown host key, and reports it in NodeProgress::newHostKey.
+    DeploymentOptions createDeploymentOptions(DeploymentKind kind, const SshAccess &access) const;
 
 signals:
     void changed();

@@ -15,8 +15,9 @@ QString deploymentStepIcon(const NodeProgress &node, DeploymentStep step)
         return step == DeploymentStep::Reached ? u"ok"_s : u"todo"_s;
     if (node.step >= step)
         return u"ok"_s;
-    // Check whether `step` is the node's next deployment step. The table has no "Starting" column,
-    // so "Started" also counts as the step after "Configured".
+    // Check whether this column's `step` is the one that the node is working towards. For a
+    // configured node, that is also "Started", because the intermediate step "Starting" has no
+    // column.
     const bool isNextStep =
         int(step) == int(node.step) + 1 ||
         (step == DeploymentStep::Started && node.step == DeploymentStep::Configured);

@@ -21,7 +21,8 @@ public:
 
     explicit NodeProgressModel(QObject *parent = nullptr);
 
-    /// Returns the node's message and remedy, followed by as many log lines as fit into a tooltip.
+    /// Returns the node's latest message and the advice on how to fix its problem, followed by as
+    /// many log lines as fit into a tool tip.
     static QString detailsText(const NodeProgress &node);
 
     QVariant data(const QModelIndex &index, int role) const override;

@@ -53,24 +53,24 @@ SshDeployTarget::SshDeployTarget(PlanPage &page, PlanSession &session)
           page, session,
           {u"rollout"_s, tr("Over SSH"), tr("Configures the nodes and starts their servers.")}),
       m_model(new NodeProgressModel(this)),
-      m_hostCheck(new NodeCheckRun(this)),
+      m_nodeCheck(new NodeCheckRun(this)),
       m_fields(new SshFields(session)),
       m_table(newReadOnlyTable(m_model, u"sshDeployTable"_s, tr("Nodes"), {14, 9, 9, 9, 9, 20},
                                NodeProgressModel::TextColumn)),
-      m_drawing(new DiagramView)
+      m_progressDiagram(new DiagramView)
 {
-    m_drawing->setObjectName(u"sshDeployView"_s);
+    m_progressDiagram->setObjectName(u"sshDeployView"_s);
     connect(m_table, &QAbstractItemView::activated, this,
             [this](const QModelIndex &index) { showLog(index.row()); });
     connect(m_fields, &SshFields::passwordEdited, this, &DeployTarget::changed);
-    connect(m_hostCheck, &NodeCheckRun::changed, this, &DeployTarget::changed);
+    connect(m_nodeCheck, &NodeCheckRun::changed, this, &DeployTarget::changed);
     connect(&m_watcher, &QFutureWatcherBase::resultReadyAt, this, [this](int index) {
         if (const Result<DeploymentResult> progress = m_watcher.resultAt(index); progress)
             showNodeProgress(progress->nodes);
     });
     connect(&m_watcher, &QFutureWatcherBase::finished, this, &SshDeployTarget::finish);
     // The scrolling is queued, because the page has to fill and show the table first.
-    connect(m_hostCheck, &NodeCheckRun::changed, this, &SshDeployTarget::scrollToFailedNode,
+    connect(m_nodeCheck, &NodeCheckRun::changed, this, &SshDeployTarget::scrollToFailedNode,
             Qt::QueuedConnection);
     connect(this, &DeployTarget::finished, this, &SshDeployTarget::scrollToFailedNode,
             Qt::QueuedConnection);
@@ -88,20 +88,20 @@ void SshDeployTarget::refresh()
     m_canRestore = false;
     m_hasShownRestartOrder = false;
     m_pendingConfirmations = {};
-    m_ownerOfDeploymentToReplace.clear();
+    m_authorOfDeploymentToReplace.clear();
     m_unreviewedFiles.clear();
     m_countOfNodesToRemove = 0;
     if (changes().state() == PlannedChanges::State::Ready)
         m_fields->setCanCreateDatabases(
             session().secrets().contains(kDatabasePasswordName) ||
             changes().bundleInput().secrets.contains(kDatabasePasswordName));
-    if (canCheckHosts())
-        m_hostCheck->update(sessionDeploymentInput(session()),
+    if (canCheckNodes())
+        m_nodeCheck->update(sessionDeploymentInput(session()),
                             DeploymentState::of(session()).access());
-    m_model->setRows(canCheckHosts() ? m_hostCheck->nodes() : initialProgress(plan()));
+    m_model->setRows(canCheckNodes() ? m_nodeCheck->nodes() : initialProgress(plan()));
 }
 
-bool SshDeployTarget::canCheckHosts() const
+bool SshDeployTarget::canCheckNodes() const
 {
     return !plan().nodes.isEmpty() && (!plan().source.isEmpty() || !needsProductPack(plan())) &&
            checkAnsibleSupport(plan()) && findAnsible() &&
@@ -117,7 +117,7 @@ QString SshDeployTarget::reasonNotReady() const
     if (!checkAnsibleSupport(plan()))
         return isStandalone(plan()) ? tr("This plan cannot be deployed over SSH")
                                     : tr("Not available with Secure Vault");
-    return findAnsible() ? m_hostCheck->reasonNotReady() : tr("Install Ansible on this computer");
+    return findAnsible() ? m_nodeCheck->reasonNotReady() : tr("Install Ansible on this computer");
 }
 
 DeployMessage SshDeployTarget::readyMessage() const
@@ -127,26 +127,26 @@ DeployMessage SshDeployTarget::readyMessage() const
     if (const Result<QString> ansible = findAnsible(); !ansible)
         return {u"error"_s, tr("Ansible is not installed on this computer"), ansible.error().text(),
                 tr("Chec&k again")};
-    if (!canCheckHosts())
+    if (!canCheckNodes())
         return {{}, tr("%n nodes will be configured and started", nullptr, count())};
-    return m_hostCheck->message();
+    return m_nodeCheck->message();
 }
 
-void SshDeployTarget::remedy()
+void SshDeployTarget::handleFixButtonClick()
 {
     if (!findAnsible())
         return emit changed();
     if (m_canRestore)
         return confirmRestore();
-    if (m_hostCheck->hasUnknownHostKeys()) {
-        m_hostCheck->trustNewHostKeys();
-    } else if (canCheckHosts()) {
-        m_hostCheck->requestCheck();
+    if (m_nodeCheck->hasUnknownHostKeys()) {
+        m_nodeCheck->trustNewHostKeys();
+    } else if (canCheckNodes()) {
+        m_nodeCheck->requestCheck();
     }
     emit resultOutdated();
 }
 
-void SshDeployTarget::alternative()
+void SshDeployTarget::handleSecondButtonClick()
 {
     if (m_pendingConfirmations.review && !m_unreviewedFiles.isEmpty())
         return page().dialogs().showText(tr("Files that were not in the review"),
@@ -154,7 +154,7 @@ void SshDeployTarget::alternative()
     const auto failedRow = std::ranges::find_if(m_model->rows(), &NodeProgress::hasFailed);
     if (m_canRestore && failedRow != m_model->rows().end())
         return showLog(int(failedRow - m_model->rows().begin()));
-    m_hostCheck->skipUnreachableNodes();
+    m_nodeCheck->skipUnreachableNodes();
     emit resultOutdated();
 }
 
@@ -177,7 +177,7 @@ void SshDeployTarget::scrollToFailedNode()
 
 void SshDeployTarget::confirm(const std::function<void(bool)> &answer)
 {
-    if (!m_pendingConfirmations.deploymentOwner.isEmpty())
+    if (!m_pendingConfirmations.unfinishedDeploymentAuthor.isEmpty())
         return page().dialogs().confirm(
             tr("Replace the unfinished deployment?"),
             tr("Continue only if nobody else is deploying to these nodes now."),
@@ -188,7 +188,7 @@ void SshDeployTarget::confirm(const std::function<void(bool)> &answer)
             tr("The servers of nodes that are not in the plan are stopped, and their original "
                "files are restored."),
             tr("&Remove nodes"), tr("Cancel"), answer);
-    const int count = m_hostCheck->countNodesNotReady();
+    const int count = m_nodeCheck->countNodesNotReady();
     if (count == 0 || !m_resumeAtNodeId.isEmpty())
         return answer(true);
     page().dialogs().confirm(tr("%n nodes have issues. Deploy anyway?", nullptr, count),
@@ -218,10 +218,10 @@ void SshDeployTarget::confirmRestore()
         });
 }
 
-QString SshDeployTarget::actionText() const
+QString SshDeployTarget::nextButtonText() const
 {
-    if (m_hasShownRestartOrder && m_resumeAtNodeId.isEmpty() && changingNodeCount() > 0)
-        return tr("&Change %n nodes", nullptr, changingNodeCount());
+    if (m_hasShownRestartOrder && m_resumeAtNodeId.isEmpty() && rollingUpdateNodeCount() > 0)
+        return tr("&Change %n nodes", nullptr, rollingUpdateNodeCount());
     return m_resumeAtNodeId.isEmpty() ? tr("&Deploy to %n nodes", nullptr, count())
                                       : tr("&Resume from %1").arg(m_resumeAtNodeId);
 }
@@ -238,30 +238,31 @@ QSet<QString> SshDeployTarget::filesShownToUser() const
     return files;
 }
 
-DeploymentOptions SshDeployTarget::takeDeploymentOptions()
+DeploymentOptions SshDeployTarget::takeOptionsForNextDeployment()
 {
     DeploymentOptions options =
-        m_hostCheck->optionsFor(m_kind, DeploymentState::of(session()).access());
+        m_nodeCheck->createDeploymentOptions(m_kind, DeploymentState::of(session()).access());
     // If some nodes failed the readiness check, confirm() has already asked the user whether to
     // deploy anyway. Skip the checks in that case, so that they do not stop the deployment.
-    options.skipsHostChecks = m_hostCheck->countNodesNotReady() > 0;
+    options.skipsHostChecks = m_nodeCheck->countNodesNotReady() > 0;
     if (m_fields->createsDatabases()) {
         DeploymentInput work = sessionDeploymentInput(session());
-        // Add the passwords that will be written to the nodes, so that the database preparation
-        // step tests them too.
+        // Also pass on the passwords that will go into the nodes' configuration files, so that they
+        // are tested when the deployment prepares the databases.
         if (m_kind != DeploymentKind::Undo)
             work.secrets.insert(changes().bundleInput().secrets);
         options.prepareDatabases = databasePreparationStep(work);
     }
-    if (const QString deploymentOwner = std::exchange(m_pendingConfirmations, {}).deploymentOwner;
-        !deploymentOwner.isEmpty())
-        m_ownerOfDeploymentToReplace = deploymentOwner;
-    options.confirmTakeOver =
-        [this, accepted = m_ownerOfDeploymentToReplace](const QString &deploymentOwner) {
-            if (deploymentOwner != accepted)
-                m_pendingConfirmations.deploymentOwner = deploymentOwner;
-            return deploymentOwner == accepted;
-        };
+    if (const QString unfinishedDeploymentAuthor =
+            std::exchange(m_pendingConfirmations, {}).unfinishedDeploymentAuthor;
+        !unfinishedDeploymentAuthor.isEmpty())
+        m_authorOfDeploymentToReplace = unfinishedDeploymentAuthor;
+    options.confirmTakeOver = [this, accepted = m_authorOfDeploymentToReplace](
+                                  const QString &unfinishedDeploymentAuthor) {
+        if (unfinishedDeploymentAuthor != accepted)
+            m_pendingConfirmations.unfinishedDeploymentAuthor = unfinishedDeploymentAuthor;
+        return unfinishedDeploymentAuthor == accepted;
+    };
     options.confirmClosingEventPorts = [isAllowed = m_fields->closesEventPorts()] {
         return isAllowed;
     };
@@ -282,7 +283,7 @@ DeploymentOptions SshDeployTarget::takeDeploymentOptions()
             showNodeProgress(m_model->rows());
         });
     };
-    options.stopRequest = [isStopped = resetAndCreateCancelCheck()] {
+    options.stopRequest = [isStopped = createFreshCancelCheck()] {
         return isStopped() ? StopRequest::AfterStep : StopRequest::None;
     };
     return options;
@@ -290,7 +291,7 @@ DeploymentOptions SshDeployTarget::takeDeploymentOptions()
 
 void SshDeployTarget::start()
 {
-    m_drawing->setDiagram(
+    m_progressDiagram->setDiagram(
         layoutTopology(plan(), session().profile(), progressTopologyState(plan(), {})));
     m_phaseTitle = tr("Starting the deployment");
     m_fields->setEnabled(false);
@@ -300,14 +301,14 @@ void SshDeployTarget::start()
     const std::optional<ClusterPlan> planToRestore = std::exchange(m_planToRestore, std::nullopt);
     if (m_kind == DeploymentKind::Undo)
         work.plan = planToRestore.value_or(work.plan);
-    m_watcher.setFuture(QtConcurrent::run(
-        [work, baseOptions = takeDeploymentOptions()](QPromise<Result<DeploymentResult>> &promise) {
-            DeploymentOptions options = baseOptions;
-            options.reportProgress = [&promise](const QList<NodeProgress> &nodes) {
-                promise.addResult(DeploymentResult{.nodes = nodes});
-            };
-            promise.addResult(deploy(work, options));
-        }));
+    m_watcher.setFuture(QtConcurrent::run([work, baseOptions = takeOptionsForNextDeployment()](
+                                              QPromise<Result<DeploymentResult>> &promise) {
+        DeploymentOptions options = baseOptions;
+        options.reportProgress = [&promise](const QList<NodeProgress> &nodes) {
+            promise.addResult(DeploymentResult{.nodes = nodes});
+        };
+        promise.addResult(deploy(work, options));
+    }));
 }
 
 void SshDeployTarget::stop()
@@ -326,17 +327,17 @@ QString SshDeployTarget::showProgress(int /*done*/)
     const auto isStarting = [](const NodeProgress &node) {
         return node.isBusy() && node.step >= DeploymentStep::Configured;
     };
-    const auto starting = std::ranges::find_if(nodes, isStarting);
-    if (starting == nodes.end())
+    const auto startingNode = std::ranges::find_if(nodes, isStarting);
+    if (startingNode == nodes.end())
         return m_phaseTitle;
     if (isClusterAlreadyRunning())
         return tr("Changing %1: %2 of %3")
-            .arg(starting->node)
-            .arg(starting->group)
+            .arg(startingNode->node)
+            .arg(startingNode->group)
             .arg(nodes.last().group);
     if (nodes.last().group == 1)
         return tr("Starting the servers");
-    return tr("Starting group %1 of %2").arg(starting->group).arg(nodes.last().group);
+    return tr("Starting group %1 of %2").arg(startingNode->group).arg(nodes.last().group);
 }
 
 QString SshDeployTarget::stopButtonToolTip() const
@@ -359,13 +360,13 @@ QString SshDeployTarget::progressDetail() const
 
 int SshDeployTarget::count() const
 {
-    return int(plan().nodes.size() - m_hostCheck->skippedNodeIds().size());
+    return int(plan().nodes.size() - m_nodeCheck->skippedNodeIds().size());
 }
 
 void SshDeployTarget::showNodeProgress(const QList<NodeProgress> &nodes)
 {
     m_model->setRows(nodes);
-    m_drawing->setDiagram(
+    m_progressDiagram->setDiagram(
         layoutTopology(plan(), session().profile(), progressTopologyState(plan(), nodes)));
     emit progressChanged(countNodesThatReachedStep(
         m_kind == DeploymentKind::Undo ? DeploymentStep::Restored : DeploymentStep::Joined));
@@ -389,23 +390,24 @@ void SshDeployTarget::finish()
                        ? !isDone
                        : countNodesThatReachedStep(DeploymentStep::Configured) > 0;
     if (!isDone)
-        return finishIncompleteDeployment(*runResult, kind);
-    m_ownerOfDeploymentToReplace.clear();
+        return handleStoppedOrFailedDeployment(*runResult, kind);
+    m_authorOfDeploymentToReplace.clear();
     m_hasShownRestartOrder = false;
     m_unreviewedFiles.clear();
     if (kind == DeploymentKind::Deploy)
         return emit finished(DeployPhase::Written,
                              withWarning(deployedMessage(), runResult->warning));
-    m_hostCheck->discardResults();
+    m_nodeCheck->discardResults();
     emit finished(DeployPhase::Stopped, withWarning(restoredMessage(), runResult->warning));
 }
 
-void SshDeployTarget::finishIncompleteDeployment(const DeploymentResult &result,
-                                                 DeploymentKind kind)
+void SshDeployTarget::handleStoppedOrFailedDeployment(const DeploymentResult &result,
+                                                      DeploymentKind kind)
 {
-    if (!m_pendingConfirmations.deploymentOwner.isEmpty())
-        return emit finished(DeployPhase::Stopped,
-                             unfinishedDeploymentWarning(m_pendingConfirmations.deploymentOwner));
+    if (!m_pendingConfirmations.unfinishedDeploymentAuthor.isEmpty())
+        return emit finished(
+            DeployPhase::Stopped,
+            unfinishedDeploymentWarning(m_pendingConfirmations.unfinishedDeploymentAuthor));
     if (m_pendingConfirmations.review) {
         m_hasShownRestartOrder = true;
         m_unreviewedFiles +=
@@ -417,8 +419,8 @@ void SshDeployTarget::finishIncompleteDeployment(const DeploymentResult &result,
             withWarning(pendingConfirmationMessage(), m_pendingConfirmations.review->risks));
     }
     if (std::ranges::any_of(result.nodes, &NodeProgress::hasNewHostKey)) {
-        // Make the button in the message read "Check again" instead of "Restore all nodes", because
-        // checking the nodes is how the user gets to trust the unknown SSH host keys.
+        // Offer the button "Check again" instead of "Restore all nodes". The user can trust the
+        // unknown SSH host keys only by checking the nodes again.
         m_canRestore = false;
         return emit finished(DeployPhase::Stopped,
                              {u"hint"_s, tr("Some host keys are unknown"),
@@ -427,7 +429,7 @@ void SshDeployTarget::finishIncompleteDeployment(const DeploymentResult &result,
     }
     const auto hasNotJoinedCluster = [this](const NodeProgress &node) {
         return node.group > 0 && node.step < DeploymentStep::Joined &&
-               !m_hostCheck->skippedNodeIds().contains(node.node);
+               !m_nodeCheck->skippedNodeIds().contains(node.node);
     };
     if (const auto next = std::ranges::find_if(result.nodes, hasNotJoinedCluster);
         next != result.nodes.end() && kind == DeploymentKind::Deploy)
@@ -451,13 +453,16 @@ DeployMessage SshDeployTarget::pendingConfirmationMessage() const
                "computer expected. If you continue, running servers restart as the table shows."),
             {},
             tr("Show f&iles")};
-    return {u"hint"_s, tr("%n nodes will change, one after another", nullptr, changingNodeCount()),
+    return {u"hint"_s,
+            tr("%n nodes will change, one after another", nullptr, rollingUpdateNodeCount()),
             tr("The table shows the order. Each node joins before the next one stops.")};
 }
 
-DeployMessage SshDeployTarget::unfinishedDeploymentWarning(const QString &deploymentOwner) const
+DeployMessage
+SshDeployTarget::unfinishedDeploymentWarning(const QString &unfinishedDeploymentAuthor) const
 {
-    return {u"warning"_s, tr("Another deployment has not finished: %1").arg(deploymentOwner),
+    return {u"warning"_s,
+            tr("Another deployment has not finished: %1").arg(unfinishedDeploymentAuthor),
             tr("Nothing was changed. If someone is deploying now, wait. Otherwise, this deployment "
                "can replace it."),
             nextActionButtonText()};
@@ -510,7 +515,7 @@ bool SshDeployTarget::isClusterAlreadyRunning() const
         m_model->rows(), [](const NodeProgress &node) { return !node.plannedAction.isEmpty(); });
 }
 
-int SshDeployTarget::changingNodeCount() const
+int SshDeployTarget::rollingUpdateNodeCount() const
 {
     return int(std::ranges::count_if(m_model->rows(), [](const NodeProgress &node) {
         return !node.plannedAction.isEmpty() && node.group > 0;
@@ -519,8 +524,8 @@ int SshDeployTarget::changingNodeCount() const
 
 int SshDeployTarget::countNodesThatReachedStep(DeploymentStep step) const
 {
-    // Count the nodes from `step` up to Joined. The later enum values, Restored and Removed, do not
-    // mean that a node has progressed further.
+    // Joined is the last step of a successful deployment. The enum values after it (Restored and
+    // Removed) are not further progress, so do not count them as having passed `step`.
     const DeploymentStep last = std::max(step, DeploymentStep::Joined);
     return int(std::ranges::count_if(m_model->rows(), [step, last](const NodeProgress &node) {
         return node.step >= step && node.step <= last;

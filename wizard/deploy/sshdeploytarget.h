@@ -30,16 +30,16 @@ public:
     void restoreNodes(const ClusterPlan &plan);
 
     /// Returns the drawing that shows the progress of the nodes. The page owns the widget.
-    DiagramView *drawing() const { return m_drawing; }
+    DiagramView *drawing() const { return m_progressDiagram; }
 
     SshFields *fields() override { return m_fields; }
     PlanTable *table() override { return m_table; }
     void refresh() override;
     QString reasonNotReady() const override;
     DeployMessage readyMessage() const override;
-    void remedy() override;
-    void alternative() override;
-    QString actionText() const override;
+    void handleFixButtonClick() override;
+    void handleSecondButtonClick() override;
+    QString nextButtonText() const override;
     void confirm(const std::function<void(bool)> &answer) override;
     void start() override;
     void stop() override;
@@ -52,46 +52,47 @@ private:
     /// The confirmations that the last deployment run needed, and that the user has yet to give.
     struct PendingConfirmations {
         /// Who started another, unfinished deployment to these nodes. Empty if there is none.
-        QString deploymentOwner;
+        QString unfinishedDeploymentAuthor;
         std::optional<DeploymentReview> review;
     };
 
-    DeploymentOptions takeDeploymentOptions();
+    DeploymentOptions takeOptionsForNextDeployment();
     QSet<QString> filesShownToUser() const;
     void showNodeProgress(const QList<NodeProgress> &nodes);
     void finish();
-    void finishIncompleteDeployment(const DeploymentResult &result, DeploymentKind kind);
+    void handleStoppedOrFailedDeployment(const DeploymentResult &result, DeploymentKind kind);
     void confirmRestore();
     DeployMessage pendingConfirmationMessage() const;
     void showLog(int row);
     void scrollToFailedNode();
-    bool canCheckHosts() const;
-    DeployMessage unfinishedDeploymentWarning(const QString &deploymentOwner) const;
+    bool canCheckNodes() const;
+    DeployMessage unfinishedDeploymentWarning(const QString &unfinishedDeploymentAuthor) const;
     DeployMessage deployedMessage() const;
     DeployMessage restoredMessage() const;
     DeployMessage stoppedMessage() const;
     DeployMessage failureMessage(const NodeProgress &node) const;
     QString nextActionButtonText() const;
-    /// Returns true if the deployment has found running servers, which it changes one at a time.
+    /// Returns true if the deployment has found running servers, and therefore does a rolling
+    /// update.
     bool isClusterAlreadyRunning() const;
-    /// Returns the number of nodes that change in a running cluster.
-    int changingNodeCount() const;
+    /// Returns the number of nodes that a rolling update of the running cluster changes.
+    int rollingUpdateNodeCount() const;
     int countNodesThatReachedStep(DeploymentStep step) const;
 
     NodeProgressModel *m_model;
-    NodeCheckRun *m_hostCheck;
+    NodeCheckRun *m_nodeCheck;
     SshFields *m_fields;
     PlanTable *m_table;
-    DiagramView *m_drawing;
-    /// The deployed plan to undo. If it is not set, the session's plan is used.
+    DiagramView *m_progressDiagram;
+    /// The plan whose deployment is to be undone. If it is not set, the session's plan is used.
     std::optional<ClusterPlan> m_planToRestore;
     /// Whether the current or next run deploys the plan or undoes a deployment.
     DeploymentKind m_kind = DeploymentKind::Deploy;
     bool m_canRestore = false; ///< True if the last run has left changes that can be undone.
     bool m_hasShownRestartOrder = false; ///< True if the user has seen which servers will restart.
-    /// Identifies the person whose unfinished deployment the user has agreed to replace with this
-    /// one.
-    QString m_ownerOfDeploymentToReplace;
+    /// The person who started another, unfinished deployment to these nodes. It is set once the
+    /// user has agreed to replace that deployment.
+    QString m_authorOfDeploymentToReplace;
     /// The questions for the user that came up during the last deployment run. The worker thread
     /// writes this member, so read it only while no run is in progress.
     PendingConfirmations m_pendingConfirmations;
@@ -100,7 +101,7 @@ private:
     QStringList m_unreviewedFiles;
     int m_countOfNodesToRemove = 0; ///< Nodes that the next run removes from the cluster.
     QString m_resumeAtNodeId;       ///< The node at which a stopped deployment resumes.
-    QString m_phaseTitle;           ///< The title of the phase that the present run has reached.
+    QString m_phaseTitle;           ///< The title of the deployment's current phase.
     InterruptionMarker m_inProgressMarker;
     QFutureWatcher<Result<DeploymentResult>> m_watcher;
 };
