@@ -26,7 +26,7 @@ const QString kSvnCommitNodeKey = u"deploymentSync/autoCommitNode"_s;
 
 /// Returns all node IDs for the combo box that chooses which node commits to Subversion. Event
 /// receiver nodes come first, because they are the usual choice.
-QStringList svnCommitNodeCandidates(const ClusterPlan &plan)
+QStringList nodeIdsForSvnCommitterChoice(const ClusterPlan &plan)
 {
     QStringList receiverNodeIds;
     QStringList nonReceiverNodeIds;
@@ -56,9 +56,9 @@ DeploymentSyncPage::DeploymentSyncPage(PlanSession &session)
     m_form->addAdvancedRow()->addCheckBox(u"deploymentSync/appendTenantId"_s,
                                           u"appendTenantIdCheck"_s);
     addJarRow();
-    // Report missing SVN client libraries in the issue list at the bottom instead of at their
-    // field. The field is in the collapsed Advanced section, which an issue would open. That is
-    // unnecessary, because the wizard can download the libraries.
+    // Show issues about the SVN client libraries at the bottom of the page. Showing them at their
+    // input field would expand the Advanced section, which most users do not need, because the
+    // wizard can download the libraries.
     m_form->setIssueExclusionFilter(
         [](const Issue &issue) { return issue.where == kClientJarsKey; });
     m_form->addWidget(newIssueStrip({kSyncKindKey, kClientJarsKey}, u"syncFindings"_s));
@@ -160,16 +160,16 @@ void DeploymentSyncPage::addSvnCommitNodeRow()
     row->addComboBox({.fieldKey = kSvnCommitNodeKey,
                       .objectName = u"committerBox"_s,
                       .width = kUserNameFieldChars,
-                      .choices = svnCommitNodeCandidates,
+                      .choices = nodeIdsForSvnCommitterChoice,
                       .read =
                           [](const ClusterPlan &plan) {
-                              return int(svnCommitNodeCandidates(plan).indexOf(
+                              return int(nodeIdsForSvnCommitterChoice(plan).indexOf(
                                   plan.deploymentSync.autoCommitNode));
                           },
                       .write =
                           [](ClusterPlan &plan, int index) {
                               plan.deploymentSync.autoCommitNode =
-                                  svnCommitNodeCandidates(plan)[index];
+                                  nodeIdsForSvnCommitterChoice(plan)[index];
                           }});
     row->setExplanation(tr("Deploy artifacts on this node. It is usually a receiver."));
     m_svnWidgets.append(row);
