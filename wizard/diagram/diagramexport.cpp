@@ -18,32 +18,33 @@ namespace {
 constexpr int kPngPixelsPerDrawingUnit = 2;
 constexpr int kPngDotsPerMetre = 7559;
 
-TopologyDiagram layOutExportDiagram(const DiagramExportData &sheet)
+TopologyDiagram layOutExportDiagram(const DiagramExportData &exportData)
 {
-    return layoutTopology(sheet.plan, sheet.profile, sheet.notes.state);
+    return layoutTopology(exportData.plan, exportData.profile, exportData.reportDetails.state);
 }
 
-SvgTitle exportTitle(const DiagramExportData &sheet)
+SvgTitle exportTitle(const DiagramExportData &exportData)
 {
-    SvgTitle title = svgTitle(sheet.notes.name, sheet.plan, sheet.profile, sheet.notes.state);
-    title.origin = sheet.origin;
+    SvgTitle title = svgTitle(exportData.reportDetails.name, exportData.plan, exportData.profile,
+                              exportData.reportDetails.state);
+    title.origin = exportData.creationNote;
     return title;
 }
 
 /// Paints the title and the cluster diagram in the light theme, on a page of kDiagramPageSize.
-void paintExportPage(QPainter &painter, const DiagramExportData &sheet)
+void paintExportPage(QPainter &painter, const DiagramExportData &exportData)
 {
-    const TopologyDiagram diagram = layOutExportDiagram(sheet);
-    const DiagramPage page = diagramPage(diagram, exportTitle(sheet));
-    DiagramPainter draw(painter, {.font = sheet.font});
+    const TopologyDiagram diagram = layOutExportDiagram(exportData);
+    const DiagramPage page = diagramPage(diagram, exportTitle(exportData));
+    DiagramPainter diagramPainter(painter, {.font = exportData.font});
     for (const DiagramText &text : page.title)
-        draw.text(text);
+        diagramPainter.paintText(text);
     painter.translate(page.origin);
     painter.scale(page.scale, page.scale);
-    draw.diagram(diagram);
+    diagramPainter.paintDiagram(diagram);
 }
 
-QByteArray renderAsPng(const DiagramExportData &sheet)
+QByteArray renderAsPng(const DiagramExportData &exportData)
 {
     QImage image((kDiagramPageSize * kPngPixelsPerDrawingUnit).toSize(), QImage::Format_RGB32);
     image.setDotsPerMeterX(kPngDotsPerMetre);
@@ -51,7 +52,7 @@ QByteArray renderAsPng(const DiagramExportData &sheet)
     image.fill(Qt::white);
     QPainter painter(&image);
     painter.scale(kPngPixelsPerDrawingUnit, kPngPixelsPerDrawingUnit);
-    paintExportPage(painter, sheet);
+    paintExportPage(painter, exportData);
     painter.end();
     QBuffer buffer;
     buffer.open(QIODevice::WriteOnly);
@@ -74,19 +75,19 @@ QString exportFileSuffix(ExportFormat format)
     return u"html"_s;
 }
 
-QByteArray renderExport(ExportFormat format, const DiagramExportData &sheet)
+QByteArray renderExport(ExportFormat format, const DiagramExportData &exportData)
 {
     switch (format) {
     case ExportFormat::Svg:
-        return topologySvg(layOutExportDiagram(sheet), exportTitle(sheet));
+        return topologySvg(layOutExportDiagram(exportData), exportTitle(exportData));
     case ExportFormat::Png:
-        return renderAsPng(sheet);
+        return renderAsPng(exportData);
     case ExportFormat::HtmlReport:
         break;
     }
-    ReportDetails notes = sheet.notes;
-    notes.pastDeploymentsHtml = deploymentHistoryHtml(sheet.plan);
-    return clusterReport(sheet.profile, sheet.plan, notes);
+    ReportDetails reportDetails = exportData.reportDetails;
+    reportDetails.pastDeploymentsHtml = deploymentHistoryHtml(exportData.plan);
+    return clusterReport(exportData.profile, exportData.plan, reportDetails);
 }
 
 } // namespace das

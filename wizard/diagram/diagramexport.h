@@ -17,14 +17,15 @@ QString exportFileSuffix(ExportFormat format);
 struct DiagramExportData {
     ClusterPlan plan;
     const ProductProfile *profile = nullptr;
-    ReportDetails notes; ///< The report's texts. SVG and PNG files show only its name and state.
+    /// The texts of the HTML report. SVG and PNG files use only the members `name` and `state`.
+    ReportDetails reportDetails;
     QFont font;
-    QString origin = {}; ///< The program name and export date to print; may be empty.
+    QString creationNote = {}; ///< The program name and export date to print; may be empty.
 };
 
 /// Renders the cluster diagram as a file in `format`. SVG and PNG output is reproducible. Call this
 /// function in a worker thread, because an HTML report reads the backups in the installation
 /// folders.
-QByteArray renderExport(ExportFormat format, const DiagramExportData &sheet);
+QByteArray renderExport(ExportFormat format, const DiagramExportData &exportData);
 
 } // namespace das

@@ -40,19 +40,19 @@ DiagramPalette diagramPalette(const QPalette &palette)
             paletteRgb(palette, QPalette::Text)};
 }
 
-DiagramPainter::DiagramPainter(QPainter &painter, DiagramAppearance look)
+DiagramPainter::DiagramPainter(QPainter &painter, DiagramAppearance appearance)
     : m_painter(painter),
-      m_appearance(std::move(look))
+      m_appearance(std::move(appearance))
 {
     painter.setRenderHints(QPainter::Antialiasing | QPainter::TextAntialiasing |
                            QPainter::SmoothPixmapTransform);
 }
 
-void DiagramPainter::diagram(const TopologyDiagram &diagram, const QString &selectedId,
-                             const QColor &highlight)
+void DiagramPainter::paintDiagram(const TopologyDiagram &diagram, const QString &selectedId,
+                                  const QColor &highlight)
 {
     for (const DiagramBox &shape : diagram.boxes) {
-        box(shape);
+        paintBox(shape);
         if (shape.id != selectedId)
             continue;
         constexpr qreal kSelectionRingWidth = 2.4;
@@ -64,11 +64,11 @@ void DiagramPainter::diagram(const TopologyDiagram &diagram, const QString &sele
                                   shape.radius + kSelectionRingWidth);
     }
     for (const DiagramArrow &shape : diagram.arrows)
-        arrow(shape);
+        paintArrow(shape);
     for (const DiagramText &shape : diagram.texts)
-        text(shape);
+        paintText(shape);
     for (const DiagramIcon &shape : diagram.icons)
-        icon(shape);
+        paintIcon(shape);
 }
 
 QColor DiagramPainter::colour(ColourRole role) const
@@ -76,7 +76,7 @@ QColor DiagramPainter::colour(ColourRole role) const
     return QColor::fromRgb(diagramColour(role, m_appearance.palette));
 }
 
-void DiagramPainter::box(const DiagramBox &box)
+void DiagramPainter::paintBox(const DiagramBox &box)
 {
     const QPen edge =
         box.edge == ColourRole::None ? QPen(Qt::NoPen) : QPen(colour(box.edge), box.edgeWidth);
@@ -85,7 +85,7 @@ void DiagramPainter::box(const DiagramBox &box)
     m_painter.drawRoundedRect(box.rect, box.radius, box.radius);
 }
 
-void DiagramPainter::arrow(const DiagramArrow &arrow)
+void DiagramPainter::paintArrow(const DiagramArrow &arrow)
 {
     m_painter.setPen(QPen(colour(arrow.colour), arrow.width));
     m_painter.drawLine(arrow.start, arrow.shaftEnd());
@@ -94,7 +94,7 @@ void DiagramPainter::arrow(const DiagramArrow &arrow)
     m_painter.drawConvexPolygon(arrow.head.data(), static_cast<int>(arrow.head.size()));
 }
 
-void DiagramPainter::text(const DiagramText &text)
+void DiagramPainter::paintText(const DiagramText &text)
 {
     if (text.text.isEmpty())
         return;
@@ -109,7 +109,7 @@ void DiagramPainter::text(const DiagramText &text)
     m_painter.drawText(position, withBidiIsolates(text.text));
 }
 
-void DiagramPainter::icon(const DiagramIcon &icon)
+void DiagramPainter::paintIcon(const DiagramIcon &icon)
 {
     const QColor symbolColour = colour(ColourRole::Canvas);
     if (!m_appearance.usesPixmapCache) {

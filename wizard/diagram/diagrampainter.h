@@ -13,7 +13,7 @@ namespace das {
 /// The colours and the font of the cluster diagram. The defaults are meant for exported files.
 struct DiagramAppearance {
     DiagramPalette palette = kLightPalette;
-    QFont font; ///< Only the family is used; the drawing has its own sizes.
+    QFont font; ///< Only the font family is used; the diagram sets its own font sizes.
     /// True to paint icons from the pixmap cache, which only the GUI thread may use.
     bool usesPixmapCache = false;
     int spinnerAngle = 0; ///< The rotation of the icon "running", in degrees.
@@ -24,18 +24,18 @@ DiagramPalette diagramPalette(const QPalette &palette);
 /// Paints the boxes, arrows, texts and icons of the cluster diagram, in diagram coordinates.
 class DiagramPainter {
 public:
-    DiagramPainter(QPainter &painter, DiagramAppearance look);
+    DiagramPainter(QPainter &painter, DiagramAppearance appearance);
 
     /// Paints all shapes, and a ring in the colour `highlight` around the card `selectedId`.
-    void diagram(const TopologyDiagram &diagram, const QString &selectedId = {},
-                 const QColor &highlight = {});
-    void text(const DiagramText &text);
+    void paintDiagram(const TopologyDiagram &diagram, const QString &selectedId = {},
+                      const QColor &highlight = {});
+    void paintText(const DiagramText &text);
 
 private:
     QColor colour(ColourRole role) const;
-    void box(const DiagramBox &box);
-    void arrow(const DiagramArrow &arrow);
-    void icon(const DiagramIcon &icon);
+    void paintBox(const DiagramBox &box);
+    void paintArrow(const DiagramArrow &arrow);
+    void paintIcon(const DiagramIcon &icon);
 
     QPainter &m_painter;
     DiagramAppearance m_appearance;

@@ -45,9 +45,10 @@ qreal gapInDirection(const QRectF &from, const QRectF &to, int arrowKey)
 
 /// Returns the ID of the nearest card in the direction of an arrow key, or that of `from` if there
 /// is none. Cards in the same row or column are preferred.
-QString neighbourOfCard(const QList<DiagramBox> &cards, const DiagramBox &from, int arrowKey)
+QString nearestCardIdInDirection(const QList<DiagramBox> &cards, const DiagramBox &from,
+                                 int arrowKey)
 {
-    constexpr qreal kSidewaysOffsetPenalty = 3;
+    constexpr qreal kSidewaysDistanceWeight = 3;
     const bool isHorizontal = arrowKey == Qt::Key_Left || arrowKey == Qt::Key_Right;
     QString nearestCardId = from.id;
     qreal lowestWeightedDistance = std::numeric_limits<qreal>::max();
@@ -55,7 +56,7 @@ QString neighbourOfCard(const QList<DiagramBox> &cards, const DiagramBox &from, 
         const qreal gap = gapInDirection(from.rect, card.rect, arrowKey);
         const QPointF offset = card.rect.center() - from.rect.center();
         const qreal weightedDistance =
-            gap + kSidewaysOffsetPenalty * std::abs(isHorizontal ? offset.y() : offset.x());
+            gap + kSidewaysDistanceWeight * std::abs(isHorizontal ? offset.y() : offset.x());
         if (gap >= 0 && weightedDistance < lowestWeightedDistance) {
             lowestWeightedDistance = weightedDistance;
             nearestCardId = card.id;
@@ -107,8 +108,8 @@ QRect DiagramView::cardRect(const QString &id) const
 
 void DiagramView::selectCard(const QString &id)
 {
-    const QString existingId = card(id).id;
-    if (std::exchange(m_selectedId, existingId) == existingId)
+    const QString idIfCardExists = card(id).id;
+    if (std::exchange(m_selectedId, idIfCardExists) == idIfCardExists)
         return;
     scrollToSelection();
     viewport()->update();
@@ -138,7 +139,8 @@ void DiagramView::paintEvent(QPaintEvent * /*event*/)
                                            &DiagramIcon::name) > 0;
     DiagramPainter(painter,
                    {diagramPalette(palette()), font(), true, isBusy ? spinnerAngle(viewport()) : 0})
-        .diagram(m_diagram, selected.id, palette().color(QPalette::Active, QPalette::Highlight));
+        .paintDiagram(m_diagram, selected.id,
+                      palette().color(QPalette::Active, QPalette::Highlight));
 }
 
 void DiagramView::resizeEvent(QResizeEvent * /*event*/)
@@ -157,8 +159,8 @@ void DiagramView::changeEvent(QEvent *event)
 void DiagramView::focusInEvent(QFocusEvent * /*event*/)
 {
     viewport()->update();
-    // Screen readers must hear about the selected card last. Queue that notification, because Qt
-    // announces the view itself after this event.
+    // Qt announces this view to screen readers after the focus event. Queue the announcement of the
+    // selected card, so that it comes later and is not replaced by Qt's.
     QMetaObject::invokeMethod(this, &DiagramView::notifyFocusedCard, Qt::QueuedConnection);
 }
 
@@ -175,8 +177,8 @@ void DiagramView::mousePressEvent(QMouseEvent *event)
 
 void DiagramView::mouseDoubleClickEvent(QMouseEvent *event)
 {
-    // Activate the card that the first click selected, not the one under the pointer, because
-    // selecting a card may have resized the diagram.
+    // Activate the selected card instead of the one under the pointer. The first click of the
+    // double click may have resized the diagram and moved the cards.
     if (event->button() == Qt::LeftButton && !m_selectedId.isEmpty())
         emit selectionActivated();
 }
@@ -188,7 +190,7 @@ void DiagramView::keyPressEvent(QKeyEvent *event)
     if (event->modifiers() & (Qt::ControlModifier | Qt::AltModifier))
         event->ignore();
     else if (key >= Qt::Key_Left && key <= Qt::Key_Down)
-        selectCard(hasSelection ? neighbourOfCard(m_cards, selectedCard(), key)
+        selectCard(hasSelection ? nearestCardIdInDirection(m_cards, selectedCard(), key)
                                 : m_cards.value(0).id);
     else if (hasSelection && (key == Qt::Key_Return || key == Qt::Key_Enter))
         emit selectionActivated();

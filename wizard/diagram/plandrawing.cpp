@@ -40,12 +40,12 @@ PlanDrawing::PlanDrawing(PlanSession &session, PlanPage &page)
     column->addWidget(m_panel);
     m_panel->hide();
     connect(m_view, &DiagramView::selectionChanged, this, &PlanDrawing::showSelection);
-    connect(m_view, &DiagramView::selectionActivated, this, &PlanDrawing::goToSelectedCardField);
+    connect(m_view, &DiagramView::selectionActivated, this, &PlanDrawing::goToFieldOfSelectedCard);
     connect(m_panel, &SelectionPanel::goToFieldRequested, this,
-            &PlanDrawing::goToSelectedCardField);
+            &PlanDrawing::goToFieldOfSelectedCard);
     connect(m_panel, &SelectionPanel::fixRequested, this, &PlanDrawing::fixSelectedCardIssue);
     connect(m_toolBar, &DiagramToolBar::testAllRequested, this, &PlanDrawing::startOrStopTests);
-    connect(m_toolBar, &DiagramToolBar::exportRequested, this, &PlanDrawing::exportTo);
+    connect(m_toolBar, &DiagramToolBar::exportRequested, this, &PlanDrawing::askForPathAndExport);
     connect(&m_tests, &ConnectionTests::changed, this, [this] {
         if (m_page.isVisible())
             reload();
@@ -108,7 +108,7 @@ void PlanDrawing::showSelection()
 {
     const ClusterPlan &plan = m_session.plan();
     const QString id = m_view->selectedCard().id;
-    const std::optional<Issue> testIssue = testIssueOfSelection();
+    const std::optional<Issue> testIssue = connectionIssueOfSelectedCard();
     const QString advice =
         testIssue && !testIssue->detail.isEmpty() ? testIssue->detail + u". "_s : u""_s;
     const auto service = std::ranges::find(m_services, id, &TopologyService::boxId);
@@ -118,24 +118,24 @@ void PlanDrawing::showSelection()
         const QList<EffectivePort> ports =
             profile == nullptr ? QList<EffectivePort>() : effectivePorts(*profile, plan, node);
         m_panel->showSelectedCard(node.id + u"   "_s + node.ip, advice + portSummary(ports, node),
-                                  tr("&Go to node"), issueOfSelection());
+                                  tr("&Go to node"), worstIssueOfSelectedCard());
     } else if (service != m_services.end()) {
         m_panel->showSelectedCard(service->title + u"   "_s + service->host,
                                   advice + tr("%1, used by all nodes.").arg(service->link),
-                                  tr("&Go to service"), issueOfSelection());
+                                  tr("&Go to service"), worstIssueOfSelectedCard());
     } else if (id == kLoadBalancerCardId) {
         m_panel->showSelectedCard(
             tr("Load balancer") + u"   "_s + plan.cluster.publicName,
             tr("Publishes the dashboards on port 443. DAS Setup does not test it."),
-            tr("&Go to service"), issueOfSelection());
+            tr("&Go to service"), worstIssueOfSelectedCard());
     }
     // Hide the details panel while nothing is selected, to give the diagram more space.
     m_panel->setVisible(!id.isEmpty());
 }
 
-void PlanDrawing::goToSelectedCardField()
+void PlanDrawing::goToFieldOfSelectedCard()
 {
-    const std::optional<Issue> issue = issueOfSelection();
+    const std::optional<Issue> issue = worstIssueOfSelectedCard();
     emit m_page.goToFieldRequested(issue ? issue->where : m_view->selectedCard().where);
 }
 
@@ -143,16 +143,16 @@ void PlanDrawing::fixSelectedCardIssue()
 {
     // Move the focus away from the fix button, which disappears together with the issue.
     m_view->setFocus();
-    if (const std::optional<Issue> issue = issueOfSelection())
+    if (const std::optional<Issue> issue = worstIssueOfSelectedCard())
         m_session.applyFix(*issue);
 }
 
 /// Returns the most severe issue of the selected node or service. A validation issue takes
 /// precedence over an equally severe result of a connection test.
-std::optional<Issue> PlanDrawing::issueOfSelection() const
+std::optional<Issue> PlanDrawing::worstIssueOfSelectedCard() const
 {
     const QString id = m_view->selectedCard().id;
-    std::optional<Issue> testIssue = testIssueOfSelection();
+    std::optional<Issue> testIssue = connectionIssueOfSelectedCard();
     for (const Issue &issue : m_session.issues() + m_session.importIssues()) {
         if (boxIdForPlanKey(issue.where, m_session.plan()) == id)
             return testIssue && testIssue->severity > issue.severity ? testIssue : issue;
@@ -161,7 +161,7 @@ std::optional<Issue> PlanDrawing::issueOfSelection() const
 }
 
 /// Returns the most severe connection test failure or warning of the selected node or service.
-std::optional<Issue> PlanDrawing::testIssueOfSelection() const
+std::optional<Issue> PlanDrawing::connectionIssueOfSelectedCard() const
 {
     const QString id = m_view->selectedCard().id;
     QList<ProbeReport> reports = m_tests.reports();
@@ -183,7 +183,7 @@ std::optional<Issue> PlanDrawing::testIssueOfSelection() const
     return issue;
 }
 
-DiagramExportData PlanDrawing::sheet() const
+DiagramExportData PlanDrawing::collectExportData() const
 {
     const auto now = [](const QLocale &locale) {
         return locale.toString(QDateTime::currentDateTime(), u"d MMMM yyyy, HH:mm"_s);
@@ -195,14 +195,14 @@ DiagramExportData PlanDrawing::sheet() const
     return {m_session.plan(), m_session.profile(), notes, QApplication::font(), origin};
 }
 
-void PlanDrawing::exportTo(ExportFormat format)
+void PlanDrawing::askForPathAndExport(ExportFormat format)
 {
-    const bool isReport = format == ExportFormat::HtmlReport;
+    const bool isHtmlReport = format == ExportFormat::HtmlReport;
     const QString suffix = exportFileSuffix(format);
-    const auto write = [this, format, content = sheet()](const QString &path) {
+    const auto write = [this, format, content = collectExportData()](const QString &path) {
         writeExport(format, content, path);
     };
-    m_page.dialogs().saveFile(isReport ? tr("Export report") : tr("Export drawing"),
+    m_page.dialogs().saveFile(isHtmlReport ? tr("Export report") : tr("Export drawing"),
                               tr("%1 file (*.%2)").arg(suffix.toUpper(), suffix), u"drawings"_s,
                               m_session.name() + u'.' + suffix, write);
 }

@@ -33,14 +33,14 @@ private:
     QString testStatusText(const ConnectionTestCounts &counts) const;
 
     void showSelection();
-    void goToSelectedCardField();
+    void goToFieldOfSelectedCard();
     void fixSelectedCardIssue();
-    std::optional<Issue> issueOfSelection() const;
-    std::optional<Issue> testIssueOfSelection() const;
+    std::optional<Issue> worstIssueOfSelectedCard() const;
+    std::optional<Issue> connectionIssueOfSelectedCard() const;
 
-    DiagramExportData sheet() const;
+    DiagramExportData collectExportData() const;
     /// Asks for a file name, and then calls writeExport().
-    void exportTo(ExportFormat format);
+    void askForPathAndExport(ExportFormat format);
     /// Writes the file in a worker thread, and shows the progress in the tool bar.
     void writeExport(ExportFormat format, const DiagramExportData &content, const QString &path);
 
