@@ -21,7 +21,7 @@ namespace das {
 namespace {
 
 /// Returns the description of the relational database that stores the events if HBase is not used.
-const SharedDatabase &eventDatabase()
+const SharedDatabase &eventStoreDatabase()
 {
     return *std::ranges::find_if(sharedDatabases(), &SharedDatabase::isEventStoreDatabase);
 }
@@ -183,8 +183,8 @@ void EventStorePage::addAdvancedRows()
 void EventStorePage::addDatabaseRow()
 {
     m_databaseRow = m_form->addRow();
-    m_databaseRow->addLineEdit(
-        {eventDatabase().planKeyOfDatabaseName(), u"eventStoreDatabaseEdit"_s, kHostFieldChars});
+    m_databaseRow->addLineEdit({eventStoreDatabase().planKeyOfDatabaseName(),
+                                u"eventStoreDatabaseEdit"_s, kHostFieldChars});
     m_databaseRow->setExplanation(
         tr("All nodes share it. The servers create its tables at the first start."));
 }
@@ -194,7 +194,7 @@ void EventStorePage::setEventStoreKind(EventStoreKind kind)
     session().update(tr("change of the event store"), [kind](ClusterPlan &plan) {
         plan.eventStore.kind = kind;
         if (kind == EventStoreKind::Database && plan.databases.eventStore.name.isEmpty())
-            plan.databases.eventStore.name = eventDatabase().defaultDatabaseName;
+            plan.databases.eventStore.name = eventStoreDatabase().defaultDatabaseName;
     });
 }
 
