@@ -185,7 +185,7 @@ QString requirementsSection(const ProductProfile &profile, const ClusterPlan &pl
                      "otherwise its part of the index is lost"_s.arg(
                          profile.traits.indexNodeIdPaths.join(u"` or `"_s)),
                profile.driverFolder,
-               readsSparkLocalIp(profile)
+               profile.traits.readsSparkLocalIp
                    ? QString()
                    : u"- On analyzers: no network interface that was added later, such as "
                      "docker0, because Spark would use its address.\n"_s,

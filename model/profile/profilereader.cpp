@@ -147,8 +147,9 @@ private:
             requiredAttributes.append(trait.word);
         for (const auto &trait : kTextTraitAttributes)
             requiredAttributes.append(trait.word);
-        m_xml.checkAttributes(element, requiredAttributes,
-                              {u"statistics-in-vault"_s, u"cipher-tool"_s, u"needs-java8"_s});
+        m_xml.checkAttributes(
+            element, requiredAttributes,
+            {u"statistics-in-vault"_s, u"cipher-tool"_s, u"needs-java8"_s, u"spark-local-ip"_s});
         ProductTraits &traits = m_profile.traits;
         traits.portOffset = m_xml.readIntAttribute(element, u"port-offset"_s);
         traits.indexNodeIdPaths =
@@ -157,6 +158,7 @@ private:
             m_xml.readBoolAttribute(element, u"statistics-in-vault"_s);
         traits.needsJava8 = m_xml.readBoolAttribute(element, u"needs-java8"_s);
         traits.hasCipherTool = m_xml.readBoolAttribute(element, u"cipher-tool"_s, true);
+        traits.readsSparkLocalIp = m_xml.readBoolAttribute(element, u"spark-local-ip"_s, true);
         for (const auto &trait : kBooleanTraitAttributes)
             traits.*trait.value = m_xml.readBoolAttribute(element, trait.word);
         for (const auto &trait : kTextTraitAttributes)

@@ -48,15 +48,11 @@ QStringList startFlags(const ProductProfile &profile, Roles roles)
     return flags;
 }
 
-bool readsSparkLocalIp(const ProductProfile &profile)
-{
-    return profile.traits.hasWriteOptimizedStore;
-}
-
 QString sparkBindAddress(const ProductProfile &profile, const NodePlan &node)
 {
-    return readsSparkLocalIp(profile) && node.roles.testFlag(Role::Analyzer) ? node.ip.trimmed()
-                                                                             : QString();
+    return profile.traits.readsSparkLocalIp && node.roles.testFlag(Role::Analyzer)
+               ? node.ip.trimmed()
+               : QString();
 }
 
 QStringList launcherOptions(const ProductProfile &profile, const NodePlan &node,

@@ -12,10 +12,6 @@ namespace das {
 /// script such as -receiverNode is used instead (facts: launcher, flags).
 QStringList startFlags(const ProductProfile &profile, Roles roles);
 
-/// Returns true if the product's Spark binds to the address in the environment variable
-/// SPARK_LOCAL_IP. This requires version 1.2.7 or later of WSO2's carbon-analytics component.
-bool readsSparkLocalIp(const ProductProfile &profile);
-
 /// Returns the address to put in the environment variable SPARK_LOCAL_IP, or an empty string if the
 /// node does not need it. The variable keeps Spark from binding to an interface such as docker0.
 QString sparkBindAddress(const ProductProfile &profile, const NodePlan &node);
