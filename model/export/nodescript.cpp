@@ -230,8 +230,7 @@ QByteArray NodeScripts::scriptFor(const NodePlan &node, const NodeChanges &chang
     static const QString code =
         joinScriptParts(kCommonShellFileNames + u" secrets fill install snapshot main"_s);
     if (m_snapshotVariables.isEmpty())
-        m_snapshotVariables =
-            snapshotShellVariables({m_profile}, {}) + maskingVariables({m_profile});
+        m_snapshotVariables = snapshotShellVariables({m_profile}, {}) + maskingVariables();
     const QString text =
         commonScriptHeader(node, changes) + m_snapshotVariables +
         shellFlagAssignment("from_snapshot"_L1, changes.unchangedFiles.has_value()) +
@@ -317,7 +316,7 @@ QString NodeScripts::portListShellFunctions(const NodePlan &node) const
 QByteArray snapshotScript(const QList<ProductProfile> &profiles, const QString &usualHome)
 {
     const QString text =
-        kScriptHeader + snapshotShellVariables(profiles, usualHome) + maskingVariables(profiles) +
+        kScriptHeader + snapshotShellVariables(profiles, usualHome) + maskingVariables() +
         joinScriptParts(u"output owner secrets keystore snapshot"_s) + u"\nrun_snapshot \"$@\"\n"_s;
     return text.toUtf8();
 }

@@ -7,9 +7,9 @@ namespace das {
 /// Returns the shell variables for resources/node/secrets.sh, which masks secrets before files
 /// leave a node. They list the configuration values that may stay readable.
 ///
-/// `profiles` is ignored, and the result always covers all products. A file must be masked in
-/// exactly the same way when it is copied from a node and when it is checked there later.
-QString maskingVariables(const QList<ProductProfile> &profiles);
+/// The result always covers all products, because a file must be masked in exactly the same way
+/// when it is copied from a node and when it is checked there later.
+QString maskingVariables();
 
 /// Returns the shell assignments that resources/node/snapshot.sh needs to copy a node of any of
 /// `profiles`. `usualHome` is the installation folder to try if no server is found; it may be

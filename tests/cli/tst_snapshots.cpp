@@ -377,7 +377,7 @@ private slots:
             for (const QString &mode : {u"fill"_s, u"again"_s}) {
                 const CliRun fillRun = runShell(
                     {u"-c"_s,
-                     maskingVariables({}) +
+                     maskingVariables() +
                          u"home=$1 become=; . $0/owner.sh; . $0/secrets.sh; with_secrets $2 $3 $4"_s,
                      test::projectRootFolder() + u"/resources/node"_s, node, mode, file,
                      path(u"hidden"_s)},
@@ -847,7 +847,7 @@ private slots:
                    masked + secretPlaceholdersIn(masked).values().first().toLatin1());
         const CliRun fillRun = runShell(
             {u"-c"_s,
-             maskingVariables({}) +
+             maskingVariables() +
                  u"home=$1 become=; . $0/owner.sh; . $0/secrets.sh; with_secrets fill $2 $3"_s,
              test::projectRootFolder() + u"/resources/node"_s, home(u"indexer1"_s), file,
              path(u"edited"_s)});
