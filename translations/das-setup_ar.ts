@@ -4330,8 +4330,8 @@
         <translation>لا يدعمه DAS. استخدم HBase تكون فيه قيمة hbase.security.authentication هي simple</translation>
     </message>
     <message>
-        <source>Add the property zookeeper.znode.parent to the datasource WSO2_ANALYTICS_RS_DB_HBASE of the product pack</source>
-        <translation>أضف الخاصية zookeeper.znode.parent إلى مصدر البيانات WSO2_ANALYTICS_RS_DB_HBASE في حزمة المنتج</translation>
+        <source>Set eventStore/znodeParent in the plan file to the znode that HBase uses</source>
+        <translation>اضبط eventStore/znodeParent في ملف الخطة على znode التي يستخدمها HBase</translation>
     </message>
     <message>
         <source>not the address of a server of HBase</source>

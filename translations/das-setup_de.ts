@@ -4322,8 +4322,8 @@
         <translation>DAS unterstützt dies nicht. Verwenden Sie ein HBase, bei dem hbase.security.authentication auf simple steht</translation>
     </message>
     <message>
-        <source>Add the property zookeeper.znode.parent to the datasource WSO2_ANALYTICS_RS_DB_HBASE of the product pack</source>
-        <translation>Fügen Sie der Datenquelle WSO2_ANALYTICS_RS_DB_HBASE des Produktpakets die Eigenschaft zookeeper.znode.parent hinzu</translation>
+        <source>Set eventStore/znodeParent in the plan file to the znode that HBase uses</source>
+        <translation>Setzen Sie eventStore/znodeParent in der Plandatei auf den Znode, den HBase verwendet</translation>
     </message>
     <message>
         <source>not the address of a server of HBase</source>

@@ -4322,8 +4322,8 @@
         <translation>DAS no lo admite. Use un HBase cuyo hbase.security.authentication sea simple</translation>
     </message>
     <message>
-        <source>Add the property zookeeper.znode.parent to the datasource WSO2_ANALYTICS_RS_DB_HBASE of the product pack</source>
-        <translation>Agregue la propiedad zookeeper.znode.parent a la fuente de datos WSO2_ANALYTICS_RS_DB_HBASE de la distribución del producto</translation>
+        <source>Set eventStore/znodeParent in the plan file to the znode that HBase uses</source>
+        <translation>Establezca eventStore/znodeParent en el archivo del plan con el znode que usa HBase</translation>
     </message>
     <message>
         <source>not the address of a server of HBase</source>

@@ -4322,8 +4322,8 @@
         <translation>O DAS não oferece suporte a isso. Use um HBase cujo hbase.security.authentication seja simple</translation>
     </message>
     <message>
-        <source>Add the property zookeeper.znode.parent to the datasource WSO2_ANALYTICS_RS_DB_HBASE of the product pack</source>
-        <translation>Adicione a propriedade zookeeper.znode.parent ao datasource WSO2_ANALYTICS_RS_DB_HBASE do pacote do produto</translation>
+        <source>Set eventStore/znodeParent in the plan file to the znode that HBase uses</source>
+        <translation>Defina eventStore/znodeParent no arquivo do plano como o znode que o HBase usa</translation>
     </message>
     <message>
         <source>not the address of a server of HBase</source>

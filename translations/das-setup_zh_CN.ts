@@ -4320,8 +4320,8 @@
         <translation>DAS 不支持它。请使用 hbase.security.authentication 为 simple 的 HBase</translation>
     </message>
     <message>
-        <source>Add the property zookeeper.znode.parent to the datasource WSO2_ANALYTICS_RS_DB_HBASE of the product pack</source>
-        <translation>请为产品包的数据源 WSO2_ANALYTICS_RS_DB_HBASE 添加属性 zookeeper.znode.parent</translation>
+        <source>Set eventStore/znodeParent in the plan file to the znode that HBase uses</source>
+        <translation>请在方案文件中将 eventStore/znodeParent 设为 HBase 使用的 znode</translation>
     </message>
     <message>
         <source>not the address of a server of HBase</source>

@@ -47,17 +47,18 @@ private slots:
     /// servers.
     void init()
     {
-        QVERIFY(writeTestZnode(u"/hbase/master"_s,
+        QVERIFY(writeTestZnode(m_parentZnode + u"/master"_s,
                                test::masterZnodeData("hbase-master", m_master.port())));
-        QVERIFY(writeTestZnode(u"/hbase/backup-masters/hbase-spare,16000,1450000000000"_s, "PBUF"));
+        QVERIFY(writeTestZnode(m_parentZnode + u"/backup-masters/hbase-spare,16000,1450000000000"_s,
+                               "PBUF"));
         QVERIFY(writeTestZnode(regionServerZnodePath(m_firstRegionServer.port()),
                                test::regionServerZnodeData("1.2.6")));
         QVERIFY(writeTestZnode(regionServerZnodePath(m_secondRegionServer.port()),
                                test::regionServerZnodeData("1.1.2")));
-        QVERIFY(writeTestZnode(u"/hbase/meta-region-server"_s,
+        QVERIFY(writeTestZnode(m_parentZnode + u"/meta-region-server"_s,
                                test::masterZnodeData("hbase-slave", m_secondRegionServer.port())));
     }
-    void cleanup() { test::removeZnode(m_zooKeeperPort, u"/hbase"_s); }
+    void cleanup() { test::removeZnode(m_zooKeeperPort, m_parentZnode); }
 
     void healthy_hbase_passes()
     {
@@ -94,7 +95,20 @@ private slots:
         QVERIFY2(reports.first().summary.contains(
                      u"HBase uses /hbase-unsecure in ZooKeeper, but DAS expects /hbase"_s),
                  qPrintable(reports.first().summary));
-        QVERIFY(reports.first().hint.contains(u"zookeeper.znode.parent to the datasource"_s));
+        QVERIFY(reports.first().hint.contains(u"eventStore/znodeParent"_s));
+    }
+
+    void parent_znode_of_the_plan_is_used()
+    {
+        cleanup();
+        m_parentZnode = u"/hbase-unsecure"_s;
+        init();
+        const QList<ProbeReport> reports = test::runProbeTask(hbaseTask());
+        cleanup();
+        m_parentZnode = kDefaultZnodeParent;
+        QVERIFY2(describeChecksThatDidNotPass(reports).isEmpty(),
+                 qPrintable(test::textOf(reports)));
+        QCOMPARE(reports.first().summary, u"HBase is registered in ZooKeeper at /hbase-unsecure"_s);
     }
 
     void hbase_waiting_for_hdfs_fails_data()
@@ -307,9 +321,9 @@ private:
     {
         return test::writeZnode(m_zooKeeperPort, path, data);
     }
-    static QString regionServerZnodePath(int port)
+    QString regionServerZnodePath(int port) const
     {
-        return u"/hbase/rs/hbase-slave,%1,1450000000000"_s.arg(port);
+        return m_parentZnode + u"/rs/hbase-slave,%1,1450000000000"_s.arg(port);
     }
     static QString masterAddress(int port) { return u"hbase-master:%1"_s.arg(port); }
 
@@ -329,11 +343,13 @@ private:
         store.kind = EventStoreKind::HBase;
         store.zookeeperQuorum = quorum;
         store.zookeeperPort = port;
+        store.znodeParent = m_parentZnode;
         store.hbaseMaster = masterAddress(m_master.port());
         return probeTasks(input, {u"hbase"_s}).last();
     }
 
     int m_zooKeeperPort = 0;
+    QString m_parentZnode = kDefaultZnodeParent;
     test::ZooKeeperServer m_zooKeeper;
     FaultServer m_master{Fault::None, test::hbaseRpcResponse()};
     FaultServer m_firstRegionServer{Fault::None, test::hbaseRpcResponse()};

@@ -222,7 +222,7 @@ void checkRegionServers(ProbeRun &run, const HBaseRegistry &registry)
 
 void testHBase(ProbeRun &run, const EventStorePlan &store)
 {
-    const auto registry = readHBaseRegistry(run, zooKeeperQuorumHosts(store), store.zookeeperPort);
+    const auto registry = readHBaseRegistry(run, zooKeeperQuorumHosts(store), store);
     if (!registry) {
         const CheckResult &failure = registry.error();
         run.report(u"znodes"_s, failure.status, failure.summary, failure.hint);
@@ -235,8 +235,8 @@ void testHBase(ProbeRun &run, const EventStorePlan &store)
              Text::tr("DAS needs HBase 1.1.2 or later")},
             Text::tr("HBase is too old"));
     run.report(u"znodes"_s, ProbeStatus::Passed,
-               Text::tr("HBase is registered in ZooKeeper at %1").arg(kHBaseParentZnode), {},
-               {{u"znodeParent"_s, QString(kHBaseParentZnode)}});
+               Text::tr("HBase is registered in ZooKeeper at %1").arg(store.znodeParent), {},
+               {{u"znodeParent"_s, store.znodeParent}});
     checkHBaseVersion(run, *registry);
     if (!checkHostNamesResolve(run, *registry))
         return;

@@ -50,9 +50,10 @@ CheckResult zooKeeperErrorResult(const Error &error, const ZooKeeperSession &ses
     return {ProbeStatus::Failed, error.message, Text::tr("Check the ZooKeeper logs")};
 }
 
-/// Returns the error for a missing /hbase znode. The message suggests znodes with similar names,
+/// Returns the error for a missing `parentZnode`. The message suggests znodes with similar names,
 /// because HBase may be configured to use a different parent znode.
-CheckResult missingParentZnodeResult(ZooKeeperSession &session, const ProbeRun &run)
+CheckResult missingParentZnodeResult(ZooKeeperSession &session, const QString &parentZnode,
+                                     const ProbeRun &run)
 {
     QStringList candidateParentZnodes;
     if (const auto rootChildren = session.children(u"/"_s); rootChildren && *rootChildren) {
@@ -61,16 +62,15 @@ CheckResult missingParentZnodeResult(ZooKeeperSession &session, const ProbeRun &
                 candidateParentZnodes.append(run.redacted(u'/' + name));
         }
     }
-    const QString summary = Text::tr("%1 is missing in ZooKeeper: HBase has never started with it")
-                                .arg(kHBaseParentZnode);
+    const QString summary =
+        Text::tr("%1 is missing in ZooKeeper: HBase has never started with it").arg(parentZnode);
     if (candidateParentZnodes.isEmpty())
         return {ProbeStatus::Failed, summary,
                 Text::tr("Start HBase with this quorum, or enter the quorum that it uses")};
     return {ProbeStatus::Failed,
             Text::tr("HBase uses %1 in ZooKeeper, but DAS expects %2")
-                .arg(candidateParentZnodes.join(", "_L1), kHBaseParentZnode),
-            Text::tr("Add the property zookeeper.znode.parent to the datasource "
-                     "WSO2_ANALYTICS_RS_DB_HBASE of the product pack")};
+                .arg(candidateParentZnodes.join(", "_L1), parentZnode),
+            Text::tr("Set eventStore/znodeParent in the plan file to the znode that HBase uses")};
 }
 
 QList<HBaseServer> parseServerNames(const QStringList &names)
@@ -94,9 +94,10 @@ Result<QStringList> sortedChildNames(ZooKeeperSession &session, const QString &p
     return sortedNames;
 }
 
-Result<> readRegionServers(ZooKeeperSession &session, HBaseRegistry &registry)
+Result<> readRegionServers(ZooKeeperSession &session, const QString &parentZnode,
+                           HBaseRegistry &registry)
 {
-    const QString regionServersZnode = kHBaseParentZnode + u"/rs"_s;
+    const QString regionServersZnode = parentZnode + u"/rs"_s;
     const Result<QStringList> names = sortedChildNames(session, regionServersZnode);
     if (!names)
         return tl::unexpected(names.error());
@@ -129,19 +130,18 @@ Result<std::optional<HBaseServer>> readServerZnode(ZooKeeperSession &session, co
     return *server;
 }
 
-Result<> readMasters(ZooKeeperSession &session, HBaseRegistry &registry)
+Result<> readMasters(ZooKeeperSession &session, const QString &parentZnode, HBaseRegistry &registry)
 {
-    const auto master = readServerZnode(session, kHBaseParentZnode + u"/master"_s);
+    const auto master = readServerZnode(session, parentZnode + u"/master"_s);
     if (!master)
         return tl::unexpected(master.error());
     registry.master = *master;
-    const auto metaTableServer =
-        readServerZnode(session, kHBaseParentZnode + u"/meta-region-server"_s);
+    const auto metaTableServer = readServerZnode(session, parentZnode + u"/meta-region-server"_s);
     if (!metaTableServer)
         return tl::unexpected(metaTableServer.error());
     registry.metaTableServer = *metaTableServer;
     const Result<QStringList> backupMasterNames =
-        sortedChildNames(session, kHBaseParentZnode + u"/backup-masters"_s);
+        sortedChildNames(session, parentZnode + u"/backup-masters"_s);
     if (!backupMasterNames)
         return tl::unexpected(backupMasterNames.error());
     registry.backupMasters = parseServerNames(*backupMasterNames);
@@ -168,8 +168,10 @@ bool HBaseRegistry::isMetaTableServerRunning() const
 }
 
 tl::expected<HBaseRegistry, CheckResult> readHBaseRegistry(ProbeRun &run, const QStringList &quorum,
-                                                           int port)
+                                                           const EventStorePlan &store)
 {
+    const int port = store.zookeeperPort;
+    const QString &parentZnode = store.znodeParent;
     const ProbeResult<QString> address = findRespondingZooKeeper(run, quorum, port);
     if (!address) {
         const QString &connectionFailure = address.error().summary;
@@ -183,14 +185,14 @@ tl::expected<HBaseRegistry, CheckResult> readHBaseRegistry(ProbeRun &run, const 
     ZooKeeperSession session(run);
     if (const Result<> openResult = session.open(*address, port); !openResult)
         return tl::unexpected(zooKeeperErrorResult(openResult.error(), session));
-    const auto hbaseChildZnodes = session.children(kHBaseParentZnode);
+    const auto hbaseChildZnodes = session.children(parentZnode);
     if (!hbaseChildZnodes)
         return tl::unexpected(zooKeeperErrorResult(hbaseChildZnodes.error(), session));
     if (!*hbaseChildZnodes)
-        return tl::unexpected(missingParentZnodeResult(session, run));
+        return tl::unexpected(missingParentZnodeResult(session, parentZnode, run));
     HBaseRegistry registry;
-    const Result<> readResult = readMasters(session, registry).and_then([&] {
-        return readRegionServers(session, registry);
+    const Result<> readResult = readMasters(session, parentZnode, registry).and_then([&] {
+        return readRegionServers(session, parentZnode, registry);
     });
     if (!readResult)
         return tl::unexpected(zooKeeperErrorResult(readResult.error(), session));

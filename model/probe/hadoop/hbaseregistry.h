@@ -3,6 +3,7 @@
 /// \file
 /// Reads the HBase masters and region servers from ZooKeeper, for the HBase connection test.
 
+#include "plan/clusterplan.h"
 #include "probe/hadoop/hbaseznodes.h"
 #include "probe/probe.h"
 
@@ -11,9 +12,6 @@
 #include <optional>
 
 namespace das {
-
-/// The default parent znode of HBase (the setting zookeeper.znode.parent).
-inline constexpr QLatin1StringView kHBaseParentZnode("/hbase");
 
 /// The HBase servers that are registered in ZooKeeper.
 struct HBaseRegistry {
@@ -33,11 +31,12 @@ struct HBaseRegistry {
     bool isMetaTableServerRunning() const;
 };
 
-/// Reads the list of HBase servers from the first ZooKeeper server that responds.
+/// Reads the list of HBase servers below the parent znode of `store`, from the first server of
+/// `quorum` that responds.
 ///
 /// Fails if the HBase znodes are missing or unreadable. If no ZooKeeper server responds, the error
 /// has the status Skipped, because the separate ZooKeeper test already reports that failure.
 tl::expected<HBaseRegistry, CheckResult> readHBaseRegistry(ProbeRun &run, const QStringList &quorum,
-                                                           int port);
+                                                           const EventStorePlan &store);
 
 } // namespace das
