@@ -26,8 +26,8 @@ struct InspectedPackOrHome {
     bool isInstallationFolder() const { return nodeIndex >= 0; }
 };
 
-/// Returns one entry for the product pack and one for each installation folder. Omits any that are
-/// unusable or contain a different product than the plan.
+/// Returns the inspected contents of the product pack and of each node's installation folder. A
+/// pack or folder is omitted if it is unusable, or if its product is not the one in the plan.
 std::vector<InspectedPackOrHome> inspectedPacksAndHomes(const RuleInput &input)
 {
     std::vector<InspectedPackOrHome> packs;
@@ -51,7 +51,7 @@ std::vector<InspectedPackOrHome> inspectedPacksAndHomes(const RuleInput &input)
     return packs;
 }
 
-QString productTitleOf(const QString &productId)
+QString displayNameForProductId(const QString &productId)
 {
     const ProductProfile *profile = profileById(productId);
     return profile == nullptr ? productId : profile->title;
@@ -73,9 +73,10 @@ void checkPackMatchesProduct(const RuleInput &input, Issues &issues)
         return;
     issues.add(u"source"_s,
                Text::tr("The product pack is %1, but the plan is for %2")
-                   .arg(productTitleOf(source->productId), productTitleOf(input.plan.product)),
+                   .arg(displayNameForProductId(source->productId),
+                        displayNameForProductId(input.plan.product)),
                Text::tr("The files differ between versions."),
-               {Text::tr("Change the plan to %1").arg(productTitleOf(source->productId)),
+               {Text::tr("Change the plan to %1").arg(displayNameForProductId(source->productId)),
                 [id = source->productId](ClusterPlan &plan) { plan.product = id; }});
 }
 
@@ -105,11 +106,11 @@ void checkInstallationHasProduct(const RuleInput &input, Issues &issues)
         const QString reason =
             !home->isUsable() ? home->problem
             : differsFromPlannedProduct
-                ? Text::tr("It contains %1.").arg(productTitleOf(home->productId))
+                ? Text::tr("It contains %1.").arg(displayNameForProductId(home->productId))
                 : Text::tr("%1 is missing.").arg(joinFirstFewNames(home->missingFiles));
         issues.add(nodePlanKey(i, "home"_L1),
                    Text::tr("The installation folder of %1 does not contain %2")
-                       .arg(nodeLabel(input.plan, i), productTitleOf(input.plan.product)),
+                       .arg(nodeLabel(input.plan, i), displayNameForProductId(input.plan.product)),
                    reason, manualFix(Text::tr("Unpack the product pack there")));
     }
 }
@@ -151,7 +152,7 @@ void checkDuplicateIndexNodeIds(const RuleInput &input, Issues &issues)
 
 /// Reports a wso2carbon.pid file, which the server creates when it starts. The file indicates a
 /// running server, or a product pack that is no longer freshly unpacked.
-void checkServerWasStarted(const RuleInput &input, Issues &issues)
+void checkForServerPidFile(const RuleInput &input, Issues &issues)
 {
     for (const InspectedPackOrHome &pack : inspectedPacksAndHomes(input)) {
         if (!pack.contents.processId || (pack.isInstallationFolder() && !pack.contents.isRunning))
@@ -220,8 +221,8 @@ void checkMissingRecordStoreQueries(const RuleInput &input, Issues &issues)
                              "an older version")));
 }
 
-/// Reports nodes that cannot join the cluster because nothing configures their cluster members: the
-/// plan keeps each node's existing axis2.xml, but that file still has WSO2's defaults
+/// Reports nodes that would not join the cluster. This happens if the plan keeps the existing
+/// member settings in axis2.xml, but a node's axis2.xml is still WSO2's default file
 /// (facts: clustering, members).
 void checkMissingMembershipSettings(const RuleInput &input, Issues &issues)
 {
@@ -246,10 +247,10 @@ void checkMissingMembershipSettings(const RuleInput &input, Issues &issues)
     }
 }
 
-/// Reminds the user that this two-node cluster relies on a third server to prevent split brain.
-/// That server is not in the plan, so the user must repeat any change of the cluster domain or of a
-/// node address there (facts: clustering, split brain).
-void checkSplitBrainArbiterOutsidePlan(const RuleInput &input, Issues &issues)
+/// Reports a two-node cluster that has a quorum enabled. The quorum relies on a third server to
+/// prevent split brain. DAS Setup does not configure that server, so the user must update it by
+/// hand if the cluster domain or a node address changes (facts: clustering, split brain).
+void checkQuorumServerMissingFromPlan(const RuleInput &input, Issues &issues)
 {
     if (input.plan.nodes.size() == 2 &&
         std::ranges::any_of(input.packs.homes, &PackInspectionResult::isQuorumEnabled))
@@ -264,11 +265,11 @@ void checkSplitBrainArbiterOutsidePlan(const RuleInput &input, Issues &issues)
 /// (facts: registry, changed mounts).
 void checkIgnoredConfigRegistryDatabase(const RuleInput &input, Issues &issues)
 {
-    const auto hasAlreadyRunWithOneRegistryDatabase = [](const PackInspectionResult &home) {
+    const auto wasStartedWithSingleRegistryDatabase = [](const PackInspectionResult &home) {
         return home.registryMountsShareInstance && (home.nodeId || home.processId);
     };
     if (input.plan.databases.configRegistry.isPlanned() &&
-        std::ranges::any_of(input.packs.homes, hasAlreadyRunWithOneRegistryDatabase))
+        std::ranges::any_of(input.packs.homes, wasStartedWithSingleRegistryDatabase))
         issues.add(u"databases/configRegistry/name"_s,
                    Text::tr("Nodes that have run keep their config registry in the old database"),
                    Text::tr("The local registry remembers the mount."),
@@ -333,9 +334,9 @@ void checkPreconfiguredProductPack(const RuleInput &input, Issues &issues)
     }
 }
 
-/// Returns true if at least one node takes its jar files from `pack`, so that a jar missing there
-/// matters. A new node that copies an existing node (NodePlan::templateNodeId) takes the jars from
-/// that node instead.
+/// Returns true if a node gets its jar files from this product pack or installation folder. Missing
+/// jars need to be reported only in that case. A new node that is set up as a copy of another node
+/// gets its jars from the other node instead.
 bool suppliesJarsToNode(const RuleInput &input, const InspectedPackOrHome &pack)
 {
     if (pack.isInstallationFolder())
@@ -353,9 +354,9 @@ struct MissingJarGroup {
     QList<const InspectedPackOrHome *> packs;
 
     bool hasSinglePack() const { return packs.size() == 1; }
-    /// Returns the path of the setting that the issue should point to. This is a path such as
-    /// "nodes/1/home" if the group is a single installation folder, and `fallbackPlanKey`
-    /// otherwise.
+    /// Returns the plan setting on which to report the missing jars. If only one installation
+    /// folder lacks them, this is the setting for that folder, such as "nodes/1/home". Otherwise it
+    /// is `fallbackPlanKey`.
     QString planKey(const QString &fallbackPlanKey) const
     {
         return hasSinglePack() && packs.first()->isInstallationFolder() ? packs.first()->planKey
@@ -432,10 +433,10 @@ void checkSvnClientMissingFromPacks(const RuleInput &input, Issues &issues)
         return;
     const QStringList &jars = input.plan.deploymentSync.clientJars;
     const std::vector<InspectedPackOrHome> packs = inspectedPacksAndHomes(input);
-    const auto missingSvnJarsOf = [&](const InspectedPackOrHome &pack) {
+    const auto describeMissingSvnJars = [&](const InspectedPackOrHome &pack) {
         return jarFileNames(missingSvnJars(jars + pack.contents.installedJarNames)).join(u", "_s);
     };
-    for (const MissingJarGroup &group : groupByMissingJars(input, packs, missingSvnJarsOf)) {
+    for (const MissingJarGroup &group : groupByMissingJars(input, packs, describeMissingSvnJars)) {
         issues.add(group.planKey(u"deploymentSync/clientJars"_s),
                    (group.hasSinglePack() ? Text::tr("%1 needs SVN client libraries")
                                           : Text::tr("%1 need SVN client libraries"))
@@ -452,14 +453,14 @@ constexpr Rule kPackRules[] = {
     {"pack.incomplete", Severity::Error, checkIncompleteProductPack, "versions, product packs"},
     {"pack.home", Severity::Warning, checkInstallationHasProduct, "versions, product packs"},
     {"pack.node-id", Severity::Warning, checkDuplicateIndexNodeIds, "event store, node id"},
-    {"pack.pid", Severity::Warning, checkServerWasStarted, "launcher, process id"},
+    {"pack.pid", Severity::Warning, checkForServerPidFile, "launcher, process id"},
     {"pack.hazelcast", Severity::Warning, checkHazelcastXmlOverride, "clustering, hazelcast.xml"},
     {"pack.datasources", Severity::Warning, checkConflictingDatasourceFiles,
      "files, datasource files"},
     {"pack.store-queries", Severity::Warning, checkMissingRecordStoreQueries,
      "databases, older settings"},
     {"pack.membership", Severity::Warning, checkMissingMembershipSettings, "clustering, members"},
-    {"pack.quorum", Severity::Hint, checkSplitBrainArbiterOutsidePlan, "clustering, split brain"},
+    {"pack.quorum", Severity::Hint, checkQuorumServerMissingFromPlan, "clustering, split brain"},
     {"pack.mount", Severity::Warning, checkIgnoredConfigRegistryDatabase,
      "registry, changed mounts"},
     {"pack.purging", Severity::Hint, checkEventsAreNeverPurged, "event store, purging"},

@@ -74,7 +74,7 @@ QList<int> distinctPortNumbers(const QList<PortCollision> &collisions)
     return portNumbers;
 }
 
-Fix makeFixWithFreeClusterPort(const RuleInput &input, qsizetype index)
+Fix makeFixAssigningFreeClusterPort(const RuleInput &input, qsizetype index)
 {
     const std::optional<int> port =
         PortAllocator(input.plan, input.profile).findFreeClusterPort(index);
@@ -85,7 +85,7 @@ Fix makeFixWithFreeClusterPort(const RuleInput &input, qsizetype index)
         index, [value = *port](NodePlan &node) { node.port = value; });
 }
 
-Fix makeFixWithFreePortOffset(const RuleInput &input, qsizetype index)
+Fix makeFixAssigningFreePortOffset(const RuleInput &input, qsizetype index)
 {
     const std::optional<int> offset =
         PortAllocator(input.plan, input.profile).findFreePortOffset(index);
@@ -103,7 +103,7 @@ void checkClusterPortRange(const RuleInput &input, Issues &issues)
             issues.add(nodePlanKey(i, "port"_L1),
                        Text::tr("%1 is not a valid port").arg(input.plan.nodes[i].port),
                        Text::tr("Enter a port from 1 to 65535."),
-                       makeFixWithFreeClusterPort(input, i));
+                       makeFixAssigningFreeClusterPort(input, i));
 }
 
 /// Reports nodes on one host that have the same Hazelcast port. Different port offsets do not help,
@@ -121,7 +121,7 @@ void checkDuplicateClusterPorts(const RuleInput &input, Issues &issues)
                                 QString::number(nodes[j].port)),
                        Text::tr("Hazelcast would move one of them to another port, where other "
                                 "nodes cannot find it."),
-                       makeFixWithFreeClusterPort(input, j));
+                       makeFixAssigningFreeClusterPort(input, j));
             break;
         }
     }
@@ -166,8 +166,8 @@ void checkPortCollisionsWithinNode(const RuleInput &input, Issues &issues)
                    Text::tr("%1 opens %2 twice")
                        .arg(nodeLabel(input.plan, i), joinPortNumbers(portNumbers)),
                    Text::tr("Two of its services use this port."),
-                   involvesClusterPort ? makeFixWithFreeClusterPort(input, i)
-                                       : makeFixWithFreePortOffset(input, i));
+                   involvesClusterPort ? makeFixAssigningFreeClusterPort(input, i)
+                                       : makeFixAssigningFreePortOffset(input, i));
     }
 }
 
@@ -195,8 +195,9 @@ QString collisionMessage(const ClusterPlan &plan, qsizetype firstNodeIndex,
 
 /// Reports the ports that two nodes on the same host would both open. Port numbers are added to
 /// `reportedPorts` as they are reported, so that no collision is reported twice.
-void checkNodePairPorts(const RuleInput &input, qsizetype leftNodeIndex, qsizetype rightNodeIndex,
-                        QSet<int> &reportedPorts, Issues &issues)
+void checkPortCollisionsBetweenTwoNodes(const RuleInput &input, qsizetype leftNodeIndex,
+                                        qsizetype rightNodeIndex, QSet<int> &reportedPorts,
+                                        Issues &issues)
 {
     QList<PortCollision> leftNodeHazelcastCollisions;
     QList<PortCollision> rightNodeHazelcastCollisions;
@@ -222,7 +223,7 @@ void checkNodePairPorts(const RuleInput &input, qsizetype leftNodeIndex, qsizety
                 collisionMessage(input.plan, leftNodeIndex, rightNodeIndex, collisions),
                 Text::tr("No other service on the host may use the cluster port. The port offset "
                          "does not change it."),
-                makeFixWithFreeClusterPort(input, nodeIndex));
+                makeFixAssigningFreeClusterPort(input, nodeIndex));
     };
     reportClusterPortCollisions(leftNodeHazelcastCollisions, leftNodeIndex);
     reportClusterPortCollisions(rightNodeHazelcastCollisions, rightNodeIndex);
@@ -233,7 +234,7 @@ void checkNodePairPorts(const RuleInput &input, qsizetype leftNodeIndex, qsizety
             Text::tr("Both run on %1. The second one would fail to start. Nodes on one host "
                      "need different port offsets.")
                 .arg(joinPortNumbers(distinctPortNumbers(portOffsetCollisions))),
-            makeFixWithFreePortOffset(input, rightNodeIndex));
+            makeFixAssigningFreePortOffset(input, rightNodeIndex));
 }
 
 /// Reports port collisions between nodes on the same host. If three nodes open the same port, the
@@ -245,7 +246,7 @@ void checkPortCollisionsBetweenNodes(const RuleInput &input, Issues &issues)
         QSet<int> reportedPorts;
         for (qsizetype i = 0; i < j; ++i) {
             if (areOnSameHost(nodes[i], nodes[j]))
-                checkNodePairPorts(input, i, j, reportedPorts, issues);
+                checkPortCollisionsBetweenTwoNodes(input, i, j, reportedPorts, issues);
         }
     }
 }

@@ -12,8 +12,8 @@
 
 namespace das {
 
-/// Collects the issues that rules report, and labels each with the ID and severity
-/// of the current rule.
+/// Collects the issues that validation rules report. Each issue gets the ID and severity of the
+/// rule that is running.
 class Issues {
 public:
     /// Adds an issue about the plan's value at `planKey`, such as "cluster/domain". Every issue

@@ -161,9 +161,9 @@ bool isUnsupportedMariaDbDriver(const QVersionNumber &version)
            version.majorVersion() >= 4;
 }
 
-// MariaDB's driver needs extra URL parameters for two reasons. Since version 2.4, its JDBC metadata
-// names the database product "MariaDB", which the WSO2 products do not recognize. Since version 3,
-// it rejects jdbc:mysql URLs by default.
+// Newer versions of MariaDB's JDBC driver work with the WSO2 products only with extra URL
+// parameters. Since version 2.4, the driver reports the database type as "MariaDB", which the
+// products do not recognize. Since version 3, it also rejects jdbc:mysql URLs by default.
 QStringList missingMariaDbOptions(const QVersionNumber &version, const QString &urlOptions)
 {
     if (isUnsupportedMariaDbDriver(version))

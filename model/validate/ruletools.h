@@ -23,9 +23,9 @@ QString joinFirstFewNames(const QStringList &names);
 Fix nodeFix(QString label, qsizetype index, std::function<void(NodePlan &)> apply);
 /// Returns a fix that only instructs the user and cannot be applied automatically.
 Fix manualFix(QString label);
-/// Returns a correction that makes `path` absolute by prepending "/" and passes it to
-/// `storeAbsolutePath`. A path that starts with "~" cannot be corrected automatically, so the user
-/// is asked to do it.
+/// Returns a fix for an issue about a relative `path`. Applying the fix prepends "/" and passes the
+/// result to `storeAbsolutePath`. If the path starts with "~", the fix only asks the user to
+/// correct it.
 Fix absolutePathFix(const QString &path,
                     const std::function<void(ClusterPlan &, const QString &)> &storeAbsolutePath);
 

@@ -11,7 +11,7 @@ namespace das {
 
 namespace {
 
-Fix makeFixSettingSparkMasterCount(qsizetype count)
+Fix makeFixForSparkMasterCount(qsizetype count)
 {
     return {Text::tr("Use %1").arg(count),
             [count](ClusterPlan &plan) { plan.spark.masterCount = int(count); }};
@@ -28,14 +28,14 @@ void checkTooManySparkMasters(const RuleInput &input, Issues &issues)
                        .arg(input.plan.spark.masterCount)
                        .arg(analyzerCount),
                    Text::tr("Spark waits for all its masters, so it would never start."),
-                   makeFixSettingSparkMasterCount(analyzerCount));
+                   makeFixForSparkMasterCount(analyzerCount));
 }
 
 void checkTooFewSparkMasters(const RuleInput &input, Issues &issues)
 {
     if (input.plan.spark.masterCount < 1)
         issues.add(u"spark/masterCount"_s, Text::tr("Spark needs at least one master"), {},
-                   makeFixSettingSparkMasterCount(
+                   makeFixForSparkMasterCount(
                        std::clamp<qsizetype>(input.plan.nodesWith(Role::Analyzer).size(), 1, 2)));
 }
 
@@ -44,7 +44,7 @@ void checkSingleSparkMaster(const RuleInput &input, Issues &issues)
     if (input.plan.spark.masterCount == 1 && input.plan.nodesWith(Role::Analyzer).size() > 1)
         issues.add(u"spark/masterCount"_s, Text::tr("No standby Spark master"),
                    Text::tr("There are enough analyzers for two masters."),
-                   makeFixSettingSparkMasterCount(2));
+                   makeFixForSparkMasterCount(2));
 }
 
 void checkSparkLinkIsAbsolute(const RuleInput &input, Issues &issues)
@@ -72,9 +72,12 @@ void checkMissingSparkLink(const RuleInput &input, Issues &issues)
                     [](ClusterPlan &plan) { plan.spark.symbolicLink = kDefaultSparkLinkPath; }});
 }
 
-/// Tells the user that an analyzer node needs extra symbolic links because the analyzers are
-/// installed in different folders. Spark uses the leading analyzer's installation path on all
-/// analyzers, so that path must exist on each of them. Only the first affected node is reported.
+/// Tells the user that extra symbolic links are needed because the analyzer nodes are installed in
+/// different folders.
+///
+/// The analyzer that is elected as Spark's leader passes paths in its own installation folder to
+/// all other analyzers. Each analyzer therefore needs links at the other analyzers' installation
+/// paths. Only the first affected node is reported.
 void checkAnalyzersNeedExtraSymlinks(const RuleInput &input, Issues &issues)
 {
     if (input.plan.spark.symbolicLink.isEmpty())

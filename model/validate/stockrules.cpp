@@ -58,8 +58,8 @@ void checkPlanKeepsDefaultAdminPassword(const RuleInput &input, Issues &issues)
                    customAdminPasswordFix());
 }
 
-/// Reports configured nodes with the default password in their files. This is only a hint, because
-/// the password may have been changed in the management console.
+/// Reports existing nodes whose user-mgt.xml contains the default administrator password. This is
+/// only a hint, because a password change in the management console does not update that file.
 void checkDefaultAdminPassword(const RuleInput &input, Issues &issues)
 {
     addIssueForAffectedNodes(

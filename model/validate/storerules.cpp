@@ -184,15 +184,15 @@ void checkHadoopHostsInHostsTable(const RuleInput &input, Issues &issues)
     if (!usesHBase(input))
         return;
     const EventStorePlan &store = input.plan.eventStore;
-    QSet<QString> listedOrReportedHosts;
+    QSet<QString> hostNamesToSkip;
     for (const HostEntry &host : input.plan.hosts)
-        listedOrReportedHosts.insert(host.name);
+        hostNamesToSkip.insert(host.name);
     const auto reportMissingHostsEntry = [&](const QString &planKey, const QString &name,
                                              const QString &instruction) {
         if (name.isEmpty() || name.contains(u'.') || !isHostName(name) ||
-            listedOrReportedHosts.contains(name))
+            hostNamesToSkip.contains(name))
             return;
-        listedOrReportedHosts.insert(name); // Report each host name only once.
+        hostNamesToSkip.insert(name); // Report each host name only once.
         issues.add(
             planKey, Text::tr("Enter the IP address of %1").arg(name),
             Text::tr("Every node must resolve every Hadoop host, through DNS or its hosts file."),
@@ -294,7 +294,7 @@ void checkEventRetentionTooShort(const RuleInput &input, Issues &issues)
                     [](ClusterPlan &plan) { plan.eventStore.keepDays = 2; }});
 }
 
-void checkAllTablesArePurged(const RuleInput &input, Issues &issues)
+void checkPurgingDeletesSparkResults(const RuleInput &input, Issues &issues)
 {
     if (input.plan.eventStore.keepDays > 1 && input.profile != nullptr &&
         plannedPurgedTables(*input.profile) == kAllTablesPatternList)
@@ -308,7 +308,8 @@ void checkAllTablesArePurged(const RuleInput &input, Issues &issues)
 constexpr Rule kEventStoreRules[] = {
     {"purging.days.range", Severity::Error, checkNegativeEventRetention, "event store, purging"},
     {"purging.days.few", Severity::Warning, checkEventRetentionTooShort, "event store, purging"},
-    {"purging.all-tables", Severity::Hint, checkAllTablesArePurged, "event store, purged tables"},
+    {"purging.all-tables", Severity::Hint, checkPurgingDeletesSparkResults,
+     "event store, purged tables"},
     {"hbase.quorum.empty", Severity::Error, checkEmptyZooKeeperQuorum, "event store, hbase"},
     {"hbase.quorum.invalid", Severity::Error, checkInvalidQuorumHosts, "event store, hbase"},
     {"hbase.quorum.duplicate", Severity::Warning, checkDuplicateQuorumHosts, "event store, hbase"},

@@ -16,7 +16,7 @@ bool usesSvn(const RuleInput &input)
 }
 
 /// Returns the scheme of `url` in lower case, or an empty string if it has none.
-QString schemeOf(const QString &url)
+QString lowerCaseUrlScheme(const QString &url)
 {
     static const QRegularExpression pattern(u"\\A\\s*([A-Za-z][A-Za-z0-9+.-]*)://"_s);
     return pattern.match(url).captured(1).toLower();
@@ -40,7 +40,7 @@ void checkMissingSvnUrl(const RuleInput &input, Issues &issues)
 void checkMissingSvnUrlScheme(const RuleInput &input, Issues &issues)
 {
     const QString url = input.plan.deploymentSync.url.trimmed();
-    if (!usesSvn(input) || url.isEmpty() || !schemeOf(url).isEmpty())
+    if (!usesSvn(input) || url.isEmpty() || !lowerCaseUrlScheme(url).isEmpty())
         return;
     issues.add(u"deploymentSync/url"_s, Text::tr("The repository URL has no scheme"),
                Text::tr("It must start with http://, https:// or svn://."),
@@ -52,7 +52,7 @@ void checkMissingSvnUrlScheme(const RuleInput &input, Issues &issues)
 /// (facts: subversion, repository).
 void checkUnsupportedSvnSsh(const RuleInput &input, Issues &issues)
 {
-    if (usesSvn(input) && schemeOf(input.plan.deploymentSync.url) == "svn+ssh"_L1)
+    if (usesSvn(input) && lowerCaseUrlScheme(input.plan.deploymentSync.url) == "svn+ssh"_L1)
         issues.add(u"deploymentSync/url"_s, Text::tr("svn+ssh is not supported"),
                    Text::tr("The servers support http, https and svn."),
                    manualFix(Text::tr("Enter an https URL of the repository")));
@@ -62,7 +62,7 @@ void checkUnsupportedSvnUrlScheme(const RuleInput &input, Issues &issues)
 {
     static const QStringList recognizedSvnSchemes{u"http"_s, u"https"_s, u"svn"_s, u"file"_s,
                                                   u"svn+ssh"_s};
-    const QString scheme = schemeOf(input.plan.deploymentSync.url);
+    const QString scheme = lowerCaseUrlScheme(input.plan.deploymentSync.url);
     if (!usesSvn(input) || scheme.isEmpty() || recognizedSvnSchemes.contains(scheme))
         return;
     issues.add(u"deploymentSync/url"_s, Text::tr("Subversion does not support %1://").arg(scheme),
@@ -110,7 +110,7 @@ void checkMissingSvnUser(const RuleInput &input, Issues &issues)
 
 /// Returns a correction that selects the first receiver as the node that commits to Subversion. If
 /// there is no receiver, it selects the first node.
-Fix makeFixSelectingReceiverAsCommitter(const ClusterPlan &plan)
+Fix makeFixAssigningSvnCommitNode(const ClusterPlan &plan)
 {
     const QList<NodePlan> receivers = plan.nodesWith(Role::Receiver);
     const QString id = receivers.isEmpty() ? plan.nodes.value(0).id : receivers.first().id;
@@ -125,7 +125,7 @@ void checkMissingSvnCommitter(const RuleInput &input, Issues &issues)
     if (usesSvn(input) && input.plan.deploymentSync.autoCommitNode.isEmpty())
         issues.add(u"deploymentSync/autoCommitNode"_s, Text::tr("No node commits"),
                    Text::tr("Exactly one node must commit. It is usually a receiver."),
-                   makeFixSelectingReceiverAsCommitter(input.plan));
+                   makeFixAssigningSvnCommitNode(input.plan));
 }
 
 void checkUnknownSvnCommitter(const RuleInput &input, Issues &issues)
@@ -134,8 +134,7 @@ void checkUnknownSvnCommitter(const RuleInput &input, Issues &issues)
     if (usesSvn(input) && !committerNodeId.isEmpty() && input.plan.node(committerNodeId) == nullptr)
         issues.add(u"deploymentSync/autoCommitNode"_s,
                    Text::tr("The node %1 does not exist").arg(committerNodeId),
-                   Text::tr("No node would commit."),
-                   makeFixSelectingReceiverAsCommitter(input.plan));
+                   Text::tr("No node would commit."), makeFixAssigningSvnCommitNode(input.plan));
 }
 
 void checkSvnCommitterIsReceiver(const RuleInput &input, Issues &issues)
@@ -152,7 +151,7 @@ void checkSvnCommitterIsReceiver(const RuleInput &input, Issues &issues)
     issues.add(u"deploymentSync/autoCommitNode"_s,
                Text::tr("%1 commits and is not a receiver").arg(id),
                Text::tr("Receivers start first, so use one of them."),
-               makeFixSelectingReceiverAsCommitter(input.plan));
+               makeFixAssigningSvnCommitNode(input.plan));
 }
 
 /// Reports a plan without SVN client libraries. Nothing is synchronized without them, and the
