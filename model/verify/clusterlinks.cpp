@@ -31,7 +31,7 @@ ClusterMembershipGraph::ClusterMembershipGraph(const ClusterPlan &plan,
     mergeClusters();
 }
 
-bool ClusterMembershipGraph::areJoined(qsizetype a, qsizetype b) const
+bool ClusterMembershipGraph::areInSameCluster(qsizetype a, qsizetype b) const
 {
     if (isDown(a) || isDown(b) || findLeaveLine(a, b) != nullptr || findLeaveLine(b, a) != nullptr)
         return false;
@@ -40,31 +40,32 @@ bool ClusterMembershipGraph::areJoined(qsizetype a, qsizetype b) const
            m_nodePairsInferredInSameCluster.contains(NodePair(a, b));
 }
 
-const LogMember *ClusterMembershipGraph::findLeaveLine(qsizetype a, qsizetype b) const
+const LoggedClusterMember *ClusterMembershipGraph::findLeaveLine(qsizetype a, qsizetype b) const
 {
-    const LogMember *line = findLastMembershipLine(a, b);
+    const LoggedClusterMember *line = findLastMembershipLine(a, b);
     return line != nullptr && !line->isInCluster ? line : nullptr;
 }
 
-const LogMember *ClusterMembershipGraph::findJoinLine(qsizetype a, qsizetype b) const
+const LoggedClusterMember *ClusterMembershipGraph::findJoinLine(qsizetype a, qsizetype b) const
 {
-    const LogMember *line = findLastMembershipLine(a, b);
+    const LoggedClusterMember *line = findLastMembershipLine(a, b);
     return line != nullptr && line->isInCluster ? line : nullptr;
 }
 
-QList<LogMember> ClusterMembershipGraph::unplannedMembers(qsizetype a) const
+QList<LoggedClusterMember> ClusterMembershipGraph::unplannedMembers(qsizetype a) const
 {
-    QList<LogMember> membersNotInPlan;
+    QList<LoggedClusterMember> membersNotInPlan;
     if (!m_nodeLogs[a])
         return membersNotInPlan;
-    for (const LogMember &member : m_nodeLogs[a]->members) {
-        if (member.isInCluster && nodeAt(member.address) < 0 && nodeAt(member.name) < 0)
+    for (const LoggedClusterMember &member : m_nodeLogs[a]->members) {
+        if (member.isInCluster && findNodeByAddress(member.address) < 0 &&
+            findNodeByAddress(member.name) < 0)
             membersNotInPlan.append(member);
     }
     return membersNotInPlan;
 }
 
-qsizetype ClusterMembershipGraph::nodeAt(const QString &address) const
+qsizetype ClusterMembershipGraph::findNodeByAddress(const QString &address) const
 {
     return m_nodeIndexByAddress.value(address, -1);
 }
@@ -88,12 +89,13 @@ void ClusterMembershipGraph::collectMembershipLogLines(qsizetype a)
 {
     if (!m_nodeLogs[a])
         return;
-    for (const LogMember &member : m_nodeLogs[a]->members) {
-        const qsizetype indexOfNodeAtAddress = nodeAt(member.address);
-        const qsizetype b = indexOfNodeAtAddress >= 0 ? indexOfNodeAtAddress : nodeAt(member.name);
+    for (const LoggedClusterMember &member : m_nodeLogs[a]->members) {
+        const qsizetype indexOfNodeAtAddress = findNodeByAddress(member.address);
+        const qsizetype b =
+            indexOfNodeAtAddress >= 0 ? indexOfNodeAtAddress : findNodeByAddress(member.name);
         if (b < 0 || b == a)
             continue;
-        const LogMember *&line = m_lastMemberLogLines[a][b];
+        const LoggedClusterMember *&line = m_lastMemberLogLines[a][b];
         if (line == nullptr || line->fact.time <= member.fact.time)
             line = &member;
     }
@@ -124,35 +126,35 @@ void ClusterMembershipGraph::inferMembershipFromSyncRequests()
 /// member. This matters when neither node has logged the other one joining.
 void ClusterMembershipGraph::inferMembershipFromLoggedDepartures()
 {
-    QHash<QString, qsizetype> firstReporterByDepartedMemberId;
+    QHash<QString, qsizetype> firstNodeToLogDepartureByMemberId;
     for (qsizetype a = 0; a < m_nodeLogs.size(); ++a) {
         if (!m_nodeLogs[a] || hasServerStopped(a))
             continue;
-        for (const LogMember &member : m_nodeLogs[a]->members) {
+        for (const LoggedClusterMember &member : m_nodeLogs[a]->members) {
             if (member.isInCluster)
                 continue;
-            if (const qsizetype witness = firstReporterByDepartedMemberId.value(member.id, a);
-                witness != a)
-                m_nodePairsInferredInSameCluster.insert(NodePair(a, witness));
+            if (const qsizetype loggingNode = firstNodeToLogDepartureByMemberId.value(member.id, a);
+                loggingNode != a)
+                m_nodePairsInferredInSameCluster.insert(NodePair(a, loggingNode));
             else
-                firstReporterByDepartedMemberId.insert(member.id, a);
+                firstNodeToLogDepartureByMemberId.insert(member.id, a);
         }
     }
 }
 
-/// Uses the logs of stopped servers as evidence. If such a log shows that several nodes joined the
-/// cluster, and those nodes still run, they are recorded as being in one cluster.
+/// Records that running nodes are in the same cluster if the log of a stopped server shows that all
+/// of them had joined its cluster.
 void ClusterMembershipGraph::inferMembershipFromStoppedNodeLogs()
 {
-    for (qsizetype witness = 0; witness < m_nodeLogs.size(); ++witness) {
-        QList<qsizetype> joinedNodeIndexes = m_lastMemberLogLines[witness].keys();
-        joinedNodeIndexes.removeIf([&](qsizetype b) {
-            return !hasServerStopped(witness) || hasServerStopped(b) ||
-                   findJoinLine(witness, b) == nullptr;
+    for (qsizetype loggingNode = 0; loggingNode < m_nodeLogs.size(); ++loggingNode) {
+        QList<qsizetype> nodesLoggedAsJoined = m_lastMemberLogLines[loggingNode].keys();
+        nodesLoggedAsJoined.removeIf([&](qsizetype b) {
+            return !hasServerStopped(loggingNode) || hasServerStopped(b) ||
+                   findJoinLine(loggingNode, b) == nullptr;
         });
-        for (qsizetype i = 1; i < joinedNodeIndexes.size(); ++i)
+        for (qsizetype i = 1; i < nodesLoggedAsJoined.size(); ++i)
             m_nodePairsInferredInSameCluster.insert(
-                NodePair(joinedNodeIndexes.first(), joinedNodeIndexes[i]));
+                NodePair(nodesLoggedAsJoined.first(), nodesLoggedAsJoined[i]));
     }
 }
 
@@ -165,8 +167,9 @@ bool ClusterMembershipGraph::hasServerStopped(qsizetype a) const
 bool ClusterMembershipGraph::isReportedGoneByOtherNode(qsizetype a) const
 {
     for (qsizetype b = 0; b < m_nodeLogs.size(); ++b) {
-        // Node `a` is down only if it has not also logged that `b` left. If each node has logged
-        // the other's departure, both are running and the network between them has failed.
+        // Node `a` counts as down if node `b` logged that `a` left the cluster. The exception is
+        // that `a` also logged that `b` left: then both are running, and the network between them
+        // has failed.
         if (b != a && !hasServerStopped(b) && findLeaveLine(b, a) != nullptr &&
             findLeaveLine(a, b) == nullptr)
             return true;
@@ -177,28 +180,30 @@ bool ClusterMembershipGraph::isReportedGoneByOtherNode(qsizetype a) const
 /// Assigns the same cluster to all nodes that are connected, directly or through other nodes.
 void ClusterMembershipGraph::mergeClusters()
 {
-    const auto mergeIfJoined = [this](qsizetype a, qsizetype b) {
+    const auto mergeClustersOfConnectedNodes = [this](qsizetype a, qsizetype b) {
         const qsizetype first = m_clusterIdByNode[a];
         const qsizetype second = m_clusterIdByNode[b];
-        if (first >= 0 && second >= 0 && first != second && areJoined(a, b))
+        if (first >= 0 && second >= 0 && first != second && areInSameCluster(a, b))
             std::ranges::replace(m_clusterIdByNode, second, first);
     };
     for (qsizetype a = 0; a < m_nodeLogs.size(); ++a) {
         for (const qsizetype b : m_lastMemberLogLines[a].keys())
-            mergeIfJoined(a, b);
+            mergeClustersOfConnectedNodes(a, b);
     }
     for (const auto &[a, b] : m_nodePairsInferredInSameCluster)
-        mergeIfJoined(a, b);
+        mergeClustersOfConnectedNodes(a, b);
 }
 
-/// Returns the last "Member joined" or "Member left" line that node `a` logged about node `b`, or
-/// nullptr if there is none or `b` has restarted since.
+/// Returns the last "Member joined" or "Member left" line that node `a` logged about node `b`.
+/// Returns nullptr if there is none, or if `b` has restarted since that line.
 ///
-/// A restart is assumed only if `b` started after the line and has a new Hazelcast member ID. A new
-/// ID alone is not enough, because IDs also change when two clusters merge.
-const LogMember *ClusterMembershipGraph::findLastMembershipLine(qsizetype a, qsizetype b) const
+/// Node `b` counts as restarted if its server started after the line was logged and has a new
+/// Hazelcast member ID. A new ID alone is not enough, because IDs also change when two clusters
+/// merge.
+const LoggedClusterMember *ClusterMembershipGraph::findLastMembershipLine(qsizetype a,
+                                                                          qsizetype b) const
 {
-    const LogMember *line = m_lastMemberLogLines[a].value(b, nullptr);
+    const LoggedClusterMember *line = m_lastMemberLogLines[a].value(b, nullptr);
     if (line == nullptr || !m_nodeLogs[b])
         return line;
     const LogFacts &other = *m_nodeLogs[b];

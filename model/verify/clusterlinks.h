@@ -25,28 +25,33 @@ using ProcessObservations = QList<std::optional<ProcessObservation>>;
 /// Combines the logs of all nodes to find out which nodes are in one cluster.
 ///
 /// A node logs only the members that join after it (facts: logs, members). Two nodes that start
-/// together never log each other, so they count as joined if a third, live node has logged both.
-/// Nodes are given as indexes into the plan. The object refers to its constructor's arguments.
+/// together never log each other. They count as members of one cluster if a third running node has
+/// logged both.
+///
+/// All functions identify nodes by their index in the plan. The constructor's arguments must
+/// outlive the object.
 class ClusterMembershipGraph {
 public:
     ClusterMembershipGraph(const ClusterPlan &plan, const QList<Result<LogFacts>> &nodes,
                            const ProcessObservations &processes);
 
-    bool areJoined(qsizetype a, qsizetype b) const;
-    /// Returns the line in which node `a` logged that the current run of node `b` left, or nullptr.
-    const LogMember *findLeaveLine(qsizetype a, qsizetype b) const;
-    /// Returns the line in which node `a` logged that the current run of node `b` joined, or
-    /// nullptr.
-    const LogMember *findJoinLine(qsizetype a, qsizetype b) const;
+    bool areInSameCluster(qsizetype a, qsizetype b) const;
+    /// Returns the "Member left" line about node `b` in the log of node `a`. Returns nullptr if
+    /// there is none, or if `b` has rejoined or restarted since.
+    const LoggedClusterMember *findLeaveLine(qsizetype a, qsizetype b) const;
+    /// Returns the "Member joined" line about node `b` in the log of node `a`. Returns nullptr if
+    /// there is none, or if `b` has left or restarted since.
+    const LoggedClusterMember *findJoinLine(qsizetype a, qsizetype b) const;
     /// Returns the cluster members in the log of node `a` that are not nodes of the plan.
-    QList<LogMember> unplannedMembers(qsizetype a) const;
-    /// Returns true if the server of node `a` has stopped or seems to be dead. It seems dead if
-    /// another node has logged its departure, while its own log shows no loss of that node.
+    QList<LoggedClusterMember> unplannedMembers(qsizetype a) const;
+    /// Returns true if the server of node `a` has stopped or has presumably crashed. A crash is
+    /// presumed if another node logged that `a` left the cluster, but `a` did not log the same
+    /// about the other node.
     bool isDown(qsizetype a) const { return m_clusterIdByNode[a] < 0; }
     /// Returns true if the node has a log and is not down.
     bool isLive(qsizetype a) const { return m_nodeLogs[a] && !isDown(a); }
     /// Returns the index of the node whose cluster address is `address` ("host:port"), or -1.
-    qsizetype nodeAt(const QString &address) const;
+    qsizetype findNodeByAddress(const QString &address) const;
 
 private:
     /// An unordered pair of node indexes.
@@ -66,14 +71,14 @@ private:
     bool hasServerStopped(qsizetype a) const;
     bool isReportedGoneByOtherNode(qsizetype a) const;
     void mergeClusters();
-    const LogMember *findLastMembershipLine(qsizetype a, qsizetype b) const;
+    const LoggedClusterMember *findLastMembershipLine(qsizetype a, qsizetype b) const;
 
     const QList<Result<LogFacts>> &m_nodeLogs;
     const ProcessObservations &m_processObservations;
     QHash<QString, qsizetype> m_nodeIndexByAddress;
     /// Element [a][b] is the last "Member joined" or "Member left" line that node `a` logged about
     /// node `b`. Both are indexes into the plan's nodes.
-    QList<QHash<qsizetype, const LogMember *>> m_lastMemberLogLines;
+    QList<QHash<qsizetype, const LoggedClusterMember *>> m_lastMemberLogLines;
     /// Pairs of nodes that are known to be in one cluster from indirect evidence, such as a message
     /// that one node sent and the other received.
     std::set<NodePair> m_nodePairsInferredInSameCluster;

@@ -9,12 +9,12 @@ namespace das {
 namespace {
 
 /// Returns the checks in the order in which their issues are shown.
-std::array<std::span<const Check>, 4> allChecks()
+std::array<std::span<const LogCheck>, 4> allChecks()
 {
     return {startChecks(), memberChecks(), indexChecks(), roleChecks()};
 }
 
-void addLoggedErrors(const VerdictInput &input, const QList<LoggedError> &errors,
+void addLoggedErrors(const LogCheckInput &input, const QList<LoggedError> &errors,
                      bool isAnyNodeDown)
 {
     // Copied logs can be in different time zones, which differ by at most 26 hours.
@@ -22,10 +22,11 @@ void addLoggedErrors(const VerdictInput &input, const QList<LoggedError> &errors
     const LogFacts &facts = input.facts();
     ServerRunTimes times{.started = {},
                          .now = secondsOfLogTime(facts.last.time),
-                         .areStoresUp = facts.eventStoresStarted.isKnown()};
+                         .haveEventStoresStarted = facts.eventStoresStarted.isKnown()};
     if (facts.started.isKnown() || !facts.run.isKnown())
         times.started = secondsOfLogTime(facts.started.time);
-    // The errors of a stopped server are evaluated at the time of its last log line, because they
+    // Advance the current time only for a running server. For a stopped server, it remains the time
+    // of the last log line. Its last errors then still count as recent, which matters because they
     // may explain why it stopped.
     if (const std::optional<ProcessObservation> process = input.process();
         process && !input.isDown())
@@ -36,15 +37,15 @@ void addLoggedErrors(const VerdictInput &input, const QList<LoggedError> &errors
         // Skip errors that merely result from another node's outage. The node that is down gets the
         // issue instead.
         if (error.kind() != ErrorKind::Outage || !isAnyNodeDown)
-            input.issues.append(issueOf(error, times));
+            input.issues.append(toIssue(error, times));
     }
 }
 
-void checkNode(VerdictInput input, bool isAnyNodeDown)
+void checkNode(LogCheckInput input, bool isAnyNodeDown)
 {
     addLoggedErrors(input, input.facts().errors, isAnyNodeDown);
-    for (const std::span<const Check> checks : allChecks()) {
-        for (const Check &check : checks) {
+    for (const std::span<const LogCheck> checks : allChecks()) {
+        for (const LogCheck &check : checks) {
             input.check = &check;
             if (check.includesDownNodes || !input.isDown())
                 check.run(input);
@@ -56,21 +57,21 @@ void checkNode(VerdictInput input, bool isAnyNodeDown)
 
 } // namespace
 
-const LogFacts &VerdictInput::facts() const
+const LogFacts &LogCheckInput::facts() const
 {
-    static const LogFacts noFacts;
-    return nodes[index] ? *nodes[index] : noFacts;
+    static const LogFacts emptyLogFacts;
+    return nodes[index] ? *nodes[index] : emptyLogFacts;
 }
 
-bool VerdictInput::isStarting() const
+bool LogCheckInput::isStarting() const
 {
     if (isDown())
         return false;
-    return hasFacts() ? facts().run.isKnown() && !facts().started.isKnown()
-                      : nodes[index] && process();
+    return hasLogEntries() ? facts().run.isKnown() && !facts().started.isKnown()
+                           : nodes[index] && process();
 }
 
-qint64 VerdictInput::ageOf(const LogFact &fact) const
+qint64 LogCheckInput::ageInSeconds(const LogFact &fact) const
 {
     const std::optional<ProcessObservation> observed = process();
     const qint64 now =
@@ -78,7 +79,7 @@ qint64 VerdictInput::ageOf(const LogFact &fact) const
     return now - secondsOfLogTime(fact.time);
 }
 
-QStringList VerdictInput::otherNodeIds(const Predicate &predicate) const
+QStringList LogCheckInput::otherNodeIds(const Predicate &predicate) const
 {
     QStringList ids;
     for (qsizetype other = 0; other < nodes.size(); ++other) {
@@ -88,7 +89,7 @@ QStringList VerdictInput::otherNodeIds(const Predicate &predicate) const
     return ids;
 }
 
-qsizetype VerdictInput::firstNode(const Predicate &predicate) const
+qsizetype LogCheckInput::findFirstNode(const Predicate &predicate) const
 {
     for (qsizetype other = 0; other < nodes.size(); ++other) {
         if (predicate(forNode(other)))
@@ -97,8 +98,8 @@ qsizetype VerdictInput::firstNode(const Predicate &predicate) const
     return -1;
 }
 
-void VerdictInput::addIssue(const FileLocation &place, const QString &message,
-                            const QString &fix) const
+void LogCheckInput::addIssue(const FileLocation &place, const QString &message,
+                             const QString &fix) const
 {
     issues.append({.id = QString::fromLatin1(check->id),
                    .severity = check->severity,
@@ -112,33 +113,35 @@ QList<NodeVerdict> evaluateClusterLogs(const ProductProfile &profile, const Clus
                                        const ProcessObservations &processes)
 {
     Q_ASSERT(nodes.size() == plan.nodes.size());
-    const ClusterMembershipGraph links(plan, nodes, processes);
+    const ClusterMembershipGraph membershipGraph(plan, nodes, processes);
     qint64 newestLogTime = 0;
     bool isAnyNodeDown = false;
     for (qsizetype index = 0; index < nodes.size(); ++index) {
         if (nodes[index])
             newestLogTime = std::max(newestLogTime, secondsOfLogTime(nodes[index]->last.time));
-        isAnyNodeDown = isAnyNodeDown || links.isDown(index);
+        isAnyNodeDown = isAnyNodeDown || membershipGraph.isDown(index);
     }
-    QList<NodeVerdict> verdicts(nodes.size());
+    QList<NodeVerdict> nodeAssessments(nodes.size());
     for (qsizetype index = 0; index < nodes.size(); ++index) {
-        NodeVerdict &verdict = verdicts[index];
-        const VerdictInput input{profile, plan,          nodes,          processes,
-                                 links,   newestLogTime, verdict.issues, index};
-        verdict.node = input.node().id;
-        verdict.isDown = input.isDown();
-        verdict.members = input.otherNodeIds(
-            [&](const VerdictInput &other) { return links.areJoined(index, other.index); });
+        NodeVerdict &nodeAssessment = nodeAssessments[index];
+        const LogCheckInput input{
+            profile, plan, nodes, processes, membershipGraph, newestLogTime, nodeAssessment.issues,
+            index};
+        nodeAssessment.node = input.node().id;
+        nodeAssessment.isDown = input.isDown();
+        nodeAssessment.members = input.otherNodeIds([&](const LogCheckInput &other) {
+            return membershipGraph.areInSameCluster(index, other.index);
+        });
         checkNode(input, isAnyNodeDown);
     }
-    return verdicts;
+    return nodeAssessments;
 }
 
 QStringList logCheckIds()
 {
     QStringList ids;
-    for (const std::span<const Check> checks : allChecks()) {
-        for (const Check &check : checks)
+    for (const std::span<const LogCheck> checks : allChecks()) {
+        for (const LogCheck &check : checks)
             ids.append(QString::fromLatin1(check.id));
     }
     return ids;

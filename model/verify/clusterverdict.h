@@ -14,11 +14,12 @@
 
 namespace das {
 
-/// The IDs of the search index issues that the deployment code looks for on the nodes.
+/// The IDs of two search index issues that a deployment checks for: an indexer has dropped out of
+/// the group of indexers, and index shards have no running owner.
 inline constexpr QLatin1StringView kDroppedIndexerIssueId{"index.dropped"};
 inline constexpr QLatin1StringView kUnownedShardsIssueId{"index.shards"};
 
-/// The conclusions from the logs about one node.
+/// The status and issues of one node, according to the logs of all nodes.
 struct NodeVerdict {
     QString node;
     bool isDown = false; ///< True if the server has stopped or the other nodes have lost it.
@@ -26,13 +27,14 @@ struct NodeVerdict {
     QList<Issue> issues; ///< Sorted by severity. A cause comes before its consequences.
 };
 
-/// Returns one verdict for each node of `plan`. `nodes` has the facts of each node's log in the
-/// same order, or the reason why the node has no log.
+/// Analyzes the logs of all nodes, and returns the status and issues of each node of `plan`. For
+/// each node, in plan order, `nodes` contains the parsed log or the reason why there is none.
 QList<NodeVerdict> evaluateClusterLogs(const ProductProfile &profile, const ClusterPlan &plan,
                                        const QList<Result<LogFacts>> &nodes,
                                        const ProcessObservations &processes = {});
 
-/// Returns the issue IDs of all log checks. The IDs of known error messages are not included.
+/// Returns the IDs of all issues that the log checks can report. The IDs of the error messages in
+/// knownerrors.xml are not included.
 QStringList logCheckIds();
 
 } // namespace das

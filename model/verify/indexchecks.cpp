@@ -11,19 +11,19 @@ namespace {
 /// All indexers log the new assignment of index shards within this time after it changes.
 constexpr qint64 kShardMappingLogDelaySeconds = 5;
 
-bool isIndexer(const VerdictInput &input)
+bool isIndexer(const LogCheckInput &input)
 {
     return input.node().roles.testFlag(Role::Indexer);
 }
 
-QString indexIdOf(const VerdictInput &input)
+QString findIndexerId(const LogCheckInput &input)
 {
     return input.facts().indexId.isKnown() ? input.facts().indexId.value
                                            : input.process().value_or(ProcessObservation()).indexId;
 }
 
-/// The state of the search index's group of indexer nodes, according to the logs of the running
-/// nodes.
+/// Describes which indexer nodes own the shards of the search index, according to the logs of the
+/// running nodes.
 struct IndexerGroupState {
     /// The log with the newest assignment of shards to indexers, or null if no log has one.
     const LogFacts *logWithNewestShardMapping = nullptr;
@@ -34,13 +34,13 @@ struct IndexerGroupState {
 /// Determines from the logs which indexer nodes currently own the shards of the search index. Only
 /// the newest logged assignments are used, because an indexer that has lost contact with the others
 /// keeps an outdated one.
-IndexerGroupState currentIndexerGroupState(const VerdictInput &input)
+IndexerGroupState currentIndexerGroupState(const LogCheckInput &input)
 {
     QMultiMap<qint64, const LogFacts *> logsByAge;
     for (qsizetype i = 0; i < input.nodes.size(); ++i) {
-        if (const VerdictInput node = input.forNode(i);
+        if (const LogCheckInput node = input.forNode(i);
             node.isLive() && !node.facts().shards.isEmpty())
-            logsByAge.insert(node.ageOf(node.facts().shardMapping), &node.facts());
+            logsByAge.insert(node.ageInSeconds(node.facts().shardMapping), &node.facts());
     }
     IndexerGroupState group;
     for (const auto &[age, facts] : logsByAge.asKeyValueRange()) {
@@ -59,33 +59,33 @@ IndexerGroupState currentIndexerGroupState(const VerdictInput &input)
 
 /// Returns the IDs of former indexers that still own shards of the search index. These are the
 /// shard owners that have left the cluster and match no node of the plan.
-QSet<QString> unplannedShardOwnerIds(const VerdictInput &input, const IndexerGroupState &group)
+QSet<QString> unplannedShardOwnerIds(const LogCheckInput &input, const IndexerGroupState &group)
 {
     QSet<QString> ids = group.absentShardOwnerIds;
     for (qsizetype i = 0; i < input.nodes.size() && !ids.isEmpty(); ++i)
-        ids.remove(indexIdOf(input.forNode(i)));
+        ids.remove(findIndexerId(input.forNode(i)));
     return ids;
 }
 
-bool hasDroppedOutOfIndexerGroup(const VerdictInput &input, const IndexerGroupState &group)
+bool hasDroppedOutOfIndexerGroup(const LogCheckInput &input, const IndexerGroupState &group)
 {
-    if (!isIndexer(input) || !input.isLive() || !input.hasFacts() || input.isStarting() ||
+    if (!isIndexer(input) || !input.isLive() || !input.hasLogEntries() || input.isStarting() ||
         group.logWithNewestShardMapping == nullptr)
         return false;
-    if (const QString id = indexIdOf(input); !id.isEmpty())
+    if (const QString id = findIndexerId(input); !id.isEmpty())
         return group.absentShardOwnerIds.contains(id);
-    // The index node ID is unknown if the log lacks the server's start. Identify the node among the
-    // shard owners by its address instead.
+    // A server logs its indexer ID only at startup, and this log does not go back that far. Look
+    // for the node among the shard owners by its address instead.
     const bool isListedAsShardOwner =
         std::ranges::any_of(group.logWithNewestShardMapping->shards, [&input](const auto &owners) {
             return std::ranges::any_of(owners, [&input](const ShardOwner &owner) {
-                return input.links.nodeAt(owner.address) == input.index;
+                return input.membershipGraph.findNodeByAddress(owner.address) == input.index;
             });
         });
     return !isListedAsShardOwner && !unplannedShardOwnerIds(input, group).isEmpty();
 }
 
-void checkIndexingMatchesRole(const VerdictInput &input)
+void checkIndexingMatchesRole(const LogCheckInput &input)
 {
     const bool isIndexing = input.facts().indexing.value != "No"_L1;
     if (input.facts().indexing.isKnown() && isIndexing != isIndexer(input))
@@ -95,7 +95,7 @@ void checkIndexingMatchesRole(const VerdictInput &input)
                        Text::tr("Restart it with the start command from the runbook"));
 }
 
-void checkIndexerIsInGroup(const VerdictInput &input)
+void checkIndexerIsInGroup(const LogCheckInput &input)
 {
     if (!isIndexer(input) || input.facts().indexing.value == "No"_L1)
         return;
@@ -108,29 +108,30 @@ void checkIndexerIsInGroup(const VerdictInput &input)
             Text::tr("Restart this indexer"));
 }
 
-qsizetype countUnownedShards(const VerdictInput &input, const IndexerGroupState &group)
+qsizetype countUnownedShards(const LogCheckInput &input, const IndexerGroupState &group)
 {
     const auto isRunning = [&](const ShardOwner &owner) {
-        const qsizetype node = input.links.nodeAt(owner.address);
+        const qsizetype node = input.membershipGraph.findNodeByAddress(owner.address);
         return !group.absentShardOwnerIds.contains(owner.indexId) &&
-               (node < 0 || !input.links.isDown(node));
+               (node < 0 || !input.membershipGraph.isDown(node));
     };
     return std::ranges::count_if(
         group.logWithNewestShardMapping->shards,
         [&](const QList<ShardOwner> &owners) { return std::ranges::none_of(owners, isRunning); });
 }
 
-/// Reports shards of the search index that no running indexer owns, because searches miss their
-/// events. The issue concerns the whole cluster, so it is added only to the first indexer.
-void checkShardsHaveOwners(const VerdictInput &input)
+/// Reports shards of the search index that no running indexer owns. Searches do not find the events
+/// in such shards. The issue concerns the whole cluster, so it is added only to the first indexer.
+void checkShardsHaveOwners(const LogCheckInput &input)
 {
-    const auto isStartingIndexer = [](const VerdictInput &node) {
+    const auto isStartingIndexer = [](const LogCheckInput &node) {
         return isIndexer(node) && node.isStarting();
     };
-    if (!isIndexer(input) || input.firstNode(isIndexer) != input.index ||
-        input.anyNode(isStartingIndexer) || !input.anyNode(&VerdictInput::isLive))
+    if (!isIndexer(input) || input.findFirstNode(isIndexer) != input.index ||
+        input.anyNodeMatches(isStartingIndexer) || !input.anyNodeMatches(&LogCheckInput::isLive))
         return;
-    if (!input.anyNode([](const VerdictInput &node) { return isIndexer(node) && !node.isDown(); }))
+    if (!input.anyNodeMatches(
+            [](const LogCheckInput &node) { return isIndexer(node) && !node.isDown(); }))
         return input.addIssue({}, Text::tr("No indexer is running, so every search finds nothing"),
                               Text::tr("Start the indexers"));
     const IndexerGroupState group = currentIndexerGroupState(input);
@@ -149,13 +150,13 @@ void checkShardsHaveOwners(const VerdictInput &input)
 /// Reports index shards that are assigned to an indexer ID that no node of the plan has, as happens
 /// when an indexer is replaced (facts: event store, node id). The issue concerns the whole cluster,
 /// so it is added only to the first indexer.
-void checkShardOwnersArePlanned(const VerdictInput &input)
+void checkShardOwnersArePlanned(const LogCheckInput &input)
 {
-    const auto isIndexerWithUnknownId = [](const VerdictInput &node) {
-        return isIndexer(node) && indexIdOf(node).isEmpty();
+    const auto isIndexerWithUnknownId = [](const LogCheckInput &node) {
+        return isIndexer(node) && findIndexerId(node).isEmpty();
     };
-    if (!isIndexer(input) || input.firstNode(isIndexer) != input.index ||
-        input.anyNode(isIndexerWithUnknownId))
+    if (!isIndexer(input) || input.findFirstNode(isIndexer) != input.index ||
+        input.anyNodeMatches(isIndexerWithUnknownId))
         return;
     const IndexerGroupState group = currentIndexerGroupState(input);
     QStringList ids = unplannedShardOwnerIds(input, group).values();
@@ -167,7 +168,7 @@ void checkShardOwnersArePlanned(const VerdictInput &input)
                        Text::tr("Give this ID to the indexer that has replaced the former one"));
 }
 
-constexpr Check kIndexChecks[] = {
+constexpr LogCheck kIndexChecks[] = {
     {"index.role", Severity::Error, checkIndexingMatchesRole},
     {kDroppedIndexerIssueId.data(), Severity::Error, checkIndexerIsInGroup},
     {kUnownedShardsIssueId.data(), Severity::Error, checkShardsHaveOwners, true},
@@ -176,7 +177,7 @@ constexpr Check kIndexChecks[] = {
 
 } // namespace
 
-std::span<const Check> indexChecks()
+std::span<const LogCheck> indexChecks()
 {
     return kIndexChecks;
 }

@@ -52,9 +52,9 @@ KnownError readKnownError(StrictXmlReader &xml, const QDomElement &element)
             .kind = readErrorKind(xml, element),
             .logger = element.attribute(u"logger"_s),
             .signs = element.attribute(u"signs"_s).split(u'|'),
-            .also = element.attribute(u"also"_s),
+            .additionalRequiredText = element.attribute(u"also"_s),
             .artifactPrefix = element.attribute(u"subject-after"_s),
-            .meaning = element.attribute(u"means"_s).toUtf8(),
+            .explanation = element.attribute(u"means"_s).toUtf8(),
             .fix = element.attribute(u"cure"_s).toUtf8(),
             .appliesOnlyDuringStart = xml.readBoolAttribute(element, u"until-started"_s)};
 }
@@ -72,15 +72,15 @@ QList<KnownError> loadBuiltInErrors()
     return *errors;
 }
 
-/// A hash table of the texts that identify the known errors (KnownError::signs). It finds all of
-/// them in a single pass over a log message.
+/// A hash table of the search texts of all errors in knownerrors.xml. It finds all of these texts
+/// in a single pass over a log message.
 class KnownErrorTextIndex {
 public:
     KnownErrorTextIndex()
     {
         for (const KnownError &row : knownErrors()) {
-            for (const QString &sign : row.signs)
-                m_searchTextBuckets[bucketIndex(sign)].push_back({sign, &row});
+            for (const QString &searchText : row.signs)
+                m_searchTextBuckets[bucketIndex(searchText)].push_back({searchText, &row});
         }
     }
 
@@ -88,9 +88,9 @@ public:
     void find(QStringView text, MatchHandler onMatch) const
     {
         for (; text.size() >= kHashedPrefixLength; text = text.sliced(1)) {
-            for (const SearchText &sign : m_searchTextBuckets[bucketIndex(text)]) {
-                if (text.startsWith(sign.text))
-                    onMatch(*sign.row);
+            for (const SearchText &searchText : m_searchTextBuckets[bucketIndex(text)]) {
+                if (text.startsWith(searchText.text))
+                    onMatch(*searchText.row);
             }
         }
     }
@@ -118,22 +118,23 @@ private:
     std::array<std::vector<SearchText>, kBucketCount> m_searchTextBuckets;
 };
 
-/// Returns true if the event meets the conditions of the known error `row`, such as its logger. The
-/// search texts (KnownError::signs) are checked separately.
+/// Returns true if the log event has the logging class, level and additional text that the
+/// knownerrors.xml entry `row` requires. The caller has already matched the entry's search text.
 bool matchesLoggerAndRequiredText(const KnownError &row, const LogEvent &event, QStringView logger)
 {
     // If the known error names a logging class, the event must come from that class. Otherwise the
     // event must have the level WARN or higher.
     if (row.logger.isEmpty() ? event.level < LogLevel::Warn : logger != row.logger)
         return false;
-    return event.message.contains(row.also) || event.more.contains(row.also);
+    return event.message.contains(row.additionalRequiredText) ||
+           event.more.contains(row.additionalRequiredText);
 }
 
 } // namespace
 
 QString KnownError::translatedMeaning() const
 {
-    return Text::tr(meaning.constData());
+    return Text::tr(explanation.constData());
 }
 
 QString KnownError::translatedFix() const
@@ -160,7 +161,7 @@ const QList<KnownError> &knownErrors()
 const KnownError *findKnownError(const LogEvent &event, bool isStarted)
 {
     const QStringView logger = QStringView(event.logger).mid(event.logger.lastIndexOf(u'.') + 1);
-    static const KnownErrorTextIndex signs;
+    static const KnownErrorTextIndex searchTextIndex;
     const KnownError *firstMatch = nullptr;
     const auto onMatch = [&](const KnownError &row) {
         if ((firstMatch == nullptr || &row < firstMatch) &&
@@ -168,8 +169,8 @@ const KnownError *findKnownError(const LogEvent &event, bool isStarted)
             matchesLoggerAndRequiredText(row, event, logger))
             firstMatch = &row;
     };
-    signs.find(event.message, onMatch);
-    signs.find(event.more, onMatch);
+    searchTextIndex.find(event.message, onMatch);
+    searchTextIndex.find(event.more, onMatch);
     return firstMatch;
 }
 

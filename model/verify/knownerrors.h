@@ -11,13 +11,13 @@
 
 namespace das {
 
-/// Decides for how long a logged error describes the present state of a server.
+/// Classifies an error in a server's log by how long it counts as unresolved after it was logged.
 enum class ErrorKind : quint8 {
     /// A general failure. It counts as unresolved while it is recent. If it occurs during startup,
     /// it counts until the next restart, because the server does not retry a failed component.
     Fault,
-    /// The server lost a connection. This is treated like a Fault, but counts as resolved if the
-    /// startup later connected to the event stores.
+    /// The server lost a connection. The error counts as unresolved while it is recent. If it
+    /// occurs during startup, it also counts until the server has connected to its event stores.
     Connection,
     Permanent, ///< The error is current until the server restarts.
     Traffic,   ///< The error affects single events, and is expected until the server has started.
@@ -28,30 +28,30 @@ enum class ErrorKind : quint8 {
     Outage,
 };
 
-/// A row of resources/verify/knownerrors.xml: the text that a server logs for a well-known problem,
-/// its meaning and its remedy. That file describes how a row is matched.
+/// An entry of resources/verify/knownerrors.xml. It contains the text that a server logs for a
+/// well-known problem, an explanation and a fix. The XML file describes how entries are matched.
 struct KnownError {
     QString id;
     Severity severity = Severity::Error;
     ErrorKind kind = ErrorKind::Fault;
     /// The logging Java class, without its package. An empty name matches any class.
     QString logger;
-    QStringList signs; ///< The event must contain one of these texts.
-    QString also;      ///< The log event must also contain this text.
+    QStringList signs; ///< A log event must contain one of these texts.
+    /// A text that the log event must contain in addition to one of the search texts.
+    QString additionalRequiredText;
     /// The text that precedes the name of a deployed artifact in the log message. If it is set,
     /// each affected artifact gets its own issue.
     QString artifactPrefix;
-    QByteArray meaning;                  ///< The untranslated message of the issue.
-    QByteArray fix;                      ///< The untranslated remedy.
+    QByteArray explanation;              ///< The explanation for the user, in English.
+    QByteArray fix;                      ///< The advice for the user, in English.
     bool appliesOnlyDuringStart = false; ///< True if the error is recognized only during startup.
 
     QString translatedMeaning() const;
     QString translatedFix() const;
 };
 
-/// Reads a table in the format of knownerrors.xml. Fails with `file` and the line if the XML is not
-/// well-formed, if an element, attribute, severity or kind is unknown, or if an attribute is
-/// missing.
+/// Parses the XML content of knownerrors.xml. Fails if the XML is malformed, has an unknown
+/// element, attribute or value, or lacks an attribute. The error message names `file` and the line.
 Result<QList<KnownError>> readKnownErrors(const QByteArray &bytes, const QString &file);
 
 /// Returns the well-known server errors that resources/verify/knownerrors.xml lists.

@@ -7,8 +7,8 @@ namespace das {
 
 namespace {
 
-// These limits bound the memory that the facts of a log can use.
-constexpr qsizetype kMaxFactMapEntries = 4096;
+// These limits bound the memory that is used for the values extracted from one server log.
+constexpr qsizetype kMaxEntriesPerMap = 4096;
 constexpr qsizetype kMaxRequestIds = 256;
 constexpr qsizetype kMaxTextLength = 200;
 
@@ -23,7 +23,7 @@ LogFact factFromEvent(const LogEvent &event, const QString &value)
 template <typename T>
 void insertBounded(QMap<QString, T> &map, const QString &key, const T &value)
 {
-    if (map.size() < kMaxFactMapEntries || map.contains(key))
+    if (map.size() < kMaxEntriesPerMap || map.contains(key))
         map.insert(key, value);
 }
 
@@ -40,14 +40,13 @@ void recordRunStart(LogFacts &facts, const LogEvent &event, const Match &)
     facts.run = facts.first = facts.last = factFromEvent(event, {});
 }
 
-/// Records a "Member joined" or "Member left" line. The line has "/10.0.0.5:4000" if the other
-/// node's localMemberHost is an address, and "name/10.0.0.5:4000" if it is a name
-/// (facts: logs, members).
+/// Records a "Member joined" or "Member left" log line. It names the member as "/10.0.0.5:4000", or
+/// as "name/10.0.0.5:4000" if that member is configured with a host name (facts: logs, members).
 void recordMemberChange(LogFacts &facts, const LogEvent &event, const Match &match)
 {
     const QString name = match.captured(3);
     const QString address = match.captured(4);
-    LogMember member;
+    LoggedClusterMember member;
     member.address = address;
     if (!name.isEmpty())
         member.name = name + address.mid(address.lastIndexOf(u':'));
@@ -56,7 +55,7 @@ void recordMemberChange(LogFacts &facts, const LogEvent &event, const Match &mat
     member.fact = factFromEvent(event, address);
     insertBounded(facts.members, address, member);
     if (!member.isInCluster && facts.groupLeader.value == address)
-        facts.groupLeader = {}; // Forget the leader that left; its successor may not be logged.
+        facts.groupLeader = {}; // The leader has left, and the log may never name the new one.
 }
 
 void recordGroupMemberLeft(LogFacts &facts, const LogEvent &, const Match &match)
@@ -84,7 +83,8 @@ void recordHaPeer(LogFacts &facts, const LogEvent &event, const Match &match)
 
 void recordTaskServerWait(LogFacts &facts, const LogEvent &event, const Match &match)
 {
-    // Keep the first line, because its time shows how long the server has waited.
+    // If the server logs again that it is waiting for task servers, keep the first log line. Its
+    // time shows how long the server has been waiting.
     if (!facts.awaitedTaskTypes.contains(match.captured(2)))
         insertBounded(facts.awaitedTaskTypes, match.captured(2),
                       factFromEvent(event, match.captured(1)));
@@ -106,8 +106,9 @@ void recordReceivedRequest(LogFacts &facts, const LogEvent &, const Match &match
     appendRequestId(facts.receivedRequestIds, match.captured(1));
 }
 
-/// Records that the server's startup is waiting for the leader of an analytics cluster group. After
-/// startup the line is ignored, because it is then logged whenever a member leaves.
+/// Handles the log line "Checking for leader of the Group". During startup, it means that the
+/// server is waiting for the leader of an analytics cluster group. Later it is ignored, because a
+/// running server logs it whenever a member leaves.
 void recordLeaderWait(LogFacts &facts, const LogEvent &event, const Match &)
 {
     if (!facts.groupLeaderWaitLine.isKnown() && !facts.eventStoresStarted.isKnown() &&
@@ -153,8 +154,9 @@ void clearArtifactErrors(LogFacts &facts, const LogEvent &, const Match &match)
         [&artifact](const LoggedError &error) { return error.signature == artifact; });
 }
 
-/// A pattern for a log line that states a fact. A match either sets `fact` to the first captured
-/// group, or is passed to `handler`. A pattern begins with fixed text, which speeds up the search.
+/// A regular expression that extracts information from a log line. If it matches, `handler` is
+/// called. Without a handler, the first captured group is stored in the member `fact`. Patterns
+/// should begin with literal text, which speeds up the search.
 struct LogLinePattern {
     const char *loggers; ///< Class names without their packages, separated by spaces.
     const char *pattern;
@@ -171,8 +173,9 @@ constexpr const char *kSparkLogger = "SparkAnalyticsExecutor";
 constexpr const char *kIndexerLogger = "IndexNodeCoordinator";
 constexpr const char *kDataServiceLogger = "AnalyticsDataServiceImpl";
 
-/// The patterns of the log lines that describe the cluster (facts: logs, roles). Spark's patterns
-/// are not anchored, because its lines have a prefix in brackets from carbon-analytics 1.3.25 on.
+/// The patterns of the log lines that describe the cluster (facts: logs, roles). The patterns for
+/// Spark do not begin with ^, because carbon-analytics 1.3.25 and later put a prefix in brackets
+/// before Spark's messages.
 const LogLinePattern kLogLinePatterns[] = {
     {"CarbonCoreActivator", "^Starting WSO2 Carbon", nullptr, recordRunStart},
     {"StartupFinalizerServiceComponent", "^WSO2 Carbon started in (\\d+) sec", &LogFacts::started},
@@ -209,14 +212,14 @@ const LogLinePattern kLogLinePatterns[] = {
     {"AnalyticsClusterManagerImpl", "^Member Removed Event : Member \\[([^\\]]*)\\]:(\\d+)",
      nullptr, recordGroupMemberLeft},
 
-    {kSparkLogger, "Starting SPARK in the LOCAL mode", &LogFacts::sparkStartedInLocalMode},
+    {kSparkLogger, "Starting SPARK in the LOCAL mode", &LogFacts::sparkLocalModeLine},
     {kSparkLogger, "Started SPARK MASTER in (\\S+)", &LogFacts::sparkMaster},
     {kSparkLogger, "Started SPARK WORKER in (\\S+)", &LogFacts::sparkWorkerStarted},
     {kSparkLogger, "Started Spark CLIENT in the cluster", &LogFacts::sparkClient},
 
     {"ManagementModeConfigurationLoader",
      "^CEP started with clustering enabled, but SingleNode configuration given",
-     &LogFacts::singleNodeEventProcessing},
+     &LogFacts::singleNodeModeLine},
     {"HAManager", "^Became CEP HA (Active|Passive|Backup) Member", &LogFacts::haRole},
     // The active receiver stores the events of both receivers (facts: event store, who stores).
     {"CarbonEventSinkManagementService", "^This (has become|node will not) the leader",
@@ -243,7 +246,7 @@ const LogLinePattern kLogLinePatterns[] = {
     {"ApplicationManager", "^Successfully Deployed Carbon Application : (\\S+)", nullptr,
      clearArtifactErrors},
     {"AnalyticsDataIndexer", "^Analytics Indexing Mode: (\\w+)", &LogFacts::indexing},
-    {"EmbeddedRegistryService", "^Configured Registry in (\\d+)ms", &LogFacts::registryStarted},
+    {"EmbeddedRegistryService", "^Configured Registry in (\\d+)ms", &LogFacts::registryStartedLine},
     {"EmbeddedRegistryService", "^Connected to mount at (.*) in \\d+ms", &LogFacts::mount},
     {"CarbonDeploymentSchedulerTask",
      "^Sent \\[SynchronizeRepositoryRequest\\{.*messageId=([\\w-]+)", nullptr, recordSentRequest},
@@ -287,8 +290,9 @@ QHash<QByteArray, QByteArrayList> fixedTextsByLogger()
         for (const QByteArray &logger : QByteArray(row.loggers).split(' '))
             parts[logger].append(fixedPatternPrefix(row));
     }
-    // Accept every message of a logger that has known errors, because the identifying text may be
-    // in a later line of the event.
+    // Disable the pre-filter for the logging classes in knownerrors.xml, by adding an empty text
+    // that matches every message. The pre-filter sees only the first line, but the text of a known
+    // error may be in the stack trace.
     for (const KnownError &error : knownErrors())
         parts[error.logger.toLatin1()].append(QByteArray());
     return parts;
@@ -334,7 +338,7 @@ bool storesEvents(const LogFacts &facts)
            (!facts.haRole.isKnown() || facts.haRole.value == "Active"_L1);
 }
 
-bool mayContainFact(const LogLineFields &head)
+bool mayBeRelevantLogEvent(const LogLineFields &head)
 {
     static const QHash<QByteArray, QByteArrayList> parts = fixedTextsByLogger();
     if (head.level >= LogLevel::Warn)
@@ -367,13 +371,13 @@ QStringList factSearchTexts()
 
 void collectFact(LogFacts &facts, const LogEvent &event)
 {
-    // An event without a time is the JVM's own message that it could not start.
+    // A log event has no timestamp only if it is the JVM's message that Java could not start.
     if (event.time.isEmpty()) {
         facts = {};
         facts.stopped = factFromEvent(event, {});
     } else if (facts.stopped.isKnown() && facts.stopped.time.isEmpty()) {
-        // The server is still logging, so the earlier JVM startup failure came from another
-        // process. Discard it.
+        // The log continues after a message that Java could not start. That message must have come
+        // from another process, so forget that the server was recorded as stopped.
         facts = {};
     }
     if (!facts.first.isKnown())

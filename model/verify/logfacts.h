@@ -9,9 +9,9 @@
 
 namespace das {
 
-/// A fact that one line of a log states, with the time and the location of that line.
+/// A piece of information from one line of a server's log, with the time and location of that line.
 struct LogFact {
-    QString value; ///< The variable part of the line, such as an address. May be empty.
+    QString value; ///< The value captured from the log line, such as an address. May be empty.
     QString time;  ///< The time of the line, in the form of LogEvent::time.
     FileLocation place;
 
@@ -20,15 +20,16 @@ struct LogFact {
     bool operator==(const LogFact &) const = default;
 };
 
-/// The last "Member joined" or "Member left" line about another node.
-struct LogMember {
+/// Another cluster member, as described by the last "Member joined" or "Member left" line about it
+/// in a server's log.
+struct LoggedClusterMember {
     QString address; ///< The cluster address, such as "10.0.0.5:4000".
     QString name;    ///< "host:4000" if the other node announced a host name, otherwise empty.
     QString id;      ///< The Hazelcast member ID, which changes when the other node restarts.
     bool isInCluster = false; ///< True if the member has joined, and false if it has left.
     LogFact fact;
 
-    bool operator==(const LogMember &) const = default;
+    bool operator==(const LoggedClusterMember &) const = default;
 };
 
 /// An indexer that holds a copy of a shard (facts: clustering, analytics groups).
@@ -39,7 +40,8 @@ struct ShardOwner {
     bool operator==(const ShardOwner &) const = default;
 };
 
-/// The facts that a log states about the last run of its server.
+/// The information that was extracted from a server's log. It covers the time since the server was
+/// last started.
 struct LogFacts {
     LogFact first;   ///< The first line that the server has logged.
     LogFact last;    ///< The newest line of the log.
@@ -53,46 +55,54 @@ struct LogFacts {
     QMap<QString, int> ports; ///< The ports that the server has opened, by EffectivePort::id.
 
     LogFact clusteringDisabled;
-    LogFact configuration; ///< The source of Hazelcast's configuration.
+    LogFact configuration; ///< The source from which Hazelcast loaded its configuration.
     LogFact scheme;        ///< The membership scheme, such as "wka".
     LogFact domain;
-    LogFact localMember; ///< The "host:port" that Hazelcast has really bound.
+    /// The "host:port" on which this node's Hazelcast listens. It may differ from the plan.
+    LogFact localMember;
     LogFact localMemberId;
     LogFact coordinator;
-    LogFact groupLeader;              ///< The address of the data service group's leader.
-    QMap<QString, LogMember> members; ///< The other cluster members, by address.
+    LogFact groupLeader; ///< The address of the node that leads the data service.
+    QMap<QString, LoggedClusterMember> members; ///< The other cluster members, by address.
 
-    LogFact sparkStartedInLocalMode;
-    LogFact sparkMaster; ///< The start of the Spark master. The value is "spark://host:port".
+    LogFact sparkLocalModeLine;
+    /// The log line "Started SPARK MASTER". Its value is the URL "spark://host:port".
+    LogFact sparkMaster;
     LogFact sparkWorkerStarted;
-    LogFact sparkClient; ///< The start of the Spark client, which only the leading analyzer logs.
+    /// The log line "Started Spark CLIENT". Only the analyzer node that is elected as Spark's
+    /// leader logs it.
+    LogFact sparkClient;
 
-    LogFact singleNodeEventProcessing; ///< The event processor runs in single mode although
-                                       ///< clustering is on.
+    /// The log line that says that the event processor runs in single-node mode although
+    /// clustering is enabled.
+    LogFact singleNodeModeLine;
     LogFact haRole; ///< The high-availability role: "Active", "Passive" or "Backup".
     /// The last line that says whether this receiver stores events. See storesEvents().
     LogFact eventStoringStatus;
-    /// The event sync connections by "host:port". The value is "initiated" or "disconnected".
+    /// The connections over which this receiver forwards events to the other receiver, by
+    /// "host:port". Each value is "initiated" or "disconnected".
     QMap<QString, LogFact> eventSyncConnections;
 
     LogFact eventStoresStarted;
     LogFact indexing;                ///< The value is "No" if this node does not index.
     LogFact indexId;                 ///< The index node ID of this node.
-    LogFact shardMapping;            ///< The line from which `shards` was read.
+    LogFact shardMapping;            ///< The last log line that lists the index shards' owners.
     QList<QList<ShardOwner>> shards; ///< The owners of each shard, as this node last saw them.
-    LogFact registryStarted;
-    LogFact mount;  ///< The last mounted registry.
-    LogFact commit; ///< The last request to the other nodes to update their artifacts.
+    LogFact registryStartedLine;
+    LogFact mount; ///< The last mounted registry.
+    /// The last log line in which this node asks the other nodes to synchronize their artifacts.
+    LogFact commit;
     /// The IDs of the latest artifact synchronization requests that the node has sent.
     QStringList sentRequestIds;
     /// The IDs of the latest artifact synchronization requests that the node has received.
     QStringList receivedRequestIds;
-    /// The types of scheduled tasks for which the startup waits until enough servers have joined.
-    /// Each value is the number of required servers.
+    /// A starting server waits until enough servers have joined to run each type of scheduled task.
+    /// This map contains the task types that it still waits for, with the required number of
+    /// servers.
     QMap<QString, LogFact> awaitedTaskTypes;
 
     QList<LoggedError> errors;        ///< The known errors, in the order of their first lines.
-    QList<LoggedError> unknownErrors; ///< All other errors, with one entry for each message.
+    QList<LoggedError> unknownErrors; ///< The errors that knownerrors.xml does not list.
 
     bool operator==(const LogFacts &) const = default;
 };
@@ -100,9 +110,9 @@ struct LogFacts {
 /// Returns false if the receiver has logged that it is on standby, or that it drops its events.
 bool storesEvents(const LogFacts &facts);
 
-/// Returns false if the log event with this first line certainly contains no fact or error, so that
-/// it need not be decoded.
-bool mayContainFact(const LogLineFields &head);
+/// A fast pre-filter that examines the first line of a log event. Returns false if the event is
+/// certainly irrelevant to the cluster's status, so that it need not be decoded.
+bool mayBeRelevantLogEvent(const LogLineFields &head);
 
 /// Returns search strings that select the relevant lines of a log. For the older part of a large
 /// log, a node's host sends only the lines that contain one of them, to limit the transfer.

@@ -16,9 +16,11 @@ namespace {
 using namespace std::chrono_literals;
 
 constexpr qsizetype kMaxDistinctErrors = 20;
-/// The maximum length of a quoted log line. It leaves room for the reason at the end of the line.
+/// The maximum number of characters of a log line that are shown to the user. It is large because
+/// the cause of an error often comes at the end of the line.
 constexpr qsizetype kMaxQuoteLength = 400;
-/// The maximum length of the part of a message that is quoted before its cause.
+/// If an error message is longer than this, it is truncated and shown after its root cause instead
+/// of before it.
 constexpr qsizetype kMaxMessagePrefixLength = 160;
 /// Repetitions of a logged error that are at most this far apart count as one burst. Only longer
 /// pauses are used to estimate how often the error recurs.
@@ -53,8 +55,8 @@ QString errorSignature(const LogEvent &event)
            exception.left(kMaxMessagePrefixLength).remove(wordWithDigit);
 }
 
-/// Returns the name of the artifact in `event`, or an empty string if `row` does not distinguish
-/// errors by artifact.
+/// Returns the name of the deployed artifact that the logged error `event` is about. Returns an
+/// empty string if the knownerrors.xml entry `row` does not say where to find such a name.
 QString affectedArtifact(const KnownError &row, const LogEvent &event)
 {
     if (row.artifactPrefix.isEmpty())
@@ -66,8 +68,9 @@ QString affectedArtifact(const KnownError &row, const LogEvent &event)
         .section(u' ', 0, 0);
 }
 
-/// Removes the rarest error if the list has too many distinct messages, so that a flood of
-/// different errors cannot hide a recurring one. Entries without a signature are never removed.
+/// Makes room for a new error by removing the least frequent one if the list is full. A recurring
+/// error thus survives a flood of one-time errors. Known errors that are not about a specific
+/// artifact are never removed.
 void dropRarestErrorIfFull(QList<LoggedError> &errors)
 {
     const auto hasSignature = [](const LoggedError &error) { return !error.signature.isEmpty(); };
@@ -81,13 +84,13 @@ void dropRarestErrorIfFull(QList<LoggedError> &errors)
 /// regularly, such as that of a nightly script, must be absent for several of its intervals.
 std::chrono::seconds quietTimeUntilResolved(const LoggedError &error)
 {
-    constexpr int kErrorFreeIntervalsUntilResolved = 3;
+    constexpr int kMissedRecurrencesUntilResolved = 3;
     const bool isOutage = error.kind() == ErrorKind::Outage;
-    const auto [shorter, longer] = std::minmax(error.interval, error.previousInterval);
+    const auto [shorter, longer] = std::minmax(error.lastPauseSeconds, error.previousPauseSeconds);
     if (shorter == 0 || longer > 2 * shorter)
         return isOutage ? 2min : 30min;
     return std::clamp<std::chrono::seconds>(
-        std::chrono::seconds(kErrorFreeIntervalsUntilResolved * longer), isOutage ? 2min : 10min,
+        std::chrono::seconds(kMissedRecurrencesUntilResolved * longer), isOutage ? 2min : 10min,
         26h);
 }
 
@@ -97,8 +100,8 @@ bool isRepeated(const LoggedError &error)
 {
     constexpr int kMinOccurrencesOfRepeatedError = 3;
     return error.count >= kMinOccurrencesOfRepeatedError ||
-           (error.known == nullptr && error.interval > 0 &&
-            std::chrono::seconds(error.interval) <= 1h);
+           (error.known == nullptr && error.lastPauseSeconds > 0 &&
+            std::chrono::seconds(error.lastPauseSeconds) <= 1h);
 }
 
 bool isErrorStillCurrent(const LoggedError &error, const ServerRunTimes &times)
@@ -112,7 +115,7 @@ bool isErrorStillCurrent(const LoggedError &error, const ServerRunTimes &times)
     case ErrorKind::Fault:
         return isRecent || lastOccurredDuringStartupOrWithin(0s);
     case ErrorKind::Connection:
-        return isRecent || (lastOccurredDuringStartupOrWithin(0s) && !times.areStoresUp);
+        return isRecent || (lastOccurredDuringStartupOrWithin(0s) && !times.haveEventStoresStarted);
     case ErrorKind::Permanent:
         return true;
     case ErrorKind::Traffic:
@@ -127,7 +130,7 @@ bool isErrorStillCurrent(const LoggedError &error, const ServerRunTimes &times)
 
 QString errorDetailText(const LoggedError &error)
 {
-    const QString first = error.firstTime.left(kLogTimeLength);
+    const QString first = error.firstOccurrenceTime.left(kLogTimeLength);
     const QString last = error.last.time.left(kLogTimeLength);
     if (last.isEmpty())
         return u"\"%1\""_s.arg(error.text());
@@ -162,8 +165,8 @@ QString LoggedError::text() const
     const QString cause = innermostCause(last);
     if (cause.isEmpty())
         return message;
-    // Put the cause first if the message is long, so that it is not cut off. OSGi messages, for
-    // example, describe a whole component.
+    // Truncate a long error message and put its root cause first, so that the cause stays visible.
+    // OSGi's messages, for example, contain the description of a whole component.
     return message.size() <= kMaxMessagePrefixLength
                ? QString(message + u" Caused by: "_s + cause).trimmed()
                : cause + u": "_s + message.first(kMaxMessagePrefixLength) + u"..."_s;
@@ -185,12 +188,13 @@ void addLoggedError(QList<LoggedError> &errors, const KnownError *known, const L
     const qint64 secondsSinceLastOccurrence =
         secondsOfLogTime(event.time) - secondsOfLogTime(entry->last.time);
     if (secondsSinceLastOccurrence > kMaxPauseWithinBurst.count())
-        entry->previousInterval = std::exchange(entry->interval, secondsSinceLastOccurrence);
+        entry->previousPauseSeconds =
+            std::exchange(entry->lastPauseSeconds, secondsSinceLastOccurrence);
     ++entry->count;
     entry->last = event;
 }
 
-Issue issueOf(const LoggedError &error, const ServerRunTimes &times)
+Issue toIssue(const LoggedError &error, const ServerRunTimes &times)
 {
     Issue issue{.id = u"log.errors"_s,
                 .message = Text::tr("The log has an error that DAS Setup does not know"),

@@ -7,16 +7,19 @@ namespace das {
 /// All occurrences of one error in the log of a server's run.
 struct LoggedError {
     const KnownError *known = nullptr; ///< Null if knownerrors.xml has no row for the error.
-    /// The text that distinguishes unknown errors from each other. For a known error, it is the
-    /// name of the affected artifact, or empty.
+    /// The key by which repetitions of this error are grouped. For an error in knownerrors.xml, it
+    /// is the name of the affected artifact or empty. For other errors, it is derived from the
+    /// message.
     QString signature = {};
     int count = 0;
     FileLocation place = {}; ///< The location of the first occurrence.
-    QString firstTime = {};
+    QString firstOccurrenceTime = {};
     LogEvent last = {};
-    /// The last pause between two occurrences in seconds, or 0 if all came in one burst.
-    qint64 interval = 0;
-    qint64 previousInterval = 0; ///< The pause before `interval`, in seconds.
+    /// The most recent pause between two occurrences of the error, in seconds. Pauses of up to 20
+    /// seconds are ignored, and the value is 0 if there was no longer one.
+    qint64 lastPauseSeconds = 0;
+    /// The second most recent pause between two occurrences of the error, in seconds.
+    qint64 previousPauseSeconds = 0;
 
     ErrorKind kind() const { return known == nullptr ? ErrorKind::Sporadic : known->kind; }
     /// Returns the last message and its innermost cause in one line, without passwords.
@@ -39,12 +42,13 @@ struct ServerRunTimes {
     /// The time at which the server finished starting. It is 0 if that was before the log begins,
     /// and empty while the server is still starting.
     std::optional<qint64> started;
-    qint64 now = 0;           ///< The present time, or the time of the last line of a copied log.
-    bool areStoresUp = false; ///< True if the server has logged that its stores are connected.
+    qint64 now = 0; ///< The present time, or the time of the last line of a copied log.
+    bool haveEventStoresStarted =
+        false; ///< True if the log shows that the event stores have started.
 };
 
 /// Converts a logged error into an issue for the user, which says when it first and last occurred.
 /// An error that is no longer current (see ErrorKind) is only a warning.
-Issue issueOf(const LoggedError &error, const ServerRunTimes &times);
+Issue toIssue(const LoggedError &error, const ServerRunTimes &times);
 
 } // namespace das

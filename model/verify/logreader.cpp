@@ -10,10 +10,12 @@ namespace {
 // This file uses std::string_view for speed: its comparisons are inlined, unlike QByteArrayView's.
 constexpr size_t kNotFoundPosition = std::string_view::npos;
 
-constexpr size_t kMaxLineLength = 16 * 1024; ///< The number of bytes that are kept of a line.
-/// The number of characters that are kept of an event's following lines, such as a stack trace.
+constexpr size_t kMaxLineLength = 16 * 1024; ///< Log lines are truncated to this many bytes.
+/// The continuation lines of a log event, such as its stack trace, are truncated to this many
+/// characters in total.
 constexpr qsizetype kMaxContinuationLinesLength = 16 * 1024;
-/// A line's message must begin within this number of bytes.
+/// The maximum number of bytes at the start of a log line that are searched for its timestamp,
+/// level and logging class.
 constexpr size_t kMaxLinePrefixLength = 1024;
 
 struct LevelName {
@@ -30,11 +32,11 @@ constexpr LevelName kLevels[] = {{"INFO ", LogLevel::Info},   {"WARN ", LogLevel
 /// in the pattern matches any digit, and every other character matches itself.
 bool startsWithPattern(std::string_view text, std::string_view shape)
 {
-    const auto matchesCharacter = [](char wanted, char c) {
+    const auto matchesPatternCharacter = [](char wanted, char c) {
         return wanted == '0' ? c >= '0' && c <= '9' : c == wanted;
     };
     return text.size() >= shape.size() &&
-           std::equal(shape.begin(), shape.end(), text.begin(), matchesCharacter);
+           std::equal(shape.begin(), shape.end(), text.begin(), matchesPatternCharacter);
 }
 
 /// Returns true for a line that Java prints to the console when it cannot start (facts: logs,
@@ -46,8 +48,9 @@ bool isJavaFailure(std::string_view line)
            line.starts_with("Unrecognized VM option");
 }
 
-/// Parses a line that begins an event (facts: logs, lines). On the console the tenant is missing,
-/// and the name of the server may follow the time (CARBON_CONSOLE in log4j.properties).
+/// Parses the first line of a log event (facts: logs, lines). Both the format of the log file and
+/// that of the console are accepted. Console lines have no tenant ID, and may have the server's
+/// name after the timestamp.
 std::optional<LogLineFields> parseFirstLineOfEvent(std::string_view line)
 {
     if (isJavaFailure(line))
@@ -78,8 +81,8 @@ std::optional<LogLineFields> parseFirstLineOfEvent(std::string_view line)
     return std::nullopt;
 }
 
-/// Removes the class name that the log file repeats after the message. Returns true if it was
-/// there.
+/// Removes the suffix " {org.example.Type}", with which the log file repeats the logging class
+/// after each message. Returns true if `message` had that suffix.
 bool removeLoggerSuffix(std::string_view &message, std::string_view logger)
 {
     const std::string end = " {" + std::string(logger) + '}';
@@ -125,10 +128,10 @@ std::string_view takeContainerName(std::string_view &line)
                                       : std::ranges::find_if_not(line, isContainerNameCharacter);
     const auto *const end = std::find_if_not(nameEnd, line.end(), [](char c) { return c == ' '; });
     const std::string_view name(line.begin() + (isPod ? podPrefix.size() : 0), nameEnd);
-    const std::string_view remainder(end, line.end());
-    if (name.empty() || !remainder.starts_with(isPod ? "] " : "| "))
+    const std::string_view textAfterName(end, line.end());
+    if (name.empty() || !textAfterName.starts_with(isPod ? "] " : "| "))
         return {};
-    line = remainder.substr(2);
+    line = textAfterName.substr(2);
     return name;
 }
 
@@ -185,8 +188,8 @@ qint64 secondsOfLogTime(QStringView time)
         return time.sliced(start, length).toInt();
     };
     const QDate day(number(0, 4), number(5, 2), number(8, 2));
-    const QTime clock(number(11, 2), number(14, 2), number(17, 2));
-    return QDate(1970, 1, 1).daysTo(day) * kSecondsPerDay + QTime(0, 0).secsTo(clock);
+    const QTime timeOfDay(number(11, 2), number(14, 2), number(17, 2));
+    return QDate(1970, 1, 1).daysTo(day) * kSecondsPerDay + QTime(0, 0).secsTo(timeOfDay);
 }
 
 void LogReader::beginFile(const QString &file, const LogEventHandler &handleEvent)
@@ -208,13 +211,13 @@ void LogReader::feed(QByteArrayView bytes, const LogEventHandler &handleEvent)
     std::string_view remaining(bytes.begin(), bytes.end());
     while (!remaining.empty()) {
         const size_t end = remaining.find('\n');
-        const std::string_view piece =
+        const std::string_view lineFragment =
             remaining.substr(0, std::min(end, kMaxLineLength - m_incompleteLine.size()));
         if (end == kNotFoundPosition || !m_incompleteLine.empty())
-            m_incompleteLine += piece;
+            m_incompleteLine += lineFragment;
         if (end == kNotFoundPosition)
             return;
-        processLine(m_incompleteLine.empty() ? piece : m_incompleteLine, handleEvent);
+        processLine(m_incompleteLine.empty() ? lineFragment : m_incompleteLine, handleEvent);
         m_incompleteLine.clear();
         remaining.remove_prefix(end + 1);
     }
@@ -271,9 +274,9 @@ void LogReader::processLine(std::string_view line, const LogEventHandler &handle
 void LogReader::recordContainer(std::string_view container)
 {
     const QLatin1StringView name(container.data(), qsizetype(container.size()));
-    if (m_container.isEmpty())
-        m_container = name;
-    else if (m_container != name)
+    if (m_firstContainerName.isEmpty())
+        m_firstContainerName = name;
+    else if (m_firstContainerName != name)
         m_secondContainerName = name;
 }
 

@@ -27,7 +27,8 @@ struct LogEvent {
     QString time;
     QString logger; ///< The Java class that logged the event.
     QString message;
-    QString more; ///< The following lines. Of each stack trace, only the first frame is kept.
+    /// The lines after the first line of the event. Each stack trace is cut after its first frame.
+    QString more;
 
     bool operator==(const LogEvent &) const = default;
 };
@@ -54,18 +55,19 @@ using LogEventHandler = std::function<void(const LogEvent &)>;
 /// Memory use is bounded, because only the beginning of a long line or event is kept.
 class LogReader {
 public:
-    /// Events that `filter` rejects are skipped, except the first and the last one.
+    /// Creates a reader that skips the log events that `filter` rejects. The first and the last
+    /// event of the log are never skipped.
     explicit LogReader(LogFilter filter = nullptr) : m_filter(filter) {}
 
-    /// Passes the pending events to `handleEvent`, and starts at line 1 of `file`. The product
-    /// rotates its log between events, so no event spans two files (facts: logs, file).
+    /// Starts reading a new log file. Any buffered events of the previous file are passed to
+    /// `handleEvent` first, because an event never spans two files (facts: logs, file).
     void beginFile(const QString &file, const LogEventHandler &handleEvent);
-    /// Passes the pending events to `handleEvent`, and continues at the 1-based `line` of the same
-    /// file.
+    /// Tells the reader that lines were skipped, and that the next input begins at the 1-based
+    /// `line` of the same file. Any buffered events are passed to `handleEvent` first.
     void skipToLine(qint64 line, const LogEventHandler &handleEvent);
 
-    /// Passes each event that `bytes` complete to `handleEvent`. The last event stays pending,
-    /// because more of its lines may follow.
+    /// Parses the next piece of the log, and passes each complete event to `handleEvent`. The last
+    /// event stays buffered, because more of its lines may follow.
     void feed(QByteArrayView bytes, const LogEventHandler &handleEvent);
 
     /// Returns the events at the end of the input that have not been passed to a handler yet,
@@ -79,7 +81,7 @@ public:
     qint64 lineCount() const { return m_lineCount; }
     /// If the input mixes the output of several containers, as `docker compose logs` can, returns
     /// the name of a container other than the first. Otherwise returns an empty string.
-    const QString &otherContainer() const { return m_secondContainerName; }
+    const QString &secondContainerName() const { return m_secondContainerName; }
 
 private:
     void processLine(std::string_view line, const LogEventHandler &handleEvent);
@@ -91,14 +93,15 @@ private:
     qint64 m_lineCount = 0;
     std::string m_incompleteLine; ///< The beginning of an incomplete line.
 
-    // These members describe the pending event.
+    // These members buffer the log event that is being read, until all of its lines are known.
     qint64 m_firstLineNumber = 0; ///< The first line's number, or 0 if no event is pending.
     std::string m_firstLineText;
     QString m_eventContinuationLines;
     bool m_pendingEventPassesFilter = false;
     bool m_isInStackTrace = false; ///< True if the event's last line was a stack frame.
 
-    QString m_container; ///< The container that wrote the first event.
+    QString
+        m_firstContainerName; ///< The name of the Docker or Kubernetes container that logged first.
     QString m_secondContainerName;
 };
 

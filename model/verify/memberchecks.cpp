@@ -6,31 +6,31 @@ namespace das {
 
 namespace {
 
-QString portOf(const QString &address)
+QString portFromAddress(const QString &address)
 {
     return address.mid(address.lastIndexOf(u':') + 1);
 }
 
-QString hostPartOf(const QString &address)
+QString hostFromAddress(const QString &address)
 {
     return address.left(address.lastIndexOf(u':'));
 }
 
 /// Returns true if the plan keeps each node's existing settings for finding the other cluster
 /// members, such as discovery through AWS.
-bool keepsExistingMembershipSettings(const VerdictInput &input)
+bool keepsExistingMembershipSettings(const LogCheckInput &input)
 {
     return input.plan.cluster.membership == Membership::KeepExisting;
 }
 
-void checkClusteringIsOn(const VerdictInput &input)
+void checkClusteringIsOn(const LogCheckInput &input)
 {
     if (input.facts().clusteringDisabled.isKnown() && !isStandalone(input.plan))
         input.addIssue(input.facts().clusteringDisabled.place, Text::tr("Clustering is off"),
                        compareWithPlanHint());
 }
 
-void checkHazelcastConfiguration(const VerdictInput &input)
+void checkHazelcastConfiguration(const LogCheckInput &input)
 {
     if (input.facts().configuration.isKnown() &&
         !input.facts().configuration.value.startsWith("axis2 clustering configuration"_L1))
@@ -40,7 +40,7 @@ void checkHazelcastConfiguration(const VerdictInput &input)
                        Text::tr("Remove hazelcast.xml or -Dhazelcast.config"));
 }
 
-void checkMembershipScheme(const VerdictInput &input)
+void checkMembershipScheme(const LogCheckInput &input)
 {
     if (input.facts().scheme.isKnown() && !keepsExistingMembershipSettings(input) &&
         input.facts().scheme.value != "wka"_L1)
@@ -50,7 +50,7 @@ void checkMembershipScheme(const VerdictInput &input)
             compareWithPlanHint());
 }
 
-void checkClusterDomain(const VerdictInput &input)
+void checkClusterDomain(const LogCheckInput &input)
 {
     if (input.facts().domain.isKnown() && input.facts().domain.value != input.plan.cluster.domain)
         input.addIssue(input.facts().domain.place,
@@ -61,28 +61,29 @@ void checkClusterDomain(const VerdictInput &input)
 
 /// Returns true if the log has the warning that the node's cluster address (localMemberHost in
 /// axis2.xml) is 127.0.0.1. Such a server reports 0 as its cluster port.
-bool hasLoopbackClusterAddress(const VerdictInput &input)
+bool hasLoopbackClusterAddress(const LogCheckInput &input)
 {
     return std::ranges::any_of(input.facts().errors, [](const LoggedError &error) {
         return error.known->id == "cluster.loopback"_L1;
     });
 }
 
-void checkBoundClusterPort(const VerdictInput &input)
+void checkHazelcastPortMatchesPlan(const LogCheckInput &input)
 {
     if (input.facts().localMember.isKnown() && !hasLoopbackClusterAddress(input) &&
-        portOf(input.facts().localMember.value) != QString::number(input.node().port))
+        portFromAddress(input.facts().localMember.value) != QString::number(input.node().port))
         input.addIssue(
             input.facts().localMember.place,
             Text::tr("Hazelcast uses port %1 instead of %2")
-                .arg(portOf(input.facts().localMember.value), QString::number(input.node().port)),
+                .arg(portFromAddress(input.facts().localMember.value),
+                     QString::number(input.node().port)),
             Text::tr("Free port %1, compare axis2.xml with das-setup diff, then restart the node")
                 .arg(input.node().port));
 }
 
-void checkAnnouncedHost(const VerdictInput &input)
+void checkHazelcastHostMatchesPlan(const LogCheckInput &input)
 {
-    const QString host = hostPartOf(input.facts().localMember.value);
+    const QString host = hostFromAddress(input.facts().localMember.value);
     if (input.facts().localMember.isKnown() && host != input.node().ip &&
         host != input.node().hostName && !hasLoopbackClusterAddress(input) &&
         !keepsExistingMembershipSettings(input))
@@ -94,15 +95,17 @@ void checkAnnouncedHost(const VerdictInput &input)
 
 /// Reports a node that has left the cluster according to the other nodes' logs, although its server
 /// is not known to have stopped.
-void checkLostMember(const VerdictInput &input)
+void checkNodeLeftClusterUnexpectedly(const LogCheckInput &input)
 {
     const std::optional<ProcessObservation> process = input.process();
     if (!input.isDown() || input.facts().stopped.isKnown() || (process && !process->isRunning))
         return;
-    const qsizetype witness = input.firstNode([&input](const VerdictInput &other) {
-        return input.links.findLeaveLine(other.index, input.index) != nullptr;
-    });
-    const LogFact &memberLeftLine = input.links.findLeaveLine(witness, input.index)->fact;
+    const qsizetype nodeThatLoggedDeparture =
+        input.findFirstNode([&input](const LogCheckInput &other) {
+            return input.membershipGraph.findLeaveLine(other.index, input.index) != nullptr;
+        });
+    const LogFact &memberLeftLine =
+        input.membershipGraph.findLeaveLine(nodeThatLoggedDeparture, input.index)->fact;
     const QString time = memberLeftLine.time.left(kLogTimeLength);
     if (process)
         input.addIssue(
@@ -116,15 +119,16 @@ void checkLostMember(const VerdictInput &input)
 }
 
 /// Reports the nodes on the other side of a network partition.
-void checkNetworkPartition(const VerdictInput &input)
+void checkNetworkPartition(const LogCheckInput &input)
 {
-    const auto isRunningButDisconnected = [&input](const VerdictInput &other) {
-        return !other.isDown() && input.links.findLeaveLine(input.index, other.index) != nullptr;
+    const auto isRunningButDisconnected = [&input](const LogCheckInput &other) {
+        return !other.isDown() &&
+               input.membershipGraph.findLeaveLine(input.index, other.index) != nullptr;
     };
-    const qsizetype first = input.firstNode(isRunningButDisconnected);
+    const qsizetype first = input.findFirstNode(isRunningButDisconnected);
     if (first < 0)
         return;
-    const LogFact &memberLeftLine = input.links.findLeaveLine(input.index, first)->fact;
+    const LogFact &memberLeftLine = input.membershipGraph.findLeaveLine(input.index, first)->fact;
     input.addIssue(memberLeftLine.place,
                    Text::tr("It lost the connection to %1 at %2")
                        .arg(input.otherNodeIds(isRunningButDisconnected).join(u", "_s),
@@ -134,7 +138,7 @@ void checkNetworkPartition(const VerdictInput &input)
 
 /// Returns true if the node's log may omit cluster members. Only WSO2's built-in membership schemes
 /// are known to log every member that joins.
-bool mayLogOmitMembers(const VerdictInput &input)
+bool isLoggedMemberListUnreliable(const LogCheckInput &input)
 {
     static const QStringList schemesThatLogMembers{u""_s, u"wka"_s, u"multicast"_s, u"aws"_s};
     return !input.isDown() && !input.isStarting() &&
@@ -142,16 +146,16 @@ bool mayLogOmitMembers(const VerdictInput &input)
             !schemesThatLogMembers.contains(input.facts().scheme.value));
 }
 
-void checkMissingMembers(const VerdictInput &input)
+void checkMissingMembers(const LogCheckInput &input)
 {
-    if (!input.isComplete())
+    if (!input.logCoversWholeStartup())
         return;
-    const QStringList nodes = input.otherNodeIds([&input](const VerdictInput &other) {
-        return other.isComplete() && !other.isDown() &&
-               !input.links.areJoined(input.index, other.index) &&
-               input.links.findLeaveLine(input.index, other.index) == nullptr;
+    const QStringList nodes = input.otherNodeIds([&input](const LogCheckInput &other) {
+        return other.logCoversWholeStartup() && !other.isDown() &&
+               !input.membershipGraph.areInSameCluster(input.index, other.index) &&
+               input.membershipGraph.findLeaveLine(input.index, other.index) == nullptr;
     });
-    if (!nodes.isEmpty() && !input.anyNode(mayLogOmitMembers))
+    if (!nodes.isEmpty() && !input.anyNodeMatches(isLoggedMemberListUnreliable))
         input.addIssue(
             input.facts().localMember.place,
             Text::tr("Not in one cluster with %1").arg(nodes.join(u", "_s)),
@@ -159,34 +163,37 @@ void checkMissingMembers(const VerdictInput &input)
                      "port in both directions"));
 }
 
-void checkUnplannedMembers(const VerdictInput &input)
+void checkUnplannedMembers(const LogCheckInput &input)
 {
-    for (const LogMember &member : input.links.unplannedMembers(input.index))
+    for (const LoggedClusterMember &member : input.membershipGraph.unplannedMembers(input.index))
         input.addIssue(
             member.fact.place,
             Text::tr("%1 is in the cluster, but not in the plan").arg(member.address),
             Text::tr("Add it to the plan, correct its address, or give it another domain"));
 }
 
-/// Returns true if nodes `a` and `b`, which both became Hazelcast coordinators, have since merged
-/// their clusters. That is the case if each logged the other joining after its own election.
-bool haveClustersMerged(const VerdictInput &a, const VerdictInput &b)
+/// Returns true if nodes `a` and `b` each started a separate Hazelcast cluster as its coordinator,
+/// but the two clusters have since merged. A merge is assumed if each node logged the other one
+/// joining after it became coordinator.
+bool haveClustersMerged(const LogCheckInput &a, const LogCheckInput &b)
 {
-    const LogMember *secondNodeJoinedLine = a.links.findJoinLine(a.index, b.index);
-    const LogMember *firstNodeJoinedLine = a.links.findJoinLine(b.index, a.index);
+    const LoggedClusterMember *secondNodeJoinedLine =
+        a.membershipGraph.findJoinLine(a.index, b.index);
+    const LoggedClusterMember *firstNodeJoinedLine =
+        a.membershipGraph.findJoinLine(b.index, a.index);
     return firstNodeJoinedLine != nullptr && secondNodeJoinedLine != nullptr &&
            secondNodeJoinedLine->fact.time >= a.facts().coordinator.time &&
            firstNodeJoinedLine->fact.time >= b.facts().coordinator.time;
 }
 
-void checkSingleCoordinator(const VerdictInput &input)
+void checkSingleCoordinator(const LogCheckInput &input)
 {
-    const auto isCoordinator = [](const VerdictInput &node) {
-        return node.facts().coordinator.isKnown() && node.links.isLive(node.index);
+    const auto isCoordinator = [](const LogCheckInput &node) {
+        return node.facts().coordinator.isKnown() && node.membershipGraph.isLive(node.index);
     };
     if (!isCoordinator(input))
         return;
-    const QStringList conflictingNodeIds = input.otherNodeIds([&](const VerdictInput &other) {
+    const QStringList conflictingNodeIds = input.otherNodeIds([&](const LogCheckInput &other) {
         return isCoordinator(other) && !haveClustersMerged(input, other);
     });
     if (!conflictingNodeIds.isEmpty())
@@ -199,26 +206,27 @@ void checkSingleCoordinator(const VerdictInput &input)
 
 /// Returns the node ID of the analytics group's leader according to this node's log. Returns the
 /// leader's address if it is not in the plan, and an empty string if no leader is known.
-QString loggedGroupLeader(const VerdictInput &input)
+QString loggedGroupLeader(const LogCheckInput &input)
 {
-    if (!input.links.isLive(input.index))
+    if (!input.membershipGraph.isLive(input.index))
         return {};
     const QString &address = input.facts().groupLeader.value;
-    const qsizetype leader = input.links.nodeAt(address);
+    const qsizetype leader = input.membershipGraph.findNodeByAddress(address);
     return leader < 0 ? address : input.plan.nodes[leader].id;
 }
 
-void checkSingleLeader(const VerdictInput &input)
+void checkNodesAgreeOnLeader(const LogCheckInput &input)
 {
     const QString leader = loggedGroupLeader(input);
     if (leader.isEmpty())
         return;
-    const QStringList conflictingNodeIds = input.otherNodeIds([&](const VerdictInput &other) {
+    const QStringList conflictingNodeIds = input.otherNodeIds([&](const LogCheckInput &other) {
         const QString otherLeader = loggedGroupLeader(other);
-        // A node of the same cluster that names another leader is merely out of date, because not
-        // every node logs a change of leader.
+        // Different leaders mean a split brain only if the two nodes are in different clusters.
+        // Within one cluster, a log may simply name an outdated leader, because not every node logs
+        // a change of leader.
         return !otherLeader.isEmpty() && otherLeader != leader &&
-               !input.links.areJoined(input.index, other.index);
+               !input.membershipGraph.areInSameCluster(input.index, other.index);
     });
     if (!conflictingNodeIds.isEmpty())
         input.addIssue(
@@ -229,16 +237,16 @@ void checkSingleLeader(const VerdictInput &input)
                      "Then restart the smaller cluster"));
 }
 
-constexpr Check kMemberChecks[] = {
+constexpr LogCheck kMemberChecks[] = {
     {"cluster.off", Severity::Error, checkClusteringIsOn},
     {"cluster.configuration", Severity::Error, checkHazelcastConfiguration},
     {"cluster.not-wka", Severity::Error, checkMembershipScheme},
     {"cluster.domain", Severity::Error, checkClusterDomain},
-    {"cluster.port", Severity::Error, checkBoundClusterPort},
-    {"cluster.host", Severity::Error, checkAnnouncedHost},
+    {"cluster.port", Severity::Error, checkHazelcastPortMatchesPlan},
+    {"cluster.host", Severity::Error, checkHazelcastHostMatchesPlan},
     {"cluster.two-coordinators", Severity::Error, checkSingleCoordinator},
-    {"cluster.two-leaders", Severity::Error, checkSingleLeader},
-    {"member.down", Severity::Error, checkLostMember, true},
+    {"cluster.two-leaders", Severity::Error, checkNodesAgreeOnLeader},
+    {"member.down", Severity::Error, checkNodeLeftClusterUnexpectedly, true},
     {"member.left", Severity::Error, checkNetworkPartition},
     {"member.missing", Severity::Error, checkMissingMembers},
     {"member.stranger", Severity::Warning, checkUnplannedMembers},
@@ -246,7 +254,7 @@ constexpr Check kMemberChecks[] = {
 
 } // namespace
 
-std::span<const Check> memberChecks()
+std::span<const LogCheck> memberChecks()
 {
     return kMemberChecks;
 }

@@ -40,11 +40,11 @@ Result<> NodeLog::readFile(const QString &path)
     }
     if (size < 0)
         return fail(Text::tr("the log cannot be read: %1").arg(file.errorString()), path);
-    if (m_reader.otherContainer().isEmpty())
+    if (m_reader.secondContainerName().isEmpty())
         return {};
     return fail(
         Text::tr("the log contains several containers, such as %1; save each in a separate file")
-            .arg(m_reader.otherContainer()),
+            .arg(m_reader.secondContainerName()),
         path);
 }
 

@@ -24,7 +24,7 @@ public:
     LogFacts facts() const;
 
 private:
-    LogReader m_reader{mayContainFact};
+    LogReader m_reader{mayBeRelevantLogEvent};
     LogFacts m_facts;
 };
 

@@ -9,28 +9,28 @@ namespace das {
 
 namespace {
 
-bool isHaWorker(const VerdictInput &input)
+bool isHaWorker(const LogCheckInput &input)
 {
     return das::isHaWorker(input.plan, input.node());
 }
 
-bool isAnalyzer(const VerdictInput &input)
+bool isAnalyzer(const LogCheckInput &input)
 {
     return input.node().roles.testFlag(Role::Analyzer);
 }
 
-void checkSparkIsClustered(const VerdictInput &input)
+void checkSparkIsClustered(const LogCheckInput &input)
 {
-    if (isAnalyzer(input) && input.facts().sparkStartedInLocalMode.isKnown() &&
+    if (isAnalyzer(input) && input.facts().sparkLocalModeLine.isKnown() &&
         !input.otherNodeIds(isAnalyzer).isEmpty())
-        input.addIssue(input.facts().sparkStartedInLocalMode.place,
+        input.addIssue(input.facts().sparkLocalModeLine.place,
                        Text::tr("Spark runs only on this node"), compareWithPlanHint());
 }
 
-void checkSparkStarted(const VerdictInput &input)
+void checkSparkStarted(const LogCheckInput &input)
 {
-    if (!input.isComplete() || !isAnalyzer(input) ||
-        input.facts().sparkStartedInLocalMode.isKnown() || input.facts().sparkMaster.isKnown() ||
+    if (!input.logCoversWholeStartup() || !isAnalyzer(input) ||
+        input.facts().sparkLocalModeLine.isKnown() || input.facts().sparkMaster.isKnown() ||
         input.facts().sparkWorkerStarted.isKnown() || input.facts().sparkClient.isKnown())
         return;
     input.addIssue(
@@ -41,18 +41,17 @@ void checkSparkStarted(const VerdictInput &input)
 /// Reports that Spark cannot run scripts because no analyzer has started the Spark client. Any
 /// analyzer may be the one that starts it, so the check needs the logs of all running analyzers.
 /// The issue is added only to the first of them.
-void checkSparkClientRuns(const VerdictInput &input)
+void checkSparkClientRuns(const LogCheckInput &input)
 {
     if (!isAnalyzer(input))
         return;
     int sparkMasterCount = 0;
     for (qsizetype other = 0; other < input.nodes.size(); ++other) {
-        const VerdictInput analyzer = input.forNode(other);
+        const LogCheckInput analyzer = input.forNode(other);
         if (!isAnalyzer(analyzer) || analyzer.isDown())
             continue;
-        if (other < input.index || !analyzer.isComplete() ||
-            analyzer.facts().sparkClient.isKnown() ||
-            analyzer.facts().sparkStartedInLocalMode.isKnown())
+        if (other < input.index || !analyzer.logCoversWholeStartup() ||
+            analyzer.facts().sparkClient.isKnown() || analyzer.facts().sparkLocalModeLine.isKnown())
             return;
         sparkMasterCount += analyzer.facts().sparkMaster.isKnown() ? 1 : 0;
     }
@@ -63,10 +62,10 @@ void checkSparkClientRuns(const VerdictInput &input)
                    Text::tr("Start at least as many analyzers as carbon.spark.master.count"));
 }
 
-/// Reports a Spark master with an unplanned address. Spark identifies masters by their addresses,
-/// so two Docker hosts with the same address on docker0 count as one master, and the workers never
-/// start.
-void checkSparkAddress(const VerdictInput &input)
+/// Reports a Spark master that uses another IP address than the node's address in the plan. A
+/// typical case is the address of docker0, which is the same on several hosts. Spark then counts
+/// those masters as one, and its workers never start.
+void checkSparkAddress(const LogCheckInput &input)
 {
     const QString address = QUrl(input.facts().sparkMaster.value).host();
     if (isAnalyzer(input) && isIpv4(address) && isIpv4(input.node().ip) &&
@@ -80,7 +79,7 @@ void checkSparkAddress(const VerdictInput &input)
                 : Text::tr("Remove the network interface that was added last, such as docker0"));
 }
 
-void checkSparkOnlyOnAnalyzers(const VerdictInput &input)
+void checkSparkOnlyOnAnalyzers(const LogCheckInput &input)
 {
     if (!isAnalyzer(input) && input.facts().sparkMaster.isKnown())
         input.addIssue(input.facts().sparkMaster.place,
@@ -88,29 +87,29 @@ void checkSparkOnlyOnAnalyzers(const VerdictInput &input)
                        Text::tr("Restart it with the start command from the runbook"));
 }
 
-void checkHaModeIsOn(const VerdictInput &input)
+void checkHaModeIsOn(const LogCheckInput &input)
 {
-    if (input.facts().singleNodeEventProcessing.isKnown() && isHaWorker(input))
+    if (input.facts().singleNodeModeLine.isKnown() && isHaWorker(input))
         input.addIssue(
-            input.facts().singleNodeEventProcessing.place,
+            input.facts().singleNodeModeLine.place,
             Text::tr("Event processing is not in HA mode: every result is published twice"),
             compareWithPlanHint());
 }
 
-void checkHaStarted(const VerdictInput &input)
+void checkHighAvailabilityStarted(const LogCheckInput &input)
 {
-    if (input.isComplete() && !input.facts().haRole.isKnown() &&
-        !input.facts().singleNodeEventProcessing.isKnown() && isHaWorker(input))
+    if (input.logCoversWholeStartup() && !input.facts().haRole.isKnown() &&
+        !input.facts().singleNodeModeLine.isKnown() && isHaWorker(input))
         input.addIssue(
             input.facts().started.place, Text::tr("Event processing did not start in HA mode"),
             Text::tr("Compare event-processor.xml with the plan (das-setup diff), and find errors "
                      "above this line"));
 }
 
-void checkSingleActiveReceiver(const VerdictInput &input)
+void checkSingleActiveReceiver(const LogCheckInput &input)
 {
-    const auto isActive = [](const VerdictInput &node) {
-        return node.facts().haRole.value == "Active"_L1 && node.links.isLive(node.index);
+    const auto isActive = [](const LogCheckInput &node) {
+        return node.facts().haRole.value == "Active"_L1 && node.membershipGraph.isLive(node.index);
     };
     if (!isActive(input))
         return;
@@ -123,16 +122,16 @@ void checkSingleActiveReceiver(const VerdictInput &input)
 
 /// Reports a high-availability pair of receivers in which neither is active. The issue is added to
 /// the first receiver that is not down.
-void checkActiveReceiverExists(const VerdictInput &input)
+void checkActiveReceiverExists(const LogCheckInput &input)
 {
-    const auto isReceiverUp = [](const VerdictInput &node) {
+    const auto isReceiverUp = [](const LogCheckInput &node) {
         return isHaWorker(node) && !node.isDown();
     };
-    const auto mayStoreEvents = [&](const VerdictInput &node) {
+    const auto mayStoreEvents = [&](const LogCheckInput &node) {
         return isReceiverUp(node) && storesEvents(node.facts());
     };
-    if (isHaWorker(input) && input.firstNode(isReceiverUp) == input.index &&
-        !input.anyNode(mayStoreEvents))
+    if (isHaWorker(input) && input.findFirstNode(isReceiverUp) == input.index &&
+        !input.anyNodeMatches(mayStoreEvents))
         input.addIssue(
             input.facts().haRole.place,
             Text::tr("Events are not stored, because no running receiver is the active one"),
@@ -141,13 +140,13 @@ void checkActiveReceiverExists(const VerdictInput &input)
 
 /// Reports a receiver that no longer passes events to its peer although the peer is not known to be
 /// down (facts: event processing, lost peer address).
-void checkHaPeerConnected(const VerdictInput &input)
+void checkHaPeerConnected(const LogCheckInput &input)
 {
-    const auto isAbsentReceiver = [](const VerdictInput &node) {
+    const auto isReceiverDownOrStarting = [](const LogCheckInput &node) {
         return isHaWorker(node) && (node.isDown() || node.isStarting());
     };
     if (!isHaWorker(input) ||
-        input.anyNode(isAbsentReceiver)) // The absent receiver is reported instead.
+        input.anyNodeMatches(isReceiverDownOrStarting)) // The absent receiver is reported instead.
         return;
     for (const auto &[peer, fact] : input.facts().eventSyncConnections.asKeyValueRange()) {
         if (fact.value == "disconnected"_L1)
@@ -161,9 +160,9 @@ void checkHaPeerConnected(const VerdictInput &input)
     }
 }
 
-void checkStoresStarted(const VerdictInput &input)
+void checkEventStoresStarted(const LogCheckInput &input)
 {
-    if (!input.isComplete() || input.facts().eventStoresStarted.isKnown())
+    if (!input.logCoversWholeStartup() || input.facts().eventStoresStarted.isKnown())
         return;
     const auto isSevereError = [](const LoggedError &error) {
         return error.known->severity == Severity::Error;
@@ -173,23 +172,23 @@ void checkStoresStarted(const VerdictInput &input)
                        Text::tr("Find errors above this line"));
 }
 
-void checkRegistryMounted(const VerdictInput &input)
+void checkRegistryMounted(const LogCheckInput &input)
 {
-    if (input.isComplete() && input.facts().registryStarted.isKnown() &&
+    if (input.logCoversWholeStartup() && input.facts().registryStartedLine.isKnown() &&
         !input.facts().mount.isKnown() && !isStandalone(input.plan))
-        input.addIssue(input.facts().registryStarted.place,
+        input.addIssue(input.facts().registryStartedLine.place,
                        Text::tr("The shared registry is not mounted"), compareWithPlanHint());
 }
 
-bool isCommitter(const VerdictInput &input)
+bool isPlannedSvnCommitNode(const LogCheckInput &input)
 {
     return input.plan.deploymentSync.kind == SyncKind::Svn &&
            input.node().id == input.plan.deploymentSync.autoCommitNode;
 }
 
-void checkSingleCommitter(const VerdictInput &input)
+void checkOnlyPlannedNodeCommitsToSvn(const LogCheckInput &input)
 {
-    if (input.facts().commit.isKnown() && !isCommitter(input))
+    if (input.facts().commit.isKnown() && !isPlannedSvnCommitNode(input))
         input.addIssue(input.facts().commit.place,
                        Text::tr("It commits artifacts, but only %1 may")
                            .arg(input.plan.deploymentSync.kind == SyncKind::Svn
@@ -198,25 +197,25 @@ void checkSingleCommitter(const VerdictInput &input)
                        Text::tr("Set AutoCommit to false on this node: das-setup deploy --local"));
 }
 
-constexpr Check kRoleChecks[] = {
+constexpr LogCheck kRoleChecks[] = {
     {"spark.alone", Severity::Error, checkSparkIsClustered},
     {"spark.missing", Severity::Error, checkSparkStarted},
     {"spark.unusable", Severity::Error, checkSparkClientRuns},
     {"spark.address", Severity::Error, checkSparkAddress},
     {"spark.elsewhere", Severity::Warning, checkSparkOnlyOnAnalyzers},
     {"ha.single", Severity::Error, checkHaModeIsOn},
-    {"ha.missing", Severity::Error, checkHaStarted},
+    {"ha.missing", Severity::Error, checkHighAvailabilityStarted},
     {"ha.two-active", Severity::Error, checkSingleActiveReceiver},
     {"ha.none-stores", Severity::Error, checkActiveReceiverExists},
     {"ha.disconnected", Severity::Warning, checkHaPeerConnected},
-    {"store.not-shown", Severity::Warning, checkStoresStarted},
+    {"store.not-shown", Severity::Warning, checkEventStoresStarted},
     {"registry.not-mounted", Severity::Warning, checkRegistryMounted},
-    {"sync.other-committer", Severity::Error, checkSingleCommitter},
+    {"sync.other-committer", Severity::Error, checkOnlyPlannedNodeCommitsToSvn},
 };
 
 } // namespace
 
-std::span<const Check> roleChecks()
+std::span<const LogCheck> roleChecks()
 {
     return kRoleChecks;
 }

@@ -7,7 +7,7 @@ namespace das {
 namespace {
 
 /// A starting server counts as stuck if it waits longer than this for the leader of its cluster
-/// group. The wait took 3 seconds on a heavily loaded host.
+/// group. For comparison, a normal wait took 3 seconds even on a heavily loaded host.
 constexpr qint64 kMaxLeaderWaitSeconds = 90;
 /// A starting server counts as stuck if it waits longer than this for OSGi services or for the
 /// other nodes that run scheduled tasks. The limit must allow the slowest of those nodes to start.
@@ -16,7 +16,7 @@ constexpr qint64 kMaxServiceWaitSeconds = 300;
 /// took 200 seconds, on a host with a load average of 47.
 constexpr qint64 kMaxStartSeconds = 900;
 
-void checkLogExists(const VerdictInput &input)
+void checkLogExists(const LogCheckInput &input)
 {
     if (!input.nodes[input.index])
         input.addIssue({}, Text::tr("Log missing: %1").arg(input.nodes[input.index].error().text()),
@@ -25,17 +25,17 @@ void checkLogExists(const VerdictInput &input)
                            : Text::tr("Choose its log with --logs %1=FILE").arg(input.node().id));
 }
 
-void checkLogHasMessages(const VerdictInput &input)
+void checkLogHasMessages(const LogCheckInput &input)
 {
-    if (input.nodes[input.index] && !input.hasFacts() && !input.process())
+    if (input.nodes[input.index] && !input.hasLogEntries() && !input.process())
         input.addIssue({}, Text::tr("The log contains no server messages"),
                        Text::tr("Start the node, or choose its wso2carbon.log with --logs %1=FILE")
                            .arg(input.node().id));
 }
 
-void checkLogIncludesStart(const VerdictInput &input)
+void checkLogIncludesStart(const LogCheckInput &input)
 {
-    if (input.hasFacts() && !input.facts().run.isKnown())
+    if (input.hasLogEntries() && !input.facts().run.isKnown())
         input.addIssue(
             input.facts().first.place,
             Text::tr("Cluster members and roles are not verified, because the log does not "
@@ -45,7 +45,7 @@ void checkLogIncludesStart(const VerdictInput &input)
                 : Text::tr("Copy the older wso2carbon.log.YYYY-MM-DD to the same folder"));
 }
 
-void checkServerNotStopped(const VerdictInput &input)
+void checkServerNotStopped(const LogCheckInput &input)
 {
     const std::optional<ProcessObservation> process = input.process();
     const LogFacts &facts = input.facts();
@@ -53,7 +53,7 @@ void checkServerNotStopped(const VerdictInput &input)
     if (facts.stopped.isKnown() && isProcessKnownToRun)
         input.addIssue(facts.stopped.place, Text::tr("The server is shutting down"),
                        Text::tr("Wait until it has stopped, then start it"));
-    else if (facts.stopped.isKnown() || (process && !isProcessKnownToRun && !input.hasFacts()))
+    else if (facts.stopped.isKnown() || (process && !isProcessKnownToRun && !input.hasLogEntries()))
         input.addIssue(facts.stopped.place, Text::tr("The server is stopped"),
                        Text::tr("Start it"));
     else if (process && !isProcessKnownToRun)
@@ -65,32 +65,33 @@ void checkServerNotStopped(const VerdictInput &input)
                      "server"));
 }
 
-bool isStuckWaitingForGroupLeader(const VerdictInput &input)
+bool isStuckWaitingForGroupLeader(const LogCheckInput &input)
 {
     return input.isStarting() && input.facts().groupLeaderWaitLine.isKnown() &&
-           input.anyNode([](const VerdictInput &node) {
+           input.anyNodeMatches([](const LogCheckInput &node) {
                const LogFact &wait = node.facts().groupLeaderWaitLine;
                return node.isStarting() && wait.isKnown() &&
-                      node.ageOf(wait) > kMaxLeaderWaitSeconds;
+                      node.ageInSeconds(wait) > kMaxLeaderWaitSeconds;
            });
 }
 
-bool isStartupStuck(const VerdictInput &input)
+bool isStartupStuck(const LogCheckInput &input)
 {
     const LogFacts &facts = input.facts();
-    if (!input.isStarting() || !input.hasFacts())
+    if (!input.isStarting() || !input.hasLogEntries())
         return false;
     const auto hasExceededWaitLimit = [&input](const LogFact &wait) {
-        return wait.isKnown() && input.ageOf(wait) > kMaxServiceWaitSeconds;
+        return wait.isKnown() && input.ageInSeconds(wait) > kMaxServiceWaitSeconds;
     };
-    return isStuckWaitingForGroupLeader(input) || input.ageOf(facts.run) > kMaxStartSeconds ||
+    return isStuckWaitingForGroupLeader(input) ||
+           input.ageInSeconds(facts.run) > kMaxStartSeconds ||
            hasExceededWaitLimit(facts.awaitedServices) ||
            std::ranges::any_of(facts.awaitedTaskTypes, hasExceededWaitLimit);
 }
 
 /// Adds an issue that names the OSGi services or task servers that the starting server is waiting
 /// for. Returns false if it waits for neither.
-bool reportAwaitedServices(const VerdictInput &input)
+bool reportAwaitedServices(const LogCheckInput &input)
 {
     const LogFacts &facts = input.facts();
     if (!facts.awaitedTaskTypes.isEmpty()) {
@@ -104,7 +105,7 @@ bool reportAwaitedServices(const VerdictInput &input)
     return !facts.awaitedTaskTypes.isEmpty() || facts.awaitedServices.isKnown();
 }
 
-void checkStartNotStuck(const VerdictInput &input)
+void checkStartNotStuck(const LogCheckInput &input)
 {
     if (isStuckWaitingForGroupLeader(input))
         input.addIssue(
@@ -119,14 +120,14 @@ void checkStartNotStuck(const VerdictInput &input)
                        Text::tr("Read the end of the log, then restart the server"));
 }
 
-void checkStartFinished(const VerdictInput &input)
+void checkStartFinished(const LogCheckInput &input)
 {
     if (input.isStarting() && !isStartupStuck(input) && !reportAwaitedServices(input))
         input.addIssue(input.facts().run.place, Text::tr("The server is still starting"),
                        Text::tr("Wait a few minutes, then check again"));
 }
 
-constexpr Check kStartChecks[] = {
+constexpr LogCheck kStartChecks[] = {
     {"log.missing", Severity::Warning, checkLogExists},
     {"log.empty", Severity::Warning, checkLogHasMessages},
     {"log.cut", Severity::Warning, checkLogIncludesStart},
@@ -137,7 +138,7 @@ constexpr Check kStartChecks[] = {
 
 } // namespace
 
-std::span<const Check> startChecks()
+std::span<const LogCheck> startChecks()
 {
     return kStartChecks;
 }
