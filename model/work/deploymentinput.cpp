@@ -21,8 +21,9 @@ namespace das {
 
 namespace {
 
-/// Returns true if the saved copy of the node's configuration is outdated, because the node is on
-/// this computer and was deployed to since. A newer backup in its installation folder shows that.
+/// Returns true if the node is on this computer and was deployed to after its snapshot (the saved
+/// copy of its configuration) was taken. The modification time of its backup folder serves as the
+/// time of the last deployment.
 bool isSnapshotOutdatedByLocalDeployment(const NodePlan &node)
 {
     const QFileInfo backupFolderInfo(backupFolder(node.folderOnThisComputer()));
@@ -91,8 +92,8 @@ QString DeploymentChangeCalculator::userStoreRefusalReason(const NodeSource &nod
 Result<NodeChanges> DeploymentChangeCalculator::changesForInstallationFolder(const NodePlan &node)
 {
     if (!node.snapshot.isEmpty() && node.localFolder.isEmpty()) {
-        // Check that the node's configuration was saved on this computer. Otherwise the local
-        // folder may be an unrelated one that merely has the same path as the node's.
+        // Refuse if the node's snapshot was taken on another host. The node is then remote, and a
+        // local folder with the same path is not its installation folder.
         const Result<Snapshot> snapshot = openSnapshot(node.snapshot);
         if (snapshot && snapshot->host != QSysInfo::machineHostName())
             return fail(Text::tr("%1 is on another host, %2; deploy over SSH, or create bundles")

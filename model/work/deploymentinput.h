@@ -28,9 +28,11 @@ struct DeploymentInput {
     QString source; ///< The absolute path of the product pack.
     const ProductProfile *profile = nullptr;
     QString planFile = {}; ///< The path of the plan file. Empty if the plan is not saved.
-    /// True if the changes are only displayed. A NodeChanges::refusalReason is then not an error.
+    /// True if the changes are only displayed and not deployed. They are then returned even for a
+    /// node that a deployment would refuse.
     bool isPreview = false;
-    QString draftId = {}; ///< Identifies an unsaved plan for as long as it is open.
+    /// A temporary ID that identifies the plan while it is unsaved and so has no file path.
+    QString draftId = {};
 };
 
 /// Returns the error to show if `pack` does not contain the product of `profile`, or nullopt if it
@@ -60,18 +62,20 @@ bool needsUnpacking(const NodePlan &node);
 /// Returns the source from which each node's bundle is computed: the node's snapshot if it has one,
 /// and otherwise the product pack.
 QList<NodeSource> bundleSources(const DeploymentInput &input);
-/// Returns the most current source of each node's files. This is the node's installation folder if
-/// it is on this computer, and otherwise its snapshot or the product pack. A snapshot takes
-/// precedence over NodePlan::home, unless that folder was deployed to after the snapshot was taken.
+/// Returns where to read each node's current files. This is the node's installation folder if it is
+/// on this computer. Otherwise it is the node's snapshot (a saved copy of its configuration) or the
+/// product pack. A snapshot takes precedence over NodePlan::home, unless that folder was deployed
+/// to after the snapshot was taken.
 ///
-/// If a node has yet to move to a new installation folder, its `localFolder` in the result is the
-/// folder that it still uses.
+/// During a product update, a node may not have moved to its new installation folder yet. Its
+/// `localFolder` in the result is then the old folder.
 QList<NodeSource> currentNodeSources(const DeploymentInput &input);
 
 /// Returns true if all nodes already contain their passwords, so that the user need not enter them.
 ///
-/// This is assumed for a node whose configuration differs from the original files and is read from
-/// a saved copy, or from a folder that DAS Setup has not deployed to.
+/// A node is assumed to contain them if it was configured outside of DAS Setup. That means that its
+/// settings differ from the product's defaults, and that they are read from a snapshot or from a
+/// folder that DAS Setup has never deployed to.
 bool allNodesHavePasswords(const QList<NodeSource> &nodeSources, const ProductProfile &profile);
 
 /// Computes the file changes for one node after another, and reuses an opened pack between them.
@@ -92,9 +96,10 @@ private:
 
     const DeploymentInput &m_input;
     NodeChangeCalculator m_calculator;
-    /// The opened product pack or snapshot. It is reset when an installation folder is read.
+    /// Caches the most recently opened product pack or snapshot, so that the next node can reuse
+    /// it.
     std::unique_ptr<PackSource> m_pack;
-    QString m_packPath; ///< The path from which that product pack or snapshot was opened.
+    QString m_packPath; ///< The path of the most recently opened product pack or snapshot.
     /// Caches the first node that has a custom user store, such as LDAP. It holds a
     /// default-constructed NodePlan if the search found no such node.
     std::optional<NodePlan> m_nodeWithUserStores;

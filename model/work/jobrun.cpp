@@ -58,7 +58,7 @@ private:
     void completeJob(int job, const Result<JobCompletion> &jobResult)
     {
         std::unique_lock lock(m_mutex);
-        m_completionCondition.wait(lock, [&] { return m_completedJobCount == job || !m_result; });
+        m_jobCompletedCondition.wait(lock, [&] { return m_completedJobCount == job || !m_result; });
         if (!m_result)
             return;
         if (!jobResult)
@@ -66,7 +66,7 @@ private:
         else if (*jobResult)
             (*jobResult)();
         ++m_completedJobCount;
-        m_completionCondition.notify_all();
+        m_jobCompletedCondition.notify_all();
     }
 
     bool isCancelled()
@@ -81,7 +81,7 @@ private:
     {
         if (m_result && m_progress && !m_progress(job)) {
             m_result = fail(Text::tr("stopped; nothing was changed"));
-            m_completionCondition.notify_all();
+            m_jobCompletedCondition.notify_all();
         }
         return m_result.has_value();
     }
@@ -90,7 +90,7 @@ private:
     const ProgressCallback &m_progress;
     const std::function<JobWorker()> &m_createWorker;
     std::mutex m_mutex;
-    std::condition_variable m_completionCondition;
+    std::condition_variable m_jobCompletedCondition;
     int m_startedJobCount = 0;
     int m_completedJobCount = 0;
     Result<> m_result;

@@ -123,8 +123,9 @@ QStringList hostNamesMissingFromCertificate(const ServerCertificate &certificate
     static const QRegularExpression address(uR"(\A[0-9.]+\z)"_s);
     QStringList names = validCertificateNames(plan);
     names.removeIf([&](const QString &name) {
-        // Certificate authorities do not certify IP addresses or "localhost". The servers need no
-        // IP address in the certificate, and need "localhost" only if no load balancer name is set.
+        // A certificate from a certificate authority (CA) may omit two kinds of names that CAs do
+        // not certify. It may always omit IP addresses. It may omit "localhost" if the plan has a
+        // load balancer name, which the servers then use instead.
         const bool isOptionalInCaCertificate =
             name.contains(address) ||
             (name == "localhost"_L1 && !plan.cluster.publicName.isEmpty());
@@ -172,8 +173,8 @@ QString renewalInstruction(const ServerCertificate &certificate)
 {
     if (certificate.isWso2Default)
         return Text::tr("Run `das-setup keys` to create a key pair for this cluster");
-    // Both instructions keep the private key, because Secure Vault could not decrypt its existing
-    // passwords with a new one (facts: vault, new key).
+    // Always advise renewing the certificate with the existing private key. With a new key, Secure
+    // Vault could no longer decrypt its passwords (facts: vault, new key).
     return certificate.isSelfSigned()
                ? Text::tr("Renew it with the same key: with the keystore in the plan, run "
                           "`das-setup keys --renew` and deploy")

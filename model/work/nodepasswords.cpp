@@ -83,7 +83,8 @@ public:
     }
 
     /// Returns true if the passwords in `secrets` suffice to compute the configuration files of all
-    /// nodes. A node that would be rejected for the same reason with all passwords is ignored.
+    /// nodes. If a node is refused even with all passwords, and for the same reason, that refusal
+    /// does not count as a missing password.
     bool isSufficient(const Secrets &secrets) const
     {
         DeploymentInput inputWithFewerPasswords = m_input;
@@ -108,8 +109,9 @@ private:
     QList<NodeSource> m_sources;
 };
 
-/// Returns true if DAS Setup has deployed to one of the installation folders. The next deployment
-/// there starts from the original files, so an omitted password would revert to its original value.
+/// Returns true if DAS Setup has already deployed to one of the installation folders. No password
+/// may be omitted in that case: a repeated deployment regenerates the files from their originals,
+/// so an omitted password would be reset.
 bool hasDeployedFolder(const QList<NodeSource> &sources)
 {
     return std::ranges::any_of(sources, [](const NodeSource &source) {
@@ -171,9 +173,9 @@ DeploymentPasswords choosePasswords(const DeploymentInput &input, const QList<No
     DeploymentPasswords chosenPasswords;
     chosenPasswords.missing = addPasswordPlaceholders(inputWithAllPasswords.secrets, input.plan);
     chosenPasswords.secrets = inputWithAllPasswords.secrets;
-    // The user need not enter a password if the nodes' files can be generated without it, so try
-    // omitting passwords. All database passwords are omitted together, because one of them can
-    // serve as the default for another.
+    // Find the passwords that the user need not enter, by testing whether the nodes' files can be
+    // generated without them. The database passwords are tested as one group, because one of them
+    // can serve as the default for another.
     QStringList databaseSecretNames = inputWithAllPasswords.secrets.keys();
     for (const QLatin1StringView name :
          {kSvnPasswordName, kAdminPasswordName, kKeystorePasswordName})

@@ -20,15 +20,16 @@ struct DeploymentPasswords {
     QStringList keptDespiteDifferentEntry;
 };
 
-/// Returns the administrator's password that a deployment has written into a node's folder on this
-/// computer. Without it, the next deployment would restore the default password.
+/// Returns the administrator's password that an earlier deployment wrote into an installation
+/// folder on this computer, if any. The next deployment must write it again, or the default
+/// password would return.
 std::optional<QString> deployedAdminPassword(const DeploymentInput &input);
 
 /// Returns the passwords for configuring the nodes from `sources`.
 ///
-/// `input.secrets` contains the passwords that the user has entered. An entered password is used
-/// only if `replacedNames` lists it, or if the nodes need a password that neither their files nor
-/// their installation folders on this computer supply.
+/// `input.secrets` contains the passwords that the user has entered. If the nodes can keep a
+/// password that they already have, the entered one is ignored unless `replacedNames` lists it. An
+/// entered administrator's password is always used.
 DeploymentPasswords choosePasswords(const DeploymentInput &input, const QList<NodeSource> &sources,
                                     const QStringList &replacedNames);
 
