@@ -60,7 +60,7 @@ hosts() {
     fi
     as_root=
     [ "$(id -u)" -eq 0 ] || as_root=sudo
-    # The time limit only ends a test that hangs.
+    # The 900-second timeout is only a guard against a hanging test.
     $as_root timeout 900 python3 -B tests/hosts/run.py build/release/app/das-setup --ansible "$venv/bin"
 }
 

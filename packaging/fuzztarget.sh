@@ -19,7 +19,8 @@ case $target in
 *) format= ;;
 esac
 [ -z "$format" ] || set -- -dict="tests/fuzz/dictionaries/$format.dict" "$@"
-# A short run uses a fixed seed, so that it does not fail by chance on a fault that is unrelated to the current change.
+# Make runs of up to 10 seconds deterministic with a fixed seed. Otherwise the fuzzer could by chance find an old bug and fail a
+# check of an unrelated change.
 [ "$seconds" -gt 10 ] || set -- -seed=1 -runs=2000 "$@"
 if ! "build/asan/tests/fuzz/$target" -max_total_time="$seconds" -timeout=10 -rss_limit_mb=2048 \
     -artifact_prefix="build/fuzz/findings/$target-" -print_final_stats=1 "$@" >"$log" 2>&1; then

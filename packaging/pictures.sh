@@ -1,6 +1,6 @@
 #!/bin/sh
 # Regenerates the screenshots of the user's guide, or writes them to DIR. It needs the release build, but no display.
-# The picture of the Cluster page comes from a test, which needs root for a network of its own.
+# The screenshot of the Cluster page is taken by a test that needs root permissions to create an isolated network.
 # Usage: sh packaging/pictures.sh [DIR]
 set -eu
 cd "$(dirname "$0")/.."

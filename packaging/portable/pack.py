@@ -84,8 +84,8 @@ class Download:
 
     def make_relocatable(self, binary):
         """Removes the references to the toolchain's folder, which does not exist on the user's computer."""
-        # The libraries contain the paths of their data, such as TOOLCHAIN/share/X11/locale. Point them to the system's
-        # data in /usr. The added slashes keep the length of each string, and so all offsets in the file.
+        # The libraries have compiled-in data paths, such as TOOLCHAIN/share/X11/locale. Replace the prefix TOOLCHAIN
+        # with /usr. Pad it with slashes to the same length, so that no offset in the binary changes.
         prefix = bytes(self.toolchain)
         binary.write_bytes(binary.read_bytes().replace(prefix, b"/usr".ljust(len(prefix), b"/")))
         output_of(self.toolchain / "bin/x86_64-conda-linux-gnu-strip", "--strip-unneeded", binary)
@@ -156,7 +156,8 @@ def add_licenses(download):
     for name, license_name in DEBIAN_PACKAGES.items():
         download.add_file(Path("/usr/share/doc", name, "copyright"), f"licenses/{name}/copyright")
         rows.append((name, output_of("dpkg-query", "-W", "-f", "${Version}", name), license_name))
-    # The LGPL refers to the text of the GPL, and Debian's copyright files refer to this folder.
+    # Ship Debian's common licence texts, because the included copyright files refer to them instead of quoting them.
+    # The folder also contains the GPL, on which the LGPL builds.
     shutil.copytree("/usr/share/common-licenses", folder / "common-licenses")
     (folder / "packages.txt").write_text("".join("{:28}{:24}{}\n".format(*row) for row in sorted(rows)))
 
