@@ -34,8 +34,9 @@ MEGABYTE = 1048576
 CHUNK_MEGABYTES = 32
 FILE_TIME = 1500000000  # GNU tar warns about the time 0, and about times in the host's future.
 
-# The login shell parses these commands first, and it may be tcsh or fish. They therefore contain no newline, backslash or
-# exclamation mark. The arguments of node.sh travel in the archive, in step.sh.
+# These commands pass through the SSH user's login shell, which may be tcsh or fish. To be safe in those shells, they
+# contain no newline, backslash or exclamation mark. For the same reason, the arguments of node.sh are not on the
+# command line, but in the script step.sh in the uploaded archive.
 RUN_STEP = ('m=$(umask); umask 077; d=; trap \'rm -rf -- "$d" "$p"\' EXIT; trap "exit 3" HUP INT TERM PIPE; '
             'd=$(mktemp -d) && tar -x -o -f - -C "$d" && umask "$m" && sh "$d/step.sh" "$d" </dev/null')
 UPLOAD_BUNDLE = ('umask 077; f=$(mktemp) || exit; (trap "" HUP; sleep 30; rm -f -- "$f") </dev/null >/dev/null 2>&1 & '
@@ -109,7 +110,8 @@ def step_archive(step, arguments):
     if step.get('passwords') is not None:
         fill_bundle(files, step['passwords'])
     words = ' '.join(shlex.quote(to_text(word)) for word in arguments)
-    # node.sh runs commands as the server's user, who may not be allowed to enter the SSH user's folder.
+    # Begin with "cd /", because node.sh switches to the server's user, who may have no access to the SSH user's home
+    # directory.
     files['step.sh'] = ('cd /\necho %s\nsh "$1/das-setup/node.sh" %s 2>&1\necho "%s $?"\n' % (BEGIN, words, END)).encode()
     output = io.BytesIO()
     with tarfile.open(fileobj=output, mode='w', format=tarfile.GNU_FORMAT) as archive:
