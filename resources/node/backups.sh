@@ -37,8 +37,9 @@ make_link() { # LINK TARGET
     (umask 022 && mkdir -p -- "$(dirname -- "$1")" && ln -s -- "$2" "$1")
 }
 
-# Applies or reverts the changes to symbolic links that a backup has recorded in its file RECORD ("link" or "unlink"). When root
-# runs the script, links that need root's permissions are skipped here and changed in a separate step.
+# Creates or removes the symbolic links that are listed in the file RECORD ("link" or "unlink") of the backup $backup. This
+# function runs as the owner of the installation folder. If root started the script, links that the owner cannot change are
+# skipped, and root changes them later.
 switch_links() { # RECORD
     [ -f "$backup/$1" ] || return 0
     while IFS= read -r link; do
@@ -51,8 +52,8 @@ switch_links() { # RECORD
     done <"$backup/$1"
 }
 
-# Locks the files against other processes, including das-setup, until this shell ends. The holder has a file PROCESS@HOST in
-# das-setup-backup/lock.
+# Locks the installation folder against other runs of this script and of das-setup, until this shell ends. The lock is the folder
+# das-setup-backup/lock, in which a file named PROCESS@HOST identifies the holder.
 lock_files() {
     first_link=$(find "$backups" -type l 2>/dev/null | head -n 1)
     if [ -n "$first_link" ]; then
@@ -101,8 +102,9 @@ flush_to_disk() {
     sync -f "$home" 2>/dev/null || sync
 }
 
-# Sets `applied_backups` to the names of the backups that were not restored, oldest first, and `backup` to the path of the last of them.
-# Sets `newest_name` to the last name of all backups, or to - if there is none.
+# Lists the backups of the installation folder, and sets three variables. `applied_backups` has the names of the backups that were
+# not restored, oldest first. `backup` is the path of the newest of those. `newest_name` is the name of the newest backup,
+# restored or not, or - if there is none.
 find_backups() {
     applied_backups='' newest_name=-
     for backup in "$backups" "$backups"/*Z-*; do
@@ -140,9 +142,9 @@ each_backup_file() { # COMMAND
     done <"$backup/list"
 }
 
-# Finds the version of PATH that no deployment wrote: the file before the first deployment, or a later manual edit. Sets `original` to
-# the file that holds this version, and `current_hash` to the hash of PATH. Sets `is_deployed` to 1 if a deployment has written the
-# current content.
+# Finds the original of the file PATH, that is, its newest version that DAS Setup did not write. Sets `original` to the location
+# of that version, which may be in a backup. Also sets `current_hash` to the file's current hash, and `is_deployed` to 1 if a
+# deployment wrote its current content.
 find_original() { # PATH
     wanted_path=$1 original='' last_written='' is_deployed=0
     find_hash "$home/$1"
@@ -164,8 +166,8 @@ track_original_in_backup() { # BEFORE AFTER PATH
     [ "$current_hash" != "$2" ] || is_deployed=1
 }
 
-# Puts the files of $backup in place: the new ones if SIDE is "written", the previous ones if it is "files". All files are copied
-# beside their targets and verified before the first one is renamed.
+# Installs one of the two sets of files that the backup $backup contains. SIDE is "written" for the newly deployed files, or
+# "files" for the previous ones. All files are first copied next to their targets and verified, and only then renamed.
 switch_files() { # SIDE
     side=$1
     trap '' HUP INT TERM # The switch takes only a moment, and must not be interrupted.
@@ -179,7 +181,8 @@ switch_files() { # SIDE
     flush_to_disk
 }
 
-# Sets `target_file` to the file that PATH names, and `staged` to the name of its next version. A symbolic link stays as it is.
+# Sets `target_file` to the full path of PATH, and `staged` to the temporary path for its new content. If PATH is a symbolic link,
+# it is resolved, so that the link itself is not replaced.
 find_target_file() { # PATH
     target_file=$home/$1
     [ ! -h "$target_file" ] || target_file=$(readlink -f -- "$target_file") || return 1

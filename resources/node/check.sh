@@ -205,8 +205,9 @@ check_port() { # PORT PURPOSE
     esac
 }
 
-# Tests a TCP connection. A "service" must accept it. A "peer" only has to be reachable and may refuse it, because other nodes may not
-# run yet and not every Hadoop host serves data.
+# Tests a TCP connection to HOST:PORT. If the first argument is "service", the connection must be accepted. If it is "peer", a
+# refused connection passes too, because it proves that the host is reachable. Peers are other nodes, which may not be running
+# yet, and Hadoop hosts, which may not use the port.
 check_connection() { # service|peer HOST PORT PURPOSE
     target=$(address_of "$2")
     case $first_unresolved:$target in

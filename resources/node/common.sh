@@ -2,7 +2,8 @@
 
 newline='
 '
-# These variables, including the options, are exported when a function runs in a new process.
+# The names of the variables that are exported when this script runs one of its functions in a new shell, for example as another
+# user.
 shared_variables='porcelain is_check_only skips_host_check is_forced file_action wants_service keeps_folder acquires_lock needs_restart
 shows_members is_for_deployment wanted_owner java_home timeout needed_megabytes controller_time hosts_file pack run_id job_id run_by
 replaced_run seen_backup deployment undo_target start_goal index_id previous_start awaited_members records log_cursor log_texts

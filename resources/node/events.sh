@@ -1,8 +1,9 @@
-# Keeps clients away from a receiver while it would acknowledge their events and then drop them (facts: event processing, lost events).
+# At times during a restart, a receiver node acknowledges events but drops them (facts: event processing, lost events). These
+# functions keep clients from sending events to it during that time.
 #
-# With --close-event-ports, a firewall rule closes the event ports. Three things keep that rule from being left behind. A guard process
-# removes it when its job ends for any reason. The kernel ignores it a minute after the guard has last renewed it. It is never saved, so
-# a reboot removes it too.
+# With --close-event-ports, a firewall rule blocks the ports on which the server receives events. Three safeguards keep the ports
+# from staying blocked. A watchdog process removes the rule when the job ends for any reason. The rule expires after a minute
+# unless the watchdog renews it. The rule is never saved, so a reboot removes it too.
 
 rule_seconds=60
 rule_name=das_setup_${event_ports%%,*}
@@ -125,8 +126,9 @@ is_storing_events() {
         { [ -z "$has_start_delay" ] || say "$log_matches" | grep -q '^Thrift'; }
 }
 
-# Waits until a receiver that has started also stores events. It deploys its event stores one by one after its start, including those
-# in applications, whose number is unknown. So the log must also show no progress for 3 seconds (facts: logs, lost events).
+# Waits until a started receiver node is ready to store events (facts: logs, lost events). The server deploys its event stores one
+# by one after startup. Their total number is unknown, because applications can contain more. The function therefore also waits
+# until the log has shown no event store deployment for 3 seconds.
 wait_until_events_are_stored() {
     [ -n "$event_ports" ] && [ "$start_goal" != cluster ] || return 0
     store_count=$(count_artifacts 'eventsink/*.xml')

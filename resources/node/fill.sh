@@ -1,6 +1,6 @@
-# A snapshot is a copy of a node's configuration files in which placeholders replace the passwords. A bundle that was made from one has
-# such files in das-setup/files. These functions fill in the values from the node's own files, and put the final hashes into
-# `file_table`.
+# These functions fill in passwords when a bundle is installed. A bundle that was created from a snapshot (a copy of the node's
+# configuration with masked passwords) has placeholders in its files. Each placeholder is replaced by the value from the node's
+# own file, and the hashes in `file_table` are updated.
 
 refuse_outdated_snapshot() { # PATH
     print_error "$home/$1 has changed since the snapshot. Send a new snapshot to the person who created this bundle: sh $0 snapshot $home >$node.snapshot"
@@ -14,7 +14,8 @@ print_as_in_snapshot() { # PATH
     esac
 }
 
-# Succeeds if PATH has not changed since the node's configuration was imported, when its hash was BEFORE. Sets `current_hash`.
+# Succeeds if the file PATH is unchanged since the node's snapshot was taken. BEFORE is the hash of the file in that snapshot.
+# Also sets `current_hash` to the file's current hash.
 matches_snapshot() { # BEFORE PATH
     current_hash=$(as_owner cat -- "$home/$2" | hash_of_input)
     [ "$current_hash" = "$1" ] || [ "$(print_as_in_snapshot "$2" | hash_of_input)" = "$1" ]

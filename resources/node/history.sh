@@ -29,7 +29,8 @@ print_record() {
     printf '%s\n' "own=$identity" "id=$deployment" "run=$run_id" "start=$start_command" "server=$previous_server" "restart=$needs_restart"
 }
 
-# Prints the command that starts the server with the files that are installed now. Earlier versions did not record it in the backup.
+# Prints the server's start command for the currently installed files. It is read from the newest applied backup. Fallback values
+# are needed, because earlier versions of DAS Setup did not record it there.
 current_start_command() {
     find_backups
     read_record "$backup" start
@@ -40,8 +41,8 @@ append_history() { # LINES
     printf '\nown=%s\n%s\n' "$identity" "$1" >>"$backups/history" || refuse "$backups/history cannot be written: free some disk space"
 }
 
-# Refuses to continue unless the run holds the deployment lock, and nobody else has changed the files since the run inspected them.
-# With --acquire, it takes the lock if that is free, or if it belongs to the run that --take-over names.
+# Exits with an error if this deployment does not hold the node's deployment lock, or if somebody else has deployed since it
+# inspected the node. With --acquire, the function takes the lock if it is free or if --take-over names its holder.
 verify_deployment_lock() {
     umask 077
     run_lock=$backups/deployment-lock

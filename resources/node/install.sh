@@ -1,6 +1,6 @@
 # The command "install": puts the files of the bundle into the installation folder, all of them or none, and keeps a backup.
 
-# Runs COMMAND MODE BEFORE AFTER PATH for each line of `file_table`.
+# Calls COMMAND for each file of the bundle. The arguments are the file's mode, its hashes before and after the installation, and its path.
 each_file() { # COMMAND
     while read -r file_mode file_before file_after file_path; do
         [ -z "$file_mode" ] || "$1" "$file_mode" "$file_before" "$file_after" "$file_path" </dev/null || return 1
@@ -9,9 +9,12 @@ $file_table
 FILES
 }
 
-# Runs COMMAND MODE BEFORE AFTER PATH SOURCE for each file of the bundle, and for each file that an earlier deployment changed and this
-# bundle does not. Such a file gets its original content back. Jars stay, because others may use them by now. A bundle that was made
-# from a snapshot reverts nothing.
+# Calls COMMAND for each file that the installation writes, with the arguments MODE BEFORE AFTER PATH SOURCE. BEFORE and AFTER are
+# hashes, and SOURCE is the file with the new content.
+#
+# Besides the bundle's files, this includes files that only an earlier deployment changed, which get their original content back.
+# Added jars are not removed, because something else may use them by now. A bundle that was created from a snapshot reverts no
+# files.
 each_target() { # COMMAND
     target_command=$1
     each_file run_on_bundle_file || return 1
@@ -52,8 +55,9 @@ compare_without_passwords() { # PATH LINES SHA256
     [ "$(sed "$blanking" <"$home/$1" | hash_of_input)" != "$3" ] || is_same_without_passwords=1
 }
 
-# Makes a file with a password private. The group keeps its read permission if the server may depend on it, that is, if root owns
-# the file or if only that group could read it.
+# Removes other users' access to a file that contains a password. The file's group keeps its read permission in two cases, in
+# which the server may depend on it: root owns the file but the group is not root's, or the file was already closed to other
+# users.
 restrict_permissions() { # FILE
     if [ -n "$(find -H "$1" -prune \( -user 0 ! -group 0 -o ! -perm -004 \))" ]; then
         chmod g-wx,o= -- "$1"
@@ -157,8 +161,9 @@ buffer_bundle_file() { # MODE BEFORE AFTER PATH
     esac
 }
 
-# Verifies the bundle, and copies its files into a deleted temporary file that stays open as file descriptor 3. This way the owner of
-# the installation folder can read them, a job can outlive the bundle, and no password remains if the host loses power.
+# Verifies the bundle, and copies its files into a temporary file that is deleted at once but stays open as file descriptor 3. The
+# owner of the installation folder can then read them without access to the bundle. A background job can still read them after the
+# bundle is deleted. No file with passwords is left behind, even after a power failure.
 open_bundle() {
     bundle=$(CDPATH='' cd -- "$(dirname -- "$0")/.." && pwd -P) || exit 3
     file_table=$bundle_files is_refused=0 pending_changes=''
@@ -227,7 +232,8 @@ write_copy() { # MODE COPY SOURCE
     fi
 }
 
-# Prepares the backup in das-setup-backup/new, which has no effect until it is renamed.
+# Builds the backup for this installation in the temporary folder das-setup-backup/new. The backup is ignored until that folder is
+# renamed to its final name.
 prepare_backup() {
     new_backup=$backups/new
     rm -rf -- "$new_backup"

@@ -8,7 +8,8 @@
 start_log_pattern='Starting WSO2 Carbon|Cluster initialization completed|WSO2 Carbon started in [0-9]+ sec'
 # A server that logs one of these errors keeps running, and may even log that it has started.
 fatal_log_pattern='Cannot start User Manager Core bundle|Error in activating analytics data service|Failed to start component \[Connector\[[^]]*\]|LifeCycleException while starting tomcat connector'
-# A starting server waits for the leader of a cluster group from the first of these log lines until it logs any of the others.
+# Matches the log lines that show whether a starting server is waiting for the leader of its cluster group. "Checking for leader"
+# begins the wait, and any of the other lines ends it.
 leader_log_pattern='Checking for leader of the Group : __ANALYTICS|My Analytics Node ID|Indexing Initialized|Data [Pp]urging'
 task_log_pattern='Waiting for [0-9]+ .* task executor nodes|All task servers activated'
 
@@ -80,16 +81,18 @@ start_server() {
     watch_start
 }
 
-# Succeeds if a restarted server has waited 30 seconds for other servers to register for scheduled tasks. Those servers are running, so
-# Hazelcast has lost its counter of them, which only another start increases (facts: clustering, lost count).
+# Succeeds if a restarted server has been waiting for over 30 seconds for other servers to register for scheduled tasks. This
+# happens when Hazelcast loses its counter of those servers during a rolling restart. Each server start increases the counter, so
+# another restart ends the wait (facts: clustering, lost count).
 is_waiting_for_task_servers() {
     [ "$was_stopped" = 1 ] || return 1
     print_new_log | grep -a -E -o "$task_log_pattern" | tail -n 1 | grep -q '^Waiting' || last_progress=$now
     [ $((now - last_progress)) -gt 30 ]
 }
 
-# Succeeds if the start has waited two minutes for the leader of a group. The cluster has then lost a flag that only a stop of all
-# nodes brings back, whatever files this node has (facts: clustering, lost leader flag).
+# Succeeds if the starting server has been waiting for the leader of its cluster group for two minutes (less with a short
+# timeout). This means that Hazelcast has lost the flag that the cluster's first node sets. Restoring this node's files would not
+# help: all nodes must be stopped and started again (facts: clustering, lost leader flag).
 is_waiting_for_leader() {
     case $log_matches in
     *urging* | *"Indexing Initialized"*) leader_found_at=$now ;;
@@ -153,8 +156,9 @@ delete_reserve_file() {
     as_owner rm -f -- "$reserve"
 }
 
-# Rolls back after a failed step and exits. If the job has stopped the server, it restores the previous configuration and starts
-# the server again. It does not do so if the start was blocked by the state of the cluster.
+# Rolls back after a failed step, and exits. If the job has stopped the server, the function restores the previous configuration
+# and starts the server again. The rollback is skipped if the whole cluster is stuck, because the node's files are then not the
+# cause.
 recover_from_failure() {
     delete_reserve_file
     [ "$was_stopped" = 1 ] && [ "$is_cluster_stuck" = 0 ] && stop_server || exit 3
@@ -281,8 +285,8 @@ print_job_result() {
     return 3
 }
 
-# Refuses before the first step if the server could not be started afterwards. A server that ran as another user has left files that
-# the owner cannot write.
+# Exits with an error if the server could not be started. A job calls this function before it changes anything. For example, a
+# server that last ran as another user has left files that the owner of the installation folder cannot write.
 require_startable() {
     find_java
     [ "$user" = 0 ] || return 0

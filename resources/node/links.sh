@@ -1,9 +1,10 @@
-# Spark needs symbolic links on an analyzer (facts: spark, symbolic link; spark, different folders). each_link lists them. A link of
-# the kind "server" leads to this node's server folder. A link of the kind "home" has the path of another analyzer's installation
-# folder and leads to this node's installation folder.
+# Spark needs two kinds of symbolic links on an analyzer node (facts: spark, symbolic link; spark, different folders). A link of
+# the kind "server" gives the server's folder the same path on all analyzers. A link of the kind "home" makes the installation
+# path of another analyzer lead to this node's installation folder.
 
-# Sets `link_target` to where the link must lead, and `link_state` to ready, missing or blocked. For a link that is not ready,
-# `link_advice` says what to do. Another installation can take the place of a "home" link, because it has a truststore too.
+# Inspects the symbolic link LINK that Spark needs. Sets `link_target` to its required target, and `link_state` to ready, missing
+# or blocked. If the link is not ready, `link_advice` tells the user what to do. If KIND is "home", a real installation at that
+# path counts as ready too, because Spark finds the truststore that it needs there.
 inspect_link() { # LINK KIND
     link_target=$home
     [ "$2" = home ] || link_target=$server_home

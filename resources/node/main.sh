@@ -35,8 +35,8 @@ Exit codes: 0 done, 1 something is left to do, 2 refused and nothing was changed
 HELP
 }
 
-# These options are for deployments with Ansible. resources/node/README.md describes them and the commands that only they use.
-# The function sets `word_count` to the number of words that it has used, or fails for an unknown option.
+# Parses one of the options that only deployments with Ansible use, which resources/node/README.md describes. Sets `word_count` to
+# the number of arguments that it has consumed. Fails for an unknown option.
 read_deployment_option() {
     word_count=1
     case $1 in

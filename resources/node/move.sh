@@ -13,7 +13,7 @@
 
 usage_marker_files="$log ${analytics_folder:-.}/wso2carbon.pid $index_id_files das-setup-backup/pack-files das-setup-backup/received-files"
 
-# Succeeds if FOLDER is or was the folder of a node, and so is more than an unpacked pack.
+# Succeeds if FOLDER has been used by a node, as opposed to containing only a freshly unpacked product pack.
 was_used_by_node() { # FOLDER
     for marker_file in $usage_marker_files; do
         [ ! -e "$1/$marker_file" ] || return 0
@@ -25,8 +25,9 @@ has_same_owner() { # FOLDER
     [ "$(stat -L -c %u -- "$1" 2>/dev/null)" = "$owner" ]
 }
 
-# Follows the moved-to files from $home, and sets `last_home` to the final folder. The owner can forge these files, so a folder of
-# another user is never followed.
+# Finds the node's current installation folder, and stores it in `last_home`. Each move leaves a file moved-to that names the next
+# folder, and the function follows this chain from $home. It never follows it into another user's folder, because the owner of
+# $home could have forged the file.
 follow_moves() {
     last_home=$home visited=$newline$home$newline
     while [ -f "$last_home/das-setup-backup/moved-to" ]; do
@@ -88,8 +89,8 @@ find_predecessor() {
     fi
 }
 
-# Succeeds if the node's data and settings may be transferred to $home from an older installation. Unless --from is given, $home
-# must be the folder in the plan, so that a trial installation elsewhere leaves the real node alone.
+# Succeeds if the node may move its data and settings from an older installation into $home. This is allowed only if $home is the
+# folder in the plan, or if --from is given. A trial installation in some other folder therefore never moves the real node.
 is_node_target_folder() {
     [ -n "$cluster_port" ] || return 1
     # shellcheck disable=SC3013 # Every current shell has -ef.
@@ -200,7 +201,8 @@ add_update_note() { # PATH TEXT
     is_listed "$1: $2" "$next_backups/update-notes.txt" || printf '%s: %s\n' "$1" "$2" >>"$next_backups/update-notes.txt"
 }
 
-# Removes PATH from the next installation folder. The first version that is removed is kept in das-setup-backup/replaced.
+# Removes PATH from the installation folder that the node is moving to. The file is saved in das-setup-backup/replaced, unless an
+# earlier version is already saved there.
 move_to_replaced_folder() { # PATH
     [ -e "$next_home/$1" ] || [ -h "$next_home/$1" ] || return 0
     replaced=$next_backups/replaced/$1
@@ -244,7 +246,8 @@ copy_addition() { # PATH
     fi
 }
 
-# Runs COMMAND PATH for each file in PATHS that the next folder lacks or has in another version.
+# Compares the files in PATHS between the current and the new installation folder. Calls COMMAND with the path of each file that
+# is missing or different in the new folder.
 each_different_file() { # COMMAND PATHS
     list_files "$next_home" "$2" >"$backups/new/theirs" && list_files "$home" "$2" >"$backups/new/ours" || return 1
     awk 'FILENAME == ARGV[1] { known[$0]; next } !($0 in known)' "$backups/new/theirs" "$backups/new/ours" | sort -u -k 3 >"$backups/new/different"
@@ -263,8 +266,8 @@ each_different_file() { # COMMAND PATHS
     done <"$backups/new/different"
 }
 
-# Removes the applications and jars from the target folder that the node has deleted since an earlier move. Otherwise they would
-# reappear when the node moves back.
+# Prevents deleted applications and jars from reappearing when the node moves back to a folder that it used before. Each such file
+# that is gone from the current folder is removed from the target folder too.
 drop_deleted_additions() {
     cat -- "$backups/received-files" "$next_backups/received-files" 2>/dev/null | while IFS= read -r path; do
         [ -e "$home/$path" ] || [ -h "$home/$path" ] || move_to_replaced_folder "$path" || exit
@@ -356,7 +359,8 @@ fill_next_home() { # install|undo
     fi
 }
 
-# The following functions switch the symbolic links, the systemd unit and the moved-to files to the next folder.
+# The following functions complete a move: they point the symbolic links, the systemd unit and the old folder to the new
+# installation folder.
 
 retarget_link() { # LINK KIND
     is_link_into_home "$1" || return 0
@@ -395,7 +399,8 @@ swap_homes() {
     next_home=$left_home
 }
 
-# Switches the node to the next folder without copying files. `next_home` then names the previous folder, so a second call switches back.
+# Makes $next_home the node's installation folder by updating the symbolic links and the systemd unit. No files are copied. The
+# function swaps `home` and `next_home`, so calling it again switches back.
 switch_homes() {
     if each_link retarget_link && retarget_unit && call_as_owner mark_next_home_current; then
         swap_homes

@@ -1,8 +1,8 @@
 # The part of "status" that the option --observe adds: the evidence from which DAS Setup diagnoses a node. These functions run as the
 # owner of the installation folder. model/cluster/clusterstate.cpp and remotelog.cpp read their output.
 
-# The newest part of a log is sent completely. Of the part before it, only the lines with one of the --log-texts are sent,
-# each with the line before it, which may be the first line of its event.
+# To limit the transfer, only this many bytes at the end of a log are sent in full. From the older part, only the lines that
+# contain a text from --log-texts are sent. Each is sent with the preceding line, where its log event may begin.
 recent_log_bytes=4194304
 max_log_bytes=2147483648
 max_fact_lines=50000
@@ -14,8 +14,9 @@ list_logs() {
     [ ! -e "$1" ] || stat -L -c '%i %s %Y %n' -- "$@" | grep '[0-9]$' | sort -k 3,3nr -k 4r
 }
 
-# Sets `unread_logs` to lines "FROM RECENT SIZE PATH", oldest first. FROM is the first unread byte, and the complete part begins at
-# the byte RECENT. The list goes back to the cursor of --observe, or else to the start of the server's run.
+# Finds the parts of the log files that DAS Setup has not read yet. Sets `unread_logs` to one line "FROM RECENT SIZE PATH" per
+# file, oldest first. FROM is the offset of the first unread byte. RECENT is the offset from which the file is sent unfiltered.
+# Reading resumes at the position that --observe gives, or else at the file with the server's last start.
 find_unread_logs() { # LIST
     unread_logs='' unread_bytes=0 is_continued=no
     while read -r inode size _ file; do

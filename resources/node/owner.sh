@@ -1,5 +1,5 @@
-# Root never reads or writes inside a folder of another user, because any name in it can be a link to other files. It works there
-# as the folder's owner.
+# For security, this script never accesses another user's installation folder as root, but switches to the folder's owner. The
+# owner could otherwise plant a symbolic link that tricks root into reading or overwriting other files.
 
 user=$(id -u)
 

@@ -7,7 +7,8 @@
 masking_values_program='
 function emit(text) { output[++output_count] = text }
 
-# Concatenates by halves, because appending to one long string takes quadratic time.
+# Joins list[first] to list[last] with the separator. It joins the two halves recursively, because appending the items one by one
+# takes quadratic time in awk.
 function join(list, first, last, separator,    middle) {
     if (first >= last)
         return first == last ? list[first] : ""
@@ -41,8 +42,8 @@ function mask(text,    lines, count, i) {
 
 function keep_if(is_harmless, text) { return is_harmless && !index(text, "__kept_") ? text : mask(text) }
 
-# Masks a value unless it is a default password, which `check` warns about, or only refers to a password.
-# IPv4 addresses are kept too, so that DAS Setup can report the files that still contain an old address of the node.
+# Replaces a possibly secret value with a placeholder. Three kinds of values stay readable: default passwords, so that DAS Setup
+# can warn about them; references to variables; and IPv4 addresses, so that DAS Setup can find outdated ones.
 function mask_value(text) {
     return keep_if(text == "wso2carbon" || (text == "admin" && path ~ /user-mgt\.xml$/) || (text == "password" && has_aliases) ||
         text ~ /^[$][{](env:|sys:)?[A-Za-z0-9_.-]+[}]$/ || text ~ /^[0-9]+\.[0-9]+\.[0-9]+\.[0-9]+$/ ||
@@ -76,7 +77,8 @@ function mask_parameter(text,    parts, count, i, size) {
     return substr(text, 1, size) mask_value(substr(text, size + 1))
 }
 
-# Masks the parameters of a URL. The first character tells which separator the driver uses.
+# Masks the secret parameters of a URL. JDBC drivers separate parameters with "&", "," or ";", and the first character of the text
+# shows which of these syntaxes applies.
 function mask_parameters(text,    pattern, result, size) {
     pattern = text ~ /^[?&]/ ? "^([^&]|&(lt|gt|quot|apos|#[0-9a-fA-Fx]+);)+" : \
         text ~ /^[(]/ ? "^([^(),\"]|\"[^\"]*\"?)+" : "^([^;]|&[#a-zA-Z0-9]+;|[{]([^}]|[}][}])*[}])+"
@@ -182,8 +184,8 @@ function emit_tag(tag, place,    start, name, value, count) {
     emit(tag)
 }
 
-# Emits the text of an XML element, and masks it unless the rules allow it. Text that follows the first text of an element is always
-# masked.
+# Outputs a piece of text inside an XML element. The text is masked unless the element is listed as not secret. If an element has
+# several pieces of text, for example around a comment, all but the first are always masked.
 function emit_text(text,    place, count) {
     if (text !~ /[^ \t\r\n]/)
         return emit(text)
@@ -314,7 +316,8 @@ BEGIN {
 
 # shellcheck disable=SC2016
 masking_json_program='
-# Emits a string with its quotes. `following` is the text after it, which shows whether the string is a key.
+# Outputs a JSON string in quotes, and masks it if it may be secret. `following` is the JSON text after the string. If that text
+# starts with a colon, the string is a key.
 function emit_json_string(text, following) {
     if (following ~ /^[ \t\r\n]*:/) {
         keys[depth] = text
@@ -409,7 +412,8 @@ function mask_property(line,    start, key, separator, is_vault) {
     return start keep_if(line ~ /^[A-Za-z0-9_.\/-]+\.[a-z]+\/[]A-Za-z0-9_.:\/@=\047"* [-]+(, *(true|false))?[ \t]*$/, line)
 }
 
-# Masks one word of the java command, or the assignment of an allowed variable.
+# Masks one word of the server start script, which is an argument of the java command or a variable assignment. Harmless words,
+# such as heap sizes, stay readable.
 function mask_shell_word(word,    name, size) {
     if (word ~ /^["\047]?(export|-Xm[sx][0-9]+[kKmMgG]?|[$][{]?[A-Za-z_]+[}]?|-D(dis|en)able[A-Za-z]+(=["\047]?(true|false))?)["\047]?$/ ||
         word ~ /^["\047]?org\.wso2\.carbon\.bootstrap\.Bootstrap["\047]?$/)
@@ -508,8 +512,9 @@ function masked(text) {
     return join(output, 1, output_count, "")
 }
 
-# Replaces the placeholders by the values in `secret`. Fails if one has no value, or if it occurs twice: an edit may have
-# copied it from the snapshot of another node, where it stands for another value.
+# Returns the text with each password placeholder replaced by its value from the array `secret`. Exits with an error if a
+# placeholder has no value or occurs twice. A duplicate may have been copied from the files of another node, where it means a
+# different password.
 function filled(text,    pieces, count, i, number) {
     count = split(text, pieces, prefix)
     for (i = 2; i <= count; i++) {

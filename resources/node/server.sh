@@ -37,7 +37,8 @@ find_java() {
     [ ! -x "${java_home%/jre}/bin/java" ] || java_home=${java_home%/jre}
 }
 
-# A host under load can take several seconds to start the program that connects, and TCP repeats a lost request after 1, 3 and 7 s.
+# The timeout of a connection test. It allows for a slow start of the test program on a busy host, and for TCP's retries after 1,
+# 3 and 7 seconds.
 connect_seconds=10
 
 # Prints the result of a TCP connection: open, refused, silent, untested if this host has no tool for it, or the system's message.

@@ -28,10 +28,12 @@ read_start_command() {
     done
 }
 
-# The launcher stays in the foreground, where it starts Java again whenever the server requests that with exit code 121. Otherwise it
-# exits successfully, so systemd restarts only a launcher that was killed. It waits with that until the other members have noticed,
-# or the server would form a cluster of its own. A stopping server may wait a minute each for requests, deployments and tasks. The
-# limits are those of the product's performance guide.
+# Prints the systemd unit of the server. The reasons for its settings are:
+# Restart: the start script restarts Java by itself on exit code 121, and otherwise exits successfully. systemd therefore restarts
+# the server only if that script was killed.
+# RestartSec: the other nodes must first notice that this node is gone, or it would form a separate cluster.
+# TimeoutStopSec: a stopping server may wait one minute each for requests, deployments and tasks.
+# LimitNOFILE and LimitNPROC: the values come from WSO2's performance guide.
 print_unit() {
     read_start_command
     cat <<UNIT
@@ -96,7 +98,8 @@ ensure_service() {
     uses_service=1
 }
 
-# Makes a manual start go through systemd if the server already has a unit. A deployment chooses that explicitly, with --service.
+# If an administrator starts the server by hand and a systemd unit exists, makes the start use that unit. This does not apply to
+# deployments, which request systemd with the option --service.
 use_existing_service() {
     [ ! -e "$unit" ] || [ -n "$run_id" ] || wants_service=1
 }

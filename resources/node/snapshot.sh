@@ -54,8 +54,8 @@ snapshot_aliased_files() {
         sed -n "s|^[^#=:]*[=:] */*\([A-Za-z][A-Za-z0-9/_-]*\.xml\)//.*|$server\1|p"
 }
 
-# Prints "digest PLACEHOLDER SHA256" for each password in the file that a deployment may write. The digest covers
-# `digest_salt` and the password. Both only pass through pipes and built-in commands, so `ps` does not show them.
+# Prints a salted hash of each password in PATH that a deployment may write, as "digest PLACEHOLDER SHA256". DAS Setup uses it to
+# detect whether a password would change. The salt and the password are never arguments of a process, so `ps` cannot show them.
 snapshot_print_digests() { # PATH
     case $1 in
     *-datasources.xml | */carbon.xml | */axis2.xml | */catalina-server.xml | */data-bridge-config.xml | */identity.xml | */cipher-text.properties) ;;
@@ -83,8 +83,8 @@ snapshot_print_file() { # PATH
     fi
 }
 
-# Prints "SHA256 PATH" for each application, or "- PATH" for a web application and for a file whose hash could help to guess a secret.
-# model/home/applications.cpp lists the same files.
+# Prints "SHA256 PATH" for each deployed application. The hash is replaced by - for web applications, and for files whose hash
+# would help an attacker to guess a secret in them. model/home/applications.cpp lists the same files.
 snapshot_list_applications() {
     case $configuration in
     */analytics/conf) server=${configuration%conf} ;;

@@ -4,8 +4,9 @@
 stream=DAS_SETUP_TEST
 stream_files="eventstreams/${stream}_1.0.0.json eventsink/$stream.xml eventreceivers/$stream.xml"
 
-# Prints the content of one artifact file of the test stream. Its table has the receiver node's name as the primary key, so it holds at
-# most one record per node. The event receiver artifact gets a new name each time (facts: clients, test stream in a pair).
+# Prints one of the three artifact files that let a server receive test events: the stream, its table or its event receiver. The
+# table's primary key is the node name, so it keeps only one test event per node. The event receiver gets a unique name, because
+# reusing a name makes a pair of receivers lose events (facts: clients, test stream in a pair).
 print_stream_file() { # PATH
     case $1 in
     eventstreams/*) cat <<FILE ;;

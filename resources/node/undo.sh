@@ -1,6 +1,7 @@
 # The command "undo": restores the backups of the last deployment, or all backups after the one that --to names.
 
-# Prints the name of the last backup that stays, or - if none does.
+# Prints the name of the newest backup that "undo" must not restore because it is older than the last deployment. Prints - if
+# there is none.
 find_undo_target() {
     find_backups
     read_record "$backup" id
@@ -57,7 +58,8 @@ list_restorable() {
     exit 1
 }
 
-# Saves the current content of PATH in the backup's folder "written". This keeps an edited file, and lets a failed restore be reversed.
+# Before a restore overwrites the file PATH, saves its current content in the backup's subfolder "written". This preserves manual
+# edits, and allows a failed restore to be reversed.
 keep_current_file() { # BEFORE AFTER PATH
     find_hash "$home/$3"
     current_hash=$hash
@@ -108,8 +110,9 @@ print_recorded_paths() {
     cat -- "$backup/link" "$backup/folders" 2>/dev/null || :
 }
 
-# Removes PATH as root if it is a link into this installation folder, and then the empty folders above it that were recorded.
-# The owner can forge the record and replace folders of the path, so root enters the folder first and uses only relative names.
+# Runs as root, and removes PATH if it is a symbolic link into this installation folder. Also removes the empty parent folders
+# that the deployment created for it. The function enters each folder and uses relative names, so that an unprivileged user cannot
+# redirect the removal by swapping a folder in the path.
 remove_recorded_link() ( # PATH
     folder=$(dirname -- "$1")
     CDPATH='' cd -P -- "$folder" 2>/dev/null && is_link_into_home "./${1##*/}" && rm -f -- "./${1##*/}" || exit 0
