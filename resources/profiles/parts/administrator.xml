@@ -1,6 +1,6 @@
-<!-- Sets the administrator's password (facts: registry, administrator). With Secure Vault, the
-     password moves from these files into cipher-text.properties, like every other password that
-     cipher-tool.properties lists. The last rule applies to a file that already has an alias. -->
+<!-- Sets the administrator's password (facts: registry, administrator). If the plan enables Secure
+     Vault, the password is afterwards moved into cipher-text.properties. If it is already in Secure
+     Vault, the last rule sets it there directly. -->
 <part>
     <file path="${product.configuration}/user-mgt.xml" kind="xml">
         <set id="admin.password" at="/UserManager/Realm/Configuration/AdminUser/Password" value="${admin.password}" secret="true"

@@ -1,7 +1,8 @@
-<!-- Makes the configuration files use the cluster's keystore, which replaces wso2carbon.jks
-     (facts: vault, own keystore). The product versions have different subsets of these settings, so
-     a rule whose ID starts with "keys." only changes a setting that exists and is not in Secure
-     Vault. A keystore for another purpose is changed only if it is the replaced file. -->
+<!-- Makes the configuration files use the cluster's keystore instead of wso2carbon.jks
+     (facts: vault, own keystore). Not every product version has all of these settings, so a rule
+     whose ID starts with "keys." is skipped if its setting is absent. It is also skipped if the
+     setting is in Secure Vault. Settings that refer to a different keystore file, such as a
+     separate internal keystore, are left unchanged. -->
 <part>
     <file path="${product.configuration}/carbon.xml" kind="xml" when="keystore.isPlanned">
         <set id="keys.server.location" at="/Server/Security/KeyStore/Location" value="${keystore.location}"

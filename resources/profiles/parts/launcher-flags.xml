@@ -1,6 +1,6 @@
-<!-- DAS 3.0.0 has no -dashboardNode option, so these rules write the equivalent -D flags into the
-     start script (facts: launcher, flags). If that script is not among the files that DAS Setup
-     was given, the flags are added to the node's start command instead. -->
+<!-- DAS 3.0.0 has no -dashboardNode option, so this rule writes the equivalent -D flags into the
+     start script (facts: launcher, flags). If DAS Setup has no copy of that script, the flags are
+     added to the node's start command instead. -->
 <part>
     <file path="${product.launcher}" kind="shell" when="node.needsLauncherFlags" optional="true">
         <java-option id="launcher.flag" at="-D${item.name}" value="true" for-each="launcher.flags"

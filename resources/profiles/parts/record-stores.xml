@@ -103,8 +103,9 @@
         <set id="store.indexStaging.mysql.dataSource"
              at="/analytics-dataservice-configuration/analytics-record-store[@name='INDEX_STAGING_STORE']/properties/property[@name='datasource']"
              value="${eventStore.source}" when="indexStaging.isOpen eventStore.isDatabase product.hasFileSystem" why="The event store's datasource"/>
-        <!-- Switches the record stores to the categories that use InnoDB tables on MySQL (facts:
-             databases, kinds of table). -->
+        <!-- Makes the record stores create InnoDB tables on MySQL. A store's `category` property
+             selects the SQL statements with which it creates tables
+             (facts: databases, kinds of table). -->
         <set id="store.eventsWo.innoDb" at="/analytics-dataservice-configuration/analytics-record-store[@name='EVENT_STORE_WO']/properties/property[@name='category']"
              value="read_write_optimized" when="eventStore.innoDb eventsWo.isOpen eventStore.isDatabase product.hasWriteOptimizedStore" why="The store creates InnoDB tables"/>
         <set id="store.events.innoDb" at="/analytics-dataservice-configuration/analytics-record-store[@name='EVENT_STORE']/properties/property[@name='category']"
