@@ -74,7 +74,8 @@ class Bench:
         tasks = {"": ours, **{name: task for name, task in others.items() if task}}
         costs = []
         for number in range(runs or self.runs):
-            # Alternate the order, because the second task finds less free memory than the first.
+            # Reverse the order of the measured tasks in every other run. This keeps the comparison fair, because the
+            # task that runs second finds less free memory.
             order = list(tasks)[::-1 if number % 2 else 1]
             found = {name: tasks[name]() for name in order}
             costs.append([found[name] for name in tasks])
@@ -212,7 +213,8 @@ class Bench:
 
         self.print_row("the page Review, 700 nodes", changes,
                        diff=lambda: self.measure(self.programs[0], "diff", self.write_cluster_plan(700)))
-        # Typing makes the plan invalid, so the pages that need a valid plan come first.
+        # The benchmark types into each wizard page, which makes the plan invalid. The pages that need a valid plan are
+        # therefore measured first.
         pages = ["review", "write", "start", "databases", "event-store", "nodes", "deployment-synchronizer"]
         runs = [subprocess.run([typing, self.write_cluster_plan(200), *pages], env=self.environment, check=True, text=True,
                                stdout=subprocess.PIPE).stdout.split()[1::2] for _ in range(self.runs)]

@@ -21,13 +21,13 @@ inline double threadCpuTimeMs()
 
 /// Runs `action` and processes events until the resulting work is done. Returns the longest time
 /// for which the event loop was blocked, in milliseconds of CPU time.
-inline double longestStall(const std::function<void()> &action)
+inline double measureLongestStallMs(const std::function<void()> &action)
 {
     constexpr double kIdleThresholdMs = 0.2;
     constexpr int kIdlePeriodMs = 10;
     double longestStallMs = 0;
     QElapsedTimer idleTimer;
-    const auto measure = [&](const std::function<void()> &work) {
+    const auto runAndMeasureStall = [&](const std::function<void()> &work) {
         const double before = threadCpuTimeMs();
         work();
         QCoreApplication::processEvents(); // This is one iteration of the event loop.
@@ -37,9 +37,9 @@ inline double longestStall(const std::function<void()> &action)
             idleTimer.start();
     };
     idleTimer.start();
-    measure(action);
+    runAndMeasureStall(action);
     while (idleTimer.elapsed() < kIdlePeriodMs || !QThreadPool::globalInstance()->waitForDone(0)) {
-        measure([] {});
+        runAndMeasureStall([] {});
         QThread::usleep(500);
     }
     return longestStallMs;

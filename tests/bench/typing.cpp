@@ -20,14 +20,14 @@ namespace {
 /// CPU time.
 double pressKey(QWidget *widget, Qt::Key key, const QString &text)
 {
-    return test::longestStall([&] {
+    return test::measureLongestStallMs([&] {
         QKeyEvent event(QEvent::KeyPress, key, Qt::NoModifier, text);
         QCoreApplication::sendEvent(widget, &event);
     });
 }
 
 /// Types a character into each editable cell of the first row and presses Return. Returns the
-/// longest stall.
+/// longest time for which the event loop was blocked, in milliseconds of CPU time.
 double typeIntoTable(QAbstractItemView &table)
 {
     double longestStallMs = 0;
@@ -44,7 +44,8 @@ double typeIntoTable(QAbstractItemView &table)
     return longestStallMs;
 }
 
-/// Types a character into each visible field and table. Returns the longest stall.
+/// Types a character into each visible field and table. Returns the longest time for which the
+/// event loop was blocked, in milliseconds of CPU time.
 double typeIntoPage(SetupWizard &wizard)
 {
     double longestStallMs = 0;
@@ -58,7 +59,7 @@ double typeIntoPage(SetupWizard &wizard)
             longestStallMs = std::max(longestStallMs, typeIntoTable(*table));
         } else if (qobject_cast<QLineEdit *>(widget.data()) != nullptr) {
             widget->setFocus();
-            test::longestStall([] {});
+            test::measureLongestStallMs([] {});
             longestStallMs = std::max(longestStallMs, pressKey(widget, Qt::Key_1, u"1"_s));
         }
     }
@@ -87,7 +88,7 @@ int main(int argc, char *argv[])
     loopUntilOpened.exec();
     for (const QString &page : arguments.sliced(2)) {
         wizard.goToStep(page);
-        test::longestStall([] {});
+        test::measureLongestStallMs([] {});
         std::cout << qPrintable(page) << ' ' << typeIntoPage(wizard) << std::endl;
     }
 }
