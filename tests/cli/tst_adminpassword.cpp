@@ -142,7 +142,7 @@ private slots:
         pair.plan.security.hasCustomAdminPassword = true;
         qputenv(kAdminPasswordVariable, kPassword);
         QCOMPARE(pair.deploy().exitCode, int(ExitDone));
-        // These edits imitate what ciphertool.sh does.
+        // Simulate the encryption of the passwords by WSO2's ciphertool.sh.
         pair.edit(u"security/cipher-text.properties"_s, uR"(=\[[^\n]*\])"_s, u"=Y2lwaGVy"_s);
         pair.edit(kUserManagementXml, u"<UserManager>"_s,
                   u"<UserManager xmlns:svns=\"http://org.wso2.securevault/configuration\">"_s);

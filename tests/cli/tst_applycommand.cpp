@@ -34,7 +34,7 @@ private slots:
         qputenv("DAS_SETUP_MYSQL_PASSWORD", "db-secret");
         qputenv("DAS_SETUP_SVN_PASSWORD", "svn-secret");
         m_plan = test::samplePlanWithHomes(m_folder->path());
-        m_initialSnapshot = test::snapshotTree(homesFolder());
+        m_filesAtTestStart = test::snapshotTree(homesFolder());
     }
 
     void cleanup()
@@ -43,7 +43,7 @@ private slots:
         qunsetenv("DAS_SETUP_SVN_PASSWORD");
     }
 
-    void applied_homes_have_no_difference_left()
+    void diff_reports_no_changes_after_apply()
     {
         const CliRun run = runApply();
         QVERIFY2(run.exitCode == ExitDone, run.err.constData());
@@ -58,7 +58,7 @@ private slots:
             node.localFolder = std::exchange(node.home, u"/opt/on-the-host/"_s + node.id);
         QVERIFY(writeFile(planFile(), planToJson(m_plan), kPublicFileMode));
         QCOMPARE(runCliCommand({u"deploy"_s, planFile(), u"--local"_s}).exitCode, int(ExitDone));
-        QVERIFY(test::snapshotTree(homesFolder()) != m_initialSnapshot);
+        QVERIFY(test::snapshotTree(homesFolder()) != m_filesAtTestStart);
         QCOMPARE(runCliCommand({u"diff"_s, planFile()}).exitCode, int(ExitDone));
         QCOMPARE(runCliCommand({u"undo"_s, planFile(), u"--local"_s}).exitCode, int(ExitDone));
         QCOMPARE(runCliCommand({u"diff"_s, planFile()}).exitCode, int(ExitIssuesFound));
@@ -80,13 +80,13 @@ private slots:
     {
         QCOMPARE(runCliCommand({u"apply"_s, planFile(), u"--node"_s, u"indexer2"_s}).exitCode,
                  int(ExitDone));
-        QVERIFY(test::snapshotTree(home(u"indexer2"_s)) != initialSnapshotOf(u"indexer2"_s));
+        QVERIFY(test::snapshotTree(home(u"indexer2"_s)) != initialFilesOfNode(u"indexer2"_s));
         QCOMPARE(test::firstDifference(test::snapshotTree(home(u"receiver1"_s)),
-                                       initialSnapshotOf(u"receiver1"_s)),
+                                       initialFilesOfNode(u"receiver1"_s)),
                  QString());
     }
 
-    void undo_of_a_plan_leaves_folders_that_the_last_deployment_did_not_change()
+    void undo_reverts_only_the_nodes_that_the_last_deployment_changed()
     {
         QCOMPARE(runApply().exitCode, int(ExitDone));
         const test::FolderSnapshot receiverFiles = test::snapshotTree(home(u"receiver1"_s));
@@ -102,24 +102,24 @@ private slots:
                  QString());
     }
 
-    void one_missing_home_prevents_writing_any_home()
+    void no_node_is_changed_if_one_installation_folder_is_missing()
     {
         QVERIFY(QDir(home(u"dashboard"_s)).removeRecursively());
         const CliRun run = runApply();
         QCOMPARE(run.exitCode, int(ExitFailure));
         QVERIFY2(run.err.contains("dashboard"), run.err.constData());
         QCOMPARE(test::firstDifference(test::snapshotTree(home(u"receiver1"_s)),
-                                       initialSnapshotOf(u"receiver1"_s)),
+                                       initialFilesOfNode(u"receiver1"_s)),
                  QString());
     }
 
-    void two_nodes_with_one_home_are_refused()
+    void two_nodes_with_the_same_installation_folder_are_refused()
     {
         m_plan.nodes[1].home = m_plan.nodes[0].home;
         QVERIFY_OK(writeFile(planFile(), planToJson(m_plan), kPublicFileMode));
         const CliRun run = runApply();
         QVERIFY(run.exitCode == ExitUsage || run.exitCode == ExitFailure);
-        QCOMPARE(test::firstDifference(test::snapshotTree(homesFolder()), m_initialSnapshot),
+        QCOMPARE(test::firstDifference(test::snapshotTree(homesFolder()), m_filesAtTestStart),
                  QString());
     }
 
@@ -129,7 +129,7 @@ private slots:
         const CliRun run = runRestore({});
         QVERIFY2(run.exitCode == ExitDone, run.err.constData());
         QVERIFY(run.out.contains(home(u"receiver1"_s).toUtf8() + "/repository/conf/carbon.xml\n"));
-        QCOMPARE(test::firstDifference(test::snapshotTree(homesFolder()), m_initialSnapshot),
+        QCOMPARE(test::firstDifference(test::snapshotTree(homesFolder()), m_filesAtTestStart),
                  QString());
         const CliRun secondRun = runRestore({});
         QCOMPARE(secondRun.exitCode, int(ExitDone));
@@ -152,14 +152,14 @@ private slots:
                  QString());
 
         QCOMPARE(runRestore({u"--force"_s}).exitCode, int(ExitDone));
-        QCOMPARE(test::firstDifference(test::snapshotTree(homesFolder()), m_initialSnapshot),
+        QCOMPARE(test::firstDifference(test::snapshotTree(homesFolder()), m_filesAtTestStart),
                  QString());
         const QString keptCopyPath =
             backupFolders(u"analyzer1"_s).first() + u"/written/repository/conf/carbon.xml"_s;
         QCOMPARE(readFile(keptCopyPath).value_or(QByteArray()), editedContent);
     }
 
-    void changed_plan_gives_the_same_result_as_on_fresh_homes()
+    void applying_a_changed_plan_gives_the_same_files_as_a_first_deployment()
     {
         const QByteArray firstPlan = readFile(planFile()).value();
         m_plan.deploymentSync.kind = SyncKind::None;
@@ -185,7 +185,7 @@ private slots:
                                   firstPlanSnapshot),
             QString());
         QCOMPARE(runRestore({}).exitCode, int(ExitDone));
-        QCOMPARE(test::firstDifference(test::snapshotTree(homesFolder()), m_initialSnapshot),
+        QCOMPARE(test::firstDifference(test::snapshotTree(homesFolder()), m_filesAtTestStart),
                  QString());
     }
 
@@ -203,7 +203,7 @@ private slots:
         }
     }
 
-    void each_home_is_changed_based_on_its_own_files()
+    void each_node_is_changed_based_on_its_own_existing_files()
     {
         const QString axis2 = u"/repository/conf/axis2/axis2.xml"_s;
         const QString editedFile = home(u"indexer2"_s) + axis2;
@@ -236,7 +236,7 @@ private slots:
             QCOMPARE(roleNames(importedPlan.nodes[i].roles), roleNames(m_plan.nodes[i].roles));
     }
 
-    void restore_refuses_the_plan_in_place_of_a_folder()
+    void restore_rejects_a_plan_file_as_its_folder_argument()
     {
         QCOMPARE(runCliCommand({u"restore"_s, planFile()}).exitCode, int(ExitUsage));
     }
@@ -263,7 +263,7 @@ private slots:
             QString());
     }
 
-    void damaged_backup_in_one_home_prevents_restoring_any_home()
+    void no_node_is_restored_if_one_backup_is_damaged()
     {
         QCOMPARE(runApply().exitCode, int(ExitDone));
         const test::FolderSnapshot snapshotBefore = test::snapshotTree(homesFolder());
@@ -280,7 +280,7 @@ private slots:
         QCOMPARE(runCliCommand({u"restore"_s, home(u"receiver1"_s)}).exitCode, int(ExitDone));
     }
 
-    void list_names_each_backup_and_its_state()
+    void restore_list_option_prints_each_backup_and_its_state()
     {
         QCOMPARE(runApply().exitCode, int(ExitDone));
         QCOMPARE(runRestore({}).exitCode, int(ExitDone));
@@ -374,7 +374,7 @@ private slots:
         QCOMPARE(fileMode(readOnlyFile), 0400U);
     }
 
-    void home_locked_by_another_run_is_refused()
+    void installation_folder_locked_by_another_process_is_refused()
     {
         const QString lock = home(u"indexer1"_s) + u"/das-setup-backup/lock"_s;
         QVERIFY(QDir().mkpath(lock));
@@ -384,19 +384,19 @@ private slots:
         const CliRun run = runApply();
         QCOMPARE(run.exitCode, int(ExitFailure));
         QVERIFY2(run.err.contains("another das-setup"), run.err.constData());
-        QCOMPARE(test::firstDifference(test::snapshotTree(homesFolder()), m_initialSnapshot),
+        QCOMPARE(test::firstDifference(test::snapshotTree(homesFolder()), m_filesAtTestStart),
                  QString());
     }
 
     void running_server_needs_confirmation()
     {
         const test::StandInServer server(home(u"analyzer2"_s));
-        m_initialSnapshot = test::snapshotTree(homesFolder());
+        m_filesAtTestStart = test::snapshotTree(homesFolder());
         const CliRun refusedRun = runApply();
         QCOMPARE(refusedRun.exitCode, int(ExitUsage));
         QVERIFY2(refusedRun.err.contains("running server") && refusedRun.err.contains("--yes"),
                  refusedRun.err.constData());
-        QCOMPARE(test::firstDifference(test::snapshotTree(homesFolder()), m_initialSnapshot),
+        QCOMPARE(test::firstDifference(test::snapshotTree(homesFolder()), m_filesAtTestStart),
                  QString());
         QCOMPARE(runCliCommand({u"apply"_s, planFile(), u"--yes"_s}).exitCode, int(ExitDone));
         // The installation folder is up to date now, so there is nothing to confirm.
@@ -456,7 +456,7 @@ private slots:
         QVERIFY(shell.waitForFinished());
         QVERIFY2(shell.exitCode() == 0, shell.readAll().constData());
         QCOMPARE(test::firstDifference(test::snapshotTree(home(u"receiver1"_s)),
-                                       initialSnapshotOf(u"receiver1"_s)),
+                                       initialFilesOfNode(u"receiver1"_s)),
                  QString());
     }
 
@@ -484,11 +484,12 @@ private:
         return paths;
     }
 
-    /// Returns the part of the initial snapshot that belongs to the installation folder of `node`.
-    test::FolderSnapshot initialSnapshotOf(const QString &node) const
+    /// Returns the files that the installation folder of `node` contained at the start of the test.
+    test::FolderSnapshot initialFilesOfNode(const QString &node) const
     {
         test::FolderSnapshot tree;
-        for (auto entry = m_initialSnapshot.cbegin(); entry != m_initialSnapshot.cend(); ++entry) {
+        for (auto entry = m_filesAtTestStart.cbegin(); entry != m_filesAtTestStart.cend();
+             ++entry) {
             if (entry.key().startsWith(node + u'/'))
                 tree.insert(entry.key().mid(node.size() + 1), *entry);
         }
@@ -497,7 +498,7 @@ private:
 
     std::unique_ptr<QTemporaryDir> m_folder;
     ClusterPlan m_plan;
-    test::FolderSnapshot m_initialSnapshot;
+    test::FolderSnapshot m_filesAtTestStart;
 };
 
 } // namespace das

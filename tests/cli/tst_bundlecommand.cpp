@@ -65,7 +65,7 @@ private slots:
         qunsetenv("DAS_SETUP_SVN_PASSWORD");
     }
 
-    void seven_nodes_give_seven_bundles_and_the_cluster_folder()
+    void bundle_command_writes_one_zip_per_node_and_a_cluster_folder()
     {
         const CliRun run = runCliCommand({u"bundle"_s, writeSample(), u"--out"_s, path(u"out"_s)});
         QVERIFY2(run.exitCode == ExitDone, run.err.constData());
@@ -88,7 +88,7 @@ private slots:
         QCOMPARE(run.out.count('\n'), expectedFiles.size());
     }
 
-    void bundles_of_another_plan_are_kept()
+    void bundles_of_another_plan_are_not_overwritten()
     {
         const QString firstPlanFile = writeSample();
         QCOMPARE(runCliCommand({u"bundle"_s, firstPlanFile, u"--out"_s, path(u"out"_s)}).exitCode,
@@ -124,7 +124,7 @@ private slots:
         QCOMPARE(snapshotTree(path(u"one"_s)), snapshotTree(path(u"two"_s)));
     }
 
-    void unzipped_bundle_has_no_further_difference()
+    void diff_reports_no_changes_after_the_bundle_is_unzipped()
     {
         QVERIFY(!writeSample().isEmpty());
         ClusterPlan plan = samplePlan(Pattern::FullyDistributed, kProduct);
@@ -182,7 +182,7 @@ private slots:
                 QTest::newRow(qPrintable(tree)) << tree;
         }
         if (test::unpackedPackNames().isEmpty())
-            QTest::newRow("none") << QString();
+            QTest::newRow("no product pack is available") << QString();
     }
 
     void real_product_packs_give_bundles_with_a_manifest()
@@ -208,7 +208,7 @@ private slots:
         }
     }
 
-    void any_failure_leaves_nothing_behind_data()
+    void failed_bundle_command_leaves_no_output_files_data()
     {
         QTest::addColumn<QString>("source");
         QTest::addColumn<QString>("brokenFile");
@@ -217,28 +217,30 @@ private slots:
         QTest::addColumn<QByteArray>("message");
         const QString sourceFolder = u"pack"_s;
         const QByteArray emptyContent;
-        QTest::newRow("source that is not there") << u"missing.zip"_s << QString() << emptyContent
-                                                  << int(ExitFailure) << QByteArray("missing.zip");
-        QTest::newRow("source that is no zip") << u"x.dasplan"_s << QString() << emptyContent
-                                               << int(ExitFailure) << QByteArray("x.dasplan");
-        QTest::newRow("file malformed") << sourceFolder << u"repository/conf/carbon.xml"_s
-                                        << QByteArray("<Server>\n<a></Server>") << int(ExitFailure)
-                                        << QByteArray("carbon.xml:2");
-        QTest::newRow("file of another encoding")
+        QTest::newRow("missing product pack") << u"missing.zip"_s << QString() << emptyContent
+                                              << int(ExitFailure) << QByteArray("missing.zip");
+        QTest::newRow("product pack is not a zip file")
+            << u"x.dasplan"_s << QString() << emptyContent << int(ExitFailure)
+            << QByteArray("x.dasplan");
+        QTest::newRow("malformed carbon.xml") << sourceFolder << u"repository/conf/carbon.xml"_s
+                                              << QByteArray("<Server>\n<a></Server>")
+                                              << int(ExitFailure) << QByteArray("carbon.xml:2");
+        QTest::newRow("invalid UTF-8 in registry.xml")
             << sourceFolder << u"repository/conf/registry.xml"_s
             << QByteArray(
                    "<?xml version=\"1.0\" encoding=\"UTF-8\"?>\n<wso2registry>\xff</wso2registry>")
             << int(ExitFailure) << QByteArray("registry.xml");
-        QTest::newRow("version nobody knows") << sourceFolder << u"bin/version.txt"_s
-                                              << QByteArray("WSO2 Data Analytics Server v9.9.9\n")
-                                              << int(ExitUsage) << QByteArray("9.9.9");
-        QTest::newRow("version of another plan")
+        QTest::newRow("unknown product version")
+            << sourceFolder << u"bin/version.txt"_s
+            << QByteArray("WSO2 Data Analytics Server v9.9.9\n") << int(ExitUsage)
+            << QByteArray("9.9.9");
+        QTest::newRow("product version differs from the plan")
             << sourceFolder << u"bin/version.txt"_s
             << QByteArray("WSO2 Data Analytics Server v3.1.0\n") << int(ExitUsage)
             << QByteArray("wso2das-3.1.0");
     }
 
-    void any_failure_leaves_nothing_behind()
+    void failed_bundle_command_leaves_no_output_files()
     {
         QFETCH(QString, source);
         QFETCH(QString, brokenFile);
@@ -309,7 +311,7 @@ private slots:
         QVERIFY(!QFileInfo::exists(path(u"out"_s)));
     }
 
-    void traces_of_earlier_use_in_the_pack_give_warnings()
+    void previously_used_product_pack_causes_warnings()
     {
         QVERIFY(!writeSample().isEmpty());
         QVERIFY(unzip(path(u"wso2das-3.0.0-sample.zip"_s), path(u"pack"_s)));
@@ -373,7 +375,8 @@ private slots:
         QCOMPARE(invalidZipRun.exitCode, int(ExitIssuesFound));
         QVERIFY2(invalidZipRun.out.contains("error  pack.unusable  source  "),
                  invalidZipRun.out.constData());
-        plan.source = u"absent.zip"_s; // The pack may be on another computer.
+        // A missing product pack is no error for `check`, because it may be on another computer.
+        plan.source = u"absent.zip"_s;
         QCOMPARE(runCliCommand({u"check"_s, savePlan(plan)}).exitCode, int(ExitDone));
     }
 

@@ -29,8 +29,8 @@ class TestCheckCommand : public QObject {
     Q_OBJECT
 
 private slots:
-    void sample_prints_the_default_plan();
-    void sample_accepts_pattern_and_product();
+    void sample_command_prints_the_default_plan();
+    void sample_command_accepts_pattern_and_product_options();
     void invalid_sample_option_is_a_usage_error_data();
     void invalid_sample_option_is_a_usage_error();
     void products_are_listed();
@@ -42,8 +42,8 @@ private slots:
     void driver_of_each_connection_is_checked();
     void unreadable_plan_is_a_usage_error();
     void missing_pack_is_a_warning();
-    void mistyped_keys_are_named();
-    void explain_describes_every_rule();
+    void mistyped_keys_in_the_plan_file_are_reported();
+    void explain_command_describes_every_validation_rule();
 
 private:
     QString savePlan(const ClusterPlan &plan);
@@ -60,7 +60,7 @@ QString TestCheckCommand::savePlan(const ClusterPlan &plan)
     return file.fileName();
 }
 
-void TestCheckCommand::sample_prints_the_default_plan()
+void TestCheckCommand::sample_command_prints_the_default_plan()
 {
     const Run result = run({u"sample"_s});
     QCOMPARE(result.exitCode, int(ExitDone));
@@ -70,7 +70,7 @@ void TestCheckCommand::sample_prints_the_default_plan()
     QCOMPARE(result.err, QByteArray());
 }
 
-void TestCheckCommand::sample_accepts_pattern_and_product()
+void TestCheckCommand::sample_command_accepts_pattern_and_product_options()
 {
     const Run result =
         run({u"sample"_s, u"--pattern"_s, u"minimum-ha"_s, u"--product"_s, u"wso2das-3.1.0"_s});
@@ -83,9 +83,9 @@ void TestCheckCommand::sample_accepts_pattern_and_product()
 void TestCheckCommand::invalid_sample_option_is_a_usage_error_data()
 {
     QTest::addColumn<QStringList>("arguments");
-    QTest::newRow("pattern") << QStringList{u"--pattern"_s, u"big"_s};
-    QTest::newRow("product") << QStringList{u"--product"_s, u"wso2das-9"_s};
-    QTest::newRow("option") << QStringList{u"--colour"_s};
+    QTest::newRow("unknown pattern") << QStringList{u"--pattern"_s, u"big"_s};
+    QTest::newRow("unknown product") << QStringList{u"--product"_s, u"wso2das-9"_s};
+    QTest::newRow("unknown option") << QStringList{u"--colour"_s};
 }
 
 void TestCheckCommand::invalid_sample_option_is_a_usage_error()
@@ -202,7 +202,7 @@ void TestCheckCommand::missing_pack_is_a_warning()
     QVERIFY(!withoutPack.err.contains("Next:"));
 }
 
-void TestCheckCommand::mistyped_keys_are_named()
+void TestCheckCommand::mistyped_keys_in_the_plan_file_are_reported()
 {
     const auto checkPlanWithReplacement = [this](const QByteArray &text,
                                                  const QByteArray &replacement) {
@@ -222,7 +222,7 @@ void TestCheckCommand::mistyped_keys_are_named()
     QVERIFY(checkPlanWithReplacement(R"("port": 4000,)", "").contains("nodes/0/port: is missing"));
 }
 
-void TestCheckCommand::explain_describes_every_rule()
+void TestCheckCommand::explain_command_describes_every_validation_rule()
 {
     const Run listRun = run({u"explain"_s});
     QCOMPARE(listRun.exitCode, int(ExitDone));

@@ -31,7 +31,8 @@ void createSampleFiles(const QTemporaryDir &folder)
         QFile file(folder.filePath(name));
         QVERIFY(file.open(QIODevice::WriteOnly));
         file.write(runCliCommand({u"sample"_s}).out);
-        // No shell may execute the content of a plan.
+        // This node ID contains a command substitution, which the completion scripts must never
+        // execute.
         file.write("\"id\": \"receiver$(touch folder/owned)\"\n");
     }
 }
@@ -82,29 +83,34 @@ void TestCompletion::bash_completes_option_values_data()
     QTest::addColumn<QStringList>("line");
     QTest::addColumn<QStringList>("offers");
     const QString plan = u"orders.dasplan"_s;
-    QTest::newRow("plan") << QStringList{u"check"_s, {}} << QStringList{plan, u"folder"_s};
-    QTest::newRow("folder") << QStringList{u"bundle"_s, plan, u"--out"_s, {}}
-                            << QStringList{u"folder"_s};
-    QTest::newRow("folder behind =")
+    QTest::newRow("plan file") << QStringList{u"check"_s, {}} << QStringList{plan, u"folder"_s};
+    QTest::newRow("folder after --out")
+        << QStringList{u"bundle"_s, plan, u"--out"_s, {}} << QStringList{u"folder"_s};
+    QTest::newRow("folder after --out=")
         << QStringList{u"bundle"_s, plan, u"--out"_s, u"="_s, u"fo"_s} << QStringList{u"folder"_s};
-    QTest::newRow("home") << QStringList{u"undo"_s, u"fol"_s} << QStringList{u"folder"_s};
-    QTest::newRow("node") << QStringList{u"diff"_s, plan, u"--node"_s, u"re"_s}
-                          << QStringList{u"receiver1"_s, u"receiver2"_s};
-    QTest::newRow("log") << QStringList{u"status"_s, plan, u"--logs"_s, u"dash"_s}
-                         << QStringList{u"dashboard="_s};
-    QTest::newRow("pattern") << QStringList{u"sample"_s, u"--pattern"_s, u"="_s}
-                             << QStringList{u"fully-distributed"_s, u"minimum-ha"_s, u"custom"_s};
-    QTest::newRow("product") << QStringList{u"sample"_s, u"--product"_s, u"wso2das-3.1"_s}
-                             << QStringList{u"wso2das-3.1.0"_s};
-    QTest::newRow("test") << QStringList{u"test"_s, plan, u"--only"_s, u"mysql,h"_s}
-                          << QStringList{u"mysql,hbase"_s, u"mysql,hdfs"_s, u"mysql,hosts"_s};
-    QTest::newRow("rule") << QStringList{u"explain"_s, u"cluster.receiver.too-m"_s}
-                          << QStringList{u"cluster.receiver.too-many"_s};
+    QTest::newRow("installation folder for undo")
+        << QStringList{u"undo"_s, u"fol"_s} << QStringList{u"folder"_s};
+    QTest::newRow("node ID after --node") << QStringList{u"diff"_s, plan, u"--node"_s, u"re"_s}
+                                          << QStringList{u"receiver1"_s, u"receiver2"_s};
+    QTest::newRow("node ID after --logs")
+        << QStringList{u"status"_s, plan, u"--logs"_s, u"dash"_s} << QStringList{u"dashboard="_s};
+    QTest::newRow("deployment pattern after --pattern=")
+        << QStringList{u"sample"_s, u"--pattern"_s, u"="_s}
+        << QStringList{u"fully-distributed"_s, u"minimum-ha"_s, u"custom"_s};
+    QTest::newRow("product ID after --product")
+        << QStringList{u"sample"_s, u"--product"_s, u"wso2das-3.1"_s}
+        << QStringList{u"wso2das-3.1.0"_s};
+    QTest::newRow("connection test in the list after --only")
+        << QStringList{u"test"_s, plan, u"--only"_s, u"mysql,h"_s}
+        << QStringList{u"mysql,hbase"_s, u"mysql,hdfs"_s, u"mysql,hosts"_s};
+    QTest::newRow("rule ID for explain") << QStringList{u"explain"_s, u"cluster.receiver.too-m"_s}
+                                         << QStringList{u"cluster.receiver.too-many"_s};
     QTest::newRow("plan after a flag")
         << QStringList{u"check"_s, u"--json"_s, u"o"_s} << QStringList{plan};
-    QTest::newRow("nothing for a number")
+    QTest::newRow("no completion for a numeric option")
         << QStringList{u"test"_s, plan, u"--timeout"_s, {}} << QStringList{};
-    QTest::newRow("nothing behind sample") << QStringList{u"sample"_s, {}} << QStringList{};
+    QTest::newRow("no completion after the sample command")
+        << QStringList{u"sample"_s, {}} << QStringList{};
 }
 
 void TestCompletion::bash_completes_option_values()

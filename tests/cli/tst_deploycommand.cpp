@@ -20,10 +20,10 @@ namespace das {
 
 namespace {
 
-/// A fake ssh that runs the command on this computer and can simulate a lost host. Once the
-/// standard input of a call to 192.0.2.21 matches the pattern in the file "lose", that call and all
-/// later calls to the host time out. The input contains the arguments of node.sh, so the pattern
-/// can select a deployment step.
+/// A fake ssh that runs the remote command on this computer. It can also simulate the loss of the
+/// host 192.0.2.21 at a chosen deployment step. To choose the step, write a pattern into the file
+/// "lose". As soon as the input of an ssh call matches it, that call and all later calls to the
+/// host time out.
 const QByteArray kFakeSshScript = R"sh(#!/bin/sh
 folder=${0%/bin/ssh}
 case " $* " in *" -O"* | " -o ControlPersist ") exit 0 ;; esac # These calls run no command.
@@ -56,7 +56,7 @@ class TestDeployCommand : public QObject {
     Q_OBJECT
 
     QTemporaryDir m_folder;
-    test::StandInJava m_java;
+    test::StandInJava m_fakeJava;
     ClusterPlan m_plan;
     qsizetype m_firstNodeStartCount = 0;
 
@@ -96,9 +96,9 @@ class TestDeployCommand : public QObject {
                  (failedRun.out + failedRun.err).constData());
     }
 
-    /// Makes the next `count` server starts of receiver1 misbehave. StandInJava::setFault() lists
-    /// the values of `fault`.
-    void setFaultCount(const QString &fault, int count) const
+    /// Makes the simulated server of receiver1 misbehave during its next `count` starts. `fault`
+    /// selects the misbehaviour; see StandInJava::setFault().
+    void injectFaultIntoNextStarts(const QString &fault, int count) const
     {
         QVERIFY_OK(writeFile(m_plan.nodes[0].home + u'/' + fault, QByteArray::number(count),
                              kPublicFileMode));
@@ -109,11 +109,11 @@ class TestDeployCommand : public QObject {
     test::CliRun deployWithDatabaseUser(const QString &user)
     {
         const qsizetype startCountBefore =
-            m_java.startedServerFolders().count(m_plan.nodes[0].home);
+            m_fakeJava.startedServerFolders().count(m_plan.nodes[0].home);
         m_plan.connection().user = user;
         const test::CliRun result = run(u"deploy"_s);
         m_firstNodeStartCount =
-            m_java.startedServerFolders().count(m_plan.nodes[0].home) - startCountBefore;
+            m_fakeJava.startedServerFolders().count(m_plan.nodes[0].home) - startCountBefore;
         return result;
     }
 
@@ -140,7 +140,7 @@ private slots:
         createFile(u"settings.yml"_s, "{das_check_hosts: false, das_manage_hosts: false, "
                                       "das_service: false, das_free_megabytes: 1, das_timeout: 60, "
                                       "das_java_home: " +
-                                          m_java.home().toUtf8() + "}\n");
+                                          m_fakeJava.home().toUtf8() + "}\n");
         qputenv("PATH", m_folder.filePath(u"bin:"_s).toUtf8() + qgetenv("PATH"));
         qputenv("XDG_DATA_HOME", m_folder.filePath(u"data"_s).toUtf8());
         qputenv("ANSIBLE_SSH_RETRIES", "0");
@@ -202,28 +202,28 @@ private slots:
     void host_lost_before_installation_leaves_both_nodes_unchanged_data()
     {
         QTest::addColumn<QByteArray>("pattern");
-        QTest::newRow("inspection") << QByteArray("status'? '?--members");
-        QTest::newRow("host check") << QByteArray("check'? '?--free-megabytes");
-        QTest::newRow("installation") << QByteArray("node.sh\" install --");
+        QTest::newRow("lost during the status query") << QByteArray("status'? '?--members");
+        QTest::newRow("lost during the host check") << QByteArray("check'? '?--free-megabytes");
+        QTest::newRow("lost during the installation") << QByteArray("node.sh\" install --");
     }
     void host_lost_before_installation_leaves_both_nodes_unchanged()
     {
         QFETCH(QByteArray, pattern);
         deployAndLoseHostAt(pattern);
         QVERIFY(!hasDatabaseUser(0, "first") && !hasDatabaseUser(1, "first"));
-        QCOMPARE(m_java.runningServerCount(), 0);
+        QCOMPARE(m_fakeJava.runningServerCount(), 0);
     }
 
-    void host_lost_at_its_start_leaves_the_first_node_running()
+    void first_node_keeps_running_if_the_second_host_is_lost_at_server_start()
     {
         deployAndLoseHostAt("node.sh\" start --");
-        QCOMPARE(m_java.startedServerFolders(), QStringList{m_plan.nodes[0].home});
+        QCOMPARE(m_fakeJava.startedServerFolders(), QStringList{m_plan.nodes[0].home});
     }
 
     void deployment_fails_if_a_host_is_lost_while_unlocking()
     {
         deployAndLoseHostAt("node.sh\" unlock --");
-        QCOMPARE(m_java.runningServerCount(), 2);
+        QCOMPARE(m_fakeJava.runningServerCount(), 2);
     }
 
     void each_deployment_has_started_ansible_only_once()
@@ -243,15 +243,15 @@ private slots:
         QVERIFY2(successfulRun.out.contains("Both nodes are running.") &&
                      successfulRun.out.contains("Dashboards: https://"),
                  successfulRun.out.constData());
-        QCOMPARE(m_java.startedServerFolders().size(), 2);
+        QCOMPARE(m_fakeJava.startedServerFolders().size(), 2);
     }
 
     void host_lost_during_a_change_stops_no_server_data()
     {
         QTest::addColumn<QByteArray>("pattern");
-        QTest::newRow("snapshot") << QByteArray("digest_salt=[0-9a-f]{32}");
-        QTest::newRow("lock") << QByteArray("node.sh\" lock --");
-        QTest::newRow("restart") << QByteArray("node.sh\" restart --");
+        QTest::newRow("lost while taking the snapshot") << QByteArray("digest_salt=[0-9a-f]{32}");
+        QTest::newRow("lost while acquiring the lock") << QByteArray("node.sh\" lock --");
+        QTest::newRow("lost during the restart") << QByteArray("node.sh\" restart --");
     }
     void host_lost_during_a_change_stops_no_server()
     {
@@ -259,7 +259,7 @@ private slots:
         m_plan.connection().user = u"second"_s;
         deployAndLoseHostAt(pattern);
         QVERIFY(hasDatabaseUser(0, "first") && hasDatabaseUser(1, "first"));
-        QCOMPARE(m_java.startStopHistory().size(), 2);
+        QCOMPARE(m_fakeJava.startStopHistory().size(), 2);
     }
 
     void lock_of_another_computer_is_taken_only_with_take_over()
@@ -279,7 +279,7 @@ private slots:
 
     void undo_continues_to_work_after_a_failed_change()
     {
-        m_java.setFault(u"refused"_s, m_plan.nodes[0].home);
+        m_fakeJava.setFault(u"refused"_s, m_plan.nodes[0].home);
         qputenv(kDatabasePasswordVariable, "refused-Passw0rd");
         m_plan.connection().user = u"third"_s;
         const test::CliRun failedRun = run(u"deploy"_s);
@@ -292,12 +292,12 @@ private slots:
             QVERIFY(hasDatabaseUser(0, user) && hasDatabaseUser(1, user));
         }
         QCOMPARE(run(u"undo"_s).exitCode, int(ExitDone));
-        QCOMPARE(m_java.runningServerCount(), 0);
+        QCOMPARE(m_fakeJava.runningServerCount(), 0);
     }
 
     void cluster_can_be_deployed_again_after_the_last_undo()
     {
-        m_java.setFault(u"refused"_s, {});
+        m_fakeJava.setFault(u"refused"_s, {});
         const test::CliRun successfulRun = deployWithDatabaseUser(u"first"_s);
         QVERIFY2(successfulRun.exitCode == ExitDone,
                  (successfulRun.out + successfulRun.err).constData());
@@ -312,9 +312,9 @@ private slots:
                  (dryRun.out + dryRun.err).constData());
     }
 
-    void indexer_that_drops_out_is_restarted()
+    void indexer_that_drops_out_of_the_indexer_group_is_restarted()
     {
-        setFaultCount(u"dropouts"_s, 1);
+        injectFaultIntoNextStarts(u"dropouts"_s, 1);
         const test::CliRun successfulRun = deployWithDatabaseUser(u"fourth"_s);
         QVERIFY2(successfulRun.exitCode == ExitDone &&
                      successfulRun.out.contains("dropped out of the group"),
@@ -324,7 +324,7 @@ private slots:
 
     void indexer_that_never_rejoins_is_reported_and_keeps_its_new_files()
     {
-        setFaultCount(u"dropouts"_s, 9);
+        injectFaultIntoNextStarts(u"dropouts"_s, 9);
         const test::CliRun failedRun = deployWithDatabaseUser(u"fifth"_s);
         QVERIFY2(failedRun.exitCode == ExitIssuesFound &&
                      failedRun.out.contains("failed      receiver1  It is still not in the group"),
@@ -335,7 +335,7 @@ private slots:
 
     void resumed_deployment_restarts_the_indexer_again()
     {
-        setFaultCount(u"dropouts"_s, 0);
+        injectFaultIntoNextStarts(u"dropouts"_s, 0);
         const test::CliRun successfulRun = deployWithDatabaseUser(u"fifth"_s);
         QVERIFY2(successfulRun.exitCode == ExitDone,
                  (successfulRun.out + successfulRun.err).constData());
@@ -344,7 +344,7 @@ private slots:
 
     void node_keeps_its_new_files_if_the_cluster_blocks_its_start()
     {
-        setFaultCount(u"leaderless-starts"_s, 1);
+        injectFaultIntoNextStarts(u"leaderless-starts"_s, 1);
         const QByteArray settings = readFile(m_folder.filePath(u"settings.yml"_s)).value();
         createFile(u"settings.yml"_s,
                    QByteArray(settings).replace("das_timeout: 60", "das_timeout: 30"));

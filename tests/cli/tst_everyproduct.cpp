@@ -32,7 +32,7 @@ private slots:
         qputenv("DAS_SETUP_SVN_PASSWORD", "svn-secret");
     }
 
-    void sample_passes_check_diff_and_bundle_data()
+    void check_diff_and_bundle_commands_succeed_on_the_sample_plan_data()
     {
         QTest::addColumn<QString>("product");
         QTest::addColumn<Pattern>("pattern");
@@ -42,7 +42,7 @@ private slots:
                     << profile.id << pattern;
     }
 
-    void sample_passes_check_diff_and_bundle()
+    void check_diff_and_bundle_commands_succeed_on_the_sample_plan()
     {
         QFETCH(QString, product);
         QFETCH(Pattern, pattern);
@@ -82,7 +82,7 @@ private slots:
         QCOMPARE(diffAfter.exitCode, int(ExitDone));
     }
 
-    void sample_uses_the_first_pattern_of_the_product()
+    void sample_plan_defaults_to_the_products_first_deployment_pattern()
     {
         const CliRun run = runCliCommand({u"sample"_s, u"--product"_s, u"wso2ei-6.1.1"_s});
         QCOMPARE(run.exitCode, int(ExitDone));
@@ -91,7 +91,7 @@ private slots:
         QCOMPARE(run.out, planToJson(plan));
     }
 
-    void unsupported_pattern_is_refused_with_the_supported_ones()
+    void error_for_an_unsupported_pattern_lists_the_supported_patterns()
     {
         const CliRun run = runCliCommand({u"sample"_s, u"--product"_s, u"wso2ei-6.1.1"_s,
                                           u"--pattern"_s, u"fully-distributed"_s});
@@ -112,8 +112,9 @@ private slots:
                                          << QByteArray("v9.9.9 is not supported");
         QTest::newRow("AM Analytics 2.6.0") << QByteArray("WSO2 API Manager Analytics v2.6.0")
                                             << QByteArray("based on Stream Processor");
-        QTest::newRow("integrator alone") << QByteArray("WSO2 Enterprise Integrator v6.1.1")
-                                          << QByteArray("contains only the integrator");
+        QTest::newRow("Enterprise Integrator without analytics")
+            << QByteArray("WSO2 Enterprise Integrator v6.1.1")
+            << QByteArray("contains only the integrator");
     }
 
     void unsupported_pack_is_refused_with_the_reason()

@@ -46,7 +46,7 @@ private slots:
         qunsetenv("DAS_SETUP_SVN_PASSWORD");
     }
 
-    void packs_and_the_cluster_folder_are_written()
+    void full_bundles_and_the_cluster_folder_are_written()
     {
         QVERIFY(test::makePackZip(path(u"pack.zip"_s), {u"--odd"_s}));
         const CliRun run = runCliCommand({u"bundle"_s, savePlanWithSource(u"pack.zip"_s),
@@ -95,7 +95,7 @@ private slots:
         QCOMPARE(diffAfter.exitCode, int(ExitDone));
     }
 
-    void interrupted_program_leaves_nothing()
+    void interrupted_bundle_command_leaves_no_output_files()
     {
         QVERIFY(test::makePackZip(path(u"pack.zip"_s), {u"--megabytes"_s, u"300"_s}));
         QProcess program;
@@ -117,11 +117,11 @@ private slots:
         QVERIFY(!QFileInfo::exists(path(u"out"_s)));
     }
 
-    void folder_as_source_is_a_usage_error()
+    void unzipped_product_pack_is_a_usage_error()
     {
         QVERIFY(QDir(m_folder->path()).mkdir(u"pack"_s));
-        // Unset the password to prove that the command rejects a folder as the product pack before
-        // it needs any password.
+        // With --full, the product pack must be a zip, not a folder. Unset the password to prove
+        // that the command checks this before it needs a password.
         qunsetenv("DAS_SETUP_MYSQL_PASSWORD");
         const CliRun run = runCliCommand(
             {u"bundle"_s, savePlanWithSource(u"pack"_s), u"--out"_s, path(u"out"_s), u"--full"_s});

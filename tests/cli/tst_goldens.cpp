@@ -32,16 +32,16 @@ namespace {
 /// File contents by output name, such as "sample/minimum-ha/node1/das-setup/README.md".
 using Outputs = QMap<QString, QByteArray>;
 
-const QString kRecordVariable = u"DAS_SETUP_RECORD"_s;
+const QString kUpdateGoldensVariable = u"DAS_SETUP_RECORD"_s;
 
 QString goldensFolder()
 {
     return test::testSourcesFolder() + u"/goldens/"_s;
 }
 
-bool isRecording()
+bool isUpdatingGoldenFiles()
 {
-    return qEnvironmentVariableIsSet(kRecordVariable.toLatin1().constData());
+    return qEnvironmentVariableIsSet(kUpdateGoldensVariable.toLatin1().constData());
 }
 
 void addFolder(Outputs &outputs, const QString &name, const QString &folder)
@@ -132,13 +132,15 @@ Result<Outputs> generateOutputs(const QString &product, Pattern pattern, const Q
     removeDuplicateOutputs(outputs);
     outputs.removeIf([](const Outputs::iterator &it) { return it.key().endsWith(".zip"_L1); });
     const Result<Outputs> bundles = readFilesInZips(path(u"bundles"_s));
-    const Result<Outputs> placeholderBundles = readFilesInZips(path(u"rollout/bundles"_s));
-    if (!bundles || !placeholderBundles)
-        return bundles ? placeholderBundles : bundles;
+    const Result<Outputs> bundlesWithPasswordPlaceholders =
+        readFilesInZips(path(u"rollout/bundles"_s));
+    if (!bundles || !bundlesWithPasswordPlaceholders)
+        return bundles ? bundlesWithPasswordPlaceholders : bundles;
     outputs.insert(*bundles);
     // The bundles of the Ansible export equal the ordinary bundles, except that placeholders
     // replace the passwords. It is therefore enough to record one checksum per node.
-    for (auto entry = placeholderBundles->cbegin(); entry != placeholderBundles->cend(); ++entry)
+    for (auto entry = bundlesWithPasswordPlaceholders->cbegin();
+         entry != bundlesWithPasswordPlaceholders->cend(); ++entry)
         outputs[u"rollout/bundles/"_s + entry.key().section(u'/', 0, 0) + u"/all"_s] +=
             entry.key().toUtf8() + '\0' + entry.value();
     outputs.insert(u"diagram.svg"_s, readFile(path(u"diagram.svg"_s)).value_or(QByteArray()));
@@ -150,10 +152,10 @@ Result<Outputs> generateOutputs(const QString &product, Pattern pattern, const Q
 /// as text.
 bool isRecordedAsText(const QString &name)
 {
-    static const QRegularExpression textNamePattern(
+    static const QRegularExpression storedAsTextPattern(
         u"^sample/[^/]+/(plan.json|check.json|cluster/.*|[^/]+/(changes.diff|das-setup/README.md)|"
         "rollout/(?!bundles/|cluster/).*)$"_s);
-    return textNamePattern.match(name).hasMatch();
+    return storedAsTextPattern.match(name).hasMatch();
 }
 
 QByteArray sha256Hex(const QByteArray &bytes)
@@ -284,7 +286,7 @@ private slots:
             outputs.insert(name,
                            isRecordedAsText(name) ? output.value() : sha256Hex(output.value()));
         }
-        if (isRecording())
+        if (isUpdatingGoldenFiles())
             QVERIFY_OK(recordGoldens(prefix, outputs));
         const QStringList differingNames = differingOutputNames(outputs, readGoldens(prefix));
         QVERIFY2(
@@ -292,7 +294,7 @@ private slots:
             qPrintable(u"these outputs are not as recorded:\n  %1\nIf that is meant, record them "
                        "with\n  %2=1 ctest --test-dir build/dev -R '^tst_goldens$'\nand look at "
                        "`git diff tests/goldens` before you commit it"_s.arg(
-                           differingNames.join(u"\n  "_s), kRecordVariable)));
+                           differingNames.join(u"\n  "_s), kUpdateGoldensVariable)));
     }
 
     void skips_if_the_real_product_packs_are_missing() { DAS_NEEDS_STOCK(); }

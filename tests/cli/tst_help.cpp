@@ -211,9 +211,9 @@ void TestHelp::usage_error_is_explained_data()
                                                   "See `das-setup bundle --help`.\n");
     QTest::newRow("missing plan") << QStringList{u"diff"_s}
                                   << QByteArray("PLAN is missing\nSee `das-setup diff --help`.\n");
-    QTest::newRow("no value") << QStringList{u"diff"_s, u"a.dasplan"_s, u"--node"_s}
-                              << QByteArray("--node takes one value\n"
-                                            "See `das-setup diff --help`.\n");
+    QTest::newRow("option without a value") << QStringList{u"diff"_s, u"a.dasplan"_s, u"--node"_s}
+                                            << QByteArray("--node takes one value\n"
+                                                          "See `das-setup diff --help`.\n");
     QTest::newRow("zero timeout")
         << QStringList{u"test"_s, u"a.dasplan"_s, u"--timeout"_s, u"0"_s}
         << QByteArray("--timeout: 0 is not valid; enter more than 0 and at most 3600 seconds\n");

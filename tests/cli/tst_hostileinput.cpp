@@ -58,11 +58,11 @@ const HostileFile kHostileFiles[] = {
     {"100 MB", [](const QString &path) { writeSparseFile(path, 100'000'000); }},
     {"60 MB", [](const QString &path) { writeSparseFile(path, 60'000'000); }},
     {"8 GB", [](const QString &path) { writeSparseFile(path, 8'000'000'000); }},
-    {"levels",
+    {"deeply nested XML elements",
      [](const QString &path) { writeFileOrAbort(path, QByteArray("<a>").repeated(1'000'000)); }},
-    {"levels of lists",
+    {"deeply nested JSON arrays",
      [](const QString &path) { writeFileOrAbort(path, QByteArray(1'000'000, '[')); }},
-    {"laughs",
+    {"XML entity expansion",
      [](const QString &path) {
          writeFileOrAbort(path, "<!DOCTYPE a [<!ENTITY e '" + QByteArray(4000, 'x') +
                                     "'><!ATTLIST a b CDATA '" +
@@ -237,31 +237,38 @@ private slots:
     {
         QTest::addColumn<QString>("lines");
         QTest::addColumn<QByteArray>("reason");
-        const QString carbon = u"z.write(sys.argv[2] + '/' + carbon, 'pack/' + carbon)\n"_s;
-        QTest::newRow("climbs out") << carbon + u"z.writestr(entry('../../x'), 'x')"_s
-                                    << QByteArray("is outside the zip's folder");
-        QTest::newRow("absolute") << carbon + u"z.writestr(zipfile.ZipInfo('/x'), 'x')"_s
-                                  << QByteArray("is outside the zip's folder");
-        QTest::newRow("twice") << carbon + carbon << QByteArray("duplicate entry");
-        QTest::newRow("link") << u"z.writestr(entry(carbon, stat.S_IFLNK), '/etc/passwd')"_s
-                              << QByteArray("carbon.xml: is not a regular file");
-        QTest::newRow("link as the folder")
-            << carbon + u"z.writestr(entry('repository/conf', stat.S_IFLNK), '/etc')"_s
+        const QString addCarbonXmlCode =
+            u"z.write(sys.argv[2] + '/' + carbon, 'pack/' + carbon)\n"_s;
+        QTest::newRow("entry path leaves the folder with ..")
+            << addCarbonXmlCode + u"z.writestr(entry('../../x'), 'x')"_s
+            << QByteArray("is outside the zip's folder");
+        QTest::newRow("absolute entry path")
+            << addCarbonXmlCode + u"z.writestr(zipfile.ZipInfo('/x'), 'x')"_s
+            << QByteArray("is outside the zip's folder");
+        QTest::newRow("duplicate entry")
+            << addCarbonXmlCode + addCarbonXmlCode << QByteArray("duplicate entry");
+        QTest::newRow("carbon.xml is a symbolic link")
+            << u"z.writestr(entry(carbon, stat.S_IFLNK), '/etc/passwd')"_s
+            << QByteArray("carbon.xml: is not a regular file");
+        QTest::newRow("conf folder is also a symbolic link")
+            << addCarbonXmlCode + u"z.writestr(entry('repository/conf', stat.S_IFLNK), '/etc')"_s
             << QByteArray("is both a file and a folder");
-        QTest::newRow("bomb") << u"z.writestr(entry(carbon), bytes(200 << 20))"_s
-                              << QByteArray("carbon.xml: is too long (209715200 bytes)");
-        QTest::newRow("bomb that lies") << u"i = entry(carbon); z.writestr(i, bytes(200 << 20))\n"
-                                           "i.file_size = 1000"_s
-                                        << QByteArray("carbon.xml: is damaged");
-        QTest::newRow("long file") << u"z.writestr(entry(carbon), bytes(60 << 20))"_s
-                                   << QByteArray("carbon.xml: is too long; the limit is 1 MB");
-        QTest::newRow("shared bytes")
-            << carbon + u"z.writestr(entry('x'), os.urandom(1 << 20))\n"
-                        "for n in range(1000):\n"
-                        "    i = copy.copy(z.filelist[-1]); i.filename = f'pack/{n}'\n"
-                        "    z.filelist.append(i)"_s
+        QTest::newRow("zip bomb") << u"z.writestr(entry(carbon), bytes(200 << 20))"_s
+                                  << QByteArray("carbon.xml: is too long (209715200 bytes)");
+        QTest::newRow("zip bomb with a false size")
+            << u"i = entry(carbon); z.writestr(i, bytes(200 << 20))\n"
+               "i.file_size = 1000"_s
+            << QByteArray("carbon.xml: is damaged");
+        QTest::newRow("oversized carbon.xml")
+            << u"z.writestr(entry(carbon), bytes(60 << 20))"_s
+            << QByteArray("carbon.xml: is too long; the limit is 1 MB");
+        QTest::newRow("many entries share the same data")
+            << addCarbonXmlCode + u"z.writestr(entry('x'), os.urandom(1 << 20))\n"
+                                  "for n in range(1000):\n"
+                                  "    i = copy.copy(z.filelist[-1]); i.filename = f'pack/{n}'\n"
+                                  "    z.filelist.append(i)"_s
             << QByteArray("is damaged; download the pack again");
-        QTest::newRow("encrypted")
+        QTest::newRow("encrypted entry")
             << u"i = entry(carbon); z.writestr(i, 'x' * 100)\ni.flag_bits |= 1"_s
             << QByteArray("carbon.xml: is encrypted");
     }

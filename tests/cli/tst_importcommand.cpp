@@ -27,7 +27,8 @@ using test::StandInPack;
 namespace {
 
 /// Returns `plan` without the values that an import cannot read from installation folders (see
-/// model/import/importhomes.h). The names of custom nodes do not reveal their roles.
+/// model/import/importhomes.h). In a custom deployment pattern, only the receiver and analyzer
+/// roles are kept, because the other roles cannot be inferred from the node names.
 ClusterPlan withoutUnimportableValues(ClusterPlan plan)
 {
     plan.source.clear();
@@ -76,7 +77,7 @@ private slots:
                     QTest::newRow(qPrintable(name + u", MySQL"_s))
                         << profile.id << pattern << EventStoreKind::Database << QString();
                 if (realPackNames.contains(profile.id))
-                    QTest::newRow(qPrintable(name + u", stock"_s))
+                    QTest::newRow(qPrintable(name + u", real product pack"_s))
                         << profile.id << pattern << plan.eventStore.kind
                         << QString(test::unpackedPacksFolder() + u'/' + profile.id);
             }
@@ -160,7 +161,7 @@ private slots:
         QVERIFY2(run.err.contains("imported nodes: 2,"), run.err.constData());
     }
 
-    void json_is_an_array_of_issues()
+    void json_option_prints_an_array_of_issues()
     {
         const QTemporaryDir folder;
         QVERIFY_OK(StandInPack(u"wso2das-3.0.0"_s).writeTo(folder.filePath(u"one"_s)));
@@ -175,7 +176,7 @@ private slots:
         QVERIFY(run.err.isEmpty());
     }
 
-    void homes_without_a_version_need_the_product_option()
+    void folders_without_a_version_file_need_the_product_option()
     {
         const QTemporaryDir folder;
         const QString home = folder.filePath(u"home"_s);
@@ -202,18 +203,18 @@ private slots:
         QTest::addColumn<QStringList>("homes");
         QTest::addColumn<int>("exitCode");
         QTest::addColumn<QByteArray>("reason");
-        QTest::newRow("not there")
+        QTest::newRow("missing folder")
             << QStringList{u"nothing"_s} << int(ExitUsage) << QByteArray("is not a folder");
-        QTest::newRow("no pack") << QStringList{u"empty"_s} << int(ExitUsage)
-                                 << QByteArray("version.txt");
-        QTest::newRow("not supported")
+        QTest::newRow("folder without a product")
+            << QStringList{u"empty"_s} << int(ExitUsage) << QByteArray("version.txt");
+        QTest::newRow("unsupported product")
             << QStringList{u"other"_s} << int(ExitUsage) << QByteArray("is not supported");
         QTest::newRow("two products") << QStringList{u"das"_s, u"ei"_s} << int(ExitUsage)
                                       << QByteArray("A cluster has one product");
-        QTest::newRow("twice") << QStringList{u"das"_s, u"das/../das"_s} << int(ExitUsage)
-                               << QByteArray("is a duplicate");
-        QTest::newRow("broken") << QStringList{u"broken"_s} << int(ExitFailure)
-                                << QByteArray("carbon.xml:2:");
+        QTest::newRow("same folder given twice") << QStringList{u"das"_s, u"das/../das"_s}
+                                                 << int(ExitUsage) << QByteArray("is a duplicate");
+        QTest::newRow("malformed carbon.xml")
+            << QStringList{u"broken"_s} << int(ExitFailure) << QByteArray("carbon.xml:2:");
     }
 
     void unusable_folders_are_refused_with_the_reason()

@@ -24,7 +24,7 @@ class TestImportedPlans : public QObject {
 private slots:
     void initTestCase() { qputenv(kDatabasePasswordVariable, "db-secret"); }
 
-    void import_names_each_file_that_diff_changes_data()
+    void import_reports_each_file_that_a_deployment_would_change_data()
     {
         QTest::addColumn<QString>("file");
         QTest::addColumn<QString>("pattern");
@@ -36,15 +36,16 @@ private slots:
         };
         addCase("unused AutoCommit", u"carbon.xml"_s, u"<AutoCommit>false"_s, u"<AutoCommit>true"_s,
                 false);
-        addCase("no members", u"axis2/axis2.xml"_s, u"<member>.*?</member>"_s, {});
-        addCase("no mount", u"registry.xml"_s, u"<mount path=\"/_system/governance\".*?</mount>"_s,
+        addCase("no cluster members in axis2.xml", u"axis2/axis2.xml"_s, u"<member>.*?</member>"_s,
                 {});
+        addCase("no governance registry mount", u"registry.xml"_s,
+                u"<mount path=\"/_system/governance\".*?</mount>"_s, {});
         addCase("no Spark master count", u"analytics/spark/spark-defaults.conf"_s,
                 u"\ncarbon.spark.master.count[^\n]*"_s, {});
         addCase("space around a value", u"user-mgt.xml"_s, u"(name=\"dataSource\">)"_s, u"\\1 "_s);
     }
 
-    void import_names_each_file_that_diff_changes()
+    void import_reports_each_file_that_a_deployment_would_change()
     {
         QFETCH(QString, file);
         QFETCH(QString, pattern);

@@ -40,7 +40,8 @@ const QByteArray kDefaultKeystoreLocation =
     "${carbon.home}/repository/resources/security/wso2carbon.jks";
 const QByteArray kPassword = "Key-Secret-1";
 
-/// Creates the keystores that the tests share. stock.jks and trust.jks imitate those of a pack.
+/// A script that creates the keystores for all tests. stock.jks and trust.jks imitate the default
+/// keystore and truststore of a WSO2 product pack.
 const QString kCreateKeystoresScript =
     u"keytool() { command keytool -J-XX:TieredStopAtLevel=1 \"$@\" 2>&1; }\n"
     "key() { file=$1 alias=$2; shift 2\n"
@@ -166,7 +167,8 @@ class TestKeysCommand : public QObject {
         return list.exitCode == 0 ? list.out : QByteArray();
     }
 
-    /// Makes the plan start from the current files of its nodes, as an imported plan does.
+    /// Saves a copy of each node's configuration files and makes the plan refer to these copies, as
+    /// an import does.
     void takeSnapshots()
     {
         createFile(path(u"snapshot.sh"_s), snapshotScript(builtInProfiles(), {}));
@@ -339,7 +341,7 @@ private slots:
             addRow("two.jks", kPassword, "several private keys");
             addRow("keypass.jks", kPassword, "key password differs");
         }
-        QTest::newRow("authority")
+        QTest::newRow("renewal of a certificate from a certificate authority")
             << u"issued.jks"_s << u"keys --renew"_s << kPassword << "keytool -certreq"_ba;
     }
 
@@ -477,7 +479,7 @@ private slots:
         verifyNodeUses(u"cluster.jks"_s);
     }
 
-    void bundles_give_publishers_the_certificate_and_can_be_undone()
+    void bundles_export_the_certificate_and_undo_restores_the_keystores()
     {
         useKeystore(u"issued.jks"_s);
         QVERIFY_EXIT(installBundle(), 0);
@@ -546,7 +548,7 @@ private slots:
         QVERIFY(!QFile::exists(path(u"bundle/das-setup/files"_s + kTruststore)));
     }
 
-    void encrypted_vault_accepts_a_renewal_but_no_other_key()
+    void encrypted_secure_vault_allows_certificate_renewal_but_not_a_new_key()
     {
         const QString cipherTextPropertiesPath =
             u"/repository/conf/security/cipher-text.properties"_s;

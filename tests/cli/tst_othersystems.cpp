@@ -92,8 +92,8 @@ private slots:
     {
         QTest::addColumn<QString>("script");
         QTest::addColumn<QString>("lastStep");
-        QTest::newRow("run") << u"run.sh"_s << u"das-setup-wizard --sandbox"_s;
-        QTest::newRow("test") << u"test.sh"_s << u"Servers required: no"_s;
+        QTest::newRow("run.sh") << u"run.sh"_s << u"das-setup-wizard --sandbox"_s;
+        QTest::newRow("test.sh") << u"test.sh"_s << u"Servers required: no"_s;
     }
     void scripts_continue_if_everything_is_installed()
     {
@@ -108,8 +108,8 @@ private slots:
     {
         QTest::addColumn<QString>("script");
         QTest::addColumn<QString>("program");
-        QTest::newRow("run") << u"run.sh"_s << u"svnserve"_s;
-        QTest::newRow("test") << u"test.sh"_s << u"shellcheck"_s;
+        QTest::newRow("run.sh") << u"run.sh"_s << u"svnserve"_s;
+        QTest::newRow("test.sh") << u"test.sh"_s << u"shellcheck"_s;
     }
     void missing_programs_are_listed_before_the_build()
     {
@@ -158,7 +158,7 @@ private slots:
         QVERIFY2(!output.contains("Installing"_L1), qPrintable(output));
     }
 
-    void servers_are_required_if_all_packages_are_installed()
+    void server_tests_are_mandatory_if_all_packages_are_installed()
     {
         const SimulatedSystem system;
         system.installApt({});

@@ -113,7 +113,7 @@ class TestPackUpdate : public QObject {
         return runProgram(u"sh"_s, QStringList{path(u"bundle/das-setup/node.sh"_s)} + arguments
                                        << u"--no-host-check"_s);
     }
-    void verifyNodeIsIn(const QString &home) const
+    void verifyNodeIsInstalledIn(const QString &home) const
     {
         QCOMPARE(fileContent(home + kNodeIdFile), "the ID");
         QCOMPARE(fileContent(home + kIndexFile), "index");
@@ -163,7 +163,7 @@ private slots:
         VERIFY_OUTPUT("analyzer1: moves from " + m_oldHome.toUtf8() + " to " + m_newHome.toUtf8());
         VERIFY_RUN(run(u"deploy"_s), ExitDone);
         VERIFY_OUTPUT("analyzer1: has moved to");
-        verifyNodeIsIn(m_newHome);
+        verifyNodeIsInstalledIn(m_newHome);
         QCOMPARE(
             test::firstDifference(test::snapshotTree(m_oldHome + u"/repository"_s), snapshotBefore),
             QString());
@@ -215,7 +215,7 @@ private slots:
         createFile(m_newHome + kArtifactsFolder + u"eventstreams/newer.json"_s, "newer");
         QVERIFY(QFile::remove(m_newHome + kArtifactsFolder + u"carbonapps/deleted.car"_s));
         VERIFY_RUN(runCliCommand({u"undo"_s, m_newHome}), ExitDone);
-        verifyNodeIsIn(m_oldHome);
+        verifyNodeIsInstalledIn(m_oldHome);
         QCOMPARE(fileContent(m_oldHome + kCarbonXml), carbonXml);
         QCOMPARE(fileContent(m_oldHome + kIndexFile + u'2'), "newer");
         QCOMPARE(fileContent(m_oldHome + kArtifactsFolder + u"eventstreams/newer.json"_s), "newer");
@@ -228,7 +228,7 @@ private slots:
 
         createFile(m_oldHome + kIndexFile + u'2', "newest");
         VERIFY_RUN(run(u"deploy"_s, options), ExitDone);
-        verifyNodeIsIn(m_newHome);
+        verifyNodeIsInstalledIn(m_newHome);
         QCOMPARE(fileContent(m_newHome + kIndexFile + u'2'), "newest");
     }
 
@@ -241,17 +241,17 @@ private slots:
         const QByteArray otherCarbonXml = fileContent(otherHome + kCarbonXml);
         VERIFY_RUN(runCliCommand({u"undo"_s, otherHome, m_newHome}), ExitFailure);
         VERIFY_OUTPUT("cannot return to");
-        verifyNodeIsIn(m_newHome);
+        verifyNodeIsInstalledIn(m_newHome);
         QCOMPARE(fileContent(otherHome + kCarbonXml), otherCarbonXml);
     }
 
-    void index_behind_a_symbolic_link_outlives_the_old_folder_data()
+    void symlinked_search_index_survives_deletion_of_the_old_folder_data()
     {
         QTest::addColumn<QString>("linkTarget");
         QTest::newRow("inside the installation folder") << u"../index"_s;
-        QTest::newRow("outside of it") << u"../../../index"_s;
+        QTest::newRow("outside the installation folder") << u"../../../index"_s;
     }
-    void index_behind_a_symbolic_link_outlives_the_old_folder()
+    void symlinked_search_index_survives_deletion_of_the_old_folder()
     {
         QFETCH(QString, linkTarget);
         const QString dataFolder = m_oldHome + u"/repository/data"_s;
@@ -275,7 +275,7 @@ private slots:
         QVERIFY(!QFileInfo::exists(m_newHome));
     }
 
-    void folder_of_another_cluster_is_left_alone()
+    void data_is_not_copied_from_a_folder_of_another_cluster()
     {
         node().home = m_newHome;
         m_plan.cluster.domain = u"another.domain"_s;
@@ -285,7 +285,7 @@ private slots:
         QCOMPARE(fileContent(m_newHome + kIndexFile), "missing");
     }
 
-    void install_asks_for_the_source_if_two_folders_contain_the_node()
+    void install_needs_the_from_option_if_two_old_installations_exist()
     {
         QCOMPARE(runProgram(u"cp"_s, {u"-a"_s, m_oldHome, m_oldHome + u".copy"_s}).exitCode, 0);
         unpackUpdatedPack();
@@ -294,10 +294,10 @@ private slots:
         VERIFY_RUN(runNodeScript({u"install"_s}), 2);
         VERIFY_OUTPUT("several folders contain analyzer1");
         VERIFY_RUN(runNodeScript({u"install"_s, u"--from"_s, m_oldHome}), 0);
-        verifyNodeIsIn(m_newHome);
+        verifyNodeIsInstalledIn(m_newHome);
     }
 
-    void bundle_from_a_snapshot_updates_a_folder_elsewhere()
+    void bundle_from_a_snapshot_moves_the_node_to_a_different_parent_folder()
     {
         QVERIFY(QDir(m_oldHome + u"/das-setup-backup"_s).removeRecursively());
         QVERIFY(QDir(m_oldHome + u"/repository/logs"_s).removeRecursively());
@@ -311,10 +311,10 @@ private slots:
         QVERIFY(fileContent(path(u"bundles/cluster/RUNBOOK.md"_s))
                     .contains("move to an updated product pack: analyzer1."));
         VERIFY_RUN(runNodeScript({u"install"_s, QDir::current().relativeFilePath(m_newHome)}), 0);
-        verifyNodeIsIn(m_newHome);
+        verifyNodeIsInstalledIn(m_newHome);
         VERIFY_RUN(runNodeScript({u"install"_s, u"--check"_s}), 0);
         VERIFY_RUN(runProgram(u"sh"_s, {m_newHome + u"/das-setup/node.sh"_s, u"undo"_s}), 0);
-        verifyNodeIsIn(m_oldHome);
+        verifyNodeIsInstalledIn(m_oldHome);
     }
 
     void failed_copy_leaves_the_node_in_its_folder()
@@ -325,10 +325,10 @@ private slots:
         unzipBundle();
         VERIFY_RUN(runNodeScript({u"install"_s}), 3);
         VERIFY_OUTPUT("could not move");
-        verifyNodeIsIn(m_oldHome);
+        verifyNodeIsInstalledIn(m_oldHome);
         QVERIFY(QFile::remove(m_newHome + kArtifactsFolder + u"carbonapps"_s));
         VERIFY_RUN(runNodeScript({u"install"_s}), 0);
-        verifyNodeIsIn(m_newHome);
+        verifyNodeIsInstalledIn(m_newHome);
     }
 
     void forged_move_record_cannot_redirect_to_another_users_folder()
@@ -348,13 +348,13 @@ private slots:
         QVERIFY(!output().contains("current_home="));
     }
 
-    void new_node_gets_the_applications_of_its_peer_data()
+    void new_node_gets_the_applications_of_its_template_node_data()
     {
         QTest::addColumn<bool>("usesSnapshot");
-        QTest::newRow("folder") << false;
-        QTest::newRow("snapshot") << true;
+        QTest::newRow("from an installation folder") << false;
+        QTest::newRow("from a snapshot") << true;
     }
-    void new_node_gets_the_applications_of_its_peer()
+    void new_node_gets_the_applications_of_its_template_node()
     {
         QFETCH(const bool, usesSnapshot);
         createFile(node(u"receiver2"_s).home + kCarbonAppFile, "orders");
@@ -370,7 +370,7 @@ private slots:
 
     void import_reports_different_applications_data()
     {
-        new_node_gets_the_applications_of_its_peer_data();
+        new_node_gets_the_applications_of_its_template_node_data();
     }
     void import_reports_different_applications()
     {

@@ -65,7 +65,8 @@ private slots:
     {
         QProcess process;
         process.start(QFileInfo(kProgram).path() + u"/../libexec/das-setup/das-sql"_s, {});
-        // Keep standard input open, because the helper exits when it is closed.
+        // Keep standard input open, because the das-sql helper program exits at the end of its
+        // input.
         process.write("{\"driver\": \"QNONE\"}\n");
         QVERIFY(process.waitForFinished());
         QCOMPARE(process.readAllStandardOutput(), "{\"noDriver\":true}\n");
@@ -126,7 +127,7 @@ private slots:
         QCOMPARE(run(kProgram, {u"check"_s, u"/nonexistent.dasplan"_s}).exitCode, 2);
     }
 
-    void sample_can_be_checked()
+    void sample_plan_passes_the_check_command()
     {
         const QTemporaryDir folder;
         QCOMPARE(run(kProgram, {u"sample"_s, u"--out"_s, folder.path()}).exitCode, 0);

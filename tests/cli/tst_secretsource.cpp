@@ -146,10 +146,10 @@ void TestSecretSource::each_user_can_have_a_separate_password()
 void TestSecretSource::file_that_others_can_read_is_refused_data()
 {
     QTest::addColumn<int>("permission");
-    QTest::newRow("group reads") << int(QFileDevice::ReadGroup);
-    QTest::newRow("others read") << int(QFileDevice::ReadOther);
-    QTest::newRow("group writes") << int(QFileDevice::WriteGroup);
-    QTest::newRow("others write") << int(QFileDevice::WriteOther);
+    QTest::newRow("readable by the group") << int(QFileDevice::ReadGroup);
+    QTest::newRow("readable by others") << int(QFileDevice::ReadOther);
+    QTest::newRow("writable by the group") << int(QFileDevice::WriteGroup);
+    QTest::newRow("writable by others") << int(QFileDevice::WriteOther);
 }
 
 void TestSecretSource::file_that_others_can_read_is_refused()
@@ -166,15 +166,16 @@ void TestSecretSource::invalid_file_is_refused_data()
 {
     QTest::addColumn<QByteArray>("json");
     QTest::addColumn<QString>("error");
-    QTest::newRow("no JSON") << QByteArray("s3cret") << u"1: not valid JSON"_s;
-    QTest::newRow("a list") << QByteArray(R"(["s3cret"])") << u"must be a JSON object"_s;
-    QTest::newRow("nested") << QByteArray("{\n\"mysql\": {\"password\": \"s3cret\"}}")
-                            << u"2: unknown key; use mysql.password and svn.password"_s;
+    QTest::newRow("not JSON") << QByteArray("s3cret") << u"1: not valid JSON"_s;
+    QTest::newRow("JSON array") << QByteArray(R"(["s3cret"])") << u"must be a JSON object"_s;
+    QTest::newRow("nested object") << QByteArray("{\n\"mysql\": {\"password\": \"s3cret\"}}")
+                                   << u"2: unknown key; use mysql.password and svn.password"_s;
     QTest::newRow("the password as key") << QByteArray(R"({"s3cret": ""})") << u"unknown key"_s;
-    QTest::newRow("number") << QByteArray(R"({"mysql.password": 1})")
-                            << u"mysql.password: must be text in quotes"_s;
-    QTest::newRow("twice") << QByteArray(R"({"svn.password": "s3cret", "svn.password": ""})")
-                           << u"svn.password: duplicate key"_s;
+    QTest::newRow("number as the password")
+        << QByteArray(R"({"mysql.password": 1})") << u"mysql.password: must be text in quotes"_s;
+    QTest::newRow("duplicate key")
+        << QByteArray(R"({"svn.password": "s3cret", "svn.password": ""})")
+        << u"svn.password: duplicate key"_s;
 }
 
 void TestSecretSource::invalid_file_is_refused()

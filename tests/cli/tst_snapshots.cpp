@@ -50,8 +50,8 @@ bool isWellFormedXml(const QByteArray &fragment)
     return decodeDocument(DocumentKind::Xml, "<a>" + fragment + "</a>", {}).has_value();
 }
 
-/// Returns a datasource file with `settings` inside its <configuration> element. The location
-/// matters, because a snapshot leaves some values in that element unmasked.
+/// Returns a datasource file with `settings` inside its <configuration> element. That element is a
+/// useful test case, because the snapshot script does not mask all values in it.
 QByteArray wrapInDatasource(const QByteArray &settings)
 {
     return "<datasources-configuration><datasources><datasource><definition><configuration>" +
@@ -143,45 +143,48 @@ class TestSnapshots : public QObject {
             {path(node + u"/das-setup/node.sh"_s), u"install"_s, u"--no-host-check"_s, home(node)});
     }
 
-    void addNodeModelledOn(const QString &peer)
+    void addNewNodeCopiedFrom(const QString &templateNodeId)
     {
-        NodePlan node = *m_plan.node(peer);
+        NodePlan node = *m_plan.node(templateNodeId);
         node.id = node.database = u"indexer3"_s;
         node.ip = u"192.0.2.99"_s;
         node.hostName = node.managementHostName = u"indexer3.example.com"_s;
         node.home = home(node.id);
         node.snapshot.clear();
-        node.templateNodeId = peer;
+        node.templateNodeId = templateNodeId;
         m_plan.nodes.append(node);
         m_plan.source = path(u"pack"_s);
         QVERIFY_OK(test::StandInPack(m_plan.product).writeTo(m_plan.source));
         QVERIFY_OK(test::StandInPack(m_plan.product).writeTo(node.home));
-        createFile(home(peer) + kConfFolder + u"analytics/local-shard-allocation-config.conf"_s,
+        createFile(home(templateNodeId) + kConfFolder +
+                       u"analytics/local-shard-allocation-config.conf"_s,
                    "0,NORMAL");
-        createFile(home(peer) + u"/repository/components/patches/patch0000/a.jar"_s, "backup");
-        createFile(home(peer) + u"/repository/components/patches/patch0042/a.jar"_s, "patched");
-        createFile(home(peer) + kUserStore, "<UserStoreManager/>");
-        createFile(home(peer) + kConfFolder + u"hazelcast.properties"_s,
-                   "a=" + m_plan.node(peer)->ip.toUtf8());
-        createFile(home(peer) + kConfFolder + u"etc/jmx.xml"_s,
-                   "<HostName>" + m_plan.node(peer)->ip.toUtf8() + "</HostName>");
+        createFile(home(templateNodeId) + u"/repository/components/patches/patch0000/a.jar"_s,
+                   "backup");
+        createFile(home(templateNodeId) + u"/repository/components/patches/patch0042/a.jar"_s,
+                   "patched");
+        createFile(home(templateNodeId) + kUserStore, "<UserStoreManager/>");
+        createFile(home(templateNodeId) + kConfFolder + u"hazelcast.properties"_s,
+                   "a=" + m_plan.node(templateNodeId)->ip.toUtf8());
+        createFile(home(templateNodeId) + kConfFolder + u"etc/jmx.xml"_s,
+                   "<HostName>" + m_plan.node(templateNodeId)->ip.toUtf8() + "</HostName>");
     }
 
-    void verifyNewNodeMatches(const QString &peer) const
+    void verifyNewNodeIsCopiedFrom(const QString &templateNodeId) const
     {
         const QString newNodeHome = home(u"indexer3"_s);
         for (const QString &file : {kKeystore, kUserStore, kConfFolder + u"user-mgt.xml"_s,
                                     u"/repository/components/patches/patch0042/a.jar"_s})
-            QCOMPARE(readFile(newNodeHome + file), readFile(home(peer) + file));
+            QCOMPARE(readFile(newNodeHome + file), readFile(home(templateNodeId) + file));
         QCOMPARE(readFile(newNodeHome + kConfFolder + u"etc/jmx.xml"_s).value(),
                  "<HostName>192.0.2.99</HostName>");
         QCOMPARE(readFile(newNodeHome + kConfFolder + u"hazelcast.properties"_s).value(),
                  "a=192.0.2.99\nhazelcast.max.no.heartbeat.seconds=30\n");
         QVERIFY(!QFile::permissions(newNodeHome + kKeystore).testFlag(QFile::ReadOther));
-        const QByteArray axis2Path =
+        const QByteArray axis2Content =
             readFile(newNodeHome + kConfFolder + u"axis2/axis2.xml"_s).value();
-        QVERIFY(axis2Path.contains("\"localMemberHost\">192.0.2.99<"));
-        QVERIFY(axis2Path.contains("Own-Secret-of-" + peer.toUtf8()));
+        QVERIFY(axis2Content.contains("\"localMemberHost\">192.0.2.99<"));
+        QVERIFY(axis2Content.contains("Own-Secret-of-" + templateNodeId.toUtf8()));
         QVERIFY(!QFile::exists(newNodeHome + kConfFolder +
                                u"analytics/local-shard-allocation-config.conf"_s));
         QVERIFY(!QFile::exists(newNodeHome + u"/repository/components/patches/patch0000"_s));
@@ -415,7 +418,7 @@ private slots:
         }
     }
 
-    void snapshots_import_to_the_same_plan_as_their_homes()
+    void importing_snapshots_gives_the_same_plan_as_importing_the_folders()
     {
         simulateManualSetup();
         QStringList importArguments{u"import"_s};
@@ -434,7 +437,7 @@ private slots:
         QCOMPARE(planToJson(m_plan), planToJson(planFromHomes));
     }
 
-    void public_name_reaches_the_portal_through_a_snapshot()
+    void bundle_from_a_snapshot_sets_the_public_host_name_of_the_portal()
     {
         const QString portalConfigPath =
             u"/repository/deployment/server/jaggeryapps/portal/configs/designer.json"_s;
@@ -484,7 +487,7 @@ private slots:
                  newContent.constData());
     }
 
-    void new_password_is_the_only_change()
+    void bundle_with_a_new_password_changes_nothing_else()
     {
         simulateManualSetup();
         importSnapshots();
@@ -531,8 +534,8 @@ private slots:
     void file_changed_since_the_snapshot_is_refused_data()
     {
         QTest::addColumn<QString>("file");
-        QTest::newRow("one of the bundle") << u"datasources/master-datasources.xml"_s;
-        QTest::newRow("one that the plan needs as it was") << u"axis2/axis2.xml"_s;
+        QTest::newRow("file that the bundle replaces") << u"datasources/master-datasources.xml"_s;
+        QTest::newRow("file that the bundle expects to be unchanged") << u"axis2/axis2.xml"_s;
     }
     void file_changed_since_the_snapshot_is_refused()
     {
@@ -608,7 +611,7 @@ private slots:
         QVERIFY(!QFile::exists(path(u"zips"_s)));
     }
 
-    void cluster_with_secure_vault_has_no_difference()
+    void diff_reports_no_changes_for_an_imported_cluster_with_secure_vault()
     {
         simulateManualSetup();
         m_plan.cluster.secureVault = true;
@@ -626,11 +629,11 @@ private slots:
         QVERIFY2(diff.exitCode == ExitDone, (diff.out + diff.err).constData());
     }
 
-    void new_node_copies_its_peer_from_a_snapshot_with_secrets()
+    void new_node_copies_settings_from_an_unmasked_snapshot_of_its_template_node()
     {
         simulateManualSetup();
         importSnapshots();
-        addNodeModelledOn(u"indexer1"_s);
+        addNewNodeCopiedFrom(u"indexer1"_s);
         savePlan();
         QCOMPARE(runCliCommand({u"diff"_s, planFile()}).exitCode, int(ExitIssuesFound));
         const CliRun refusedRun =
@@ -640,26 +643,26 @@ private slots:
         createAndUnzipBundle(u"indexer3"_s);
         const CliRun installRun = installBundle(u"indexer3"_s);
         QVERIFY2(installRun.exitCode == 0, installRun.err.constData());
-        verifyNewNodeMatches(u"indexer1"_s);
+        verifyNewNodeIsCopiedFrom(u"indexer1"_s);
     }
 
-    void new_node_copies_its_peer_from_the_home_of_the_peer()
+    void new_node_copies_settings_from_the_folder_of_its_template_node()
     {
         simulateManualSetup();
-        addNodeModelledOn(u"indexer1"_s);
+        addNewNodeCopiedFrom(u"indexer1"_s);
         for (const QString &domain : {u"first.domain"_s, u"second.domain"_s}) {
             m_plan.cluster.domain = domain;
             savePlan();
             const CliRun run = runCliCommand({u"apply"_s, planFile()});
             QVERIFY2(run.exitCode == ExitDone, run.err.constData());
-            verifyNewNodeMatches(u"indexer1"_s);
+            verifyNewNodeIsCopiedFrom(u"indexer1"_s);
         }
     }
 
     void keystore_not_copied_to_a_new_node_is_reported()
     {
         simulateManualSetup();
-        addNodeModelledOn(u"indexer1"_s);
+        addNewNodeCopiedFrom(u"indexer1"_s);
         const QString file = home(u"indexer1"_s) + kConfFolder + u"carbon.xml"_s;
         createFile(file, readFile(file).value().replace(
                              "<Ports>", "<Security><KeyStore><Location>${carbon.home}/ssl/own.jks</"
@@ -669,11 +672,11 @@ private slots:
         QCOMPARE((run.out + run.err).count("is not copied; copy it from indexer1"), 1);
     }
 
-    void peer_snapshot_adds_no_extra_files_and_also_works_for_the_peer()
+    void unmasked_snapshot_gives_bundles_for_both_nodes_without_stray_files()
     {
         simulateManualSetup();
         importSnapshots();
-        addNodeModelledOn(u"indexer1"_s);
+        addNewNodeCopiedFrom(u"indexer1"_s);
         takeSnapshot(u"indexer1"_s, {u"--with-secrets"_s});
         const QString file = path(u"indexer1"_s + kSnapshotSuffix);
         createFile(file, readFile(file).value().chopped(4) + "file 1 .profile\n:\nend\n");
@@ -697,8 +700,9 @@ private slots:
         QVERIFY(readFile(path(u"indexer1"_s) + axis2Path).value().contains(">aws<"));
         QVERIFY(QDir(home(u"indexer1"_s)).removeRecursively());
         QVERIFY(runCliCommand({u"diff"_s, planFile()}).err.contains("pack.membership"));
-        // Editing carbon.xml must not make the product pack pass for a configured node. It still
-        // lacks the cluster's membership scheme ("aws"), so creating bundles must fail.
+        // Edit carbon.xml in the product pack. The pack must not be mistaken for an already
+        // configured node because of this edit. Its axis2.xml still lacks the cluster's membership
+        // scheme ("aws"), so creating bundles must fail.
         const QString carbonXmlPath = m_plan.source + kConfFolder + u"carbon.xml"_s;
         createFile(carbonXmlPath,
                    readFile(carbonXmlPath).value().replace("<Offset>0", "<Offset>1"));
@@ -740,7 +744,7 @@ private slots:
         QCOMPARE(installBundle(node).exitCode, 2);
     }
 
-    void local_deployment_leaves_no_difference()
+    void diff_reports_no_changes_after_a_local_deployment()
     {
         simulateManualSetup();
         importSnapshots();
@@ -755,8 +759,8 @@ private slots:
     {
         QTest::addColumn<uint>("owner");
         QTest::addColumn<QFile::Permissions>("others");
-        QTest::newRow("of root") << 0U << QFile::Permissions(QFile::ReadOther);
-        QTest::newRow("closed to others") << 1234U << QFile::Permissions();
+        QTest::newRow("owned by root") << 0U << QFile::Permissions(QFile::ReadOther);
+        QTest::newRow("not readable by others") << 1234U << QFile::Permissions();
     }
     void group_read_permission_is_preserved()
     {
@@ -836,7 +840,7 @@ private slots:
                  text);
     }
 
-    void placeholder_is_not_filled_in_at_a_second_place()
+    void duplicated_password_placeholder_is_refused()
     {
         simulateManualSetup();
         importSnapshots();
@@ -855,13 +859,13 @@ private slots:
         QCOMPARE(fillRun.out + fillRun.err, QByteArray());
     }
 
-    void digests_show_whether_a_password_changes_data()
+    void salted_hashes_in_a_snapshot_reveal_whether_a_password_changes_data()
     {
         QTest::addColumn<bool>("usesVault");
-        QTest::newRow("plain") << false;
+        QTest::newRow("plain-text password") << false;
         QTest::newRow("Secure Vault") << true;
     }
-    void digests_show_whether_a_password_changes()
+    void salted_hashes_in_a_snapshot_reveal_whether_a_password_changes()
     {
         QFETCH(const bool, usesVault);
         const QString password = u"a<&\\ \u00e4\u20ac>"_s;

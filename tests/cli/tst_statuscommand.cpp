@@ -172,7 +172,7 @@ private slots:
                                  120'000);
     }
 
-    void host_reports_ports_and_disk()
+    void host_reports_open_ports_and_free_disk_space()
     {
         const auto monitor = createMonitor();
         monitor->refresh();
@@ -181,7 +181,7 @@ private slots:
         QVERIFY(state.freeMegabytes > 0);
     }
 
-    void certificate_is_that_of_the_key_which_carbon_xml_names()
+    void reported_certificate_matches_the_key_alias_in_carbon_xml()
     {
         appendToFile(
             pathInHome(u"repository/conf/carbon.xml"_s),
@@ -207,7 +207,7 @@ private slots:
         QCOMPARE(monitor->state().nodes[0].certificate, expected);
     }
 
-    void only_executors_that_have_ended_are_counted()
+    void only_spark_executors_that_have_exited_count_as_failed()
     {
         QCOMPARE(QProcess::execute(u"touch"_s,
                                    {u"-d"_s, u"1 minute ago"_s, pathInHome(u"wso2carbon.pid"_s)}),
@@ -218,20 +218,21 @@ private slots:
                 pathInHome(u"work/%1/stderr"_s.arg(QLatin1StringView(folder))),
                 "Caused by: java.io.IOException: Keystore was tampered with, or password was "
                 "incorrect\n");
-        QProcess executor;
-        executor.setWorkingDirectory(pathInHome(u"work/app-20160921-0000/2"_s));
-        executor.start(u"sh"_s, {u"-c"_s, u"read line"_s, u"CoarseGrainedExecutorBackend"_s});
-        QVERIFY(executor.waitForStarted());
+        QProcess fakeSparkExecutor;
+        fakeSparkExecutor.setWorkingDirectory(pathInHome(u"work/app-20160921-0000/2"_s));
+        fakeSparkExecutor.start(u"sh"_s,
+                                {u"-c"_s, u"read line"_s, u"CoarseGrainedExecutorBackend"_s});
+        QVERIFY(fakeSparkExecutor.waitForStarted());
         const ClusterDiagnosis diagnosis = createMonitor()->refresh();
-        executor.closeWriteChannel();
-        QVERIFY(executor.waitForFinished());
+        fakeSparkExecutor.closeWriteChannel();
+        QVERIFY(fakeSparkExecutor.waitForFinished());
         const Issue issue = diagnosis.nodes[0].issues.value(0);
         QCOMPARE(issue.id, u"spark.executors"_s);
         QCOMPARE(issue.count, 2);
         QVERIFY(issue.detail.contains("Keystore was tampered with"_L1));
     }
 
-    void each_refresh_reads_only_what_is_new()
+    void each_refresh_reads_only_new_log_lines()
     {
         const auto monitor = createMonitor();
         QVERIFY(refreshedLog(*monitor).started.isKnown());
@@ -253,7 +254,7 @@ private slots:
         QCOMPARE(facts.last.place.line, content.count('\n') + 2);
     }
 
-    void rotation_loses_no_line_and_repeats_none()
+    void log_rotation_neither_loses_nor_repeats_lines()
     {
         const auto monitor = createMonitor();
         monitor->refresh();
@@ -327,7 +328,7 @@ private slots:
         QVERIFY(createMonitor()->refresh().nodes[0].hasIssue("spark.stopped"_L1));
     }
 
-    void local_copy_of_a_remote_node_is_not_that_node()
+    void node_with_a_local_folder_but_a_remote_address_is_not_local()
     {
         NodePlan &node = m_plan.nodes[0];
         node.localFolder = std::exchange(node.home, u"/opt/das"_s);
@@ -336,7 +337,7 @@ private slots:
         QVERIFY(!areNodesOnThisComputer(m_plan, {}));
     }
 
-    void nodes_that_share_a_path_are_not_on_this_computer()
+    void nodes_with_the_same_installation_path_are_treated_as_remote()
     {
         QVERIFY(areNodesOnThisComputer(m_plan, {}));
         QVERIFY(!areNodesOnThisComputer(m_plan, {.user = u"admin"_s}));
