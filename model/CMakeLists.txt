@@ -94,10 +94,10 @@ set(sources
     work/keypair.cpp
     work/nodepasswords.cpp
     validate/clusterrules.cpp
+    validate/connectionrules.cpp
     validate/databaserules.cpp
     validate/jarrules.cpp
     validate/keystorerules.cpp
-    validate/mysqlrules.cpp
     validate/noderules.cpp
     validate/packrules.cpp
     validate/stockrules.cpp
