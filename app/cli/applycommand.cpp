@@ -69,8 +69,8 @@ bool recoverInterruptedFolders(const QList<NodeSource> &sources, CommandContext 
     return true;
 }
 
-LocalFolder toLocalFolder(const NodeSource &source, const NodeChanges &changes,
-                          const DeploymentInput &work)
+LocalFolderChanges toLocalFolder(const NodeSource &source, const NodeChanges &changes,
+                                 const DeploymentInput &work)
 {
     const std::optional<FolderMove> move = localFolderMove(source, work.plan);
     const QString home = move ? move->to : source.node.folderOnThisComputer();
@@ -80,14 +80,14 @@ LocalFolder toLocalFolder(const NodeSource &source, const NodeChanges &changes,
 }
 
 /// Computes the planned changes to each installation folder, and prints the notes about them.
-Result<QList<LocalFolder>> computeFolderChanges(const QList<NodeSource> &sources,
-                                                const DeploymentInput &work,
-                                                const CommandContext &context)
+Result<QList<LocalFolderChanges>> computeFolderChanges(const QList<NodeSource> &sources,
+                                                       const DeploymentInput &work,
+                                                       const CommandContext &context)
 {
-    QList<LocalFolder> homes;
+    QList<LocalFolderChanges> homes;
     const auto newTask = [&]() -> NodeTask {
         return [&](int index, const NodeChanges &node,
-                   const CancelCheck & /*isCancelled*/) -> Result<JobCompletion> {
+                   const CancelCheck & /*isCancelled*/) -> Result<JobCompletionCallback> {
             return [&homes, &context, notes = node.notes,
                     home = toLocalFolder(sources[index], node, work)] {
                 for (const QString &note : notes)
@@ -112,7 +112,7 @@ bool confirmRunningServers(const PackInspectionResults &packs, bool hasYesOption
     return false;
 }
 
-void printLocalResult(const QList<LocalFolder> &folders, const LocalResult &result,
+void printLocalResult(const QList<LocalFolderChanges> &folders, const LocalDeploymentResult &result,
                       const CommandContext &context)
 {
     bool hasChanged = !result.homes.isEmpty();
@@ -126,7 +126,7 @@ void printLocalResult(const QList<LocalFolder> &folders, const LocalResult &resu
                               .arg(changes.nodeId, changes.home, previousHome));
         hasChanged = hasChanged || !previousHome.isEmpty();
     }
-    for (const AppliedHome &home : result.homes) {
+    for (const DeployedFolder &home : result.homes) {
         for (const QString &path : home.files)
             context.print(home.home + u'/' + path);
         context.print(Text::tr("backup: %1").arg(home.backup));
@@ -153,10 +153,10 @@ void runApply(CommandContext &context)
     std::optional<PackInspectionResults> packs = inspectNodeSources(sources, *work, context);
     if (!packs)
         return;
-    const Result<QList<LocalFolder>> homes = computeFolderChanges(sources, *work, context);
+    const Result<QList<LocalFolderChanges>> homes = computeFolderChanges(sources, *work, context);
     if (!homes)
         return context.reportError(ExitFailure, homes.error());
-    for (const LocalFolder &home : *homes) {
+    for (const LocalFolderChanges &home : *homes) {
         if (home.changes.files.isEmpty())
             // No file changes in this installation folder, so do not warn about a running server
             // there.
@@ -168,7 +168,7 @@ void runApply(CommandContext &context)
     printPackWarnings(*work, *packs, context);
     if (!confirmRunningServers(*packs, context.hasFlag(u"--yes"_s), context))
         return;
-    const Result<LocalResult> result = deployLocally(*work, *homes);
+    const Result<LocalDeploymentResult> result = deployLocally(*work, *homes);
     if (!result)
         return context.reportError(result.error());
     printLocalResult(*homes, *result, context);

@@ -33,8 +33,8 @@ void runCheck(CommandContext &context)
     const QString &packPath = work->source;
     JarSearchPaths jarSearchPaths{{}, packPath, {}};
     for (const NodePlan &node : work->plan.nodes)
-        jarSearchPaths.installationFolders.append(node.snapshotOrHomePath());
-    for (const QString &jar : jarPathsOf(work->plan))
+        jarSearchPaths.installationFolders.append(node.currentConfigurationPath());
+    for (const QString &jar : jarPathsInPlan(work->plan))
         jarSearchPaths.localPathByPlanPath.insert(jar, jar);
     PackInspectionResults packs{
         inspectPackAtPath(packPath, work->plan.product),

@@ -205,7 +205,8 @@ std::optional<PackInspectionResults> inspectNodeSources(const QList<NodeSource> 
     CachingPack packReadCache;
     PackInspectionResult packInspectionResult;
     for (const auto &[node, path] : nodeSources) {
-        const bool startsFromProductPack = path == work.source && path != node.snapshotOrHomePath();
+        const bool startsFromProductPack =
+            path == work.source && path != node.currentConfigurationPath();
         if (startsFromProductPack ? packs.source.has_value() : packs.homes.contains(path))
             continue;
         const std::unique_ptr<PackSource> pack = openProductPack(work, path, context);

@@ -19,7 +19,7 @@ void drawDiagram(CommandContext &context)
     const TopologyState state = topologyState(work->plan, validate(work->plan, work->profile));
     const QString name = QFileInfo(file).completeBaseName();
     const QByteArray svg = topologySvg(layoutTopology(work->plan, work->profile, state),
-                                       svgTitle(name, work->plan, work->profile, {}));
+                                       diagramHeading(name, work->plan, work->profile, {}));
     context.write(context.text(u"--out"_s), svg);
 }
 

@@ -146,7 +146,7 @@ void runDiff(CommandContext &context)
     const auto createDiffTask = [&printDiffs]() -> NodeTask {
         return [&printDiffs, nodeDiffs = std::make_shared<NodeDiffCache>()](
                    int /*index*/, const NodeChanges &node,
-                   const CancelCheck & /*isCancelled*/) -> Result<JobCompletion> {
+                   const CancelCheck & /*isCancelled*/) -> Result<JobCompletionCallback> {
             QList<FileDiff> diffs;
             for (const FileChange &file : node.files)
                 diffs.append(nodeDiffs->cachedUnifiedDiff(node.nodeId, file));

@@ -37,7 +37,7 @@ void reportIssues(const QList<Issue> &issues, CommandContext &context)
 bool askForImportPassword(RemoteImport &remoteImport, const CommandContext &context)
 {
     const bool isForSsh = remoteImport.question() == RemoteImport::Question::SshPassword;
-    const QString host = remoteImport.hostsInQuestion().value(0);
+    const QString host = remoteImport.hostsAwaitingAnswer().value(0);
     const QString question =
         isForSsh ? Text::tr("Password for SSH on %1") : Text::tr("Password for sudo on %1");
     const QString password = promptForPassword(question.arg(host), context).value_or(QString());
@@ -56,10 +56,10 @@ bool askForImportPassword(RemoteImport &remoteImport, const CommandContext &cont
 /// host key. Returns false if the user declines or there is no terminal.
 bool askUserToContinueImport(RemoteImport &remoteImport, const CommandContext &context)
 {
-    const auto count = static_cast<int>(remoteImport.hostsInQuestion().size());
+    const auto count = static_cast<int>(remoteImport.hostsAwaitingAnswer().size());
     const auto askForConfirmation = [&](const QString &linePrefix, const QString &autoConfirmFlag,
                                         const QString &question) {
-        for (const QString &hostDescription : remoteImport.hostsInQuestion())
+        for (const QString &hostDescription : remoteImport.hostsAwaitingAnswer())
             context.printMessage(linePrefix.leftJustified(12) + hostDescription);
         const bool isAnsweredYes = context.hasFlag(autoConfirmFlag) || context.askYesNo(question);
         if (!isAnsweredYes && !context.isAtTerminal())

@@ -66,7 +66,7 @@ Result<QString> keystorePassword(ClusterPlan plan, const CommandContext &context
     if (requiredNames.isEmpty())
         // The keystore does not exist yet. Set a placeholder path, so that readSecrets() still
         // looks for a keystore password that was saved earlier.
-        plan.security.keystore = kKeystoreToBeCreated;
+        plan.security.keystore = kNewKeystorePathPlaceholder;
     return readSecrets(context.text(u"--secrets"_s), requiredNames, plan, context, name)
         .and_then([&context](const Secrets &secrets) -> Result<QString> {
             if (secrets.contains(kKeystorePasswordName))
@@ -104,7 +104,7 @@ void printRenewalResult(const std::optional<ServerCertificate> &previous, const 
 void printKeyPair(const ClusterPlan &plan, const KeyPair &pair, const CommandContext &context)
 {
     const ServerCertificate &certificate = pair.certificate;
-    const QString certificateFile = certificateFileOf(pair.keystore);
+    const QString certificateFile = certificatePathForKeystore(pair.keystore);
     context.print(Text::tr("Keystore: %1").arg(pair.keystore));
     context.print(Text::tr("Certificate: %1").arg(certificateFile));
     context.print(Text::tr("Names: %1").arg(certificate.names.join(u", "_s)));
@@ -145,7 +145,7 @@ void runKeys(CommandContext &context)
         if (const Result<> entered = saveKeystorePathInPlanFile(work->planFile, pair->keystore);
             !entered) {
             QFile::remove(pair->keystore);
-            QFile::remove(certificateFileOf(pair->keystore));
+            QFile::remove(certificatePathForKeystore(pair->keystore));
             return context.reportError(ExitFailure, entered.error());
         }
     }

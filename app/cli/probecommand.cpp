@@ -87,7 +87,7 @@ QStringList requiredPasswordNames(const ClusterPlan &plan, const QStringList &se
     };
     if (isProbeSelected(kDatabaseProbeName))
         passwordNames.append(databasePasswordNames(plan));
-    if (isProbeSelected(u"svn"_s) && plan.deploymentSync.kind == SyncKind::Svn)
+    if (isProbeSelected(u"svn"_s) && plan.deploymentSync.kind == DeploymentSyncKind::Svn)
         passwordNames.append(u"svn.password"_s);
     return passwordNames;
 }

@@ -45,7 +45,7 @@ void runSample(CommandContext &context)
                             .arg(productId)});
     const QString name = context.text(u"--pattern"_s);
     const std::optional<Pattern> pattern =
-        name.isEmpty() ? profile->patterns.first() : patternNamed(name);
+        name.isEmpty() ? profile->patterns.first() : patternFromKeyword(name);
     if (!pattern)
         return context.reportError(
             ExitUsage,

@@ -114,13 +114,14 @@ bool shouldPromptFor(const QString &name, const ClusterPlan &plan)
         return false;
     return std::ranges::none_of(sharedDatabases(), [&](const SharedDatabase &sharedDatabase) {
         return databasePasswordName(sharedDatabase.key) == name &&
-               plan.connectionOf(plan.databases.*sharedDatabase.member).type->usesUserAsDatabase;
+               plan.connectionForDatabase(plan.databases.*sharedDatabase.member)
+                   .type->usesUserSchemasAsDatabases;
     });
 }
 
 Error missingPasswordError(const QString &name)
 {
-    const char *environmentVariable = passwordVariable(name);
+    const char *environmentVariable = environmentVariableForPassword(name);
     if (environmentVariable == nullptr)
         return {Text::tr("%1 is missing. Enter it when prompted, or use --secrets FILE").arg(name)};
     return {Text::tr("%1 is missing. Enter it when prompted, or use --secrets FILE or %2")

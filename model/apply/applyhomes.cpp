@@ -22,7 +22,7 @@ Result<QString> resolveHome(const HomeChanges &changes)
             Text::tr("%1: the installation folder is missing; unpack the product pack there")
                 .arg(changes.nodeId),
             changes.home);
-    return realPathOf(changes.home);
+    return resolveRealPath(changes.home);
 }
 
 /// Fails if two nodes share an installation folder, or share a file through symbolic links.
@@ -130,16 +130,17 @@ HomeChanges::HomeChanges(QString node, QString folder, const QList<FileChange> &
 {
     for (const FileChange &change : changes) {
         const bool removesFile = !change.isNew && change.after.isEmpty();
-        files.append({{change.isNew ? QString() : sha256Of(change.before),
-                       removesFile ? QString() : sha256Of(change.after), change.path},
+        files.append({{change.isNew ? QString() : sha256HexDigest(change.before),
+                       removesFile ? QString() : sha256HexDigest(change.after), change.path},
                       change.mode,
                       qCompress(change.after, 1)});
         files.last().compressedContent.squeeze();
     }
 }
 
-Result<QList<AppliedHome>> applyToHomes(const QList<HomeChanges> &homes, const QByteArray &planJson,
-                                        const ProgressCallback &progress)
+Result<QList<DeployedFolder>> deployToInstallationFolders(const QList<HomeChanges> &homes,
+                                                          const QByteArray &planJson,
+                                                          const ProgressCallback &progress)
 {
     const Result<QList<HomeChanges>> changedHomes = resolveChangedHomes(homes);
     if (!changedHomes)
@@ -163,7 +164,7 @@ Result<QList<AppliedHome>> applyToHomes(const QList<HomeChanges> &homes, const Q
     if (!backups)
         return tl::unexpected(backups.error());
 
-    QList<AppliedHome> appliedHomes;
+    QList<DeployedFolder> appliedHomes;
     for (qsizetype i = 0; i < backups->size(); ++i) {
         QStringList changedPaths;
         for (const PendingFile &file : changedHomes->at(i).files)

@@ -2,7 +2,8 @@
 
 /// \file
 /// Deploys computed changes to installation folders on this computer as one transaction, and keeps
-/// a backup in each folder. The command line and the wizard's deploy page call applyToHomes().
+/// a backup in each folder. The command line and the wizard's deploy page call
+/// deployToInstallationFolders().
 
 #include "apply/backupset.h"
 #include "change/nodechanges.h"
@@ -33,7 +34,7 @@ struct HomeChanges {
 };
 
 /// The result of a deployment to one installation folder.
-struct AppliedHome {
+struct DeployedFolder {
     QString nodeId;
     QString home;
     QStringList files; ///< The changed files, relative to the installation folder.
@@ -53,7 +54,8 @@ struct AppliedHome {
 /// Files keep their owner, group and ACLs. Symbolic links within the folder are followed. Hard
 /// links are broken, so that a linked file of another node does not change. node.sh follows the
 /// same rules, which tst_bothwriters verifies.
-Result<QList<AppliedHome>> applyToHomes(const QList<HomeChanges> &homes, const QByteArray &planJson,
-                                        const ProgressCallback &progress = {});
+Result<QList<DeployedFolder>> deployToInstallationFolders(const QList<HomeChanges> &homes,
+                                                          const QByteArray &planJson,
+                                                          const ProgressCallback &progress = {});
 
 } // namespace das

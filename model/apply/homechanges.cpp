@@ -89,8 +89,8 @@ bool onlyReordersLines(const FileChange &change)
 
 } // namespace
 
-Result<NodeChanges> changesOfHome(NodeChangeCalculator &changeCalculator, const NodePlan &node,
-                                  const PackSource &home)
+Result<NodeChanges> computeInstallationFolderChanges(NodeChangeCalculator &changeCalculator,
+                                                     const NodePlan &node, const PackSource &home)
 {
     Result<QList<DeployedFile>> deployedFiles = readDeployedFiles(node.folderOnThisComputer());
     if (!deployedFiles)

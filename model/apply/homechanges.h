@@ -14,7 +14,7 @@ namespace das {
 /// key.
 ///
 /// This function replaces the pack of `changeCalculator`, so call setPack() before reusing it.
-Result<NodeChanges> changesOfHome(NodeChangeCalculator &changeCalculator, const NodePlan &node,
-                                  const PackSource &home);
+Result<NodeChanges> computeInstallationFolderChanges(NodeChangeCalculator &changeCalculator,
+                                                     const NodePlan &node, const PackSource &home);
 
 } // namespace das

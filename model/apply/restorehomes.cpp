@@ -177,7 +177,7 @@ Result<QList<BackupSet>> lockAndFindBackupsToRestore(const QStringList &homes,
     QSet<QString> interruptedBackupNames;
     QStringList homesToVisit = homes;
     while (!homesToVisit.isEmpty()) {
-        const Result<QString> home = realPathOf(homesToVisit.takeFirst());
+        const Result<QString> home = resolveRealPath(homesToVisit.takeFirst());
         if (!home)
             return tl::unexpected(home.error());
         if (visitedHomes.contains(*home))

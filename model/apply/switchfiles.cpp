@@ -197,7 +197,7 @@ Result<> installFileVersion(const QList<BackupSet> &backups, FileVersion version
 Result<QString> resolveTargetPath(const QString &home, const QString &path)
 {
     const QString fullPath = home + u'/' + path;
-    return QFileInfo(QFileInfo(fullPath).path()).isDir() ? realPathOf(fullPath) : fullPath;
+    return QFileInfo(QFileInfo(fullPath).path()).isDir() ? resolveRealPath(fullPath) : fullPath;
 }
 
 Result<QString> hashOfFile(const QString &path)
@@ -208,7 +208,7 @@ Result<QString> hashOfFile(const QString &path)
     if (!status->has_value())
         return QString();
     const Result<QByteArray> bytes = readRegularFile(path);
-    return bytes ? Result<QString>(sha256Of(*bytes)) : tl::unexpected(bytes.error());
+    return bytes ? Result<QString>(sha256HexDigest(*bytes)) : tl::unexpected(bytes.error());
 }
 
 } // namespace das

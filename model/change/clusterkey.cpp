@@ -110,9 +110,9 @@ Result<ClusterKey> readClusterKey(const ClusterPlan &plan, const Secrets &secret
     const QString password = secrets.value(kKeystorePasswordName);
     const KeystoreInspectionResult inspection = inspectKeystoreCached(
         *bytes, password.startsWith(kPasswordPlaceholderPrefix) ? QString() : password);
-    QList<KeystoreDefect> defects = keystoreDefects(inspection);
-    if (const std::optional<KeystoreDefect> defect = vaultKeyDefect(inspection);
-        defect && plan.cluster.secureVault)
+    QList<KeystoreProblem> defects = findKeystoreProblems(inspection);
+    if (const std::optional<KeystoreProblem> defect = findSecureVaultKeyProblem(inspection);
+        defect && plan.cluster.usesSecureVault)
         defects.append(*defect);
     if (!defects.isEmpty())
         return failAtPlanSetting(kKeystorePlanKey, {defects.first().text(), path});

@@ -335,7 +335,7 @@ Result<NodeChanges> NodeChangeCalculator::applyEdits(const NodePlan &node)
                 .and_then([&] { return prepareKeystoreEdits(templateVariables); });
         !validationResult)
         return tl::unexpected(validationResult.error());
-    const QStringList roleProperties = startFlags(m_profile, node.roles);
+    const QStringList roleProperties = roleRestrictionProperties(m_profile, node.roles);
     NodeChanges changes;
     changes.nodeId = node.id;
     if (dynamic_cast<const Snapshot *>(&m_packReader.pack()) != nullptr)
@@ -357,9 +357,9 @@ Result<NodeChanges> NodeChangeCalculator::applyEdits(const NodePlan &node)
     changes.files.append(*m_jarsToCopy);
     if (const Result<> addResult = addKeystoreChanges(changes); !addResult)
         return tl::unexpected(addResult.error());
-    if (m_plan.cluster.secureVault && m_installedSettings->hasCipherToolRun) {
+    if (m_plan.cluster.usesSecureVault && m_installedSettings->hasCipherToolRun) {
         addPlainTextSecretsNote(m_profile, m_packReader, changes);
-    } else if (m_plan.cluster.secureVault) {
+    } else if (m_plan.cluster.usesSecureVault) {
         if (const Result<> vaultResult = addPasswordsToVault(m_profile, m_packReader, changes);
             !vaultResult)
             return tl::unexpected(vaultResult.error());
@@ -415,7 +415,7 @@ QList<FileEdits> NodeChangeCalculator::applicableEdits(const TemplateVariables &
 
 Result<> NodeChangeCalculator::addKeystoreChanges(NodeChanges &changes)
 {
-    if (m_plan.security.keystore == kKeystoreToBeCreated)
+    if (m_plan.security.keystore == kNewKeystorePathPlaceholder)
         changes.refusalReason = Text::tr("The cluster's key pair is not created yet");
     if (!m_clusterKey)
         return {};
@@ -449,7 +449,8 @@ Result<> NodeChangeCalculator::applyEditsToFile(const FileEdits &file,
         nodeChanges.notes.append(missingFileNote(file, hasRoleProperties));
         return {};
     }
-    nodeChanges.launcherHasRoleFlags = nodeChanges.launcherHasRoleFlags || hasRoleProperties;
+    nodeChanges.areRolesSetInStartScript =
+        nodeChanges.areRolesSetInStartScript || hasRoleProperties;
     const Result<FileEditResult> editResult = cachedFile.editor->apply(file.ops);
     if (!editResult) {
         Error error = editResult.error();
@@ -513,14 +514,14 @@ QList<NodeChanges> predictStartScriptChanges(const ProductProfile &profile, cons
 {
     QList<NodeChanges> changesPerNode;
     for (const NodePlan &node : plan.nodes) {
-        const QStringList roleProperties = startFlags(profile, node.roles);
+        const QStringList roleProperties = roleRestrictionProperties(profile, node.roles);
         NodeChanges &changes = changesPerNode.emplaceBack();
         changes.nodeId = node.id;
         if (roleProperties.isEmpty())
             continue;
         const QList<FileEdits> files =
             collectEditsPerFile(profile, templateVariablesFor(profile, plan, node));
-        changes.launcherHasRoleFlags =
+        changes.areRolesSetInStartScript =
             std::ranges::any_of(files, [&roleProperties](const FileEdits &file) {
                 return writesRoleProperties(file, roleProperties);
             });
@@ -533,7 +534,7 @@ QStringList missingSecrets(const ClusterPlan &plan, const Secrets &secrets)
     QStringList missingPasswordNames;
     if (!secrets.contains(kDatabasePasswordName))
         missingPasswordNames.append(kDatabasePasswordName);
-    if (plan.deploymentSync.kind == SyncKind::Svn && !secrets.contains(kSvnPasswordName))
+    if (plan.deploymentSync.kind == DeploymentSyncKind::Svn && !secrets.contains(kSvnPasswordName))
         missingPasswordNames.append(kSvnPasswordName);
     if (plan.security.hasCustomAdminPassword && !secrets.contains(kAdminPasswordName))
         missingPasswordNames.append(kAdminPasswordName);

@@ -87,7 +87,7 @@ Result<NodeChanges> computeChanges(const ProductProfile &profile, const ClusterP
                                    const PackSource &pack);
 
 /// Predicts for each node whether a deployment will write its roles into its start script, without
-/// reading any file. Only `nodeId` and `launcherHasRoleFlags` are set in the results.
+/// reading any file. Only `nodeId` and `areRolesSetInStartScript` are set in the results.
 QList<NodeChanges> predictStartScriptChanges(const ProductProfile &profile,
                                              const ClusterPlan &plan);
 

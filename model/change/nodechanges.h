@@ -44,7 +44,7 @@ struct NodeChanges {
     QList<FileChange> files;
     /// True if the Java system properties that select the node's roles are written into the start
     /// script. If false, they must be passed on the command line.
-    bool launcherHasRoleFlags = false;
+    bool areRolesSetInStartScript = false;
     /// Translated remarks for the user, for example that an optional file is missing.
     QStringList notes;
     /// The files that need no change because they already match the plan. The list exists only if

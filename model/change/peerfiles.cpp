@@ -133,7 +133,7 @@ void replaceTemplateNodeAddresses(Snapshot &files, const ClusterPlan &plan,
         if ((templateNode.*addressMember).isEmpty() ||
             templateNode.*addressMember == "localhost"_L1 ||
             (addressMember != &NodePlan::ip &&
-             templateNode.*addressMember == plan.cluster.publicName) ||
+             templateNode.*addressMember == plan.cluster.loadBalancerHostName) ||
             (addressMember != &NodePlan::ip &&
              std::ranges::any_of(plan.nodes, sharesAddressWithTemplate)))
             // Do not replace this address in the copied files, because it is not specific to the
@@ -172,7 +172,7 @@ Result<Snapshot> readTemplateNodeFiles(const ProductProfile &profile, const Clus
                                  : openSnapshot(templateNode.snapshot);
     // Do not copy deployed artifacts if Subversion synchronizes them, because the copies would
     // cause conflicts.
-    const QStringList applications = files && plan.deploymentSync.kind != SyncKind::Svn
+    const QStringList applications = files && plan.deploymentSync.kind != DeploymentSyncKind::Svn
                                          ? artifactPathsToCopy(profile, *files)
                                          : QStringList();
     for (const QString &path : files ? files->files.keys() : QStringList()) {
@@ -327,7 +327,7 @@ Result<NodeChanges> changesFromTemplateNode(const ProductProfile &profile, const
     for (const QString &path : keystoresToCopyByHand(profile, *files))
         changes->notes.append(
             Text::tr("The keystore %1 is not copied; copy it from %2").arg(path, templateNode->id));
-    if (plan.deploymentSync.kind != SyncKind::Svn)
+    if (plan.deploymentSync.kind != DeploymentSyncKind::Svn)
         changes->notes += uncopiedArtifactNotes(profile, *files, originalPack, templateNode->id);
     if (!files->hasSecrets)
         changes->refusalReason =

@@ -50,7 +50,7 @@ NodeOutput parseNodeOutput(int exitCode, const QByteArray &output, const QString
     NodeOutput result{.exitCode = exitCode, .output = output};
     if (exitCode == 0)
         return result;
-    const QList<KeyValueLine> lines = parsePorcelain(output);
+    const QList<KeyValueLine> lines = parseKeyValueOutput(output);
     const QStringList failedChecks = valuesForKey(lines, "failed"_L1);
     QString cause = failedChecks.isEmpty() ? valuesForKey(lines, "error"_L1).join(u". "_s)
                                            : failedChecks.first();
@@ -184,8 +184,8 @@ QByteArray ClusterInspector::script(const QString &name)
 {
     QByteArray &cachedScript = m_scriptCache[name];
     if (cachedScript.isEmpty())
-        cachedScript =
-            m_scripts.shortScriptFor(node(name), m_predictedStartScriptChangesByNode.value(name));
+        cachedScript = m_scripts.scriptWithoutInstallOrSnapshot(
+            node(name), m_predictedStartScriptChangesByNode.value(name));
     return cachedScript;
 }
 
@@ -225,7 +225,7 @@ NodeState ClusterInspector::parseStatusOutput(const QString &name, const NodeOut
         return {
             .node = name, .observedAt = QDateTime::currentDateTimeUtc(), .failure = result.failure};
     const NodePlan planned = node(name);
-    const QList<KeyValueLine> lines = parsePorcelain(result.output);
+    const QList<KeyValueLine> lines = parseKeyValueOutput(result.output);
     NodeState state =
         readNodeState(name, lines, {m_work.plan.cluster.domain, planned.ip, planned.home});
     if (!state.failure) {

@@ -10,7 +10,7 @@ struct MonitorOptions {
     /// Host settings such as JAVA_HOME and the timeout. The caller must initialize
     /// `settings.areOnThisComputer` by calling areNodesOnThisComputer().
     HostSettings settings = {};
-    SignInQuestions signIn = {};
+    SignInCallbacks signIn = {};
     CancelCheck isCancelled = [] { return false; };
 };
 

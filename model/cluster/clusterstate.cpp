@@ -56,7 +56,7 @@ void parseMonitoringValues(const QList<KeyValueLine> &lines, NodeState &state)
     const auto value = [&lines](QLatin1StringView key) {
         return valuesForKey(lines, key).value(0);
     };
-    state.logAge = std::max<qint64>(value("log_age"_L1).toLongLong(), 0);
+    state.logAgeSeconds = std::max<qint64>(value("log_age"_L1).toLongLong(), 0);
     state.serverUptimeSeconds = value("server_age"_L1).toLongLong();
     state.isSuspended = value("suspended"_L1) == "yes"_L1;
     if (const QString freeSpace = value("free_megabytes"_L1); !freeSpace.isEmpty())
@@ -69,7 +69,8 @@ void parseMonitoringValues(const QList<KeyValueLine> &lines, NodeState &state)
     state.certificate = serverCertificate(QByteArray::fromHex(value("certificates"_L1).toLatin1()),
                                           value("key_alias"_L1));
     for (const QString &executor : valuesForKey(lines, "ended_executor"_L1))
-        state.endedExecutors.append({executor.section(u'\t', 0, 0), executor.section(u'\t', 1)});
+        state.exitedSparkExecutors.append(
+            {executor.section(u'\t', 0, 0), executor.section(u'\t', 1)});
 }
 
 } // namespace

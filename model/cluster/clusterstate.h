@@ -77,7 +77,7 @@ struct NodeState {
     /// The information parsed from the server log since the last start, or an error if there is no
     /// log. It may describe an earlier server process than the one that is running now.
     Result<LogFacts> log = LogFacts();
-    qint64 logAge = 0;              ///< The seconds since the log was last written.
+    qint64 logAgeSeconds = 0;       ///< The seconds since the log was last written.
     qint64 serverUptimeSeconds = 0; ///< The seconds since the running process has started.
     /// True if the server process has been paused by a signal such as SIGSTOP.
     bool isSuspended = false;
@@ -88,7 +88,7 @@ struct NodeState {
     /// The server's TLS certificate, read from the keystore that carbon.xml names. It is
     /// std::nullopt unless that keystore is a readable JKS file.
     std::optional<ServerCertificate> certificate = {};
-    QList<ExitedSparkExecutor> endedExecutors = {};
+    QList<ExitedSparkExecutor> exitedSparkExecutors = {};
     /// A copy of the node's configuration files, if one was requested. Its passwords are normally
     /// masked.
     std::optional<Snapshot> snapshot = {};

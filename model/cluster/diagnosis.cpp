@@ -34,13 +34,13 @@ bool mayNotHaveLoggedYet(const NodeState &state)
 bool isLogOfEarlierRun(const NodeState &state, const LogFacts &log)
 {
     const qint64 maxSecondsSinceProcessStart = state.serverUptimeSeconds + kAgeToleranceSeconds;
-    if (!log.first.isKnown() || state.logAge > maxSecondsSinceProcessStart)
+    if (!log.first.isKnown() || state.logAgeSeconds > maxSecondsSinceProcessStart)
         return true;
     // Compute how long ago the last server start in the log happened, to compare it with the uptime
     // of the process. The log file's age alone is not enough, because a new process appends a few
     // lines before it logs its start.
     const qint64 secondsSinceLoggedStart =
-        state.logAge + secondsOfLogTime(log.last.time) - secondsOfLogTime(log.first.time);
+        state.logAgeSeconds + secondsOfLogTime(log.last.time) - secondsOfLogTime(log.first.time);
     return secondsSinceLoggedStart > maxSecondsSinceProcessStart && mayNotHaveLoggedYet(state);
 }
 
@@ -79,7 +79,7 @@ void addFailoverDetails(const LogFacts &log, NodeDiagnosis &node)
     };
     if (log.started.isKnown())
         node.details.append(Text::tr("started in %1 s").arg(log.started.value));
-    if (log.coordinator.isKnown())
+    if (log.electedAsCoordinatorLine.isKnown())
         node.details.append(Text::tr("coordinator"));
     if (log.haRole.isKnown()) {
         const bool isActive = storesEvents(log);
@@ -87,12 +87,12 @@ void addFailoverDetails(const LogFacts &log, NodeDiagnosis &node)
         addDetail(log.haRole, isActive ? Text::tr("active receiver since %1")
                                        : Text::tr("standby receiver since %1"));
     }
-    if (log.sparkClient.isKnown() && !log.clusteringDisabled.isKnown()) {
+    if (log.sparkClientStartedLine.isKnown() && !log.clusteringDisabledLine.isKnown()) {
         node.sparkFailoverState = FailoverState::Active;
-        addDetail(log.sparkClient, Text::tr("Spark leader since %1"));
-    } else if (log.sparkMaster.isKnown()) {
+        addDetail(log.sparkClientStartedLine, Text::tr("Spark leader since %1"));
+    } else if (log.sparkMasterStartedLine.isKnown()) {
         node.sparkFailoverState = FailoverState::Standby;
-        addDetail(log.sparkMaster, Text::tr("standby Spark master since %1"));
+        addDetail(log.sparkMasterStartedLine, Text::tr("standby Spark master since %1"));
     }
     const auto shardCount = std::ranges::count_if(log.shards, [&log](const auto &owners) {
         return std::ranges::any_of(owners, [&log](const ShardOwner &owner) {
@@ -103,7 +103,7 @@ void addFailoverDetails(const LogFacts &log, NodeDiagnosis &node)
         node.details.append(Text::tr("%1 of %2 index shards as of %3")
                                 .arg(shardCount)
                                 .arg(log.shards.size())
-                                .arg(log.shardMapping.time.left(kLogTimeLength)));
+                                .arg(log.shardMappingLine.time.left(kLogTimeLength)));
 }
 
 QDateTime timeOfLastLine(const Result<LogFacts> &log)
@@ -114,7 +114,7 @@ QDateTime timeOfLastLine(const Result<LogFacts> &log)
 
 NodeDiagnosis diagnoseNode(const ProductProfile &profile, const ClusterPlan &plan,
                            const NodeState &state, const Result<LogFacts> &log,
-                           const NodeVerdict &verdict)
+                           const NodeLogAssessment &verdict)
 {
     NodeDiagnosis node{.node = state.node,
                        .state = determineServerState(state, log),
@@ -222,9 +222,9 @@ ClusterDiagnosis diagnose(const ProductProfile &profile, const ClusterPlan &plan
         logs.append(parsedLogOfRunningServer(nodeState));
         processes.emplaceBack();
         if (wasInspectedSuccessfully(nodeState))
-            processes.last() = {nodeState.isRunning(), nodeState.logAge, nodeState.indexId};
+            processes.last() = {nodeState.isRunning(), nodeState.logAgeSeconds, nodeState.indexId};
     }
-    const QList<NodeVerdict> verdicts = evaluateClusterLogs(profile, plan, logs, processes);
+    const QList<NodeLogAssessment> verdicts = evaluateClusterLogs(profile, plan, logs, processes);
     ClusterDiagnosis diagnosis;
     for (qsizetype i = 0; i < states.size(); ++i)
         diagnosis.nodes.append(diagnoseNode(profile, plan, states[i], logs[i], verdicts[i]));

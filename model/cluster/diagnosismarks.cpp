@@ -34,12 +34,12 @@ QList<Badge> activeOrStandbyBadges(const NodeDiagnosis &node)
     return badges;
 }
 
-ElementState diagramStateForRunningNode(const NodeDiagnosis &node)
+DiagramElementState diagramStateForRunningNode(const NodeDiagnosis &node)
 {
     const auto count = [&node](Severity severity) {
         return static_cast<int>(std::ranges::count(node.issues, severity, &Issue::severity));
     };
-    ElementState state{.mark = StatusMark::Passed, .status = Text::tr("Running")};
+    DiagramElementState state{.mark = StatusMark::Passed, .status = Text::tr("Running")};
     if (const int errors = count(Severity::Error); errors > 0)
         state = {StatusMark::Error, Text::tr("Running, %n errors", nullptr, errors)};
     else if (const int warnings = count(Severity::Warning); warnings > 0)
@@ -66,9 +66,9 @@ StatusMark statusMarkForEventStep(const QList<TestEventStep> &eventSteps, TestEv
 
 } // namespace
 
-ElementState nodeCardState(const NodeDiagnosis &node)
+DiagramElementState diagramStateForDiagnosis(const NodeDiagnosis &node)
 {
-    ElementState state;
+    DiagramElementState state;
     switch (node.state) {
     case ServerState::Unknown:
         state = {node.hasError() ? StatusMark::Error : StatusMark::Unknown, Text::tr("Unknown")};
@@ -91,11 +91,11 @@ ElementState nodeCardState(const NodeDiagnosis &node)
     return state;
 }
 
-StatusMark overallClusterMark(const ClusterDiagnosis &diagnosis)
+StatusMark clusterStatusMark(const ClusterDiagnosis &diagnosis)
 {
     QList<StatusMark> marks;
     for (const NodeDiagnosis &node : diagnosis.nodes)
-        marks.append(nodeCardState(node).mark);
+        marks.append(diagramStateForDiagnosis(node).mark);
     return marks.isEmpty() ? StatusMark::Unknown : mostImportantStatusMark(marks);
 }
 
@@ -122,16 +122,17 @@ TopologyState observedTopologyState(const ClusterPlan &plan, const ClusterDiagno
     const QStringList boxIds = nodeBoxIds(plan);
     for (qsizetype i = 0; i < plan.nodes.size(); ++i) {
         const NodeDiagnosis *node = diagnosis.find(plan.nodes[i].id);
-        state.elements[boxIds[i]] = nodeCardState(node == nullptr ? NodeDiagnosis() : *node);
+        state.elements[boxIds[i]] =
+            diagramStateForDiagnosis(node == nullptr ? NodeDiagnosis() : *node);
     }
-    state.elements[kPublishArrowId].mark =
+    state.elements[kPublisherToReceiverArrowId].mark =
         statusMarkForEventStep(eventSteps, TestEventStepKind::Send);
-    state.elements[kStoreArrowId].mark =
+    state.elements[kReceiverToStoreArrowId].mark =
         statusMarkForEventStep(eventSteps, TestEventStepKind::Store);
-    state.elements[kIndexArrowId].mark =
+    state.elements[kStoreToIndexerArrowId].mark =
         statusMarkForEventStep(eventSteps, TestEventStepKind::Index);
-    if (state.element(kStoreArrowId).mark == StatusMark::Passed)
-        state.elements[eventStoreBox(plan)] = {StatusMark::Passed, Text::tr("Test event stored")};
+    if (state.element(kReceiverToStoreArrowId).mark == StatusMark::Passed)
+        state.elements[eventStoreBoxId(plan)] = {StatusMark::Passed, Text::tr("Test event stored")};
     return state;
 }
 

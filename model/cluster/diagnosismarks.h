@@ -12,11 +12,11 @@ namespace das {
 
 /// Returns how a node's box is shown in the topology diagram. Only a working node without warnings
 /// gets the status icon StatusMark::Passed.
-ElementState nodeCardState(const NodeDiagnosis &node);
+DiagramElementState diagramStateForDiagnosis(const NodeDiagnosis &node);
 
 /// Returns the status icon for the whole cluster. It is StatusMark::Passed only if every node has
 /// passed.
-StatusMark overallClusterMark(const ClusterDiagnosis &diagnosis);
+StatusMark clusterStatusMark(const ClusterDiagnosis &diagnosis);
 
 StatusMark markForEventStepOutcome(TestEventStepOutcome outcome);
 

@@ -129,7 +129,7 @@ QList<Issue> findHostIssues(const ProductProfile &profile, const ClusterPlan &pl
         ports.removeIf([&plan](const EffectivePort &port) { return !isEssentialPort(port, plan); });
         checkOpenPorts(ports, *state.openPorts, log, issues);
     }
-    checkSparkExecutors(state.endedExecutors, issues);
+    checkSparkExecutors(state.exitedSparkExecutors, issues);
     if (state.freeMegabytes)
         checkFreeSpace(*state.freeMegabytes, issues);
     if (state.certificate)

@@ -28,7 +28,7 @@ bool areAllNodeAddressesLocal(const ClusterPlan &plan)
 }
 
 Result<> controlServer(const DeploymentInput &work, MonitorOptions options, const QString &node,
-                       NodeControl command)
+                       ServerControlCommand command)
 {
     options.settings.installsService = false;
     options.settings.hostsFile.clear();
@@ -40,7 +40,7 @@ Result<> controlServer(const DeploymentInput &work, MonitorOptions options, cons
         return fail(Text::tr("A deployment to this node has not finished (%1). Wait until it ends, "
                              "or deploy again")
                         .arg(state.lock->holder));
-    const QString name = command == NodeControl::Start ? u"start"_s : u"restart"_s;
+    const QString name = command == ServerControlCommand::Start ? u"start"_s : u"restart"_s;
     if (const NodeOutput result = monitor.inspector().run({{node, {name}}}).first(); result.failure)
         return nodeFailureToError(*result.failure);
     return {};

@@ -9,7 +9,7 @@
 
 namespace das {
 
-enum class NodeControl : quint8 { Start, Restart };
+enum class ServerControlCommand : quint8 { Start, Restart };
 
 /// Returns true if the address of each node belongs to this computer.
 bool areAllNodeAddressesLocal(const ClusterPlan &plan);
@@ -21,7 +21,7 @@ bool areAllNodeAddressesLocal(const ClusterPlan &plan);
 /// Fails if the node cannot be reached, if a deployment has locked it, or if the server does not
 /// start.
 Result<> controlServer(const DeploymentInput &work, MonitorOptions options, const QString &node,
-                       NodeControl command);
+                       ServerControlCommand command);
 
 /// Returns the last `maxLines` lines that the server of `node` has logged in its last run. Very
 /// long lines are shortened. Fails if the node cannot be reached or has no installation folder.

@@ -69,7 +69,7 @@ void addHistoryEntry(const Record &entry, NodeHistory &history)
             history.nodes.removeAll(node);
             history.removedNodes[finished].append(node);
         } else if (key == "index"_L1) {
-            history.indexIds.insert(value.section(u'\t', 0, 0), value.section(u'\t', 1));
+            history.indexIdByNodeName.insert(value.section(u'\t', 0, 0), value.section(u'\t', 1));
         }
     }
 }
@@ -78,7 +78,7 @@ QString nodeRecordFromLegacyJson(const QJsonValue &node)
 {
     return KnownNode{node["id"_L1].toString(), node["address"_L1].toString(),
                      node["home"_L1].toString()}
-        .toRecord();
+        .toHistoryRecord();
 }
 
 QString nodeIdentityFromLegacyJson(const QJsonObject &legacyClusterJson)
@@ -184,7 +184,7 @@ QString KnownNode::displayName() const
     return u"%1 (%2)"_s.arg(id, address);
 }
 
-QString KnownNode::toRecord() const
+QString KnownNode::toHistoryRecord() const
 {
     return id + u'\t' + address + u'\t' + home;
 }
@@ -194,7 +194,7 @@ QString NodeHistory::lastBackupName() const
     return backups.isEmpty() ? u"-"_s : backups.last().name;
 }
 
-QList<KeyValueLine> parsePorcelain(const QByteArray &output)
+QList<KeyValueLine> parseKeyValueOutput(const QByteArray &output)
 {
     QList<KeyValueLine> lines;
     for (QString line : QString::fromUtf8(output).split(u'\n')) {

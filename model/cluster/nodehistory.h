@@ -17,7 +17,7 @@ struct KnownNode {
     /// distinguishes a removed node from a new node that reuses its ID.
     QString displayName() const;
     /// Returns the node's fields, separated by tabs, as the history stores them.
-    QString toRecord() const;
+    QString toHistoryRecord() const;
     bool hasAddressAndFolder(const QString &otherAddress, const QString &otherHome) const
     {
         return address == otherAddress && home == otherHome;
@@ -78,7 +78,7 @@ struct NodeHistory {
     QHash<QString, QList<KnownNode>> removedNodes = {};
     /// Maps each node name to the ID under which the node owns search index shards. A replacement
     /// node must reuse that ID to take over the shards.
-    QHash<QString, QString> indexIds = {};
+    QHash<QString, QString> indexIdByNodeName = {};
     /// The ID of the last deployment that finished on all nodes.
     QString lastFinishedDeploymentId = {};
     /// The identities (cluster domain, address and folder) that this node had in earlier
@@ -105,7 +105,7 @@ struct KeyValueLine {
 
 /// Returns the key=value lines in the machine-readable output of the helper script node.sh. Lines
 /// of any other form are ignored.
-QList<KeyValueLine> parsePorcelain(const QByteArray &output);
+QList<KeyValueLine> parseKeyValueOutput(const QByteArray &output);
 
 /// Returns the values of all lines with `key`, in their order.
 QStringList valuesForKey(const QList<KeyValueLine> &lines, QLatin1StringView key);

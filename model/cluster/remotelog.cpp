@@ -6,7 +6,7 @@ namespace das {
 
 QStringList RemoteLog::argumentsForNextRead() const
 {
-    static const QString texts = factSearchTexts().join(u'\n');
+    static const QString texts = relevantLogSearchTexts().join(u'\n');
     return {u"--observe"_s, m_logReadPosition, u"--log-texts"_s, texts};
 }
 

@@ -167,7 +167,7 @@ bool TestEventRun::waitForStore(const TestEventStep &eventStep, const QString &t
                 Text::tr("Reading the event of %1 from the event store").arg(eventStep.receiver));
     const EventClient client = clientFor(eventStep.node);
     const NodeResult<bool> isStored =
-        waitForArrival(m_options.arrivalTimeout, [&] { return client.isStored(token); });
+        waitForArrival(m_options.eventArrivalTimeout, [&] { return client.isStored(token); });
     if (!isStored)
         m_log.end(eventStep, TestEventStepOutcome::NotReadBack, isStored.error());
     else if (*isStored)
@@ -178,7 +178,7 @@ bool TestEventRun::waitForStore(const TestEventStep &eventStep, const QString &t
             eventStep, TestEventStepOutcome::Failed,
             {Text::tr("%1 has acknowledged the event, but the event store does not have it after "
                       "%2 s")
-                 .arg(eventStep.receiver, QString::number(m_options.arrivalTimeout.count())),
+                 .arg(eventStep.receiver, QString::number(m_options.eventArrivalTimeout.count())),
              Text::tr("Read the logs of the receivers, test their connection to the event store, "
                       "and check that %1 uses the same event store")
                  .arg(eventStep.node)});
@@ -194,9 +194,9 @@ void TestEventRun::waitForIndex(const TestEventStep &eventStep, const QString &t
             return state != nullptr && !state->failure && !state->isRunning();
         });
     const EventClient client = clientFor(eventStep.node);
-    const NodeResult<bool> isEventFound =
-        waitForArrival(areAllIndexersStopped ? std::chrono::seconds(0) : m_options.arrivalTimeout,
-                       [&] { return client.isIndexed(token); });
+    const NodeResult<bool> isEventFound = waitForArrival(
+        areAllIndexersStopped ? std::chrono::seconds(0) : m_options.eventArrivalTimeout,
+        [&] { return client.isIndexed(token); });
     const QString startIndexersAdvice = Text::tr("Start the indexers. All of them are stopped");
     if (!isEventFound)
         m_log.end(eventStep, TestEventStepOutcome::NotReadBack,

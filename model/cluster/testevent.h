@@ -34,7 +34,7 @@ struct TestEventOptions {
     std::chrono::seconds deploymentTimeout{180};
     /// The time to wait for the test event to appear in the event store. The same limit then
     /// applies to the search index.
-    std::chrono::seconds arrivalTimeout{45};
+    std::chrono::seconds eventArrivalTimeout{45};
 };
 
 /// Sends one event to each receiver and follows it into the event store and the index. It starts

@@ -27,8 +27,8 @@ TestStream::TestStream(ClusterMonitor &monitor, QStringList receivers,
 {
     const ClusterPlan &plan = monitor.work().plan;
     const DeploymentSyncPlan &sync = plan.deploymentSync;
-    if (sync.kind == SyncKind::Svn && plan.node(sync.autoCommitNode) != nullptr)
-        m_targetNodes = QStringList{sync.autoCommitNode};
+    if (sync.kind == DeploymentSyncKind::Svn && plan.node(sync.autoCommitNodeId) != nullptr)
+        m_targetNodes = QStringList{sync.autoCommitNodeId};
 }
 
 bool TestStream::checkAndConfirmDeployment()
@@ -206,7 +206,7 @@ QList<TestStream::State> TestStream::inspect(const QStringList &nodes)
         commands.append({node, {u"stream"_s}});
     QList<State> states;
     for (const NodeOutput &output : m_monitor.inspector().run(commands)) {
-        const QList<KeyValueLine> lines = parsePorcelain(output.output);
+        const QList<KeyValueLine> lines = parseKeyValueOutput(output.output);
         states.append({.failure = output.failure,
                        .deployed = valuesForKey(lines, "deployed"_L1),
                        .lastError = valuesForKey(lines, "log"_L1).value(0)});

@@ -34,13 +34,13 @@ struct ActionDetailsVisitor {
     ActionDetails operator()(const StartServer &action) const
     {
         QStringList arguments{u"start"_s};
-        if (action.isFirstMember)
+        if (action.isFirstClusterMember)
             arguments += {u"--until"_s, u"cluster"_s};
         if (!action.indexId.isEmpty())
             arguments += {u"--index-id"_s, action.indexId};
         return {arguments, Text::tr("starts"),
-                action.isFirstMember ? DeploymentStep::Starting : DeploymentStep::Started, false,
-                !action.isFirstMember};
+                action.isFirstClusterMember ? DeploymentStep::Starting : DeploymentStep::Started,
+                false, !action.isFirstClusterMember};
     }
     ActionDetails operator()(const StopServer & /*action*/) const
     {
@@ -77,14 +77,15 @@ struct ActionDetailsVisitor {
     ActionDetails operator()(const RemoveNode &action) const
     {
         QStringList arguments{u"stop"_s, u"--undo"_s, u"--to"_s, action.restoreTo};
-        if (action.keepsFolder)
+        if (action.keepsInstallationFolder)
             arguments.append(u"--keep-folder"_s);
-        if (action.releasesShards)
+        if (action.handsOverIndexShards)
             arguments.append(u"--release-shards"_s);
         return {arguments, Text::tr("stops, and its previous files are restored"),
-                action.keepsFolder ? DeploymentStep::Removed : DeploymentStep::Restored};
+                action.keepsInstallationFolder ? DeploymentStep::Removed
+                                               : DeploymentStep::Restored};
     }
-    ActionDetails operator()(const AwaitTakeover & /*action*/) const
+    ActionDetails operator()(const HoldClientsUntilActive & /*action*/) const
     {
         return {{u"standby"_s}, {}};
     }
@@ -197,8 +198,8 @@ Result<QList<NodeOutput>> runStepsInParallel(DeploymentRun &run, const StepBatch
         steps.first().arguments.insert(1, u"--close-event-ports"_s);
         if (const QString partner = findPartnerReceiver(run, batch.first().node);
             !partner.isEmpty())
-            steps.append(
-                createAnsibleStep(run, partner, actionDetails({partner, AwaitTakeover{}})));
+            steps.append(createAnsibleStep(run, partner,
+                                           actionDetails({partner, HoldClientsUntilActive{}})));
     }
     return performSteps(run, steps);
 }
@@ -235,7 +236,7 @@ void explainServerState(DeploymentRun &run, const QString &node, const NodeOutpu
 void recordStepResult(DeploymentRun &run, const NodeStep &step, const NodeOutput &output)
 {
     const ActionDetails details = actionDetails(step);
-    const QList<KeyValueLine> lines = parsePorcelain(output.output);
+    const QList<KeyValueLine> lines = parseKeyValueOutput(output.output);
     NodeProgress &progress = run.progressForNode(step.node);
     if (output.failure) {
         progress.details = valuesForKey(lines, "log"_L1);
@@ -285,7 +286,7 @@ Result<> revertInstallation(DeploymentRun &run, const StepBatch &batch,
         const QString &node = batch[i].node;
         const NodeState &before = *run.clusterStateAtReview.find(node);
         const QString restoreTo = before.history.lastBackupName();
-        if (!valuesForKey(parsePorcelain(outputs[i].output), "changed"_L1).isEmpty())
+        if (!valuesForKey(parseKeyValueOutput(outputs[i].output), "changed"_L1).isEmpty())
             rollbackSteps.append({node, before.isRunning() ? NodeAction(RestoreFiles{restoreTo})
                                                            : NodeAction(RemoveNode{restoreTo})});
     }
@@ -430,7 +431,7 @@ QStringList deploymentHistoryArguments(const DeploymentRun &run)
 {
     QStringList arguments{u"--finished"_s};
     for (const KnownNode &node : run.schedule.removedNodes)
-        arguments += {u"--record"_s, u"removed="_s + node.toRecord()};
+        arguments += {u"--record"_s, u"removed="_s + node.toHistoryRecord()};
     QStringList indexIdRecords;
     for (const NodeState &state : run.state.nodes) {
         if (!state.indexId.isEmpty() && run.work.plan.node(state.node) != nullptr)

@@ -205,7 +205,7 @@ QList<NodeCommandLine> hostCheckCommands(const DeploymentRun &run)
     QList<NodeCommandLine> checks;
     for (const StepBatch &batch : run.schedule.batches) {
         for (const auto &[node, action] : batch) {
-            const QString restoreTo = restoreTargetBackup(action);
+            const QString restoreTo = backupNameToRestoreTo(action);
             if (!restoreTo.isEmpty())
                 checks.append({node, {u"undo"_s, u"--check"_s, u"--to"_s, restoreTo}});
             else if (std::holds_alternative<InstallFiles>(action) ||
@@ -223,7 +223,7 @@ QList<NodeCommandLine> hostCheckCommands(const DeploymentRun &run)
 void showCheckResults(NodeProgress &progress, const QByteArray &output)
 {
     QStringList facts;
-    for (const auto &[key, value] : parsePorcelain(output)) {
+    for (const auto &[key, value] : parseKeyValueOutput(output)) {
         if (key == "warning"_L1 || key == "failed"_L1)
             progress.details.append(key.leftJustified(9) + value);
         else if (key == "system"_L1)

@@ -58,7 +58,7 @@ struct DeploymentOptions {
     /// Creates the databases. If the function is empty, the databases are not touched.
     DatabasePreparation prepareDatabases = {};
 
-    SignInQuestions signIn = {};
+    SignInCallbacks signIn = {};
     /// Asks the user whether to take over the locks of another, unfinished deployment. `holder`
     /// describes who started it. If the callback is empty, the answer is no.
     std::function<bool(const QString &holder)> confirmTakeOver = {};

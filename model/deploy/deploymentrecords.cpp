@@ -80,7 +80,7 @@ QString planKeystoreHash(const ClusterPlan &plan)
 {
     if (!hasKeystoreFile(plan))
         return {};
-    return readRegularFile(plan.security.keystore).map(sha256Of).value_or(QString());
+    return readRegularFile(plan.security.keystore).map(sha256HexDigest).value_or(QString());
 }
 
 QList<DeploymentRecord> deploymentRecords(const ClusterPlan &plan)
@@ -99,8 +99,8 @@ QList<DeploymentRecord> deploymentRecords(const ClusterPlan &plan)
 bool hasAdminPasswordAlready(const ClusterPlan &plan, const ProductProfile &profile)
 {
     const auto hasCustomPasswordInFiles = [&profile](const NodePlan &node) {
-        const Result<std::unique_ptr<PackSource>> pack = openPack(node.snapshotOrHomePath());
-        if (node.snapshotOrHomePath().isEmpty() || !pack)
+        const Result<std::unique_ptr<PackSource>> pack = openPack(node.currentConfigurationPath());
+        if (node.currentConfigurationPath().isEmpty() || !pack)
             return false;
         PackFiles files(**pack, profile);
         return customAdminPassword(files).has_value();

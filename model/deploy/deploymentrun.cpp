@@ -84,7 +84,7 @@ void DeploymentRun::inspect(const QStringList &nodes)
     }
 }
 
-SignInQuestions DeploymentRun::signInQuestions()
+SignInCallbacks DeploymentRun::signInQuestions()
 {
     const auto trustHostKeys = [this](const QList<HostKey> &keys) {
         if (options.signIn.trustHostKeys && options.signIn.trustHostKeys(keys))

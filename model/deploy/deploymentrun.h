@@ -59,7 +59,7 @@ struct DeploymentRun {
     void inspect(const QStringList &nodes);
 
 private:
-    SignInQuestions signInQuestions();
+    SignInCallbacks signInQuestions();
 };
 
 /// Returns the error for a running node that is not in the same cluster as the node `member`.

@@ -13,7 +13,7 @@ namespace {
 QList<QList<ShardOwner>> latestLoggedShardOwners(const ClusterState &state)
 {
     const auto logRecencyRank = [](const NodeState &node) {
-        return std::pair(node.isRunning(), node.log->shardMapping.time);
+        return std::pair(node.isRunning(), node.log->shardMappingLine.time);
     };
     const NodeState *nodeWithNewestLog = nullptr;
     for (const NodeState &node : state.nodes) {
@@ -87,8 +87,8 @@ bool IndexOwners::mustReleaseShards(const QString &node) const
 QString IndexOwners::recordedIndexNodeId(const QString &node) const
 {
     for (const NodeState &other : m_state.nodes) {
-        if (other.history.indexIds.contains(node))
-            return other.history.indexIds[node];
+        if (other.history.indexIdByNodeName.contains(node))
+            return other.history.indexIdByNodeName[node];
     }
     return {};
 }

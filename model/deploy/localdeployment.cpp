@@ -29,16 +29,16 @@ Result<QList<KeyValueLine>> runLocalCommand(const ProductProfile &profile, const
     const QList<NodeChanges> startScriptChanges = predictStartScriptChanges(profile, plan);
     const NodeChanges &changes =
         *std::ranges::find(startScriptChanges, node.id, &NodeChanges::nodeId);
-    const NodeOutput result =
-        runOnThisComputer({.host = {},
-                           .script = NodeScripts(profile, plan).shortScriptFor(node, changes),
-                           .arguments = arguments + QStringList{u"--porcelain"_s, node.home}},
-                          [] { return false; });
+    const NodeOutput result = runOnThisComputer(
+        {.host = {},
+         .script = NodeScripts(profile, plan).scriptWithoutInstallOrSnapshot(node, changes),
+         .arguments = arguments + QStringList{u"--porcelain"_s, node.home}},
+        [] { return false; });
     const bool didCheckFindPendingChanges =
         arguments.contains(kCheckOnlyOption) && result.exitCode == 1;
     if (result.failure && !didCheckFindPendingChanges)
         return fail(result.failure->cause, node.home);
-    return parsePorcelain(result.output);
+    return parseKeyValueOutput(result.output);
 }
 
 /// Fails if a server runs in the folder that a node is about to leave.
@@ -52,7 +52,7 @@ Result<> checkServerIsStopped(const ProductProfile &profile, const QString &node
     return {};
 }
 
-Result<> checkLocalFolders(const DeploymentInput &work, const QList<LocalFolder> &folders)
+Result<> checkLocalFolders(const DeploymentInput &work, const QList<LocalFolderChanges> &folders)
 {
     QHash<QString, QString> nodeIdByFolder;
     for (const auto &[changes, needsPack, previousHome] : folders) {
@@ -77,7 +77,7 @@ Result<> checkLocalFolders(const DeploymentInput &work, const QList<LocalFolder>
 /// Unpacks the product zip into the node's new installation folder. If the node moves there from a
 /// folder with another owner, the new folder is given to that owner. Otherwise the move would fail,
 /// because both folders must belong to the same user.
-Result<> unpackLocalFolder(const DeploymentInput &work, const LocalFolder &folder,
+Result<> unpackLocalFolder(const DeploymentInput &work, const LocalFolderChanges &folder,
                            const CancelCheck &isCancelled)
 {
     const QString &home = folder.changes.home;
@@ -103,7 +103,8 @@ QList<BackupSet> listAppliedBackups(const QString &home)
 
 /// Moves a node to its new installation folder. Saves the plan in the resulting backup, because
 /// undoing the move needs the plan.
-Result<> moveLocalNode(const DeploymentInput &work, const LocalFolder &folder, QStringList &notes)
+Result<> moveLocalNode(const DeploymentInput &work, const LocalFolderChanges &folder,
+                       QStringList &notes)
 {
     const NodePlan &node = *work.plan.node(folder.changes.nodeId);
     const Result<QList<KeyValueLine>> output = runLocalCommand(
@@ -142,7 +143,7 @@ std::optional<FolderMoveUndoInfo> findLastMoveIntoFolder(const QString &home)
     for (int i = 0; i < (plan.isEmpty() ? 1 : 2) && !backups.isEmpty(); ++i) {
         const BackupSet backup = backups.takeLast();
         const QString from =
-            valuesForKey(parsePorcelain(readBackupFile(backup, u"deployment"_s)), "from"_L1)
+            valuesForKey(parseKeyValueOutput(readBackupFile(backup, u"deployment"_s)), "from"_L1)
                 .value(0);
         if (!from.isEmpty() && readBackupFile(backup, kBackupPlanFileName) == plan)
             return FolderMoveUndoInfo{from, backups.isEmpty() ? u"-"_s : backups.last().name,
@@ -198,13 +199,14 @@ std::optional<FolderMove> localFolderMove(const NodeSource &source, const Cluste
     return FolderMove{source.node.localFolder, source.node.home};
 }
 
-Result<LocalResult> deployLocally(const DeploymentInput &work, const QList<LocalFolder> &folders,
-                                  const ProgressCallback &progress)
+Result<LocalDeploymentResult> deployLocally(const DeploymentInput &work,
+                                            const QList<LocalFolderChanges> &folders,
+                                            const ProgressCallback &progress)
 {
     if (const Result<> checked = checkLocalFolders(work, folders); !checked)
         return tl::unexpected(checked.error());
     QList<HomeChanges> changes;
-    for (const LocalFolder &folder : folders) {
+    for (const LocalFolderChanges &folder : folders) {
         const auto isCancelledByUser = [&] { return progress && !progress(int(changes.size())); };
         if (const Result<> unpacked = folder.needsUnpacking
                                           ? unpackLocalFolder(work, folder, isCancelledByUser)
@@ -214,15 +216,15 @@ Result<LocalResult> deployLocally(const DeploymentInput &work, const QList<Local
         changes.append(folder.changes);
     }
     QStringList notes;
-    for (const LocalFolder &folder : folders) {
+    for (const LocalFolderChanges &folder : folders) {
         if (const Result<> moved =
                 folder.previousHome.isEmpty() ? Result<>() : moveLocalNode(work, folder, notes);
             !moved)
             return tl::unexpected(moved.error());
     }
-    return applyToHomes(changes, planToJson(work.plan), progress)
-        .map([&notes](const QList<AppliedHome> &homes) {
-            return LocalResult{homes, notes};
+    return deployToInstallationFolders(changes, planToJson(work.plan), progress)
+        .map([&notes](const QList<DeployedFolder> &homes) {
+            return LocalDeploymentResult{homes, notes};
         });
 }
 

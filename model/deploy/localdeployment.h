@@ -13,15 +13,15 @@
 namespace das {
 
 /// The planned changes to one installation folder on this computer.
-struct LocalFolder {
+struct LocalFolderChanges {
     HomeChanges changes;
     bool needsUnpacking = false; ///< True if the product pack must be unpacked there first.
     QString previousHome = {};   ///< The folder from which the node moves here, if any.
 };
 
-struct LocalResult {
-    QList<AppliedHome> homes; ///< The folders in which files were written.
-    QStringList notes;        ///< Messages for the user, each beginning with its node ID.
+struct LocalDeploymentResult {
+    QList<DeployedFolder> homes; ///< The folders in which files were written.
+    QStringList notes;           ///< Messages for the user, each beginning with its node ID.
 };
 
 /// Returns the old and the new folder if the node's files are not yet in the installation folder
@@ -33,8 +33,9 @@ std::optional<FolderMove> localFolderMove(const NodeSource &source, const Cluste
 ///
 /// Fails before the first change if the pack is needed and is not a zip, or if the server of a
 /// moving node runs. After a later failure, unpacked folders remain and moved nodes stay moved.
-Result<LocalResult> deployLocally(const DeploymentInput &work, const QList<LocalFolder> &folders,
-                                  const ProgressCallback &progress = {});
+Result<LocalDeploymentResult> deployLocally(const DeploymentInput &work,
+                                            const QList<LocalFolderChanges> &folders,
+                                            const ProgressCallback &progress = {});
 
 /// Undoes the last deployment to the installation folders `homes`. If that deployment moved a node,
 /// the node moves back, and the result lists its previous folder.

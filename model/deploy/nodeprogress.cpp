@@ -23,7 +23,7 @@ void NodeProgress::fail(const NodeFailure &failure)
                (error.kind() == ErrorKind::Fault || error.kind() == ErrorKind::Permanent);
     });
     if (knownError != facts.errors.end()) {
-        message = knownError->known->translatedMeaning();
+        message = knownError->known->translatedExplanation();
         remedy = knownError->known->translatedFix();
     } else if (!facts.awaitedTaskTypes.isEmpty()) {
         // The server's start is blocked until more nodes join to run its scheduled tasks. Report

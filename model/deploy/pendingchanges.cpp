@@ -60,8 +60,8 @@ FileHashComparison compareHashes(const NodeChanges &bundle, const NodeState &sta
             result.hasEditedFiles = true;
     };
     for (const FileChange &file : bundle.files)
-        compare(file.path, file.isNew ? QString() : sha256Of(file.before), sha256Of(file.after),
-                revisions.take(file.path));
+        compare(file.path, file.isNew ? QString() : sha256HexDigest(file.before),
+                sha256HexDigest(file.after), revisions.take(file.path));
     // A file that the plan no longer changes gets its original content back. Added jars stay.
     for (const auto &[path, hashHistory] : revisions.asKeyValueRange()) {
         if (!hashHistory.original.isEmpty() || !path.endsWith(".jar"_L1))
@@ -198,7 +198,8 @@ Result<PendingChanges> computeNodePendingChanges(NodeChanges bundle, NodePlan no
         state.history.backups.isEmpty() ? QString() : state.history.backups.last().startCommand;
     pending.changesStartCommand =
         !currentStartCommand.isEmpty() &&
-        currentStartCommand != startCommandLine(*work.profile, node, bundle.launcherHasRoleFlags);
+        currentStartCommand !=
+            startCommandLine(*work.profile, node, bundle.areRolesSetInStartScript);
     if (!state.currentHome.isEmpty())
         pending.move = {state.currentHome, node.home};
     return pending;

@@ -31,7 +31,7 @@ QString completedStepText(DeploymentStep step)
     return Text::tr("Waiting");
 }
 
-ElementState diagramStateForNode(const NodeProgress &node)
+DiagramElementState diagramStateForNode(const NodeProgress &node)
 {
     if (node.hasFailed)
         return {StatusMark::Error, Text::tr("Failed"), node.message};

@@ -346,7 +346,7 @@ void scheduleRollingChange(ScheduleBuilder &builder, const NodesByAction &nodes,
             nodesToRemove.removeAll(former);
         }
         if (!stopsAnyNode || !builder.isAnyServerRunning() ||
-            (node == plan.deploymentSync.autoCommitNode && !nodes.nodesToRestart.isEmpty())) {
+            (node == plan.deploymentSync.autoCommitNodeId && !nodes.nodesToRestart.isEmpty())) {
             nodesToStartLast.append(node);
             continue;
         }
@@ -543,7 +543,7 @@ NodesByUndoAction groupNodesForUndo(ScheduleBuilder &builder, const ClusterState
 
 } // namespace
 
-QString restoreTargetBackup(const NodeAction &action)
+QString backupNameToRestoreTo(const NodeAction &action)
 {
     return std::visit(
         [](const auto &typedAction) {
@@ -613,7 +613,7 @@ Schedule scheduleUndo(const ClusterPlan &plan, const ClusterState &state, bool m
                                   Text::tr("stops, and its previous files are restored"));
     builder.addBatch(nodes.nodesToStop, [&](const QString &node) {
         return RemoveNode{.restoreTo = nodes.restoreTo[node],
-                          .releasesShards =
+                          .handsOverIndexShards =
                               !restartsAllServersAtOnce && nodes.indexersToStop.contains(node)};
     });
     if (restartsAllServersAtOnce)

@@ -19,7 +19,7 @@ struct InstallFiles {
 struct StartServer {
     /// True for the first server of a stopped cluster. The deployment then waits only until its
     /// cluster port is open, because it may be unable to finish starting until other servers join.
-    bool isFirstMember = false;
+    bool isFirstClusterMember = false;
     QString indexId = {}; ///< The search index ID to inherit from a replaced node, if any.
 };
 struct StopServer {};
@@ -43,22 +43,23 @@ struct RestoreFiles {
 /// removes the system service.
 struct RemoveNode {
     QString restoreTo;
-    bool keepsFolder = false; ///< If false, a folder unpacked by a deployment is deleted.
+    bool keepsInstallationFolder =
+        false; ///< If false, a folder unpacked by a deployment is deleted.
     /// True to start the server once more before the removal, so that it can hand its part of the
     /// search index to the other nodes.
-    bool releasesShards = false;
+    bool handsOverIndexShards = false;
 };
 /// An action that holds back the clients of the standby event receiver until that node has become
 /// active. The deployment runs it on demand while the active receiver restarts, and only if the
 /// user allows the event ports to be closed temporarily.
-struct AwaitTakeover {};
+struct HoldClientsUntilActive {};
 
 using NodeAction = std::variant<LockNode, InstallFiles, StartServer, StopServer, RestartServer,
-                                RejoinIndexer, RestoreFiles, RemoveNode, AwaitTakeover>;
+                                RejoinIndexer, RestoreFiles, RemoveNode, HoldClientsUntilActive>;
 
 /// Returns the `restoreTo` member of `action`, which names the newest backup that is not undone.
 /// Returns an empty string if the action restores no files.
-QString restoreTargetBackup(const NodeAction &action);
+QString backupNameToRestoreTo(const NodeAction &action);
 
 struct NodeStep {
     QString node; ///< The name of the node, as in NodeState::node.

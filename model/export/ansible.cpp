@@ -91,7 +91,7 @@ QList<BundleFile> bundleWithPlaceholders(NodeBundles &bundles, const NodePlan &n
     for (const FileChange &change : changes.files) {
         if (!change.after.contains(kPlaceholderStart))
             continue;
-        const QByteArray hash = sha256Of(change.after).toLatin1();
+        const QByteArray hash = sha256HexDigest(change.after).toLatin1();
         for (BundleFile &file : files) {
             if (file.path.startsWith(u"das-setup/"_s)) // Only these files list hashes.
                 file.bytes.replace(hash, hashPlaceholder(change.path));
@@ -228,7 +228,7 @@ Result<> checkAnsibleSupport(const ClusterPlan &plan)
         return fail(Text::tr("%1 is a standalone server without an address; create a bundle, or "
                              "run `das-setup deploy --local` on its host")
                         .arg(plan.nodes.first().id));
-    if (!plan.cluster.secureVault)
+    if (!plan.cluster.usesSecureVault)
         return {};
     return fail(Text::tr(
         "cluster/secureVault: playbooks do not support Secure Vault, which asks for the keystore "

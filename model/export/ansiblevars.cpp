@@ -158,8 +158,8 @@ void addOptionalPasswordVariables(YAML::Emitter &yaml, const ClusterPlan &plan)
         QString fallbackExpression = u"''"_s;
         for (const SharedDatabase &shared : sharedDatabases()) {
             if (databasePasswordName(shared.key) == name)
-                fallbackExpression =
-                    passwordExpression(plan, plan.connectionOf(plan.databases.*shared.member));
+                fallbackExpression = passwordExpression(
+                    plan, plan.connectionForDatabase(plan.databases.*shared.member));
         }
         addJinjaVariable(yaml, name.toLatin1().constData(),
                          optionalPasswordExpression(name) +
@@ -234,7 +234,7 @@ QByteArray ansibleInventory(const ClusterPlan &plan)
 
 QByteArray ansibleGroupVars(const ProductProfile &profile, const ClusterPlan &plan)
 {
-    const bool hasSvn = plan.deploymentSync.kind == SyncKind::Svn;
+    const bool hasSvn = plan.deploymentSync.kind == DeploymentSyncKind::Svn;
     YAML::Emitter yaml;
     yaml << YAML::BeginMap;
     addVariable(yaml, "das_product", profile.title);
@@ -255,7 +255,7 @@ QByteArray ansibleVault(const ClusterPlan &plan, const Secrets &secrets)
     YAML::Emitter yaml;
     yaml << YAML::BeginMap;
     addVariable(yaml, "vault_mysql_password", secrets.value(kDatabasePasswordName));
-    if (plan.deploymentSync.kind == SyncKind::Svn)
+    if (plan.deploymentSync.kind == DeploymentSyncKind::Svn)
         addVariable(yaml, "vault_svn_password", secrets.value(kSvnPasswordName));
     if (const QStringList extraPasswordNames = optionalAndGeneratedPasswordNames(plan);
         !extraPasswordNames.isEmpty()) {

@@ -168,9 +168,10 @@ Result<ExportResult> writeBundles(const DeploymentInput &work, const QString &fo
     const auto newTask = [&]() -> NodeTask {
         return [&, writer = std::make_shared<BundleWriter>(work, pack)](
                    int index, const NodeChanges &changes,
-                   const CancelCheck &isCancelled) -> Result<JobCompletion> {
+                   const CancelCheck &isCancelled) -> Result<JobCompletionCallback> {
             return writer->write(nodes[index], changes, paths->at(index), isCancelled).map([&] {
-                return JobCompletion([&bundlesSummary, changes] { bundlesSummary.add(changes); });
+                return JobCompletionCallback(
+                    [&bundlesSummary, changes] { bundlesSummary.add(changes); });
             });
         };
     };

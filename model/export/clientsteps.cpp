@@ -137,7 +137,7 @@ QString nginxConfiguration(const ProductProfile &profile, const ClusterPlan &pla
            "    }\n"
            "    location / { return 403; }\n"
            "}\n"_s.arg(repeatLineForDashboardNodes(profile, plan, u"    server ADDRESS;\n"_s),
-                       plan.cluster.publicName, kParentFolderPattern, kDashboardPaths,
+                       plan.cluster.loadBalancerHostName, kParentFolderPattern, kDashboardPaths,
                        kSignInServicePath, nodeAllowDirectives, kConsolePaths);
 }
 
@@ -173,7 +173,7 @@ QString haproxyConfiguration(const ProductProfile &profile, const ClusterPlan &p
                           profile, plan,
                           u"    server dashboardNUMBER ADDRESS check ssl verify none "
                           "cookie dashboardNUMBER\n"_s),
-                      plan.cluster.publicName, kParentFolderPattern, kDashboardPaths,
+                      plan.cluster.loadBalancerHostName, kParentFolderPattern, kDashboardPaths,
                       kSignInServicePath, nodeAddressAclLines, kConsolePaths);
 }
 
@@ -199,7 +199,7 @@ QString statisticsDatasourceXml(const ProductProfile & /*profile*/, const Cluste
     const Database &database = plan.databases.statistics;
     if (!database.isPlanned())
         return {};
-    const DatabaseConnection &connection = plan.connectionOf(database);
+    const DatabaseConnection &connection = plan.connectionForDatabase(database);
     return u"<datasource>\n"
            "    <name>WSO2AM_STATS_DB</name>\n"
            "    <description>The statistics that the analytics nodes write</description>\n"
@@ -221,7 +221,7 @@ QString statisticsDatasourceXml(const ProductProfile & /*profile*/, const Cluste
            "        </configuration>\n"
            "    </definition>\n"
            "</datasource>\n"_s.arg(jdbcUrl(plan, database).toHtmlEscaped(),
-                                   databaseUserOf(plan, database).toHtmlEscaped(),
+                                   effectiveDatabaseUser(plan, database).toHtmlEscaped(),
                                    connection.driverClass.toHtmlEscaped(),
                                    connection.type->validationQuery);
 }
@@ -367,21 +367,21 @@ QString consoleUrl(const ProductProfile &profile, const ClusterPlan &plan)
 {
     // With a load balancer, the server's redirect from "/carbon" to its sign-in page loses the
     // node's port. So link to the sign-in page directly (facts: clients, public name).
-    return pageUrlOnFirstNode(plan.nodes, profile, plan,
-                              plan.cluster.publicName.isEmpty() ? "/carbon"_L1
-                                                                : "/carbon/admin/login.jsp"_L1);
+    return pageUrlOnFirstNode(
+        plan.nodes, profile, plan,
+        plan.cluster.loadBalancerHostName.isEmpty() ? "/carbon"_L1 : "/carbon/admin/login.jsp"_L1);
 }
 
 QString dashboardUrl(const ProductProfile &profile, const ClusterPlan &plan)
 {
-    if (!plan.cluster.publicName.isEmpty())
-        return u"https://%1/portal"_s.arg(plan.cluster.publicName);
+    if (!plan.cluster.loadBalancerHostName.isEmpty())
+        return u"https://%1/portal"_s.arg(plan.cluster.loadBalancerHostName);
     return pageUrlOnFirstNode(plan.nodesWith(Role::Dashboard), profile, plan, "/portal"_L1);
 }
 
 QList<RunbookStep> loadBalancerSetupSteps(const ProductProfile &profile, const ClusterPlan &plan)
 {
-    if (plan.cluster.publicName.isEmpty() || plan.nodesWith(Role::Dashboard).isEmpty())
+    if (plan.cluster.loadBalancerHostName.isEmpty() || plan.nodesWith(Role::Dashboard).isEmpty())
         return {};
     return {
         {RunbookTopic::Clients,
@@ -391,7 +391,7 @@ QList<RunbookStep> loadBalancerSetupSteps(const ProductProfile &profile, const C
                   "and trust its certificate. Their management consoles redirect to port 443, so "
                   "allow the IP addresses of your administrators where the comment in the "
                   "configuration shows it.")
-             .arg(plan.cluster.publicName),
+             .arg(plan.cluster.loadBalancerHostName),
          {},
          nginxConfiguration(profile, plan)},
         {RunbookTopic::Clients,

@@ -114,7 +114,7 @@ QByteArray topologyDrawingSvg(const ProductProfile &profile, const ClusterPlan &
                               const TopologyState &state)
 {
     return topologySvg(layoutTopology(plan, &profile, state),
-                       svgTitle(plan.cluster.domain, plan, &profile, {}));
+                       diagramHeading(plan.cluster.domain, plan, &profile, {}));
 }
 
 } // namespace
@@ -129,7 +129,7 @@ QList<BundleFile> clusterFolderFiles(const ProductProfile &profile, const Cluste
     for (const DatabaseConnection &connection : plan.connections)
         files.append(
             {creationSqlFileName(plan, connection),
-             createDatabasesSql(profile, planReducedToConnection(plan, connection)).toUtf8()});
+             createDatabasesSql(profile, planForSingleDatabaseServer(plan, connection)).toUtf8()});
     files.append({kDatabasesScript, databasesScript(profile, plan).toUtf8()});
     if (const QString clients = clientsDocument(profile, plan); !clients.isEmpty())
         files.append({u"clients.md"_s, clients.toUtf8()});

@@ -59,9 +59,9 @@ QList<NetworkEndpoint> serviceEndpoints(const ProductProfile &profile, const Clu
     QList<NetworkEndpoint> connections;
     const ClusterPlan expandedPlan = withConnectionsForUrls(plan);
     for (const DatabaseConnection &connection : expandedPlan.connections) {
-        for (const DatabaseHost &host : hostsOf(connection))
-            connections.append(
-                {host.name, QString::number(host.port), serverTitle(expandedPlan, connection)});
+        for (const DatabaseHost &host : hostsInFailoverOrder(connection))
+            connections.append({host.name, QString::number(host.port),
+                                databaseServerDisplayName(expandedPlan, connection)});
     }
     if (plan.eventStore.kind == EventStoreKind::HBase) {
         const QString zookeeperPort = QString::number(plan.eventStore.zookeeperPort);
@@ -72,7 +72,7 @@ QList<NetworkEndpoint> serviceEndpoints(const ProductProfile &profile, const Clu
             connections.append(endpointFromUrl(plan.eventStore.hdfs, u"HDFS NameNode"_s));
         connections += hadoopDataServers(profile, plan);
     }
-    if (plan.deploymentSync.kind == SyncKind::Svn)
+    if (plan.deploymentSync.kind == DeploymentSyncKind::Svn)
         connections.append(endpointFromUrl(plan.deploymentSync.url, u"Subversion"_s));
     return connections;
 }
@@ -81,7 +81,7 @@ QList<NetworkEndpoint> peerEndpoints(const ClusterPlan &plan, const PortAllocato
                                      const NodePlan &node)
 {
     QSet<QString> ownClusterPortIds;
-    for (const EffectivePort &port : ports.portsOf(node)) {
+    for (const EffectivePort &port : ports.portsOpenedBy(node)) {
         if (port.peerKind == u"cluster"_s)
             ownClusterPortIds.insert(port.id);
     }
@@ -92,7 +92,7 @@ QList<NetworkEndpoint> peerEndpoints(const ClusterPlan &plan, const PortAllocato
             continue;
         if (++peerCount > kMaxPeerNodesToCheck)
             break;
-        for (const EffectivePort &port : ports.portsOf(peer)) {
+        for (const EffectivePort &port : ports.portsOpenedBy(peer)) {
             if (ownClusterPortIds.contains(port.id))
                 connections.append({peer.ip, QString::number(port.number),
                                     peer.id + u": "_s + port.description, false});

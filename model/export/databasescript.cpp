@@ -20,12 +20,14 @@ QString withoutPasswordPrompt(QString commands)
 
 QString tableCreationCommands(const ProductProfile &profile, const ClusterPlan &plan)
 {
-    const QString strictModeCommands = withoutPasswordPrompt(tableCommands(profile, plan, true));
-    const QString lenientModeCommands = withoutPasswordPrompt(tableCommands(profile, plan, false));
+    const QString strictModeCommands =
+        withoutPasswordPrompt(createTablesCommands(profile, plan, true));
+    const QString lenientModeCommands =
+        withoutPasswordPrompt(createTablesCommands(profile, plan, false));
     if (strictModeCommands == lenientModeCommands)
         return strictModeCommands + u'\n';
     const DatabaseConnection &connection = plan.connection();
-    const DatabaseHost host = hostsOf(connection).first();
+    const DatabaseHost host = hostsInFailoverOrder(connection).first();
     return QString(connection.type->strictModeWorkaround->shellTemplateForChoosingScript)
         .arg(shellQuoted(host.name), QString::number(host.port), shellQuoted(connection.user),
              lenientModeCommands, strictModeCommands);
@@ -49,7 +51,7 @@ QString commandsForServer(const ProductProfile &profile, ClusterPlan plan, const
     if (plannedDatabases(plan).isEmpty())
         return {};
     DatabaseConnection &connection = plan.connection();
-    const bool hasHost = !connection.host.isEmpty() || connection.type->usesUserAsDatabase;
+    const bool hasHost = !connection.host.isEmpty() || connection.type->usesUserSchemasAsDatabases;
     if (!hasHost)
         connection.host = u"HOST"_s;
     const QString environmentVariable = connection.type->passwordEnvironmentVariable;
@@ -92,8 +94,9 @@ QString databasesScript(const ProductProfile &profile, const ClusterPlan &plan)
     const ClusterPlan expandedPlan = withConnectionsForUrls(plan);
     for (const DatabaseConnection &connection : expandedPlan.connections) {
         if (unsupportedJdbcScheme(expandedPlan, connection).isEmpty())
-            script += commandsForServer(profile, planReducedToConnection(expandedPlan, connection),
-                                        creationSqlFileName(expandedPlan, connection));
+            script +=
+                commandsForServer(profile, planForSingleDatabaseServer(expandedPlan, connection),
+                                  creationSqlFileName(expandedPlan, connection));
     }
     return script;
 }

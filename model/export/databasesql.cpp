@@ -33,8 +33,8 @@ QString sqlCommentOnTableCreation(const DatabaseType &type, const ProductProfile
 {
     if (const QString creationNote = tableCreationNote(tables); !creationNote.isEmpty())
         return creationNote;
-    const QString defaultScriptPath = tableScript(type, profile, tables, false);
-    const QString strictModeScriptPath = tableScript(type, profile, tables, true);
+    const QString defaultScriptPath = tableCreationScriptPath(type, profile, tables, false);
+    const QString strictModeScriptPath = tableCreationScriptPath(type, profile, tables, true);
     if (tables == TableCreationMethod::MetricsScript || type.strictModeWorkaround == nullptr)
         return u"tables: "_s + defaultScriptPath;
     return QString(defaultScriptPath == strictModeScriptPath
@@ -78,15 +78,15 @@ QString creationSqlForServer(const ProductProfile &profile, const ClusterPlan &p
         QString(connection.type->creationSqlComment).replace(u"{user}"_s, oneLine(connection.user));
     for (const PlannedDatabase &database : plannedDatabases(plan)) {
         const bool usesLatin1Charset =
-            characterSetOf(profile, database.tables, true) == "latin1"_L1;
+            mySqlCharacterSetForDatabase(profile, database.tables, true) == "latin1"_L1;
         sql += u"\n-- %1; %2\n"_s.arg(
             oneLine(database.purpose),
             sqlCommentOnTableCreation(*connection.type, profile, database.tables));
-        if (!connection.type->usesUserAsDatabase && database.user != connection.user)
+        if (!connection.type->usesUserSchemasAsDatabases && database.user != connection.user)
             sql += u"-- The user %1 needs all privileges on it, not %2.\n"_s.arg(
                 oneLine(database.user), oneLine(connection.user));
         DatabaseConnection owner = connectionWithSchema(connection, database.schema);
-        if (!connection.type->usesUserAsDatabase)
+        if (!connection.type->usesUserSchemasAsDatabases)
             owner.user = database.user;
         sql += connection.type->creationSql(owner, database.name, usesLatin1Charset);
     }
@@ -101,20 +101,21 @@ QList<PlannedDatabase> plannedDatabases(const ClusterPlan &plan)
     for (const NodePlan &node : plan.databases.local.isEmbedded ? QList<NodePlan>() : plan.nodes)
         addOrMergeDatabase(databases,
                            {node.database, u"local registry of "_s + node.id,
-                            TableCreationMethod::ServerScript, databaseUserOf(plan, node),
+                            TableCreationMethod::ServerScript, effectiveDatabaseUser(plan, node),
                             databaseSchemaName(plan, localRegistryDatabase(plan, node))});
     for (const SharedDatabase &shared : sharedDatabases()) {
         if (shared.isNeededBy(plan))
             addOrMergeDatabase(databases,
-                               {databaseNameOf(plan, plan.databases.*shared.member), shared.purpose,
-                                shared.tables, databaseUserOf(plan, plan.databases.*shared.member),
+                               {effectiveDatabaseName(plan, plan.databases.*shared.member),
+                                shared.purpose, shared.tables,
+                                effectiveDatabaseUser(plan, plan.databases.*shared.member),
                                 databaseSchemaName(plan, plan.databases.*shared.member)});
     }
     return databases;
 }
 
-QString tableScript(const DatabaseType &type, const ProductProfile &profile,
-                    TableCreationMethod tables, bool isStrict)
+QString tableCreationScriptPath(const DatabaseType &type, const ProductProfile &profile,
+                                TableCreationMethod tables, bool isStrict)
 {
     switch (tables) {
     case TableCreationMethod::ServerScript:
@@ -171,8 +172,8 @@ QString tableCreationNote(TableCreationMethod tables)
     return {};
 }
 
-QString characterSetOf(const ProductProfile &profile, TableCreationMethod tables,
-                       bool allowsLongKeys)
+QString mySqlCharacterSetForDatabase(const ProductProfile &profile, TableCreationMethod tables,
+                                     bool allowsLongKeys)
 {
     const bool storesUserNames = tables == TableCreationMethod::ServerScript;
     return storesUserNames && allowsLongKeys && profile.traits.hasMySqlStrictModeScript
@@ -207,8 +208,8 @@ QString createDatabasesSql(const ProductProfile &profile, const ClusterPlan &pla
             !scheme.isEmpty())
             parts.append(u"-- Create the %1 databases and their tables by hand.\n"_s.arg(scheme));
         else
-            parts.append(
-                creationSqlForServer(profile, planReducedToConnection(expandedPlan, connection)));
+            parts.append(creationSqlForServer(
+                profile, planForSingleDatabaseServer(expandedPlan, connection)));
     }
     return parts.join(u'\n');
 }
@@ -224,14 +225,15 @@ QString createDatabasesCommand(const ClusterPlan &plan, const QString &sqlFile)
     return plan.connection().type->clientCommand(plan.connection(), {}, sqlFile, false);
 }
 
-QString tableCommands(const ProductProfile &profile, const ClusterPlan &plan, bool isStrict)
+QString createTablesCommands(const ProductProfile &profile, const ClusterPlan &plan, bool isStrict)
 {
     QString commands;
     for (const DatabaseConnection &connection : plan.connections) {
         const DatabaseType &type = *connection.type;
         for (const PlannedDatabase &database :
-             plannedDatabases(planReducedToConnection(plan, connection))) {
-            const QString script = tableScript(type, profile, database.tables, isStrict);
+             plannedDatabases(planForSingleDatabaseServer(plan, connection))) {
+            const QString script =
+                tableCreationScriptPath(type, profile, database.tables, isStrict);
             if (script.isEmpty())
                 continue;
             const bool disablesStrictMode = isStrict && type.strictModeWorkaround != nullptr &&
@@ -250,10 +252,10 @@ QString tableCommands(const ProductProfile &profile, const ClusterPlan &plan, bo
     return commands;
 }
 
-QString tableCommands(const ProductProfile &profile, const ClusterPlan &plan)
+QString createTablesCommands(const ProductProfile &profile, const ClusterPlan &plan)
 {
-    const QString commandsForStrictMode = tableCommands(profile, plan, true);
-    const QString defaultCommands = tableCommands(profile, plan, false);
+    const QString commandsForStrictMode = createTablesCommands(profile, plan, true);
+    const QString defaultCommands = createTablesCommands(profile, plan, false);
     if (commandsForStrictMode == defaultCommands)
         return commandsForStrictMode;
     const StrictModeWorkaround &strict = *defaultDatabaseType().strictModeWorkaround;

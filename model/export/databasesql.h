@@ -28,8 +28,8 @@ QList<PlannedDatabase> plannedDatabases(const ClusterPlan &plan);
 /// Returns the path of the SQL script that creates the tables, relative to the folder of the
 /// analytics server, or an empty string if no script creates them. Pass true for `isStrict` if the
 /// database server needs the StrictModeWorkaround.
-QString tableScript(const DatabaseType &type, const ProductProfile &profile,
-                    TableCreationMethod tables, bool isStrict);
+QString tableCreationScriptPath(const DatabaseType &type, const ProductProfile &profile,
+                                TableCreationMethod tables, bool isStrict);
 
 /// Splits `text`, the contents of the table script at the path `script`, into statements as the
 /// WSO2 servers do (carbon-kernel v4.4.2 DatabaseCreator.executeSQLScript).
@@ -43,8 +43,8 @@ QString tableCreationNote(TableCreationMethod tables);
 /// Returns the MySQL character set for a database. Registry and user databases get utf8 if the
 /// product's script supports it and the database server allows long index keys. All others get
 /// latin1, the only character set in which every product version can create its event tables.
-QString characterSetOf(const ProductProfile &profile, TableCreationMethod tables,
-                       bool allowsLongKeys);
+QString mySqlCharacterSetForDatabase(const ProductProfile &profile, TableCreationMethod tables,
+                                     bool allowsLongKeys);
 
 /// The maximum number of connections of one datasource (maxActive). It applies to the datasources
 /// of the product pack and to those that DAS Setup adds.
@@ -71,10 +71,10 @@ QString createDatabasesCommand(const ClusterPlan &plan, const QString &sqlFile);
 /// Returns the shell commands that create all tables, one on each line. They must be run in the
 /// folder of any node's analytics server. Pass true for `isStrict` if the database server needs the
 /// StrictModeWorkaround.
-QString tableCommands(const ProductProfile &profile, const ClusterPlan &plan, bool isStrict);
+QString createTablesCommands(const ProductProfile &profile, const ClusterPlan &plan, bool isStrict);
 
 /// Returns the shell commands that create all tables on a database server of unknown version. If
 /// the commands depend on the version, both variants are listed, each under a comment.
-QString tableCommands(const ProductProfile &profile, const ClusterPlan &plan);
+QString createTablesCommands(const ProductProfile &profile, const ClusterPlan &plan);
 
 } // namespace das

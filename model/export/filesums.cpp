@@ -7,7 +7,7 @@ namespace das {
 QString FileHashCache::CachedHash::hashFor(const QByteArray &contents)
 {
     if (hexDigest.isEmpty() || bytes != contents)
-        *this = {contents, sha256Of(contents)};
+        *this = {contents, sha256HexDigest(contents)};
     return hexDigest;
 }
 

@@ -58,7 +58,7 @@ NodeChanges withoutFiles(NodeChanges changes)
 
 } // namespace
 
-QByteArray hostsLines(const ClusterPlan &plan)
+QByteArray hostsFileLines(const ClusterPlan &plan)
 {
     QStringList lines;
     QSet<QString> listedNames;
@@ -147,7 +147,7 @@ QList<BundleFile> bundleFilesToInstall(const NodeChanges &changes)
 NodeBundles::NodeBundles(const ProductProfile &profile, const ClusterPlan &plan)
     : m_profile(profile),
       m_plan(plan),
-      m_hostsFileLines(hostsLines(plan)),
+      m_hostsFileLines(hostsFileLines(plan)),
       m_scripts(profile, plan)
 {
 }

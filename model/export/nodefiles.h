@@ -14,7 +14,7 @@ namespace das {
 
 /// Returns the lines that every node needs in its hosts file: first the plan's host entries, then
 /// the names of the nodes.
-QByteArray hostsLines(const ClusterPlan &plan);
+QByteArray hostsFileLines(const ClusterPlan &plan);
 
 /// Returns the node's installation folder, quoted as one shell word, or "$DAS_HOME" if the plan has
 /// none.

@@ -140,13 +140,14 @@ QString missingJarsInstructions(const ProductProfile &profile, const ClusterPlan
         if (connection.driverJar.isEmpty())
             hints.append(wrapMarkdown(u"- Copy %3 to `%1`. Its driver class must be %2.%4"_s.arg(
                 profile.driverFolder, markdownCode(connection.driverClass),
-                driverTitle(plan, connection),
-                driverTypeOf(plan, connection) == connection.type
+                jdbcDriverDisplayName(plan, connection),
+                requiredJdbcDriverType(plan, connection) == connection.type
                     ? QString(connection.type->driverVersionAdvice)
                     : QString())));
     }
     hints.removeDuplicates();
-    if (plan.deploymentSync.kind == SyncKind::Svn && plan.deploymentSync.clientJars.isEmpty())
+    if (plan.deploymentSync.kind == DeploymentSyncKind::Svn &&
+        plan.deploymentSync.clientJars.isEmpty())
         hints.append(wrapMarkdown(u"- Copy `svnkit-all-1.8.7.wso2v1.jar` to `%1`, and "
                                   "`trilead-ssh2-1.0.0-build215.jar` to `%2`."_s.arg(
                                       profile.osgiBundleFolder, profile.driverFolder)));
@@ -171,7 +172,7 @@ QString networkRequirementsText(const ProductProfile &profile, const ClusterPlan
 /// own -DdisableMl=false (facts: launcher, flags).
 QString disableMachineLearnerNote(const ProductProfile &profile, const NodePlan &node)
 {
-    if (!startFlags(profile, node.roles).contains(u"disableMl"_s))
+    if (!roleRestrictionProperties(profile, node.roles).contains(u"disableMl"_s))
         return {};
     return wrapMarkdown(u"- To turn the machine learner off, change `NODE_PARAMS` in `%1`."_s.arg(
         profile.launcher));
@@ -273,7 +274,7 @@ QString installSteps(const NodePlan &node, const NodeChanges &changes,
 QString secureVaultInstructions(const ProductProfile &profile, const ClusterPlan &plan,
                                 const NodePlan &node)
 {
-    if (!plan.cluster.secureVault)
+    if (!plan.cluster.usesSecureVault)
         return {};
     return u'\n' +
            wrapMarkdown(

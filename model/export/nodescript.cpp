@@ -135,7 +135,7 @@ QStringList hashRowsIgnoringPasswords(const QList<FileChange> &files)
             passwordLineNumbers.append(QString::number(change.line));
         }
         rows.append(u"%1 '%2' %3"_s.arg(shellQuoted(file.path), passwordLineNumbers.join(u' '),
-                                        sha256Of(lines.join(u'\n').toLatin1())));
+                                        sha256HexDigest(lines.join(u'\n').toLatin1())));
     }
     return rows;
 }
@@ -149,7 +149,7 @@ QStringList pathsChangedByDeployment(const ProductProfile &profile, const Cluste
         paths.append(file.path);
     if (hasKeystoreFile(plan))
         paths += deployedKeystorePaths(profile);
-    for (const QString &jar : jarPathsOf(plan)) {
+    for (const QString &jar : jarPathsInPlan(plan)) {
         if (jar.isEmpty())
             continue;
         for (const QString &folder : {profile.driverFolder, profile.osgiBundleFolder})
@@ -203,8 +203,9 @@ QString clusterShellVariables(const ProductProfile &profile, const ClusterPlan &
         nodes.append(u"node=%1\t%2\t%3"_s.arg(node.id, node.ip, node.home));
     return shellAssignment("domain"_L1, plan.cluster.domain) +
            shellAssignment("cluster_nodes"_L1, nodes.join(u'\n')) +
-           shellAssignment("hosts_lines"_L1, QString::fromUtf8(hostsLines(plan)).trimmed()) +
-           shellFlagAssignment("synchronizes"_L1, plan.deploymentSync.kind == SyncKind::Svn) +
+           shellAssignment("hosts_lines"_L1, QString::fromUtf8(hostsFileLines(plan)).trimmed()) +
+           shellFlagAssignment("synchronizes"_L1,
+                               plan.deploymentSync.kind == DeploymentSyncKind::Svn) +
            shellAssignment("status_files"_L1, pathsChangedByDeployment(profile, plan).join(u'\n'));
 }
 
@@ -230,7 +231,8 @@ QByteArray NodeScripts::scriptFor(const NodePlan &node, const NodeChanges &chang
     static const QString code =
         joinScriptParts(kCommonShellFileNames + u" secrets fill install snapshot main"_s);
     if (m_snapshotVariables.isEmpty())
-        m_snapshotVariables = snapshotShellVariables({m_profile}, {}) + maskingVariables();
+        m_snapshotVariables =
+            snapshotShellVariables({m_profile}, {}) + secretMaskingShellVariables();
     const QString text =
         commonScriptHeader(node, changes) + m_snapshotVariables +
         shellFlagAssignment("from_snapshot"_L1, changes.unchangedFiles.has_value()) +
@@ -244,7 +246,8 @@ QByteArray NodeScripts::scriptFor(const NodePlan &node, const NodeChanges &chang
     return text.toUtf8();
 }
 
-QByteArray NodeScripts::shortScriptFor(const NodePlan &node, const NodeChanges &changes) const
+QByteArray NodeScripts::scriptWithoutInstallOrSnapshot(const NodePlan &node,
+                                                       const NodeChanges &changes) const
 {
     static const QString code = joinScriptParts(kCommonShellFileNames + u" main"_s);
     return QString(commonScriptHeader(node, changes) + code).toUtf8();
@@ -268,7 +271,7 @@ QString NodeScripts::nodeShellVariables(const NodePlan &node, const NodeChanges 
             endpointsOfEarlierStartingNodes.append(other.ip + u' ' + QString::number(other.port));
     }
     QStringList eventPorts;
-    for (const EffectivePort &port : m_ports.portsOf(node)) {
+    for (const EffectivePort &port : m_ports.portsOpenedBy(node)) {
         if (port.peerKind == "clients"_L1)
             eventPorts.append(QString::number(port.number));
     }
@@ -288,7 +291,7 @@ QString NodeScripts::nodeShellVariables(const NodePlan &node, const NodeChanges 
                            u"%1\t%2\t%3"_s.arg(m_plan.cluster.domain, node.ip, node.home)) +
            shellAssignment("service"_L1, serviceName(node)) +
            shellAssignment("start_command"_L1,
-                           startCommandLine(m_profile, node, changes.launcherHasRoleFlags)) +
+                           startCommandLine(m_profile, node, changes.areRolesSetInStartScript)) +
            shellAssignment("roleless_command"_L1, startCommandLine(m_profile, NodePlan(), false)) +
            shellAssignment("event_ports"_L1, eventPorts.join(u',')) +
            shellAssignment(
@@ -301,7 +304,7 @@ QString NodeScripts::nodeShellVariables(const NodePlan &node, const NodeChanges 
 QString NodeScripts::portListShellFunctions(const NodePlan &node) const
 {
     QStringList listeningPortRows;
-    for (const EffectivePort &port : m_ports.portsOf(node))
+    for (const EffectivePort &port : m_ports.portsOpenedBy(node))
         listeningPortRows.append(QString::number(port.number) + u' ' +
                                  shellQuoted(port.description));
     const QList<NetworkEndpoint> connections =
@@ -315,9 +318,10 @@ QString NodeScripts::portListShellFunctions(const NodePlan &node) const
 
 QByteArray snapshotScript(const QList<ProductProfile> &profiles, const QString &usualHome)
 {
-    const QString text =
-        kScriptHeader + snapshotShellVariables(profiles, usualHome) + maskingVariables() +
-        joinScriptParts(u"output owner secrets keystore snapshot"_s) + u"\nrun_snapshot \"$@\"\n"_s;
+    const QString text = kScriptHeader + snapshotShellVariables(profiles, usualHome) +
+                         secretMaskingShellVariables() +
+                         joinScriptParts(u"output owner secrets keystore snapshot"_s) +
+                         u"\nrun_snapshot \"$@\"\n"_s;
     return text.toUtf8();
 }
 

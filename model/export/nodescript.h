@@ -30,7 +30,8 @@ public:
     /// Returns a shorter node.sh without the commands `install` and `snapshot`, for running a
     /// single other command. The host parses it faster than the full script. `changes` is used only
     /// to determine the server's start command.
-    QByteArray shortScriptFor(const NodePlan &node, const NodeChanges &changes) const;
+    QByteArray scriptWithoutInstallOrSnapshot(const NodePlan &node,
+                                              const NodeChanges &changes) const;
 
 private:
     QString commonScriptHeader(const NodePlan &node, const NodeChanges &changes) const;

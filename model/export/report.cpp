@@ -71,10 +71,11 @@ QString databasesHtml(const ClusterPlan &plan)
 {
     QList<QStringList> rows;
     for (const DatabaseConnection &connection : plan.connections) {
-        const QString server = u"%1, %2:%3"_s.arg(serverTitle(plan, connection), connection.host,
-                                                  QString::number(connection.port));
+        const QString server =
+            u"%1, %2:%3"_s.arg(databaseServerDisplayName(plan, connection), connection.host,
+                               QString::number(connection.port));
         for (const PlannedDatabase &database :
-             plannedDatabases(planReducedToConnection(plan, connection)))
+             plannedDatabases(planForSingleDatabaseServer(plan, connection)))
             rows.append({u"<b>%1</b>"_s.arg(escapedHtmlLine(database.name)),
                          escapedHtmlLine(database.purpose), escapedHtmlLine(server),
                          escapedHtmlLine(database.user)});
@@ -138,7 +139,7 @@ QString reportBody(const ProductProfile *profile, const ClusterPlan &plan,
                    const ReportDetails &notes, const QString &drawing)
 {
     const QString name = notes.name.isEmpty() ? plan.cluster.domain : notes.name;
-    const SvgTitle title = svgTitle(name, plan, profile, {});
+    const DiagramHeading title = diagramHeading(name, plan, profile, {});
     QStringList subtitleParts{title.summary, u"cluster "_s + plan.cluster.domain, notes.date};
     subtitleParts.removeAll(QString());
     return u"<h1>%1</h1>\n<p>%2</p>\n"_s.arg(escapedHtmlLine(name),
@@ -176,7 +177,7 @@ QByteArray clusterReport(const ProductProfile *profile, const ClusterPlan &plan,
 {
     const EnglishTextScope english;
     const QString drawing =
-        QString::fromUtf8(topologyFigure(layoutTopology(plan, profile, notes.state)));
+        QString::fromUtf8(topologyInlineSvg(layoutTopology(plan, profile, notes.state)));
     const QString name = notes.name.isEmpty() ? plan.cluster.domain : notes.name;
     // Convert the head and the body to UTF-8 separately, to avoid another copy of the long body.
     return (u"<!DOCTYPE html>\n<html lang=\"en\">\n<head>\n<meta charset=\"utf-8\"/>\n"

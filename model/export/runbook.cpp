@@ -66,7 +66,7 @@ QString databaseRequirements(const ProductProfile &profile, const ClusterPlan &p
 {
     QString lines;
     for (const DatabaseConnection &connection : plan.connections) {
-        const ClusterPlan server = planReducedToConnection(plan, connection);
+        const ClusterPlan server = planForSingleDatabaseServer(plan, connection);
         const int databases = databaseCountPerNode(server);
         const int poolCount = connectionPoolCount(&profile, server);
         if (databases == 0)
@@ -77,8 +77,8 @@ QString databaseRequirements(const ProductProfile &profile, const ClusterPlan &p
                 : u"the connection limit"_s;
         lines += u"- %1 on %2, reachable from every node, for the user %3. Each node uses %4"
                  ", with about %5 connections per database%6. For %7 nodes, set %8 above "_s.arg(
-                     serverTitle(plan, connection), markdownText(serverAddressText(connection)),
-                     markdownCode(connection.user),
+                     databaseServerDisplayName(plan, connection),
+                     markdownText(serverAddressText(connection)), markdownCode(connection.user),
                      databases == 1 ? u"1 database"_s : u"%1 databases"_s.arg(databases),
                      QString::number(kConnectionsPerPool),
                      poolCount > databases ? u", plus as many for the index data"_s : QString(),
@@ -94,7 +94,7 @@ QString jdbcDriverTitles(const ClusterPlan &plan)
 {
     QStringList drivers;
     for (const DatabaseConnection &connection : plan.connections)
-        drivers.append(driverTitle(plan, connection));
+        drivers.append(jdbcDriverDisplayName(plan, connection));
     drivers.removeDuplicates();
     return drivers.join(u" and "_s);
 }
@@ -116,7 +116,7 @@ QString hadoopRequirements(const ProductProfile &profile, const ClusterPlan &pla
 
 QString subversionRequirement(const ClusterPlan &plan)
 {
-    if (plan.deploymentSync.kind != SyncKind::Svn)
+    if (plan.deploymentSync.kind != DeploymentSyncKind::Svn)
         return {};
     const QUrl parsedUrl(plan.deploymentSync.url);
     const QString url = parsedUrl.userInfo().isEmpty()
@@ -125,22 +125,22 @@ QString subversionRequirement(const ClusterPlan &plan)
     return u"- Subversion 1.7 or later at %1. For a new cluster the folder must be **empty**. The "
            "Subversion user of the plan needs permission to commit. Only %2 commits. Every node "
            "needs the two SVN client libraries; an `svn` command does not replace them.\n"_s.arg(
-               markdownText(url), markdownText(plan.deploymentSync.autoCommitNode));
+               markdownText(url), markdownText(plan.deploymentSync.autoCommitNodeId));
 }
 
 QString loadBalancerRequirement(const ClusterPlan &plan)
 {
-    if (plan.cluster.publicName.isEmpty())
+    if (plan.cluster.loadBalancerHostName.isEmpty())
         return {};
     return u"- A load balancer at %1, port 443, configured as in `clients.md`. The dashboards "
-           "work only through it.\n"_s.arg(markdownText(plan.cluster.publicName));
+           "work only through it.\n"_s.arg(markdownText(plan.cluster.loadBalancerHostName));
 }
 
 /// Returns the section that says which events the servers delete (facts: event store, purging).
 QString purgingSection(const ProductProfile &profile, const ClusterPlan &plan)
 {
     const QString title = u"\n### Purging of old events\n\n"_s;
-    if (plan.eventStore.keepDays == 0)
+    if (plan.eventStore.eventRetentionDays == 0)
         return title + u"The plan does not turn on purging, and it is off in the product pack. "
                        "Without it, the event store grows without limit. To delete old events, "
                        "set `eventStore.keepDays` in the plan.\n"_s;
@@ -148,8 +148,8 @@ QString purgingSection(const ProductProfile &profile, const ClusterPlan &plan)
     return title +
            u"Every night, the servers delete the records that are older than %1 days. Unless "
            "`analytics-config.xml` has its own list of tables, this applies to %2"_s.arg(
-               QString::number(plan.eventStore.keepDays),
-               tables == kAllTablesPatternList
+               QString::number(plan.eventStore.eventRetentionDays),
+               tables == kPurgeAllTablesPatterns
                    ? u"all tables, including those with the results of Spark scripts.\n"_s
                    : u"these tables:\n\n- `%1`\n"_s.arg(tables.join(u"`\n- `"_s)));
 }
@@ -253,11 +253,11 @@ QString databasesTable(const ClusterPlan &plan)
     QString table = u"\n| database | purpose | tables |\n| --- | --- | --- |\n"_s;
     for (const DatabaseConnection &connection : plan.connections) {
         for (const PlannedDatabase &database :
-             plannedDatabases(planReducedToConnection(plan, connection))) {
+             plannedDatabases(planForSingleDatabaseServer(plan, connection))) {
             QString purposeText = database.purpose;
             if (plan.connections.size() > 1)
                 purposeText += u", on "_s + connection.host;
-            if (database.user != connection.user && !connection.type->usesUserAsDatabase)
+            if (database.user != connection.user && !connection.type->usesUserSchemasAsDatabases)
                 purposeText += u", user "_s + database.user;
             const QString creationNote = tableCreationNote(database.tables);
             table +=
@@ -336,7 +336,8 @@ QString launcherCommands(const ProductProfile &profile, const ClusterPlan &plan,
                    "you start the servers in another way.\n\n"_s;
     for (const NodePlan &node : plan.nodes) {
         const auto nodeChanges = std::ranges::find(changes, node.id, &NodeChanges::nodeId);
-        const bool hasRoleFlags = nodeChanges != changes.end() && nodeChanges->launcherHasRoleFlags;
+        const bool hasRoleFlags =
+            nodeChanges != changes.end() && nodeChanges->areRolesSetInStartScript;
         text += u"- %1: %2\n"_s.arg(markdownText(node.id),
                                     markdownCode(startCommandLine(profile, node, hasRoleFlags)));
     }
@@ -461,7 +462,7 @@ QString keyPairText(const ClusterPlan &plan)
            "```sh\n"
            "das-setup keys PLAN\n"
            "```\n"_s +
-           (plan.cluster.secureVault
+           (plan.cluster.usesSecureVault
                 ? u"\nDo this before you encrypt the passwords, because a new key cannot decrypt "
                   "them.\n"_s
                 : QString());

@@ -54,7 +54,7 @@ RunbookStep createDatabasesStep(const ClusterPlan &plan)
             u"Create the databases"_s,
             u"Run this command once, in the folder that contains this runbook. The host "
             "needs the %1 client, and an installation folder from which the script reads "
-            "the table definitions."_s.arg(serverTitle(plan, plan.connection())),
+            "the table definitions."_s.arg(databaseServerDisplayName(plan, plan.connection())),
             {{{}, u"sh %1 %2"_s.arg(kDatabasesScript, home)}}};
 }
 
@@ -104,7 +104,7 @@ RunbookStep encryptPasswordsStep(const ProductProfile &profile, const ClusterPla
     return {RunbookTopic::Passwords, u"Encrypt the passwords"_s,
             u"Install the bundles with the cluster's key pair first. The command asks for the "
             "keystore password."_s,
-            commandsForNodes(plan.cluster.secureVault ? plan.nodes : QList<NodePlan>(),
+            commandsForNodes(plan.cluster.usesSecureVault ? plan.nodes : QList<NodePlan>(),
                              [&](const NodePlan &node) {
                                  return cipherToolCommand(profile,
                                                           shellQuotedInstallationFolder(node));
@@ -116,7 +116,7 @@ RunbookStep createServicesStep(const ClusterPlan &plan)
     QString note =
         u"These commands make each server a systemd service. Afterwards, use systemctl to "
         "start and stop it."_s;
-    if (plan.cluster.secureVault)
+    if (plan.cluster.usesSecureVault)
         note += u' ' + u"Save the keystore password in the file password-persist."_s;
     return {RunbookTopic::Service, u"Start the servers at boot"_s, note,
             commandsForNodes(plan.nodes, serviceCommands)};
@@ -146,8 +146,8 @@ QString startStepNote(const ClusterPlan &plan, const QList<NodePlan> &group, boo
     QStringList notes;
     if (!isFirstGroup)
         notes.append(u"First wait until all earlier nodes log \"WSO2 Carbon started in\"."_s);
-    const QString svnCommitterNodeId = plan.deploymentSync.autoCommitNode;
-    if (plan.deploymentSync.kind == SyncKind::Svn && group.size() > 1 &&
+    const QString svnCommitterNodeId = plan.deploymentSync.autoCommitNodeId;
+    if (plan.deploymentSync.kind == DeploymentSyncKind::Svn && group.size() > 1 &&
         group.first().id == svnCommitterNodeId)
         notes.append(u"Start %1 first, because it creates the folder in Subversion."_s.arg(
             svnCommitterNodeId));
@@ -157,7 +157,7 @@ QString startStepNote(const ClusterPlan &plan, const QList<NodePlan> &group, boo
                      "completed\"."_s.arg(group.first().id));
     else if (group.size() > 1)
         notes.append(u"Start these nodes together."_s);
-    if (plan.cluster.secureVault)
+    if (plan.cluster.usesSecureVault)
         notes.append(u"Each start needs the file password-tmp. See section 5 of the runbook."_s);
     return notes.join(u' ');
 }
@@ -177,7 +177,7 @@ QList<RunbookStep> runbookSteps(const ProductProfile &profile, const ClusterPlan
          "host cannot resolve its own name, \"node.sh check\" prints another line for "
          "you to add."_s,
          {},
-         QString::fromUtf8(hostsLines(plan))},
+         QString::fromUtf8(hostsFileLines(plan))},
         createSparkSymlinksStep(profile, plan),
         encryptPasswordsStep(profile, plan)};
     const auto startCommand = [](const NodePlan &node) {

@@ -178,7 +178,7 @@ QStringList comparedFilePatterns(const ProductProfile &profile)
     return patterns;
 }
 
-QString maskingVariables()
+QString secretMaskingShellVariables()
 {
     static const QString variables = u"masking_rules="_s + shellQuoted(maskingRules()) + u'\n';
     return variables;

@@ -9,7 +9,7 @@ namespace das {
 ///
 /// The result always covers all products, because a file must be masked in exactly the same way
 /// when it is copied from a node and when it is checked there later.
-QString maskingVariables();
+QString secretMaskingShellVariables();
 
 /// Returns the shell assignments that resources/node/snapshot.sh needs to copy a node of any of
 /// `profiles`. `usualHome` is the installation folder to try if no server is found; it may be

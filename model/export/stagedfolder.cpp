@@ -36,7 +36,7 @@ QByteArray checksumLineSuffix(const QString &name)
 
 QByteArray checksumLineForFile(const QString &name, const QByteArray &bytes)
 {
-    return sha256Of(bytes).toLatin1() + checksumLineSuffix(name);
+    return sha256HexDigest(bytes).toLatin1() + checksumLineSuffix(name);
 }
 
 QJsonObject planIdentity(const DeploymentInput &work)

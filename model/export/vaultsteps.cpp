@@ -13,7 +13,7 @@ QString cipherToolCommand(const ProductProfile &profile, const QString &home)
 
 QString secureVaultEncryptionText(const ProductProfile &profile, const ClusterPlan &plan)
 {
-    if (!plan.cluster.secureVault)
+    if (!plan.cluster.usesSecureVault)
         return {};
     QString text =
         u"\nRun this before the first start. `ciphertool.sh` asks for the keystore password "
@@ -32,7 +32,7 @@ QString secureVaultEncryptionText(const ProductProfile &profile, const ClusterPl
 
 QString secureVaultStartText(const ProductProfile &profile, const ClusterPlan &plan)
 {
-    if (!plan.cluster.secureVault)
+    if (!plan.cluster.usesSecureVault)
         return {};
     const QString folder = profile.analyticsFolder();
     return u"With Secure Vault, each start needs the keystore password in the file `password-tmp` "
@@ -48,7 +48,7 @@ QString secureVaultStartText(const ProductProfile &profile, const ClusterPlan &p
 
 QString secureVaultUndoNote(const ClusterPlan &plan)
 {
-    return plan.cluster.secureVault
+    return plan.cluster.usesSecureVault
                ? u"\n`ciphertool.sh` edits files, so `node.sh undo` needs `--force` here.\n"_s
                : QString();
 }

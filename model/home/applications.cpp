@@ -66,7 +66,8 @@ std::optional<ArtifactHashes> readArtifactHashes(const PackSource &home,
             const std::optional<PackFile> content = isWebApplication(profile, path)
                                                         ? std::nullopt
                                                         : home.read(path).value_or(std::nullopt);
-            applications.insert(path, content ? sha256Of(content->bytes).toLatin1() : QByteArray());
+            applications.insert(path, content ? sha256HexDigest(content->bytes).toLatin1()
+                                              : QByteArray());
         }
     }
     return applications;

@@ -130,7 +130,7 @@ void readDatasourceReferences(PackFiles &files, const ProductProfile &profile, H
     for (const SharedDatabase &sharedDatabase : sharedDatabases()) {
         const InstalledDatasource *source =
             home.findDatasource(&DatasourceInfo::jndiName, sharedDatabase.jndiName);
-        if (source != nullptr && !sharedDatabase.restrictedToProductPrefixes.front().isEmpty() &&
+        if (source != nullptr && !sharedDatabase.applicableProductIdPrefixes.front().isEmpty() &&
             sharedDatabase.existsInProduct(profile.id))
             home.datasourceNamesByDatabase[sharedDatabase.key] = {source->jndiName, source->place,
                                                                   true};
@@ -183,7 +183,7 @@ void readEventProcessorMode(PackFiles &files, Home &home)
                                        isModeEnabled};
         hasSeenHighAvailability |= isHighAvailabilityMode(name);
         if (isModeEnabled && !hasSeenHighAvailability && isUsableInXmlPath(name))
-            home.names.enabledModesAboveHa.append(name);
+            home.names.enabledModesBeforeHaMode.append(name);
     }
     home.isHaWorker = isHighAvailabilityMode(home.eventProcessorMode.text) &&
                       files.value(u"ha.worker"_s).text != "false"_L1;

@@ -34,7 +34,7 @@ QMap<QString, BaselineArtifact> baselineArtifactsByPath(const QList<ImportedInst
 
 void compareDeployedArtifacts(ImportState &state)
 {
-    if (state.plan.deploymentSync.kind == SyncKind::Svn)
+    if (state.plan.deploymentSync.kind == DeploymentSyncKind::Svn)
         return;
     const QString folder = artifactFolder(state.profile);
     const auto relativeArtifactPath = [&folder](const QString &path) {

@@ -73,7 +73,7 @@ void importPublicName(ImportState &state)
 {
     const ConfigValue name = findLoadBalancerHostName(state);
     if (name.exists) {
-        state.plan.cluster.publicName = name.text;
+        state.plan.cluster.loadBalancerHostName = name.text;
         state.fileLocationByPlanKey.insert(u"cluster/publicName"_s, name.place);
     }
     for (const ImportedInstallation &home : std::as_const(state.homes)) {

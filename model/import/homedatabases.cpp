@@ -63,7 +63,7 @@ TextMap datasourceFields(const InstalledDatasource &source)
             {u"url"_s, urlTemplate.url},
             {u"user"_s, databaseUser},
             {u"schema"_s, urlComponents.schema},
-            {u"name"_s, type.usesUserAsDatabase ? databaseUser : urlTemplate.database},
+            {u"name"_s, type.usesUserSchemasAsDatabases ? databaseUser : urlTemplate.database},
             {u"ownUrl"_s, isUrlParsed || !urlTemplate.url.isEmpty() ? QString() : url}};
 }
 
@@ -124,9 +124,9 @@ struct ImportedDatabase {
 /// Collects each node's connection settings, such as host and user, for one database.
 ///
 /// If `isDatabaseMandatory` is true, reports the nodes that use an embedded H2 database instead of
-/// a server. They are not reported if `mayBeEmbedded` is true and no node uses a server.
+/// a server. They are not reported if `mayUseEmbeddedH2Database` is true and no node uses a server.
 void collectDatasourceFields(ImportState &state, ImportedDatabase &importedDatabase,
-                             bool mayBeEmbedded, bool isDatabaseMandatory)
+                             bool mayUseEmbeddedH2Database, bool isDatabaseMandatory)
 {
     NodeValues embeddedDatasources;
     for (const ImportedInstallation &home : std::as_const(state.homes)) {
@@ -152,13 +152,15 @@ void collectDatasourceFields(ImportState &state, ImportedDatabase &importedDatab
                     {&home, {text, valueInDatasourceFile.place}});
         }
     }
-    importedDatabase.database->isEmbedded =
-        mayBeEmbedded && importedDatabase.nodeValues.isEmpty() && !embeddedDatasources.isEmpty();
+    importedDatabase.database->isEmbedded = mayUseEmbeddedH2Database &&
+                                            importedDatabase.nodeValues.isEmpty() &&
+                                            !embeddedDatasources.isEmpty();
     for (const NodeValue &embeddedDatasource :
          importedDatabase.database->isEmbedded ? NodeValues() : embeddedDatasources)
         state.addIssue(*embeddedDatasource.home, embeddedDatasource.value.place,
                        embeddedDatabaseIssue(*embeddedDatasource.home,
-                                             embeddedDatasource.value.text, !mayBeEmbedded));
+                                             embeddedDatasource.value.text,
+                                             !mayUseEmbeddedH2Database));
 }
 
 /// Determines the value that most nodes have for each datasource field, and reports the nodes that
@@ -203,18 +205,18 @@ void addConnectionToPlan(ImportState &state, const QList<ImportedDatabase> &data
     for (const ImportedDatabase &importedDatabase : databasesOnServer)
         userOfEachDatabase.append(
             {nullptr, mostCommonValue(importedDatabase.nodeValues.value(u"user"_s))});
-    for (const Setting &setting : settingsOf(connection)) {
+    for (const Setting &setting : settingDescriptions(connection)) {
         setting.accessor.write(&connection, first.serverValuesByField.value(setting.key));
         state.fileLocationByPlanKey.insert(
             connectionPlanKey(connection, setting.key),
             state.fileLocationByPlanKey.value(u"databases/%1/%2"_s.arg(first.key, setting.key)));
     }
-    if (!connection.type->usesUserAsDatabase)
+    if (!connection.type->usesUserSchemasAsDatabases)
         connection.user = mostCommonValue(userOfEachDatabase).text;
     for (const ImportedDatabase &importedDatabase : databasesOnServer) {
         const QString user = importedDatabase.databaseValuesByField.value(u"user"_s);
         const bool canOmitDatabaseUser =
-            user == connection.user || connection.type->usesUserAsDatabase;
+            user == connection.user || connection.type->usesUserSchemasAsDatabases;
         *importedDatabase.database = {false, connection.name,
                                       importedDatabase.databaseValuesByField[u"name"_s],
                                       canOmitDatabaseUser ? QString() : user};
@@ -235,7 +237,7 @@ void chooseLocalRegistryConnection(ClusterPlan &plan, const ImportedDatabase &lo
         *driverClassNames.first().home->datasourceForDatabase(kLocalRegistryJsonKey);
     auto matchingConnection =
         std::ranges::find_if(plan.connections, [&source](const DatabaseConnection &connection) {
-            return driverClassOf(connection, source.url) == source.driver.text;
+            return driverClassForUrl(connection, source.url) == source.driver.text;
         });
     if (matchingConnection == plan.connections.end()) {
         matchingConnection = plan.connections.insert(
@@ -266,7 +268,7 @@ void importLocalRegistry(ImportState &state, const NodeValue &name)
         node.databaseUrl = url;
     }
     if (source.userValue.alias.isEmpty() &&
-        effectiveUser(url, source.user) != databaseUserOf(plan, node))
+        effectiveUser(url, source.user) != effectiveDatabaseUser(plan, node))
         node.databaseUser = effectiveUser(url, source.user);
 }
 
@@ -276,9 +278,10 @@ void importDatabases(ImportState &state)
 {
     ClusterPlan &plan = state.plan;
     QList<QList<ImportedDatabase>> databasesOfEachServer;
-    const auto importOneDatabase = [&](ImportedDatabase importedDatabase, bool mayBeEmbedded,
-                                       bool isDatabaseMandatory) {
-        collectDatasourceFields(state, importedDatabase, mayBeEmbedded, isDatabaseMandatory);
+    const auto importOneDatabase = [&](ImportedDatabase importedDatabase,
+                                       bool mayUseEmbeddedH2Database, bool isDatabaseMandatory) {
+        collectDatasourceFields(state, importedDatabase, mayUseEmbeddedH2Database,
+                                isDatabaseMandatory);
         resolveFieldsByMajority(state, importedDatabase);
         const auto matchingServerGroup = std::ranges::find_if(
             databasesOfEachServer, [&importedDatabase](const QList<ImportedDatabase> &server) {
@@ -295,7 +298,8 @@ void importDatabases(ImportState &state)
         if (!sharedDatabase.isEventStoreDatabase ||
             plan.eventStore.kind == EventStoreKind::Database)
             importOneDatabase({sharedDatabase.key, &(plan.databases.*sharedDatabase.member)},
-                              sharedDatabase.mayBeEmbedded, sharedDatabase.isNeededByDefault);
+                              sharedDatabase.mayUseEmbeddedH2Database,
+                              sharedDatabase.isNeededByDefault);
     }
     const ImportedDatabase localRegistry =
         importOneDatabase({kLocalRegistryJsonKey, &plan.databases.local}, true, true);

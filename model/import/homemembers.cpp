@@ -49,7 +49,7 @@ void checkAnnouncedAddress(ImportState &state, QSet<QString> &importedEndpoints)
     const QSet<QString> unknownMemberEndpoints = memberListEndpoints - importedEndpoints;
     const QString unmatchedMemberEndpoint =
         unknownMemberEndpoints.size() == 1 ? *unknownMemberEndpoints.cbegin() : QString();
-    const QString host = hostOf(unmatchedMemberEndpoint);
+    const QString host = hostFromEndpoint(unmatchedMemberEndpoint);
     // Returns true if the node uses `host` for high-availability event synchronization, but another
     // address for clustering. The unmatched member list entry then probably refers to this node.
     const auto usesListedHostForEventSync = [&](const ImportedInstallation &home) {
@@ -90,7 +90,7 @@ void checkAnnouncedAddress(ImportState &state, QSet<QString> &importedEndpoints)
 /// axis2.xml.
 IssueDraft unknownMemberIssue(const QString &id, const QString &endpoint)
 {
-    if (isLoopback(hostOf(endpoint)))
+    if (isLoopback(hostFromEndpoint(endpoint)))
         return {u"import.member.loopback"_s,
                 Text::tr("%1 lists itself, %2, as a member").arg(id, endpoint),
                 Text::tr("It cannot find other nodes there."),

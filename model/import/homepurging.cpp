@@ -35,8 +35,8 @@ void checkPurgedTables(ImportState &state, const ImportedInstallation &home)
                         Text::tr("List the tables in purge-include-tables, or set "
                                  "eventStore.keepDays in the plan"),
                         Severity::Warning});
-    else if (tables == kAllTablesPatternList &&
-             plannedPurgedTables(state.profile) != kAllTablesPatternList)
+    else if (tables == kPurgeAllTablesPatterns &&
+             plannedPurgedTables(state.profile) != kPurgeAllTablesPatterns)
         state.addIssue(
             home, place,
             {u"import.purging.all-tables"_s,
@@ -73,10 +73,11 @@ void importEventPurgingSettings(ImportState &state)
     };
     if (majorityDays.text.toInt() > 0 &&
         std::ranges::all_of(state.homes, hasPlannedPurgingSettings)) {
-        state.plan.eventStore.keepDays = majorityDays.text.toInt();
+        state.plan.eventStore.eventRetentionDays = majorityDays.text.toInt();
         state.fileLocationByPlanKey.insert(u"eventStore/keepDays"_s, majorityDays.place);
     }
-    state.addImportSummaryRows(daysSettingName, retentionDays, state.plan.eventStore.keepDays > 0);
+    state.addImportSummaryRows(daysSettingName, retentionDays,
+                               state.plan.eventStore.eventRetentionDays > 0);
 }
 
 } // namespace das

@@ -118,7 +118,7 @@ std::optional<Roles> rolesFromJavaOptions(const ImportedInstallation &home,
             values = QStringList{QString()} +
                      home.snapshot->javaOptions.filter(editRule.op.location + u'=');
         if (values.last().endsWith("true"_L1))
-            roles &= ~(*roleNamed(editRule.op.id.section(u'.', 1)) | Role::Dashboard);
+            roles &= ~(*roleFromKeyword(editRule.op.id.section(u'.', 1)) | Role::Dashboard);
     }
     if (roles == kAllRoles && !isRunning)
         return std::nullopt;

@@ -158,7 +158,7 @@ void importDatasourceSettings(ImportState &state)
 /// reported, because exactly one node may commit (facts: subversion, synchronizer).
 void importSvnCommitterNode(ImportState &state)
 {
-    QString &committerNodeId = state.plan.deploymentSync.autoCommitNode;
+    QString &committerNodeId = state.plan.deploymentSync.autoCommitNodeId;
     const QString key = u"deploymentSync/autoCommitNode"_s;
     for (const auto &[home, autoCommitValue] : state.collectNodeValues(u"sync.autoCommit"_s)) {
         if (autoCommitValue.text == "true"_L1 && !committerNodeId.isEmpty())

@@ -129,8 +129,9 @@ void importSettings(ImportState &state);
 /// If the nodes are behind a load balancer, stores its host name in the plan as the cluster's
 /// public name. Also reports settings that do not work behind a load balancer.
 void importPublicName(ImportState &state);
-/// Sets EventStorePlan::keepDays if the nodes' purging settings match those that a deployment would
-/// write. Reports nodes that disagree, and purging that deletes nothing or too much.
+/// Sets EventStorePlan::eventRetentionDays if the nodes' purging settings match those that a
+/// deployment would write. Reports nodes that disagree, and purging that deletes nothing or too
+/// much.
 void importEventPurgingSettings(ImportState &state);
 /// Fills the plan's connections and databases from the datasources that most nodes use.
 void importDatabases(ImportState &state);

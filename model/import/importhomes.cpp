@@ -88,7 +88,7 @@ PackInspectionResults addNodes(ImportState &state)
         node.home = home.path;
         node.snapshot = home.snapshot == nullptr ? QString() : home.inspection.path;
         home.inspection.path = home.path;
-        folderInspections.homes.insert(node.snapshotOrHomePath(), home.inspection);
+        folderInspections.homes.insert(node.currentConfigurationPath(), home.inspection);
         state.fileLocationByPlanKey.insert(home.nodePlanKey() + u"/home"_s, {home.path});
         if (home.inspection.editedFiles.isEmpty())
             state.addIssue(home, {home.path},
@@ -171,10 +171,10 @@ QStringList installationFoldersIn(const QString &path)
     return folders.isEmpty() || isInstallationFolder(path) ? QStringList(path) : folders;
 }
 
-tl::expected<OpenedHomes, InstallationOpenError> openHomes(const QStringList &paths,
-                                                           const QString &product)
+tl::expected<OpenedInstallations, InstallationOpenError> openHomes(const QStringList &paths,
+                                                                   const QString &product)
 {
-    OpenedHomes opened;
+    OpenedInstallations opened;
     QSet<QString> seenPaths;
     for (const QString &path : paths) {
         const bool isSnapshot = isSnapshotFile(path);
@@ -208,7 +208,7 @@ tl::expected<OpenedHomes, InstallationOpenError> openHomes(const QStringList &pa
     return opened;
 }
 
-Result<ImportedCluster> importHomes(const OpenedHomes &opened)
+Result<ImportedCluster> importHomes(const OpenedInstallations &opened)
 {
     ImportState state{{}, *opened.profile};
     state.plan.product = opened.profile->id;

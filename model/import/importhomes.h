@@ -22,7 +22,7 @@ struct OpenedInstallation {
 };
 
 /// The opened installation folders of a cluster and the product that they all contain.
-struct OpenedHomes {
+struct OpenedInstallations {
     const ProductProfile *profile = nullptr;
     std::vector<OpenedInstallation> homes;
 };
@@ -45,8 +45,8 @@ QStringList installationFoldersIn(const QString &path);
 ///
 /// `product` is the expected product ID, or empty to detect it. Fails if a path cannot be read or
 /// is listed twice, or if the product is unknown, unexpected or not the same for all paths.
-tl::expected<OpenedHomes, InstallationOpenError> openHomes(const QStringList &paths,
-                                                           const QString &product = {});
+tl::expected<OpenedInstallations, InstallationOpenError> openHomes(const QStringList &paths,
+                                                                   const QString &product = {});
 
 /// One row of the import summary: a setting that was found, and whether the plan contains it.
 struct ImportSummaryRow {
@@ -73,6 +73,6 @@ struct ImportedCluster {
 /// with file and line. Settings that the files do not contain, such as `source`, `hosts` and the
 /// origin of jars, keep their defaults. Unknown roles are guessed and reported with a warning.
 /// Fails, with file and line, if a file cannot be read or parsed.
-Result<ImportedCluster> importHomes(const OpenedHomes &opened);
+Result<ImportedCluster> importHomes(const OpenedInstallations &opened);
 
 } // namespace das

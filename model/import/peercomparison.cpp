@@ -133,7 +133,8 @@ QRegularExpression nodeIdentifiersPattern(const ImportState &state,
     const NodePlan &node = state.plan.nodes[home.nodeIndex];
     QStringList patterns{addressPattern(home.path)};
     for (const QString &name : {node.ip, node.hostName, node.managementHostName}) {
-        if (!name.isEmpty() && name != "localhost"_L1 && name != state.plan.cluster.publicName)
+        if (!name.isEmpty() && name != "localhost"_L1 &&
+            name != state.plan.cluster.loadBalancerHostName)
             patterns.append(addressPattern(name));
     }
     return QRegularExpression(patterns.join(u'|'));

@@ -26,7 +26,8 @@ QString databaseKeyringKey(DatabaseConnection connection, const QString &url, co
     }
     // On Oracle, each database is a separate user. If the plan names no user, all these users share
     // one password, so the keyring key contains "*" instead of a user name.
-    const bool usersShareOnePassword = user.isEmpty() && connection.type->usesUserAsDatabase;
+    const bool usersShareOnePassword =
+        user.isEmpty() && connection.type->usesUserSchemasAsDatabases;
     if (connection.host.isEmpty() || (user.isEmpty() && !usersShareOnePassword))
         return {};
     const QString host =
@@ -39,7 +40,8 @@ QString databaseKeyringKey(DatabaseConnection connection, const QString &url, co
 QString svnKeyringKey(const DeploymentSyncPlan &sync)
 {
     const QUrl url(sync.url, QUrl::StrictMode);
-    if (sync.kind != SyncKind::Svn || sync.user.isEmpty() || !url.isValid() || url.host().isEmpty())
+    if (sync.kind != DeploymentSyncKind::Svn || sync.user.isEmpty() || !url.isValid() ||
+        url.host().isEmpty())
         return {};
     const QUrl normalizedUrl =
         url.adjusted(QUrl::RemoveUserInfo | QUrl::NormalizePathSegments | QUrl::StripTrailingSlash);
@@ -85,10 +87,10 @@ QString keyringKey(const ClusterPlan &plan, const QString &name)
         const Database &database = plan.databases.*sharedDatabase.member;
         if (databasePasswordName(sharedDatabase.key) != name)
             continue;
-        const DatabaseConnection &connection = plan.connectionOf(database);
+        const DatabaseConnection &connection = plan.connectionForDatabase(database);
         return databaseKeyringKey(connection,
                                   database.url.isEmpty() ? connection.url : database.url,
-                                  databaseUserOf(plan, database));
+                                  effectiveDatabaseUser(plan, database));
     }
     return {};
 }

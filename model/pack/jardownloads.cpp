@@ -20,7 +20,7 @@ namespace {
 Result<QByteArray> readVerifiedJar(const JarSource &jar, const QString &path)
 {
     Result<QByteArray> bytes = readRegularFile(path);
-    if (bytes && sha256Of(*bytes) != jar.sha256)
+    if (bytes && sha256HexDigest(*bytes) != jar.sha256)
         return fail(Text::tr("The download has a wrong checksum"), jar.name);
     return bytes;
 }
@@ -127,7 +127,7 @@ PackInspectionResults inspectPacksIgnoringJars(const ClusterPlan &plan, const QS
 {
     QStringList nodePaths;
     for (const NodePlan &node : plan.nodes)
-        nodePaths.append(node.snapshotOrHomePath());
+        nodePaths.append(node.currentConfigurationPath());
     PackInspectionResults packs{inspectPackAtPath(packPath, plan.product),
                                 inspectInstallationFolders(nodePaths, plan.product)};
     packs.homes.removeIf(
@@ -157,7 +157,8 @@ QList<JarSource> missingJars(const ClusterPlan &plan, const PackInspectionResult
         return {};
     QList<PackInspectionResult> packInspections = packs.homes.values();
     const auto startsFromExistingInstallation = [&packs](const NodePlan &node) {
-        return packs.homes.contains(node.snapshotOrHomePath()) || !node.templateNodeId.isEmpty();
+        return packs.homes.contains(node.currentConfigurationPath()) ||
+               !node.templateNodeId.isEmpty();
     };
     if (packs.source && (packInspections.isEmpty() ||
                          !std::ranges::all_of(plan.nodes, startsFromExistingInstallation)))
@@ -172,7 +173,7 @@ QList<JarSource> missingJars(const ClusterPlan &plan, const PackInspectionResult
             }))
             jars.append(connection.type->recommendedDriver);
     }
-    if (plan.deploymentSync.kind != SyncKind::Svn)
+    if (plan.deploymentSync.kind != DeploymentSyncKind::Svn)
         return jars;
     const QStringList &svnClientJars = plan.deploymentSync.clientJars;
     for (const JarSource &jar : missingSvnJars(svnClientJars)) {
@@ -237,7 +238,7 @@ void addJarToPlan(ClusterPlan &plan, const QString &path)
     if (type == nullptr)
         return plan.deploymentSync.clientJars.append(path);
     for (DatabaseConnection &connection : plan.connections) {
-        if (driverTypeOf(plan, connection) == type && connection.driverJar.isEmpty()) {
+        if (requiredJdbcDriverType(plan, connection) == type && connection.driverJar.isEmpty()) {
             connection.driverJar = path;
             connection.driverClass = type->driverClassNames.front();
         }

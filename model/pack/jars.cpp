@@ -184,7 +184,7 @@ JarInfo identifyJar(const QString &path)
     return jar;
 }
 
-QStringList jarPathsOf(const ClusterPlan &plan)
+QStringList jarPathsInPlan(const ClusterPlan &plan)
 {
     QStringList jars = plan.deploymentSync.clientJars;
     for (const DatabaseConnection &connection : plan.connections)
@@ -197,7 +197,7 @@ JarInventory scanForJars(const JarSearchPaths &searchPaths)
     JarInventory inventory;
     for (auto jar = searchPaths.localPathByPlanPath.cbegin();
          jar != searchPaths.localPathByPlanPath.cend(); ++jar)
-        inventory.jarByPlanPath.insert(jar.key(), identifyJar(*jar));
+        inventory.jarInfoByPathInPlan.insert(jar.key(), identifyJar(*jar));
     for (const QString &path : findLocalJars(searchPaths)) {
         const JarInfo jar = identifyJar(path);
         if (jar.wasManifestRead)

@@ -99,7 +99,7 @@ JarInfo identifyJar(const QString &path);
 /// The jars that a plan refers to, and other usable jars on this computer.
 struct JarInventory {
     /// The jars that the plan refers to, keyed by their path as written in the plan.
-    QHash<QString, JarInfo> jarByPlanPath;
+    QHash<QString, JarInfo> jarInfoByPathInPlan;
     /// The JDBC drivers and SVN client libraries found on this computer, grouped by kind with the
     /// preferred jar first: Connector/J 5.1 before later versions, and otherwise the newest.
     QList<JarInfo> discoveredJars;
@@ -109,7 +109,7 @@ struct JarInventory {
 
 /// Returns the paths of the plan's SVN client libraries and JDBC drivers. A connection without a
 /// driver contributes an empty string.
-QStringList jarPathsOf(const ClusterPlan &plan);
+QStringList jarPathsInPlan(const ClusterPlan &plan);
 
 /// The locations in which scanForJars() looks for jars.
 struct JarSearchPaths {

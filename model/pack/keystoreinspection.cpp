@@ -123,7 +123,8 @@ QStringList configFilesUsingDifferentKeystore(const ProductProfile &profile, Pac
 
 bool hasKeystoreFile(const ClusterPlan &plan)
 {
-    return !plan.security.keystore.isEmpty() && plan.security.keystore != kKeystoreToBeCreated;
+    return !plan.security.keystore.isEmpty() &&
+           plan.security.keystore != kNewKeystorePathPlaceholder;
 }
 
 KeystoreInspectionResult inspectKeystoreCached(const QByteArray &keystore, const QString &password,
@@ -131,7 +132,7 @@ KeystoreInspectionResult inspectKeystoreCached(const QByteArray &keystore, const
 {
     static QMutex cacheMutex;
     static QHash<QString, KeystoreInspectionResult> inspectionCache;
-    const QString cacheKey = sha256Of(keystore) + sha256Of(password.toUtf8()) + alias;
+    const QString cacheKey = sha256HexDigest(keystore) + sha256HexDigest(password.toUtf8()) + alias;
     const QMutexLocker locker(&cacheMutex);
     if (const auto cachedInspection = inspectionCache.constFind(cacheKey);
         cachedInspection != inspectionCache.cend())
@@ -149,12 +150,12 @@ KeystoreInspectionResult inspectKeystoreFile(const QString &path, const QString 
                  : KeystoreInspectionResult{.problem = bytes.error().message};
 }
 
-QString KeystoreDefect::text() const
+QString KeystoreProblem::text() const
 {
     return message + u". "_s + fix;
 }
 
-QList<KeystoreDefect> keystoreDefects(const KeystoreInspectionResult &inspection)
+QList<KeystoreProblem> findKeystoreProblems(const KeystoreInspectionResult &inspection)
 {
     if (!inspection.problem.isEmpty())
         return {{Text::tr("The keystore cannot be read: %1").arg(inspection.problem),
@@ -166,7 +167,7 @@ QList<KeystoreDefect> keystoreDefects(const KeystoreInspectionResult &inspection
         return {{Text::tr("The keystore contains no private key"),
                  Text::tr("A server needs the private key of its certificate."),
                  Text::tr("Use the keystore with which the certificate was requested")}};
-    QList<KeystoreDefect> defects;
+    QList<KeystoreProblem> defects;
     const QString aliases = inspection.keyAliases->join(u", "_s);
     if (!inspection.certificate)
         defects.append({Text::tr("The keystore has no key with the alias %1").arg(inspection.alias),
@@ -186,14 +187,15 @@ QList<KeystoreDefect> keystoreDefects(const KeystoreInspectionResult &inspection
     return defects;
 }
 
-std::optional<KeystoreDefect> vaultKeyDefect(const KeystoreInspectionResult &inspection)
+std::optional<KeystoreProblem> findSecureVaultKeyProblem(const KeystoreInspectionResult &inspection)
 {
     if (inspection.certificate && !inspection.certificate->hasRsaKey)
-        return KeystoreDefect{Text::tr("Secure Vault needs an RSA key, and the keystore has none"),
-                              Text::tr("EC and DSA keys cannot encrypt, so ciphertool.sh fails."),
-                              Text::tr("Use a keystore with an RSA key, or turn Secure Vault off")};
+        return KeystoreProblem{
+            Text::tr("Secure Vault needs an RSA key, and the keystore has none"),
+            Text::tr("EC and DSA keys cannot encrypt, so ciphertool.sh fails."),
+            Text::tr("Use a keystore with an RSA key, or turn Secure Vault off")};
     if (inspection.certificate && !inspection.certificate->allowsEncryption)
-        return KeystoreDefect{
+        return KeystoreProblem{
             Text::tr("The key usage of the certificate does not let Secure Vault encrypt"),
             Text::tr("ciphertool.sh fails with \"Wrong key usage\"."),
             Text::tr("Request a certificate whose key usage includes dataEncipherment. Otherwise "
@@ -206,7 +208,8 @@ InstalledKeystore inspectInstalledKeystore(const PackSource &pack, const Product
 {
     const QString location = files.value(u"keystore.location"_s).text;
     InstalledKeystore installedKeystore{
-        .filesWithOtherKeystore = configFilesUsingDifferentKeystore(profile, files, location),
+        .configFilesWithDifferentKeystore =
+            configFilesUsingDifferentKeystore(profile, files, location),
         .isVaultEncrypted = isVaultEncrypted(profile, files)};
     const std::optional<PackFile> keystore = readKeystoreAt(pack, profile, location);
     if (!keystore)
@@ -219,7 +222,7 @@ InstalledKeystore inspectInstalledKeystore(const PackSource &pack, const Product
                            .value_or(PackFile())
                            .bytes);
     const std::optional<ServerCertificate> &certificate = installedKeystore.inspection.certificate;
-    installedKeystore.isMissingFromTruststore =
+    installedKeystore.isCertificateMissingFromTruststore =
         truststoreEntries && certificate && !isTrustedBy(*certificate, *truststoreEntries);
     return installedKeystore;
 }

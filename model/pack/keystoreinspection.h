@@ -17,10 +17,10 @@ struct ProductProfile;
 /// A special value for the plan's keystore path. It means that the user wants a new keystore, which
 /// has not been created yet. The wizard creates the file later, because the certificate must list
 /// the host names of all nodes.
-inline constexpr QLatin1StringView kKeystoreToBeCreated{"new"};
+inline constexpr QLatin1StringView kNewKeystorePathPlaceholder{"new"};
 
 /// Returns true if the plan refers to a keystore file, rather than to none or to
-/// kKeystoreToBeCreated.
+/// kNewKeystorePathPlaceholder.
 bool hasKeystoreFile(const ClusterPlan &plan);
 
 /// The result of inspecting a keystore. It contains neither passwords nor private keys.
@@ -51,7 +51,7 @@ KeystoreInspectionResult inspectKeystoreCached(const QByteArray &keystore, const
 KeystoreInspectionResult inspectKeystoreFile(const QString &path, const QString &password);
 
 /// The translated texts that describe what is wrong with a keystore.
-struct KeystoreDefect {
+struct KeystoreProblem {
     QString message;
     QString consequence;
     QString fix;
@@ -62,10 +62,11 @@ struct KeystoreDefect {
 
 /// Returns the problems of a keystore that would stop a server from starting, or make it present
 /// the wrong certificate.
-QList<KeystoreDefect> keystoreDefects(const KeystoreInspectionResult &inspection);
+QList<KeystoreProblem> findKeystoreProblems(const KeystoreInspectionResult &inspection);
 /// Returns the reason why Secure Vault cannot encrypt passwords with the keystore's key, or nullopt
 /// if it can.
-std::optional<KeystoreDefect> vaultKeyDefect(const KeystoreInspectionResult &inspection);
+std::optional<KeystoreProblem>
+findSecureVaultKeyProblem(const KeystoreInspectionResult &inspection);
 
 /// Describes the keystore of an installation folder, and whether the configuration files and the
 /// truststore match it.
@@ -73,9 +74,9 @@ struct InstalledKeystore {
     KeystoreInspectionResult inspection = {};
     /// The names of the configuration files that use another keystore than the one that is set in
     /// the server's main configuration file, carbon.xml.
-    QStringList filesWithOtherKeystore = {};
+    QStringList configFilesWithDifferentKeystore = {};
     /// True if the truststore was read and does not accept the server's own certificate.
-    bool isMissingFromTruststore = false;
+    bool isCertificateMissingFromTruststore = false;
     bool isVaultEncrypted = false;
 
     bool operator==(const InstalledKeystore &) const = default;

@@ -16,12 +16,12 @@ QStringList urlsWithoutDriverJar(const ClusterPlan &plan)
     for (const SharedDatabase &sharedDatabase : sharedDatabases()) {
         const Database &database = plan.databases.*sharedDatabase.member;
         if (sharedDatabase.isNeededBy(plan) && database.isPlanned() &&
-            plan.connectionOf(database).driverJar.isEmpty())
+            plan.connectionForDatabase(database).driverJar.isEmpty())
             urls.append(jdbcUrl(plan, database));
     }
     for (const NodePlan &node : plan.nodes) {
         const Database database = localRegistryDatabase(plan, node);
-        if (database.isPlanned() && plan.connectionOf(database).driverJar.isEmpty())
+        if (database.isPlanned() && plan.connectionForDatabase(database).driverJar.isEmpty())
             urls.append(jdbcUrl(plan, database));
     }
     return urls;

@@ -155,7 +155,7 @@ PackInspectionResult inspectPackFiles(const PackSource &pack, const ProductProfi
     inspection.isQuorumEnabled = files.value(u"quorum.enabled"_s).text == "true"_L1;
     inspection.isPurgingOff = files.value(u"purging.enabled"_s).text != "true"_L1;
     const QString configRegistryInstanceId = files.value(u"registry.config.instance"_s).text;
-    inspection.registryMountsShareInstance =
+    inspection.usesOneRemoteInstanceForBothRegistries =
         !configRegistryInstanceId.isEmpty() &&
         configRegistryInstanceId == files.value(u"registry.governance.instance"_s).text;
     inspectCredentials(pack, profile, files, inspection);

@@ -77,7 +77,7 @@ struct PackInspectionResult {
     bool isPurgingOff = false;
     /// True if registry.xml uses a single <remoteInstance> element for both shared parts of WSO2's
     /// registry, /_system/config and /_system/governance.
-    bool registryMountsShareInstance = false;
+    bool usesOneRemoteInstanceForBothRegistries = false;
     /// The names of the user stores (sources of user accounts, such as LDAP) that differ from the
     /// product's default. See customUserStores().
     QStringList customUserStores;

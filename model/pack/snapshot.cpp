@@ -209,7 +209,7 @@ Snapshot withKnownPasswordsUnmasked(Snapshot snapshot, const QByteArray &salt,
             // Trim the password before hashing it. The script snapshot.sh did the same on the node,
             // and the two hashes must match.
             const QByteArray text = encodedPassword.trimmed();
-            const QByteArray digest = sha256Of(salt + text).toLatin1();
+            const QByteArray digest = sha256HexDigest(salt + text).toLatin1();
             for (const QString &placeholder : placeholders) {
                 if (snapshot.passwordHashByPlaceholder.value(placeholder) == digest)
                     file.replace(placeholder.toLatin1(), text);

@@ -18,7 +18,7 @@ QString roleName(Role role)
     return keywordEntry == kRoleKeywords.end() ? QString() : QString(keywordEntry->word);
 }
 
-std::optional<Role> roleNamed(QStringView name)
+std::optional<Role> roleFromKeyword(QStringView name)
 {
     const auto *keywordEntry = std::ranges::find_if(
         kRoleKeywords, [name](const auto &entry) { return entry.word == name; });
@@ -47,7 +47,7 @@ QString patternName(Pattern pattern)
     return keywordEntry == kPatternKeywords.end() ? QString() : QString(keywordEntry->word);
 }
 
-std::optional<Pattern> patternNamed(QStringView name)
+std::optional<Pattern> patternFromKeyword(QStringView name)
 {
     const auto *keywordEntry = std::ranges::find_if(
         kPatternKeywords, [name](const auto &entry) { return entry.word == name; });
@@ -63,7 +63,7 @@ QList<NodePlan> ClusterPlan::nodesWith(Role role) const
     return nodesWithRole;
 }
 
-const DatabaseConnection &ClusterPlan::connectionOf(const Database &database) const
+const DatabaseConnection &ClusterPlan::connectionForDatabase(const Database &database) const
 {
     const auto found =
         std::ranges::find(connections, database.connection, &DatabaseConnection::name);

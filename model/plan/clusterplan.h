@@ -28,7 +28,7 @@ const QList<Role> &allRoles();
 /// Returns the role's keyword in the plan file: "receiver", "indexer", "analyzer" or "dashboard".
 QString roleName(Role role);
 /// Returns the role with the keyword `name`, or std::nullopt if there is no such role.
-std::optional<Role> roleNamed(QStringView name);
+std::optional<Role> roleFromKeyword(QStringView name);
 /// Returns the roles that are set in `roles`, in the order of allRoles().
 QList<Role> rolesAsList(Roles roles);
 /// Returns the keywords of the roles that are set in `roles`, in the order of allRoles().
@@ -39,7 +39,7 @@ enum class Pattern : quint8 { FullyDistributed, MinimumHa, Custom };
 /// Returns the pattern's keyword in the plan file: "fully-distributed", "minimum-ha" or "custom".
 QString patternName(Pattern pattern);
 /// Returns the pattern with the keyword `name`, or std::nullopt if there is no such pattern.
-std::optional<Pattern> patternNamed(QStringView name);
+std::optional<Pattern> patternFromKeyword(QStringView name);
 
 enum class EventStoreKind : quint8 { HBase, Database };
 /// Each node has a registry, WSO2's tree of configuration resources. The cluster's shared registry
@@ -52,7 +52,7 @@ enum class RegistryMountMode : quint8 { DiscardExisting, HideExisting };
 /// installation folder unchanged.
 enum class Membership : quint8 { WellKnownAddresses, KeepExisting };
 /// Selects how deployed artifacts are synchronized between nodes: through Subversion or not at all.
-enum class SyncKind : quint8 { Svn, None };
+enum class DeploymentSyncKind : quint8 { Svn, None };
 
 /// Maps a value, usually an enumerator, to the keyword that represents it in a file.
 template <typename Enum>
@@ -73,8 +73,8 @@ inline constexpr std::array kEventStoreKeywords{
     Keyword{EventStoreKind::HBase, "hbase"_L1}, Keyword{EventStoreKind::Database, "database"_L1},
     // "mysql" is accepted as an alias for "database", because version 1 plan files use it.
     Keyword{EventStoreKind::Database, "mysql"_L1}};
-inline constexpr std::array kSyncKindKeywords{Keyword{SyncKind::Svn, "svn"_L1},
-                                              Keyword{SyncKind::None, "none"_L1}};
+inline constexpr std::array kSyncKindKeywords{Keyword{DeploymentSyncKind::Svn, "svn"_L1},
+                                              Keyword{DeploymentSyncKind::None, "none"_L1}};
 
 inline constexpr std::array kRegistryMountModeKeywords{
     Keyword{RegistryMountMode::DiscardExisting, "replace"_L1},
@@ -185,7 +185,7 @@ struct EventStorePlan {
     QString dfsDataDir; ///< The value of Hadoop's dfs.data.dir. Only DAS 3.0.0 uses HDFS.
     /// The number of days after which the servers delete raw events. With 0, the purging settings
     /// of the installation folders stay unchanged.
-    int keepDays = 0;
+    int eventRetentionDays = 0;
     /// True if the server's event tables on MySQL use the InnoDB storage engine instead of the
     /// product's default, MyISAM (facts: databases, kinds of table).
     bool innoDb = false;
@@ -204,12 +204,12 @@ struct HostEntry {
 
 /// Configures the deployment synchronizer, which distributes deployed artifacts through Subversion.
 struct DeploymentSyncPlan {
-    SyncKind kind = SyncKind::None;
+    DeploymentSyncKind kind = DeploymentSyncKind::None;
     QString url;
     QString user;
     bool appendTenantId = true;
-    QString autoCommitNode; ///< The ID of the only node that commits artifacts to Subversion.
-    QStringList clientJars; ///< The paths of the SVN client libraries (SVNKit and Trilead).
+    QString autoCommitNodeId; ///< The ID of the only node that commits artifacts to Subversion.
+    QStringList clientJars;   ///< The paths of the SVN client libraries (SVNKit and Trilead).
     QJsonObject unknownKeys;
 
     bool operator==(const DeploymentSyncPlan &) const = default;
@@ -222,10 +222,10 @@ struct ClusterSettings {
     std::optional<Role> wellKnownMembers;
     Membership membership = Membership::WellKnownAddresses;
     /// True if passwords are stored encrypted in WSO2's Secure Vault (facts: vault, secure vault).
-    bool secureVault = false;
+    bool usesSecureVault = false;
     /// The host name of a load balancer through which dashboard users reach the cluster, such as
     /// "das.example.com". Empty if there is no load balancer.
-    QString publicName;
+    QString loadBalancerHostName;
     /// The time in seconds after which the cluster removes a member that no longer responds. With
     /// 0, a deployment does not change this timeout.
     int failoverSeconds = 0;
@@ -329,7 +329,7 @@ struct NodePlan {
     /// Returns the path from which to read the node's current configuration: its snapshot (a file
     /// with a saved copy of the configuration) if it has one, and otherwise its installation folder
     /// on this computer.
-    const QString &snapshotOrHomePath() const
+    const QString &currentConfigurationPath() const
     {
         return snapshot.isEmpty() ? folderOnThisComputer() : snapshot;
     }
@@ -369,7 +369,7 @@ struct ClusterPlan {
     const DatabaseConnection &connection() const { return connections.first(); }
     /// Returns the connection to the server that hosts `database`. Falls back to the plan's first
     /// connection if no connection has the name in `database.connection`.
-    const DatabaseConnection &connectionOf(const Database &database) const;
+    const DatabaseConnection &connectionForDatabase(const Database &database) const;
     /// Returns the nodes that have `role`, in plan order.
     QList<NodePlan> nodesWith(Role role) const;
     /// Returns the node with the ID `id`, or nullptr if there is no such node.

@@ -45,7 +45,7 @@ constexpr std::array kSharedDatabases{
                    .datasourceFile = "metrics-datasources.xml"_L1,
                    .datasourceName = "WSO2_METRICS_DB"_L1,
                    .jndiName = "jdbc/WSO2MetricsDB"_L1,
-                   .mayBeEmbedded = true},
+                   .mayUseEmbeddedH2Database = true},
     SharedDatabase{.key = "processedData"_L1,
                    .member = &Databases::processedData,
                    .defaultDatabaseName = "analytics_processed_data_store"_L1,
@@ -79,7 +79,7 @@ constexpr std::array kSharedDatabases{
                    .datasourceName = "WSO2AM_STATS_DB"_L1,
                    .jndiName = "jdbc/WSO2AM_STATS_DB"_L1,
                    .presence = KeyPresence::OmittedIfDefault,
-                   .restrictedToProductPrefixes = {"wso2am-analytics-"_L1}},
+                   .applicableProductIdPrefixes = {"wso2am-analytics-"_L1}},
     SharedDatabase{.key = "geolocation"_L1,
                    .member = &Databases::geolocation,
                    .defaultDatabaseName = "geolocationdb"_L1,
@@ -92,8 +92,8 @@ constexpr std::array kSharedDatabases{
                    .jndiName = "jdbc/GEO_LOCATION_DATA"_L1,
                    .presence = KeyPresence::OmittedIfDefault,
                    .isNeededByDefault = false,
-                   .mayBeEmbedded = true,
-                   .restrictedToProductPrefixes = {"wso2am-analytics-"_L1, "wso2is-analytics-"_L1}},
+                   .mayUseEmbeddedH2Database = true,
+                   .applicableProductIdPrefixes = {"wso2am-analytics-"_L1, "wso2is-analytics-"_L1}},
 };
 
 /// Returns true if `connection` has the same host, port and user as the plan's first connection.
@@ -115,8 +115,8 @@ std::span<const SharedDatabase> sharedDatabases()
 
 bool SharedDatabase::existsInProduct(const QString &product) const
 {
-    return restrictedToProductPrefixes.front().isEmpty() ||
-           std::ranges::any_of(restrictedToProductPrefixes, [&product](QLatin1StringView prefix) {
+    return applicableProductIdPrefixes.front().isEmpty() ||
+           std::ranges::any_of(applicableProductIdPrefixes, [&product](QLatin1StringView prefix) {
                return !prefix.isEmpty() && product.startsWith(prefix);
            });
 }
@@ -145,7 +145,7 @@ QString connectionPlanKey(QLatin1StringView settingKey)
     return u"connections/*/"_s + settingKey;
 }
 
-QString withFirstConnectionWildcarded(const ClusterPlan &plan, const QString &key)
+QString withWildcardForFirstConnectionName(const ClusterPlan &plan, const QString &key)
 {
     const QString first = connectionPlanKey(plan.connection(), {});
     return key.startsWith(first) ? connectionPlanKey({}) + key.sliced(first.size()) : key;
@@ -168,7 +168,7 @@ QString jdbcUrl(const ClusterPlan &plan, const Database &database)
 {
     if (!database.url.isEmpty())
         return QString(database.url).replace(u"{database}"_s, database.name);
-    const QString url = jdbcUrl(plan.connectionOf(database), database.name);
+    const QString url = jdbcUrl(plan.connectionForDatabase(database), database.name);
     if (database.schema.isEmpty())
         return url;
     return url + (url.contains(u'?') ? u'&' : u'?') + u"currentSchema="_s + database.schema;
@@ -179,11 +179,12 @@ QString jdbcUrl(const ClusterPlan &plan, const NodePlan &node)
     return jdbcUrl(plan, localRegistryDatabase(plan, node));
 }
 
-ClusterPlan planReducedToConnection(const ClusterPlan &plan, const DatabaseConnection &connection)
+ClusterPlan planForSingleDatabaseServer(const ClusterPlan &plan,
+                                        const DatabaseConnection &connection)
 {
     ClusterPlan singleServerPlan = plan;
     const auto usesDifferentConnection = [&](const Database &database) {
-        return plan.connectionOf(database).name != connection.name;
+        return plan.connectionForDatabase(database).name != connection.name;
     };
     for (const SharedDatabase &sharedDatabase : kSharedDatabases) {
         if (usesDifferentConnection(plan.databases.*sharedDatabase.member))
@@ -260,30 +261,32 @@ QStringList perDatabasePasswordNames(const ClusterPlan &plan)
     for (const SharedDatabase &sharedDatabase : kSharedDatabases) {
         const Database &database = plan.databases.*sharedDatabase.member;
         if (sharedDatabase.isNeededBy(plan) &&
-            databaseUserOf(plan, database) != plan.connectionOf(database).user)
+            effectiveDatabaseUser(plan, database) != plan.connectionForDatabase(database).user)
             names.append(databasePasswordName(sharedDatabase.key));
     }
     return names;
 }
 
-QString databaseNameOf(const ClusterPlan &plan, const Database &database)
+QString effectiveDatabaseName(const ClusterPlan &plan, const Database &database)
 {
-    const bool usesUserNameAsDatabaseName = plan.connectionOf(database).type->usesUserAsDatabase;
+    const bool usesUserNameAsDatabaseName =
+        plan.connectionForDatabase(database).type->usesUserSchemasAsDatabases;
     return database.name.isEmpty() && usesUserNameAsDatabaseName ? database.user : database.name;
 }
 
-QString databaseUserOf(const ClusterPlan &plan, const Database &database)
+QString effectiveDatabaseUser(const ClusterPlan &plan, const Database &database)
 {
-    const DatabaseConnection &connection = plan.connectionOf(database);
+    const DatabaseConnection &connection = plan.connectionForDatabase(database);
     if (!database.user.isEmpty())
         return database.user;
-    return connection.type->usesUserAsDatabase && !database.name.isEmpty() ? database.name
-                                                                           : connection.user;
+    return connection.type->usesUserSchemasAsDatabases && !database.name.isEmpty()
+               ? database.name
+               : connection.user;
 }
 
-QString databaseUserOf(const ClusterPlan &plan, const NodePlan &node)
+QString effectiveDatabaseUser(const ClusterPlan &plan, const NodePlan &node)
 {
-    return databaseUserOf(plan, localRegistryDatabase(plan, node));
+    return effectiveDatabaseUser(plan, localRegistryDatabase(plan, node));
 }
 
 QString defaultConfigRegistryPath(const QString &product)

@@ -75,10 +75,10 @@ struct SharedDatabase {
     /// True for the database that stores events. It is not used if the events are stored in HBase.
     bool isEventStoreDatabase = false;
     /// True if each node of a cluster may keep this database in its own embedded H2 file.
-    bool mayBeEmbedded = false;
+    bool mayUseEmbeddedH2Database = false;
     /// Restricts the database to products whose ID starts with one of these prefixes. If no prefix
     /// is set, every product has the database.
-    std::array<QLatin1StringView, 2> restrictedToProductPrefixes = {};
+    std::array<QLatin1StringView, 2> applicableProductIdPrefixes = {};
 
     /// Returns true if the product with the ID `product` has this database.
     bool existsInProduct(const QString &product) const;
@@ -98,7 +98,7 @@ QString connectionPlanKey(const DatabaseConnection &connection, QLatin1StringVie
 QString connectionPlanKey(QLatin1StringView settingKey);
 /// Replaces the name of the plan's first connection in `key` with "*". For example,
 /// "connections/main/port" becomes "connections/*/port". Returns any other key unchanged.
-QString withFirstConnectionWildcarded(const ClusterPlan &plan, const QString &key);
+QString withWildcardForFirstConnectionName(const ClusterPlan &plan, const QString &key);
 
 /// Returns the settings of the node's own registry database. Values that the node does not set are
 /// taken from the defaults in Databases::local.
@@ -110,7 +110,8 @@ QString jdbcUrl(const ClusterPlan &plan, const NodePlan &node);
 /// Returns a copy of the plan that uses only the database server of `connection`, so that each
 /// server can be handled separately. To hide the databases on other servers, the copy marks shared
 /// databases as embedded and clears the names of the nodes' own databases.
-ClusterPlan planReducedToConnection(const ClusterPlan &plan, const DatabaseConnection &connection);
+ClusterPlan planForSingleDatabaseServer(const ClusterPlan &plan,
+                                        const DatabaseConnection &connection);
 /// Returns the name under which Secrets stores the password of the connection's database user.
 QString passwordName(const ClusterPlan &plan, const DatabaseConnection &connection);
 /// Returns the password of the connection's database user, or std::nullopt if it is unknown. A
@@ -120,7 +121,7 @@ std::optional<QString> findConnectionPassword(const ClusterPlan &plan, const Sec
                                               const DatabaseConnection &connection);
 /// Returns a copy of `secrets` in which the password of `connection` is the main database password
 /// (kDatabasePasswordName). Use it with a plan in which `connection` is the only connection, as
-/// returned by planReducedToConnection().
+/// returned by planForSingleDatabaseServer().
 Secrets secretsForConnection(const ClusterPlan &plan, const Secrets &secrets,
                              const DatabaseConnection &connection);
 /// Returns the names of the passwords that the plan's connections require.
@@ -136,13 +137,13 @@ QStringList perDatabasePasswordNames(const ClusterPlan &plan);
 QString planKeyForPassword(const QString &passwordName);
 /// Returns the name of the database. On Oracle, an empty name defaults to the database user,
 /// because Oracle keeps each user's tables in a schema of the same name.
-QString databaseNameOf(const ClusterPlan &plan, const Database &database);
+QString effectiveDatabaseName(const ClusterPlan &plan, const Database &database);
 /// Returns the user name for signing in to `database`. This is the database's own user if the plan
 /// sets one, and otherwise the connection's user. Oracle is an exception: there each database is a
 /// user's schema, so the database name is tried before the connection's user.
-QString databaseUserOf(const ClusterPlan &plan, const Database &database);
+QString effectiveDatabaseUser(const ClusterPlan &plan, const Database &database);
 /// Returns the database user for the node's local registry.
-QString databaseUserOf(const ClusterPlan &plan, const NodePlan &node);
+QString effectiveDatabaseUser(const ClusterPlan &plan, const NodePlan &node);
 
 /// Returns the default path in the shared registry under which a cluster of `product` stores its
 /// configuration. An empty string means WSO2's standard path, /_system/config.

@@ -76,10 +76,10 @@ PlanWithAllConnections planWithAllConnections(const ClusterPlan &plan)
             continue;
         const QString url = jdbcUrl(plan, originalDatabase);
         Database &database = planWithUrlConnections.plan.databases.*sharedDatabase.member;
-        database.user = databaseUserOf(plan, originalDatabase);
+        database.user = effectiveDatabaseUser(plan, originalDatabase);
         database.connection = planWithUrlConnections.findOrAddConnection(
             url, sharedDatabase.key, {sharedDatabase.key, originalDatabase},
-            plan.connectionOf(originalDatabase));
+            plan.connectionForDatabase(originalDatabase));
         database.name = databaseNameInUrl(url, originalDatabase.name);
         database.url.clear();
     }
@@ -92,7 +92,7 @@ PlanWithAllConnections planWithAllConnections(const ClusterPlan &plan)
         const QString url = jdbcUrl(plan, node);
         planWithUrlConnections.findOrAddConnection(url, u"local-"_s + node.id,
                                                    {u"local"_s, localRegistryDatabase(plan, node)},
-                                                   plan.connectionOf(local));
+                                                   plan.connectionForDatabase(local));
         planWithUrlConnections.plan.nodes[i].databaseUrl = url;
         planWithUrlConnections.plan.nodes[i].database = databaseNameInUrl(url, node.database);
     }
@@ -105,9 +105,9 @@ PlanWithAllConnections planWithAllConnections(const ClusterPlan &plan)
 void copyDatabaseCredentialsToServer(const ClusterPlan &plan,
                                      const DatabaseWithUrl &databaseWithUrl, DatabaseServer &server)
 {
-    const DatabaseConnection &baseConnection = plan.connectionOf(databaseWithUrl.database);
+    const DatabaseConnection &baseConnection = plan.connectionForDatabase(databaseWithUrl.database);
     const QString user = server.plan.connection().user =
-        databaseUserOf(plan, databaseWithUrl.database);
+        effectiveDatabaseUser(plan, databaseWithUrl.database);
     server.secrets = secretsForConnection(plan, server.secrets, baseConnection);
     if (const QString perDatabasePasswordName = databasePasswordName(databaseWithUrl.databaseKey);
         server.secrets.contains(perDatabasePasswordName))
@@ -123,11 +123,13 @@ QStringList jdbcUrlsUsingConnection(const ClusterPlan &plan, const DatabaseConne
     QStringList urls;
     for (const SharedDatabase &sharedDatabase : sharedDatabases()) {
         const Database &database = plan.databases.*sharedDatabase.member;
-        if (sharedDatabase.isNeededBy(plan) && plan.connectionOf(database).name == connection.name)
+        if (sharedDatabase.isNeededBy(plan) &&
+            plan.connectionForDatabase(database).name == connection.name)
             urls.append(jdbcUrl(plan, database));
     }
     const Database &local = plan.databases.local;
-    if (urls.isEmpty() && !local.isEmbedded && plan.connectionOf(local).name == connection.name) {
+    if (urls.isEmpty() && !local.isEmbedded &&
+        plan.connectionForDatabase(local).name == connection.name) {
         for (const NodePlan &node : plan.nodes)
             urls.append(jdbcUrl(plan, node));
     }
@@ -167,7 +169,7 @@ QList<DatabaseServer> databaseServers(const ClusterPlan &plan, const Secrets &se
             connection.urlOptions = urlComponents->options;
         if (i < plan.connections.size() && !plan.connections[i].url.isEmpty())
             connection.type = plan.connections[i].type;
-        servers.append({planReducedToConnection(planWithUrlConnections, connection), secrets});
+        servers.append({planForSingleDatabaseServer(planWithUrlConnections, connection), secrets});
         if (i < plan.connections.size())
             servers.last().secrets = secretsForConnection(plan, secrets, plan.connections[i]);
         else
@@ -191,7 +193,8 @@ QString unsupportedJdbcScheme(const ClusterPlan &plan, const DatabaseConnection 
     return urlMatchesConnectionType ? QString() : scheme;
 }
 
-const DatabaseType *driverTypeOf(const ClusterPlan &plan, const DatabaseConnection &connection)
+const DatabaseType *requiredJdbcDriverType(const ClusterPlan &plan,
+                                           const DatabaseConnection &connection)
 {
     if (!unknownDriverScheme(plan, connection).isEmpty())
         return nullptr;
@@ -204,15 +207,15 @@ const DatabaseType *driverTypeOf(const ClusterPlan &plan, const DatabaseConnecti
                                                                             : connection.type;
 }
 
-QString serverTitle(const ClusterPlan &plan, const DatabaseConnection &connection)
+QString databaseServerDisplayName(const ClusterPlan &plan, const DatabaseConnection &connection)
 {
     const QString scheme = unsupportedJdbcScheme(plan, connection);
     return scheme.isEmpty() ? QString(connection.type->title) : scheme.section(u':', 1).toUpper();
 }
 
-QString driverTitle(const ClusterPlan &plan, const DatabaseConnection &connection)
+QString jdbcDriverDisplayName(const ClusterPlan &plan, const DatabaseConnection &connection)
 {
-    const DatabaseType *type = driverTypeOf(plan, connection);
+    const DatabaseType *type = requiredJdbcDriverType(plan, connection);
     return type != nullptr
                ? QString(type->driverDisplayName)
                : unknownDriverScheme(plan, connection).section(u':', 1).toUpper() + " JDBC"_L1;
@@ -223,11 +226,11 @@ QList<DatabaseConnection> connectionsWithoutDriver(const ClusterPlan &plan)
     QList<const DatabaseType *> handledDriverTypes{nullptr};
     for (const DatabaseConnection &connection : plan.connections) {
         if (!connection.driverJar.isEmpty())
-            handledDriverTypes.append(driverTypeOf(plan, connection));
+            handledDriverTypes.append(requiredJdbcDriverType(plan, connection));
     }
     QList<DatabaseConnection> connections;
     for (DatabaseConnection connection : plan.connections) {
-        const DatabaseType *type = driverTypeOf(plan, connection);
+        const DatabaseType *type = requiredJdbcDriverType(plan, connection);
         if (handledDriverTypes.contains(type))
             continue;
         handledDriverTypes.append(type);

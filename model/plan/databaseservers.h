@@ -31,16 +31,17 @@ QString unsupportedJdbcScheme(const ClusterPlan &plan, const DatabaseConnection 
 /// Returns the database type, such as MySQL, whose JDBC driver the connection needs. The type is
 /// taken from the JDBC URLs, so it may differ from `connection.type`. Returns nullptr if the URLs
 /// need a driver that DAS Setup does not know.
-const DatabaseType *driverTypeOf(const ClusterPlan &plan, const DatabaseConnection &connection);
+const DatabaseType *requiredJdbcDriverType(const ClusterPlan &plan,
+                                           const DatabaseConnection &connection);
 
 /// Returns the display name of the connection's server type, such as "PostgreSQL". For a server
 /// that DAS Setup does not support, the name is taken from the JDBC URL: "jdbc:db2:..." gives
 /// "DB2".
-QString serverTitle(const ClusterPlan &plan, const DatabaseConnection &connection);
+QString databaseServerDisplayName(const ClusterPlan &plan, const DatabaseConnection &connection);
 
 /// Returns the display name of the connection's JDBC driver, such as
 /// "PostgreSQL JDBC" or "DB2 JDBC".
-QString driverTitle(const ClusterPlan &plan, const DatabaseConnection &connection);
+QString jdbcDriverDisplayName(const ClusterPlan &plan, const DatabaseConnection &connection);
 
 /// Returns one database connection for each JDBC driver that the plan needs but has no jar for.
 /// Unknown drivers are skipped. The `type` of each returned connection identifies the missing

@@ -16,7 +16,7 @@ namespace {
 QString mySqlClientCommand(const DatabaseConnection &connection, const QString &database,
                            const QString &script, bool disablesStrictMode)
 {
-    const DatabaseHost host = hostsOf(connection).first();
+    const DatabaseHost host = hostsInFailoverOrder(connection).first();
     return u"mysql %1-h %2 -P %3 -u %4 -p %5< %6\n"_s.arg(
         disablesStrictMode ? u"--init-command=\"SET SESSION sql_mode=''\" "_s : QString(),
         shellQuoted(host.name), QString::number(host.port), shellQuoted(connection.user),
@@ -34,7 +34,7 @@ QString postgreSqlSchemaFromUrlParameters(const DatabaseConnection &connection)
 QString postgreSqlClientCommand(const DatabaseConnection &connection, const QString &database,
                                 const QString &script, bool /*disablesStrictMode*/)
 {
-    const DatabaseHost host = hostsOf(connection).first();
+    const DatabaseHost host = hostsInFailoverOrder(connection).first();
     const QString schema =
         database.isEmpty() ? QString() : postgreSqlSchemaFromUrlParameters(connection);
     const QString schemaEnvironmentPrefix =
@@ -50,7 +50,7 @@ QString postgreSqlClientCommand(const DatabaseConnection &connection, const QStr
 QString oracleClientCommand(const DatabaseConnection &connection, const QString &user,
                             const QString &script, bool /*disablesStrictMode*/)
 {
-    const DatabaseHost host = hostsOf(connection).first();
+    const DatabaseHost host = hostsInFailoverOrder(connection).first();
     const QString service = connection.service.isEmpty() ? connection.sid : connection.service;
     // Build the address of the database for Oracle's SQL*Plus client. If the plan has only a JDBC
     // URL, use the part after "@", which has the same syntax in JDBC and in SQL*Plus.
@@ -66,7 +66,7 @@ QString oracleClientCommand(const DatabaseConnection &connection, const QString 
 QString sqlServerClientCommand(const DatabaseConnection &connection, const QString &database,
                                const QString &script, bool /*disablesStrictMode*/)
 {
-    const DatabaseHost host = hostsOf(connection).first();
+    const DatabaseHost host = hostsInFailoverOrder(connection).first();
     const QString portOrInstance = connection.instance.isEmpty() ? u',' + QString::number(host.port)
                                                                  : u'\\' + connection.instance;
     return u"sqlcmd -b -S %1 -U %2 -d %3 -i %4\n"_s.arg(
@@ -304,7 +304,7 @@ void changeDatabaseType(DatabaseConnection &connection, const DatabaseType &type
     connection.url.clear();
 }
 
-QList<DatabaseHost> hostsOf(const DatabaseConnection &connection)
+QList<DatabaseHost> hostsInFailoverOrder(const DatabaseConnection &connection)
 {
     QList<DatabaseHost> hosts;
     for (const QString &entry : effectiveHost(connection).split(u',')) {

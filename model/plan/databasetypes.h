@@ -51,7 +51,7 @@ void changeDatabaseType(DatabaseConnection &connection, const DatabaseType &type
 /// empty string if the URL contains no host, as with an alias from Oracle's tnsnames.ora.
 QString effectiveHost(const DatabaseConnection &connection);
 /// Returns the connection's hosts in failover order. The list always has at least one entry.
-QList<DatabaseHost> hostsOf(const DatabaseConnection &connection);
+QList<DatabaseHost> hostsInFailoverOrder(const DatabaseConnection &connection);
 
 /// Describes how to create the tables on MySQL in strict mode. A workaround is needed because
 /// WSO2's older SQL scripts contain zero dates (0000-00-00), which strict mode rejects
@@ -127,7 +127,7 @@ struct DatabaseType {
     /// The opening and closing characters that quote an identifier in SQL.
     std::array<QChar, 2> identifierQuotes;
     /// True if the server separates data by user (schema) instead of by database, as Oracle does.
-    bool usesUserAsDatabase;
+    bool usesUserSchemasAsDatabases;
     /// Describes how to create the tables on a MySQL server that rejects the date 0000-00-00
     /// (strict mode). Null for other server types.
     const StrictModeWorkaround *strictModeWorkaround;
@@ -186,7 +186,7 @@ QString effectiveUser(const QString &url, const QString &user);
 /// Returns the JDBC driver class for `url`. Normally this is the class that is set in `connection`.
 /// If no class is set, or `url` is for another type of database server, returns the default class
 /// for that server type.
-QString driverClassOf(const DatabaseConnection &connection, const QString &url);
+QString driverClassForUrl(const DatabaseConnection &connection, const QString &url);
 
 /// A JDBC URL in which the database name is replaced with a placeholder, together with that name.
 /// This form is used for URLs that are too complex to be parsed into host, port and parameters.
@@ -207,7 +207,7 @@ QString withoutUrlPassword(const QString &url);
 ///
 /// Appends nothing if `url` cannot be parsed or has no URL parameters of its own, or if the two
 /// URLs are for different server types.
-QString withKeystorePasswords(QString url, const QString &previousUrl);
+QString withKeystorePasswordsCopied(QString url, const QString &previousUrl);
 /// Returns true if the name of the URL parameter `option` ("key=value") contains "password".
 bool isPasswordOption(const QString &option);
 /// Returns `name` quoted and escaped as an SQL identifier for the server type.

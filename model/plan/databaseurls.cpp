@@ -13,7 +13,7 @@ namespace {
 QString formatHostList(const DatabaseConnection &connection)
 {
     QStringList hosts;
-    for (const DatabaseHost &host : hostsOf(connection))
+    for (const DatabaseHost &host : hostsInFailoverOrder(connection))
         hosts.append((host.name.contains(u':') ? u'[' + host.name + u']' : host.name) + u':' +
                      QString::number(host.port));
     return hosts.join(u',');
@@ -166,7 +166,7 @@ std::optional<DatabaseUrl> readSqlServerUrl(const QString &url)
 
 QString buildOracleUrl(const DatabaseConnection &connection, const QString & /*user*/)
 {
-    const DatabaseHost host = hostsOf(connection).first();
+    const DatabaseHost host = hostsInFailoverOrder(connection).first();
     return u"jdbc:oracle:thin:@%1:%2%3"_s.arg(
         host.name, QString::number(host.port),
         connection.service.isEmpty() ? u':' + connection.sid : u'/' + connection.service);
@@ -174,7 +174,7 @@ QString buildOracleUrl(const DatabaseConnection &connection, const QString & /*u
 
 QString buildSqlServerUrl(const DatabaseConnection &connection, const QString &database)
 {
-    const DatabaseHost host = hostsOf(connection).first();
+    const DatabaseHost host = hostsInFailoverOrder(connection).first();
     const QString portOrInstance = connection.instance.isEmpty() ? u':' + QString::number(host.port)
                                                                  : u'\\' + connection.instance;
     const QString options =
@@ -200,7 +200,7 @@ DatabaseConnection connectionForUrl(const QString &url, const DatabaseConnection
         server.type = type;
         server.port = type->port;
     }
-    const QList<DatabaseHost> hosts = hostsOf(server);
+    const QList<DatabaseHost> hosts = hostsInFailoverOrder(server);
     server.host = hosts.size() == 1 ? hosts.first().name : effectiveHost(server);
     server.port = hosts.first().port;
     const DatabaseUrl urlComponents = readJdbcUrl(url).value_or(DatabaseUrl());
@@ -250,7 +250,7 @@ QString effectiveUser(const QString &url, const QString &user)
     return usesUserFromUrl ? urlComponents->user : user;
 }
 
-QString driverClassOf(const DatabaseConnection &connection, const QString &url)
+QString driverClassForUrl(const DatabaseConnection &connection, const QString &url)
 {
     const DatabaseType *type = databaseTypeOfUrl(url);
     const bool urlTypeDiffersFromConnection = type != nullptr && type != connection.type;
@@ -266,7 +266,7 @@ std::optional<UrlTemplate> readUrlTemplate(const QString &url)
     const DatabaseType *type = databaseTypeOfUrl(url);
     if (type == nullptr)
         return std::nullopt;
-    if (type->usesUserAsDatabase)
+    if (type->usesUserSchemasAsDatabases)
         return UrlTemplate{url, {}};
     QRegularExpressionMatch match = databaseInPathPattern.match(url);
     for (const QRegularExpressionMatch &parameterMatch : parameterPattern.globalMatch(url))
@@ -294,7 +294,7 @@ QString withoutUrlPassword(const QString &url)
                : urlWithoutPasswordBeforeHost;
 }
 
-QString withKeystorePasswords(QString url, const QString &previousUrl)
+QString withKeystorePasswordsCopied(QString url, const QString &previousUrl)
 {
     static const QRegularExpression parameterPattern(
         u"(?<=[?&;])[^?&;=]*(store|ssl|key)password=[^&;]*"_s,

@@ -6,7 +6,7 @@ namespace das {
 
 QSet<QString> loadBalancerNames(const ClusterPlan &plan)
 {
-    QSet<QString> names{plan.cluster.publicName.toLower()};
+    QSet<QString> names{plan.cluster.loadBalancerHostName.toLower()};
     QHash<QString, QString> addressByName;
     for (const NodePlan &node : plan.nodes) {
         for (const QString &name : {node.hostName.toLower(), node.managementHostName.toLower()}) {

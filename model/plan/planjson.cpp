@@ -107,8 +107,8 @@ public:
     }
     void visitSettings(auto &section)
     {
-        const SettingAccessor &sectionKindAccessor = settingsOf(section).front().accessor;
-        for (const Setting &setting : settingsOf(section)) {
+        const SettingAccessor &sectionKindAccessor = settingDescriptions(section).front().accessor;
+        for (const Setting &setting : settingDescriptions(section)) {
             const bool isRequiredBecauseHBaseOrSvnIsUsed =
                 setting.presence == KeyPresence::RequiredForHBaseOrSvn &&
                 sectionKindAccessor.read(&section) == sectionKindAccessor.allowedValues().first();
@@ -349,7 +349,7 @@ void readVersion1(PlanSectionReader &root, ClusterPlan &plan)
                          connection.name = mySqlSectionKey;
                          // Skip the first setting, which is the database server type. Version 1
                          // plan files supported only MySQL and have no such key.
-                         for (const Setting &setting : settingsOf(connection).subspan(1)) {
+                         for (const Setting &setting : settingDescriptions(connection).subspan(1)) {
                              if (setting.presence != KeyPresence::OmittedIfDefault)
                                  reader.readSetting(setting, &connection, setting.presence);
                          }

@@ -50,7 +50,7 @@ public:
     void visitSettings(const Section &section)
     {
         static const Section defaultSection;
-        for (const Setting &setting : settingsOf(section)) {
+        for (const Setting &setting : settingDescriptions(section)) {
             const QVariant currentValue = setting.accessor.read(&section);
             if (setting.presence == KeyPresence::OmittedIfDefault &&
                 currentValue == setting.accessor.read(&defaultSection))

@@ -25,7 +25,7 @@ public:
 
     void visitSettings(auto &section)
     {
-        for (const Setting &setting : settingsOf(section))
+        for (const Setting &setting : settingDescriptions(section))
             visitValue(m_planKeyPrefix + setting.key, setting, &section);
     }
     void visitHostTable(QLatin1StringView key, auto &entries)

@@ -138,13 +138,13 @@ ClusterPlan samplePlan(Pattern pattern, const QString &productId)
     plan.registry.configPath = defaultConfigRegistryPath(productId);
     for (const NodePlan &node : sampleNodes(pattern))
         plan.nodes.append(withExampleSettings(node, productId));
-    plan.deploymentSync.kind = SyncKind::Svn;
+    plan.deploymentSync.kind = DeploymentSyncKind::Svn;
     plan.deploymentSync.url =
         u"http://svn.example.com/svn/"_s +
         (isDasProduct(productId) ? u"das300rc_repo"_s
                                  : shortProductName(productId) + u"_analytics_repo"_s);
     plan.deploymentSync.user = u"das"_s;
-    plan.deploymentSync.autoCommitNode = plan.nodes.first().id;
+    plan.deploymentSync.autoCommitNodeId = plan.nodes.first().id;
     plan.cluster.domain = isDasProduct(productId)
                               ? u"wso2.qa.das.domain"_s
                               : u"wso2.%1.analytics.domain"_s.arg(shortProductName(productId));

@@ -19,7 +19,7 @@ constexpr std::array kPasswordEnvironmentVariables{
 
 } // namespace
 
-const char *passwordVariable(const QString &name)
+const char *environmentVariableForPassword(const QString &name)
 {
     const auto *found = std::ranges::find(kPasswordEnvironmentVariables, name,
                                           &PasswordEnvironmentVariable::passwordName);

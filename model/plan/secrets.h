@@ -37,7 +37,7 @@ constexpr const char *kKeystorePasswordVariable = "DAS_SETUP_KEYSTORE_PASSWORD";
 
 /// Returns the environment variable that can supply the password `name`, or nullptr if there is
 /// none.
-const char *passwordVariable(const QString &name);
+const char *environmentVariableForPassword(const QString &name);
 
 /// Reads passwords from environment variables such as DAS_SETUP_MYSQL_PASSWORD. Ignores empty
 /// variables.

@@ -19,7 +19,7 @@ bool isPasswordName(const QString &key)
 {
     const bool hasPasswordKeyPrefix =
         key.startsWith("connections."_L1) || key.startsWith("databases."_L1);
-    return passwordVariable(key) != nullptr || key == kSshPasswordName ||
+    return environmentVariableForPassword(key) != nullptr || key == kSshPasswordName ||
            (hasPasswordKeyPrefix && key.endsWith(".password"_L1) && key.count(u'.') >= 2);
 }
 

@@ -223,7 +223,7 @@ constexpr Setting kEventStoreSettings[]{
      .help = QT_TRANSLATE_NOOP("das", "Sets dfs.data.dir in analytics-datasources.xml. Use the "
                                       "value from Hadoop's own configuration.")},
     {.key = "keepDays"_L1,
-     .accessor = kPlainFieldAccessor<&EventStorePlan::keepDays>,
+     .accessor = kPlainFieldAccessor<&EventStorePlan::eventRetentionDays>,
      .presence = OmittedIfDefault,
      .label = QT_TRANSLATE_NOOP("das", "Days to &keep events"),
      .help = QT_TRANSLATE_NOOP(
@@ -262,7 +262,7 @@ constexpr Setting kSyncSettings[]{
          "das",
          "Sets SvnUrlAppendTenantId in carbon.xml. Otherwise all tenants share one folder.")},
     {.key = "autoCommitNode"_L1,
-     .accessor = kPlainFieldAccessor<&DeploymentSyncPlan::autoCommitNode>,
+     .accessor = kPlainFieldAccessor<&DeploymentSyncPlan::autoCommitNodeId>,
      .presence = RequiredForHBaseOrSvn,
      .label = QT_TRANSLATE_NOOP("das", "Committing no&de"),
      .help = QT_TRANSLATE_NOOP("das", "Turns on AutoCommit in carbon.xml of this node only. Deploy "
@@ -294,14 +294,14 @@ constexpr Setting kClusterSettings[]{
      .minimum = 0,
      .maximum = 3600},
     {.key = "secureVault"_L1,
-     .accessor = kPlainFieldAccessor<&ClusterSettings::secureVault>,
+     .accessor = kPlainFieldAccessor<&ClusterSettings::usesSecureVault>,
      .presence = OmittedIfDefault,
      .label = QT_TRANSLATE_NOOP("das", "Encrypt passwords (Secure &Vault)"),
      .help =
          QT_TRANSLATE_NOOP("das", "Configuration files then contain aliases instead of passwords. "
                                   "Run ciphertool.sh on each node before its first start.")},
     {.key = "publicName"_L1,
-     .accessor = kPlainFieldAccessor<&ClusterSettings::publicName>,
+     .accessor = kPlainFieldAccessor<&ClusterSettings::loadBalancerHostName>,
      .presence = OmittedIfDefault,
      .label = QT_TRANSLATE_NOOP("das", "P&ublic name"),
      .help = QT_TRANSLATE_NOOP(
@@ -451,62 +451,62 @@ constexpr Setting kNodeSettings[]{
 
 } // namespace
 
-std::span<const Setting> settingsOf(const ClusterPlan &)
+std::span<const Setting> settingDescriptions(const ClusterPlan &)
 {
     return kPlanSettings;
 }
 
-std::span<const Setting> settingsOf(const DatabaseConnection &)
+std::span<const Setting> settingDescriptions(const DatabaseConnection &)
 {
     return kConnectionSettings;
 }
 
-std::span<const Setting> settingsOf(const Database &)
+std::span<const Setting> settingDescriptions(const Database &)
 {
     return kDatabaseSettings;
 }
 
-std::span<const Setting> settingsOf(const RegistryMountPlan &)
+std::span<const Setting> settingDescriptions(const RegistryMountPlan &)
 {
     return kRegistrySettings;
 }
 
-std::span<const Setting> settingsOf(const EventStorePlan &)
+std::span<const Setting> settingDescriptions(const EventStorePlan &)
 {
     return kEventStoreSettings;
 }
 
-std::span<const Setting> settingsOf(const DeploymentSyncPlan &)
+std::span<const Setting> settingDescriptions(const DeploymentSyncPlan &)
 {
     return kSyncSettings;
 }
 
-std::span<const Setting> settingsOf(const ClusterSettings &)
+std::span<const Setting> settingDescriptions(const ClusterSettings &)
 {
     return kClusterSettings;
 }
 
-std::span<const Setting> settingsOf(const SparkPlan &)
+std::span<const Setting> settingDescriptions(const SparkPlan &)
 {
     return kSparkSettings;
 }
 
-std::span<const Setting> settingsOf(const EventProcessorPlan &)
+std::span<const Setting> settingDescriptions(const EventProcessorPlan &)
 {
     return kEventProcessorSettings;
 }
 
-std::span<const Setting> settingsOf(const SecurityPlan &)
+std::span<const Setting> settingDescriptions(const SecurityPlan &)
 {
     return kSecuritySettings;
 }
 
-std::span<const Setting> settingsOf(const SshPlan &)
+std::span<const Setting> settingDescriptions(const SshPlan &)
 {
     return kSshSettings;
 }
 
-std::span<const Setting> settingsOf(const NodePlan &)
+std::span<const Setting> settingDescriptions(const NodePlan &)
 {
     return kNodeSettings;
 }

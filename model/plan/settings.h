@@ -41,18 +41,18 @@ struct Setting {
 
 /// Returns the descriptions of all settings of a plan struct, in the order of the plan file. The
 /// argument only selects the overload; its value is ignored.
-std::span<const Setting> settingsOf(const ClusterPlan &);
-std::span<const Setting> settingsOf(const DatabaseConnection &);
-std::span<const Setting> settingsOf(const Database &);
-std::span<const Setting> settingsOf(const RegistryMountPlan &);
-std::span<const Setting> settingsOf(const EventStorePlan &);
-std::span<const Setting> settingsOf(const DeploymentSyncPlan &);
-std::span<const Setting> settingsOf(const ClusterSettings &);
-std::span<const Setting> settingsOf(const SparkPlan &);
-std::span<const Setting> settingsOf(const EventProcessorPlan &);
-std::span<const Setting> settingsOf(const SecurityPlan &);
-std::span<const Setting> settingsOf(const SshPlan &);
-std::span<const Setting> settingsOf(const NodePlan &);
+std::span<const Setting> settingDescriptions(const ClusterPlan &);
+std::span<const Setting> settingDescriptions(const DatabaseConnection &);
+std::span<const Setting> settingDescriptions(const Database &);
+std::span<const Setting> settingDescriptions(const RegistryMountPlan &);
+std::span<const Setting> settingDescriptions(const EventStorePlan &);
+std::span<const Setting> settingDescriptions(const DeploymentSyncPlan &);
+std::span<const Setting> settingDescriptions(const ClusterSettings &);
+std::span<const Setting> settingDescriptions(const SparkPlan &);
+std::span<const Setting> settingDescriptions(const EventProcessorPlan &);
+std::span<const Setting> settingDescriptions(const SecurityPlan &);
+std::span<const Setting> settingDescriptions(const SshPlan &);
+std::span<const Setting> settingDescriptions(const NodePlan &);
 
 /// Passes the sections of a plan file from "eventStore" onward to `visitor`. These sections are the
 /// same in file format versions 1 and 2, so both versions share this function.

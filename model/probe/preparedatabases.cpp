@@ -27,8 +27,8 @@ Result<TableScriptsByPath> readTableScripts(const DeploymentInput &work)
         for (const TableCreationMethod source :
              {TableCreationMethod::ServerScript, TableCreationMethod::MetricsScript}) {
             for (const bool useStrictModeScript : {false, true}) {
-                const QString name = tableScript(*server.plan.connection().type, *work.profile,
-                                                 source, useStrictModeScript);
+                const QString name = tableCreationScriptPath(
+                    *server.plan.connection().type, *work.profile, source, useStrictModeScript);
                 const Result<std::optional<PackFile>> script =
                     (*pack)->read(folder.isEmpty() ? name : folder + u'/' + name);
                 if (!script)

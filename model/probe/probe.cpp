@@ -34,7 +34,7 @@ ProbeRun::ProbeRun(ProbeTask task, std::chrono::milliseconds budget, ReportCallb
     m_elapsedTimer.start();
 }
 
-ProbeRun ProbeRun::subRun(std::chrono::milliseconds budget) const
+ProbeRun ProbeRun::withSeparateTimeout(std::chrono::milliseconds budget) const
 {
     return {m_task, budget, {}, [this] { return isCancelled(); }};
 }
@@ -81,7 +81,7 @@ void ProbeRun::skipRemainingChecks(const QString &skipReason)
     }
 }
 
-void ProbeRun::failAndSkipRemaining(const QString &check, const ProbeFault &fault,
+void ProbeRun::failAndSkipRemaining(const QString &check, const ProbeError &fault,
                                     const QString &skipReason, const QJsonObject &facts)
 {
     report(check, ProbeStatus::Failed, fault.summary, fault.hint, facts);

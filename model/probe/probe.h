@@ -64,13 +64,13 @@ struct CheckResult {
 };
 
 /// A translated description of a failure, and a hint on how to fix it.
-struct ProbeFault {
+struct ProbeError {
     QString summary;
     QString hint = {};
 };
-/// The value that a request to a server produced, or the ProbeFault that explains its failure.
+/// The value that a request to a server produced, or the ProbeError that explains its failure.
 template <typename T>
-using ProbeResult = tl::expected<T, ProbeFault>;
+using ProbeResult = tl::expected<T, ProbeError>;
 
 /// The ID and title of one step of a connection test, such as the sign-in.
 struct ProbeCheck {
@@ -135,7 +135,7 @@ public:
     /// Returns a child ProbeRun with its own timeout, to limit the duration of a single step.
     /// Reports made to the child are discarded. Cancelling the parent cancels the child. The child
     /// must not outlive the parent.
-    ProbeRun subRun(std::chrono::milliseconds budget) const;
+    ProbeRun withSeparateTimeout(std::chrono::milliseconds budget) const;
 
     std::chrono::milliseconds budget() const { return m_timeBudget; }
     /// Returns the remaining time budget in milliseconds, or 0 if it has expired or the run was
@@ -154,7 +154,7 @@ public:
     /// Reports every check that has no report yet as skipped, with `skipReason` as the summary.
     void skipRemainingChecks(const QString &skipReason);
     /// Reports `check` as failed, and all remaining checks as skipped with `skipReason`.
-    void failAndSkipRemaining(const QString &check, const ProbeFault &fault,
+    void failAndSkipRemaining(const QString &check, const ProbeError &fault,
                               const QString &skipReason, const QJsonObject &facts = {});
 
     /// Makes text from a server or library safe for a report: masks the task's passwords, removes

@@ -111,7 +111,7 @@ QString firstMissingPasswordName(const QString &probe, const ProbeInput &input)
     QStringList requiredPasswordNames;
     if (probe == kDatabaseProbeName)
         requiredPasswordNames = databasePasswordNames(input.plan);
-    else if (probe == "svn"_L1 && input.plan.deploymentSync.kind == SyncKind::Svn)
+    else if (probe == "svn"_L1 && input.plan.deploymentSync.kind == DeploymentSyncKind::Svn)
         requiredPasswordNames.append(kSvnPasswordName);
     requiredPasswordNames.removeIf(
         [&input](const QString &name) { return input.secrets.contains(name); });

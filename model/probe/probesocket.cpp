@@ -186,7 +186,7 @@ void ProbeSocket::fail(SocketFailure failure)
     m_failure = m_run.isCancelled() ? SocketFailure::Cancelled : failure;
 }
 
-ProbeFault ProbeSocket::fault(const QString &expectedProtocol) const
+ProbeError ProbeSocket::fault(const QString &expectedProtocol) const
 {
     const QString target = formatHostAndPort(m_host, m_port);
     const QString timeoutText = formatSeconds(m_run.budget());

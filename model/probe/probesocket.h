@@ -59,7 +59,7 @@ public:
     SocketFailure failure() const { return m_failure; }
     /// Returns the error message and hint for the last failed call. `expectedProtocol` is the name
     /// of the expected protocol, such as "ZooKeeper".
-    ProbeFault fault(const QString &expectedProtocol) const;
+    ProbeError fault(const QString &expectedProtocol) const;
     /// Returns the IP address that the host name resolved to in connectToHost().
     QString address() const { return m_address; }
 

@@ -82,7 +82,7 @@ QString findServerVersion(const QList<ProbeReport> &reports)
 
 /// Updates the status icon of a diagram element if the test result is worse than the one shown. A
 /// passed test for free ports changes nothing, because it does not show that a server works.
-void applyReportToElement(ElementState &element, const ProbeReport &worstTargetReport)
+void applyReportToElement(DiagramElementState &element, const ProbeReport &worstTargetReport)
 {
     const StatusMark mark = toDiagramMark(worstTargetReport.status);
     if (worstTargetReport.probe == "hosts"_L1 && mark <= StatusMark::Passed)
@@ -100,7 +100,7 @@ void applyQuorumReports(TopologyState &state, const QList<TargetReports> &zooKee
         return worstStatus(member.reports) == ProbeStatus::Failed;
     };
     const auto failedServerCount = std::ranges::count_if(zooKeeperServers, hasFailedCheck);
-    ElementState &hbaseElement = state.elements[kHBaseCardId];
+    DiagramElementState &hbaseElement = state.elements[kHBaseCardId];
     for (const TargetReports &member : zooKeeperServers) {
         ProbeReport worstTargetReport = *worstReport(member.reports);
         // The topology diagram shows ZooKeeper's results on the HBase card. Show only failures and
@@ -125,7 +125,7 @@ QString diagramElementId(const ProbeReport &report, const ClusterPlan &plan,
                          const QStringList &nodeIds)
 {
     if (report.probe == "zookeeper"_L1)
-        return quorumKey(hostWithoutPort(report.target));
+        return zooKeeperServerKey(hostWithoutPort(report.target));
     if (report.probe == "hbase"_L1)
         return kHBaseCardId;
     if (report.probe == "hdfs"_L1)
@@ -165,7 +165,7 @@ TopologyState applyProbeReports(TopologyState state, const ClusterPlan &plan,
         const QString id = diagramElementId(worstTargetReport, plan, nodeIds);
         if (id.isEmpty())
             continue;
-        ElementState &element = state.elements[id];
+        DiagramElementState &element = state.elements[id];
         applyReportToElement(element, worstTargetReport);
         // Skip the test named "hosts". It only looks for free ports on this computer, so it cannot
         // tell whether a server is reachable or which version it has.

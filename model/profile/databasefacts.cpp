@@ -27,15 +27,16 @@ QList<NodeDatabaseAccess> databaseCountPerNode(const ClusterPlan &plan, const No
     const Database localRegistry = localRegistryDatabase(plan, node);
     QList<NodeDatabaseAccess> databases{
         {kLocalRegistryJsonKey, localRegistry, jdbcUrl(plan, localRegistry),
-         databaseUserOf(plan, localRegistry),
+         effectiveDatabaseUser(plan, localRegistry),
          !localRegistry.isEmbedded &&
              !(localRegistry.name.isEmpty() && localRegistry.url.isEmpty()),
          TableCreationMethod::ServerScript, !node.databaseUrl.isEmpty()}};
     for (const SharedDatabase &sharedDatabase : sharedDatabases()) {
         const Database &database = plan.databases.*sharedDatabase.member;
-        databases.append(
-            {sharedDatabase.key, database, jdbcUrl(plan, database), databaseUserOf(plan, database),
-             sharedDatabase.isNeededBy(plan) && database.isPlanned(), sharedDatabase.tables});
+        databases.append({sharedDatabase.key, database, jdbcUrl(plan, database),
+                          effectiveDatabaseUser(plan, database),
+                          sharedDatabase.isNeededBy(plan) && database.isPlanned(),
+                          sharedDatabase.tables});
     }
     return databases;
 }
@@ -63,7 +64,7 @@ QString urlToWrite(const NodeDatabaseAccess &nodeDatabase, const DatasourceInfo 
         isSameUrl(withoutUrlPassword(datasource.url), nodeDatabase.url) &&
         !(hasPassword && readJdbcUrl(datasource.url).value_or(DatabaseUrl()).urlContainedPassword);
     return keepsDatasourceUrl ? datasource.url
-                              : withKeystorePasswords(nodeDatabase.url, datasource.url);
+                              : withKeystorePasswordsCopied(nodeDatabase.url, datasource.url);
 }
 
 /// Returns the password to write to the datasource, or std::nullopt to keep the existing password.
@@ -77,7 +78,7 @@ std::optional<QString> passwordToWrite(const NodeDatabaseAccess &nodeDatabase,
     const QString datasourcePasswordName = databasePasswordName(nodeDatabase.key);
     if (secrets.contains(datasourcePasswordName))
         return secrets.value(datasourcePasswordName);
-    const DatabaseConnection &connection = plan.connectionOf(nodeDatabase.database);
+    const DatabaseConnection &connection = plan.connectionForDatabase(nodeDatabase.database);
     // Keep the existing password if the datasource continues to sign in as a database user of its
     // own. The password that was entered for the connection belongs to a different user.
     const bool isUserChanged =
@@ -143,7 +144,7 @@ void addDatasourceVariables(TemplateVariables &variables, const NodeDatabaseAcce
     variables.texts[variablePrefix + u"user"_s] =
         keepsUsernameElement ? datasource.user : nodeDatabase.user;
     variables.texts[variablePrefix + u"driverClass"_s] =
-        driverClassOf(connection, nodeDatabase.url);
+        driverClassForUrl(connection, nodeDatabase.url);
     variables.texts[variablePrefix + u"validationQuery"_s] =
         isDb2 ? kDb2ValidationQuery : type.validationQuery;
     variables.flags[variablePrefix + u"isPlanned"_s] =
@@ -213,7 +214,7 @@ void addDatabaseVariables(TemplateVariables &variables, const ClusterPlan &plan,
         addPasswordVariables(variables, nodeDatabase, datasource,
                              passwordToWrite(nodeDatabase, plan, secrets, datasource));
         addDatasourceVariables(variables, nodeDatabase, datasource,
-                               plan.connectionOf(nodeDatabase.database));
+                               plan.connectionForDatabase(nodeDatabase.database));
     }
     addRegistryInstanceVariables(variables, u"registry"_s, installedSettings.sharedRegistry);
     addRegistryInstanceVariables(variables, u"configRegistry"_s, installedSettings.configRegistry);

@@ -75,7 +75,7 @@ struct InstalledSettings {
     /// The names of the enabled <mode> elements that precede the high-availability mode in
     /// event-processor.xml. The server uses the first enabled mode, so these must be disabled to
     /// turn on high availability.
-    QStringList enabledModesAboveHa;
+    QStringList enabledModesBeforeHaMode;
     /// True if axis2.xml already defines how the node finds other cluster members: clustering is
     /// enabled, or a custom membership scheme is configured.
     bool hasMemberDiscovery = false;

@@ -40,7 +40,7 @@ PortAllocator::PortAllocator(ClusterPlan plan, const ProductProfile *profile)
 {
 }
 
-QList<EffectivePort> PortAllocator::portsOf(const NodePlan &node) const
+QList<EffectivePort> PortAllocator::portsOpenedBy(const NodePlan &node) const
 {
     if (m_profile == nullptr)
         return {{u"hazelcast"_s, node.port, {}, {}, false}};
@@ -66,7 +66,7 @@ QSet<int> PortAllocator::portsOfOtherNodesOnHost(qsizetype nodeIndex) const
     for (qsizetype i = 0; i < m_plan.nodes.size(); ++i) {
         if (i == nodeIndex || host.isEmpty() || m_plan.nodes[i].ip.trimmed() != host)
             continue;
-        for (const EffectivePort &port : portsOf(m_plan.nodes[i]))
+        for (const EffectivePort &port : portsOpenedBy(m_plan.nodes[i]))
             occupiedPorts.insert(port.number);
     }
     return occupiedPorts;
@@ -76,7 +76,7 @@ std::optional<int> PortAllocator::findFreeClusterPort(qsizetype nodeIndex) const
 {
     const NodePlan &node = m_plan.nodes[nodeIndex];
     QSet<int> occupiedPorts = portsOfOtherNodesOnHost(nodeIndex);
-    for (const EffectivePort &port : portsOf(node).sliced(1))
+    for (const EffectivePort &port : portsOpenedBy(node).sliced(1))
         occupiedPorts.insert(port.number);
     int candidatePort = isValidPortNumber(node.port) ? node.port : kDefaultHazelcastPort;
     while (occupiedPorts.contains(candidatePort))
@@ -99,7 +99,7 @@ std::optional<int> PortAllocator::findFreePortOffset(qsizetype nodeIndex) const
             return !isDuplicate && isValidPortNumber(port.number) &&
                    (nodePorts.size() == 1 || !occupiedPorts.contains(port.number));
         };
-        if (std::ranges::all_of(portsOf(node), isPortFree))
+        if (std::ranges::all_of(portsOpenedBy(node), isPortFree))
             return node.portOffset;
     }
     return std::nullopt;
@@ -130,7 +130,7 @@ QList<QList<EffectivePort>> effectivePortsPerNode(const ClusterPlan &plan,
     const PortAllocator freePorts(plan, profile);
     if (profile != nullptr)
         std::ranges::transform(plan.nodes, ports.begin(), [&freePorts](const NodePlan &node) {
-            return freePorts.portsOf(node);
+            return freePorts.portsOpenedBy(node);
         });
     return ports;
 }

@@ -43,7 +43,7 @@ public:
     PortAllocator(ClusterPlan plan, const ProductProfile *profile);
 
     /// Returns all ports that `node` opens. The result is cached for nodes with the same roles.
-    QList<EffectivePort> portsOf(const NodePlan &node) const;
+    QList<EffectivePort> portsOpenedBy(const NodePlan &node) const;
     /// Returns the first free Hazelcast port on the host of the node at `nodeIndex`, starting at
     /// its configured port. Returns std::nullopt if no port up to 65535 is free.
     std::optional<int> findFreeClusterPort(qsizetype nodeIndex) const;

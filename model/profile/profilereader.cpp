@@ -113,7 +113,7 @@ private:
         m_profile.driverFolder = root.attribute(u"driver-folder"_s);
         m_profile.osgiBundleFolder = root.attribute(u"bundle-folder"_s);
         for (const QString &name : root.attribute(u"patterns"_s).split(u' ', Qt::SkipEmptyParts)) {
-            const std::optional<Pattern> pattern = patternNamed(name);
+            const std::optional<Pattern> pattern = patternFromKeyword(name);
             if (!pattern)
                 return m_xml.recordError(root, u"there is no pattern \"%1\""_s.arg(name));
             m_profile.patterns.append(*pattern);

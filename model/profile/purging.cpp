@@ -19,7 +19,7 @@ QStringList plannedPurgedTables(const ProductProfile &profile)
 
 bool isCustomPurgedTableList(const QStringList &tables)
 {
-    return !tables.isEmpty() && tables != kAllTablesPatternList;
+    return !tables.isEmpty() && tables != kPurgeAllTablesPatterns;
 }
 
 } // namespace das

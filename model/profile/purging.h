@@ -6,10 +6,10 @@ namespace das {
 
 /// The default list of tables to purge in analytics-config.xml. Its one regular expression matches
 /// every table.
-inline const QStringList kAllTablesPatternList{u".*"_s};
+inline const QStringList kPurgeAllTablesPatterns{u".*"_s};
 
 /// Returns regular expressions for the tables from which old records are deleted if the plan sets
-/// EventStorePlan::keepDays (facts: event store, purged tables).
+/// EventStorePlan::eventRetentionDays (facts: event store, purged tables).
 QStringList plannedPurgedTables(const ProductProfile &profile);
 
 /// Returns true if `tables` is a customized list of tables to purge. A deployment keeps such a

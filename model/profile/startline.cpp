@@ -29,7 +29,7 @@ bool hasAllRoles(Roles roles)
 
 } // namespace
 
-QStringList startFlags(const ProductProfile &profile, Roles roles)
+QStringList roleRestrictionProperties(const ProductProfile &profile, Roles roles)
 {
     if (hasAllRoles(roles) || !roleOption(profile, roles).isEmpty())
         return {};
@@ -56,26 +56,26 @@ QString sparkBindAddress(const ProductProfile &profile, const NodePlan &node)
 }
 
 QStringList launcherOptions(const ProductProfile &profile, const NodePlan &node,
-                            bool launcherHasRoleFlags)
+                            bool areRolesSetInStartScript)
 {
     if (const QString option = roleOption(profile, node.roles); !option.isEmpty())
         return {option};
     QStringList options;
-    if (!launcherHasRoleFlags) {
-        for (const QString &flag : startFlags(profile, node.roles))
+    if (!areRolesSetInStartScript) {
+        for (const QString &flag : roleRestrictionProperties(profile, node.roles))
             options.append(u"-D"_s + flag + u"=true"_s);
     }
     return options;
 }
 
 QString startCommandLine(const ProductProfile &profile, const NodePlan &node,
-                         bool launcherHasRoleFlags)
+                         bool areRolesSetInStartScript)
 {
     QStringList commandWords{u"sh"_s, profile.launcher};
     if (const QString address = sparkBindAddress(profile, node); !address.isEmpty())
         commandWords =
             QStringList{u"env"_s, u"SPARK_LOCAL_IP="_s + shellQuoted(address)} + commandWords;
-    QStringList options = launcherOptions(profile, node, launcherHasRoleFlags);
+    QStringList options = launcherOptions(profile, node, areRolesSetInStartScript);
     // Order the arguments as WSO2's guides do: "-receiverNode start", but "start -Dname=true".
     options.insert(roleOption(profile, node.roles).isEmpty() ? 0 : 1, u"start"_s);
     return (commandWords + options).join(u' ');
@@ -93,7 +93,7 @@ QList<QList<NodePlan>> startOrder(const ClusterPlan &plan)
                 startGroup.append(node);
         }
         std::stable_partition(startGroup.begin(), startGroup.end(), [&plan](const NodePlan &node) {
-            return node.id == plan.deploymentSync.autoCommitNode;
+            return node.id == plan.deploymentSync.autoCommitNodeId;
         });
         for (const NodePlan &node : startGroup)
             groupedNodeIds.insert(node.id);

@@ -10,23 +10,23 @@ namespace das {
 /// Returns the Java system properties, such as "disableIndexing", that restrict a server to `roles`
 /// when set to true. The list is empty if the node has all roles, or if an option of the start
 /// script such as -receiverNode is used instead (facts: launcher, flags).
-QStringList startFlags(const ProductProfile &profile, Roles roles);
+QStringList roleRestrictionProperties(const ProductProfile &profile, Roles roles);
 
 /// Returns the address to put in the environment variable SPARK_LOCAL_IP, or an empty string if the
 /// node does not need it. The variable keeps Spark from binding to an interface such as docker0.
 QString sparkBindAddress(const ProductProfile &profile, const NodePlan &node);
 
 /// Returns the start script's arguments that select the node's roles: an option such as
-/// -receiverNode, or -D flags. If `launcherHasRoleFlags` is true, the -D flags are omitted because
-/// the script already contains them.
+/// -receiverNode, or -D flags. If `areRolesSetInStartScript` is true, the -D flags are omitted
+/// because the script already contains them.
 QStringList launcherOptions(const ProductProfile &profile, const NodePlan &node,
-                            bool launcherHasRoleFlags);
+                            bool areRolesSetInStartScript);
 
 /// Returns the shell command that starts the node from its installation folder, such as
 /// "sh bin/wso2server.sh -receiverNode start".
 /// The command sets SPARK_LOCAL_IP if the node needs it.
 QString startCommandLine(const ProductProfile &profile, const NodePlan &node,
-                         bool launcherHasRoleFlags);
+                         bool areRolesSetInStartScript);
 
 /// Returns the nodes in groups, in the order in which they must start: receivers, analyzers,
 /// indexers, then dashboards. A node with several roles appears only in its earliest group. The

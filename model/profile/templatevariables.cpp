@@ -57,7 +57,7 @@ bool isMemberListComplete(const ClusterPlan &plan, const NodePlan &listOwner,
 void addPlanSettingVariables(TemplateVariables &variables, QLatin1StringView prefix,
                              const auto &planSection)
 {
-    for (const Setting &setting : settingsOf(planSection)) {
+    for (const Setting &setting : settingDescriptions(planSection)) {
         const QVariant value = setting.accessor.read(&planSection);
         const QString key = prefix + u'.' + setting.key;
         variables.texts[key] = valueToText(value);
@@ -93,7 +93,7 @@ void addInstallationVariables(TemplateVariables &variables,
          !installedSettings.separatelyConfiguredRecordStores.contains(u"analytics-file-system"_s)},
     });
     QList<TextMap> &modesToDisable = variables.lists[u"eventProcessor.modesBeforeHa"_s];
-    for (const QString &mode : installedSettings.enabledModesAboveHa)
+    for (const QString &mode : installedSettings.enabledModesBeforeHaMode)
         modesToDisable.append({{u"item.name"_s, mode}});
 }
 
@@ -121,7 +121,7 @@ void addJarListVariables(TemplateVariables &variables, const ClusterPlan &plan)
     variables.lists[u"svn.bundles"_s] = variables.lists[u"svn.libraries"_s] = {};
     const DeploymentSyncPlan &deploymentSync = plan.deploymentSync;
     for (const QString &path :
-         deploymentSync.kind == SyncKind::Svn ? deploymentSync.clientJars : QStringList())
+         deploymentSync.kind == DeploymentSyncKind::Svn ? deploymentSync.clientJars : QStringList())
         variables.lists[isSvnKitBundle(path) ? u"svn.bundles"_s : u"svn.libraries"_s].append(
             loopVariablesForFile(path, u"deploymentSync/clientJars"_s));
 }
@@ -130,9 +130,10 @@ void addDeploymentSyncVariables(TemplateVariables &variables, const ClusterPlan 
                                 const Secrets &secrets, const InstalledSettings &installedSettings)
 {
     const bool isSvnPasswordInVault =
-        plan.cluster.secureVault &&
+        plan.cluster.usesSecureVault &&
         (!installedSettings.hasCipherToolRun || installedSettings.hasSvnVaultAlias);
-    variables.texts[u"sync.enabled"_s] = valueToText(plan.deploymentSync.kind == SyncKind::Svn);
+    variables.texts[u"sync.enabled"_s] =
+        valueToText(plan.deploymentSync.kind == DeploymentSyncKind::Svn);
     variables.texts[u"svn.password"_s] =
         isSvnPasswordInVault ? kVaultPasswordPlaceholder : secrets.value(kSvnPasswordName);
     variables.texts[u"vault.svnPassword"_s] = secrets.value(kSvnPasswordName);
@@ -168,7 +169,7 @@ bool isConfiguredForBalancer(const ClusterPlan &plan, const NodePlan &node,
                              const InstalledSettings &installedSettings)
 {
     const auto usesLoadBalancerHostName = [&plan](const NodePlan &candidate) {
-        return candidate.hostName == plan.cluster.publicName;
+        return candidate.hostName == plan.cluster.loadBalancerHostName;
     };
     return installedSettings.hostName == node.hostName &&
            (node.roles.testFlag(Role::Dashboard)
@@ -181,7 +182,7 @@ bool isConfiguredForBalancer(const ClusterPlan &plan, const NodePlan &node,
 void addLoadBalancerVariables(TemplateVariables &variables, const ClusterPlan &plan,
                               const NodePlan &node, const InstalledSettings &installedSettings)
 {
-    const QString &name = plan.cluster.publicName;
+    const QString &name = plan.cluster.loadBalancerHostName;
     const bool isPlanned =
         !name.isEmpty() && !isConfiguredForBalancer(plan, node, installedSettings);
     const bool servesDashboards = node.roles.testFlag(Role::Dashboard);
@@ -192,7 +193,7 @@ void addLoadBalancerVariables(TemplateVariables &variables, const ClusterPlan &p
     // of the dashboard portal. Subversion synchronizes the portal's folder between all nodes, so
     // their copies must be identical.
     variables.flags[u"balancer.configuresPortal"_s] =
-        isPlanned && (servesDashboards || plan.deploymentSync.kind == SyncKind::Svn);
+        isPlanned && (servesDashboards || plan.deploymentSync.kind == DeploymentSyncKind::Svn);
     if (!isPlanned || !servesDashboards)
         return;
     for (const QString &key : {u"node.hostName"_s, u"node.managementHostName"_s}) {
@@ -219,7 +220,7 @@ TemplateVariables conditionFlagsFor(const ProductProfile &profile, const Cluster
     const bool runsSpark = node.roles.testFlag(Role::Analyzer);
     // Unless the product's Spark can read Secure Vault, nodes that run Spark must keep the
     // passwords of the analytics databases in plain text (facts: vault, spark).
-    const bool hasVault = plan.cluster.secureVault;
+    const bool hasVault = plan.cluster.usesSecureVault;
     const bool vaultHoldsAnalyticsPasswords =
         hasVault && (traits.sparkExecutorsCanReadVault || !runsSpark);
     return {.flags = {
@@ -240,7 +241,7 @@ TemplateVariables conditionFlagsFor(const ProductProfile &profile, const Cluster
                 {u"cluster.isStandalone"_s, isStandalone(plan)},
                 {u"cluster.isMinimumHa"_s, plan.pattern == Pattern::MinimumHa},
                 {u"cluster.isWka"_s, plan.cluster.membership == Membership::WellKnownAddresses},
-                {u"sync.isSvn"_s, plan.deploymentSync.kind == SyncKind::Svn},
+                {u"sync.isSvn"_s, plan.deploymentSync.kind == DeploymentSyncKind::Svn},
                 {u"vault.isOn"_s, hasVault},
                 {u"vault.coversStores"_s, vaultHoldsAnalyticsPasswords},
                 {u"vault.coversStatistics"_s,
@@ -273,7 +274,8 @@ TemplateVariableBuilder::TemplateVariableBuilder(const ProductProfile &profile,
     const QString folder = profile.analyticsFolder();
     m_clusterWideVariables.texts[u"vault.configuration"_s] =
         profile.configuration.mid(folder.isEmpty() ? 0 : folder.size() + 1);
-    m_clusterWideVariables.texts[u"purging.days"_s] = QString::number(plan.eventStore.keepDays);
+    m_clusterWideVariables.texts[u"purging.days"_s] =
+        QString::number(plan.eventStore.eventRetentionDays);
     m_clusterWideVariables.flags[u"purging.hasOwnTables"_s] =
         isCustomPurgedTableList(installedSettings.purgedTables);
     m_clusterWideVariables.texts[u"product.singleMode"_s] = profile.traits.singleNodeModeName;
@@ -294,11 +296,11 @@ TemplateVariables TemplateVariableBuilder::forNode(const NodePlan &node) const
     addDatabaseVariables(variables, m_plan, node, m_secrets, m_installedSettings);
     variables.texts[u"node.httpsPort"_s] = QString::number(9443 + node.portOffset);
     variables.texts[u"sync.autoCommit"_s] = valueToText(
-        variables.satisfies(u"sync.isSvn"_s) && m_plan.deploymentSync.autoCommitNode == node.id);
+        variables.satisfies(u"sync.isSvn"_s) && m_plan.deploymentSync.autoCommitNodeId == node.id);
     variables.flags[u"cluster.listsMembers"_s] =
         isMemberListComplete(m_plan, node, m_installedSettings.members);
     QList<TextMap> &flags = variables.lists[u"launcher.flags"_s];
-    for (const QString &flag : startFlags(m_profile, node.roles))
+    for (const QString &flag : roleRestrictionProperties(m_profile, node.roles))
         flags.append({{u"item.name"_s, flag}});
     // List the well-known cluster members. A node does not list itself, except in WSO2's "minimum
     // high availability" deployment pattern.
@@ -323,11 +325,11 @@ const TemplateVariables &exampleTemplateVariables()
     static const TemplateVariables variables = [] {
         ClusterPlan plan;
         plan.connection().driverJar = u"driver.jar"_s;
-        plan.deploymentSync.kind = SyncKind::Svn;
+        plan.deploymentSync.kind = DeploymentSyncKind::Svn;
         plan.deploymentSync.clientJars = QStringList{u"svnkit-all.jar"_s, u"other.jar"_s};
         plan.nodes.emplaceBack().id = u"other"_s;
         InstalledSettings installedSettings;
-        installedSettings.enabledModesAboveHa = QStringList{u"Single"_s};
+        installedSettings.enabledModesBeforeHaMode = QStringList{u"Single"_s};
         NodePlan node;
         node.roles = Role::Dashboard | Role::Indexer;
         return TemplateVariableBuilder({}, plan, {}, installedSettings).forNode(node);

@@ -217,16 +217,16 @@ QList<RemoteResult> RemoteImport::takeSnapshots(const CancelCheck &isCancelled)
 
 bool RemoteImport::trustKeysOrAskUser(const QList<HostKey> &keys)
 {
-    QStringList hostsInQuestion;
+    QStringList hostsAwaitingAnswer;
     for (const HostKey &key : keys) {
         const QString subject = key.host + u"  "_s + key.fingerprint;
         if (!m_trustedKeys.contains(subject))
-            hostsInQuestion.append(subject);
+            hostsAwaitingAnswer.append(subject);
     }
-    hostsInQuestion.sort();
-    if (!hostsInQuestion.isEmpty())
-        ask(Question::HostKeys, hostsInQuestion);
-    return hostsInQuestion.isEmpty();
+    hostsAwaitingAnswer.sort();
+    if (!hostsAwaitingAnswer.isEmpty())
+        ask(Question::HostKeys, hostsAwaitingAnswer);
+    return hostsAwaitingAnswer.isEmpty();
 }
 
 Result<> RemoteImport::addSnapshots(const Host &host, const RemoteResult &result)
@@ -294,10 +294,10 @@ void RemoteImport::discoverClusterMembers()
         ask(Question::Members, names);
 }
 
-void RemoteImport::ask(Question question, const QStringList &hostsInQuestion)
+void RemoteImport::ask(Question question, const QStringList &hostsAwaitingAnswer)
 {
     m_pendingQuestion = question;
-    m_hostsAwaitingAnswer = hostsInQuestion;
+    m_hostsAwaitingAnswer = hostsAwaitingAnswer;
 }
 
 } // namespace das

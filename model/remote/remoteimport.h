@@ -33,9 +33,9 @@ public:
     bool asksForPassword() const;
     /// Returns the hosts about which the user must answer the pending question(). If the question
     /// is whether to trust host keys, each entry is a host name followed by the key's fingerprint.
-    const QStringList &hostsInQuestion() const { return m_hostsAwaitingAnswer; }
+    const QStringList &hostsAwaitingAnswer() const { return m_hostsAwaitingAnswer; }
     /// Answers the pending question() with no. The import then skips the hosts in
-    /// hostsInQuestion().
+    /// hostsAwaitingAnswer().
     void decline();
     /// Supplies the SSH password or the sudo password, whichever the pending question() asks for.
     void setPassword(const QString &password);
@@ -63,7 +63,7 @@ private:
     bool trustKeysOrAskUser(const QList<HostKey> &keys);
     Result<> addSnapshots(const Host &host, const RemoteResult &result);
     void discoverClusterMembers();
-    void ask(Question question, const QStringList &hostsInQuestion);
+    void ask(Question question, const QStringList &hostsAwaitingAnswer);
 
     SshAccess m_access;
     /// The host keys that the user has accepted, each as host and fingerprint.

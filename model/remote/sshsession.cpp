@@ -150,7 +150,7 @@ struct SshSession::Job {
     bool wasRefused(SshRefusal::Kind kind) const { return !result && result.error().kind == kind; }
 };
 
-SshSession::SshSession(SshAccess access, SignInQuestions questions)
+SshSession::SshSession(SshAccess access, SignInCallbacks questions)
     : m_access(std::move(access)),
       m_questions(std::move(questions)),
       m_sshAliasByHost(readHostAliases(userSshFolder())),

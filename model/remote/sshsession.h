@@ -31,7 +31,7 @@ enum class PasswordKind : quint8 { Ssh, Sudo };
 
 /// The callbacks through which an SSH session asks the user to trust host keys or to enter
 /// passwords. A callback that is not set counts as the answer no.
-struct SignInQuestions {
+struct SignInCallbacks {
     /// Asks whether ssh may add `keys` to the known hosts. A changed key is never offered.
     std::function<bool(const QList<HostKey> &keys)> trustHostKeys = {};
     /// Asks the user for the SSH or sudo password that `host` requires. A session asks for each of
@@ -83,7 +83,7 @@ struct SshConnection {
 /// thread only.
 class SshSession {
 public:
-    SshSession(SshAccess access, SignInQuestions questions);
+    SshSession(SshAccess access, SignInCallbacks questions);
     ~SshSession();
     Q_DISABLE_COPY_MOVE(SshSession)
 
@@ -136,7 +136,7 @@ private:
     void writePrivateFile(const QString &name, const QByteArray &bytes);
 
     SshAccess m_access;
-    SignInQuestions m_questions;
+    SignInCallbacks m_questions;
     RunFolder m_folder;
     QHash<QString, QString> m_sshAliasByHost;
     QByteArray m_outputMarker;

@@ -171,7 +171,7 @@ QString findSymlinkLeavingFolder(const QString &root, const QString &path)
     return {};
 }
 
-Result<QString> realPathOf(const QString &path)
+Result<QString> resolveRealPath(const QString &path)
 {
     const std::unique_ptr<char, decltype(&std::free)> resolvedPath(
         ::realpath(nativePath(path).c_str(), nullptr), &std::free);
@@ -181,7 +181,7 @@ Result<QString> realPathOf(const QString &path)
     const QFileInfo info(path);
     if (error != ENOENT || info.isSymLink() || info.path() == path)
         return systemCallError(readErrorPrefix(), path, error);
-    const Result<QString> folder = realPathOf(info.path());
+    const Result<QString> folder = resolveRealPath(info.path());
     if (!folder)
         return folder;
     return *folder + u'/' + info.fileName();

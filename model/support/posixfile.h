@@ -30,7 +30,7 @@ QString findSymlinkLeavingFolder(const QString &root, const QString &path);
 
 /// Returns `path` with all symbolic links resolved. The path does not have to exist, but a
 /// dangling link is an error.
-Result<QString> realPathOf(const QString &path);
+Result<QString> resolveRealPath(const QString &path);
 
 /// Copies a file with its owner, mode, extended attributes and timestamps. Fails if `to` exists or
 /// the size of `from` changes while it is read.

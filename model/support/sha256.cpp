@@ -4,7 +4,7 @@
 
 namespace das {
 
-QString sha256Of(const QByteArray &bytes)
+QString sha256HexDigest(const QByteArray &bytes)
 {
     return QString::fromLatin1(QCryptographicHash::hash(bytes, QCryptographicHash::Sha256).toHex());
 }

@@ -6,6 +6,6 @@
 namespace das {
 
 /// Returns the SHA-256 hash of `bytes` in lowercase hexadecimal, as sha256sum prints it.
-QString sha256Of(const QByteArray &bytes);
+QString sha256HexDigest(const QByteArray &bytes);
 
 } // namespace das

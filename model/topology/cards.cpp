@@ -30,7 +30,7 @@ const CardMetrics &cardMetrics(CardStyle style)
     return style == CardStyle::Full ? kFullCardMetrics : kCompactCardMetrics;
 }
 
-QString cardStatusText(const ElementState &state)
+QString cardStatusText(const DiagramElementState &state)
 {
     if (!state.status.isEmpty())
         return state.status;

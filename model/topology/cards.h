@@ -17,7 +17,7 @@ struct Card {
     /// True if the node's box in the diagram lists its roles. This is needed when the node has more
     /// roles than the title of its group, such as "Receivers", names.
     bool showsRoles = false;
-    ElementState state = {};
+    DiagramElementState state = {};
 };
 
 /// The size of the node boxes in the cluster diagram. Large clusters use Compact, which shows only

@@ -28,8 +28,8 @@ QString patternTitle(Pattern pattern)
 
 } // namespace
 
-SvgTitle svgTitle(const QString &planName, const ClusterPlan &plan, const ProductProfile *profile,
-                  const TopologyState &state)
+DiagramHeading diagramHeading(const QString &planName, const ClusterPlan &plan,
+                              const ProductProfile *profile, const TopologyState &state)
 {
     QStringList parts{profile == nullptr ? plan.product : profile->title,
                       patternTitle(plan.pattern)};
@@ -45,7 +45,7 @@ SvgTitle svgTitle(const QString &planName, const ClusterPlan &plan, const Produc
     return {planName, parts.join(", "_L1)};
 }
 
-DiagramPage diagramPage(const TopologyDiagram &diagram, const SvgTitle &title)
+DiagramPage diagramPage(const TopologyDiagram &diagram, const DiagramHeading &title)
 {
     const QSizeF availableSize(kDiagramPageSize.width() - 2 * kDiagramPageMargin,
                                kDiagramPageSize.height() - 2 * kDiagramPageMargin -

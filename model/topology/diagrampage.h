@@ -9,7 +9,7 @@
 namespace das {
 
 /// The heading above the cluster diagram in an exported file.
-struct SvgTitle {
+struct DiagramHeading {
     QString name;    ///< The name of the plan.
     QString summary; ///< The product, the deployment pattern, and the node and issue counts.
     /// The program name and the date of the export. It is empty in exports that must be
@@ -18,9 +18,9 @@ struct SvgTitle {
 };
 
 /// Returns the heading for an exported drawing of `plan`. The program name and date
-/// (SvgTitle::origin) are left empty.
-SvgTitle svgTitle(const QString &planName, const ClusterPlan &plan, const ProductProfile *profile,
-                  const TopologyState &state);
+/// (DiagramHeading::origin) are left empty.
+DiagramHeading diagramHeading(const QString &planName, const ClusterPlan &plan,
+                              const ProductProfile *profile, const TopologyState &state);
 
 /// The size of A4 in landscape orientation, at 96 dots per inch.
 inline constexpr QSizeF kDiagramPageSize{1123, 794};
@@ -33,6 +33,6 @@ struct DiagramPage {
 };
 
 /// Centres the drawing below the title on a page of kDiagramPageSize.
-DiagramPage diagramPage(const TopologyDiagram &diagram, const SvgTitle &title);
+DiagramPage diagramPage(const TopologyDiagram &diagram, const DiagramHeading &title);
 
 } // namespace das

@@ -113,7 +113,7 @@ QString zooKeeperStatusCaption(const ClusterPlan &plan, const TopologyState &sta
     int testedServerCount = 0;
     int respondingServerCount = 0;
     for (const QString &host : plan.eventStore.zookeeperQuorum) {
-        const ElementState server = state.element(quorumKey(host));
+        const DiagramElementState server = state.element(zooKeeperServerKey(host));
         testedServerCount += server.mark >= StatusMark::Passed ? 1 : 0;
         respondingServerCount += server.mark >= StatusMark::Passed && server.reachable ? 1 : 0;
     }
@@ -127,7 +127,7 @@ QString zooKeeperStatusCaption(const ClusterPlan &plan, const TopologyState &sta
 void addServiceCards(ClusterGroups &groups, const ClusterPlan &plan, const ProductProfile *profile,
                      const TopologyState &state)
 {
-    const QString eventStoreCardId = eventStoreBox(plan);
+    const QString eventStoreCardId = eventStoreBoxId(plan);
     for (const TopologyService &service : topologyServices(plan, profile, state)) {
         Card card{.boxId = service.boxId,
                   .where = service.where,
@@ -164,12 +164,12 @@ ClusterGroups clusterGroups(const ClusterPlan &plan, const ProductProfile *profi
     addNodeCards(groups, plan, profile, state);
     updateTitleIfNodesHaveAllRoles(groups.receivers, plan);
     addServiceCards(groups, plan, profile, state);
-    if (!plan.cluster.publicName.isEmpty())
+    if (!plan.cluster.loadBalancerHostName.isEmpty())
         groups.loadBalancer = Card{.boxId = kLoadBalancerCardId,
                                    .where = u"cluster/publicName"_s,
                                    .icon = u"balancer"_s,
                                    .name = Text::tr("Load balancer"),
-                                   .address = plan.cluster.publicName,
+                                   .address = plan.cluster.loadBalancerHostName,
                                    .state = state.element(kLoadBalancerCardId)};
     return groups;
 }

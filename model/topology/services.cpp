@@ -43,12 +43,13 @@ int databaseCount(const ClusterPlan &plan)
 }
 
 /// Returns the texts and the icon with which the cluster diagram shows a database server. `plan`
-/// must contain only that server's connection (see planReducedToConnection()).
+/// must contain only that server's connection (see planForSingleDatabaseServer()).
 TopologyService databaseService(const ClusterPlan &plan, const QString &boxId,
                                 const TopologyState &state)
 {
     const QString product = state.element(boxId).product;
-    const QString name = product.isEmpty() ? serverTitle(plan, plan.connection()) : product;
+    const QString name =
+        product.isEmpty() ? databaseServerDisplayName(plan, plan.connection()) : product;
     TopologyService service = newService(boxId, u"connections"_s, u"database"_s, name, state);
     service.host = plan.connection().host;
     service.detail = Text::tr("%n databases", nullptr, databaseCount(plan));
@@ -92,8 +93,8 @@ TopologyService subversionService(const ClusterPlan &plan, const TopologyState &
     TopologyService service =
         newService(kSubversionCardId, u"deploymentSync"_s, u"branch"_s, u"Subversion"_s, state);
     service.host = url.host();
-    if (!plan.deploymentSync.autoCommitNode.isEmpty())
-        service.detail = Text::tr("%1 commits").arg(plan.deploymentSync.autoCommitNode);
+    if (!plan.deploymentSync.autoCommitNodeId.isEmpty())
+        service.detail = Text::tr("%1 commits").arg(plan.deploymentSync.autoCommitNodeId);
     service.link = subversionProtocolLabel(url);
     return service;
 }
@@ -106,14 +107,14 @@ QList<TopologyService> topologyServices(const ClusterPlan &plan, const ProductPr
     QList<TopologyService> services;
     const ClusterPlan expandedPlan = withConnectionsForUrls(plan);
     for (const DatabaseConnection &connection : expandedPlan.connections)
-        services.append(databaseService(planReducedToConnection(expandedPlan, connection),
+        services.append(databaseService(planForSingleDatabaseServer(expandedPlan, connection),
                                         databaseCardId(expandedPlan, connection.name), state));
     if (plan.eventStore.kind == EventStoreKind::HBase) {
         services.append(hBaseService(plan, state));
         if (profile != nullptr && profile->traits.hasAnalyticsFileSystem)
             services.append(hdfsService(plan, state));
     }
-    if (plan.deploymentSync.kind == SyncKind::Svn)
+    if (plan.deploymentSync.kind == DeploymentSyncKind::Svn)
         services.append(subversionService(plan, state));
     return services;
 }

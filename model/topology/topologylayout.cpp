@@ -124,7 +124,7 @@ void addPublishers(TopologyDiagram &diagram, const CardGroup &group, const QRect
     const QLineF line(x, rect.top() - kClientToClusterArrowLength, x, rect.top());
     addClientBox(diagram, u"client:publishers"_s, u"publisher"_s, Text::tr("Publishers"),
                  line.p1() - QPointF(0, kClientBoxHeight / 2));
-    addArrow(diagram, kPublishArrowId, line, mark);
+    addArrow(diagram, kPublisherToReceiverArrowId, line, mark);
     addPortLabel(diagram, line, u"Thrift"_s, group.thriftPort);
 }
 
@@ -163,10 +163,11 @@ void addReceiverArrows(TopologyDiagram &diagram, const ClusterGroups &groups,
     const qreal right = arrangement.storeRect.left();
     const bool receiversAlsoReadStore = groups.receivers.roles != Role::Receiver;
     const qreal y = receiversAlsoReadStore ? kParallelArrowOffset : 0;
-    addArrow(diagram, kStoreArrowId, {left, y, right, y}, state.element(kStoreArrowId).mark);
+    addArrow(diagram, kReceiverToStoreArrowId, {left, y, right, y},
+             state.element(kReceiverToStoreArrowId).mark);
     if (receiversAlsoReadStore)
         addArrow(diagram, u"flow:read"_s, {right, -y, left, -y},
-                 arrangement.indexers.isEmpty() ? state.element(kIndexArrowId).mark
+                 arrangement.indexers.isEmpty() ? state.element(kStoreToIndexerArrowId).mark
                                                 : StatusMark::None);
 }
 
@@ -177,7 +178,7 @@ void addEventFlowArrows(TopologyDiagram &diagram, const ClusterGroups &groups,
     const qreal x = store.center().x();
     if (!arrangement.receivers.isEmpty()) {
         addPublishers(diagram, groups.receivers, arrangement.receiversRect,
-                      state.element(kPublishArrowId).mark);
+                      state.element(kPublisherToReceiverArrowId).mark);
         addReceiverArrows(diagram, groups, arrangement, state);
     }
     if (!arrangement.analyzers.isEmpty()) {
@@ -188,8 +189,9 @@ void addEventFlowArrows(TopologyDiagram &diagram, const ClusterGroups &groups,
                  {x + kParallelArrowOffset, y, x + kParallelArrowOffset, store.top()});
     }
     if (!arrangement.indexers.isEmpty())
-        addArrow(diagram, kIndexArrowId, {x, store.bottom(), x, arrangement.indexersRect.top()},
-                 state.element(kIndexArrowId).mark);
+        addArrow(diagram, kStoreToIndexerArrowId,
+                 {x, store.bottom(), x, arrangement.indexersRect.top()},
+                 state.element(kStoreToIndexerArrowId).mark);
     if (!arrangement.dashboards.isEmpty()) {
         addArrow(diagram, u"flow:query"_s,
                  {store.right(), 0, arrangement.dashboardsRect.left(), 0});

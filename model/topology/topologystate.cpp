@@ -30,7 +30,7 @@ QString findBoxIdForPlanSetting(const QString &where, const ClusterPlan &plan,
     if (keys.first() != "eventStore"_L1)
         return {};
     if (plan.eventStore.kind == EventStoreKind::Database)
-        return eventStoreBox(plan);
+        return eventStoreBoxId(plan);
     return key == "hdfs"_L1 || key == "dfsDataDir"_L1 ? kHdfsCardId : kHBaseCardId;
 }
 
@@ -52,7 +52,7 @@ QString databaseCardId(const ClusterPlan &plan, const QString &connection)
     return isAdditionalConnection ? u"service:database-"_s + connection : QString(kDatabaseCardId);
 }
 
-QString eventStoreBox(const ClusterPlan &plan)
+QString eventStoreBoxId(const ClusterPlan &plan)
 {
     if (plan.eventStore.kind == EventStoreKind::HBase)
         return kHBaseCardId;
@@ -65,7 +65,7 @@ QString boxIdForPlanKey(const QString &where, const ClusterPlan &plan)
         where, plan, where.startsWith("nodes/"_L1) ? nodeBoxIds(plan) : QStringList());
 }
 
-QString quorumKey(const QString &host)
+QString zooKeeperServerKey(const QString &host)
 {
     return "quorum:"_L1 + host;
 }
@@ -95,7 +95,7 @@ TopologyState topologyState(const ClusterPlan &plan, const QList<Issue> &issues)
     for (const QLatin1StringView service : {kHBaseCardId, kHdfsCardId, kSubversionCardId})
         state.elements[service].mark = StatusMark::Unknown;
     for (const QString &host : plan.eventStore.zookeeperQuorum)
-        state.elements[quorumKey(host)].mark = StatusMark::Unknown;
+        state.elements[zooKeeperServerKey(host)].mark = StatusMark::Unknown;
 
     state.errors = int(std::ranges::count(issues, Severity::Error, &Issue::severity));
     state.warnings = int(std::ranges::count(issues, Severity::Warning, &Issue::severity));
@@ -105,7 +105,7 @@ TopologyState topologyState(const ClusterPlan &plan, const QList<Issue> &issues)
         const QString box = findBoxIdForPlanSetting(issue.where, plan, nodeIds);
         if (box.isEmpty())
             continue;
-        ElementState &element = state.elements[box];
+        DiagramElementState &element = state.elements[box];
         const StatusMark mark = markForSeverity(issue.severity);
         if (element.issue.isEmpty() || mark > element.mark)
             element.issue = issue.message;

@@ -22,7 +22,7 @@ struct Badge {
 };
 
 /// The status that the cluster diagram shows for one node, service, ZooKeeper server or arrow.
-struct ElementState {
+struct DiagramElementState {
     StatusMark mark = StatusMark::None;
     /// The status text that the diagram shows, such as "Running". If it is empty, a default text
     /// such as "Not tested" is derived from `mark`.
@@ -36,14 +36,14 @@ struct ElementState {
 
 struct TopologyState {
     /// The state of each element of the drawing. The key is the ID of a card or an arrow, or the
-    /// quorumKey() of a ZooKeeper server.
-    QMap<QString, ElementState> elements;
+    /// zooKeeperServerKey() of a ZooKeeper server.
+    QMap<QString, DiagramElementState> elements;
     // The numbers of issues in the whole plan.
     int errors = 0;
     int warnings = 0;
     int hints = 0;
 
-    ElementState element(const QString &id) const { return elements.value(id); }
+    DiagramElementState element(const QString &id) const { return elements.value(id); }
 };
 
 inline constexpr QLatin1StringView kDatabaseCardId{"service:mysql"};
@@ -54,17 +54,17 @@ inline constexpr QLatin1StringView kSubversionCardId{"service:svn"};
 
 // The IDs of the arrows along an event's path: to a receiver, into the event store, and into the
 // index.
-inline constexpr QLatin1StringView kPublishArrowId{"flow:publish"};
-inline constexpr QLatin1StringView kStoreArrowId{"flow:store"};
-inline constexpr QLatin1StringView kIndexArrowId{"flow:index"};
+inline constexpr QLatin1StringView kPublisherToReceiverArrowId{"flow:publish"};
+inline constexpr QLatin1StringView kReceiverToStoreArrowId{"flow:store"};
+inline constexpr QLatin1StringView kStoreToIndexerArrowId{"flow:index"};
 
 /// Returns the ID of the diagram's box for the database server of `connection`. For the plan's
 /// first connection, the ID is kDatabaseCardId.
 QString databaseCardId(const ClusterPlan &plan, const QString &connection);
 /// Returns the ID of the diagram's box for the database or HBase server that stores the events.
-QString eventStoreBox(const ClusterPlan &plan);
+QString eventStoreBoxId(const ClusterPlan &plan);
 /// Returns the key of a ZooKeeper server in TopologyState::elements.
-QString quorumKey(const QString &host);
+QString zooKeeperServerKey(const QString &host);
 
 /// Returns the IDs of the nodes' boxes in the diagram, such as "node:receiver1", in plan order. If
 /// a node's name is empty or a duplicate, its position in the plan is appended to the ID.

@@ -45,7 +45,7 @@ public:
         m_xml.setAutoFormattingIndent(1);
     }
 
-    void writePage(const TopologyDiagram &diagram, const SvgTitle &title);
+    void writePage(const TopologyDiagram &diagram, const DiagramHeading &title);
     void writeFigure(const TopologyDiagram &diagram);
 
 private:
@@ -85,7 +85,7 @@ private:
     QHash<QString, QByteArray> m_iconSvgByName;
 };
 
-void SvgWriter::writePage(const TopologyDiagram &diagram, const SvgTitle &title)
+void SvgWriter::writePage(const TopologyDiagram &diagram, const DiagramHeading &title)
 {
     m_xml.writeStartDocument();
     writeSvgStartTag(kDiagramPageSize, {{"width"_L1, u"297mm"_s}, {"height"_L1, u"210mm"_s}});
@@ -228,14 +228,14 @@ const QByteArray &SvgWriter::cachedIconSvg(const QString &name)
 
 } // namespace
 
-QByteArray topologySvg(const TopologyDiagram &diagram, const SvgTitle &title)
+QByteArray topologySvg(const TopologyDiagram &diagram, const DiagramHeading &title)
 {
     QByteArray bytes;
     SvgWriter(bytes).writePage(diagram, title);
     return bytes;
 }
 
-QByteArray topologyFigure(const TopologyDiagram &diagram)
+QByteArray topologyInlineSvg(const TopologyDiagram &diagram)
 {
     QByteArray bytes;
     SvgWriter(bytes).writeFigure(diagram);

@@ -8,10 +8,10 @@ namespace das {
 
 /// Returns the drawing as an SVG 1.1 document: an A4 landscape page with the light palette on
 /// white. The output is reproducible, so the same diagram and title always give the same bytes.
-QByteArray topologySvg(const TopologyDiagram &diagram, const SvgTitle &title);
+QByteArray topologySvg(const TopologyDiagram &diagram, const DiagramHeading &title);
 
 /// Returns the drawing without a title, as an <svg> element for an HTML page. The element scales to
 /// the width of its container.
-QByteArray topologyFigure(const TopologyDiagram &diagram);
+QByteArray topologyInlineSvg(const TopologyDiagram &diagram);
 
 } // namespace das

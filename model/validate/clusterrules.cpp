@@ -109,7 +109,7 @@ void checkWellKnownMemberCount(const RuleInput &input, Issues &issues)
 
 void checkProductSupportsVault(const RuleInput &input, Issues &issues)
 {
-    if (input.plan.cluster.secureVault && input.profile != nullptr &&
+    if (input.plan.cluster.usesSecureVault && input.profile != nullptr &&
         !input.profile->traits.hasCipherTool)
         issues.add(
             u"cluster/secureVault"_s,
@@ -117,14 +117,14 @@ void checkProductSupportsVault(const RuleInput &input, Issues &issues)
             Text::tr("Its ciphertool.sh requires %1, which is missing in wso2/analytics/conf.")
                 .arg(u"cipher-standalone-config.properties"_s),
             {Text::tr("Turn off Secure Vault"),
-             [](ClusterPlan &plan) { plan.cluster.secureVault = false; }});
+             [](ClusterPlan &plan) { plan.cluster.usesSecureVault = false; }});
 }
 
 /// Reports the files on analyzer nodes whose passwords stay in plain text although Secure Vault is
 /// enabled. Spark cannot read encrypted passwords (facts: vault, spark).
 void checkPasswordsOutsideVault(const RuleInput &input, Issues &issues)
 {
-    if (!input.plan.cluster.secureVault || input.profile == nullptr ||
+    if (!input.plan.cluster.usesSecureVault || input.profile == nullptr ||
         !input.profile->traits.hasCipherTool)
         return;
     QStringList names;
@@ -333,13 +333,13 @@ void checkInvalidLoadBalancerName(const RuleInput &input, Issues &issues)
     const auto isValid = [](const QString &name) {
         return isHostName(name) && !name.contains(u'_') && !isLoopback(name);
     };
-    const QString &name = input.plan.cluster.publicName;
+    const QString &name = input.plan.cluster.loadBalancerHostName;
     if (name.isEmpty() || isValid(name))
         return;
     Fix fix = manualFix(Text::tr("Enter the host name of the load balancer"));
     if (const QString host = QUrl::fromUserInput(name).host(); isValid(host))
         fix = {Text::tr("Use %1").arg(host),
-               [host](ClusterPlan &plan) { plan.cluster.publicName = host; }};
+               [host](ClusterPlan &plan) { plan.cluster.loadBalancerHostName = host; }};
     issues.add(u"cluster/publicName"_s,
                Text::tr("\"%1\" is not a valid public name").arg(withoutUrlPassword(name)),
                Text::tr("It is the name that dashboard users enter, without https:// and without a "
@@ -350,7 +350,7 @@ void checkInvalidLoadBalancerName(const RuleInput &input, Issues &issues)
 void checkLoadBalancerNamePointsToNode(const RuleInput &input, Issues &issues)
 {
     const ClusterPlan &plan = input.plan;
-    const QString &name = plan.cluster.publicName;
+    const QString &name = plan.cluster.loadBalancerHostName;
     if (name.isEmpty())
         return;
     QString address = name;

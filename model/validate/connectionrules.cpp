@@ -60,7 +60,7 @@ QList<Database> sharedDatabasesOnConnection(const ConnectionRuleContext &context
     for (const SharedDatabase &sharedDatabase : sharedDatabases()) {
         const Database &database = context.input.plan.databases.*sharedDatabase.member;
         if (sharedDatabase.isNeededBy(context.input.plan) &&
-            &context.input.plan.connectionOf(database) == &context.connection)
+            &context.input.plan.connectionForDatabase(database) == &context.connection)
             databases.append(database);
     }
     return databases;
@@ -76,14 +76,14 @@ bool isHostUsedInAnyJdbcUrl(const ConnectionRuleContext &context)
         std::ranges::none_of(plan.nodes, &QString::isEmpty, &NodePlan::databaseUrl);
     if (!localRegistryDefaults.isEmbedded && !localRegistryDefaults.connection.isEmpty() &&
         !allNodesOverrideJdbcUrl &&
-        &plan.connectionOf(localRegistryDefaults) == &context.connection)
+        &plan.connectionForDatabase(localRegistryDefaults) == &context.connection)
         return true;
     return std::ranges::any_of(sharedDatabasesOnConnection(context), &QString::isEmpty,
                                &Database::url);
 }
 
 const QLatin1StringView kConnectorJ5Class{"com.mysql.jdbc.Driver"};
-const QLatin1StringView kConnectorJ8Class{"com.mysql.cj.jdbc.Driver"};
+const QLatin1StringView kConnectorJ8DriverClassName{"com.mysql.cj.jdbc.Driver"};
 const QLatin1StringView kMariaDbDriverClass{"org.mariadb.jdbc.Driver"};
 
 Fix driverClassFix(const ConnectionRuleContext &context, QLatin1StringView driverClass)
@@ -114,7 +114,7 @@ void checkMissingDatabaseHost(const ConnectionRuleContext &context)
 void checkInvalidDatabaseHost(const ConnectionRuleContext &context)
 {
     const QString host = context.connection.host.trimmed();
-    const QList<DatabaseHost> hosts = hostsOf(context.connection);
+    const QList<DatabaseHost> hosts = hostsInFailoverOrder(context.connection);
     if (host.isEmpty() || std::ranges::all_of(hosts, isHostName, &DatabaseHost::name))
         return;
     static const QRegularExpression url(
@@ -153,7 +153,7 @@ void checkUnusedDatabaseHost(const ConnectionRuleContext &context)
 /// list of hosts (facts: databases, several hosts).
 void checkIgnoredFailoverHosts(const ConnectionRuleContext &context)
 {
-    const QList<DatabaseHost> hosts = hostsOf(context.connection);
+    const QList<DatabaseHost> hosts = hostsInFailoverOrder(context.connection);
     if (hosts.size() > 1 && context.connection.url.isEmpty() &&
         !context.connection.type->failoverUrlParameter.isEmpty())
         context.addIssue("host"_L1, Text::tr("Only %1 would be used").arg(hosts.first().name), {},
@@ -202,7 +202,7 @@ void checkDatabasePortRange(const ConnectionRuleContext &context)
 
 void checkMissingDatabaseUser(const ConnectionRuleContext &context)
 {
-    if (context.connection.user.isEmpty() && !context.connection.type->usesUserAsDatabase)
+    if (context.connection.user.isEmpty() && !context.connection.type->usesUserSchemasAsDatabases)
         context.addIssue("user"_L1,
                          Text::tr("The %1 user is missing").arg(context.connection.type->title),
                          Text::tr("All datasources sign in as this user."),
@@ -251,7 +251,7 @@ void checkPasswordInJdbcUrls(const ConnectionRuleContext &context)
                          }));
     for (const SharedDatabase &sharedDatabase : sharedDatabases()) {
         const Database &database = plan.databases.*sharedDatabase.member;
-        if (&plan.connectionOf(database) == &context.connection &&
+        if (&plan.connectionForDatabase(database) == &context.connection &&
             withoutUrlPassword(database.url) != database.url)
             context.issues.add(u"databases/%1/url"_s.arg(sharedDatabase.key),
                                Text::tr("The URL parameters contain a password"), detail,
@@ -260,7 +260,7 @@ void checkPasswordInJdbcUrls(const ConnectionRuleContext &context)
                                     url = withoutUrlPassword(url);
                                 }});
     }
-    if (&plan.connectionOf(plan.databases.local) != &context.connection)
+    if (&plan.connectionForDatabase(plan.databases.local) != &context.connection)
         return;
     if (withoutUrlPassword(plan.databases.local.url) != plan.databases.local.url)
         context.issues.add(
@@ -323,7 +323,7 @@ void checkRewriteBatchedStatements(const ConnectionRuleContext &context)
     if (context.input.profile == nullptr ||
         hasWideEventTables(*context.input.profile) != forWideEventTables ||
         context.driver().isConnectorJ8OrLater() ||
-        context.connection.driverClass == kConnectorJ8Class ||
+        context.connection.driverClass == kConnectorJ8DriverClassName ||
         urlOption(context.connection.urlOptions, option).toLower() != "true"_L1)
         return;
     context.addIssue(
@@ -395,7 +395,7 @@ void checkDriverClassMatchesServer(const ConnectionRuleContext &context)
     // Skip the check if the user has entered JDBC URLs for a different type of database server than
     // the one selected. The configured driver class is then unused, because DAS Setup takes the
     // default class for those URLs.
-    if (driverTypeOf(context.input.plan, context.connection) != &connectionType)
+    if (requiredJdbcDriverType(context.input.plan, context.connection) != &connectionType)
         return;
     if (const DatabaseType *type = serverTypeOfDriverClass(context);
         type != nullptr && type != &connectionType)
@@ -410,14 +410,15 @@ void checkUnknownDriverClass(const ConnectionRuleContext &context)
 {
     const QString name = context.connection.driverClass.trimmed();
     if (name.isEmpty() || serverTypeOfDriverClass(context) != nullptr ||
-        driverTypeOf(context.input.plan, context.connection) != context.connection.type ||
+        requiredJdbcDriverType(context.input.plan, context.connection) != context.connection.type ||
         name.contains("mariadb"_L1, Qt::CaseInsensitive))
         return;
-    context.addIssue(
-        "driverClass"_L1, Text::tr("%1 is not a class of Connector/J").arg(name),
-        Text::tr("Use %1, or %2 from Connector/J 8 on.").arg(kConnectorJ5Class, kConnectorJ8Class),
-        driverClassFix(context, context.driver().isConnectorJ8OrLater() ? kConnectorJ8Class
-                                                                        : kConnectorJ5Class));
+    context.addIssue("driverClass"_L1, Text::tr("%1 is not a class of Connector/J").arg(name),
+                     Text::tr("Use %1, or %2 from Connector/J 8 on.")
+                         .arg(kConnectorJ5Class, kConnectorJ8DriverClassName),
+                     driverClassFix(context, context.driver().isConnectorJ8OrLater()
+                                                 ? kConnectorJ8DriverClassName
+                                                 : kConnectorJ5Class));
 }
 
 void checkDeprecatedDriverClass(const ConnectionRuleContext &context)
@@ -427,16 +428,16 @@ void checkDeprecatedDriverClass(const ConnectionRuleContext &context)
         context.addIssue("driverClass"_L1,
                          Text::tr("The driver class has another name from Connector/J 8 on"),
                          Text::tr("Use %1. The old name still works, but logs a warning.")
-                             .arg(kConnectorJ8Class),
-                         driverClassFix(context, kConnectorJ8Class));
+                             .arg(kConnectorJ8DriverClassName),
+                         driverClassFix(context, kConnectorJ8DriverClassName));
 }
 
 void checkDriverClassIsInJar(const ConnectionRuleContext &context)
 {
     const JarInfo jar = context.driver();
-    const QString name = driverClassOf(context.connection, context.connection.url).trimmed();
+    const QString name = driverClassForUrl(context.connection, context.connection.url).trimmed();
     const bool isMariaDb = jar.kind == JarKind::MariaDbDriver;
-    if ((jar.isConnectorJBefore8() && name == kConnectorJ8Class) ||
+    if ((jar.isConnectorJBefore8() && name == kConnectorJ8DriverClassName) ||
         (isMariaDb && name.startsWith("com.mysql."_L1)))
         context.addIssue(
             "driverClass"_L1, Text::tr("%1 does not contain the class %2").arg(jar.name(), name),
@@ -472,7 +473,7 @@ void checkDriverFileExtension(const ConnectionRuleContext &context)
 
 void checkMissingOracleService(const ConnectionRuleContext &context)
 {
-    if (context.connection.type->usesUserAsDatabase && isHostUsedInAnyJdbcUrl(context) &&
+    if (context.connection.type->usesUserSchemasAsDatabases && isHostUsedInAnyJdbcUrl(context) &&
         context.connection.service.isEmpty() && context.connection.sid.isEmpty() &&
         context.connection.url.isEmpty())
         context.addIssue(

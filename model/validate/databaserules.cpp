@@ -66,7 +66,7 @@ void checkSharedDatabasesNotEmbedded(const RuleInput &input, Issues &issues)
 {
     for (const SharedDatabase &database : sharedDatabases())
         if ((input.plan.databases.*database.member).isEmbedded &&
-            database.existsInProduct(input.plan.product) && !database.mayBeEmbedded)
+            database.existsInProduct(input.plan.product) && !database.mayUseEmbeddedH2Database)
             issues.add(
                 database.planKeyOfDatabaseName(),
                 Text::tr("The database \"%1\" is a separate file on each node").arg(database.key),
@@ -89,8 +89,8 @@ void checkDuplicateDatabaseNames(const RuleInput &input, Issues &issues)
         if (names[j].isEmpty() || i == j || !sharedDatabaseAt(j).isNeededBy(input.plan) ||
             (input.plan.databases.*sharedDatabaseAt(i).member).schema !=
                 (input.plan.databases.*sharedDatabaseAt(j).member).schema ||
-            &input.plan.connectionOf(input.plan.databases.*sharedDatabaseAt(i).member) !=
-                &input.plan.connectionOf(input.plan.databases.*sharedDatabaseAt(j).member))
+            &input.plan.connectionForDatabase(input.plan.databases.*sharedDatabaseAt(i).member) !=
+                &input.plan.connectionForDatabase(input.plan.databases.*sharedDatabaseAt(j).member))
             continue;
         issues.add(sharedDatabaseAt(j).planKeyOfDatabaseName(),
                    Text::tr("%1 and %2 use the same database, %3")

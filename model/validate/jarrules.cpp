@@ -48,7 +48,7 @@ void checkJarIsMySqlDriver(const RuleInput &input, Issues &issues)
 /// cannot synchronize artifacts through Subversion.
 void checkSvnKitIsOsgiBundle(const RuleInput &input, Issues &issues)
 {
-    if (input.plan.deploymentSync.kind != SyncKind::Svn)
+    if (input.plan.deploymentSync.kind != DeploymentSyncKind::Svn)
         return;
     for (const QString &path : input.plan.deploymentSync.clientJars) {
         const JarInfo jar = input.jar(path);
@@ -66,8 +66,8 @@ void checkUnreadableJars(const RuleInput &input, Issues &issues)
 {
     const auto reportIfUnreadable = [&](const QString &planKey, const QString &path,
                                         const Fix &fix) {
-        const auto jar = input.packs.jars.jarByPlanPath.constFind(path);
-        if (!path.isEmpty() && jar != input.packs.jars.jarByPlanPath.constEnd() &&
+        const auto jar = input.packs.jars.jarInfoByPathInPlan.constFind(path);
+        if (!path.isEmpty() && jar != input.packs.jars.jarInfoByPathInPlan.constEnd() &&
             !jar->wasManifestRead)
             issues.add(planKey, Text::tr("%1 cannot be read").arg(path),
                        Text::tr("The file is missing, or not a jar file."), fix);
@@ -75,7 +75,7 @@ void checkUnreadableJars(const RuleInput &input, Issues &issues)
     for (const DatabaseConnection &connection : input.plan.connections)
         reportIfUnreadable(connectionPlanKey(connection, "driverJar"_L1), connection.driverJar,
                            missingDriverFix(input, connection));
-    if (input.plan.deploymentSync.kind == SyncKind::Svn) {
+    if (input.plan.deploymentSync.kind == DeploymentSyncKind::Svn) {
         for (const QString &path : input.plan.deploymentSync.clientJars)
             reportIfUnreadable(u"deploymentSync/clientJars"_s, path, missingSvnClientFix(input));
     }

@@ -12,7 +12,7 @@ namespace {
 
 const QString kKeystoreSettingKey = u"security/keystore"_s;
 
-using KeystoreDefects = QList<KeystoreDefect>;
+using KeystoreDefects = QList<KeystoreProblem>;
 /// A function that checks a keystore for one kind of problem.
 using KeystoreProblemFinder =
     KeystoreDefects (*)(const RuleInput &input, const KeystoreInspectionResult &inspectedKeystore);
@@ -33,14 +33,15 @@ QString defaultKeyRiskText()
 KeystoreDefects findKeystoreStartupProblems(const RuleInput & /*input*/,
                                             const KeystoreInspectionResult &inspectedKeystore)
 {
-    return keystoreDefects(inspectedKeystore);
+    return findKeystoreProblems(inspectedKeystore);
 }
 
 KeystoreDefects findSecureVaultKeyProblems(const RuleInput &input,
                                            const KeystoreInspectionResult &inspectedKeystore)
 {
-    const std::optional<KeystoreDefect> defect = vaultKeyDefect(inspectedKeystore);
-    return defect && input.plan.cluster.secureVault ? KeystoreDefects{*defect} : KeystoreDefects();
+    const std::optional<KeystoreProblem> defect = findSecureVaultKeyProblem(inspectedKeystore);
+    return defect && input.plan.cluster.usesSecureVault ? KeystoreDefects{*defect}
+                                                        : KeystoreDefects();
 }
 
 KeystoreDefects findKeystoreFormatProblems(const RuleInput & /*input*/,
@@ -89,7 +90,8 @@ KeystoreDefects findMissingHostNameProblems(const RuleInput &input,
 KeystoreDefects findSkippedKeystoreChecks(const RuleInput & /*input*/,
                                           const KeystoreInspectionResult &inspectedKeystore)
 {
-    if (inspectedKeystore.keyHasKeystorePassword || !keystoreDefects(inspectedKeystore).isEmpty())
+    if (inspectedKeystore.keyHasKeystorePassword ||
+        !findKeystoreProblems(inspectedKeystore).isEmpty())
         return {};
     const Result<QString> keytool = findKeytool();
     return {{inspectedKeystore.certificate
@@ -106,13 +108,13 @@ void checkPlannedKeystore(const RuleInput &input, Issues &issues)
 {
     if (!hasKeystoreFile(input.plan) || !input.packs.keystore)
         return;
-    for (const KeystoreDefect &defect : findProblems(input, *input.packs.keystore))
+    for (const KeystoreProblem &defect : findProblems(input, *input.packs.keystore))
         issues.add(kKeystoreSettingKey, defect.message, defect.consequence, manualFix(defect.fix));
 }
 
 void checkKeyPairIsCreated(const RuleInput &input, Issues &issues)
 {
-    if (input.plan.security.keystore == kKeystoreToBeCreated)
+    if (input.plan.security.keystore == kNewKeystorePathPlaceholder)
         issues.add(kKeystoreSettingKey, Text::tr("The cluster's key pair is not created yet"), {},
                    manualFix(keyPairCreationAdvice()));
 }
@@ -121,7 +123,8 @@ void checkKeyPairIsCreated(const RuleInput &input, Issues &issues)
 /// nullptr if the folder was not inspected or contains another product.
 const PackInspectionResult *inspectedNodeFolder(const RuleInput &input, qsizetype index)
 {
-    const auto home = input.packs.homes.constFind(input.plan.nodes[index].snapshotOrHomePath());
+    const auto home =
+        input.packs.homes.constFind(input.plan.nodes[index].currentConfigurationPath());
     const bool isInspected = input.profile != nullptr && home != input.packs.homes.constEnd() &&
                              home->productId == input.profile->id;
     return isInspected ? &*home : nullptr;
@@ -137,14 +140,14 @@ void addKeystoreIssuesForNodes(
     if (!input.plan.security.keystore.isEmpty())
         return;
     struct ProblemWithAffectedNodes {
-        KeystoreDefect defect;
+        KeystoreProblem defect;
         qsizetype firstNodeIndex = 0;
         QStringList nodes = {};
     };
     QList<ProblemWithAffectedNodes> problemsWithNodes;
     for (qsizetype i = 0; i < input.plan.nodes.size(); ++i) {
         const PackInspectionResult *home = inspectedNodeFolder(input, i);
-        for (const KeystoreDefect &defect :
+        for (const KeystoreProblem &defect :
              home == nullptr ? KeystoreDefects() : findProblems(*home)) {
             auto matchingProblem = std::ranges::find_if(
                 problemsWithNodes, [&defect](const ProblemWithAffectedNodes &candidate) {
@@ -165,20 +168,20 @@ void checkInstalledKeystores(const RuleInput &input, Issues &issues)
 {
     addKeystoreIssuesForNodes(input, issues, [&input](const PackInspectionResult &home) {
         const InstalledKeystore &keystore = home.keystore;
-        KeystoreDefects defects = keystoreDefects(keystore.inspection) +
+        KeystoreDefects defects = findKeystoreProblems(keystore.inspection) +
                                   findKeystoreFormatProblems(input, keystore.inspection);
         if (keystore.inspection.isPkcs12 && !keystore.inspection.keyAliases && defects.size() == 1)
             defects.append({Text::tr("The contents of the keystore are not checked"),
                             Text::tr("Its password is in Secure Vault, or has stayed on the node."),
                             Text::tr("Read its expiry date on the node with keytool -list -v")});
-        if (!keystore.filesWithOtherKeystore.isEmpty())
+        if (!keystore.configFilesWithDifferentKeystore.isEmpty())
             defects.append(
                 {Text::tr("These files name another keystore than carbon.xml: %1")
-                     .arg(keystore.filesWithOtherKeystore.join(u", "_s)),
+                     .arg(keystore.configFilesWithDifferentKeystore.join(u", "_s)),
                  Text::tr("HTTPS or the receivers present the certificate of that keystore, which "
                           "may be WSO2's default one."),
                  Text::tr("Enter your keystore in the plan, so that all files name it")});
-        if (keystore.isMissingFromTruststore)
+        if (keystore.isCertificateMissingFromTruststore)
             defects.append(
                 {Text::tr("The truststore lacks the server's own certificate"),
                  Text::tr("The server refuses TLS connections to itself and to the other nodes."),

@@ -95,8 +95,8 @@ void checkInvalidNodeId(const ClusterPlan &plan, qsizetype index, Issues &issues
         if (index >= changed.nodes.size())
             return;
         changed.nodes[index].id = newId;
-        if (!id.isEmpty() && changed.deploymentSync.autoCommitNode == id)
-            changed.deploymentSync.autoCommitNode = newId;
+        if (!id.isEmpty() && changed.deploymentSync.autoCommitNodeId == id)
+            changed.deploymentSync.autoCommitNodeId = newId;
     };
     issues.add(nodePlanKey(index, "id"_L1),
                id.isEmpty() ? Text::tr("The name of %1 is missing").arg(nodeLabel(plan, index))
@@ -220,7 +220,7 @@ Fix useAsLoadBalancerNameFix(const QString &name)
 {
     return {Text::tr("Use %1 as the public name of a load balancer").arg(name),
             [name](ClusterPlan &plan) {
-                plan.cluster.publicName = name;
+                plan.cluster.loadBalancerHostName = name;
                 for (NodePlan &node : plan.nodes) {
                     if (node.roles.testFlag(Role::Dashboard) && node.hostName == name)
                         node.hostName = node.ip;
@@ -238,10 +238,10 @@ void checkDuplicateNodeHostNames(const RuleInput &input, Issues &issues)
         plan, &NodePlan::hostName, areOnDifferentHosts,
         [&](qsizetype earlierNodeIndex, qsizetype index) {
             const QString &name = plan.nodes[index].hostName;
-            if (name.compare(plan.cluster.publicName, Qt::CaseInsensitive) == 0)
+            if (name.compare(plan.cluster.loadBalancerHostName, Qt::CaseInsensitive) == 0)
                 return;
             const bool couldBeLoadBalancerName =
-                plan.cluster.publicName.isEmpty() && !isLoopback(name) &&
+                plan.cluster.loadBalancerHostName.isEmpty() && !isLoopback(name) &&
                 (plan.nodes[earlierNodeIndex].roles & plan.nodes[index].roles)
                     .testFlag(Role::Dashboard);
             issues.add(nodePlanKey(index, "hostName"_L1),
@@ -361,7 +361,7 @@ void checkLocalDatabaseNameClash(const ClusterPlan &plan, qsizetype index, Issue
         const Database &database = plan.databases.*sharedDatabase.member;
         return database.name == name && database.schema == localRegistry.schema &&
                database.url == localRegistry.url &&
-               &plan.connectionOf(database) == &plan.connectionOf(localRegistry);
+               &plan.connectionForDatabase(database) == &plan.connectionForDatabase(localRegistry);
     };
     if (name.isEmpty() || std::ranges::none_of(sharedDatabases(), sharesLocalRegistryDatabase))
         return;
@@ -416,7 +416,7 @@ void checkInvalidHeapSize(const ClusterPlan &plan, qsizetype index, Issues &issu
 void checkMissingTemplateNode(const RuleInput &input, Issues &issues)
 {
     const auto inspectionResultForNode = [&input](const NodePlan &node) {
-        return input.packs.homes.value(node.snapshotOrHomePath());
+        return input.packs.homes.value(node.currentConfigurationPath());
     };
     const QStringList userStoresInProductPack =
         input.packs.source.value_or(PackInspectionResult()).customUserStores;

@@ -42,7 +42,8 @@ std::vector<InspectedPackOrHome> inspectedPacksAndHomes(const RuleInput &input)
     if (input.packs.source)
         addIfMatchesProduct(*input.packs.source, u"source"_s, Text::tr("The product pack"), -1);
     for (qsizetype i = 0; i < input.plan.nodes.size(); ++i) {
-        const auto home = input.packs.homes.constFind(input.plan.nodes[i].snapshotOrHomePath());
+        const auto home =
+            input.packs.homes.constFind(input.plan.nodes[i].currentConfigurationPath());
         if (home != input.packs.homes.constEnd())
             addIfMatchesProduct(
                 *home, nodePlanKey(i, "home"_L1),
@@ -96,7 +97,8 @@ void checkIncompleteProductPack(const RuleInput &input, Issues &issues)
 void checkInstallationHasProduct(const RuleInput &input, Issues &issues)
 {
     for (qsizetype i = 0; i < input.plan.nodes.size(); ++i) {
-        const auto home = input.packs.homes.constFind(input.plan.nodes[i].snapshotOrHomePath());
+        const auto home =
+            input.packs.homes.constFind(input.plan.nodes[i].currentConfigurationPath());
         if (home == input.packs.homes.constEnd())
             continue;
         const bool differsFromPlannedProduct =
@@ -206,7 +208,8 @@ void checkConflictingDatasourceFiles(const RuleInput &input, Issues &issues)
 
 void checkMissingRecordStoreQueries(const RuleInput &input, Issues &issues)
 {
-    const QString server = input.plan.connectionOf(input.plan.databases.processedData).type->title;
+    const QString server =
+        input.plan.connectionForDatabase(input.plan.databases.processedData).type->title;
     for (const InspectedPackOrHome &pack : inspectedPacksAndHomes(input))
         if (!pack.contents.databasesWithoutInsertSql.filter(server, Qt::CaseInsensitive).isEmpty())
             issues.add(
@@ -266,7 +269,7 @@ void checkQuorumServerMissingFromPlan(const RuleInput &input, Issues &issues)
 void checkIgnoredConfigRegistryDatabase(const RuleInput &input, Issues &issues)
 {
     const auto wasStartedWithSingleRegistryDatabase = [](const PackInspectionResult &home) {
-        return home.registryMountsShareInstance && (home.nodeId || home.processId);
+        return home.usesOneRemoteInstanceForBothRegistries && (home.nodeId || home.processId);
     };
     if (input.plan.databases.configRegistry.isPlanned() &&
         std::ranges::any_of(input.packs.homes, wasStartedWithSingleRegistryDatabase))
@@ -284,7 +287,7 @@ void checkEventsAreNeverPurged(const RuleInput &input, Issues &issues)
     const auto isPurgingOff = [](const InspectedPackOrHome &pack) {
         return pack.contents.isPurgingOff;
     };
-    if (input.plan.eventStore.keepDays == 0 && !packs.empty() &&
+    if (input.plan.eventStore.eventRetentionDays == 0 && !packs.empty() &&
         std::ranges::all_of(packs, isPurgingOff))
         issues.add(u"eventStore/keepDays"_s,
                    Text::tr("Purging is off, so the event store grows without limit"),
@@ -343,7 +346,7 @@ bool suppliesJarsToNode(const RuleInput &input, const InspectedPackOrHome &pack)
         return input.plan.nodes[pack.nodeIndex].templateNodeId.isEmpty() ||
                !pack.contents.editedFiles.isEmpty();
     return std::ranges::any_of(input.plan.nodes, [&input](const NodePlan &node) {
-        return !input.packs.homes.contains(node.snapshotOrHomePath()) &&
+        return !input.packs.homes.contains(node.currentConfigurationPath()) &&
                node.templateNodeId.isEmpty();
     });
 }
@@ -429,7 +432,7 @@ void checkDriversMissingFromPacks(const RuleInput &input, Issues &issues)
 /// shown (facts: subversion, client libraries).
 void checkSvnClientMissingFromPacks(const RuleInput &input, Issues &issues)
 {
-    if (input.plan.deploymentSync.kind != SyncKind::Svn)
+    if (input.plan.deploymentSync.kind != DeploymentSyncKind::Svn)
         return;
     const QStringList &jars = input.plan.deploymentSync.clientJars;
     const std::vector<InspectedPackOrHome> packs = inspectedPacksAndHomes(input);

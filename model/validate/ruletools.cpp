@@ -99,7 +99,7 @@ bool isAbsolutePath(QStringView path)
     return path.startsWith(u'/') || matches(windowsRootPattern, path);
 }
 
-QString hostOf(QStringView endpoint)
+QString hostFromEndpoint(QStringView endpoint)
 {
     const qsizetype colonIndex = endpoint.lastIndexOf(u':');
     return (colonIndex < 0 ? endpoint : endpoint.first(colonIndex)).toString();

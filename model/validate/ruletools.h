@@ -42,7 +42,7 @@ bool isHostName(QStringView text);
 /// Returns true if `path` is an absolute Unix or Windows path.
 bool isAbsolutePath(QStringView path);
 /// Returns the host part of `endpoint`, which has the form "host:port" or "host".
-QString hostOf(QStringView endpoint);
+QString hostFromEndpoint(QStringView endpoint);
 /// Returns true if `text` has the form "host:port" with a valid host name and port.
 bool isEndpoint(QStringView text);
 /// Returns true if `name` is a database name that is safe in JDBC URLs and configuration files: at

@@ -19,7 +19,8 @@ void addIssueForAffectedNodes(const RuleInput &input, Issues &issues, Predicate 
     QStringList nodes;
     QString planKey;
     for (qsizetype i = 0; input.profile != nullptr && i < input.plan.nodes.size(); ++i) {
-        const auto home = input.packs.homes.constFind(input.plan.nodes[i].snapshotOrHomePath());
+        const auto home =
+            input.packs.homes.constFind(input.plan.nodes[i].currentConfigurationPath());
         if (home == input.packs.homes.constEnd() || home->productId != input.profile->id ||
             !isAffected(*home))
             continue;
@@ -44,7 +45,7 @@ void checkPlanKeepsDefaultAdminPassword(const RuleInput &input, Issues &issues)
         return pack.hasDefaultAdminPassword && pack.editedFiles.isEmpty();
     };
     const auto wouldKeepDefaultPassword = [&](const NodePlan &node) {
-        const auto home = input.packs.homes.constFind(node.snapshotOrHomePath());
+        const auto home = input.packs.homes.constFind(node.currentConfigurationPath());
         return home != input.packs.homes.constEnd()
                    ? isUnconfiguredWithDefaultPassword(*home)
                    : input.packs.source && isUnconfiguredWithDefaultPassword(*input.packs.source);

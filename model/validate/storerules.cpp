@@ -43,8 +43,9 @@ void checkInvalidQuorumHosts(const RuleInput &input, Issues &issues)
             continue;
         Fix fix = manualFix(Text::tr("Enter host names only"));
         if (isEndpoint(entry))
-            fix = {Text::tr("Use %1").arg(hostOf(entry)), [entry](ClusterPlan &plan) {
-                       std::ranges::replace(plan.eventStore.zookeeperQuorum, entry, hostOf(entry));
+            fix = {Text::tr("Use %1").arg(hostFromEndpoint(entry)), [entry](ClusterPlan &plan) {
+                       std::ranges::replace(plan.eventStore.zookeeperQuorum, entry,
+                                            hostFromEndpoint(entry));
                    }};
         issues.add(u"eventStore/zookeeperQuorum"_s,
                    Text::tr("\"%1\" is not a valid host name").arg(entry),
@@ -105,8 +106,8 @@ bool allNodesHaveEditedAnalyticsConfig(const RuleInput &input)
             input.packs.homes
                 .value(node.templateNodeId.isEmpty() ||
                                input.plan.node(node.templateNodeId) == nullptr
-                           ? node.snapshotOrHomePath()
-                           : input.plan.node(node.templateNodeId)->snapshotOrHomePath())
+                           ? node.currentConfigurationPath()
+                           : input.plan.node(node.templateNodeId)->currentConfigurationPath())
                 .editedFiles,
             [](const QString &path) { return path.endsWith("/analytics-config.xml"_L1); });
     };
@@ -120,7 +121,7 @@ void checkMissingHdfsUrl(const RuleInput &input, Issues &issues)
         allNodesHaveEditedAnalyticsConfig(input))
         return;
     Fix fix = manualFix(Text::tr("Enter hdfs://host:port of the NameNode"));
-    const QString host = hostOf(input.plan.eventStore.hbaseMaster.trimmed());
+    const QString host = hostFromEndpoint(input.plan.eventStore.hbaseMaster.trimmed());
     if (isHostName(host)) {
         const QString url = u"hdfs://"_s + host + u":9000"_s;
         fix = {Text::tr("Use %1").arg(url),
@@ -199,8 +200,8 @@ void checkHadoopHostsInHostsTable(const RuleInput &input, Issues &issues)
             manualFix(instruction));
     };
     const QString addHostInstruction = Text::tr("Add it under Host names, or to DNS");
-    reportMissingHostsEntry(u"eventStore/hbaseMaster"_s, hostOf(store.hbaseMaster.trimmed()),
-                            addHostInstruction);
+    reportMissingHostsEntry(u"eventStore/hbaseMaster"_s,
+                            hostFromEndpoint(store.hbaseMaster.trimmed()), addHostInstruction);
     for (const QString &name : store.zookeeperQuorum)
         reportMissingHostsEntry(u"eventStore/zookeeperQuorum"_s, name.trimmed(),
                                 addHostInstruction);
@@ -277,7 +278,7 @@ void checkLoopbackHostEntries(const RuleInput &input, Issues &issues)
 
 void checkNegativeEventRetention(const RuleInput &input, Issues &issues)
 {
-    if (const int days = input.plan.eventStore.keepDays; days < 0)
+    if (const int days = input.plan.eventStore.eventRetentionDays; days < 0)
         issues.add(u"eventStore/keepDays"_s, Text::tr("%1 is not a valid number of days").arg(days),
                    Text::tr("The servers would delete all events."),
                    manualFix(Text::tr("Enter the number of days to keep events")));
@@ -285,19 +286,19 @@ void checkNegativeEventRetention(const RuleInput &input, Issues &issues)
 
 void checkEventRetentionTooShort(const RuleInput &input, Issues &issues)
 {
-    if (input.plan.eventStore.keepDays == 1)
+    if (input.plan.eventStore.eventRetentionDays == 1)
         issues.add(u"eventStore/keepDays"_s,
                    Text::tr("Events may be deleted before they are summarized"),
                    Text::tr("With one day, the purge at midnight deletes all events of the day "
                             "that has just ended."),
                    {Text::tr("Keep events for two days"),
-                    [](ClusterPlan &plan) { plan.eventStore.keepDays = 2; }});
+                    [](ClusterPlan &plan) { plan.eventStore.eventRetentionDays = 2; }});
 }
 
 void checkPurgingDeletesSparkResults(const RuleInput &input, Issues &issues)
 {
-    if (input.plan.eventStore.keepDays > 1 && input.profile != nullptr &&
-        plannedPurgedTables(*input.profile) == kAllTablesPatternList)
+    if (input.plan.eventStore.eventRetentionDays > 1 && input.profile != nullptr &&
+        plannedPurgedTables(*input.profile) == kPurgeAllTablesPatterns)
         issues.add(u"eventStore/keepDays"_s,
                    Text::tr("Purging also deletes the old results of your Spark scripts"),
                    Text::tr("It applies to all tables, unless analytics-config.xml lists others."),

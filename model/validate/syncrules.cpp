@@ -12,7 +12,7 @@ namespace {
 
 bool usesSvn(const RuleInput &input)
 {
-    return input.plan.deploymentSync.kind == SyncKind::Svn;
+    return input.plan.deploymentSync.kind == DeploymentSyncKind::Svn;
 }
 
 /// Returns the scheme of `url` in lower case, or an empty string if it has none.
@@ -117,12 +117,12 @@ Fix makeFixAssigningSvnCommitNode(const ClusterPlan &plan)
     if (id.isEmpty())
         return manualFix(Text::tr("Choose the committing node"));
     return {Text::tr("Make %1 the committing node").arg(id),
-            [id](ClusterPlan &changed) { changed.deploymentSync.autoCommitNode = id; }};
+            [id](ClusterPlan &changed) { changed.deploymentSync.autoCommitNodeId = id; }};
 }
 
 void checkMissingSvnCommitter(const RuleInput &input, Issues &issues)
 {
-    if (usesSvn(input) && input.plan.deploymentSync.autoCommitNode.isEmpty())
+    if (usesSvn(input) && input.plan.deploymentSync.autoCommitNodeId.isEmpty())
         issues.add(u"deploymentSync/autoCommitNode"_s, Text::tr("No node commits"),
                    Text::tr("Exactly one node must commit. It is usually a receiver."),
                    makeFixAssigningSvnCommitNode(input.plan));
@@ -130,7 +130,7 @@ void checkMissingSvnCommitter(const RuleInput &input, Issues &issues)
 
 void checkUnknownSvnCommitter(const RuleInput &input, Issues &issues)
 {
-    const QString committerNodeId = input.plan.deploymentSync.autoCommitNode;
+    const QString committerNodeId = input.plan.deploymentSync.autoCommitNodeId;
     if (usesSvn(input) && !committerNodeId.isEmpty() && input.plan.node(committerNodeId) == nullptr)
         issues.add(u"deploymentSync/autoCommitNode"_s,
                    Text::tr("The node %1 does not exist").arg(committerNodeId),
@@ -139,7 +139,7 @@ void checkUnknownSvnCommitter(const RuleInput &input, Issues &issues)
 
 void checkSvnCommitterIsReceiver(const RuleInput &input, Issues &issues)
 {
-    const QString &id = input.plan.deploymentSync.autoCommitNode;
+    const QString &id = input.plan.deploymentSync.autoCommitNodeId;
     // Search all receivers instead of looking up the node by ID, because an invalid plan may
     // contain the same node ID twice.
     const QList<NodePlan> receivers = input.plan.nodesWith(Role::Receiver);

@@ -154,7 +154,7 @@ public:
 
     void visitSettings(const auto &section)
     {
-        for (const Setting &setting : settingsOf(section))
+        for (const Setting &setting : settingDescriptions(section))
             m_knownKeys.append(setting.key);
     }
     void visitObject(QLatin1StringView key, const auto &section, KeyPresence /*presence*/ = {})

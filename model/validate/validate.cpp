@@ -95,8 +95,9 @@ void Issues::removeMisleadingIpv6Issues()
 
 JarInfo RuleInput::jar(const QString &path) const
 {
-    const auto found = packs.jars.jarByPlanPath.constFind(path);
-    return found == packs.jars.jarByPlanPath.constEnd() ? identifyJarByFileName(path) : *found;
+    const auto found = packs.jars.jarInfoByPathInPlan.constFind(path);
+    return found == packs.jars.jarInfoByPathInPlan.constEnd() ? identifyJarByFileName(path)
+                                                              : *found;
 }
 
 bool RuleInput::areInstalledJarsKnown() const
@@ -107,7 +108,7 @@ bool RuleInput::areInstalledJarsKnown() const
     if (packs.source && containsProduct(*packs.source))
         return true;
     return !plan.nodes.isEmpty() && std::ranges::all_of(plan.nodes, [&](const NodePlan &node) {
-        const auto home = packs.homes.constFind(node.snapshotOrHomePath());
+        const auto home = packs.homes.constFind(node.currentConfigurationPath());
         return home != packs.homes.constEnd() && containsProduct(*home);
     });
 }

@@ -75,8 +75,8 @@ void ClusterMembershipGraph::mapAddressesToNodes(const ClusterPlan &plan)
     // Prefer the address on which a node listens according to its log. Its address in the plan is
     // only a fallback, because the node may be configured differently.
     for (qsizetype i = 0; i < m_nodeLogs.size(); ++i) {
-        if (m_nodeLogs[i] && m_nodeLogs[i]->localMember.isKnown())
-            m_nodeIndexByAddress.insert(m_nodeLogs[i]->localMember.value, i);
+        if (m_nodeLogs[i] && m_nodeLogs[i]->localMemberAddress.isKnown())
+            m_nodeIndexByAddress.insert(m_nodeLogs[i]->localMemberAddress.value, i);
     }
     for (qsizetype i = 0; i < m_nodeLogs.size(); ++i) {
         const QString planned = endpoint(plan.nodes[i].ip, plan.nodes[i].port);

@@ -15,8 +15,8 @@ namespace das {
 /// together with the log, so it is unavailable if the user only supplies a copied log file.
 struct ProcessObservation {
     bool isRunning = false;
-    qint64 logAge = 0;    ///< The number of seconds since the server last wrote to its log.
-    QString indexId = {}; ///< The index node ID from the node's files. May be empty.
+    qint64 logAgeSeconds = 0; ///< The number of seconds since the server last wrote to its log.
+    QString indexId = {};     ///< The index node ID from the node's files. May be empty.
 };
 
 /// One observation for each node of the plan. The list is empty if no host was contacted.

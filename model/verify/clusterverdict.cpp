@@ -22,7 +22,7 @@ void addLoggedErrors(const LogCheckInput &input, const QList<LoggedError> &error
     const LogFacts &facts = input.facts();
     ServerRunTimes times{.started = {},
                          .now = secondsOfLogTime(facts.last.time),
-                         .haveEventStoresStarted = facts.eventStoresStarted.isKnown()};
+                         .haveEventStoresStarted = facts.eventStoresStartedLine.isKnown()};
     if (facts.started.isKnown() || !facts.run.isKnown())
         times.started = secondsOfLogTime(facts.started.time);
     // Advance the current time only for a running server. For a stopped server, it remains the time
@@ -30,7 +30,7 @@ void addLoggedErrors(const LogCheckInput &input, const QList<LoggedError> &error
     // may explain why it stopped.
     if (const std::optional<ProcessObservation> process = input.process();
         process && !input.isDown())
-        times.now += process->logAge;
+        times.now += process->logAgeSeconds;
     else if (!input.isDown())
         times.now = std::max(times.now, input.newestLogTime - kMaxZoneDifferenceSeconds);
     for (const LoggedError &error : errors) {
@@ -75,7 +75,7 @@ qint64 LogCheckInput::ageInSeconds(const LogFact &fact) const
 {
     const std::optional<ProcessObservation> observed = process();
     const qint64 now =
-        observed ? secondsOfLogTime(facts().last.time) + observed->logAge : newestLogTime;
+        observed ? secondsOfLogTime(facts().last.time) + observed->logAgeSeconds : newestLogTime;
     return now - secondsOfLogTime(fact.time);
 }
 
@@ -108,9 +108,9 @@ void LogCheckInput::addIssue(const FileLocation &place, const QString &message,
                    .place = place});
 }
 
-QList<NodeVerdict> evaluateClusterLogs(const ProductProfile &profile, const ClusterPlan &plan,
-                                       const QList<Result<LogFacts>> &nodes,
-                                       const ProcessObservations &processes)
+QList<NodeLogAssessment> evaluateClusterLogs(const ProductProfile &profile, const ClusterPlan &plan,
+                                             const QList<Result<LogFacts>> &nodes,
+                                             const ProcessObservations &processes)
 {
     Q_ASSERT(nodes.size() == plan.nodes.size());
     const ClusterMembershipGraph membershipGraph(plan, nodes, processes);
@@ -121,9 +121,9 @@ QList<NodeVerdict> evaluateClusterLogs(const ProductProfile &profile, const Clus
             newestLogTime = std::max(newestLogTime, secondsOfLogTime(nodes[index]->last.time));
         isAnyNodeDown = isAnyNodeDown || membershipGraph.isDown(index);
     }
-    QList<NodeVerdict> nodeAssessments(nodes.size());
+    QList<NodeLogAssessment> nodeAssessments(nodes.size());
     for (qsizetype index = 0; index < nodes.size(); ++index) {
-        NodeVerdict &nodeAssessment = nodeAssessments[index];
+        NodeLogAssessment &nodeAssessment = nodeAssessments[index];
         const LogCheckInput input{
             profile, plan, nodes, processes, membershipGraph, newestLogTime, nodeAssessment.issues,
             index};

@@ -20,7 +20,7 @@ inline constexpr QLatin1StringView kDroppedIndexerIssueId{"index.dropped"};
 inline constexpr QLatin1StringView kUnownedShardsIssueId{"index.shards"};
 
 /// The status and issues of one node, according to the logs of all nodes.
-struct NodeVerdict {
+struct NodeLogAssessment {
     QString node;
     bool isDown = false; ///< True if the server has stopped or the other nodes have lost it.
     QStringList members; ///< The nodes that the logs show in one cluster with this one.
@@ -29,9 +29,9 @@ struct NodeVerdict {
 
 /// Analyzes the logs of all nodes, and returns the status and issues of each node of `plan`. For
 /// each node, in plan order, `nodes` contains the parsed log or the reason why there is none.
-QList<NodeVerdict> evaluateClusterLogs(const ProductProfile &profile, const ClusterPlan &plan,
-                                       const QList<Result<LogFacts>> &nodes,
-                                       const ProcessObservations &processes = {});
+QList<NodeLogAssessment> evaluateClusterLogs(const ProductProfile &profile, const ClusterPlan &plan,
+                                             const QList<Result<LogFacts>> &nodes,
+                                             const ProcessObservations &processes = {});
 
 /// Returns the IDs of all issues that the log checks can report. The IDs of the error messages in
 /// knownerrors.xml are not included.

@@ -40,7 +40,7 @@ IndexerGroupState currentIndexerGroupState(const LogCheckInput &input)
     for (qsizetype i = 0; i < input.nodes.size(); ++i) {
         if (const LogCheckInput node = input.forNode(i);
             node.isLive() && !node.facts().shards.isEmpty())
-            logsByAge.insert(node.ageInSeconds(node.facts().shardMapping), &node.facts());
+            logsByAge.insert(node.ageInSeconds(node.facts().shardMappingLine), &node.facts());
     }
     IndexerGroupState group;
     for (const auto &[age, facts] : logsByAge.asKeyValueRange()) {
@@ -87,9 +87,9 @@ bool hasDroppedOutOfIndexerGroup(const LogCheckInput &input, const IndexerGroupS
 
 void checkIndexingMatchesRole(const LogCheckInput &input)
 {
-    const bool isIndexing = input.facts().indexing.value != "No"_L1;
-    if (input.facts().indexing.isKnown() && isIndexing != isIndexer(input))
-        input.addIssue(input.facts().indexing.place,
+    const bool isIndexing = input.facts().indexingMode.value != "No"_L1;
+    if (input.facts().indexingMode.isKnown() && isIndexing != isIndexer(input))
+        input.addIssue(input.facts().indexingMode.place,
                        isIndexing ? Text::tr("It indexes, but is not an indexer")
                                   : Text::tr("The indexer does not index"),
                        Text::tr("Restart it with the start command from the runbook"));
@@ -97,14 +97,14 @@ void checkIndexingMatchesRole(const LogCheckInput &input)
 
 void checkIndexerIsInGroup(const LogCheckInput &input)
 {
-    if (!isIndexer(input) || input.facts().indexing.value == "No"_L1)
+    if (!isIndexer(input) || input.facts().indexingMode.value == "No"_L1)
         return;
     if (const IndexerGroupState group = currentIndexerGroupState(input);
         hasDroppedOutOfIndexerGroup(input, group))
         input.addIssue(
-            group.logWithNewestShardMapping->shardMapping.place,
+            group.logWithNewestShardMapping->shardMappingLine.place,
             Text::tr("The indexer runs, but has dropped out of the group of indexers (as of %1)")
-                .arg(group.logWithNewestShardMapping->shardMapping.time.left(kLogTimeLength)),
+                .arg(group.logWithNewestShardMapping->shardMappingLine.time.left(kLogTimeLength)),
             Text::tr("Restart this indexer"));
 }
 
@@ -138,12 +138,12 @@ void checkShardsHaveOwners(const LogCheckInput &input)
     if (const qsizetype count =
             group.logWithNewestShardMapping == nullptr ? 0 : countUnownedShards(input, group))
         input.addIssue(
-            group.logWithNewestShardMapping->shardMapping.place,
+            group.logWithNewestShardMapping->shardMappingLine.place,
             Text::tr("Searches miss events. Index shards without a running owner: %1 of %2 (as "
                      "of %3)")
                 .arg(count)
                 .arg(group.logWithNewestShardMapping->shards.size())
-                .arg(group.logWithNewestShardMapping->shardMapping.time.left(kLogTimeLength)),
+                .arg(group.logWithNewestShardMapping->shardMappingLine.time.left(kLogTimeLength)),
             Text::tr("Start or restart the indexers, one after another"));
 }
 
@@ -162,7 +162,7 @@ void checkShardOwnersArePlanned(const LogCheckInput &input)
     QStringList ids = unplannedShardOwnerIds(input, group).values();
     ids.sort();
     if (!ids.isEmpty())
-        input.addIssue(group.logWithNewestShardMapping->shardMapping.place,
+        input.addIssue(group.logWithNewestShardMapping->shardMappingLine.place,
                        Text::tr("Copies of the index belong to a node ID that no node has: %1")
                            .arg(ids.join(u", "_s)),
                        Text::tr("Give this ID to the indexer that has replaced the former one"));

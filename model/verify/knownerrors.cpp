@@ -51,7 +51,7 @@ KnownError readKnownError(StrictXmlReader &xml, const QDomElement &element)
             .severity = readSeverity(xml, element),
             .kind = readErrorKind(xml, element),
             .logger = element.attribute(u"logger"_s),
-            .signs = element.attribute(u"signs"_s).split(u'|'),
+            .searchTexts = element.attribute(u"signs"_s).split(u'|'),
             .additionalRequiredText = element.attribute(u"also"_s),
             .artifactPrefix = element.attribute(u"subject-after"_s),
             .explanation = element.attribute(u"means"_s).toUtf8(),
@@ -79,7 +79,7 @@ public:
     KnownErrorTextIndex()
     {
         for (const KnownError &row : knownErrors()) {
-            for (const QString &searchText : row.signs)
+            for (const QString &searchText : row.searchTexts)
                 m_searchTextBuckets[bucketIndex(searchText)].push_back({searchText, &row});
         }
     }
@@ -127,12 +127,12 @@ bool matchesLoggerAndRequiredText(const KnownError &row, const LogEvent &event, 
     if (row.logger.isEmpty() ? event.level < LogLevel::Warn : logger != row.logger)
         return false;
     return event.message.contains(row.additionalRequiredText) ||
-           event.more.contains(row.additionalRequiredText);
+           event.continuationLines.contains(row.additionalRequiredText);
 }
 
 } // namespace
 
-QString KnownError::translatedMeaning() const
+QString KnownError::translatedExplanation() const
 {
     return Text::tr(explanation.constData());
 }
@@ -170,7 +170,7 @@ const KnownError *findKnownError(const LogEvent &event, bool isStarted)
             firstMatch = &row;
     };
     searchTextIndex.find(event.message, onMatch);
-    searchTextIndex.find(event.more, onMatch);
+    searchTextIndex.find(event.continuationLines, onMatch);
     return firstMatch;
 }
 

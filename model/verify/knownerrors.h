@@ -36,7 +36,7 @@ struct KnownError {
     ErrorKind kind = ErrorKind::Fault;
     /// The logging Java class, without its package. An empty name matches any class.
     QString logger;
-    QStringList signs; ///< A log event must contain one of these texts.
+    QStringList searchTexts; ///< A log event must contain one of these texts.
     /// A text that the log event must contain in addition to one of the search texts.
     QString additionalRequiredText;
     /// The text that precedes the name of a deployed artifact in the log message. If it is set,
@@ -46,7 +46,7 @@ struct KnownError {
     QByteArray fix;                      ///< The advice for the user, in English.
     bool appliesOnlyDuringStart = false; ///< True if the error is recognized only during startup.
 
-    QString translatedMeaning() const;
+    QString translatedExplanation() const;
     QString translatedFix() const;
 };
 

@@ -67,7 +67,7 @@ void recordGroupMemberLeft(LogFacts &facts, const LogEvent &, const Match &match
 void recordLocalMember(LogFacts &facts, const LogEvent &event, const Match &match)
 {
     facts.localMemberId = factFromEvent(event, match.captured(1));
-    facts.localMember = factFromEvent(event, match.captured(2) + u':' + match.captured(3));
+    facts.localMemberAddress = factFromEvent(event, match.captured(2) + u':' + match.captured(3));
 }
 
 void recordGroupLeader(LogFacts &facts, const LogEvent &event, const Match &match)
@@ -97,7 +97,7 @@ void clearTaskServerWait(LogFacts &facts, const LogEvent &, const Match &match)
 
 void recordSentRequest(LogFacts &facts, const LogEvent &event, const Match &match)
 {
-    facts.commit = factFromEvent(event, match.captured(1));
+    facts.lastSentSyncRequestLine = factFromEvent(event, match.captured(1));
     appendRequestId(facts.sentRequestIds, match.captured(1));
 }
 
@@ -111,8 +111,8 @@ void recordReceivedRequest(LogFacts &facts, const LogEvent &, const Match &match
 /// running server logs it whenever a member leaves.
 void recordLeaderWait(LogFacts &facts, const LogEvent &event, const Match &)
 {
-    if (!facts.groupLeaderWaitLine.isKnown() && !facts.eventStoresStarted.isKnown() &&
-        !facts.indexing.isKnown())
+    if (!facts.groupLeaderWaitLine.isKnown() && !facts.eventStoresStartedLine.isKnown() &&
+        !facts.indexingMode.isKnown())
         facts.groupLeaderWaitLine = factFromEvent(event, {});
 }
 
@@ -126,7 +126,7 @@ void recordShardMapping(LogFacts &facts, const LogEvent &event, const Match &mat
 {
     static const QRegularExpression shardEntryPattern(uR"(\d+=\{([^{}]*)\})"_s);
     static const QRegularExpression owner(uR"(([^\s=,]+)=(?:null|Member \[([^\]]*)\](:\d+)))"_s);
-    facts.shardMapping = factFromEvent(event, {});
+    facts.shardMappingLine = factFromEvent(event, {});
     facts.shards.clear();
     for (const Match &shardMatch : shardEntryPattern.globalMatch(match.captured(1))) {
         QList<ShardOwner> &owners = facts.shards.emplaceBack();
@@ -193,14 +193,14 @@ const LogLinePattern kLogLinePatterns[] = {
     {"ClusterGroupCommunicator TaskServiceImpl", "^All task servers activated for \\[([^\\]]*)\\]",
      nullptr, clearTaskServerWait},
 
-    {"ClusterBuilder", "^Clustering has been disabled", &LogFacts::clusteringDisabled},
+    {"ClusterBuilder", "^Clustering has been disabled", &LogFacts::clusteringDisabledLine},
     {kHazelcastLogger, "^Loading hazelcast configuration from (.*)$", &LogFacts::configuration},
     {kHazelcastLogger, "^Using (\\w+) based membership management scheme", &LogFacts::scheme},
     {kHazelcastLogger, "^Cluster domain: (.*)$", &LogFacts::domain},
     {kHazelcastLogger, "^Local member: \\[([^\\]]*)\\] - Host:([^,]*), .*?\\bPort: ?(\\d+)",
      nullptr, recordLocalMember},
     {kHazelcastLogger, "^Elected this member \\[([^\\]]*)\\] as the Coordinator node",
-     &LogFacts::coordinator},
+     &LogFacts::electedAsCoordinatorLine},
     {kMembershipLoggers, "^Member (joined|left) \\[([^\\]]*)\\]: ([^/]*)/(\\S+:\\d+)$", nullptr,
      recordMemberChange},
     {"AnalyticsClusterManagerImpl",
@@ -213,9 +213,9 @@ const LogLinePattern kLogLinePatterns[] = {
      nullptr, recordGroupMemberLeft},
 
     {kSparkLogger, "Starting SPARK in the LOCAL mode", &LogFacts::sparkLocalModeLine},
-    {kSparkLogger, "Started SPARK MASTER in (\\S+)", &LogFacts::sparkMaster},
-    {kSparkLogger, "Started SPARK WORKER in (\\S+)", &LogFacts::sparkWorkerStarted},
-    {kSparkLogger, "Started Spark CLIENT in the cluster", &LogFacts::sparkClient},
+    {kSparkLogger, "Started SPARK MASTER in (\\S+)", &LogFacts::sparkMasterStartedLine},
+    {kSparkLogger, "Started SPARK WORKER in (\\S+)", &LogFacts::sparkWorkerStartedLine},
+    {kSparkLogger, "Started Spark CLIENT in the cluster", &LogFacts::sparkClientStartedLine},
 
     {"ManagementModeConfigurationLoader",
      "^CEP started with clustering enabled, but SingleNode configuration given",
@@ -228,8 +228,8 @@ const LogLinePattern kLogLinePatterns[] = {
      nullptr, recordHaPeer},
 
     {kDataServiceLogger, "^Data purging is (?:enabled|disabled) in this node",
-     &LogFacts::eventStoresStarted},
-    {kDataServiceLogger, "^Current Node Data Purging: ", &LogFacts::eventStoresStarted},
+     &LogFacts::eventStoresStartedLine},
+    {kDataServiceLogger, "^Current Node Data Purging: ", &LogFacts::eventStoresStartedLine},
     {kDataServiceLogger, "^Data purging is ", nullptr, clearLeaderWait},
     {kDataServiceLogger, "^Current Node Data Purging: ", nullptr, clearLeaderWait},
     {kIndexerLogger, "^My Analytics Node ID: (\\S+)", &LogFacts::indexId},
@@ -238,14 +238,14 @@ const LogLinePattern kLogLinePatterns[] = {
     {kIndexerLogger, "^Indexing Initialized: CLUSTERED (.*)", nullptr, recordShardMapping},
     {kIndexerLogger, "^Indexing node left, current shard mapping: (.*)", nullptr,
      recordShardMapping},
-    {kIndexerLogger, "Current Node Indexing: (Yes|No)", &LogFacts::indexing},
+    {kIndexerLogger, "Current Node Indexing: (Yes|No)", &LogFacts::indexingMode},
     {"AnalyticsEventStoreDeployer", "^Deployed successfully analytics event store: (\\S+)", nullptr,
      clearArtifactErrors},
     {"AnalyticsEventStoreDeployer", "^Undeployed successfully analytics event store: (.*\\S)",
      nullptr, clearArtifactErrors},
     {"ApplicationManager", "^Successfully Deployed Carbon Application : (\\S+)", nullptr,
      clearArtifactErrors},
-    {"AnalyticsDataIndexer", "^Analytics Indexing Mode: (\\w+)", &LogFacts::indexing},
+    {"AnalyticsDataIndexer", "^Analytics Indexing Mode: (\\w+)", &LogFacts::indexingMode},
     {"EmbeddedRegistryService", "^Configured Registry in (\\d+)ms", &LogFacts::registryStartedLine},
     {"EmbeddedRegistryService", "^Connected to mount at (.*) in \\d+ms", &LogFacts::mount},
     {"CarbonDeploymentSchedulerTask",
@@ -351,7 +351,7 @@ bool mayBeRelevantLogEvent(const LogLineFields &head)
            });
 }
 
-QStringList factSearchTexts()
+QStringList relevantLogSearchTexts()
 {
     constexpr qsizetype kMinSearchTextLength = 12;
     QStringList texts;
@@ -363,13 +363,13 @@ QStringList factSearchTexts()
     }
     for (const KnownError &error : knownErrors()) {
         if (error.kind == ErrorKind::Permanent)
-            texts += error.signs;
+            texts += error.searchTexts;
     }
     texts.removeDuplicates();
     return texts;
 }
 
-void collectFact(LogFacts &facts, const LogEvent &event)
+void updateFactsFromLogEvent(LogFacts &facts, const LogEvent &event)
 {
     // A log event has no timestamp only if it is the JVM's message that Java could not start.
     if (event.time.isEmpty()) {

@@ -54,24 +54,24 @@ struct LogFacts {
     LogFact groupLeaderWaitLine;
     QMap<QString, int> ports; ///< The ports that the server has opened, by EffectivePort::id.
 
-    LogFact clusteringDisabled;
+    LogFact clusteringDisabledLine;
     LogFact configuration; ///< The source from which Hazelcast loaded its configuration.
     LogFact scheme;        ///< The membership scheme, such as "wka".
     LogFact domain;
     /// The "host:port" on which this node's Hazelcast listens. It may differ from the plan.
-    LogFact localMember;
+    LogFact localMemberAddress;
     LogFact localMemberId;
-    LogFact coordinator;
+    LogFact electedAsCoordinatorLine;
     LogFact groupLeader; ///< The address of the node that leads the data service.
     QMap<QString, LoggedClusterMember> members; ///< The other cluster members, by address.
 
     LogFact sparkLocalModeLine;
     /// The log line "Started SPARK MASTER". Its value is the URL "spark://host:port".
-    LogFact sparkMaster;
-    LogFact sparkWorkerStarted;
+    LogFact sparkMasterStartedLine;
+    LogFact sparkWorkerStartedLine;
     /// The log line "Started Spark CLIENT". Only the analyzer node that is elected as Spark's
     /// leader logs it.
-    LogFact sparkClient;
+    LogFact sparkClientStartedLine;
 
     /// The log line that says that the event processor runs in single-node mode although
     /// clustering is enabled.
@@ -83,15 +83,15 @@ struct LogFacts {
     /// "host:port". Each value is "initiated" or "disconnected".
     QMap<QString, LogFact> eventSyncConnections;
 
-    LogFact eventStoresStarted;
-    LogFact indexing;                ///< The value is "No" if this node does not index.
+    LogFact eventStoresStartedLine;
+    LogFact indexingMode;            ///< The value is "No" if this node does not index.
     LogFact indexId;                 ///< The index node ID of this node.
-    LogFact shardMapping;            ///< The last log line that lists the index shards' owners.
+    LogFact shardMappingLine;        ///< The last log line that lists the index shards' owners.
     QList<QList<ShardOwner>> shards; ///< The owners of each shard, as this node last saw them.
     LogFact registryStartedLine;
     LogFact mount; ///< The last mounted registry.
     /// The last log line in which this node asks the other nodes to synchronize their artifacts.
-    LogFact commit;
+    LogFact lastSentSyncRequestLine;
     /// The IDs of the latest artifact synchronization requests that the node has sent.
     QStringList sentRequestIds;
     /// The IDs of the latest artifact synchronization requests that the node has received.
@@ -116,10 +116,10 @@ bool mayBeRelevantLogEvent(const LogLineFields &head);
 
 /// Returns search strings that select the relevant lines of a log. For the older part of a large
 /// log, a node's host sends only the lines that contain one of them, to limit the transfer.
-QStringList factSearchTexts();
+QStringList relevantLogSearchTexts();
 
 /// Updates `facts` with the information in one log event. If the event shows that the server has
 /// restarted, all earlier facts are discarded (facts: logs, file).
-void collectFact(LogFacts &facts, const LogEvent &event);
+void updateFactsFromLogEvent(LogFacts &facts, const LogEvent &event);
 
 } // namespace das

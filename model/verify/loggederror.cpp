@@ -37,7 +37,7 @@ QString innermostCause(const LogEvent &event)
         u"^(?:Caused by: )?(?:[\\w$]+\\.)+(\\w*(?:Exception|Error)\\b(?:: )?(.*))$"_s,
         QRegularExpression::MultilineOption);
     QRegularExpressionMatch last;
-    for (const QRegularExpressionMatch &match : exception.globalMatch(event.more))
+    for (const QRegularExpressionMatch &match : exception.globalMatch(event.continuationLines))
         last = match;
     const QString reason = last.captured(2);
     if (!last.hasMatch() || (!reason.isEmpty() && event.message.contains(reason)))
@@ -50,7 +50,7 @@ QString innermostCause(const LogEvent &event)
 QString errorSignature(const LogEvent &event)
 {
     static const QRegularExpression wordWithDigit(uR"([\w-]*\d[\w-]*)"_s);
-    const QString exception = event.more.section(u'\n', 0, 0).section(u':', 0, 0);
+    const QString exception = event.continuationLines.section(u'\n', 0, 0).section(u':', 0, 0);
     return event.logger + u' ' + event.message.left(kMaxQuoteLength).remove(wordWithDigit) + u' ' +
            exception.left(kMaxMessagePrefixLength).remove(wordWithDigit);
 }
@@ -61,7 +61,7 @@ QString affectedArtifact(const KnownError &row, const LogEvent &event)
 {
     if (row.artifactPrefix.isEmpty())
         return {};
-    const QString text = event.message + u'\n' + event.more;
+    const QString text = event.message + u'\n' + event.continuationLines;
     return text.section(row.artifactPrefix, 1)
         .left(kMaxMessagePrefixLength)
         .simplified()
@@ -205,7 +205,7 @@ Issue toIssue(const LoggedError &error, const ServerRunTimes &times)
     if (error.known != nullptr) {
         issue.id = error.known->id;
         issue.severity = error.known->severity;
-        issue.message = error.known->translatedMeaning();
+        issue.message = error.known->translatedExplanation();
         issue.fix = {error.known->translatedFix()};
     }
     if (issue.severity == Severity::Error && !isErrorStillCurrent(error, times)) {

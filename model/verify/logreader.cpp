@@ -92,7 +92,8 @@ bool removeLoggerSuffix(std::string_view &message, std::string_view logger)
     return hasSuffix;
 }
 
-LogEvent decodeLogEvent(LogLineFields head, const FileLocation &place, const QString &more)
+LogEvent decodeLogEvent(LogLineFields head, const FileLocation &place,
+                        const QString &continuationLines)
 {
     removeLoggerSuffix(head.message, head.logger);
     return {place,
@@ -100,7 +101,7 @@ LogEvent decodeLogEvent(LogLineFields head, const FileLocation &place, const QSt
             QString::fromLatin1(head.time),
             QString::fromUtf8(head.logger),
             QString::fromUtf8(head.message).trimmed(),
-            more};
+            continuationLines};
 }
 
 /// Returns true for a frame of a stack trace: "at org.example.Type.method(...)" or "... 12 more".

@@ -28,7 +28,7 @@ struct LogEvent {
     QString logger; ///< The Java class that logged the event.
     QString message;
     /// The lines after the first line of the event. Each stack trace is cut after its first frame.
-    QString more;
+    QString continuationLines;
 
     bool operator==(const LogEvent &) const = default;
 };

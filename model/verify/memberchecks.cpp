@@ -25,8 +25,8 @@ bool keepsExistingMembershipSettings(const LogCheckInput &input)
 
 void checkClusteringIsOn(const LogCheckInput &input)
 {
-    if (input.facts().clusteringDisabled.isKnown() && !isStandalone(input.plan))
-        input.addIssue(input.facts().clusteringDisabled.place, Text::tr("Clustering is off"),
+    if (input.facts().clusteringDisabledLine.isKnown() && !isStandalone(input.plan))
+        input.addIssue(input.facts().clusteringDisabledLine.place, Text::tr("Clustering is off"),
                        compareWithPlanHint());
 }
 
@@ -70,12 +70,13 @@ bool hasLoopbackClusterAddress(const LogCheckInput &input)
 
 void checkHazelcastPortMatchesPlan(const LogCheckInput &input)
 {
-    if (input.facts().localMember.isKnown() && !hasLoopbackClusterAddress(input) &&
-        portFromAddress(input.facts().localMember.value) != QString::number(input.node().port))
+    if (input.facts().localMemberAddress.isKnown() && !hasLoopbackClusterAddress(input) &&
+        portFromAddress(input.facts().localMemberAddress.value) !=
+            QString::number(input.node().port))
         input.addIssue(
-            input.facts().localMember.place,
+            input.facts().localMemberAddress.place,
             Text::tr("Hazelcast uses port %1 instead of %2")
-                .arg(portFromAddress(input.facts().localMember.value),
+                .arg(portFromAddress(input.facts().localMemberAddress.value),
                      QString::number(input.node().port)),
             Text::tr("Free port %1, compare axis2.xml with das-setup diff, then restart the node")
                 .arg(input.node().port));
@@ -83,11 +84,11 @@ void checkHazelcastPortMatchesPlan(const LogCheckInput &input)
 
 void checkHazelcastHostMatchesPlan(const LogCheckInput &input)
 {
-    const QString host = hostFromAddress(input.facts().localMember.value);
-    if (input.facts().localMember.isKnown() && host != input.node().ip &&
+    const QString host = hostFromAddress(input.facts().localMemberAddress.value);
+    if (input.facts().localMemberAddress.isKnown() && host != input.node().ip &&
         host != input.node().hostName && !hasLoopbackClusterAddress(input) &&
         !keepsExistingMembershipSettings(input))
-        input.addIssue(input.facts().localMember.place,
+        input.addIssue(input.facts().localMemberAddress.place,
                        Text::tr("Hazelcast announces this node at %1 instead of %2")
                            .arg(host, input.node().ip),
                        compareWithPlanHint());
@@ -157,7 +158,7 @@ void checkMissingMembers(const LogCheckInput &input)
     });
     if (!nodes.isEmpty() && !input.anyNodeMatches(isLoggedMemberListUnreliable))
         input.addIssue(
-            input.facts().localMember.place,
+            input.facts().localMemberAddress.place,
             Text::tr("Not in one cluster with %1").arg(nodes.join(u", "_s)),
             Text::tr("Compare domain, addresses and members (das-setup diff). Open the cluster "
                      "port in both directions"));
@@ -182,14 +183,15 @@ bool haveClustersMerged(const LogCheckInput &a, const LogCheckInput &b)
     const LoggedClusterMember *firstNodeJoinedLine =
         a.membershipGraph.findJoinLine(b.index, a.index);
     return firstNodeJoinedLine != nullptr && secondNodeJoinedLine != nullptr &&
-           secondNodeJoinedLine->fact.time >= a.facts().coordinator.time &&
-           firstNodeJoinedLine->fact.time >= b.facts().coordinator.time;
+           secondNodeJoinedLine->fact.time >= a.facts().electedAsCoordinatorLine.time &&
+           firstNodeJoinedLine->fact.time >= b.facts().electedAsCoordinatorLine.time;
 }
 
 void checkSingleCoordinator(const LogCheckInput &input)
 {
     const auto isCoordinator = [](const LogCheckInput &node) {
-        return node.facts().coordinator.isKnown() && node.membershipGraph.isLive(node.index);
+        return node.facts().electedAsCoordinatorLine.isKnown() &&
+               node.membershipGraph.isLive(node.index);
     };
     if (!isCoordinator(input))
         return;
@@ -198,7 +200,7 @@ void checkSingleCoordinator(const LogCheckInput &input)
     });
     if (!conflictingNodeIds.isEmpty())
         input.addIssue(
-            input.facts().coordinator.place,
+            input.facts().electedAsCoordinatorLine.place,
             Text::tr("Split brain: %1 is also coordinator").arg(conflictingNodeIds.join(u", "_s)),
             Text::tr("Compare domain and members, and open the cluster port in both directions. "
                      "Then restart the smaller cluster"));

@@ -12,17 +12,20 @@ namespace das {
 
 void NodeLog::beginFile(const QString &file)
 {
-    m_reader.beginFile(file, [this](const LogEvent &event) { collectFact(m_facts, event); });
+    m_reader.beginFile(file,
+                       [this](const LogEvent &event) { updateFactsFromLogEvent(m_facts, event); });
 }
 
 void NodeLog::skipToLine(qint64 line)
 {
-    m_reader.skipToLine(line, [this](const LogEvent &event) { collectFact(m_facts, event); });
+    m_reader.skipToLine(line,
+                        [this](const LogEvent &event) { updateFactsFromLogEvent(m_facts, event); });
 }
 
 void NodeLog::feed(QByteArrayView bytes)
 {
-    m_reader.feed(bytes, [this](const LogEvent &event) { collectFact(m_facts, event); });
+    m_reader.feed(bytes,
+                  [this](const LogEvent &event) { updateFactsFromLogEvent(m_facts, event); });
 }
 
 Result<> NodeLog::readFile(const QString &path)
@@ -52,7 +55,7 @@ LogFacts NodeLog::facts() const
 {
     LogFacts facts = m_facts;
     for (const LogEvent &event : m_reader.pending())
-        collectFact(facts, event);
+        updateFactsFromLogEvent(facts, event);
     return facts;
 }
 

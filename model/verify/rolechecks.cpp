@@ -30,8 +30,10 @@ void checkSparkIsClustered(const LogCheckInput &input)
 void checkSparkStarted(const LogCheckInput &input)
 {
     if (!input.logCoversWholeStartup() || !isAnalyzer(input) ||
-        input.facts().sparkLocalModeLine.isKnown() || input.facts().sparkMaster.isKnown() ||
-        input.facts().sparkWorkerStarted.isKnown() || input.facts().sparkClient.isKnown())
+        input.facts().sparkLocalModeLine.isKnown() ||
+        input.facts().sparkMasterStartedLine.isKnown() ||
+        input.facts().sparkWorkerStartedLine.isKnown() ||
+        input.facts().sparkClientStartedLine.isKnown())
         return;
     input.addIssue(
         input.facts().started.place, Text::tr("Spark did not start"),
@@ -51,11 +53,12 @@ void checkSparkClientRuns(const LogCheckInput &input)
         if (!isAnalyzer(analyzer) || analyzer.isDown())
             continue;
         if (other < input.index || !analyzer.logCoversWholeStartup() ||
-            analyzer.facts().sparkClient.isKnown() || analyzer.facts().sparkLocalModeLine.isKnown())
+            analyzer.facts().sparkClientStartedLine.isKnown() ||
+            analyzer.facts().sparkLocalModeLine.isKnown())
             return;
-        sparkMasterCount += analyzer.facts().sparkMaster.isKnown() ? 1 : 0;
+        sparkMasterCount += analyzer.facts().sparkMasterStartedLine.isKnown() ? 1 : 0;
     }
-    input.addIssue(input.facts().sparkMaster.place,
+    input.addIssue(input.facts().sparkMasterStartedLine.place,
                    Text::tr("Spark cannot run scripts; %1 of %2 masters are running")
                        .arg(sparkMasterCount)
                        .arg(input.plan.spark.masterCount),
@@ -67,11 +70,11 @@ void checkSparkClientRuns(const LogCheckInput &input)
 /// those masters as one, and its workers never start.
 void checkSparkAddress(const LogCheckInput &input)
 {
-    const QString address = QUrl(input.facts().sparkMaster.value).host();
+    const QString address = QUrl(input.facts().sparkMasterStartedLine.value).host();
     if (isAnalyzer(input) && isIpv4(address) && isIpv4(input.node().ip) &&
         address != input.node().ip)
         input.addIssue(
-            input.facts().sparkMaster.place,
+            input.facts().sparkMasterStartedLine.place,
             Text::tr("Spark uses the address %1 instead of %2").arg(address, input.node().ip),
             input.profile.traits.embeddedSparkMasterValue == "carbon"_L1
                 ? Text::tr("Restart the node with SPARK_LOCAL_IP=%1 before the start command")
@@ -81,8 +84,8 @@ void checkSparkAddress(const LogCheckInput &input)
 
 void checkSparkOnlyOnAnalyzers(const LogCheckInput &input)
 {
-    if (!isAnalyzer(input) && input.facts().sparkMaster.isKnown())
-        input.addIssue(input.facts().sparkMaster.place,
+    if (!isAnalyzer(input) && input.facts().sparkMasterStartedLine.isKnown())
+        input.addIssue(input.facts().sparkMasterStartedLine.place,
                        Text::tr("A Spark master runs, but the node is not an analyzer"),
                        Text::tr("Restart it with the start command from the runbook"));
 }
@@ -162,7 +165,7 @@ void checkHaPeerConnected(const LogCheckInput &input)
 
 void checkEventStoresStarted(const LogCheckInput &input)
 {
-    if (!input.logCoversWholeStartup() || input.facts().eventStoresStarted.isKnown())
+    if (!input.logCoversWholeStartup() || input.facts().eventStoresStartedLine.isKnown())
         return;
     const auto isSevereError = [](const LoggedError &error) {
         return error.known->severity == Severity::Error;
@@ -182,17 +185,17 @@ void checkRegistryMounted(const LogCheckInput &input)
 
 bool isPlannedSvnCommitNode(const LogCheckInput &input)
 {
-    return input.plan.deploymentSync.kind == SyncKind::Svn &&
-           input.node().id == input.plan.deploymentSync.autoCommitNode;
+    return input.plan.deploymentSync.kind == DeploymentSyncKind::Svn &&
+           input.node().id == input.plan.deploymentSync.autoCommitNodeId;
 }
 
 void checkOnlyPlannedNodeCommitsToSvn(const LogCheckInput &input)
 {
-    if (input.facts().commit.isKnown() && !isPlannedSvnCommitNode(input))
-        input.addIssue(input.facts().commit.place,
+    if (input.facts().lastSentSyncRequestLine.isKnown() && !isPlannedSvnCommitNode(input))
+        input.addIssue(input.facts().lastSentSyncRequestLine.place,
                        Text::tr("It commits artifacts, but only %1 may")
-                           .arg(input.plan.deploymentSync.kind == SyncKind::Svn
-                                    ? input.plan.deploymentSync.autoCommitNode
+                           .arg(input.plan.deploymentSync.kind == DeploymentSyncKind::Svn
+                                    ? input.plan.deploymentSync.autoCommitNodeId
                                     : Text::tr("the node that commits")),
                        Text::tr("Set AutoCommit to false on this node: das-setup deploy --local"));
 }

@@ -72,16 +72,16 @@ QString DeploymentChangeCalculator::userStoreRefusalReason(const NodeSource &nod
     if (!m_nodeWithUserStores) {
         const auto nodeWithUserStores =
             std::ranges::find_if(m_input.plan.nodes, [&profile](const NodePlan &node) {
-                return !customUserStoresAt(node.snapshotOrHomePath(), profile).isEmpty();
+                return !customUserStoresAt(node.currentConfigurationPath(), profile).isEmpty();
             });
         m_nodeWithUserStores =
             nodeWithUserStores == m_input.plan.nodes.end() ? NodePlan() : *nodeWithUserStores;
     }
     if (m_nodeWithUserStores->id.isEmpty() ||
-        hasEditedSettings(nodeSource.node.snapshotOrHomePath(), profile))
+        hasEditedSettings(nodeSource.node.currentConfigurationPath(), profile))
         return {};
     const QStringList userStores =
-        customUserStoresAt(m_nodeWithUserStores->snapshotOrHomePath(), profile);
+        customUserStoresAt(m_nodeWithUserStores->currentConfigurationPath(), profile);
     if (userStores == customUserStoresAt(nodeSource.path, profile))
         return {};
     return Text::tr("%1 would lack the user stores of %2 (%3). Choose the node whose settings it "
@@ -101,7 +101,9 @@ Result<NodeChanges> DeploymentChangeCalculator::changesForInstallationFolder(con
     }
     m_pack.reset();
     return openPackOfProduct(*m_input.profile, node.folderOnThisComputer())
-        .and_then([&](const auto &home) { return changesOfHome(m_calculator, node, *home); });
+        .and_then([&](const auto &home) {
+            return computeInstallationFolderChanges(m_calculator, node, *home);
+        });
 }
 
 Result<NodeChanges> DeploymentChangeCalculator::changesForPack(const NodeSource &nodeSource)

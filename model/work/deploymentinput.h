@@ -107,8 +107,8 @@ private:
 
 /// Processes the changes of the node at `index`, possibly in parallel with other nodes. The
 /// returned callbacks are called one at a time, in the order of the nodes.
-using NodeTask = std::function<Result<JobCompletion>(int index, const NodeChanges &changes,
-                                                     const CancelCheck &isCancelled)>;
+using NodeTask = std::function<Result<JobCompletionCallback>(int index, const NodeChanges &changes,
+                                                             const CancelCheck &isCancelled)>;
 
 /// Computes the changes of each node and passes them to a task. `createTask` is called once per
 /// thread to create that task. The changes are not kept, so memory use does not grow with the

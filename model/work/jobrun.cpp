@@ -55,7 +55,7 @@ private:
 
     /// Waits until all earlier jobs have completed, then calls this job's completion callback or
     /// records its error.
-    void completeJob(int job, const Result<JobCompletion> &jobResult)
+    void completeJob(int job, const Result<JobCompletionCallback> &jobResult)
     {
         std::unique_lock lock(m_mutex);
         m_jobCompletedCondition.wait(lock, [&] { return m_completedJobCount == job || !m_result; });

@@ -12,11 +12,12 @@
 namespace das {
 
 /// A callback that completes a job after all earlier jobs have completed. It may be empty.
-using JobCompletion = std::function<void()>;
+using JobCompletionCallback = std::function<void()>;
 
 /// Runs the job with the index `job`. Each thread has its own worker, so a worker may cache data
 /// without locking.
-using JobWorker = std::function<Result<JobCompletion>(int job, const CancelCheck &isCancelled)>;
+using JobWorker =
+    std::function<Result<JobCompletionCallback>(int job, const CancelCheck &isCancelled)>;
 
 /// Runs the jobs 0 to `count` - 1 on up to two threads, and blocks until they have finished. Fails
 /// with the first error of a job, or if the run is cancelled.

@@ -32,8 +32,8 @@ QString unusedKeystorePath(const QString &planFile)
 {
     const QString plan = QFileInfo(planFile).absoluteFilePath();
     QString path = pathWithSuffix(plan, u".jks"_s);
-    for (int number = 2; QFileInfo::exists(path) || QFileInfo::exists(certificateFileOf(path));
-         ++number)
+    for (int number = 2;
+         QFileInfo::exists(path) || QFileInfo::exists(certificatePathForKeystore(path)); ++number)
         path = pathWithSuffix(plan, u"-%1.jks"_s.arg(number));
     return path;
 }
@@ -59,7 +59,7 @@ Result<KeyPair> exportCertificate(const QString &path, const QByteArray &keystor
 {
     const KeyPair keyPair{
         path, inspectKeystoreCached(keystore, {}).certificate.value_or(ServerCertificate())};
-    return writeFile(certificateFileOf(path), keyPair.certificate.toPem(), kPublicFileMode)
+    return writeFile(certificatePathForKeystore(path), keyPair.certificate.toPem(), kPublicFileMode)
         .map([&keyPair] { return keyPair; });
 }
 
@@ -86,13 +86,13 @@ void relativizeKeystorePath(ClusterPlan &plan, const QDir &planFolder)
 {
     const QFileInfo keystore(plan.security.keystore);
     if (keystore.isAbsolute() && keystore.path() == planFolder.absolutePath() &&
-        keystore.fileName() != kKeystoreToBeCreated)
+        keystore.fileName() != kNewKeystorePathPlaceholder)
         plan.security.keystore = keystore.fileName();
 }
 
 QStringList certificateNames(const ClusterPlan &plan)
 {
-    QStringList names{plan.cluster.publicName};
+    QStringList names{plan.cluster.loadBalancerHostName};
     QStringList addresses;
     for (const NodePlan &node : plan.nodes) {
         names += {node.hostName, node.managementHostName};
@@ -128,14 +128,14 @@ QStringList hostNamesMissingFromCertificate(const ServerCertificate &certificate
         // load balancer name, which the servers then use instead.
         const bool isOptionalInCaCertificate =
             name.contains(address) ||
-            (name == "localhost"_L1 && !plan.cluster.publicName.isEmpty());
+            (name == "localhost"_L1 && !plan.cluster.loadBalancerHostName.isEmpty());
         return certificate.isValidFor(name) || name == "127.0.0.1"_L1 ||
                (isOptionalInCaCertificate && !certificate.isSelfSigned());
     });
     return names;
 }
 
-QString certificateFileOf(const QString &keystore)
+QString certificatePathForKeystore(const QString &keystore)
 {
     return pathWithSuffix(keystore, u"-certificate.pem"_s);
 }

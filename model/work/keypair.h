@@ -33,7 +33,7 @@ QStringList hostNamesMissingFromCertificate(const ServerCertificate &certificate
 
 /// Returns the path of the PEM file that contains a keystore's certificate, such as
 /// "orders-certificate.pem" for "orders.jks".
-QString certificateFileOf(const QString &keystore);
+QString certificatePathForKeystore(const QString &keystore);
 
 /// Returns the keytool command that imports `certificateFile` into the truststore of a client that
 /// publishes events.

@@ -32,9 +32,9 @@ void collectFolderPasswords(PasswordValuesByName &foundPasswords, const NodePlan
     const auto addDatabasePassword = [&](const QString &key, const Database &database) {
         const InstalledDatasource *source = home.datasourceForDatabase(key);
         if (source == nullptr || !database.isPlanned() ||
-            source->user != databaseUserOf(plan, database))
+            source->user != effectiveDatabaseUser(plan, database))
             return;
-        const DatabaseConnection &connection = plan.connectionOf(database);
+        const DatabaseConnection &connection = plan.connectionForDatabase(database);
         const bool isPasswordInUrl =
             readJdbcUrl(source->url).value_or(DatabaseUrl()).urlContainedPassword;
         foundPasswords[source->user == connection.user ? passwordName(plan, connection)
@@ -47,7 +47,7 @@ void collectFolderPasswords(PasswordValuesByName &foundPasswords, const NodePlan
         if (sharedDatabase.isNeededBy(plan))
             addDatabasePassword(sharedDatabase.key, plan.databases.*sharedDatabase.member);
     }
-    if (plan.deploymentSync.kind == SyncKind::Svn &&
+    if (plan.deploymentSync.kind == DeploymentSyncKind::Svn &&
         files.value(u"sync.user"_s).text == plan.deploymentSync.user)
         foundPasswords[kSvnPasswordName].insert(files.value(u"sync.password"_s).text);
 }

@@ -40,7 +40,7 @@ private slots:
         QFETCH(QString, product);
         qputenv(kAdminPasswordVariable, kPassword);
         LocalPair pair(product);
-        pair.plan.cluster.secureVault = profileById(product)->traits.hasCipherTool;
+        pair.plan.cluster.usesSecureVault = profileById(product)->traits.hasCipherTool;
         const CliRun diff = pair.run(u"diff"_s);
         QVERIFY2(diff.exitCode == ExitIssuesFound, diff.err.constData());
         const CliRun deployment = pair.deploy();
@@ -52,7 +52,7 @@ private slots:
         QVERIFY(dataApiConfig.isEmpty() || dataApiConfig.contains(kPasswordElement));
         const QByteArray vaultProperties = pair.file(u"security/cipher-text.properties"_s);
         QCOMPARE(vaultProperties.contains("AdminUser.Password=[" + kPassword),
-                 pair.plan.cluster.secureVault);
+                 pair.plan.cluster.usesSecureVault);
         QVERIFY(!QFileInfo::exists(pair.path(u"pair.secrets.json"_s)));
     }
 
@@ -121,7 +121,7 @@ private slots:
     void imported_cluster_keeps_its_password_unless_the_plan_sets_one()
     {
         LocalPair pair;
-        pair.configureByHand();
+        pair.simulateManualSetup();
         pair.edit(kUserManagementXml, u"<Password>admin<"_s, u"<Password>theirs<"_s);
         pair.import();
         qputenv(kAdminPasswordVariable, "only for the test event ${");
@@ -138,7 +138,7 @@ private slots:
     void encrypted_password_stays_in_the_vault()
     {
         LocalPair pair;
-        pair.plan.cluster.secureVault = true;
+        pair.plan.cluster.usesSecureVault = true;
         pair.plan.security.hasCustomAdminPassword = true;
         qputenv(kAdminPasswordVariable, kPassword);
         QCOMPARE(pair.deploy().exitCode, int(ExitDone));

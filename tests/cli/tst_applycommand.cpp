@@ -162,7 +162,7 @@ private slots:
     void applying_a_changed_plan_gives_the_same_files_as_a_first_deployment()
     {
         const QByteArray firstPlan = readFile(planFile()).value();
-        m_plan.deploymentSync.kind = SyncKind::None;
+        m_plan.deploymentSync.kind = DeploymentSyncKind::None;
         m_plan.cluster.domain = u"another.domain"_s;
         const QByteArray secondPlan = planToJson(m_plan);
         const auto applyAndSnapshot = [this](const QByteArray &plan) {
@@ -247,7 +247,7 @@ private slots:
         QCOMPARE(runApply().exitCode, int(ExitDone));
         const test::FolderSnapshot snapshotWithoutVault =
             test::withoutModificationTimes(test::snapshotTree(homesFolder()));
-        m_plan.cluster.secureVault = true;
+        m_plan.cluster.usesSecureVault = true;
         QVERIFY_OK(writeFile(planFile(), planToJson(m_plan), kPublicFileMode));
         QCOMPARE(runApply().exitCode, int(ExitDone));
         QVERIFY(!test::firstDifference(

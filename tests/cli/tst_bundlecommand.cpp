@@ -187,7 +187,7 @@ private slots:
 
     void real_product_packs_give_bundles_with_a_manifest()
     {
-        DAS_NEEDS_STOCK();
+        DAS_NEEDS_PRODUCT_PACKS();
         QFETCH(QString, tree);
         const Pattern pattern = profileById(tree)->patterns.first();
         ClusterPlan plan = samplePlan(pattern, tree);

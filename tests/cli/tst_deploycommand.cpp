@@ -97,7 +97,7 @@ class TestDeployCommand : public QObject {
     }
 
     /// Makes the simulated server of receiver1 misbehave during its next `count` starts. `fault`
-    /// selects the misbehaviour; see StandInJava::setFault().
+    /// selects the misbehaviour; see StandInJava::injectServerFailure().
     void injectFaultIntoNextStarts(const QString &fault, int count) const
     {
         QVERIFY_OK(writeFile(m_plan.nodes[0].home + u'/' + fault, QByteArray::number(count),
@@ -279,7 +279,7 @@ private slots:
 
     void undo_continues_to_work_after_a_failed_change()
     {
-        m_fakeJava.setFault(u"refused"_s, m_plan.nodes[0].home);
+        m_fakeJava.injectServerFailure(u"refused"_s, m_plan.nodes[0].home);
         qputenv(kDatabasePasswordVariable, "refused-Passw0rd");
         m_plan.connection().user = u"third"_s;
         const test::CliRun failedRun = run(u"deploy"_s);
@@ -297,7 +297,7 @@ private slots:
 
     void cluster_can_be_deployed_again_after_the_last_undo()
     {
-        m_fakeJava.setFault(u"refused"_s, {});
+        m_fakeJava.injectServerFailure(u"refused"_s, {});
         const test::CliRun successfulRun = deployWithDatabaseUser(u"first"_s);
         QVERIFY2(successfulRun.exitCode == ExitDone,
                  (successfulRun.out + successfulRun.err).constData());

@@ -297,7 +297,7 @@ private slots:
                            differingNames.join(u"\n  "_s), kUpdateGoldensVariable)));
     }
 
-    void skips_if_the_real_product_packs_are_missing() { DAS_NEEDS_STOCK(); }
+    void skips_if_the_real_product_packs_are_missing() { DAS_NEEDS_PRODUCT_PACKS(); }
 };
 
 } // namespace das

@@ -52,7 +52,7 @@ private slots:
         QFETCH(QString, replacement);
         QFETCH(bool, changesFiles);
         LocalPair pair;
-        pair.configureByHand();
+        pair.simulateManualSetup();
         pair.edit(file, pattern, replacement);
         const CliRun import = pair.import();
         const CliRun diff = pair.run(u"diff"_s, {u"--json"_s});
@@ -72,7 +72,7 @@ private slots:
         const QString launcher = u"/wso2/analytics/bin/wso2server.sh"_s;
         const QByteArray original =
             StandInPack(pair.plan.product).read(launcher.mid(1))->value().bytes;
-        pair.configureByHand();
+        pair.simulateManualSetup();
         for (const NodePlan &node : std::as_const(pair.plan.nodes)) {
             QVERIFY(QDir().mkpath(QFileInfo(node.home + launcher).path()));
             QVERIFY(writeFile(node.home + launcher, original, kPublicFileMode));
@@ -86,7 +86,7 @@ private slots:
     void unused_user_database_is_reported_and_imported()
     {
         LocalPair pair;
-        pair.configureByHand();
+        pair.simulateManualSetup();
         pair.edit(u"user-mgt.xml"_s, u"(name=\"dataSource\">)[^<]*"_s, u"\\1jdbc/WSO2CarbonDB"_s);
         pair.edit(kMasterDatasources, u"/userdb"_s, u"/people"_s);
         const CliRun import = pair.import();
@@ -99,7 +99,7 @@ private slots:
     void new_node_without_the_clusters_user_store_is_refused()
     {
         LocalPair pair;
-        pair.configureByHand();
+        pair.simulateManualSetup();
         pair.edit(u"user-mgt.xml"_s, u"jdbc.JDBCUserStoreManager"_s,
                   u"ldap.ReadOnlyLDAPUserStoreManager"_s);
         pair.import();
@@ -149,7 +149,7 @@ private slots:
         DatabaseConnection &connection = pair.plan.connection();
         connection.url = u"jdbc:%1://192.0.2.53:1234/{database}"_s.arg(scheme);
         connection.driverClass = driverClass;
-        QCOMPARE(driverTitle(pair.plan, connection), title);
+        QCOMPARE(jdbcDriverDisplayName(pair.plan, connection), title);
         const QByteArray issues = pair.run(u"check"_s).out;
         for (const char *mysqlAdvice :
              {"mysql-connector", "of Connector/J", "com.mysql", "MySQL driver"})

@@ -230,7 +230,7 @@ private slots:
         const ClusterPlan sevenNodePlan = test::samplePlanWithHomes(m_folder->path());
         m_plan = samplePlan(Pattern::MinimumHa, sevenNodePlan.product);
         m_plan.deploymentSync = {};
-        m_plan.deploymentSync.kind = SyncKind::None;
+        m_plan.deploymentSync.kind = DeploymentSyncKind::None;
         m_plan.spark.symbolicLink = path(u"link"_s);
         m_plan.source = sevenNodePlan.nodes[2].home;
         for (qsizetype i = 0; i < 3; ++i) {
@@ -406,7 +406,7 @@ private slots:
     {
         QFETCH(QString, name);
         QFETCH(QString, issue);
-        m_plan.cluster.secureVault = true;
+        m_plan.cluster.usesSecureVault = true;
         useKeystore(name);
         QVERIFY2(keyIssues().contains(issue), qPrintable(keyIssues()));
     }
@@ -416,7 +416,7 @@ private slots:
         useKeystore(u"expired.p12"_s);
         qunsetenv(kKeystorePasswordVariable);
         QVERIFY(keyIssues().contains("keystore.untested The contents of the keystore are not"_L1));
-        m_plan.security.keystore = kKeystoreToBeCreated;
+        m_plan.security.keystore = kNewKeystorePathPlaceholder;
         savePlan();
         QVERIFY(keyIssues().startsWith("error keystore.pending"_L1));
         QVERIFY_EXIT(run(u"deploy --local"_s), ExitUsage);
@@ -451,7 +451,7 @@ private slots:
         replaceInFile(home() + kCarbonXml, "wso2carbon.jks", "own.jks");
         replaceInFile(home() + kCarbonXml, "<KeyAlias>wso2carbon", "<KeyAlias>" + alias.toUtf8());
         replaceInFile(home() + kCarbonXml, "\n<Password>wso2carbon", "\n<Password>" + kPassword);
-        m_plan.cluster.secureVault = true;
+        m_plan.cluster.usesSecureVault = true;
         savePlan();
         QVERIFY2(keyIssues().contains(issue), qPrintable(keyIssues()));
     }
@@ -560,7 +560,7 @@ private slots:
                        fileContent(cipherToolFile) + alias +
                            "repository/conf/carbon.xml//Server/Security/KeyStore/Password,false\n");
         }
-        m_plan.cluster.secureVault = true;
+        m_plan.cluster.usesSecureVault = true;
         useKeystore(u"own.jks"_s);
         QVERIFY_EXIT(run(u"deploy --local"_s), ExitDone);
         QVERIFY(
@@ -586,7 +586,7 @@ private slots:
     void no_original_file_keeps_the_default_keystore_password_data()
     {
         QTest::addColumn<QString>("product");
-        DAS_NEEDS_STOCK();
+        DAS_NEEDS_PRODUCT_PACKS();
         for (const QString &product : test::unpackedPackNames())
             QTest::newRow(qPrintable(product)) << product;
     }

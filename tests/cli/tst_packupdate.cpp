@@ -137,7 +137,7 @@ private slots:
         m_plan.spark.masterCount = 1;
         m_plan.spark.symbolicLink = path(u"link"_s);
         m_plan.deploymentSync = {};
-        m_plan.deploymentSync.kind = SyncKind::None;
+        m_plan.deploymentSync.kind = DeploymentSyncKind::None;
         m_plan.source = path(u"sample/wso2das-3.0.0-sample.zip"_s);
         VERIFY_RUN(runCliCommand({u"sample"_s, u"--out"_s, path(u"sample"_s)}), ExitDone);
         m_oldHome = node().home;
@@ -385,7 +385,7 @@ private slots:
                        "password=guessable");
             if (usesSnapshot)
                 takeSnapshot(id);
-            arguments.append(node(id).snapshotOrHomePath());
+            arguments.append(node(id).currentConfigurationPath());
         }
         m_lastRun = runCliCommand(arguments);
         VERIFY_OUTPUT("receiver1 lacks applications that receiver2 has: carbonapps/my orders.car");

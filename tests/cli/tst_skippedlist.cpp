@@ -23,7 +23,7 @@ class ExampleTest : public QObject {
 private slots:
     void passes() { QVERIFY(!test::projectRootFolder().isEmpty()); }
     /// Is skipped entirely, because the WSO2 product packs are not available.
-    void needs_stock() { DAS_NEEDS_STOCK(); }
+    void needs_stock() { DAS_NEEDS_PRODUCT_PACKS(); }
     /// Passes, but reports that its cases for the WSO2 product packs were skipped.
     void loses_cases() { QVERIFY(test::unpackedPackNames().isEmpty()); }
     void needs_root_data()

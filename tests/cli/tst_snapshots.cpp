@@ -380,7 +380,7 @@ private slots:
             for (const QString &mode : {u"fill"_s, u"again"_s}) {
                 const CliRun fillRun = runShell(
                     {u"-c"_s,
-                     maskingVariables() +
+                     secretMaskingShellVariables() +
                          u"home=$1 become=; . $0/owner.sh; . $0/secrets.sh; with_secrets $2 $3 $4"_s,
                      test::projectRootFolder() + u"/resources/node"_s, node, mode, file,
                      path(u"hidden"_s)},
@@ -456,7 +456,7 @@ private slots:
         savePlan();
         QCOMPARE(runCliCommand({u"apply"_s, planFile()}).exitCode, int(ExitDone));
         importSnapshots();
-        m_plan.cluster.publicName = u"das.example.com"_s;
+        m_plan.cluster.loadBalancerHostName = u"das.example.com"_s;
         createAndUnzipBundle(u"node1"_s);
         QVERIFY(!readFile(path(u"node1/das-setup/files"_s + portalConfigPath))
                      .value()
@@ -604,7 +604,7 @@ private slots:
                                        .value()
                                        .replace(">admin</Password>", ">Own-Secret</Password>"));
         importSnapshots();
-        m_plan.cluster.secureVault = true;
+        m_plan.cluster.usesSecureVault = true;
         savePlan();
         const CliRun run = runCliCommand({u"bundle"_s, planFile(), u"--out"_s, path(u"zips"_s)});
         QVERIFY2(run.err.contains("needs passwords that its snapshot lacks"), run.err.constData());
@@ -614,7 +614,7 @@ private slots:
     void diff_reports_no_changes_for_an_imported_cluster_with_secure_vault()
     {
         simulateManualSetup();
-        m_plan.cluster.secureVault = true;
+        m_plan.cluster.usesSecureVault = true;
         savePlan();
         QCOMPARE(runCliCommand({u"apply"_s, planFile()}).exitCode, int(ExitDone));
         // Replace the passwords with cipher text, as ciphertool.sh does.
@@ -622,7 +622,7 @@ private slots:
             uR"(sed -i 's/=\[.*/=Zm9v/' $0/*/repository/conf/security/cipher-text.*)"_s;
         QCOMPARE(runShell({u"-c"_s, encryptCommand, path(u"homes"_s)}).exitCode, 0);
         importSnapshots();
-        QVERIFY(m_plan.cluster.secureVault);
+        QVERIFY(m_plan.cluster.usesSecureVault);
         qunsetenv(kDatabasePasswordVariable);
         qunsetenv(kSvnPasswordVariable);
         const CliRun diff = runCliCommand({u"diff"_s, planFile()});
@@ -851,7 +851,7 @@ private slots:
                    masked + secretPlaceholdersIn(masked).values().first().toLatin1());
         const CliRun fillRun = runShell(
             {u"-c"_s,
-             maskingVariables() +
+             secretMaskingShellVariables() +
                  u"home=$1 become=; . $0/owner.sh; . $0/secrets.sh; with_secrets fill $2 $3"_s,
              test::projectRootFolder() + u"/resources/node"_s, home(u"indexer1"_s), file,
              path(u"edited"_s)});
@@ -871,7 +871,7 @@ private slots:
         const QString password = u"a<&\\ \u00e4\u20ac>"_s;
         qputenv(kDatabasePasswordVariable, password.toUtf8());
         simulateManualSetup();
-        m_plan.cluster.secureVault = usesVault;
+        m_plan.cluster.usesSecureVault = usesVault;
         savePlan();
         QCOMPARE(runCliCommand({u"apply"_s, planFile()}).exitCode, int(ExitDone));
         createFile(path(u"snapshot.sh"_s),

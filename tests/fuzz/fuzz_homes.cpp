@@ -42,7 +42,7 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, std::size_t size)
     NodeChanges changes;
     changes.files.append(change);
 
-    OpenedHomes opened{profile, {}};
+    OpenedInstallations opened{profile, {}};
     opened.homes.push_back(
         {u"/home/a"_s, std::make_unique<test::OverlayPack>(*packWithRemainingFiles, changes)});
     const Result<ImportedCluster> cluster = importHomes(opened);

@@ -45,7 +45,7 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, std::size_t size)
                   u"chunks of any size give the same events"_s);
     LogFacts facts;
     for (const LogEvent &event : events) {
-        collectFact(facts, event);
+        updateFactsFromLogEvent(facts, event);
         findKnownError(event, false);
     }
     NodeLog node;

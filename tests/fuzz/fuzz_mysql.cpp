@@ -11,7 +11,7 @@ using namespace Qt::StringLiterals;
 int LLVMFuzzerTestOneInput(const uint8_t *data, std::size_t size)
 {
     const QByteArray bytes = fuzz::bytesOf(data, size);
-    greetingLength(bytes.left(4));
+    parseGreetingBodyLength(bytes.left(4));
     if (const Result<MySqlGreeting> greeting = parseGreeting(bytes)) {
         fuzz::require(greeting->versionText.size() <= bytes.size() &&
                           greeting->authPlugin.size() <= bytes.size(),

@@ -105,7 +105,7 @@ private slots:
 
     void inventory_has_role_groups_in_start_order()
     {
-        m_plan.deploymentSync.autoCommitNode = u"receiver2"_s;
+        m_plan.deploymentSync.autoCommitNodeId = u"receiver2"_s;
         m_plan.nodes[2].roles = Role::Analyzer | Role::Indexer;
         QVERIFY_OK(writeExport());
         const YAML::Node inventory = loadYaml(u"inventory.yml"_s);

@@ -137,7 +137,7 @@ private slots:
     {
         int faultPoint = 1;
         for (; runUntilKilled(InjectedFault::Kill, faultPoint,
-                              [this] { std::ignore = applyToHomes(changes(), {}); });
+                              [this] { std::ignore = deployToInstallationFolders(changes(), {}); });
              faultPoint += kFaultPointStep) {
             const Result<RestoreOutcome> restored =
                 restoreHomes(homePaths(changes()), EditedFilePolicy::Refuse);
@@ -156,7 +156,7 @@ private slots:
     {
         int faultPoint = 1;
         for (; runUntilKilled(InjectedFault::Kill, faultPoint,
-                              [this] { std::ignore = applyToHomes(changes(), {}); });
+                              [this] { std::ignore = deployToInstallationFolders(changes(), {}); });
              faultPoint += kFaultPointStep) {
             QVERIFY_OK(recoverInterruptedDeployments(homePaths(changes())));
             if (!hasDeployedFiles()) {
@@ -164,7 +164,7 @@ private slots:
                     hasOriginalFiles(),
                     qPrintable(
                         u"killed at call %1: %2"_s.arg(faultPoint).arg(m_firstFileDifference)));
-                QVERIFY_OK(applyToHomes(changes(), {}));
+                QVERIFY_OK(deployToInstallationFolders(changes(), {}));
             }
             QVERIFY2(
                 hasDeployedFiles(),
@@ -180,7 +180,7 @@ private slots:
 
     void second_restore_completes_after_a_kill_at_any_call()
     {
-        QVERIFY_OK(applyToHomes(changes(), {}));
+        QVERIFY_OK(deployToInstallationFolders(changes(), {}));
         const auto restore = [this] {
             std::ignore = restoreHomes(homePaths(changes()), EditedFilePolicy::Refuse);
         };
@@ -191,7 +191,7 @@ private slots:
                 hasOriginalFiles(),
                 qPrintable(u"killed at call %1: %2"_s.arg(faultPoint).arg(m_firstFileDifference)));
             removeBackups();
-            QVERIFY_OK(applyToHomes(changes(), {}));
+            QVERIFY_OK(deployToInstallationFolders(changes(), {}));
         }
         QVERIFY(hasOriginalFiles());
     }
@@ -199,7 +199,7 @@ private slots:
     void files_are_synced_before_they_are_renamed()
     {
         test::injectFaultAtCall(InjectedFault::None, 0);
-        QVERIFY_OK(applyToHomes(changes(), {}));
+        QVERIFY_OK(deployToInstallationFolders(changes(), {}));
         QCOMPARE(test::crashUnsafeRenameCount(), 0);
         QVERIFY_OK(restoreHomes(homePaths(changes()), EditedFilePolicy::Refuse));
         QCOMPARE(test::crashUnsafeRenameCount(), 0);
@@ -217,7 +217,8 @@ private slots:
         int failureCount = 0;
         for (int faultPoint = 1;; faultPoint += kFaultPointStep) {
             test::injectFaultAtCall(InjectedFault(fault), faultPoint);
-            const Result<QList<AppliedHome>> applied = applyToHomes(changes(), {});
+            const Result<QList<DeployedFolder>> applied =
+                deployToInstallationFolders(changes(), {});
             const bool wasFaultInjected = test::fileSystemCallCount() >= faultPoint;
             test::injectFaultAtCall(InjectedFault::None, 0);
             if (!wasFaultInjected)

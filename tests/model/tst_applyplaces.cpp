@@ -69,7 +69,8 @@ private slots:
         };
         createFile(path(u"mounted/filler"_s), QByteArray(freeBytes() - room * 1024, 'x'));
         const test::FolderSnapshot before = snapshot();
-        const Result<QList<AppliedHome>> applied = applyToHomes(changes(u"mounted/home"_s), {});
+        const Result<QList<DeployedFolder>> applied =
+            deployToInstallationFolders(changes(u"mounted/home"_s), {});
         QVERIFY_ERROR(applied, u"No space left"_s);
         QVERIFY2(applied.error().text().contains(path(u"mounted/home"_s)),
                  qPrintable(applied.error().text()));
@@ -86,7 +87,8 @@ private slots:
         QCOMPARE(::mount("none", mountPoint.constData(), nullptr, MS_REMOUNT | MS_RDONLY, nullptr),
                  0);
         const test::FolderSnapshot before = snapshot();
-        QVERIFY_ERROR(applyToHomes(changes(u"mounted/home"_s), {}), u"Read-only file system"_s);
+        QVERIFY_ERROR(deployToInstallationFolders(changes(u"mounted/home"_s), {}),
+                      u"Read-only file system"_s);
         QCOMPARE(test::firstDifference(snapshot(), before), QString());
     }
 
@@ -96,7 +98,7 @@ private slots:
         createHomes(u"mounted/home"_s);
         const test::FolderSnapshot before = snapshot();
         const QList<HomeChanges> homes = changes(u"mounted/home"_s);
-        QVERIFY_OK(applyToHomes(homes, {}));
+        QVERIFY_OK(deployToInstallationFolders(homes, {}));
         for (const HomeChanges &home : homes) {
             QFile file(home.home + u"/conf/carbon.xml"_s);
             QVERIFY(file.open(QIODevice::ReadOnly));
@@ -116,7 +118,7 @@ private slots:
         QCOMPARE(::mount("none", mountPoint.constData(), "tmpfs", 0, "size=1m"), 0);
         createFile(path(u"other/conf/carbon.xml"_s), originalContent());
         const test::FolderSnapshot before = snapshot();
-        QVERIFY_OK(applyToHomes(changes(u"other"_s), {}));
+        QVERIFY_OK(deployToInstallationFolders(changes(u"other"_s), {}));
         QVERIFY_OK(restoreHomes({path(u"other"_s), path(u"home"_s)}, EditedFilePolicy::Refuse));
         QCOMPARE(test::firstDifference(snapshot(), before), QString());
         ::umount(mountPoint.constData());

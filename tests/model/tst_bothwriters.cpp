@@ -79,8 +79,8 @@ class TestBothWriters : public QObject {
         QFETCH_GLOBAL(const bool, scriptWrites);
         if (scriptWrites)
             return runScript(u"install"_s);
-        const auto applied =
-            applyToHomes({{m_fixture->node.id, m_fixture->home, m_fixture->changes.files}}, "{}");
+        const auto applied = deployToInstallationFolders(
+            {{m_fixture->node.id, m_fixture->home, m_fixture->changes.files}}, "{}");
         return applied ? QString() : applied.error().text();
     }
 

@@ -267,12 +267,12 @@ private slots:
     {
         for (const bool hasVault : {false, true}) {
             ClusterPlan plan = m_plan;
-            plan.cluster.secureVault = hasVault;
+            plan.cluster.usesSecureVault = hasVault;
             for (const NodePlan &node : plan.nodes) {
                 for (const std::optional<QString> &topFolder :
                      {std::optional<QString>(), {u"das"_s}}) {
                     const QString readme =
-                        nodeReadme(profile(), plan, node, {}, hostsLines(plan), topFolder);
+                        nodeReadme(profile(), plan, node, {}, hostsFileLines(plan), topFolder);
                     QVERIFY2(readme.count(u'\n') <= (hasVault ? 54 : 44), qPrintable(readme));
                     for (const QString &line : readme.split(u'\n'))
                         QVERIFY2(line.size() <= 100, qPrintable(line));

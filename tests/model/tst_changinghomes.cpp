@@ -92,7 +92,7 @@ private slots:
         InMemoryHomes homes = twoNodeHomes();
         homes.edited[0]->files.insert(u"repository/conf/security/cipher-text.properties"_s,
                                       "Carbon.Security.KeyStore.Password=Y2lwaGVy\n");
-        homes.plan.cluster.secureVault = true;
+        homes.plan.cluster.usesSecureVault = true;
         const Result<NodeChanges> changes = homes.changes(0);
         QVERIFY_OK(changes);
         for (const FileChange &file : changes->files)

@@ -155,9 +155,9 @@ private slots:
                                         0755);
         qputenv("PATH", m_fixture->folder.filePath(u"tools:"_s).toLocal8Bit() + path);
         const QString warning = u"warning  the SVN client needs /nonexistent/.subversion"_s;
-        m_fixture->plan.deploymentSync.kind = SyncKind::None;
+        m_fixture->plan.deploymentSync.kind = DeploymentSyncKind::None;
         QVERIFY(!runCheck().output.contains(warning));
-        m_fixture->plan.deploymentSync.kind = SyncKind::Svn;
+        m_fixture->plan.deploymentSync.kind = DeploymentSyncKind::Svn;
         QVERIFY(runCheck().output.contains(warning));
     }
 

@@ -146,7 +146,7 @@ private slots:
         ClusterPlan plan = twoNodePlan(u"wso2ei-6.1.1"_s);
         const ProductProfile &profile = *profileById(plan.product);
         QVERIFY(!clientsDocument(profile, plan).contains("nginx"_L1));
-        plan.cluster.publicName = u"das.example.com"_s;
+        plan.cluster.loadBalancerHostName = u"das.example.com"_s;
         QCOMPARE(dashboardUrl(profile, plan), u"https://das.example.com/portal"_s);
         QCOMPARE(consoleUrl(profile, plan), u"https://10.0.0.1:9444/carbon/admin/login.jsp"_s);
         const QString notes = clientsDocument(profile, plan);
@@ -204,7 +204,7 @@ private slots:
             node.output().constData());
 
         ClusterPlan plan = twoNodePlan(u"wso2das-3.1.0"_s);
-        plan.cluster.publicName = u"das.example.com"_s;
+        plan.cluster.loadBalancerHostName = u"das.example.com"_s;
         plan.nodes[0].ip = u"127.0.0.2"_s;
         plan.nodes[1].ip = u"127.0.0.3"_s;
         plan.nodes[0].portOffset = plan.nodes[1].portOffset = nodePort - 9443;

@@ -31,21 +31,21 @@ ClusterPlan sevenNodePlan()
     return samplePlan(Pattern::FullyDistributed, u"wso2das-3.1.0"_s);
 }
 
-QList<NodeVerdict> verdictsFromLogs(const ClusterPlan &plan, const LogCluster &cluster)
+QList<NodeLogAssessment> verdictsFromLogs(const ClusterPlan &plan, const LogCluster &cluster)
 {
     return evaluateClusterLogs(*profileById(plan.product), plan, cluster.parsedLogs());
 }
 
-NodeVerdict verdictForNode(const QList<NodeVerdict> &verdicts, const QString &node)
+NodeLogAssessment verdictForNode(const QList<NodeLogAssessment> &verdicts, const QString &node)
 {
-    return *std::ranges::find(verdicts, node, &NodeVerdict::node);
+    return *std::ranges::find(verdicts, node, &NodeLogAssessment::node);
 }
 
 /// Returns the IDs of the nodes that are not in the same cluster as `node`, according to the logs.
-QStringList missingMembers(const QList<NodeVerdict> &verdicts, const QString &node)
+QStringList missingMembers(const QList<NodeLogAssessment> &verdicts, const QString &node)
 {
     QStringList missing;
-    for (const NodeVerdict &peer : verdicts) {
+    for (const NodeLogAssessment &peer : verdicts) {
         if (peer.node != node && !verdictForNode(verdicts, node).members.contains(peer.node))
             missing.append(peer.node);
     }
@@ -53,10 +53,10 @@ QStringList missingMembers(const QList<NodeVerdict> &verdicts, const QString &no
 }
 
 /// Returns the node name and the issue ID, separated by a space, for every error and warning.
-QStringList errorsAndWarnings(const QList<NodeVerdict> &verdicts)
+QStringList errorsAndWarnings(const QList<NodeLogAssessment> &verdicts)
 {
     QStringList issueKeys;
-    for (const NodeVerdict &verdict : verdicts) {
+    for (const NodeLogAssessment &verdict : verdicts) {
         for (const Issue &issue : verdict.issues) {
             if (issue.severity != Severity::Hint)
                 issueKeys.append(verdict.node + u' ' + issue.id);
@@ -83,9 +83,9 @@ private slots:
         QFETCH(const ClusterPlan, plan);
         LogCluster cluster(plan);
         cluster.startAll();
-        const QList<NodeVerdict> verdicts = verdictsFromLogs(plan, cluster);
+        const QList<NodeLogAssessment> verdicts = verdictsFromLogs(plan, cluster);
         QCOMPARE(errorsAndWarnings(verdicts), QStringList());
-        for (const NodeVerdict &verdict : verdicts) {
+        for (const NodeLogAssessment &verdict : verdicts) {
             QCOMPARE(verdict.members.size(), plan.nodes.size() - 1);
         }
     }
@@ -141,7 +141,7 @@ private slots:
         cluster.startAll();
         cluster.addToNetwork(u"dashboard"_s, 1);
         cluster.start(u"dashboard"_s);
-        const QList<NodeVerdict> verdicts = verdictsFromLogs(sevenNodePlan(), cluster);
+        const QList<NodeLogAssessment> verdicts = verdictsFromLogs(sevenNodePlan(), cluster);
         QCOMPARE(verdictForNode(verdicts, u"dashboard"_s).members, QStringList());
         QCOMPARE(missingMembers(verdicts, u"receiver1"_s), QStringList{u"dashboard"_s});
     }
@@ -184,7 +184,7 @@ private slots:
         QCOMPARE(missing, QStringList{u"receiver1"_s});
 
         cluster.partitionNetwork({u"analyzer2"_s, u"indexer2"_s, u"dashboard"_s});
-        const QList<NodeVerdict> verdicts = verdictsFromLogs(plan, cluster);
+        const QList<NodeLogAssessment> verdicts = verdictsFromLogs(plan, cluster);
         QCOMPARE(verdictForNode(verdicts, u"analyzer2"_s).members,
                  (QStringList{u"indexer2"_s, u"dashboard"_s}));
         QCOMPARE(missingMembers(verdicts, u"analyzer1"_s).size(), 3);
@@ -248,7 +248,7 @@ private slots:
             cluster.add(plan.nodes[i].id, u"INFO"_s, kWkaLogger,
                         u"Member joined [after-the-merge]: /%1:%2"_s.arg(plan.nodes[1 - i].ip)
                             .arg(plan.nodes[1 - i].port));
-        const QList<NodeVerdict> verdicts = verdictsFromLogs(plan, cluster);
+        const QList<NodeLogAssessment> verdicts = verdictsFromLogs(plan, cluster);
         QVERIFY(!errorsAndWarnings(verdicts).contains(plan.nodes[0].id +
                                                       u" cluster.two-coordinators"_s));
         QCOMPARE(verdicts[0].members.size(), 1);
@@ -270,9 +270,9 @@ private slots:
         LogCluster cluster(sevenNodePlan());
         cluster.startAll();
         mutateLogs(cluster);
-        const QList<NodeVerdict> verdicts = verdictsFromLogs(sevenNodePlan(), cluster);
+        const QList<NodeLogAssessment> verdicts = verdictsFromLogs(sevenNodePlan(), cluster);
         QStringList reportedIssues;
-        for (const NodeVerdict &verdict : verdicts) {
+        for (const NodeLogAssessment &verdict : verdicts) {
             for (const Issue &issue : verdict.issues) {
                 reportedIssues.append(verdict.node + u' ' + issue.id);
                 QVERIFY2(!issue.message.isEmpty() && !issue.message.contains("%1"_L1) &&
@@ -300,7 +300,7 @@ private slots:
         LogCluster cluster(sevenNodePlan());
         cluster.startAll();
         cluster.replaceInLog(u"indexer1"_s, "Cluster domain: wso2", "Cluster domain: other");
-        const NodeVerdict verdict =
+        const NodeLogAssessment verdict =
             verdictForNode(verdictsFromLogs(sevenNodePlan(), cluster), u"indexer1"_s);
         QCOMPARE(verdict.issues.size(), 1);
         QCOMPARE(verdict.issues[0].place.file, u"indexer1.log"_s);
@@ -324,9 +324,9 @@ private slots:
         cluster.logShardMapping();
         cluster.add(node == "receiver1"_L1 ? u"receiver2"_s : u"receiver1"_s, u"ERROR"_s,
                     u"a.TCPEventPublisher"_s, u"Error on sending to 192.0.2.11:11224"_s);
-        const QList<NodeVerdict> verdicts = verdictsFromLogs(sevenNodePlan(), cluster);
+        const QList<NodeLogAssessment> verdicts = verdictsFromLogs(sevenNodePlan(), cluster);
         QCOMPARE(errorsAndWarnings(verdicts), QStringList{node + u" member.down"_s});
-        for (const NodeVerdict &verdict : verdicts)
+        for (const NodeLogAssessment &verdict : verdicts)
             QCOMPARE(verdict.members.size(), verdict.node == node ? 0 : 5);
     }
 
@@ -409,7 +409,7 @@ private slots:
                  QStringList{u"dashboard start.unfinished"_s});
         cluster.wait(2min);
         cluster.add(u"receiver1"_s, u"INFO"_s, u"a.DataBridge"_s, u"user admin connected"_s);
-        const QList<NodeVerdict> verdicts = verdictsFromLogs(sevenNodePlan(), cluster);
+        const QList<NodeLogAssessment> verdicts = verdictsFromLogs(sevenNodePlan(), cluster);
         QCOMPARE(errorsAndWarnings(verdicts), QStringList{u"dashboard start.stuck"_s});
         QVERIFY(verdicts.last().issues.first().fix.label.startsWith("Stop all nodes"_L1));
     }
@@ -438,7 +438,7 @@ private slots:
             cluster.replaceInLog(node.id, "Using wka", "Using aws");
             node.ip.clear();
         }
-        const QList<NodeVerdict> verdicts = verdictsFromLogs(plan, cluster);
+        const QList<NodeLogAssessment> verdicts = verdictsFromLogs(plan, cluster);
         QCOMPARE(errorsAndWarnings(verdicts), QStringList());
         QCOMPARE(verdicts[0].members.size(), 1);
     }

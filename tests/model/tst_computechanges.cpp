@@ -224,16 +224,16 @@ private slots:
         const Result<NodeChanges> withLauncher =
             changesForNode(plan, u"dashboard"_s, *samplePack());
         QVERIFY_OK(withLauncher);
-        QVERIFY(withLauncher->launcherHasRoleFlags);
+        QVERIFY(withLauncher->areRolesSetInStartScript);
         QVERIFY(findFileChange(*withLauncher, launcher) != nullptr);
         const Result<NodeChanges> withoutLauncher =
             changesForNode(plan, u"dashboard"_s, PackWithOverrides({{launcher, std::nullopt}}));
         QVERIFY_OK(withoutLauncher);
-        QVERIFY(!withoutLauncher->launcherHasRoleFlags);
+        QVERIFY(!withoutLauncher->areRolesSetInStartScript);
         QCOMPARE(withoutLauncher->notes.size(), 1);
         const Result<NodeChanges> receiver = changesForNode(plan, u"receiver1"_s, *samplePack());
         QVERIFY_OK(receiver);
-        QVERIFY(!receiver->launcherHasRoleFlags);
+        QVERIFY(!receiver->areRolesSetInStartScript);
         QVERIFY(findFileChange(*receiver, launcher) == nullptr);
     }
 
@@ -253,7 +253,7 @@ private slots:
             changes->notes.first().contains(
                 u"set on the node: -Dcarbon.das.symlink.config.dir.path=/home/das_symlink/conf, "_s),
             qPrintable(changes->notes.first()));
-        QVERIFY(!changes->launcherHasRoleFlags);
+        QVERIFY(!changes->areRolesSetInStartScript);
     }
 
     void bad_file_is_refused_with_its_name_data()

@@ -33,7 +33,7 @@ ClusterPlan planWithDatabaseType(const QString &name)
     connection.user = u"wso2"_s;
     connection.urlOptions.clear();
     connection.driverClass = connection.type->driverClassNames.front();
-    if (connection.type->usesUserAsDatabase)
+    if (connection.type->usesUserSchemasAsDatabases)
         connection.service = u"das"_s;
     return plan;
 }
@@ -111,7 +111,7 @@ private slots:
         QCOMPARE(master.count(u"<url>"_s + expectedType.scheme), 3);
         QCOMPARE(master.count(u"<driverClassName>"_s + expectedType.driverClassNames.front()), 3);
         QCOMPARE(master.count(u"<validationQuery>"_s + expectedType.validationQuery + u'<'), 3);
-        QCOMPARE(master.contains(u"<username>userdb<"_s), expectedType.usesUserAsDatabase);
+        QCOMPARE(master.contains(u"<username>userdb<"_s), expectedType.usesUserSchemasAsDatabases);
         const Result<NodeChanges> second =
             computeChanges(*homes.opened.profile, plan, plan.nodes.first(),
                            test::kInstalledPasswords, *homes.opened.homes.front().pack);
@@ -121,7 +121,7 @@ private slots:
 
     void faulty_sql_in_the_product_configuration_is_corrected_data()
     {
-        DAS_NEEDS_STOCK();
+        DAS_NEEDS_PRODUCT_PACKS();
         QTest::addColumn<QString>("tree");
         QTest::addColumn<QString>("type");
         for (const QString &tree : test::unpackedPackNames())
@@ -177,9 +177,10 @@ private slots:
         const QString wideningCommand =
             u"sed 's/VARCHAR *(20)/VARCHAR(31)/' dbscripts/postgresql.sql | psql "
             "-h db -p 5432 -U wso2 -d regdb -v ON_ERROR_STOP=1 -f -\n"_s;
+        QVERIFY(createTablesCommands(*profileById(u"wso2ei-6.1.1"_s), plan, true)
+                    .contains(wideningCommand));
         QVERIFY(
-            tableCommands(*profileById(u"wso2ei-6.1.1"_s), plan, true).contains(wideningCommand));
-        QVERIFY(!tableCommands(*profileById(u"wso2ei-6.2.0"_s), plan, true).contains("sed"_L1));
+            !createTablesCommands(*profileById(u"wso2ei-6.2.0"_s), plan, true).contains("sed"_L1));
     }
 
     void each_database_type_gets_its_own_sql_and_client_command()
@@ -190,7 +191,7 @@ private slots:
             const ClusterPlan plan = planWithDatabaseType(QString::fromLatin1(type));
             const QString statements = createDatabasesSql(profile, plan);
             QVERIFY2(statements.contains(sql), qPrintable(statements));
-            const QString commands = tableCommands(profile, plan, true);
+            const QString commands = createTablesCommands(profile, plan, true);
             QVERIFY2(commands.contains(command), qPrintable(commands));
         };
         verifySqlAndCommand("postgresql",

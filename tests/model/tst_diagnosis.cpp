@@ -37,7 +37,7 @@ ClusterState healthyState(const ClusterPlan &plan)
                             .isInstalled = true,
                             .server = u"12:34"_s,
                             .log = logs[state.nodes.size()],
-                            .logAge = kDaySeconds - 300,
+                            .logAgeSeconds = kDaySeconds - 300,
                             .serverUptimeSeconds = kDaySeconds,
                             .openPorts = ports,
                             .freeMegabytes = 50000,
@@ -131,7 +131,7 @@ private slots:
         addRow("new process with a first line", "starting", "warning start.unfinished",
                [](NodeState &node) {
                    node.serverUptimeSeconds = 2;
-                   node.logAge = 1;
+                   node.logAgeSeconds = 1;
                    node.openPorts->clear();
                });
         addRow("logs elsewhere", "running", "warning log.missing",
@@ -155,9 +155,9 @@ private slots:
         addRow("certificate expires soon", "running", "warning host.certificate",
                [](NodeState &node) { node.certificate->expiryTime = kNow.addDays(30); });
         addRow("one executor ended", "running", "",
-               [](NodeState &node) { node.endedExecutors.resize(1); });
+               [](NodeState &node) { node.exitedSparkExecutors.resize(1); });
         addRow("executors keep ending", "running", "error spark.executors",
-               [](NodeState &node) { node.endedExecutors.resize(3); });
+               [](NodeState &node) { node.exitedSparkExecutors.resize(3); });
         addRow("file of the last deployment", "running", "", [](NodeState &node) {
             node.history.backups = {{u"1"_s, {{u"a"_s, u"b"_s, u"f"_s}}},
                                     {u"2"_s, {{u"b"_s, u"c"_s, u"f"_s}}}};
@@ -186,16 +186,16 @@ private slots:
     {
         ClusterState state = healthyState(m_plan);
         NodeState &node = state.nodes.last();
-        collectFact(*node.log, {{u"log"_s, 99},
-                                LogLevel::Error,
-                                u"2016-09-21 12:00:00,000"_s,
-                                u"a.B"_s,
-                                u"Communications link failure"_s,
-                                {}});
-        node.logAge = 10;
+        updateFactsFromLogEvent(*node.log, {{u"log"_s, 99},
+                                            LogLevel::Error,
+                                            u"2016-09-21 12:00:00,000"_s,
+                                            u"a.B"_s,
+                                            u"Communications link failure"_s,
+                                            {}});
+        node.logAgeSeconds = 10;
         QCOMPARE(issueSummaries(diagnose(profile(), m_plan, state)),
                  QStringList{u"dashboard error database.unreachable"_s});
-        node.logAge = kDaySeconds / 2;
+        node.logAgeSeconds = kDaySeconds / 2;
         QCOMPARE(issueSummaries(diagnose(profile(), m_plan, state)),
                  QStringList{u"dashboard warning database.unreachable"_s});
     }

@@ -27,8 +27,9 @@ NodeDiagnosis nodeWithState(ServerState state, std::optional<Severity> severity 
 QList<StatusMark> arrowMarks(const QList<TestEventStep> &eventSteps)
 {
     const TopologyState state = observedTopologyState(twoNodePlan(), {}, eventSteps);
-    return {state.element(kPublishArrowId).mark, state.element(kStoreArrowId).mark,
-            state.element(kIndexArrowId).mark};
+    return {state.element(kPublisherToReceiverArrowId).mark,
+            state.element(kReceiverToStoreArrowId).mark,
+            state.element(kStoreToIndexerArrowId).mark};
 }
 
 TestEventStep eventStep(TestEventStepKind kind, TestEventStepOutcome outcome)
@@ -61,13 +62,13 @@ private slots:
     void only_a_running_node_without_issues_passes()
     {
         QFETCH(const NodeDiagnosis, node);
-        QTEST(nodeCardState(node).mark, "mark");
-        QTEST(overallClusterMark({{nodeWithState(ServerState::Running), node}}), "mark");
+        QTEST(diagramStateForDiagnosis(node).mark, "mark");
+        QTEST(clusterStatusMark({{nodeWithState(ServerState::Running), node}}), "mark");
     }
 
     void marks_are_unknown_without_a_diagnosis()
     {
-        QCOMPARE(overallClusterMark({}), StatusMark::Unknown);
+        QCOMPARE(clusterStatusMark({}), StatusMark::Unknown);
         const TopologyState state = observedTopologyState(twoNodePlan(), {}, {});
         QCOMPARE(state.element(u"node:node2"_s).mark, StatusMark::Unknown);
         QCOMPARE(state.element(kDatabaseCardId).mark, StatusMark::None);
@@ -77,9 +78,9 @@ private slots:
     {
         NodeDiagnosis node = nodeWithState(ServerState::Running);
         node.receiverFailoverState = FailoverState::Standby;
-        QCOMPARE(nodeCardState(node).badges.value(0).text, u"Standby"_s);
+        QCOMPARE(diagramStateForDiagnosis(node).badges.value(0).text, u"Standby"_s);
         node.state = ServerState::Stopped;
-        QVERIFY(nodeCardState(node).badges.isEmpty());
+        QVERIFY(diagramStateForDiagnosis(node).badges.isEmpty());
     }
 
     void diagram_arrows_show_the_progress_of_the_test_event()

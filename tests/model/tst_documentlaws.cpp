@@ -113,7 +113,7 @@ class TestDocumentLaws : public QObject {
     Q_OBJECT
 
 private slots:
-    void initTestCase() { DAS_NEEDS_STOCK(); }
+    void initTestCase() { DAS_NEEDS_PRODUCT_PACKS(); }
 
     void xml_values_can_be_set_data() { addRowPerOriginalFile({u"*.xml"_s}); }
     void xml_values_can_be_set()

@@ -68,7 +68,8 @@ private slots:
     {
         const QList<ProbeReport> reports =
             test::runProbeTask(portsTask(nodeAt(u"127.0.0.1"_s, {})));
-        QVERIFY2(reports.first().status == ProbeStatus::Passed, qPrintable(test::textOf(reports)));
+        QVERIFY2(reports.first().status == ProbeStatus::Passed,
+                 qPrintable(test::formatReports(reports)));
     }
 
     void port_in_use_is_reported_data()
@@ -108,7 +109,7 @@ private slots:
         node.portOffset = offset;
         const QList<ProbeReport> reports = test::runProbeTask(portsTask(node));
         QCOMPARE(reports.size(), 1);
-        QVERIFY2(reports.first().status == status, qPrintable(test::textOf(reports)));
+        QVERIFY2(reports.first().status == status, qPrintable(test::formatReports(reports)));
         QVERIFY2(reports.first().summary.contains(words), qPrintable(reports.first().summary));
         QVERIFY(!server.hasPendingConnections());
     }
@@ -140,9 +141,10 @@ private slots:
         node.home = home.path();
         std::optional<test::StandInServer> nodeServer(home.path());
         QList<ProbeReport> reports = test::runProbeTask(portsTask(node));
-        QVERIFY2(reports.first().status == ProbeStatus::Warned, qPrintable(test::textOf(reports)));
+        QVERIFY2(reports.first().status == ProbeStatus::Warned,
+                 qPrintable(test::formatReports(reports)));
         QVERIFY2(reports.first().summary.contains(u"node1 is already running"_s),
-                 qPrintable(test::textOf(reports)));
+                 qPrintable(test::formatReports(reports)));
         nodeServer.reset(); // The stopped server leaves its PID file behind.
         reports = test::runProbeTask(portsTask(node));
         QCOMPARE(reports.first().status, ProbeStatus::Failed);

@@ -123,7 +123,7 @@ private slots:
         plan.connection().driverClass = u"com.mysql.cj.jdbc.Driver"_s;
         plan.deploymentSync.url = u"https://svn.example.org/a?b&c"_s;
         plan.deploymentSync.appendTenantId = false;
-        plan.deploymentSync.autoCommitNode = plan.nodes[1].id;
+        plan.deploymentSync.autoCommitNodeId = plan.nodes[1].id;
         plan.cluster.domain = u"wso2.\u00e4\u20ac"_s;
         plan.spark.symbolicLink = u"/srv/a b/c"_s;
         plan.eventProcessor.persistence = !profileById(product)->traits.supportsHaPersistence;
@@ -402,7 +402,7 @@ private slots:
     void secure_vault_use_is_detected()
     {
         ClusterPlan plan = sevenNodePlan();
-        plan.cluster.secureVault = true;
+        plan.cluster.usesSecureVault = true;
         InMemoryHomes homes(plan, u"vault"_s);
         const auto imported = importHomes(homes.opened);
         QVERIFY_OK(imported);
@@ -414,7 +414,7 @@ private slots:
                                 QString());
         const auto importWithH2Registry = importHomes(homes.opened);
         QVERIFY_OK(importWithH2Registry);
-        QVERIFY(importWithH2Registry->plan.cluster.secureVault);
+        QVERIFY(importWithH2Registry->plan.cluster.usesSecureVault);
         QVERIFY(!issueIdsAndKeys(*importWithH2Registry)
                      .contains(u"import.vault.use cluster/secureVault"_s));
         for (const auto &[path, bytes] : QMap(homes.edited[kReceiver1]->files).asKeyValueRange())
@@ -422,7 +422,7 @@ private slots:
                 QByteArray(bytes).replace("svns:secretAlias", "a");
         const auto importWithoutAliases = importHomes(homes.opened);
         QVERIFY_OK(importWithoutAliases);
-        QVERIFY(importWithoutAliases->plan.cluster.secureVault);
+        QVERIFY(importWithoutAliases->plan.cluster.usesSecureVault);
         QVERIFY(issueIdsAndKeys(*importWithoutAliases)
                     .contains(u"import.vault.use cluster/secureVault"_s));
     }
@@ -528,7 +528,7 @@ private slots:
     {
         QFETCH(QString, product);
         const test::StandInPack pack(product);
-        OpenedHomes opened;
+        OpenedInstallations opened;
         opened.profile = profileById(product);
         for (const QString &home : {u"/srv/a/das"_s, u"/srv/b/das"_s})
             opened.homes.push_back({home, std::make_unique<EditedPack>(pack, home)});
@@ -630,7 +630,7 @@ private slots:
         QFETCH(QStringList, homes);
         QFETCH(QStringList, ids);
         const test::StandInPack pack(u"wso2das-3.0.0"_s);
-        OpenedHomes opened;
+        OpenedInstallations opened;
         opened.profile = profileById(u"wso2das-3.0.0"_s);
         for (const QString &home : homes)
             opened.homes.push_back({home, std::make_unique<EditedPack>(pack, home)});

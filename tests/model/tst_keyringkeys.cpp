@@ -88,11 +88,11 @@ private slots:
         QFETCH(QString, user);
         QFETCH(QString, url);
         ClusterPlan plan;
-        plan.deploymentSync.kind = SyncKind::Svn;
+        plan.deploymentSync.kind = DeploymentSyncKind::Svn;
         plan.deploymentSync.user = user;
         plan.deploymentSync.url = url;
         QTEST(keyringKey(plan, kSvnPasswordName), "key");
-        plan.deploymentSync.kind = SyncKind::None;
+        plan.deploymentSync.kind = DeploymentSyncKind::None;
         QCOMPARE(keyringKey(plan, kSvnPasswordName), QString());
     }
 };

@@ -543,10 +543,10 @@ private slots:
             const QByteArray id = row.id.toLatin1();
             QVERIFY2(!ids.contains(row.id), id.constData());
             ids.insert(row.id);
-            QVERIFY2(!row.translatedMeaning().isEmpty() && !row.translatedFix().isEmpty(),
+            QVERIFY2(!row.translatedExplanation().isEmpty() && !row.translatedFix().isEmpty(),
                      id.constData());
-            QVERIFY2(!row.translatedMeaning().endsWith(u'.'), id.constData());
-            for (const QString &sign : row.signs) {
+            QVERIFY2(!row.translatedExplanation().endsWith(u'.'), id.constData());
+            for (const QString &sign : row.searchTexts) {
                 const auto containsIdentifyingText = [&](const LogSample &sample) {
                     return sample.id == id &&
                            (QByteArray(sample.message) + sample.more).contains(sign.toLatin1());

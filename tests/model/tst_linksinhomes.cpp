@@ -64,8 +64,8 @@ private slots:
 
     void apply_and_restore_do_not_follow_links_out_of_the_home()
     {
-        const Result<QList<AppliedHome>> applied =
-            applyToHomes({{m_fixture->node.id, m_fixture->home, m_fixture->changes.files}}, "{}");
+        const Result<QList<DeployedFolder>> applied = deployToInstallationFolders(
+            {{m_fixture->node.id, m_fixture->home, m_fixture->changes.files}}, "{}");
         QVERIFY2(isOutsideUnchanged(), qPrintable(applied ? QString() : applied.error().text()));
         const Result<RestoreOutcome> restored =
             restoreHomes({m_fixture->home}, EditedFilePolicy::Replace);

@@ -35,7 +35,7 @@ QStringList eventTexts(const QList<LogEvent> &events)
     for (const LogEvent &event : events)
         texts.append(u"%1 %2 %3 %4 %5"_s.arg(event.place.line)
                          .arg(int(event.level))
-                         .arg(event.logger, event.message, event.more));
+                         .arg(event.logger, event.message, event.continuationLines));
     return texts;
 }
 
@@ -154,7 +154,7 @@ private slots:
         const QList<LogEvent> events = parseEvents(log);
         QCOMPARE(events.size(), 2);
         QCOMPARE(events[0].place.line, 2);
-        QCOMPARE(events[0].more,
+        QCOMPARE(events[0].continuationLines,
                  u"java.lang.Exception: outer\n\tat a.B.c(B.java:1)\nCaused by: inner\n\n"_s);
         QCOMPARE(events[1].place.line, 8);
     }
@@ -197,7 +197,8 @@ private slots:
     {
         QStringList messages;
         const auto collectEvent = [&](const LogEvent &event) {
-            messages.append(event.place.text() + u' ' + event.message + u' ' + event.more);
+            messages.append(event.place.text() + u' ' + event.message + u' ' +
+                            event.continuationLines);
         };
         LogReader reader;
         reader.beginFile(u"old"_s, collectEvent);
@@ -240,8 +241,8 @@ private slots:
                         QByteArray("more\n").repeated(100'000) + shortLine);
         QCOMPARE(events.size(), 2);
         QVERIFY(events[0].message.size() < 20'000);
-        QVERIFY(events[0].more.size() < 20'000);
-        QVERIFY(events[0].more.startsWith("more\n"_L1));
+        QVERIFY(events[0].continuationLines.size() < 20'000);
+        QVERIFY(events[0].continuationLines.startsWith("more\n"_L1));
         QCOMPARE(events[1].place.line, 100'002);
     }
 };

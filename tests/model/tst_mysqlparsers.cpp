@@ -96,7 +96,7 @@ private slots:
     void other_protocols_have_no_greeting_length()
     {
         QFETCH(const QByteArray, header);
-        QTEST(greetingLength(header), "length");
+        QTEST(parseGreetingBodyLength(header), "length");
     }
 
     void grants_are_evaluated_like_the_server_does_data()
@@ -178,13 +178,13 @@ private slots:
 
     void grant_matching_follows_case_and_wildcard_settings()
     {
-        QVERIFY(grantCovers(u"RegDb"_s, u"regdb"_s, {true, false}));
-        QVERIFY(!grantCovers(u"das%"_s, u"das1"_s, {false, true}));
-        QVERIFY(grantCovers(u"das_1"_s, u"das_1"_s, {false, true}));
-        QVERIFY(grantCovers(u"%a%b%"_s, u"xaxbx"_s, {}));
-        QVERIFY(!grantCovers(u"%a%b"_s, u"xaxbx"_s, {}));
-        QVERIFY(grantCovers(u"%"_s, QString(), {}));
-        QVERIFY(!grantCovers(u"_"_s, QString(), {}));
+        QVERIFY(grantPatternMatchesDatabase(u"RegDb"_s, u"regdb"_s, {true, false}));
+        QVERIFY(!grantPatternMatchesDatabase(u"das%"_s, u"das1"_s, {false, true}));
+        QVERIFY(grantPatternMatchesDatabase(u"das_1"_s, u"das_1"_s, {false, true}));
+        QVERIFY(grantPatternMatchesDatabase(u"%a%b%"_s, u"xaxbx"_s, {}));
+        QVERIFY(!grantPatternMatchesDatabase(u"%a%b"_s, u"xaxbx"_s, {}));
+        QVERIFY(grantPatternMatchesDatabase(u"%"_s, QString(), {}));
+        QVERIFY(!grantPatternMatchesDatabase(u"_"_s, QString(), {}));
     }
 
     void url_parameters_determine_the_tls_mode_data()
@@ -250,7 +250,7 @@ private slots:
         QFETCH(const unsigned, code);
         QFETCH(const QString, summary);
         QFETCH(const QString, hint);
-        const ProbeFault fault = mySqlFault(code, u"SAID"_s, {u"%3%1"_s, u"db:3306"_s});
+        const ProbeError fault = describeMySqlError(code, u"SAID"_s, {u"%3%1"_s, u"db:3306"_s});
         QVERIFY2(fault.summary.contains(summary), qPrintable(fault.summary));
         QVERIFY2(fault.hint.contains(hint), qPrintable(fault.hint));
         if (code == 1820)
@@ -260,7 +260,7 @@ private slots:
     void missing_client_plugin_is_not_reported_as_a_wrong_password()
     {
         const QString message = u"Plugin client_ed25519 could not be loaded: no such file"_s;
-        const ProbeFault fault = mySqlFault(1045, message, {u"das"_s, u"db:3306"_s});
+        const ProbeError fault = describeMySqlError(1045, message, {u"das"_s, u"db:3306"_s});
         QVERIFY2(fault.summary.contains("plugin is missing on this computer"_L1),
                  qPrintable(fault.summary));
         QVERIFY2(fault.hint.contains(message), qPrintable(fault.hint));

@@ -21,7 +21,7 @@ const QByteArray kTwoBackups = "backup=20260101T100005Z-101\nbackup_file=- 11 li
 
 NodeHistory parseHistory(const QByteArray &output, const NodeIdentity &identity = kNode)
 {
-    return readNodeHistory(parsePorcelain(output), identity);
+    return readNodeHistory(parseKeyValueOutput(output), identity);
 }
 
 } // namespace
@@ -42,7 +42,7 @@ private slots:
         QCOMPARE(history.backups[1].startCommand, u"sh bin/wso2server.sh -indexerNode start"_s);
         QVERIFY(!history.backups[1].previousServerProcessId.isEmpty());
         QCOMPARE(history.lastFinishedDeploymentId, u"20260202T100000000Z"_s);
-        QCOMPARE(history.indexIds.value(u"n1"_s), u"abc"_s);
+        QCOMPARE(history.indexIdByNodeName.value(u"n1"_s), u"abc"_s);
         QVERIFY(!history.isDamaged);
     }
 
@@ -66,7 +66,7 @@ private slots:
         const NodeHistory history = parseHistory("history=own=old.domain\t192.0.2.9\t/opt/das\n"
                                                  "history=index=n1\tabc\n"
                                                  "history=own=das.domain\t192.0.2.9\t/opt/das\n");
-        QCOMPARE(history.indexIds.value(u"n1"_s), u"abc"_s);
+        QCOMPARE(history.indexIdByNodeName.value(u"n1"_s), u"abc"_s);
     }
 
     void removed_node_is_no_longer_listed()
@@ -81,8 +81,8 @@ private slots:
 
     void truncated_status_is_a_failure()
     {
-        QVERIFY(readNodeState(u"n1"_s, parsePorcelain("server=12:34\n"), kNode).failure);
-        QVERIFY(readNodeState(u"n1"_s, parsePorcelain("server=12:34\ninstalled=yes\n"), kNode)
+        QVERIFY(readNodeState(u"n1"_s, parseKeyValueOutput("server=12:34\n"), kNode).failure);
+        QVERIFY(readNodeState(u"n1"_s, parseKeyValueOutput("server=12:34\ninstalled=yes\n"), kNode)
                     .isRunning());
     }
 

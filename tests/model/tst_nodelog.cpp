@@ -89,7 +89,7 @@ private slots:
                                  << &LogFacts::stopped << QString();
         QTest::newRow("no clustering")
             << infoLine(u"a.ClusterBuilder"_s, u"Clustering has been disabled"_s)
-            << &LogFacts::clusteringDisabled << QString();
+            << &LogFacts::clusteringDisabledLine << QString();
         QTest::newRow("other configuration")
             << infoLine(kHazelcastLogger,
                         u"Loading hazelcast configuration from default path: /x"_s)
@@ -103,11 +103,11 @@ private slots:
             infoLine(kHazelcastLogger,
                      u"Local member: [id-1] - Host:10.0.0.5, Remote Host:null, Port: 4001, "
                      "HTTP:9763, HTTPS:9443, Domain: d, Sub-domain:worker, Active:true"_s);
-        QTest::newRow("bound port") << local << &LogFacts::localMember << u"10.0.0.5:4001"_s;
+        QTest::newRow("bound port") << local << &LogFacts::localMemberAddress << u"10.0.0.5:4001"_s;
         QTest::newRow("own id") << local << &LogFacts::localMemberId << u"id-1"_s;
         QTest::newRow("coordinator")
             << infoLine(kHazelcastLogger, u"Elected this member [id-1] as the Coordinator node"_s)
-            << &LogFacts::coordinator << u"id-1"_s;
+            << &LogFacts::electedAsCoordinatorLine << u"id-1"_s;
         const QString leader = u"Checking for leader of the Group : %1. This member = Member "
                                "[10.0.0.6]:4000 this , current leader = Member [10.0.0.5]:4000"_s;
         QTest::newRow("leader") << infoLine(kClusterManagerLogger,
@@ -119,16 +119,16 @@ private slots:
         QTest::newRow("master") << infoLine(kSparkLogger,
                                             u"Started SPARK MASTER in spark://a:7077 with webUI "
                                             "port : 8081"_s)
-                                << &LogFacts::sparkMaster << u"spark://a:7077"_s;
+                                << &LogFacts::sparkMasterStartedLine << u"spark://a:7077"_s;
         QTest::newRow("master of 1.3.25")
             << infoLine(kSparkLogger,
                         u"[Spark init - master] Started SPARK MASTER in spark://a:7077 with "
                         "webUI port : 8081"_s)
-            << &LogFacts::sparkMaster << u"spark://a:7077"_s;
+            << &LogFacts::sparkMasterStartedLine << u"spark://a:7077"_s;
         QTest::newRow("worker")
             << infoLine(kSparkLogger,
                         u"Started SPARK WORKER in a:1 with webUI port 2 with Masters [x]"_s)
-            << &LogFacts::sparkWorkerStarted << u"a:1"_s;
+            << &LogFacts::sparkWorkerStartedLine << u"a:1"_s;
         QTest::newRow("passive") << infoLine(u"a.HAManager"_s, u"Became CEP HA Passive Member"_s)
                                  << &LogFacts::haRole << u"Passive"_s;
         QTest::newRow("stores events")
@@ -138,18 +138,18 @@ private slots:
             << &LogFacts::eventStoringStatus << u"has become"_s;
         QTest::newRow("indexing, 3.0.0")
             << infoLine(u"a.AnalyticsDataIndexer"_s, u"Analytics Indexing Mode: CLUSTERED"_s)
-            << &LogFacts::indexing << u"CLUSTERED"_s;
+            << &LogFacts::indexingMode << u"CLUSTERED"_s;
         QTest::newRow("indexing off")
             << infoLine(u"a.IndexNodeCoordinator"_s,
                         u"Indexing Initialized: CLUSTERED [0] | Current Node Indexing: No"_s)
-            << &LogFacts::indexing << u"No"_s;
+            << &LogFacts::indexingMode << u"No"_s;
         QTest::newRow("mount") << infoLine(u"a.EmbeddedRegistryService"_s,
                                            u"Connected to mount at govregistry in 12ms"_s)
                                << &LogFacts::mount << u"govregistry"_s;
         QTest::newRow("commit") << infoLine(u"a.CarbonDeploymentSchedulerTask"_s,
                                             u"Sent [SynchronizeRepositoryRequest{tenantId=-1234, "
                                             "tenantDomain='carbon.super', messageId=0a-1b}]"_s)
-                                << &LogFacts::commit << u"0a-1b"_s;
+                                << &LogFacts::lastSentSyncRequestLine << u"0a-1b"_s;
         QTest::newRow("same message from another logger")
             << infoLine(u"a.Other"_s, u"Cluster domain: a.b"_s) << &LogFacts::domain << QString();
     }
@@ -168,7 +168,7 @@ private slots:
              {u"Data purging is enabled in this node"_s, u"Data purging is disabled in this node"_s,
               u"Current Node Data Purging: No"_s})
             QVERIFY(parseLogFacts(infoLine(u"a.AnalyticsDataServiceImpl"_s, text))
-                        .eventStoresStarted.isKnown());
+                        .eventStoresStartedLine.isKnown());
     }
 
     void members_are_recorded_with_address_and_name()
@@ -260,7 +260,7 @@ private slots:
             QVERIFY_OK(log);
             LogFacts facts;
             const auto collectEvent = [&facts](const LogEvent &event) {
-                collectFact(facts, event);
+                updateFactsFromLogEvent(facts, event);
             };
             LogReader unfilteredReader;
             unfilteredReader.beginFile(u"a.log"_s, collectEvent);

@@ -218,7 +218,7 @@ private slots:
         QVERIFY_OK(sample);
         QVERIFY2(sample->profile != nullptr, qPrintable(sample->errorMessage));
         QCOMPARE(sample->profile->id, u"wso2das-3.0.0"_s);
-        DAS_NEEDS_STOCK();
+        DAS_NEEDS_PRODUCT_PACKS();
         for (const QString &packProductId : test::unpackedPackNames()) {
             if (profileById(packProductId) == nullptr)
                 continue;

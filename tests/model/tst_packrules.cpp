@@ -445,8 +445,8 @@ void TestPackRules::each_trace_of_earlier_use_gives_an_issue_data()
            {u"error pack.vault-key nodes/1/home"_s, u"warning pack.keystore nodes/0/home"_s,
             u"hint cluster.vault.executors cluster/secureVault"_s},
            u"RSA key"_s, [addHomeInspection](ClusterPlan &plan, PackInspectionResults &packs) {
-               plan.cluster.secureVault = true;
-               addHomeInspection(plan, packs, 0).keystore.isMissingFromTruststore = true;
+               plan.cluster.usesSecureVault = true;
+               addHomeInspection(plan, packs, 0).keystore.isCertificateMissingFromTruststore = true;
                addHomeInspection(plan, packs, 1).keystore.inspection.certificate =
                    ServerCertificate{.expiryTime = QDateTime::currentDateTimeUtc().addYears(1),
                                      .hasRsaKey = false};
@@ -486,7 +486,7 @@ void TestPackRules::each_trace_of_earlier_use_gives_an_issue_data()
            [addHomeInspection](ClusterPlan &plan, PackInspectionResults &packs) {
                plan.databases.configRegistry.name = u"configdb"_s;
                PackInspectionResult &inspection = addHomeInspection(plan, packs, 0);
-               inspection.registryMountsShareInstance = true;
+               inspection.usesOneRemoteInstanceForBothRegistries = true;
                inspection.processId = 1;
            });
     addRow("hazelcast.xml",

@@ -380,7 +380,7 @@ private slots:
 
     void original_pack_folders_can_be_opened()
     {
-        DAS_NEEDS_STOCK();
+        DAS_NEEDS_PRODUCT_PACKS();
         for (const QString &tree : test::unpackedPackNames())
             QVERIFY_OK(openPack(test::unpackedPacksFolder() + u'/' + tree));
     }

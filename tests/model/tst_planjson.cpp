@@ -230,8 +230,8 @@ void TestPlanJson::unknown_keys_are_kept_at_every_level()
           &plan.spark.unknownKeys, &plan.nodes[0].unknownKeys, &plan.nodes[1].unknownKeys})
         *unknownKeys = extra;
     plan.cluster.wellKnownMembers = Role::Receiver;
-    plan.cluster.secureVault = true;
-    plan.cluster.publicName = u"das.example.com"_s;
+    plan.cluster.usesSecureVault = true;
+    plan.cluster.loadBalancerHostName = u"das.example.com"_s;
     const QByteArray json = planToJson(plan);
     const Result<ClusterPlan> parsed = planFromJson(json, u"x.dasplan"_s);
     QVERIFY_OK(parsed);

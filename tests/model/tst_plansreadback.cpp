@@ -156,14 +156,14 @@ const QList<PlanVariant> &planVariants()
              plan.registry.configPath = u"/_system/das"_s;
          }},
         {"the heap size of one node", [](ClusterPlan &plan) { plan.nodes[1].heapSize = u"6g"_s; }},
-        {"purging", [](ClusterPlan &plan) { plan.eventStore.keepDays = 30; }},
+        {"purging", [](ClusterPlan &plan) { plan.eventStore.eventRetentionDays = 30; }},
         {"a public name",
          [](ClusterPlan &plan) {
-             plan.cluster.publicName = u"das.example.com"_s;
+             plan.cluster.loadBalancerHostName = u"das.example.com"_s;
              for (NodePlan &node : plan.nodes)
-                 node.hostName = node.managementHostName = plan.cluster.publicName;
+                 node.hostName = node.managementHostName = plan.cluster.loadBalancerHostName;
          }},
-        {"Secure Vault", [](ClusterPlan &plan) { plan.cluster.secureVault = true; }},
+        {"Secure Vault", [](ClusterPlan &plan) { plan.cluster.usesSecureVault = true; }},
     };
     return variants;
 }
@@ -192,7 +192,7 @@ QStringList allPlanValues(ClusterPlan plan)
           &Databases::geolocation, &Databases::local}) {
         Database &database = plan.databases.*member;
         if (database != Database() || member == &Databases::local)
-            database.connection = plan.connectionOf(database).name;
+            database.connection = plan.connectionForDatabase(database).name;
     }
     QStringList values;
     appendFlattenedValues({}, QJsonDocument::fromJson(planToJson(plan)).object(), values);
@@ -242,11 +242,12 @@ Result<FileContents> changedFileContents(const ClusterPlan &plan, const NodePlan
 void appendDatabaseValues(const ClusterPlan &plan, QStringList &values)
 {
     const auto appendDatabase = [&](const QString &key, const Database &database) {
-        const DatabaseConnection &connection = plan.connectionOf(database);
+        const DatabaseConnection &connection = plan.connectionForDatabase(database);
         const QString url = jdbcUrl(plan, database);
-        values.append({key + u"/url: "_s + url, key + u"/user: "_s + databaseUserOf(plan, database),
-                       key + u"/name: "_s + databaseNameOf(plan, database),
-                       key + u"/driverClass: "_s + driverClassOf(connection, url)});
+        values.append({key + u"/url: "_s + url,
+                       key + u"/user: "_s + effectiveDatabaseUser(plan, database),
+                       key + u"/name: "_s + effectiveDatabaseName(plan, database),
+                       key + u"/driverClass: "_s + driverClassForUrl(connection, url)});
     };
     for (const SharedDatabase &shared : sharedDatabases()) {
         const Database &database = plan.databases.*shared.member;
@@ -352,7 +353,7 @@ private slots:
         QRandomGenerator random(seed);
         const ClusterPlan plan = test::randomPlan(*profileById(product), random);
         const test::StandInPack originalPack(product);
-        OpenedHomes opened;
+        OpenedInstallations opened;
         opened.profile = profileById(product);
         QList<FileContents> written;
         for (const NodePlan &node : plan.nodes) {

@@ -75,7 +75,7 @@ ClusterPlan twelveNodePlan(const QString &product)
             plan.nodes.append(node);
         }
     }
-    plan.deploymentSync.autoCommitNode = plan.nodes.first().id;
+    plan.deploymentSync.autoCommitNodeId = plan.nodes.first().id;
     return plan;
 }
 

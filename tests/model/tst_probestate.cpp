@@ -100,7 +100,7 @@ private slots:
     void test_results_set_the_status_of_the_service_in_the_diagram()
     {
         QFETCH(const QList<ProbeReport>, reports);
-        const ElementState box = topologyWithReports(reports).element(kDatabaseCardId);
+        const DiagramElementState box = topologyWithReports(reports).element(kDatabaseCardId);
         QTEST(box.mark, "mark");
         QTEST(box.reachable, "reachable");
     }
@@ -130,8 +130,8 @@ private slots:
     {
         const QStringList members = sevenNodePlan().eventStore.zookeeperQuorum;
         const TopologyState state = topologyWithReports(quorumReports({Passed, Passed, Failed}));
-        QVERIFY(state.element(quorumKey(members[0])).mark == StatusMark::Passed);
-        QVERIFY(state.element(quorumKey(members[2])).mark == StatusMark::Error);
+        QVERIFY(state.element(zooKeeperServerKey(members[0])).mark == StatusMark::Passed);
+        QVERIFY(state.element(zooKeeperServerKey(members[2])).mark == StatusMark::Error);
     }
 
     void zookeeper_quorum_state_sets_the_status_of_hbase_data()
@@ -151,7 +151,8 @@ private slots:
     void zookeeper_quorum_state_sets_the_status_of_hbase()
     {
         QFETCH(const QList<ProbeStatus>, members);
-        const ElementState box = topologyWithReports(quorumReports(members)).element(kHBaseCardId);
+        const DiagramElementState box =
+            topologyWithReports(quorumReports(members)).element(kHBaseCardId);
         QTEST(box.mark, "mark");
         QTEST(box.reachable, "reachable");
     }
@@ -197,7 +198,7 @@ private slots:
         addRow("svn: URL", u"svn"_s, true,
                [](ClusterPlan &plan) { plan.deploymentSync.url = u"x"_s; });
         addRow("svn: committing node", u"svn"_s, false,
-               [](ClusterPlan &plan) { plan.deploymentSync.autoCommitNode = u"indexer1"_s; });
+               [](ClusterPlan &plan) { plan.deploymentSync.autoCommitNodeId = u"indexer1"_s; });
         addRow("hosts: address of a node", u"hosts"_s, true,
                [](ClusterPlan &plan) { plan.nodes[0].ip = u"10.9.9.9"_s; });
         addRow("hosts: folder of a node, where its server may run", u"hosts"_s, true,
@@ -232,7 +233,7 @@ private slots:
     void password_is_required_only_by_connection_tests_that_use_it()
     {
         ClusterPlan planWithoutSynchronizer = sevenNodePlan();
-        planWithoutSynchronizer.deploymentSync.kind = SyncKind::None;
+        planWithoutSynchronizer.deploymentSync.kind = DeploymentSyncKind::None;
         QCOMPARE(firstMissingPasswordName(u"databases"_s, {sevenNodePlan(), nullptr, {}}),
                  u"mysql.password"_s);
         QCOMPARE(firstMissingPasswordName(u"svn"_s, {sevenNodePlan(), nullptr, {}}),

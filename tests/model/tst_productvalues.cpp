@@ -179,7 +179,7 @@ Result<QStringList> dataSourceNames(const PackSource &pack, const QString &confi
         const Result<std::optional<PackFile>> read = pack.read(path);
         if (!read)
             return tl::unexpected(read.error());
-        const Result<QStringList> foundValues = valuesAt(
+        const Result<QStringList> foundValues = settingValuesInFile(
             path, read->value().bytes, u"/datasources-configuration/datasources/datasource/name"_s);
         if (!foundValues)
             return tl::unexpected(foundValues.error());
@@ -298,7 +298,7 @@ void TestProductValues::checkNode(const NodePlan &node, const PackSource &pack,
             QVERIFY_OK(file);
             if (file->has_value()) {
                 const Result<QStringList> foundValues =
-                    valuesAt(row.file, (*file)->bytes, row.place);
+                    settingValuesInFile(row.file, (*file)->bytes, row.place);
                 QVERIFY_OK(foundValues);
                 actual = *foundValues;
             }
@@ -315,7 +315,7 @@ void TestProductValues::checkNode(const NodePlan &node, const PackSource &pack,
 
 void TestProductValues::single_analyzer_sets_the_task_server_count_to_one()
 {
-    DAS_NEEDS_STOCK();
+    DAS_NEEDS_PRODUCT_PACKS();
     const auto pack = openTestPack(u"wso2das-3.1.0"_s);
     QVERIFY_OK(pack);
     ClusterPlan plan = samplePlanWithEventStore(Pattern::FullyDistributed, u"wso2das-3.1.0"_s,
@@ -329,8 +329,8 @@ void TestProductValues::single_analyzer_sets_the_task_server_count_to_one()
         QVERIFY_OK(changes);
         const auto read = OverlayPack(**pack, *changes).read(file);
         QVERIFY_OK(read);
-        const auto count =
-            valuesAt(file, read->value().bytes, u"/tasks-configuration/taskServerCount"_s);
+        const auto count = settingValuesInFile(file, read->value().bytes,
+                                               u"/tasks-configuration/taskServerCount"_s);
         QVERIFY_OK(count);
         QCOMPARE(*count, QStringList{u"1"_s});
     }
@@ -358,8 +358,8 @@ void TestProductValues::persistence_can_be_disabled()
     const auto read = OverlayPack(pack, *changes).read(file);
     QVERIFY_OK(read);
     const auto foundValues =
-        valuesAt(file, read->value().bytes,
-                 u"/eventProcessorConfiguration/mode[@name='HA']/persistence/@enable"_s);
+        settingValuesInFile(file, read->value().bytes,
+                            u"/eventProcessorConfiguration/mode[@name='HA']/persistence/@enable"_s);
     QVERIFY_OK(foundValues);
     QCOMPARE(*foundValues, enabled);
 }

@@ -51,7 +51,7 @@ private slots:
         for (const ProductProfile &profile : builtInProfiles()) {
             InMemoryHomes homes(makePlan(Pattern::MinimumHa, profile.id));
             addTomcatAndPortal(homes);
-            homes.plan.cluster.publicName = kPublicName;
+            homes.plan.cluster.loadBalancerHostName = kPublicName;
             const Result<NodeChanges> changes = homes.changes(1);
             QVERIFY_OK(changes);
             QByteArray text;
@@ -70,11 +70,11 @@ private slots:
     {
         InMemoryHomes homes(makePlan(Pattern::FullyDistributed), u"seven"_s);
         addTomcatAndPortal(homes);
-        homes.plan.cluster.publicName = kPublicName;
+        homes.plan.cluster.loadBalancerHostName = kPublicName;
         const QList<FileChange> files = homes.changes(0).value().files;
         QCOMPARE(files.size(), 1);
         QCOMPARE(files.first().path, kPortalConfig);
-        homes.plan.deploymentSync.kind = SyncKind::None;
+        homes.plan.deploymentSync.kind = DeploymentSyncKind::None;
         homes.deploy();
         QVERIFY(homes.bytes(0, kPortalConfig).contains("localhost"));
         QVERIFY(homes.bytes(6, kPortalConfig).contains("das.example.com"));
@@ -84,23 +84,23 @@ private slots:
     {
         ClusterPlan plan = makePlan(Pattern::MinimumHa);
         plan.nodes[0].hostName = kPublicName;
-        QVERIFY(hostsLines(plan).contains("das.example.com"));
+        QVERIFY(hostsFileLines(plan).contains("das.example.com"));
         plan.nodes[1].managementHostName = kPublicName.toUpper();
-        QVERIFY(!hostsLines(plan).toLower().contains("das.example.com"));
+        QVERIFY(!hostsFileLines(plan).toLower().contains("das.example.com"));
         plan.nodes[1].managementHostName.clear();
-        plan.cluster.publicName = kPublicName;
-        QVERIFY(!hostsLines(plan).contains("das.example.com"));
-        QVERIFY(hostsLines(plan).contains(plan.nodes[1].hostName.toUtf8()));
+        plan.cluster.loadBalancerHostName = kPublicName;
+        QVERIFY(!hostsFileLines(plan).contains("das.example.com"));
+        QVERIFY(hostsFileLines(plan).contains(plan.nodes[1].hostName.toUtf8()));
     }
 
     void single_dashboard_node_is_recognised_by_its_proxy_port()
     {
         InMemoryHomes homes(makePlan(Pattern::FullyDistributed), u"seven"_s);
         addTomcatAndPortal(homes);
-        QCOMPARE(importHomes(homes.opened)->plan.cluster.publicName, QString());
-        homes.plan.cluster.publicName = kPublicName;
+        QCOMPARE(importHomes(homes.opened)->plan.cluster.loadBalancerHostName, QString());
+        homes.plan.cluster.loadBalancerHostName = kPublicName;
         homes.deploy();
-        QCOMPARE(importHomes(homes.opened)->plan.cluster.publicName, kPublicName);
+        QCOMPARE(importHomes(homes.opened)->plan.cluster.loadBalancerHostName, kPublicName);
         QVERIFY(homes.importIssues(u"import.balancer"_s).isEmpty());
     }
 
@@ -114,7 +114,7 @@ private slots:
         QCOMPARE(homes.importIssues(u"import.balancer.portal"_s).size(), 2);
         QVERIFY(homes.importIssues(u"node.host-name"_s).isEmpty());
         homes.plan = importHomes(homes.opened)->plan;
-        QCOMPARE(homes.plan.cluster.publicName, kPublicName);
+        QCOMPARE(homes.plan.cluster.loadBalancerHostName, kPublicName);
         QCOMPARE(homes.changes(0)->files.size(), 0);
 
         homes.plan.nodes[0].hostName = u"node1.example.com"_s;
@@ -126,10 +126,10 @@ private slots:
     {
         InMemoryHomes homes(makePlan(Pattern::MinimumHa));
         addTomcatAndPortal(homes);
-        homes.plan.cluster.publicName = kPublicName;
+        homes.plan.cluster.loadBalancerHostName = kPublicName;
         homes.deploy();
         QCOMPARE(homes.changes(0)->notes, QStringList());
-        homes.plan.cluster.publicName.clear();
+        homes.plan.cluster.loadBalancerHostName.clear();
         QCOMPARE(homes.changes(0)->notes.filter(u"proxyPort"_s).size(), 1);
     }
 };

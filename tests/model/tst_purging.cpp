@@ -77,7 +77,7 @@ private slots:
     {
         InMemoryHomes homes(twoNodePlan(kApiManagerProductId));
         setPurging(homes, u"false"_s, tableList(u".*"_s));
-        homes.plan.eventStore.keepDays = 30;
+        homes.plan.eventStore.eventRetentionDays = 30;
         homes.deploy();
         const QByteArray file = homes.bytes(1, kAnalyticsConfig);
         QVERIFY2(file.contains("<purging-enable>true<") && file.contains("days>30<") &&
@@ -85,7 +85,7 @@ private slots:
                  file.constData());
         QCOMPARE(file.count("<table>"), 14);
         QCOMPARE(homes.changes(1)->notes, QStringList());
-        homes.plan.eventStore.keepDays = 0;
+        homes.plan.eventStore.eventRetentionDays = 0;
         QCOMPARE(homes.changes(1)->files.size(), 0);
         QCOMPARE(homes.changes(1)->notes.filter(u"Purging stays on"_s).size(), 1);
     }
@@ -94,9 +94,9 @@ private slots:
     {
         InMemoryHomes homes(twoNodePlan(kDasProductId));
         setPurging(homes, u"true"_s, tableList(u"RAW_.*"_s));
-        QCOMPARE(importHomes(homes.opened)->plan.eventStore.keepDays, 0);
+        QCOMPARE(importHomes(homes.opened)->plan.eventStore.eventRetentionDays, 0);
         QVERIFY(homes.importIssues(u"import.purging"_s).isEmpty());
-        homes.plan.eventStore.keepDays = 30;
+        homes.plan.eventStore.eventRetentionDays = 30;
         QCOMPARE(homes.changes(0)->notes.filter(u"own list of tables"_s).size(), 1);
         homes.deploy();
         QVERIFY(homes.bytes(0, kAnalyticsConfig).contains(tableList(u"RAW_.*"_s).toUtf8()));
@@ -136,7 +136,7 @@ private slots:
         QCOMPARE(issues.last().id, issueId);
         QCOMPARE(issues.last().place.file, homes.edited[1]->describe(kAnalyticsConfig));
         QVERIFY(issues.last().place.line > 0);
-        QCOMPARE(importHomes(homes.opened)->plan.eventStore.keepDays, 0);
+        QCOMPARE(importHomes(homes.opened)->plan.eventStore.eventRetentionDays, 0);
     }
 };
 

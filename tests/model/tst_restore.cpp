@@ -153,7 +153,7 @@ private:
                 files.append({u"new/driver.jar"_s, {}, "j", 0644, true, true, {}});
             changes.append({home, home, files});
         }
-        QVERIFY_OK(applyToHomes(changes, "{}"));
+        QVERIFY_OK(deployToInstallationFolders(changes, "{}"));
     }
 
     std::unique_ptr<QTemporaryDir> m_folder;

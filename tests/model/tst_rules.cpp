@@ -170,7 +170,7 @@ void TestRules::each_mistake_is_reported_and_its_fix_resolves_it_data()
     addRow("hint source.missing source", [](ClusterPlan &plan) { plan.source.clear(); });
     addRow("error cluster.nodes.missing nodes", [](ClusterPlan &plan) {
         plan.nodes.clear();
-        plan.deploymentSync.kind = SyncKind::None;
+        plan.deploymentSync.kind = DeploymentSyncKind::None;
     });
     addRow("hint cluster.standalone nodes", [](ClusterPlan &plan) {
         plan.nodes = {plan.nodes.first()};
@@ -192,26 +192,26 @@ void TestRules::each_mistake_is_reported_and_its_fix_resolves_it_data()
     });
     addRow("error cluster.vault.no-tool cluster/secureVault", [](ClusterPlan &plan) {
         plan.product = u"wso2ei-6.0.0"_s;
-        switchToMinimumHa(plan).cluster.secureVault = true;
+        switchToMinimumHa(plan).cluster.usesSecureVault = true;
     });
     addRow("error cluster.public-name.invalid cluster/publicName", [](ClusterPlan &plan) {
-        plan.cluster.publicName = u"https://das.example.com/portal"_s;
+        plan.cluster.loadBalancerHostName = u"https://das.example.com/portal"_s;
     });
     addRow("warning cluster.public-name.node cluster/publicName", [](ClusterPlan &plan) {
-        plan.cluster.publicName = u"das.example.com"_s;
-        plan.hosts.append({plan.cluster.publicName, plan.nodes.last().ip});
+        plan.cluster.loadBalancerHostName = u"das.example.com"_s;
+        plan.hosts.append({plan.cluster.loadBalancerHostName, plan.nodes.last().ip});
     });
     addRow("hint node.host-name.duplicate nodes/7/hostName", [](ClusterPlan &plan) {
         plan.nodes[6].hostName = plan.nodes[7].hostName = u"das.example.com"_s;
     });
     addRow("error purging.days.range eventStore/keepDays",
-           [](ClusterPlan &plan) { plan.eventStore.keepDays = -1; });
+           [](ClusterPlan &plan) { plan.eventStore.eventRetentionDays = -1; });
     addRow("warning purging.days.few eventStore/keepDays",
-           [](ClusterPlan &plan) { plan.eventStore.keepDays = 1; });
+           [](ClusterPlan &plan) { plan.eventStore.eventRetentionDays = 1; });
     addRow("hint purging.all-tables eventStore/keepDays",
-           [](ClusterPlan &plan) { plan.eventStore.keepDays = 30; });
+           [](ClusterPlan &plan) { plan.eventStore.eventRetentionDays = 30; });
     addRow("hint cluster.vault.executors cluster/secureVault",
-           [](ClusterPlan &plan) { plan.cluster.secureVault = true; });
+           [](ClusterPlan &plan) { plan.cluster.usesSecureVault = true; });
     addRow("hint cluster.members.many nodes", [](ClusterPlan &plan) {
         for (int i = 1; i <= 50; ++i) {
             NodePlan node = plan.nodes.last();
@@ -268,7 +268,7 @@ void TestRules::each_mistake_is_reported_and_its_fix_resolves_it_data()
 
     addRow("error node.id.invalid nodes/0/id", [](ClusterPlan &plan) {
         plan.nodes[0].id = u"../receiver1"_s;
-        plan.deploymentSync.autoCommitNode = u"../receiver1"_s;
+        plan.deploymentSync.autoCommitNodeId = u"../receiver1"_s;
     });
     addRow("error node.id.invalid nodes/1/id",
            [](ClusterPlan &plan) { plan.nodes[1].id = u"all"_s; });
@@ -542,7 +542,7 @@ void TestRules::each_mistake_is_reported_and_its_fix_resolves_it_data()
            [](ClusterPlan &plan) { plan.nodes[1].unknownKeys.insert(u"heapsize"_s, u"4g"_s); });
 
     addRow("hint sync.none deploymentSync/kind",
-           [](ClusterPlan &plan) { plan.deploymentSync.kind = SyncKind::None; });
+           [](ClusterPlan &plan) { plan.deploymentSync.kind = DeploymentSyncKind::None; });
     addRow("error sync.url.missing deploymentSync/url",
            [](ClusterPlan &plan) { plan.deploymentSync.url.clear(); });
     addRow("error sync.url.no-scheme deploymentSync/url",
@@ -560,11 +560,11 @@ void TestRules::each_mistake_is_reported_and_its_fix_resolves_it_data()
     addRow("warning sync.user.missing deploymentSync/user",
            [](ClusterPlan &plan) { plan.deploymentSync.user.clear(); });
     addRow("error sync.commit-node.missing deploymentSync/autoCommitNode",
-           [](ClusterPlan &plan) { plan.deploymentSync.autoCommitNode.clear(); });
+           [](ClusterPlan &plan) { plan.deploymentSync.autoCommitNodeId.clear(); });
     addRow("error sync.commit-node.unknown deploymentSync/autoCommitNode",
-           [](ClusterPlan &plan) { plan.deploymentSync.autoCommitNode = u"receiver9"_s; });
+           [](ClusterPlan &plan) { plan.deploymentSync.autoCommitNodeId = u"receiver9"_s; });
     addRow("warning sync.commit-node.not-a-receiver deploymentSync/autoCommitNode",
-           [](ClusterPlan &plan) { plan.deploymentSync.autoCommitNode = u"indexer1"_s; });
+           [](ClusterPlan &plan) { plan.deploymentSync.autoCommitNodeId = u"indexer1"_s; });
     addRow("error ssh.port.range ssh/port", [](ClusterPlan &plan) { plan.ssh.port = 65536; });
     addRow("error ssh.name.invalid ssh/user",
            [](ClusterPlan &plan) { plan.ssh.user = u"-oProxyCommand=x"_s; });
@@ -697,7 +697,7 @@ void TestRules::svn_commit_node_with_the_id_of_a_receiver_is_accepted()
     ClusterPlan plan = planWithoutIssues();
     plan.nodes[2].id = plan.nodes[0].id;
     plan.nodes.move(2, 0);
-    plan.deploymentSync.autoCommitNode = plan.nodes[0].id;
+    plan.deploymentSync.autoCommitNodeId = plan.nodes[0].id;
     QVERIFY(!plan.nodes[0].roles.testFlag(Role::Receiver));
     QVERIFY(issueLines(validatePlan(plan)).filter(u"sync.commit-node"_s).isEmpty());
 }

@@ -57,7 +57,7 @@ void TestSamplePlan::default_sample_is_the_cluster_from_the_wso2_guide()
     QCOMPARE(plan.source, u"wso2das-3.0.0.zip"_s);
     QCOMPARE(plan.connection().host, u"192.0.2.53"_s);
     QCOMPARE(plan.connection().port, 3306);
-    QCOMPARE(plan.deploymentSync.autoCommitNode, u"receiver1"_s);
+    QCOMPARE(plan.deploymentSync.autoCommitNodeId, u"receiver1"_s);
     QCOMPARE(plan.cluster.domain, u"wso2.qa.das.domain"_s);
     QCOMPARE(plan.spark.masterCount, 2);
     QCOMPARE(plan.spark.symbolicLink, u"/home/das_symlink"_s);
@@ -111,7 +111,7 @@ void TestSamplePlan::every_sample_has_all_roles_and_a_committing_node()
     QFETCH(int, pattern);
     const ClusterPlan plan = samplePlan(static_cast<Pattern>(pattern), u"wso2das-3.1.0"_s);
     QVERIFY(int(plan.pattern) == pattern);
-    QVERIFY(plan.node(plan.deploymentSync.autoCommitNode) != nullptr);
+    QVERIFY(plan.node(plan.deploymentSync.autoCommitNodeId) != nullptr);
     for (const Role role : allRoles())
         QVERIFY2(!plan.nodesWith(role).isEmpty(), qPrintable(roleName(role)));
 }

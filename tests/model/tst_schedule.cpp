@@ -110,7 +110,7 @@ private slots:
             state = {.node = state.node};
         QCOMPARE(describeBatches(currentSchedule()),
                  u"install r1 r2 i1, start r1, start r1 r2, start i1"_s);
-        QVERIFY(std::get<StartServer>(currentSchedule().batches[1][0].action).isFirstMember);
+        QVERIFY(std::get<StartServer>(currentSchedule().batches[1][0].action).isFirstClusterMember);
     }
 
     void unchanged_cluster_needs_no_steps() { QVERIFY(currentSchedule().batches.isEmpty()); }
@@ -136,7 +136,7 @@ private slots:
     void replacement_starts_after_its_predecessor_has_stopped_and_inherits_its_index_id()
     {
         m_state.nodes[2] = {.node = u"i1"_s};
-        m_state.nodes[0].history.indexIds = {{u"i1"_s, u"abc"_s}};
+        m_state.nodes[0].history.indexIdByNodeName = {{u"i1"_s, u"abc"_s}};
         addFormerNode(u"i1"_s);
         QCOMPARE(describeBatches(currentSchedule()),
                  u"lock r1 r2 i1, remove i1 (192.0.2.99), install i1, start i1"_s);
@@ -159,7 +159,7 @@ private slots:
         addNode(u"i2"_s, Role::Indexer, u"192.0.2.14"_s);
         QCOMPARE(describeBatches(currentSchedule()),
                  u"lock r1 r2 i1 i2, remove old (192.0.2.99), install i2, start i2"_s);
-        QVERIFY(!std::get<RemoveNode>(currentSchedule().batches[1][0].action).releasesShards);
+        QVERIFY(!std::get<RemoveNode>(currentSchedule().batches[1][0].action).handsOverIndexShards);
         QCOMPARE(inheritedIndexNodeId(), u"abc"_s);
     }
 
@@ -181,16 +181,16 @@ private slots:
     {
         addFormerNode(u"old"_s);
         m_state.nodes[3].indexId = u"abc"_s;
-        QVERIFY(!std::get<RemoveNode>(currentSchedule().batches[1][0].action).releasesShards);
+        QVERIFY(!std::get<RemoveNode>(currentSchedule().batches[1][0].action).handsOverIndexShards);
         addShardOwner(3, u"abc"_s);
-        QVERIFY(std::get<RemoveNode>(currentSchedule().batches[1][0].action).releasesShards);
+        QVERIFY(std::get<RemoveNode>(currentSchedule().batches[1][0].action).handsOverIndexShards);
     }
 
     void two_nodes_never_get_the_same_index_id()
     {
         addShardOwner(2, u"abc"_s);
         addNode(u"old"_s, Role::Indexer, u"192.0.2.99"_s);
-        m_state.nodes[0].history.indexIds = {{u"old"_s, u"abc"_s}};
+        m_state.nodes[0].history.indexIdByNodeName = {{u"old"_s, u"abc"_s}};
         m_state.nodes[0].history.removedNodes[kFirstDeployment] = {
             {u"old"_s, u"192.0.2.99"_s, u"/opt/das"_s}};
         QCOMPARE(inheritedIndexNodeId(), QString());
@@ -200,15 +200,15 @@ private slots:
 
     void undo_releases_shards_unless_it_removes_the_whole_cluster()
     {
-        const auto releasesShards = [this] {
+        const auto handsOverIndexShards = [this] {
             const Schedule undo = scheduleUndo(m_plan, m_state, true);
-            return std::get<RemoveNode>(undo.batches.last().last().action).releasesShards;
+            return std::get<RemoveNode>(undo.batches.last().last().action).handsOverIndexShards;
         };
         addShardOwner(2, u"abc"_s);
-        QVERIFY(!releasesShards());
+        QVERIFY(!handsOverIndexShards());
         m_state.nodes[2].history.backups.clear();
         addSecondBackup(2, {});
-        QVERIFY(releasesShards());
+        QVERIFY(handsOverIndexShards());
     }
 
     void former_node_of_another_cluster_is_left_alone()
@@ -251,7 +251,7 @@ private slots:
         addSecondBackup(1);
         const Schedule undo = scheduleUndo(m_plan, m_state, true);
         QCOMPARE(describeBatches(undo), u"lock r1 r2 i1, restart r2"_s);
-        QCOMPARE(restoreTargetBackup(undo.batches[1][0].action), u"20260101T100005Z-101"_s);
+        QCOMPARE(backupNameToRestoreTo(undo.batches[1][0].action), u"20260101T100005Z-101"_s);
     }
 
     void undo_of_the_first_deployment_removes_all_nodes()

@@ -33,7 +33,7 @@ ClusterPlan vaultPlan(Pattern pattern, const QString &product,
                       EventStoreKind store = EventStoreKind::Database)
 {
     ClusterPlan plan = test::samplePlanWithEventStore(pattern, product, store);
-    plan.cluster.secureVault = true;
+    plan.cluster.usesSecureVault = true;
     return plan;
 }
 
@@ -182,11 +182,11 @@ private slots:
                 ++planAliasCount;
                 const AliasTarget target(profile, line);
                 const QByteArray bytes = packFileContent(written, target.file);
-                const auto values = test::valuesAt(target.file, bytes, target.path);
+                const auto values = test::settingValuesInFile(target.file, bytes, target.path);
                 QVERIFY_OK(values);
                 QCOMPARE(*values, QStringList{u"password"_s});
-                const auto names =
-                    test::valuesAt(target.file, bytes, target.path + u"/@svns:secretAlias"_s);
+                const auto names = test::settingValuesInFile(target.file, bytes,
+                                                             target.path + u"/@svns:secretAlias"_s);
                 QVERIFY_OK(names);
                 QCOMPARE(*names, QStringList{alias});
                 QVERIFY2(bytes.contains("xmlns:svns=\"http://org.wso2.securevault/configuration\""),
@@ -194,7 +194,7 @@ private slots:
             }
             QVERIFY2(planAliasCount >= 4, qPrintable(node.id));
             QCOMPARE(cipherToolProperties.contains(u"Carbon.DeploymentSynchronizer.SvnPassword"_s),
-                     plan.deploymentSync.kind == SyncKind::Svn);
+                     plan.deploymentSync.kind == DeploymentSyncKind::Svn);
         }
     }
 
@@ -394,7 +394,7 @@ private slots:
         const Result<NodeChanges> changesWithVault = changesForNode(plan, node, *sample);
         QVERIFY_OK(changesWithVault);
         const test::OverlayPack home(*sample, *changesWithVault);
-        plan.cluster.secureVault = false;
+        plan.cluster.usesSecureVault = false;
         const Result<NodeChanges> changes = changesForNode(plan, node, home);
         QVERIFY(!changes);
         QVERIFY2(changes.error().text().contains(u"is in Secure Vault as"_s),
@@ -423,13 +423,13 @@ private slots:
         const QString cipherToolCommand = folder + u" && sh bin/ciphertool.sh -Dconfigure\n"_s;
         const QString runbookText = runbook(profile, plan, {*changes});
         const QString readme =
-            nodeReadme(profile, plan, node, *changes, hostsLines(plan), std::nullopt);
+            nodeReadme(profile, plan, node, *changes, hostsFileLines(plan), std::nullopt);
         QVERIFY(runbookText.contains(u"cd "_s + node.home + cipherToolCommand));
         QVERIFY(readme.contains(u"cd "_s + node.home + cipherToolCommand.chopped(1)));
         QVERIFY(runbookText.contains(u"password-tmp"_s) && readme.contains(u"password-tmp"_s));
-        plan.cluster.secureVault = false;
+        plan.cluster.usesSecureVault = false;
         QVERIFY(!runbook(profile, plan, {*changes}).contains(u"ciphertool"_s));
-        QVERIFY(!nodeReadme(profile, plan, node, *changes, hostsLines(plan), std::nullopt)
+        QVERIFY(!nodeReadme(profile, plan, node, *changes, hostsFileLines(plan), std::nullopt)
                      .contains(u"ciphertool"_s));
     }
 

@@ -191,7 +191,7 @@ private slots:
         plan.nodes = {makeNode(u"d"_s, kDashboard), makeNode(u"i"_s, kIndexer),
                       makeNode(u"r1"_s, kReceiver), makeNode(u"a"_s, kAnalyzer),
                       makeNode(u"r2"_s, kReceiver), makeNode(u"m"_s, kAnalyzer | kIndexer)};
-        plan.deploymentSync.autoCommitNode = u"r2"_s;
+        plan.deploymentSync.autoCommitNodeId = u"r2"_s;
         const QList<QList<NodePlan>> order = startOrder(plan);
         QCOMPARE(order.size(), 4);
         QCOMPARE(nodeIds(order[0]), QStringList({u"r2"_s, u"r1"_s}));

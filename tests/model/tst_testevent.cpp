@@ -54,7 +54,7 @@ struct EventCluster {
     {
         const QStringList ids{u"receiver1"_s, u"receiver2"_s, u"indexer1"_s, u"dashboard"_s};
         plan.nodes.removeIf([&](const NodePlan &node) { return !ids.contains(node.id); });
-        plan.deploymentSync.autoCommitNode = ids.first();
+        plan.deploymentSync.autoCommitNodeId = ids.first();
         const QString addressPrefix = u"127.77.%1."_s.arg(QRandomGenerator::global()->bounded(256));
         for (NodePlan &node : plan.nodes) {
             node.ip = addressPrefix + QString::number(servers.size() + 1);
@@ -68,18 +68,18 @@ struct EventCluster {
             runDeployers();
             return isCancelled;
         };
-        options.deploymentTimeout = options.arrivalTimeout = 0s;
+        options.deploymentTimeout = options.eventArrivalTimeout = 0s;
     }
 
     QString home(const QString &node) const { return plan.node(node)->home; }
 
     void runDeployers()
     {
-        const bool usesSvn = plan.deploymentSync.kind == SyncKind::Svn;
+        const bool usesSvn = plan.deploymentSync.kind == DeploymentSyncKind::Svn;
         for (const auto &[node, server] : servers) {
             if (node != nodeWithoutDeployer)
                 server->deployArtifactsFrom(
-                    home(usesSvn ? plan.deploymentSync.autoCommitNode : node));
+                    home(usesSvn ? plan.deploymentSync.autoCommitNodeId : node));
         }
     }
 
@@ -104,7 +104,7 @@ struct EventCluster {
 
     QTemporaryDir folder;
     ClusterPlan plan = test::samplePlanWithHomes(folder.path());
-    test::StandInBackend backend;
+    test::FakeClusterState backend;
     std::map<QString, std::unique_ptr<test::StandInReceiver>> servers;
     TestEventOptions options;
     QString nodeWithoutDeployer;
@@ -141,7 +141,7 @@ private slots:
     void without_subversion_the_test_artifacts_are_copied_to_each_receiver()
     {
         EventCluster cluster(m_localhostTls);
-        cluster.plan.deploymentSync.kind = SyncKind::None;
+        cluster.plan.deploymentSync.kind = DeploymentSyncKind::None;
         QString question;
         cluster.options.confirmDeployment = [&](const QString &text) {
             question = text;
@@ -194,7 +194,7 @@ private slots:
     {
         EventCluster cluster(m_localhostTls);
         cluster.options.password = kPassword;
-        cluster.backend.signInException = "LDAP has refused " + kPassword.toUtf8();
+        cluster.backend.signInErrorMessage = "LDAP has refused " + kPassword.toUtf8();
         const QString message = firstStepThatDidNotPass(cluster.send()).message;
         QVERIFY2(message.endsWith(u"LDAP has refused ***"_s), qPrintable(message));
     }
@@ -297,7 +297,7 @@ private slots:
         cluster.backend.indexesEvents = false;
         // With the indexer stopped, sending must fail at once. If it waited for the event to
         // arrive, this long timeout would make the test hang.
-        cluster.options.arrivalTimeout = 1h;
+        cluster.options.eventArrivalTimeout = 1h;
         const TestEventResult result = cluster.send();
         QCOMPARE(firstStepThatDidNotPass(result), u"index dashboard failed"_s);
         QVERIFY(firstStepThatDidNotPass(result).remedy.startsWith(u"Start the indexers"_s));

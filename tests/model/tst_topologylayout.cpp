@@ -36,7 +36,7 @@ ClusterPlan planWithNodeCount(int count)
         node.database = "db"_L1 + node.id;
         plan.nodes.append(node);
     }
-    plan.deploymentSync.autoCommitNode = u"node1"_s;
+    plan.deploymentSync.autoCommitNodeId = u"node1"_s;
     return plan;
 }
 
@@ -250,12 +250,12 @@ private slots:
     {
         for (ClusterPlan plan : {sevenNodePlan(), planWithNodeCount(40),
                                  samplePlan(Pattern::MinimumHa, u"wso2das-3.1.0"_s)}) {
-            plan.cluster.publicName = u"das.example.com"_s;
+            plan.cluster.loadBalancerHostName = u"das.example.com"_s;
             const TopologyDiagram diagram = layoutPlan(plan);
             QCOMPARE(firstLayoutViolation(diagram, plan), QString());
-            QVERIFY(hasText(diagram, kLoadBalancerCardId, plan.cluster.publicName));
+            QVERIFY(hasText(diagram, kLoadBalancerCardId, plan.cluster.loadBalancerHostName));
             QCOMPARE(eventFlows(diagram).last(), u"load-balancer > users"_s);
-            plan.cluster.publicName = QString(200, u'w');
+            plan.cluster.loadBalancerHostName = QString(200, u'w');
             QCOMPARE(firstLayoutViolation(layoutPlan(plan), plan), QString());
         }
     }
@@ -314,7 +314,7 @@ private slots:
         const ClusterPlan plan = sevenNodePlan();
         TopologyState state = topologyState(plan, {});
         state.elements[kHBaseCardId] = {.mark = StatusMark::Error, .reachable = false};
-        state.elements[quorumKey(plan.eventStore.zookeeperQuorum.first())].mark =
+        state.elements[zooKeeperServerKey(plan.eventStore.zookeeperQuorum.first())].mark =
             StatusMark::Passed;
         const TopologyDiagram diagram = layoutTopology(plan, profileById(plan.product), state);
         QVERIFY(hasText(diagram, kHBaseCardId, u"No response"_s));

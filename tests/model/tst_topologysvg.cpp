@@ -17,7 +17,8 @@ namespace {
 QByteArray renderSvg(const ClusterPlan &plan, const TopologyState &state, const QString &name)
 {
     const ProductProfile *profile = profileById(plan.product);
-    return topologySvg(layoutTopology(plan, profile, state), svgTitle(name, plan, profile, state));
+    return topologySvg(layoutTopology(plan, profile, state),
+                       diagramHeading(name, plan, profile, state));
 }
 
 QByteArray renderSvg(const ClusterPlan &plan)
@@ -126,7 +127,7 @@ private slots:
         const ClusterPlan plan = sevenNodePlan();
         const TopologyDiagram diagram =
             layoutTopology(plan, profileById(plan.product), topologyState(plan, {}));
-        SvgTitle title{u"a"_s, u"b"_s, {}};
+        DiagramHeading title{u"a"_s, u"b"_s, {}};
         const qsizetype before = visibleTexts(topologySvg(diagram, title)).size();
         title.origin = u"Made by DAS Setup, 14 March 2025"_s;
         const QStringList after = visibleTexts(topologySvg(diagram, title));

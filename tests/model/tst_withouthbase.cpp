@@ -34,7 +34,7 @@ Result<QStringList> readValues(const PackSource &home, const QString &file, cons
     const Result<std::optional<PackFile>> read = home.read(file);
     if (!read)
         return tl::unexpected(read.error());
-    return valuesAt(file, read->value().bytes, location);
+    return settingValuesInFile(file, read->value().bytes, location);
 }
 
 } // namespace

@@ -100,7 +100,7 @@ private slots:
         const Result<ZooKeeperStatus> status = parseZooKeeperStatus(bytes);
         if (!status)
             QCOMPARE(u"error"_s, expected);
-        else if (!status->isServing)
+        else if (!status->isServingRequests)
             QCOMPARE(u"not serving"_s, expected);
         else
             QCOMPARE(status->version + u' ' + status->mode, expected);

@@ -230,7 +230,7 @@ private slots:
     void change_that_fails_half_way_can_be_undone()
     {
         const QByteArray previousPassword = qgetenv(kDatabasePasswordVariable);
-        m_cluster.java.setFault(u"refused"_s, m_plan.node(u"analyzer1"_s)->home);
+        m_cluster.java.injectServerFailure(u"refused"_s, m_plan.node(u"analyzer1"_s)->home);
         setPassword("refused-Passw0rd");
         const test::CliRun failedRun = runDeployment();
         QCOMPARE(failedRun.exitCode, int(ExitIssuesFound));
@@ -267,7 +267,7 @@ private slots:
         m_plan.cluster.domain = u"copy.domain"_s;
         // The copy needs its own Spark link, because both clusters run on this computer.
         m_plan.spark.symbolicLink = m_cluster.path(u"links/copy"_s);
-        m_plan.deploymentSync.autoCommitNode = copiedNode.id;
+        m_plan.deploymentSync.autoCommitNodeId = copiedNode.id;
         m_plan.pattern = Pattern::Custom;
         const test::CliRun undoRun = runDeployment({u"--back"_s, u"--yes"_s});
         const test::CliRun deployRun = runDeployment();

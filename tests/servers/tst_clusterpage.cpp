@@ -108,7 +108,8 @@ class TestClusterPage : public QObject {
     Result<> startServer(const QString &node) const
     {
         return controlServer({m_plan, {}, {}, profileById(m_plan.product)},
-                             {.settings = {.areOnThisComputer = true}}, node, NodeControl::Start);
+                             {.settings = {.areOnThisComputer = true}}, node,
+                             ServerControlCommand::Start);
     }
     int serverProcessIdForNode(const QString &node) const
     {
@@ -339,7 +340,7 @@ private slots:
         const QTemporaryDir folder;
         ClusterPlan plan = test::samplePlanWithHomes(folder.path());
         const QSslConfiguration tls = test::selfSignedConfiguration(u"localhost"_s);
-        test::StandInBackend backend;
+        test::FakeClusterState backend;
         backend.password = "other";
         std::list<test::StandInReceiver> servers;
         for (NodePlan &node : plan.nodes) {
@@ -349,7 +350,7 @@ private slots:
         QTimer artifactDeploymentTimer;
         artifactDeploymentTimer.callOnTimeout([&] {
             for (test::StandInReceiver &server : servers)
-                server.deployArtifactsFrom(plan.node(plan.deploymentSync.autoCommitNode)->home);
+                server.deployArtifactsFrom(plan.node(plan.deploymentSync.autoCommitNodeId)->home);
         });
         artifactDeploymentTimer.start(50);
 
@@ -365,9 +366,9 @@ private slots:
                                                    : u"cluster-event-denied"_s);
         QVERIFY2(page.firstDetailTitle().startsWith(isPasswordRight ? "Index"_L1 : "Sign in"_L1),
                  qPrintable(page.firstDetailTitle()));
-        QCOMPARE(page.arrowColour(kPublishArrowId),
+        QCOMPARE(page.arrowColour(kPublisherToReceiverArrowId),
                  isPasswordRight ? ColourRole::Passed : ColourRole::Error);
-        QCOMPARE(page.arrowColour(kIndexArrowId),
+        QCOMPARE(page.arrowColour(kStoreToIndexerArrowId),
                  isPasswordRight ? ColourRole::Passed : ColourRole::Link);
     }
 

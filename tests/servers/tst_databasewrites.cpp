@@ -43,10 +43,10 @@ QVersionNumber pgBouncerVersion()
 
 #define VERIFY_CHECK(checkId, expectedStatus, expectedText)                                        \
     do {                                                                                           \
-        m_report = test::reportOf(runProbe(), checkId);                                            \
+        m_report = test::reportForCheck(runProbe(), checkId);                                      \
         QVERIFY2(m_report.status == ProbeStatus::expectedStatus &&                                 \
                      (m_report.summary + m_report.hint).contains(expectedText),                    \
-                 qPrintable(test::textOf({m_report})));                                            \
+                 qPrintable(test::formatReports({m_report})));                                     \
     } while (false)
 #define VERIFY_SETTINGS(expectedStatus, expectedText)                                              \
     VERIFY_CHECK(u"settings"_s, expectedStatus, expectedText)

@@ -168,7 +168,7 @@ private slots:
     void server_in_its_own_cluster_does_not_count_as_joined()
     {
         const QString home = m_cluster.plan.node(u"receiver2"_s)->home;
-        m_cluster.java.setFault(u"alone"_s, home);
+        m_cluster.java.injectServerFailure(u"alone"_s, home);
         // Deploy twice. The node that has not joined must be reported both when the deployment
         // starts its server and when that server is already running.
         for (int i = 0; i < 2; ++i) {
@@ -179,7 +179,7 @@ private slots:
                      splitClusterRun.out.constData());
             QCOMPARE(m_cluster.java.runningServerCount(), 2);
         }
-        m_cluster.java.setFault(u"alone"_s, {});
+        m_cluster.java.injectServerFailure(u"alone"_s, {});
         QCOMPARE(::kill(test::StandInJava::serverProcessId(home), SIGTERM), 0);
         QTRY_COMPARE(m_cluster.java.runningServerCount(), 1);
     }
@@ -187,7 +187,7 @@ private slots:
     void failed_start_reports_the_reason()
     {
         const NodePlan &analyzer = *m_cluster.plan.node(u"analyzer1"_s);
-        m_cluster.java.setFault(u"port-taken"_s, analyzer.home);
+        m_cluster.java.injectServerFailure(u"port-taken"_s, analyzer.home);
         const test::CliRun failedRun = runCommand();
         QCOMPARE(failedRun.exitCode, int(ExitIssuesFound));
         QVERIFY2(failedRun.out.contains("joined      receiver2  started in 1 s"),
@@ -197,7 +197,7 @@ private slots:
         QVERIFY2(failedRun.out.contains("configured  dashboard"), failedRun.out.constData());
         QCOMPARE(m_cluster.java.runningServerCount(), 2);
         verifyNoPasswordOrFileRemains(failedRun);
-        m_cluster.java.setFault(u"port-taken"_s, {});
+        m_cluster.java.injectServerFailure(u"port-taken"_s, {});
     }
 
     void next_run_resumes_after_the_failure()

@@ -64,13 +64,14 @@ private slots:
     {
         const QList<ProbeReport> reports = test::runProbeTask(hbaseTask());
         QVERIFY2(describeChecksThatDidNotPass(reports).isEmpty(),
-                 qPrintable(test::textOf(reports)));
-        const ProbeReport master = test::reportOf(reports, u"master"_s);
+                 qPrintable(test::formatReports(reports)));
+        const ProbeReport master = test::reportForCheck(reports, u"master"_s);
         QCOMPARE(master.facts.value(u"activeMaster"_s), masterAddress(m_master.port()));
         QCOMPARE(master.facts.value(u"waitingMasters"_s), u"hbase-spare:16000"_s);
         QCOMPARE(master.target, masterAddress(m_master.port()));
-        QCOMPARE(test::reportOf(reports, u"region-servers"_s).facts.value(u"regionServers"_s), 2);
-        QCOMPARE(test::reportOf(reports, u"version"_s).facts.value(u"version"_s), u"1.1.2"_s);
+        QCOMPARE(test::reportForCheck(reports, u"region-servers"_s).facts.value(u"regionServers"_s),
+                 2);
+        QCOMPARE(test::reportForCheck(reports, u"version"_s).facts.value(u"version"_s), u"1.1.2"_s);
     }
 
     void one_responding_quorum_member_is_enough()
@@ -78,7 +79,7 @@ private slots:
         const QList<ProbeReport> reports =
             test::runProbeTask(hbaseTask({u"127.0.0.2"_s, u"127.0.0.3"_s, u"127.0.0.1"_s}));
         QVERIFY2(describeChecksThatDidNotPass(reports).isEmpty(),
-                 qPrintable(test::textOf(reports)));
+                 qPrintable(test::formatReports(reports)));
     }
 
     void missing_hbase_is_distinguished_from_another_parent_znode()
@@ -107,7 +108,7 @@ private slots:
         cleanup();
         m_parentZnode = kDefaultZnodeParent;
         QVERIFY2(describeChecksThatDidNotPass(reports).isEmpty(),
-                 qPrintable(test::textOf(reports)));
+                 qPrintable(test::formatReports(reports)));
         QCOMPARE(reports.first().summary, u"HBase is registered in ZooKeeper at /hbase-unsecure"_s);
     }
 
@@ -128,7 +129,7 @@ private slots:
                                                          test::kServerStartTimeMs - 1)));
         const QList<ProbeReport> reports = test::runProbeTask(hbaseTask());
         QCOMPARE(describeChecksThatDidNotPass(reports), u"region-servers:failed"_s);
-        const ProbeReport report = test::reportOf(reports, u"region-servers"_s);
+        const ProbeReport report = test::reportForCheck(reports, u"region-servers"_s);
         QVERIFY2(report.summary.contains(u"its catalog is not available"_s),
                  qPrintable(report.summary));
         QVERIFY2(report.hint.contains(u"safe mode"_s), qPrintable(report.hint));
@@ -159,16 +160,16 @@ private slots:
                                test::masterZnodeData("hbase-master", server.port())));
         QList<ProbeReport> reports = test::runProbeTask(hbaseTask(), 2s);
         QCOMPARE(describeChecksThatDidNotPass(reports), u"master:failed"_s);
-        QVERIFY2(test::reportOf(reports, u"master"_s).summary.contains(words),
-                 qPrintable(test::textOf(reports)));
+        QVERIFY2(test::reportForCheck(reports, u"master"_s).summary.contains(words),
+                 qPrintable(test::formatReports(reports)));
         QVERIFY(writeTestZnode(u"/hbase/master"_s,
                                test::masterZnodeData("hbase-master", m_master.port())));
         QVERIFY(writeTestZnode(regionServerZnodePath(server.port()),
                                test::regionServerZnodeData("1.1.2")));
         reports = test::runProbeTask(hbaseTask(), 2s);
         QCOMPARE(describeChecksThatDidNotPass(reports), u"region-servers:failed"_s);
-        QVERIFY2(test::reportOf(reports, u"region-servers"_s).summary.contains(words),
-                 qPrintable(test::textOf(reports)));
+        QVERIFY2(test::reportForCheck(reports, u"region-servers"_s).summary.contains(words),
+                 qPrintable(test::formatReports(reports)));
     }
 
     void no_active_master_is_the_only_failure()
@@ -176,7 +177,7 @@ private slots:
         QVERIFY(test::removeZnode(m_zooKeeperPort, u"/hbase/master"_s));
         const QList<ProbeReport> reports = test::runProbeTask(hbaseTask());
         QCOMPARE(describeChecksThatDidNotPass(reports), u"master:failed"_s);
-        QVERIFY(test::reportOf(reports, u"master"_s).summary.contains(u"no active master"_s));
+        QVERIFY(test::reportForCheck(reports, u"master"_s).summary.contains(u"no active master"_s));
     }
 
     void refusing_master_is_the_only_failure()
@@ -185,7 +186,7 @@ private slots:
                                test::masterZnodeData("hbase-master", test::findFreePort())));
         const QList<ProbeReport> reports = test::runProbeTask(hbaseTask());
         QCOMPARE(describeChecksThatDidNotPass(reports), u"master:failed"_s);
-        QVERIFY(test::reportOf(reports, u"master"_s).summary.contains(u"refuses"_s));
+        QVERIFY(test::reportForCheck(reports, u"master"_s).summary.contains(u"refuses"_s));
     }
 
     void master_other_than_the_planned_one_gives_a_hint()
@@ -194,7 +195,7 @@ private slots:
                                test::masterZnodeData("hbase-master", m_firstRegionServer.port())));
         const QList<ProbeReport> reports = test::runProbeTask(hbaseTask());
         QCOMPARE(describeChecksThatDidNotPass(reports), QString());
-        QVERIFY(test::reportOf(reports, u"master"_s)
+        QVERIFY(test::reportForCheck(reports, u"master"_s)
                     .hint.contains(u"The plan has "_s + masterAddress(m_master.port())));
     }
 
@@ -204,7 +205,7 @@ private slots:
         QVERIFY(writeTestZnode(regionServerZnodePath(port), test::regionServerZnodeData("1.1.2")));
         const QList<ProbeReport> reports = test::runProbeTask(hbaseTask());
         QCOMPARE(describeChecksThatDidNotPass(reports), u"region-servers:failed"_s);
-        QVERIFY(test::reportOf(reports, u"region-servers"_s)
+        QVERIFY(test::reportForCheck(reports, u"region-servers"_s)
                     .summary.contains(u"hbase-slave:%1 refuses"_s.arg(port)));
     }
 
@@ -213,7 +214,7 @@ private slots:
         QVERIFY(test::removeZnode(m_zooKeeperPort, u"/hbase/rs"_s));
         const QList<ProbeReport> reports = test::runProbeTask(hbaseTask());
         QCOMPARE(describeChecksThatDidNotPass(reports), u"version:skipped region-servers:failed"_s);
-        QVERIFY(test::reportOf(reports, u"region-servers"_s).hint.contains(u"safe mode"_s));
+        QVERIFY(test::reportForCheck(reports, u"region-servers"_s).hint.contains(u"safe mode"_s));
     }
 
     void unresolvable_name_is_the_only_failure()
@@ -223,7 +224,7 @@ private slots:
         const QList<ProbeReport> reports = test::runProbeTask(hbaseTask());
         QCOMPARE(describeChecksThatDidNotPass(reports),
                  u"names:failed master:skipped region-servers:skipped"_s);
-        QVERIFY(test::reportOf(reports, u"names"_s).summary.endsWith(u"hbase-new.invalid"_s));
+        QVERIFY(test::reportForCheck(reports, u"names"_s).summary.endsWith(u"hbase-new.invalid"_s));
     }
 
     void name_resolving_to_another_address_is_a_warning()
@@ -233,9 +234,10 @@ private slots:
             test::regionServerZnodeData("1.1.2")));
         const QList<ProbeReport> reports = test::runProbeTask(
             hbaseTask({u"127.0.0.1"_s}, {{u"localhost"_s, u"127.0.0.77"_s}}), 5s);
-        QVERIFY2(test::reportOf(reports, u"names"_s).summary.contains(u"127.0.0.77 in the plan"_s),
-                 qPrintable(test::textOf(reports)));
-        QCOMPARE(test::reportOf(reports, u"names"_s).status, ProbeStatus::Warned);
+        QVERIFY2(
+            test::reportForCheck(reports, u"names"_s).summary.contains(u"127.0.0.77 in the plan"_s),
+            qPrintable(test::formatReports(reports)));
+        QCOMPARE(test::reportForCheck(reports, u"names"_s).status, ProbeStatus::Warned);
     }
 
     void old_versions_are_reported_data()
@@ -292,7 +294,7 @@ private slots:
         QCOMPARE_LT(timer.elapsed(), 600 + 1000);
         QVERIFY(
             describeChecksThatDidNotPass(reports).startsWith(u"znodes:skipped version:skipped"_s));
-        QVERIFY2(reports.first().summary.contains(words), qPrintable(test::textOf(reports)));
+        QVERIFY2(reports.first().summary.contains(words), qPrintable(test::formatReports(reports)));
     }
 
     void cancelled_test_ends_promptly()

@@ -91,14 +91,15 @@ private slots:
         const QList<ProbeReport> reports = test::runProbeTask(hdfsTaskForPort(server.port()));
         QCOMPARE(reports.size(), 6);
         for (const ProbeReport &report : reports.first(5))
-            QVERIFY2(report.status == ProbeStatus::Passed, qPrintable(test::textOf(reports)));
+            QVERIFY2(report.status == ProbeStatus::Passed,
+                     qPrintable(test::formatReports(reports)));
         // The DataNode check is skipped, because the fake NameNode has no web interface.
         QCOMPARE(reports.last().status, ProbeStatus::Skipped);
         QCOMPARE(reports.first().where, u"eventStore/hdfs"_s);
         QCOMPARE(reports.first().facts.value(u"version"_s), u"2.7.1"_s);
-        QCOMPARE(test::reportOf(reports, u"state"_s).facts.value(u"state"_s), u"active"_s);
-        QCOMPARE(test::reportOf(reports, u"safe-mode"_s).facts.value(u"safeMode"_s), false);
-        QCOMPARE(test::reportOf(reports, u"capacity"_s).facts,
+        QCOMPARE(test::reportForCheck(reports, u"state"_s).facts.value(u"state"_s), u"active"_s);
+        QCOMPARE(test::reportForCheck(reports, u"safe-mode"_s).facts.value(u"safeMode"_s), false);
+        QCOMPARE(test::reportForCheck(reports, u"capacity"_s).facts,
                  (QJsonObject{{u"capacity"_s, 1000},
                               {u"used"_s, 300},
                               {u"remaining"_s, 700},
@@ -171,7 +172,7 @@ private slots:
             QVERIFY2(report.status == ProbeStatus::Passed ||
                          ((!isBeforeAffectedCheck || report.check == "data-nodes"_L1) &&
                           report.status == ProbeStatus::Skipped),
-                     qPrintable(test::textOf(reports)));
+                     qPrintable(test::formatReports(reports)));
         }
         QVERIFY(!isBeforeAffectedCheck);
     }
@@ -191,7 +192,7 @@ private slots:
         const QList<ProbeReport> reports =
             test::runProbeTask(hdfsTasksFor(u"hdfs://mycluster.invalid"_s).first(), 3s);
         QVERIFY2(reports.first().hint.contains(u"HA nameservice"_s),
-                 qPrintable(test::textOf(reports)));
+                 qPrintable(test::formatReports(reports)));
     }
 
     void faults_are_reported_within_the_timeout_data()
@@ -210,7 +211,7 @@ private slots:
         QCOMPARE_LT(timer.elapsed(), 600 + 1000);
         QCOMPARE(reports.size(), 6);
         QCOMPARE(reports.first().status, ProbeStatus::Failed);
-        QVERIFY2(reports.first().summary.contains(words), qPrintable(test::textOf(reports)));
+        QVERIFY2(reports.first().summary.contains(words), qPrintable(test::formatReports(reports)));
         QVERIFY(!reports.first().hint.isEmpty());
         for (const ProbeReport &report : reports.sliced(1))
             QCOMPARE(report.status, ProbeStatus::Skipped);

@@ -23,7 +23,7 @@ namespace das {
 
 using test::Fault;
 using test::FaultServer;
-using test::reportOf;
+using test::reportForCheck;
 
 namespace {
 
@@ -89,7 +89,7 @@ private slots:
     void missing_databases_are_created_once()
     {
         QVERIFY(dropDatabases());
-        const ProbeReport before = reportOf(runProbe(), u"databases"_s);
+        const ProbeReport before = reportForCheck(runProbe(), u"databases"_s);
         QCOMPARE(before.status, ProbeStatus::Warned);
         QVERIFY2(before.summary.startsWith(u"11 of 11 databases are missing: "_s),
                  qPrintable(before.summary));
@@ -102,9 +102,9 @@ private slots:
         const Result<QStringList> secondCreationResult = createMissingDatabases(probeInput());
         QVERIFY_OK(secondCreationResult);
         QCOMPARE(*secondCreationResult, QStringList());
-        QCOMPARE(characterSetOf(u"userdb"_s), u"utf8mb3"_s);
-        QCOMPARE(characterSetOf(u"analytics_processed_data_store"_s), u"latin1"_s);
-        QCOMPARE(characterSetOf(u"regdb"_s), u"utf8mb3"_s);
+        QCOMPARE(mySqlCharacterSetForDatabase(u"userdb"_s), u"utf8mb3"_s);
+        QCOMPARE(mySqlCharacterSetForDatabase(u"analytics_processed_data_store"_s), u"latin1"_s);
+        QCOMPARE(mySqlCharacterSetForDatabase(u"regdb"_s), u"utf8mb3"_s);
     }
 
     void healthy_server_passes()
@@ -113,11 +113,12 @@ private slots:
         const QList<ProbeReport> reports = runProbe();
         QCOMPARE(checksWithStatus(reports, ProbeStatus::Passed).join(u' '),
                  u"server tls sign-in databases rights encoding settings connections driver"_s);
-        const ProbeReport server = reportOf(reports, u"server"_s);
+        const ProbeReport server = reportForCheck(reports, u"server"_s);
         QCOMPARE(server.facts.value(u"product"_s).toString(), u"MariaDB"_s);
         QVERIFY(server.facts.value(u"offersTls"_s).toBool());
-        QCOMPARE(reportOf(reports, u"databases"_s).facts.value(u"present"_s).toArray().size(), 11);
-        QVERIFY(!test::textOf(reports).contains(kPassword));
+        QCOMPARE(reportForCheck(reports, u"databases"_s).facts.value(u"present"_s).toArray().size(),
+                 11);
+        QVERIFY(!test::formatReports(reports).contains(kPassword));
     }
 
     void connection_test_changes_nothing()
@@ -194,12 +195,12 @@ private slots:
         QFETCH(const QString, user);
         m_plan.connection().user = user;
         const QList<ProbeReport> reports = runProbe();
-        const QString text = test::textOf(reports);
+        const QString text = test::formatReports(reports);
         QVERIFY2(checksWithStatus(reports, status) == QStringList{check}, qPrintable(text));
         QVERIFY2(status == ProbeStatus::Failed ||
                      checksWithStatus(reports, ProbeStatus::Failed).isEmpty(),
                  qPrintable(text));
-        const ProbeReport report = reportOf(reports, check);
+        const ProbeReport report = reportForCheck(reports, check);
         QVERIFY2(report.summary.contains(words), qPrintable(text));
         QVERIFY2(!report.hint.isEmpty(), qPrintable(text));
         QVERIFY(!text.contains(kPassword));
@@ -225,12 +226,12 @@ private slots:
         m_password = password;
         m_plan.connection().urlOptions = options;
         const QList<ProbeReport> reports = runProbe();
-        QCOMPARE(reportOf(reports, u"tls"_s).status, ProbeStatus::Passed);
-        const ProbeReport signInReport = reportOf(reports, u"sign-in"_s);
+        QCOMPARE(reportForCheck(reports, u"tls"_s).status, ProbeStatus::Passed);
+        const ProbeReport signInReport = reportForCheck(reports, u"sign-in"_s);
         QCOMPARE(checksWithStatus(reports, ProbeStatus::Failed), QStringList{u"sign-in"_s});
         QCOMPARE(signInReport.facts.value(u"errorCode"_s).toInt(), 1045);
         QVERIFY2(signInReport.summary.contains(words), qPrintable(signInReport.summary));
-        QVERIFY(password.isEmpty() || !test::textOf(reports).contains(password));
+        QVERIFY(password.isEmpty() || !test::formatReports(reports).contains(password));
     }
 
     void utf8mb4_database_is_reported_for_the_affected_versions_data()
@@ -246,7 +247,7 @@ private slots:
         m_plan = samplePlan(Pattern::FullyDistributed, product);
         m_server.configurePlan(m_plan, u"das"_s);
         QVERIFY(m_server.execute({u"ALTER DATABASE regdb CHARACTER SET utf8mb4"_s}));
-        const ProbeReport report = reportOf(runProbe(), u"encoding"_s);
+        const ProbeReport report = reportForCheck(runProbe(), u"encoding"_s);
         QVERIFY(m_server.execute({u"ALTER DATABASE regdb CHARACTER SET latin1"_s}));
         QTEST(report.status, "status");
         QCOMPARE(report.facts.value(u"databases"_s)[u"regdb"_s][u"characterSet"_s].toString(),
@@ -261,8 +262,8 @@ private slots:
         QVERIFY(m_server.execute({u"SET GLOBAL innodb_default_row_format = DYNAMIC"_s,
                                   u"ALTER DATABASE regdb CHARACTER SET latin1"_s}));
         QCOMPARE(checksWithStatus(reports, ProbeStatus::Failed), QStringList{u"encoding"_s});
-        QVERIFY(reportOf(reports, u"encoding"_s).summary.contains(u"regdb is utf8mb4"_s));
-        QVERIFY(reportOf(reports, u"encoding"_s)
+        QVERIFY(reportForCheck(reports, u"encoding"_s).summary.contains(u"regdb is utf8mb4"_s));
+        QVERIFY(reportForCheck(reports, u"encoding"_s)
                     .hint.contains(u"ALTER DATABASE `regdb` CHARACTER SET latin1"_s));
     }
 
@@ -275,7 +276,7 @@ private slots:
             QVERIFY(m_server.execute(
                 {u"CREATE TABLE %1.REG_PATH (id INT PRIMARY KEY)"_s.arg(quoteSqlName(name)),
                  u"CREATE TABLE %1.UM_USER (id INT PRIMARY KEY)"_s.arg(quoteSqlName(name))}));
-        const ProbeReport report = reportOf(runProbe(), u"settings"_s);
+        const ProbeReport report = reportForCheck(runProbe(), u"settings"_s);
         for (const QString &name : databases)
             QVERIFY(m_server.execute(
                 {u"DROP TABLE %1.REG_PATH, %1.UM_USER"_s.arg(quoteSqlName(name))}));
@@ -306,14 +307,15 @@ private slots:
         const QList<ProbeReport> reports = runProbe();
         // MariaDB 10 announces itself as MySQL 5.5.5. With a server of that version, MySQL's JDBC
         // driver 5.1 uses TLS only if the URL asks for it.
-        const QString version = reportOf(reports, u"server"_s).facts.value(u"version"_s).toString();
+        const QString version =
+            reportForCheck(reports, u"server"_s).facts.value(u"version"_s).toString();
         if (options.isEmpty())
             isUsed = !version.startsWith("5.5.5-"_L1);
-        const ProbeReport tls = reportOf(reports, u"tls"_s);
+        const ProbeReport tls = reportForCheck(reports, u"tls"_s);
         QTEST(tls.status, "status");
         QCOMPARE(tls.facts.value(u"used"_s).toBool(), isUsed);
         QCOMPARE(tls.facts.value(u"version"_s).toString().startsWith("TLSv1."_L1), isUsed);
-        QCOMPARE(reportOf(reports, u"sign-in"_s).status, ProbeStatus::Passed);
+        QCOMPARE(reportForCheck(reports, u"sign-in"_s).status, ProbeStatus::Passed);
     }
 
     void names_with_special_characters_are_quoted()
@@ -327,8 +329,8 @@ private slots:
         QVERIFY(m_server.rows(u"SHOW DATABASES"_s).contains(QStringList{specialName}));
         const QList<ProbeReport> reports = runProbe();
         QVERIFY2(checksWithStatus(reports, ProbeStatus::Failed).isEmpty(),
-                 qPrintable(test::textOf(reports)));
-        QCOMPARE(reportOf(reports, u"databases"_s).status, ProbeStatus::Passed);
+                 qPrintable(test::formatReports(reports)));
+        QCOMPARE(reportForCheck(reports, u"databases"_s).status, ProbeStatus::Passed);
         QVERIFY(m_server.execute({u"DROP DATABASE "_s + quoteSqlName(specialName)}));
     }
 
@@ -421,7 +423,7 @@ private slots:
         timer.start();
         const QList<ProbeReport> reports = runProbe(500ms);
         QCOMPARE_LT(timer.elapsed(), 500 + 1000);
-        const ProbeReport report = reportOf(reports, u"server"_s);
+        const ProbeReport report = reportForCheck(reports, u"server"_s);
         QCOMPARE(checksWithStatus(reports, ProbeStatus::Failed), QStringList{u"server"_s});
         QVERIFY2(report.summary.contains(words), qPrintable(report.summary));
         QVERIFY(!report.hint.isEmpty());
@@ -436,12 +438,12 @@ private slots:
         m_plan.connection().urlOptions = u"useSSL=true&requireSSL=true"_s;
         const QList<ProbeReport> reports = runProbe();
         QCOMPARE(checksWithStatus(reports, ProbeStatus::Failed), QStringList{u"tls"_s});
-        QCOMPARE(reportOf(reports, u"sign-in"_s).status, ProbeStatus::Skipped);
+        QCOMPARE(reportForCheck(reports, u"sign-in"_s).status, ProbeStatus::Skipped);
         QVERIFY_ERROR(createMissingDatabases(probeInput()), u"require encryption"_s);
         m_plan.connection().urlOptions = u"useSSL=true"_s;
-        QCOMPARE(reportOf(runProbe(), u"tls"_s).status, ProbeStatus::Warned);
+        QCOMPARE(reportForCheck(runProbe(), u"tls"_s).status, ProbeStatus::Warned);
         m_plan.connection().urlOptions.clear();
-        QCOMPARE(reportOf(runProbe(), u"tls"_s).status, ProbeStatus::Passed);
+        QCOMPARE(reportForCheck(runProbe(), u"tls"_s).status, ProbeStatus::Passed);
     }
 
     void names_differing_by_case_collide_on_a_case_insensitive_server()
@@ -451,7 +453,7 @@ private slots:
         m_plan.databases.users.name = u"RegDB"_s;
         const QList<ProbeReport> reports = runProbe();
         QCOMPARE(checksWithStatus(reports, ProbeStatus::Failed), QStringList{u"databases"_s});
-        QVERIFY(reportOf(reports, u"databases"_s)
+        QVERIFY(reportForCheck(reports, u"databases"_s)
                     .summary.contains(u"RegDB and regdb are the same database"_s));
     }
 
@@ -476,7 +478,7 @@ private:
             statements.append(u"DROP DATABASE IF EXISTS "_s + quoteSqlName(database.name));
         return m_server.execute(statements);
     }
-    QString characterSetOf(const QString &database)
+    QString mySqlCharacterSetForDatabase(const QString &database)
     {
         return m_server
             .rows(u"SELECT DEFAULT_CHARACTER_SET_NAME FROM information_schema.SCHEMATA WHERE "

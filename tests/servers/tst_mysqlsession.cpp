@@ -87,7 +87,8 @@ private slots:
         const ScriptedServer scriptedServer([&body](ScriptedServer &server, QTcpSocket &socket) {
             server.send(socket, mysqlPacket(0, body));
         });
-        const ProbeReport report = test::reportOf(runProbe(scriptedServer.port()), u"server"_s);
+        const ProbeReport report =
+            test::reportForCheck(runProbe(scriptedServer.port()), u"server"_s);
         QCOMPARE(report.status, ProbeStatus::Failed);
         QVERIFY2(report.summary.contains(words), qPrintable(report.summary));
     }
@@ -104,7 +105,7 @@ private slots:
         QElapsedTimer timer;
         timer.start();
         const ProbeReport report =
-            test::reportOf(runProbe(scriptedServer.port(), 500ms), u"sign-in"_s);
+            test::reportForCheck(runProbe(scriptedServer.port(), 500ms), u"sign-in"_s);
         QCOMPARE_LT(timer.elapsed(), 500 + 500);
         QCOMPARE(report.status, ProbeStatus::Failed);
         QVERIFY2(report.summary.contains(u"is too slow: not finished within 0.5 s"_s),
@@ -119,11 +120,11 @@ private slots:
                 server.send(socket, "\x15\x03\x01\0\x02\x02\x28"_ba); // TLS: handshake failure
         });
         const QList<ProbeReport> reports = runProbe(scriptedServer.port());
-        const ProbeReport report = test::reportOf(reports, u"tls"_s);
+        const ProbeReport report = test::reportForCheck(reports, u"tls"_s);
         QCOMPARE(report.status, ProbeStatus::Failed);
         QVERIFY2(report.summary.contains(u"Cannot establish an encrypted connection"_s),
                  qPrintable(report.summary));
-        QCOMPARE(test::reportOf(reports, u"sign-in"_s).status, ProbeStatus::Skipped);
+        QCOMPARE(test::reportForCheck(reports, u"sign-in"_s).status, ProbeStatus::Skipped);
     }
 
     void session_is_not_downgraded_after_encryption_was_offered()
@@ -136,7 +137,7 @@ private slots:
         });
         const QList<ProbeReport> reports = runProbe(scriptedServer.port());
         QVERIFY2(std::ranges::count(reports, ProbeStatus::Failed, &ProbeReport::status) == 1,
-                 qPrintable(test::textOf(reports)));
+                 qPrintable(test::formatReports(reports)));
         QCOMPARE(scriptedServer.receivedBytes(), QByteArray());
     }
 
@@ -153,8 +154,8 @@ private slots:
         timer.start();
         const QList<ProbeReport> reports = runProbe(scriptedServer.port(), 500ms);
         QCOMPARE_LT(timer.elapsed(), 500 + 500);
-        QCOMPARE(test::reportOf(reports, u"tls"_s).status, ProbeStatus::Skipped);
-        const ProbeReport report = test::reportOf(reports, u"sign-in"_s);
+        QCOMPARE(test::reportForCheck(reports, u"tls"_s).status, ProbeStatus::Skipped);
+        const ProbeReport report = test::reportForCheck(reports, u"sign-in"_s);
         QCOMPARE(report.status, ProbeStatus::Failed);
         QVERIFY2(report.summary.contains(u"is too slow: not finished within 0.5 s"_s),
                  qPrintable(report.summary));
@@ -193,7 +194,7 @@ private slots:
             }
         });
         const QList<ProbeReport> reports = runProbe(scriptedServer.port());
-        const ProbeReport report = test::reportOf(reports, u"sign-in"_s);
+        const ProbeReport report = test::reportForCheck(reports, u"sign-in"_s);
         QVERIFY2(report.summary.contains(u"is not secure"_s), qPrintable(report.summary));
         const QByteArray receivedBytes = scriptedServer.receivedBytes();
         QVERIFY(receivedBytes.contains("mysql_native_password"));
@@ -213,8 +214,8 @@ private slots:
             }
         });
         const QList<ProbeReport> reports = runProbe(scriptedServer.port());
-        QCOMPARE(test::reportOf(reports, u"sign-in"_s).status, ProbeStatus::Failed);
-        QCOMPARE(test::reportOf(reports, u"server"_s).facts.value(u"authPlugin"_s).toString(),
+        QCOMPARE(test::reportForCheck(reports, u"sign-in"_s).status, ProbeStatus::Failed);
+        QCOMPARE(test::reportForCheck(reports, u"server"_s).facts.value(u"authPlugin"_s).toString(),
                  u"caching_sha2_password"_s);
         const QByteArray receivedBytes = scriptedServer.receivedBytes();
         QVERIFY2(receivedBytes.endsWith(mysqlPacket(3, QByteArray(1, kPublicKeyRequest))),

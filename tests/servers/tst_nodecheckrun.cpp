@@ -65,7 +65,7 @@ private slots:
         plan.hosts.clear();
         plan.eventStore.kind = EventStoreKind::Database;
         plan.databases.eventStore.name = u"events"_s;
-        plan.deploymentSync.kind = SyncKind::None;
+        plan.deploymentSync.kind = DeploymentSyncKind::None;
         plan.connection().host = u"127.0.0.1"_s;
         plan.connection().port = test::findFreePort();
         m_cluster.createFile(u"cluster.dasplan"_s, planToJson(plan));

@@ -311,31 +311,35 @@ void TestPasswordLeaks::refused_passwords_are_not_leaked()
 {
     for (const QString &forbiddenText : {u"${"_s, u"\u0001"_s}) {
         const QString file =
-            m_leakChecker.inputPath(PasswordLeakChecker::kUnencodablePasswords.name);
+            m_leakChecker.inputPath(PasswordLeakChecker::kPasswordsForErrorMessageTests.name);
         const QJsonObject secrets{
             {u"mysql.password"_s,
-             PasswordLeakChecker::kUnencodablePasswords.mysqlPassword() + forbiddenText},
+             PasswordLeakChecker::kPasswordsForErrorMessageTests.mysqlPassword() + forbiddenText},
             {u"svn.password"_s,
-             PasswordLeakChecker::kUnencodablePasswords.svnPassword() + forbiddenText}};
+             PasswordLeakChecker::kPasswordsForErrorMessageTests.svnPassword() + forbiddenText}};
         QVERIFY_OK(writeFile(file, QJsonDocument(secrets).toJson(), kPrivateFileMode));
-        QCOMPARE(run({u"apply"_s, planFile()}, File, PasswordLeakChecker::kUnencodablePasswords)
-                     .exitCode,
-                 3);
         QCOMPARE(
-            run({u"diff"_s, planFile()}, File, PasswordLeakChecker::kUnencodablePasswords).exitCode,
+            run({u"apply"_s, planFile()}, File, PasswordLeakChecker::kPasswordsForErrorMessageTests)
+                .exitCode,
+            3);
+        QCOMPARE(
+            run({u"diff"_s, planFile()}, File, PasswordLeakChecker::kPasswordsForErrorMessageTests)
+                .exitCode,
             2);
         QCOMPARE(run({u"bundle"_s, planFile(), u"--out"_s, path(u"unfit"_s)}, File,
-                     PasswordLeakChecker::kUnencodablePasswords)
+                     PasswordLeakChecker::kPasswordsForErrorMessageTests)
                      .exitCode,
                  2);
         QVERIFY(QFile::setPermissions(file, kPublicFileMode));
-        QCOMPARE(run({u"apply"_s, planFile()}, File, PasswordLeakChecker::kUnencodablePasswords)
-                     .exitCode,
-                 2);
+        QCOMPARE(
+            run({u"apply"_s, planFile()}, File, PasswordLeakChecker::kPasswordsForErrorMessageTests)
+                .exitCode,
+            2);
         QVERIFY_OK(writeFile(file, QJsonDocument(secrets).toJson().chopped(9), kPrivateFileMode));
-        QCOMPARE(run({u"apply"_s, planFile()}, File, PasswordLeakChecker::kUnencodablePasswords)
-                     .exitCode,
-                 2);
+        QCOMPARE(
+            run({u"apply"_s, planFile()}, File, PasswordLeakChecker::kPasswordsForErrorMessageTests)
+                .exitCode,
+            2);
     }
 }
 

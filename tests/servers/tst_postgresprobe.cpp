@@ -25,7 +25,7 @@ namespace das {
 
 using test::Fault;
 using test::FaultServer;
-using test::reportOf;
+using test::reportForCheck;
 
 namespace {
 
@@ -84,10 +84,10 @@ private slots:
     void missing_databases_are_created_once()
     {
         const QList<ProbeReport> reportsBefore = runProbe();
-        QCOMPARE(reportOf(reportsBefore, u"databases"_s).status, ProbeStatus::Warned);
-        QVERIFY2(reportOf(reportsBefore, u"databases"_s)
+        QCOMPARE(reportForCheck(reportsBefore, u"databases"_s).status, ProbeStatus::Warned);
+        QVERIFY2(reportForCheck(reportsBefore, u"databases"_s)
                      .summary.startsWith(u"11 of 11 databases are missing: "_s),
-                 qPrintable(test::textOf(reportsBefore)));
+                 qPrintable(test::formatReports(reportsBefore)));
         QVERIFY(!m_server.run({u"CREATE DATABASE regdb OWNER das"_s}).isEmpty());
 
         const Result<QStringList> createdDatabases = createMissingDatabases(probeInput());
@@ -110,11 +110,11 @@ private slots:
         const QList<ProbeReport> reports = runProbe();
         QVERIFY2(checksWithStatus(reports, ProbeStatus::Passed).join(u' ') ==
                      u"server tls sign-in databases rights encoding settings connections driver"_s,
-                 qPrintable(test::textOf(reports)));
-        QVERIFY(reportOf(reports, u"tls"_s).facts[u"used"_s].toBool());
-        QVERIFY(!reportOf(reports, u"sign-in"_s).facts[u"version"_s].toString().isEmpty());
-        QCOMPARE(reportOf(reports, u"databases"_s).facts[u"present"_s].toArray().size(), 11);
-        QVERIFY(!test::textOf(reports).contains(kPassword));
+                 qPrintable(test::formatReports(reports)));
+        QVERIFY(reportForCheck(reports, u"tls"_s).facts[u"used"_s].toBool());
+        QVERIFY(!reportForCheck(reports, u"sign-in"_s).facts[u"version"_s].toString().isEmpty());
+        QCOMPARE(reportForCheck(reports, u"databases"_s).facts[u"present"_s].toArray().size(), 11);
+        QVERIFY(!test::formatReports(reports).contains(kPassword));
     }
 
     void tables_are_counted()
@@ -126,10 +126,10 @@ private slots:
                           u"regdb"_s)
                      .isEmpty());
         const QList<ProbeReport> reports = runProbe();
-        const QJsonValue counts = reportOf(reports, u"databases"_s).facts[u"tableCounts"_s];
+        const QJsonValue counts = reportForCheck(reports, u"databases"_s).facts[u"tableCounts"_s];
         QCOMPARE(counts[u"regdb"_s].toInt(), 2);
         QCOMPARE(counts[u"userdb"_s].toInt(-1), 0);
-        const QJsonValue tables = reportOf(reports, u"settings"_s).facts[u"tables"_s];
+        const QJsonValue tables = reportForCheck(reports, u"settings"_s).facts[u"tables"_s];
         QCOMPARE(tables[u"regdb"_s].toString(), u"there"_s);
         QCOMPARE(tables[u"userdb"_s].toString(), u"dbscripts/postgresql.sql"_s);
         QVERIFY(!m_server.run({u"DROP TABLE reg_path, reg_log"_s}, u"regdb"_s).isEmpty());
@@ -202,13 +202,13 @@ private slots:
         m_plan.connection().user = user;
         const QList<ProbeReport> reports = runProbe();
         QVERIFY(resetServer());
-        const QString text = test::textOf(reports);
+        const QString text = test::formatReports(reports);
         QVERIFY2(checksWithStatus(reports, status) == QStringList{check}, qPrintable(text));
         QVERIFY2(status == ProbeStatus::Failed ||
                      checksWithStatus(reports, ProbeStatus::Failed).isEmpty(),
                  qPrintable(text));
-        QVERIFY2(reportOf(reports, check).summary.contains(words), qPrintable(text));
-        QVERIFY2(!reportOf(reports, check).hint.isEmpty(), qPrintable(text));
+        QVERIFY2(reportForCheck(reports, check).summary.contains(words), qPrintable(text));
+        QVERIFY2(!reportForCheck(reports, check).hint.isEmpty(), qPrintable(text));
         QVERIFY(!text.contains(kPassword));
     }
 
@@ -226,9 +226,9 @@ private slots:
         m_secrets.insert(kDatabasePasswordName, password);
         const QList<ProbeReport> reports = runProbe();
         QCOMPARE(checksWithStatus(reports, ProbeStatus::Failed), QStringList{u"sign-in"_s});
-        QVERIFY2(reportOf(reports, u"sign-in"_s).summary.contains(words),
-                 qPrintable(test::textOf(reports)));
-        QVERIFY(password.isEmpty() || !test::textOf(reports).contains(password));
+        QVERIFY2(reportForCheck(reports, u"sign-in"_s).summary.contains(words),
+                 qPrintable(test::formatReports(reports)));
+        QVERIFY(password.isEmpty() || !test::formatReports(reports).contains(password));
         QVERIFY_ERROR(createMissingDatabases(probeInput()), words);
     }
 
@@ -245,7 +245,7 @@ private slots:
     {
         QFETCH(const QString, jar);
         m_plan.connection().driverJar = jar;
-        QTEST(reportOf(runProbe(), u"driver"_s).status, "status");
+        QTEST(reportForCheck(runProbe(), u"driver"_s).status, "status");
     }
 
     void old_driver_passes_with_an_md5_password()
@@ -257,8 +257,8 @@ private slots:
         m_plan.connection().user = u"old"_s;
         m_plan.connection().driverJar = u"postgresql-9.4.1212.jar"_s;
         const QList<ProbeReport> reports = runProbe();
-        QCOMPARE(reportOf(reports, u"sign-in"_s).status, ProbeStatus::Passed);
-        QCOMPARE(reportOf(reports, u"driver"_s).status, ProbeStatus::Passed);
+        QCOMPARE(reportForCheck(reports, u"sign-in"_s).status, ProbeStatus::Passed);
+        QCOMPARE(reportForCheck(reports, u"driver"_s).status, ProbeStatus::Passed);
     }
 
     void driver_jar_for_the_nodes_is_tested()
@@ -270,16 +270,16 @@ private slots:
         QVERIFY_OK(createMissingDatabases(probeInput()));
         m_plan.connection().driverJar = jar;
         const QList<ProbeReport> reports = runProbe();
-        const ProbeReport driver = reportOf(reports, u"driver"_s);
-        QVERIFY2(driver.status == ProbeStatus::Passed, qPrintable(test::textOf(reports)));
+        const ProbeReport driver = reportForCheck(reports, u"driver"_s);
+        QVERIFY2(driver.status == ProbeStatus::Passed, qPrintable(test::formatReports(reports)));
         QCOMPARE(driver.facts[u"product"_s].toString(), u"PostgreSQL"_s);
         m_plan.connection().urlOptions = u"sslmode=disable"_s;
         const QList<ProbeReport> unencryptedReports = runProbe();
         QVERIFY2(checksWithStatus(unencryptedReports, ProbeStatus::Passed).contains(u"driver"_s),
-                 qPrintable(test::textOf(unencryptedReports)));
+                 qPrintable(test::formatReports(unencryptedReports)));
 
         m_plan.connection().driverClass = u"org.postgresql.Nowhere"_s;
-        const QString wrongClassSummary = reportOf(runProbe(), u"driver"_s).summary;
+        const QString wrongClassSummary = reportForCheck(runProbe(), u"driver"_s).summary;
         QVERIFY2(wrongClassSummary.contains(u"org.postgresql.Nowhere"_s),
                  qPrintable(wrongClassSummary));
     }
@@ -297,8 +297,8 @@ private slots:
         changeDatabaseType(server, *databaseTypeOfUrl(u"jdbc:oracle:"_s));
         server.port = m_server.port();
         const QList<ProbeReport> reportsWithoutJar = runProbe();
-        QCOMPARE(reportOf(reportsWithoutJar, u"server"_s).status, ProbeStatus::Passed);
-        QCOMPARE(reportOf(reportsWithoutJar, u"driver"_s).status, ProbeStatus::Warned);
+        QCOMPARE(reportForCheck(reportsWithoutJar, u"server"_s).status, ProbeStatus::Passed);
+        QCOMPARE(reportForCheck(reportsWithoutJar, u"driver"_s).status, ProbeStatus::Warned);
         server.url = u"jdbc:postgresql://127.0.0.1:%1/postgres"_s.arg(m_server.port());
         server.driverClass = u"org.postgresql.Driver"_s;
         server.driverJar = u"/usr/share/java/postgresql.jar"_s;
@@ -307,13 +307,13 @@ private slots:
         m_plan.databases.users.user = u"das"_s;
         const QList<ProbeReport> reportsWithJar = runProbe();
         QVERIFY2(checksWithStatus(reportsWithJar, ProbeStatus::Passed).size() == 2,
-                 qPrintable(test::textOf(reportsWithJar)));
+                 qPrintable(test::formatReports(reportsWithJar)));
         m_secrets.insert(kDatabasePasswordName, u"wrong"_s);
         const QList<ProbeReport> wrongPasswordReports = runProbe();
-        QVERIFY2(reportOf(wrongPasswordReports, u"driver"_s)
+        QVERIFY2(reportForCheck(wrongPasswordReports, u"driver"_s)
                      .summary.contains(u"cannot connect to das as das"_s),
-                 qPrintable(test::textOf(wrongPasswordReports)));
-        QVERIFY(!test::textOf(wrongPasswordReports).contains(u"wrong\""_s));
+                 qPrintable(test::formatReports(wrongPasswordReports)));
+        QVERIFY(!test::formatReports(wrongPasswordReports).contains(u"wrong\""_s));
     }
 
     void server_too_old_for_the_product_is_reported_data()
@@ -339,10 +339,10 @@ private slots:
     {
         QVERIFY_OK(createMissingDatabases(probeInput()));
         m_plan.databases.metrics.schema = u"numbers"_s;
-        const ProbeReport missingSchemaReport = reportOf(runProbe(), u"rights"_s);
+        const ProbeReport missingSchemaReport = reportForCheck(runProbe(), u"rights"_s);
         QVERIFY(
             !m_server.run({u"CREATE SCHEMA numbers AUTHORIZATION das"_s}, u"metrics"_s).isEmpty());
-        const ProbeReport existingSchemaReport = reportOf(runProbe(), u"rights"_s);
+        const ProbeReport existingSchemaReport = reportForCheck(runProbe(), u"rights"_s);
         QVERIFY(!m_server.run({u"DROP SCHEMA numbers"_s}, u"metrics"_s).isEmpty());
         QCOMPARE(missingSchemaReport.summary, u"metrics has no schema numbers for das"_s);
         QVERIFY(missingSchemaReport.hint.endsWith(
@@ -370,16 +370,16 @@ private slots:
                      .run({u"REVOKE ALL ON SCHEMA public FROM reg"_s,
                            u"ALTER DATABASE regdb OWNER TO das"_s, u"DROP ROLE reg"_s})
                      .isEmpty());
-        QVERIFY2(reportOf(missingPrivilegeReports, u"rights"_s)
+        QVERIFY2(reportForCheck(missingPrivilegeReports, u"rights"_s)
                      .summary.contains(u"reg cannot create tables"_s),
-                 qPrintable(test::textOf(missingPrivilegeReports)));
+                 qPrintable(test::formatReports(missingPrivilegeReports)));
         QVERIFY2(checksWithStatus(unrestrictedReports, ProbeStatus::Failed).isEmpty(),
-                 qPrintable(test::textOf(unrestrictedReports)));
+                 qPrintable(test::formatReports(unrestrictedReports)));
         QCOMPARE(checksWithStatus(wrongPasswordReports, ProbeStatus::Failed),
                  QStringList{u"sign-in"_s});
-        QVERIFY(reportOf(wrongPasswordReports, u"sign-in"_s)
+        QVERIFY(reportForCheck(wrongPasswordReports, u"sign-in"_s)
                     .summary.contains(u"Access denied for reg"_s));
-        QCOMPARE(reportOf(wrongPasswordReports, u"databases"_s).status, ProbeStatus::Passed);
+        QCOMPARE(reportForCheck(wrongPasswordReports, u"databases"_s).status, ProbeStatus::Passed);
     }
 
     void names_with_special_characters_are_quoted()
@@ -391,7 +391,7 @@ private slots:
         QVERIFY(createdDatabases->contains(specialName));
         const QList<ProbeReport> reports = runProbe();
         QVERIFY2(checksWithStatus(reports, ProbeStatus::Failed).isEmpty(),
-                 qPrintable(test::textOf(reports)));
+                 qPrintable(test::formatReports(reports)));
         QVERIFY(!m_server.run({u"DROP DATABASE "_s + quoteSqlName(specialName)}).isEmpty());
     }
 
@@ -452,10 +452,10 @@ private slots:
         const QList<ProbeReport> reports = runProbe(700ms);
         QCOMPARE_LT(timer.elapsed(), 700 + 1000);
         QVERIFY2(checksWithStatus(reports, ProbeStatus::Failed) == QStringList{check},
-                 qPrintable(test::textOf(reports)));
-        QVERIFY2(reportOf(reports, check).summary.contains(words),
-                 qPrintable(test::textOf(reports)));
-        QVERIFY(!reportOf(reports, check).hint.isEmpty());
+                 qPrintable(test::formatReports(reports)));
+        QVERIFY2(reportForCheck(reports, check).summary.contains(words),
+                 qPrintable(test::formatReports(reports)));
+        QVERIFY(!reportForCheck(reports, check).hint.isEmpty());
         QVERIFY_ERROR(createMissingDatabases(probeInput(), 700ms), words);
     }
 
@@ -490,8 +490,8 @@ private slots:
         m_plan.connection().port = scriptedServer.port();
         m_plan.connection().urlOptions = u"sslmode=disable"_s;
         const QList<ProbeReport> reports = runProbe();
-        QVERIFY2(reportOf(reports, u"sign-in"_s).summary.contains(u"It was not sent"_s),
-                 qPrintable(test::textOf(reports)));
+        QVERIFY2(reportForCheck(reports, u"sign-in"_s).summary.contains(u"It was not sent"_s),
+                 qPrintable(test::formatReports(reports)));
         const QByteArray receivedBytes = scriptedServer.receivedBytes();
         QVERIFY(receivedBytes.contains("das") && !receivedBytes.contains("PgLeak7") &&
                 !receivedBytes.contains("md5"));
@@ -534,7 +534,7 @@ private slots:
         const QList<ProbeReport> reports = runProbe(1s);
         QCOMPARE_LT(timer.elapsed(), 2000);
         QVERIFY2(checksWithStatus(reports, ProbeStatus::Failed) == QStringList{check},
-                 qPrintable(test::textOf(reports)));
+                 qPrintable(test::formatReports(reports)));
     }
 
     void missing_driver_is_reported()

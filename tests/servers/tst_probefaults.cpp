@@ -126,7 +126,7 @@ private slots:
         for (qsizetype i = 0; i < tasks.size(); ++i) {
             futures[i].waitForFinished();
             const QList<ProbeReport> reports = futures[i].results();
-            const QString text = test::textOf(reports);
+            const QString text = test::formatReports(reports);
             QCOMPARE_LT(timer.elapsed(), (kProbeTimeout + kTimeoutTolerance).count());
             QCOMPARE(reports.size(), tasks[i].checks.size());
             QVERIFY2(std::ranges::count(reports, ProbeStatus::Failed, &ProbeReport::status) == 1,

@@ -85,7 +85,7 @@ private slots:
         m_cluster.start({u"receiver1"_s, u"analyzer1"_s});
         m_plan.pattern = Pattern::Custom;
         m_plan.nodes[0].roles = Role::Receiver | Role::Indexer | Role::Dashboard;
-        m_plan.deploymentSync.autoCommitNode = u"receiver1"_s;
+        m_plan.deploymentSync.autoCommitNodeId = u"receiver1"_s;
         m_cluster.writeAnsibleAndSshSettings();
         qputenv(kDatabasePasswordVariable, "mysql-Passw0rd");
         qputenv(kSvnPasswordVariable, "svn-Passw0rd");
@@ -106,9 +106,9 @@ private slots:
 
     void node_that_fails_in_the_new_folder_runs_in_the_old_one_again()
     {
-        m_cluster.java.setFault(u"port-taken"_s, m_plan.node(u"analyzer1"_s)->home);
+        m_cluster.java.injectServerFailure(u"port-taken"_s, m_plan.node(u"analyzer1"_s)->home);
         QVERIFY2(runCommand(u"deploy"_s) == ExitIssuesFound, m_lastOutput.constData());
-        m_cluster.java.setFault(u"port-taken"_s, {});
+        m_cluster.java.injectServerFailure(u"port-taken"_s, {});
         QVERIFY2(m_lastOutput.contains("running again with its previous files"),
                  m_lastOutput.constData());
         QVERIFY(takeStartsAndStops().endsWith(u"+homes/analyzer1"_s));

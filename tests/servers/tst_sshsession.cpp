@@ -23,7 +23,7 @@ class TestSshSession : public QObject {
                                    u"-oUserKnownHostsFile="_s + m_folder.filePath(u"known"_s)}};
     }
 
-    SignInQuestions hostKeyPromptHandlers(bool isTrusted)
+    SignInCallbacks hostKeyPromptHandlers(bool isTrusted)
     {
         return {.trustHostKeys = [this, isTrusted](const QList<HostKey> &keys) {
             m_offeredKeys += keys;

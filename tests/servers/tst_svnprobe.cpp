@@ -35,11 +35,11 @@ ProbeTask svnTaskFor(const QString &url, const QString &user = u"writer"_s,
 {
     ProbeInput input;
     input.plan.hosts = {{u"svn.test"_s, u"127.0.0.1"_s}};
-    input.plan.deploymentSync = {.kind = SyncKind::Svn,
+    input.plan.deploymentSync = {.kind = DeploymentSyncKind::Svn,
                                  .url = url,
                                  .user = user,
                                  .appendTenantId = appendTenantId,
-                                 .autoCommitNode = {},
+                                 .autoCommitNodeId = {},
                                  .clientJars = {},
                                  .unknownKeys = {}};
     input.secrets.insert(kSvnPasswordName, password);
@@ -124,12 +124,13 @@ private slots:
         QFETCH(const QString, url);
         QFETCH(const QString, expected);
         const QList<ProbeReport> reports = test::runProbeTask(svnTaskFor(url));
-        QVERIFY2(summarizeChecks(reports) == expected, qPrintable(test::textOf(reports)));
-        const QJsonObject facts = test::reportOf(reports, u"repository"_s).facts;
+        QVERIFY2(summarizeChecks(reports) == expected, qPrintable(test::formatReports(reports)));
+        const QJsonObject facts = test::reportForCheck(reports, u"repository"_s).facts;
         QCOMPARE(facts.value("revision"_L1).toInt(), 1);
         QCOMPARE(facts.value("uuid"_L1).toString(), m_servers->uuid());
         QVERIFY(url.startsWith(facts.value("root"_L1).toString()));
-        QVERIFY(test::reportOf(reports, u"sign-in"_s).summary.contains(u"Signed in as writer"_s));
+        QVERIFY(
+            test::reportForCheck(reports, u"sign-in"_s).summary.contains(u"Signed in as writer"_s));
     }
 
     void open_repository_passes_without_credentials()
@@ -138,8 +139,8 @@ private slots:
              {m_servers->svnUrl(u"open"_s), m_servers->anonymousHttpUrl(u"open"_s)}) {
             const QList<ProbeReport> reports = test::runProbeTask(svnTaskFor(url, {}, {}));
             QVERIFY2(countWithStatus(reports, ProbeStatus::Failed) == 0,
-                     qPrintable(test::textOf(reports)));
-            QCOMPARE(test::reportOf(reports, u"commit"_s).status, ProbeStatus::Passed);
+                     qPrintable(test::formatReports(reports)));
+            QCOMPARE(test::reportForCheck(reports, u"commit"_s).status, ProbeStatus::Passed);
         }
     }
 
@@ -147,8 +148,8 @@ private slots:
     {
         const QList<ProbeReport> reports =
             test::runProbeTask(svnTaskFor(m_servers->httpUrl(u"repo"_s)));
-        QCOMPARE(test::reportOf(reports, u"clock"_s).status, ProbeStatus::Passed);
-        QVERIFY(test::reportOf(reports, u"version"_s)
+        QCOMPARE(test::reportForCheck(reports, u"clock"_s).status, ProbeStatus::Passed);
+        QVERIFY(test::reportForCheck(reports, u"version"_s)
                     .facts.value("serverVersion"_L1)
                     .toString()
                     .startsWith(u"1."_s));
@@ -205,11 +206,12 @@ private slots:
         QFETCH(const QString, check);
         QFETCH(const QString, words);
         const QList<ProbeReport> reports = test::runProbeTask(svnTaskFor(url, user, password));
-        const QByteArray text = test::textOf(reports).toUtf8();
+        const QByteArray text = test::formatReports(reports).toUtf8();
         QVERIFY2(countWithStatus(reports, ProbeStatus::Failed) == 1, text.constData());
-        QVERIFY2(test::reportOf(reports, check).status == ProbeStatus::Failed, text.constData());
+        QVERIFY2(test::reportForCheck(reports, check).status == ProbeStatus::Failed,
+                 text.constData());
         QVERIFY2(failedSummary(reports).contains(words), text.constData());
-        QVERIFY(!test::reportOf(reports, check).hint.isEmpty());
+        QVERIFY(!test::reportForCheck(reports, check).hint.isEmpty());
         QVERIFY(!text.contains("s3cret"));
         QVERIFY(!text.contains("wr0ng"));
     }
@@ -230,8 +232,8 @@ private slots:
         QFETCH(const QString, words);
         const QList<ProbeReport> reports =
             test::runProbeTask(svnTaskFor(m_servers->httpsUrl(certificate, u"repo/das"_s)));
-        const ProbeReport report = test::reportOf(reports, u"certificate"_s);
-        QVERIFY2(report.summary.contains(words), qPrintable(test::textOf(reports)));
+        const ProbeReport report = test::reportForCheck(reports, u"certificate"_s);
+        QVERIFY2(report.summary.contains(words), qPrintable(test::formatReports(reports)));
         // An untrusted certificate is only a warning, because the WSO2 server's SVN client accepts
         // it silently. The connection test still sends no password to that server.
         QCOMPARE(summarizeChecks(reports), u"server passed, certificate warned"_s);
@@ -286,7 +288,7 @@ private slots:
         QElapsedTimer timer;
         timer.start();
         const QList<ProbeReport> reports = test::runProbeTask(svnTaskFor(url), 600ms);
-        QVERIFY2(failedSummary(reports).contains(words), qPrintable(test::textOf(reports)));
+        QVERIFY2(failedSummary(reports).contains(words), qPrintable(test::formatReports(reports)));
         QCOMPARE(countWithStatus(reports, ProbeStatus::Failed), 1);
         QCOMPARE_LT(timer.elapsed(), 600 + 700);
     }
@@ -304,10 +306,10 @@ private slots:
         });
         const QList<ProbeReport> reports =
             test::runProbeTask(svnTaskFor(u"svn://127.0.0.1:%1/repo"_s.arg(scriptedServer.port())));
-        const ProbeReport report = test::reportOf(reports, u"sign-in"_s);
+        const ProbeReport report = test::reportForCheck(reports, u"sign-in"_s);
         QCOMPARE(report.status, ProbeStatus::Failed);
         QVERIFY2(report.summary.contains(u"unencrypted password. It was not sent"_s),
-                 qPrintable(test::textOf(reports)));
+                 qPrintable(test::formatReports(reports)));
         const QByteArray receivedBytes = scriptedServer.receivedBytes();
         QVERIFY2(receivedBytes.contains("edit-pipeline") && !receivedBytes.contains("PLAIN"),
                  receivedBytes.constData());
@@ -369,10 +371,10 @@ private slots:
         QCOMPARE_LT(timer.elapsed(), 900 + 700);
         if (bytes == 150)
             QVERIFY2(!summarizeChecks(reports).contains(u"certificate passed"_s),
-                     qPrintable(test::textOf(reports)));
+                     qPrintable(test::formatReports(reports)));
         QVERIFY2(countWithStatus(reports, ProbeStatus::Failed) == 1 ||
                      summarizeChecks(reports).contains(u"commit passed"_s),
-                 qPrintable(test::textOf(reports)));
+                 qPrintable(test::formatReports(reports)));
     }
 
     void cancelled_run_ends_promptly()
@@ -387,7 +389,8 @@ private slots:
             [&timer] { return timer.elapsed() > 400; });
         task.run(run);
         QCOMPARE_LT(timer.elapsed(), 400 + 1000);
-        QVERIFY2(failedSummary(reports).contains(u"Stopped"_s), qPrintable(test::textOf(reports)));
+        QVERIFY2(failedSummary(reports).contains(u"Stopped"_s),
+                 qPrintable(test::formatReports(reports)));
     }
 
     void urls_that_the_servers_cannot_use_are_refused_data()
@@ -412,8 +415,8 @@ private slots:
         QFETCH(const QString, words);
         const QList<ProbeReport> reports = test::runProbeTask(svnTaskFor(url));
         QCOMPARE(summarizeChecks(reports), u"server failed"_s);
-        QVERIFY2(failedSummary(reports).contains(words), qPrintable(test::textOf(reports)));
-        QVERIFY(!test::textOf(reports).contains(kPassword));
+        QVERIFY2(failedSummary(reports).contains(words), qPrintable(test::formatReports(reports)));
+        QVERIFY(!test::formatReports(reports).contains(kPassword));
     }
 
     void concurrent_runs_do_not_interfere()
@@ -428,7 +431,8 @@ private slots:
                                         ? m_servers->svnUrl(u"repo/das"_s)
                                         : m_servers->httpsUrl(SvnServers::Valid, u"repo/das"_s);
                 const QList<ProbeReport> reports = test::runProbeTask(svnTaskFor(url));
-                passedCount += test::reportOf(reports, u"commit"_s).status == ProbeStatus::Passed;
+                passedCount +=
+                    test::reportForCheck(reports, u"commit"_s).status == ProbeStatus::Passed;
             });
         }
         for (std::thread &thread : threads)

@@ -80,10 +80,10 @@ private slots:
         for (const ProbeTask &task : tasks) {
             const QList<ProbeReport> reports = test::runProbeTask(task);
             QVERIFY2(summarizeStatuses(reports) == u"passed passed passed"_s,
-                     qPrintable(test::textOf(reports)));
-            QVERIFY(
-                test::reportOf(reports, u"session"_s).summary.contains(u"quorum is complete"_s));
-            const ProbeReport roleReport = test::reportOf(reports, u"role"_s);
+                     qPrintable(test::formatReports(reports)));
+            QVERIFY(test::reportForCheck(reports, u"session"_s)
+                        .summary.contains(u"quorum is complete"_s));
+            const ProbeReport roleReport = test::reportForCheck(reports, u"role"_s);
             QCOMPARE(roleReport.where, u"eventStore/zookeeperQuorum"_s);
             QVERIFY(roleReport.facts.value(u"version"_s).toString().startsWith(u"3."_s));
             modes.append(roleReport.facts.value(u"mode"_s).toString());
@@ -174,13 +174,13 @@ private slots:
         const QList<ProbeReport> standaloneReports =
             test::runProbeTask(zooKeeperTasksFor({u"127.0.0.1"_s}, port).first());
         QCOMPARE(summarizeStatuses(standaloneReports), u"passed passed passed"_s);
-        QCOMPARE(test::reportOf(standaloneReports, u"role"_s).facts.value(u"mode"_s),
+        QCOMPARE(test::reportForCheck(standaloneReports, u"role"_s).facts.value(u"mode"_s),
                  u"standalone"_s);
         const QList<ProbeReport> quorumMemberReports =
             test::runProbeTask(zooKeeperTasksFor({u"127.0.0.1"_s, u"127.0.0.2"_s}, port).first());
         QCOMPARE(summarizeStatuses(quorumMemberReports), u"passed passed failed"_s);
-        QVERIFY(
-            test::reportOf(quorumMemberReports, u"role"_s).summary.contains(u"runs standalone"_s));
+        QVERIFY(test::reportForCheck(quorumMemberReports, u"role"_s)
+                    .summary.contains(u"runs standalone"_s));
     }
 
     void faults_are_reported_within_the_timeout_data()
@@ -198,7 +198,7 @@ private slots:
             test::runProbeTask(zooKeeperTasksFor({u"127.0.0.1"_s}, server.port()).first(), 600ms);
         QCOMPARE_LT(timer.elapsed(), 600 + 1000);
         QCOMPARE(summarizeStatuses(reports), u"failed skipped skipped"_s);
-        QVERIFY2(reports.first().summary.contains(words), qPrintable(test::textOf(reports)));
+        QVERIFY2(reports.first().summary.contains(words), qPrintable(test::formatReports(reports)));
         QVERIFY(!reports.first().hint.isEmpty());
     }
 

@@ -153,7 +153,7 @@ struct InMemoryHomes {
     ClusterPlan plan;
     QString name;
     StandInPack pack;
-    OpenedHomes opened;
+    OpenedInstallations opened;
     QList<EditedPack *> edited;
 };
 

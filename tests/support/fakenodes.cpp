@@ -126,7 +126,7 @@ void FakeNodes::expectDeployment(const DeploymentInput &work) const
         const NodeChanges bundle = changes.changesFor({node, work.source}).value();
         QByteArray lines;
         for (const FileChange &file : bundle.files)
-            lines += u"file=%1  %2\n"_s.arg(sha256Of(file.after), file.path).toUtf8();
+            lines += u"file=%1  %2\n"_s.arg(sha256HexDigest(file.after), file.path).toUtf8();
         lines += "backup=1\nbackup_record=" + identityRecord(work.plan, node.ip, node.home) +
                  "backup_record=id=1";
         setState(node.ip, u"deployed"_s, lines);
@@ -148,7 +148,7 @@ void FakeNodes::addFormerNode(const ClusterPlan &plan, const KnownNode &node) co
 {
     const NodePlan &firstNode = plan.nodes.first();
     addStatus(firstNode.ip, "history=" + identityRecord(plan, firstNode.ip, firstNode.home) +
-                                "history=node=" + node.toRecord().toUtf8());
+                                "history=node=" + node.toHistoryRecord().toUtf8());
     addStatus(node.address, "history=" + identityRecord(plan, node.address, node.home));
 }
 

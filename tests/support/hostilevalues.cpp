@@ -18,7 +18,7 @@ void setClientJar(ClusterPlan &plan, const QString &jarPath)
 template <QString NodePlan::*key>
 void setNodeFieldPerRole(ClusterPlan &plan, const QString &value)
 {
-    const QString autoCommitNodeId = plan.deploymentSync.autoCommitNode;
+    const QString autoCommitNodeId = plan.deploymentSync.autoCommitNodeId;
     for (const Role role : allRoles()) {
         const QString id = plan.nodesWith(role).first().id;
         for (NodePlan &node : plan.nodes) {
@@ -29,7 +29,7 @@ void setNodeFieldPerRole(ClusterPlan &plan, const QString &value)
         }
     }
     if (plan.node(autoCommitNodeId) == nullptr)
-        plan.deploymentSync.autoCommitNode = plan.nodesWith(Role::Receiver).first().id;
+        plan.deploymentSync.autoCommitNodeId = plan.nodesWith(Role::Receiver).first().id;
 }
 
 } // namespace
@@ -164,7 +164,7 @@ const QList<PlanTextField> &planTextFields()
          {}},
         {"deploymentSync/autoCommitNode",
          [](ClusterPlan &plan, const QString &value) {
-             plan.deploymentSync.autoCommitNode = value;
+             plan.deploymentSync.autoCommitNodeId = value;
          },
          {},
          {}},

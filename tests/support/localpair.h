@@ -69,7 +69,7 @@ struct LocalPair {
     CliRun deploy() const { return run(u"deploy"_s, {u"--local"_s}); }
     /// Configures the installation folders and removes DAS Setup's backups, to simulate a manual
     /// setup.
-    void configureByHand() const
+    void simulateManualSetup() const
     {
         if (const CliRun deployment = deploy(); deployment.exitCode != 0)
             qFatal("%s", deployment.err.constData());

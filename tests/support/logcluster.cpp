@@ -81,8 +81,8 @@ void LogCluster::startAll()
 {
     for (const NodePlan &node : m_plan.nodes)
         start(node.id);
-    const QString svnCommitterNodeId = m_plan.deploymentSync.autoCommitNode;
-    if (m_plan.deploymentSync.kind == SyncKind::Svn)
+    const QString svnCommitterNodeId = m_plan.deploymentSync.autoCommitNodeId;
+    if (m_plan.deploymentSync.kind == DeploymentSyncKind::Svn)
         add(svnCommitterNodeId, u"INFO"_s,
             u"org.wso2.carbon.core.deployment.CarbonDeploymentSchedulerTask"_s,
             u"Sent [SynchronizeRepositoryRequest{tenantId=-1234, tenantDomain='carbon.super', "

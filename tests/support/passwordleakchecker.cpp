@@ -52,8 +52,8 @@ QByteArray secretsJson(const TestPasswords &testPasswords)
 
 const TestPasswords PasswordLeakChecker::kOldPasswords{u"old"_s, "Kq7vXz93Tm4", "Wp5nRb82Yd6"};
 const TestPasswords PasswordLeakChecker::kNewPasswords{u"new"_s, "Hj6tLs71Gc9", "Vf3kDw48Pz2"};
-const TestPasswords PasswordLeakChecker::kUnencodablePasswords{u"unfit"_s, "Bn8yQm52Rx7",
-                                                               "Tc4gJh69Ls3"};
+const TestPasswords PasswordLeakChecker::kPasswordsForErrorMessageTests{u"unfit"_s, "Bn8yQm52Rx7",
+                                                                        "Tc4gJh69Ls3"};
 
 QString TestPasswords::mysqlPassword() const
 {
@@ -67,10 +67,11 @@ QString TestPasswords::svnPassword() const
 
 PasswordLeakChecker::PasswordLeakChecker(QString program)
     : m_program(std::move(program)),
-      m_encodedPasswords(encodingsOfPasswords(
-          {kOldPasswords.mysqlPasswordMarker, kOldPasswords.svnPasswordMarker,
-           kNewPasswords.mysqlPasswordMarker, kNewPasswords.svnPasswordMarker,
-           kUnencodablePasswords.mysqlPasswordMarker, kUnencodablePasswords.svnPasswordMarker}))
+      m_encodedPasswords(
+          encodingsOfPasswords({kOldPasswords.mysqlPasswordMarker, kOldPasswords.svnPasswordMarker,
+                                kNewPasswords.mysqlPasswordMarker, kNewPasswords.svnPasswordMarker,
+                                kPasswordsForErrorMessageTests.mysqlPasswordMarker,
+                                kPasswordsForErrorMessageTests.svnPasswordMarker}))
 {
     for (const QString &name : {u"home"_s, u"tmp"_s, u"cwd"_s, u"cluster"_s})
         QDir().mkpath(path(name));

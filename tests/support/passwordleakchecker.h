@@ -33,7 +33,7 @@ public:
     /// Passwords for testing that error messages do not reveal a password. The test appends a
     /// character that the configuration files cannot store, so that das-setup reports an error
     /// about the password.
-    static const TestPasswords kUnencodablePasswords;
+    static const TestPasswords kPasswordsForErrorMessageTests;
 
     /// Returns the path of `name` in the output folder, which is searched for leaked passwords.
     QString path(const QString &name) const { return m_outputFolder.filePath(name); }

@@ -17,7 +17,7 @@ inline QList<ProbeReport> runProbeTask(const ProbeTask &task,
 }
 
 /// Returns the report for the check with the ID `checkId`, or an empty report if none exists.
-inline ProbeReport reportOf(const QList<ProbeReport> &reports, const QString &checkId)
+inline ProbeReport reportForCheck(const QList<ProbeReport> &reports, const QString &checkId)
 {
     for (const ProbeReport &report : reports) {
         if (report.check == checkId)
@@ -27,7 +27,7 @@ inline ProbeReport reportOf(const QList<ProbeReport> &reports, const QString &ch
 }
 
 /// Formats `reports` as text, one line each, for substring checks and failure messages.
-inline QString textOf(const QList<ProbeReport> &reports)
+inline QString formatReports(const QList<ProbeReport> &reports)
 {
     QString text;
     for (const ProbeReport &report : reports)

@@ -49,11 +49,11 @@ DatabaseConnection randomConnection(const QString &name, RandomChooser &chooser)
         connection,
         databaseTypes()[std::size_t(chooser.randomIndex(qsizetype(databaseTypes().size())))]);
     const DatabaseType &type = *connection.type;
-    connection.user = type.usesUserAsDatabase
+    connection.user = type.usesUserSchemasAsDatabases
                           ? QString()
                           : chooser.pickOneOf({u"root"_s, u"das"_s, u"d'a&s"_s, u"das@azure"_s});
     connection.driverClass = type.driverClassNames[std::size_t(chooser.randomIndex(2))];
-    if (!type.usesUserAsDatabase)
+    if (!type.usesUserSchemasAsDatabases)
         connection.urlOptions =
             chooser.pickOneOf({type.defaultUrlOptions,
                                {},
@@ -72,7 +72,7 @@ DatabaseConnection randomConnection(const QString &name, RandomChooser &chooser)
         connection.port = type.port;
         connection.instance = u"DAS"_s;
     }
-    if (type.usesUserAsDatabase)
+    if (type.usesUserSchemasAsDatabases)
         (chooser.isTrueOneTimeIn(2) ? connection.service : connection.sid) = u"das"_s;
     return connection;
 }
@@ -106,7 +106,7 @@ void randomizeDatabases(ClusterPlan &plan, RandomChooser &chooser)
         if (!sharedDatabase.existsInProduct(plan.product) || areEventsInHBase ||
             (!sharedDatabase.isNeededByDefault && chooser.isTrueOneTimeIn(2)))
             continue;
-        if (sharedDatabase.mayBeEmbedded && chooser.isTrueOneTimeIn(6)) {
+        if (sharedDatabase.mayUseEmbeddedH2Database && chooser.isTrueOneTimeIn(6)) {
             database.isEmbedded = sharedDatabase.isNeededByDefault;
             continue;
         }
@@ -116,7 +116,7 @@ void randomizeDatabases(ClusterPlan &plan, RandomChooser &chooser)
         database.name =
             chooser.pickOneOf({sharedDatabase.defaultDatabaseName, sharedDatabase.key + u"_db"_s,
                                u"das-"_s + sharedDatabase.key});
-        if (chooser.isTrueOneTimeIn(4) && !connection.type->usesUserAsDatabase)
+        if (chooser.isTrueOneTimeIn(4) && !connection.type->usesUserSchemasAsDatabases)
             database.user = sharedDatabase.key + u"_rw"_s;
         if (supportsSchemas(connection) && chooser.isTrueOneTimeIn(3))
             database.schema = u"s_"_s + QString(sharedDatabase.key).toLower();
@@ -137,9 +137,10 @@ void randomizeLocalRegistries(ClusterPlan &plan, RandomChooser &chooser)
     const DatabaseConnection &connection =
         plan.connections[chooser.randomIndex(plan.connections.size())];
     localRegistry.connection = connection.name;
-    if (chooser.isTrueOneTimeIn(4) && !connection.type->usesUserAsDatabase)
+    if (chooser.isTrueOneTimeIn(4) && !connection.type->usesUserSchemasAsDatabases)
         localRegistry.user = u"carbon"_s;
-    const bool hasUserPerNode = chooser.isTrueOneTimeIn(4) && !connection.type->usesUserAsDatabase;
+    const bool hasUserPerNode =
+        chooser.isTrueOneTimeIn(4) && !connection.type->usesUserSchemasAsDatabases;
     const bool hasSchemaPerNode = chooser.isTrueOneTimeIn(3) && supportsSchemas(connection);
     const bool hasUrlPerNode = chooser.isTrueOneTimeIn(6);
     const QString nodeUrlTemplate = randomJdbcUrl(u"%1"_s, u"%2"_s, chooser);
@@ -238,13 +239,14 @@ void randomizeClusterSettings(ClusterPlan &plan, const ProductProfile &profile,
                               RandomChooser &chooser)
 {
     plan.cluster.domain = chooser.pickOneOf({u"wso2.das.domain"_s, u"a&b <c>"_s, u"orders"_s});
-    plan.cluster.secureVault = chooser.isTrueOneTimeIn(3);
+    plan.cluster.usesSecureVault = chooser.isTrueOneTimeIn(3);
     if (chooser.isTrueOneTimeIn(3))
         plan.deploymentSync = DeploymentSyncPlan();
     else
         plan.deploymentSync.appendTenantId = chooser.isTrueOneTimeIn(2);
-    if (!plan.deploymentSync.autoCommitNode.isEmpty())
-        plan.deploymentSync.autoCommitNode = plan.nodes[chooser.randomIndex(plan.nodes.size())].id;
+    if (!plan.deploymentSync.autoCommitNodeId.isEmpty())
+        plan.deploymentSync.autoCommitNodeId =
+            plan.nodes[chooser.randomIndex(plan.nodes.size())].id;
     if (chooser.isTrueOneTimeIn(3))
         plan.registry.configPath = u"/_system/das"_s;
     if (chooser.isTrueOneTimeIn(4))

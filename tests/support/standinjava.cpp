@@ -69,7 +69,7 @@ void StandInJava::setPorts(const QList<int> &ports) const
         qFatal("cannot set the ports");
 }
 
-void StandInJava::setFault(const QString &faultName, const QString &home) const
+void StandInJava::injectServerFailure(const QString &faultName, const QString &home) const
 {
     if (!writeFile(m_folder.filePath(faultName), home.toUtf8(), kPublicFileMode))
         qFatal("cannot set the fault");

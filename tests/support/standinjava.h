@@ -39,7 +39,7 @@ public:
     /// folder. The number in the file says how many server starts are affected:
     /// - "dropouts": The indexer starts, but is not a member of its group.
     /// - "leaderless-starts": The start waits forever for the leader of a group.
-    void setFault(const QString &faultName, const QString &home) const;
+    void injectServerFailure(const QString &faultName, const QString &home) const;
 
 private:
     QTemporaryDir m_folder;

@@ -83,7 +83,7 @@ QSslConfiguration selfSignedConfiguration(const QString &commonName)
 }
 
 StandInReceiver::StandInReceiver(const NodePlan &node, const QSslConfiguration &tls,
-                                 StandInBackend &backend)
+                                 FakeClusterState &backend)
     : m_home(node.home),
       m_backend(backend),
       m_process(node.home)
@@ -186,8 +186,8 @@ QByteArray StandInReceiver::respondToBinaryProtocol(const QByteArray &request)
         qint32 passwordLength = 0;
         fields >> userLength >> passwordLength;
         ++m_backend.signInCount;
-        if (!m_backend.signInException.isEmpty())
-            return exceptionReply(m_backend.signInException);
+        if (!m_backend.signInErrorMessage.isEmpty())
+            return exceptionReply(m_backend.signInErrorMessage);
         if (body.mid(8, userLength) != m_backend.user ||
             body.mid(8 + userLength, passwordLength) != m_backend.password)
             return exceptionReply("wrong userName or password");

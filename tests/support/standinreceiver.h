@@ -14,7 +14,7 @@ QSslConfiguration selfSignedConfiguration(const QString &commonName);
 
 /// The credentials, stored events and counters that all simulated DAS servers of a cluster share.
 /// Tests change the members to simulate failures.
-struct StandInBackend {
+struct FakeClusterState {
     QByteArray user = "admin";
     QByteArray password = "admin";
     bool storesEvents = true;
@@ -22,7 +22,7 @@ struct StandInBackend {
     /// Complete HTTP responses that replace the normal ones. Each key is the start of a request,
     /// such as "GET".
     QMap<QByteArray, QByteArray> httpResponses = {};
-    QByteArray signInException = {}; ///< If set, every sign-in fails with this message.
+    QByteArray signInErrorMessage = {}; ///< If set, every sign-in fails with this message.
 
     /// The test events that the simulated cluster has stored. The key is the node that the event
     /// was sent to, and the value is the event's unique token.
@@ -38,7 +38,7 @@ struct StandInBackend {
 /// while the thread runs an event loop.
 class StandInReceiver {
 public:
-    StandInReceiver(const NodePlan &node, const QSslConfiguration &tls, StandInBackend &backend);
+    StandInReceiver(const NodePlan &node, const QSslConfiguration &tls, FakeClusterState &backend);
 
     /// Imitates a real server's hot deployment. Checks whether the files that define the test event
     /// stream have appeared in or disappeared from the installation folder `home`, and writes the
@@ -59,7 +59,7 @@ private:
     QByteArray respondToHttp(const QByteArray &request);
 
     QString m_home;
-    StandInBackend &m_backend;
+    FakeClusterState &m_backend;
     StandInServer m_process;
     bool m_hasEventStream = false;
     bool m_hasEventReceiver = false;

@@ -26,7 +26,7 @@ QString projectRootFolder();
 } // namespace das::test
 
 /// Skips the test if the unpacked WSO2 products are not available. In CI, the test fails instead.
-#define DAS_NEEDS_STOCK()                                                                          \
+#define DAS_NEEDS_PRODUCT_PACKS()                                                                  \
     do {                                                                                           \
         if (das::test::unpackedPacksFolder().isEmpty()) {                                          \
             if (qEnvironmentVariableIsSet("CI"))                                                   \

@@ -222,7 +222,8 @@ Result<QList<ExpectedValue>> readValueTable(const QString &name)
     return table;
 }
 
-Result<QStringList> valuesAt(const QString &file, const QByteArray &bytes, const QString &place)
+Result<QStringList> settingValuesInFile(const QString &file, const QByteArray &bytes,
+                                        const QString &place)
 {
     if (file.endsWith(u".sh"_s))
         return javaOptionValuesFromStartScript(bytes, place);

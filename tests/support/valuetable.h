@@ -40,7 +40,8 @@ Result<QList<ExpectedValue>> readValueTable(const QString &name);
 /// For XML, `place` is a path such as "/a/b[@name='x']/c[id='y']/@z". For a properties file, it is
 /// a key. For a launcher script, it is a "-Dname" option or an environment variable that java gets.
 /// Fails if the XML or the path is malformed, or if the launcher fails.
-Result<QStringList> valuesAt(const QString &file, const QByteArray &bytes, const QString &place);
+Result<QStringList> settingValuesInFile(const QString &file, const QByteArray &bytes,
+                                        const QString &place);
 
 /// Fails if an XML file is not well-formed or a shell script fails "sh -n". Other files always
 /// pass.

@@ -65,7 +65,7 @@ private slots:
         QVERIFY(box->isVisible());
         QVERIFY(!box->isChecked());
         QTest::keyClick(box, Qt::Key_Space);
-        QVERIFY(driver.session().plan().cluster.secureVault);
+        QVERIFY(driver.session().plan().cluster.usesSecureVault);
     }
 
     void public_host_name_field_changes_the_plan()
@@ -73,7 +73,7 @@ private slots:
         test::WizardDriver driver(samplePlan(Pattern::MinimumHa, u"wso2das-3.1.0"_s));
         showAdvancedRows(driver);
         driver.fill(u"publicNameEdit"_s, u"das.example.com"_s);
-        QCOMPARE(driver.session().plan().cluster.publicName, u"das.example.com"_s);
+        QCOMPARE(driver.session().plan().cluster.loadBalancerHostName, u"das.example.com"_s);
         driver.saveScreenshot(u"nodes-public-name"_s);
         QVERIFY(driver.wizard().goToStep(u"review"_s));
         driver.saveScreenshot(u"review-public-name"_s);
@@ -88,7 +88,7 @@ private slots:
         driver.saveScreenshot(u"event-store-purging-not-set"_s);
         retentionDaysSpinBox->selectAll();
         QTest::keyClicks(retentionDaysSpinBox, u"90"_s);
-        QCOMPARE(driver.session().plan().eventStore.keepDays, 90);
+        QCOMPARE(driver.session().plan().eventStore.eventRetentionDays, 90);
     }
 
     void undo_and_redo_restore_the_field_text()

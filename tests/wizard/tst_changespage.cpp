@@ -169,17 +169,17 @@ private slots:
         auto *diff = fixture.driver.find<DiffView>(u"changesDiff"_s);
         auto *fileLabel = fixture.driver.find<ElidedLabel>(u"changesFileLabel"_s);
         const QString firstPath = fileLabel->text();
-        QCOMPARE(diff->currentChange(), 0);
+        QCOMPARE(diff->currentHunkIndex(), 0);
         const int changeCount = diff->changeCount();
         for (int i = 1; i < changeCount; ++i)
             fixture.driver.click(u"nextChangeButton"_s);
-        QCOMPARE(diff->currentChange(), changeCount - 1);
+        QCOMPARE(diff->currentHunkIndex(), changeCount - 1);
         QCOMPARE(fileLabel->text(), firstPath);
         fixture.driver.wizard().goToAdjacentIssue(true);
         QVERIFY(fileLabel->text() != firstPath);
         fixture.driver.wizard().goToAdjacentIssue(false);
         QCOMPARE(fileLabel->text(), firstPath);
-        QCOMPARE(diff->currentChange(), changeCount - 1);
+        QCOMPARE(diff->currentHunkIndex(), changeCount - 1);
     }
 
     void preview_follows_a_plan_change()

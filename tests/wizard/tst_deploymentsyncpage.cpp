@@ -34,7 +34,7 @@ void TestDeploymentSyncPage::choosing_none_hides_the_subversion_fields()
     PageFixture fixture;
     QVERIFY(fixture.find<QRadioButton>("svnRadio")->isChecked());
     fixture.click("noSyncRadio");
-    QVERIFY(fixture.session.plan().deploymentSync.kind == SyncKind::None);
+    QVERIFY(fixture.session.plan().deploymentSync.kind == DeploymentSyncKind::None);
     QVERIFY(!fixture.find<QLineEdit>("svnUrlEdit")->isVisible());
     QVERIFY(!fixture.find<QComboBox>("committerBox")->isVisible());
     QCOMPARE(fixture.page->status().summary, u"None"_s);
@@ -50,7 +50,7 @@ void TestDeploymentSyncPage::first_receiver_node_is_the_default_svn_committer()
     std::swap(plan.nodes[0], plan.nodes[2]);
     const PageFixture fixture(plan);
     fixture.click("svnRadio");
-    QCOMPARE(fixture.session.plan().deploymentSync.autoCommitNode, u"receiver2"_s);
+    QCOMPARE(fixture.session.plan().deploymentSync.autoCommitNodeId, u"receiver2"_s);
 }
 
 void TestDeploymentSyncPage::typing_changes_the_plan()
@@ -92,7 +92,7 @@ void TestDeploymentSyncPage::arrow_keys_choose_the_node_that_commits_to_svn()
 {
     const PageFixture fixture;
     QTest::keyClick(fixture.find<QComboBox>("committerBox"), Qt::Key_Down);
-    QCOMPARE(fixture.session.plan().deploymentSync.autoCommitNode, u"receiver2"_s);
+    QCOMPARE(fixture.session.plan().deploymentSync.autoCommitNodeId, u"receiver2"_s);
 }
 
 void TestDeploymentSyncPage::jars_are_added_and_removed()

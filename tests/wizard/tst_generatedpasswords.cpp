@@ -106,7 +106,7 @@ private slots:
         // that other users can access.
         QCOMPARE(readSecretsFile(file).value(),
                  (Secrets{{kAdminPasswordName, fixture.password()}}));
-        QVERIFY(fixture.passwords().storageText(kAdminPasswordName).contains(file));
+        QVERIFY(fixture.passwords().storageLocationMessage(kAdminPasswordName).contains(file));
         QVERIFY_OK(fixture.screen.session.open(fixture.planFile()));
         QCOMPARE(fixture.password(), u"Typed-Passw0rd"_s);
     }

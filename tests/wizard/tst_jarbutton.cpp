@@ -27,7 +27,7 @@ private slots:
         QVERIFY_OK(driver.session().open(file));
         QVERIFY(driver.wizard().goToStep(u"review"_s));
         // Wait until the first search for jars has finished.
-        QTRY_VERIFY(!driver.session().packs().jars.jarByPlanPath.isEmpty());
+        QTRY_VERIFY(!driver.session().packs().jars.jarInfoByPathInPlan.isEmpty());
 
         driver.dialogs().shouldAcceptQuestions = false;
         driver.click(u"downloadJarsButton"_s);

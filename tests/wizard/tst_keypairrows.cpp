@@ -87,10 +87,10 @@ private slots:
 
     void key_pair_is_reused_after_undo_or_toggling_its_option()
     {
-        KeyPairFixture fixture(kKeystoreToBeCreated);
+        KeyPairFixture fixture(kNewKeystorePathPlaceholder);
         QVERIFY(fixture.requestReview());
         fixture.screen.session.undoStack().undo();
-        QCOMPARE(fixture.keystore(), kKeystoreToBeCreated);
+        QCOMPARE(fixture.keystore(), kNewKeystorePathPlaceholder);
         QVERIFY(fixture.requestReview());
         auto *box = fixture.screen.find<QCheckBox>("ownKeyPairCheck");
         box->click();
@@ -102,7 +102,7 @@ private slots:
 
     void renewed_certificate_includes_a_changed_host_name()
     {
-        KeyPairFixture fixture(kKeystoreToBeCreated);
+        KeyPairFixture fixture(kNewKeystorePathPlaceholder);
         QVERIFY(fixture.requestReview());
         fixture.screen.session.update(
             {}, [](ClusterPlan &plan) { plan.nodes[0].hostName = u"new.example.com"_s; });

@@ -93,7 +93,7 @@ private slots:
         for (const Severity severity : {Severity::Warning, Severity::Error, Severity::Hint}) {
             const QColor colour = severityColour(severity, palette);
             QCOMPARE_GE(contrastRatio(colour, window), 4.5);
-            QCOMPARE_GE(contrastRatio(colour, severityTint(severity, palette)), 4.5);
+            QCOMPARE_GE(contrastRatio(colour, severityBackgroundColour(severity, palette)), 4.5);
         }
         for (const Role role : allRoles())
             QCOMPARE_GE(contrastRatio(roleColour(role, palette), base), 4.5);

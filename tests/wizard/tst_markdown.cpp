@@ -54,7 +54,8 @@ QStringList renderDocuments(const ClusterPlan &plan)
         changes.files.append({u"lib/"_s + QFileInfo(jar).fileName(), {}, {}, 0644, true, true, {}});
     changes.notes.append(plan.spark.symbolicLink);
     return renderedLines(runbook(profile, plan, {changes})) +
-           renderedLines(nodeReadme(profile, plan, node, changes, hostsLines(plan), std::nullopt));
+           renderedLines(
+               nodeReadme(profile, plan, node, changes, hostsFileLines(plan), std::nullopt));
 }
 
 } // namespace

@@ -223,9 +223,9 @@ void TestNodeTableModel::bulk_edits_fill_and_increment_cells()
 
 void TestNodeTableModel::renamed_node_remains_the_svn_committer()
 {
-    QCOMPARE(m_session->plan().deploymentSync.autoCommitNode, u"receiver1"_s);
+    QCOMPARE(m_session->plan().deploymentSync.autoCommitNodeId, u"receiver1"_s);
     m_model->setData(m_model->cell(0, NodeColumn::Id), u"front1"_s);
-    QCOMPARE(m_session->plan().deploymentSync.autoCommitNode, u"front1"_s);
+    QCOMPARE(m_session->plan().deploymentSync.autoCommitNodeId, u"front1"_s);
 }
 
 } // namespace das

@@ -175,7 +175,7 @@ private slots:
         QCOMPARE(firstNode().hostName, u"das1.example"_s);
         editPlan([](ClusterPlan &plan) { plan.nodes[0].id = u"intake"_s; });
         QCOMPARE(firstNode().home, u"/opt/wso2das-3.0.0"_s);
-        QCOMPARE(session.plan().deploymentSync.autoCommitNode, u"intake"_s);
+        QCOMPARE(session.plan().deploymentSync.autoCommitNodeId, u"intake"_s);
         editPlan([](ClusterPlan &plan) { plan.product = u"wso2das-3.1.0"_s; });
         QCOMPARE(firstNode().home, u"/opt/wso2das-3.1.0"_s);
     }
@@ -207,14 +207,14 @@ private slots:
         // Overwrite the plan file, as das-setup import does.
         QVERIFY_OK(writeFile(path, planToJson(importedPlan), kPublicFileMode));
         QVERIFY_OK(session.open(path));
-        QVERIFY(!session.isAutoDeriveEnabled());
+        QVERIFY(!session.shouldRecomputeDefaults());
 
         // Start the session with a plan that has no file yet, as the wizard does after it has
         // imported a cluster.
         originalSession.start(session.plan(), true);
         QVERIFY_OK(originalSession.save(path));
         QVERIFY_OK(session.open(path));
-        QVERIFY(!session.isAutoDeriveEnabled());
+        QVERIFY(!session.shouldRecomputeDefaults());
     }
 
     void values_are_not_derived_in_a_plan_from_a_file()
@@ -238,9 +238,9 @@ private slots:
                                     .kind = JarKind::ConnectorJ,
                                     .version = QVersionNumber(5, 1, 49),
                                     .wasManifestRead = true};
-        session.setHomeAndJarInspections({},
-                                         {.jarByPlanPath = {{driverJarInfo.path, driverJarInfo}},
-                                          .discoveredJars = {driverJarInfo}});
+        session.setFolderAndJarScanResults(
+            {}, {.jarInfoByPathInPlan = {{driverJarInfo.path, driverJarInfo}},
+                 .discoveredJars = {driverJarInfo}});
         QCOMPARE(session.plan().connection().driverJar, driverJarInfo.path);
         QVERIFY(!session.isModified());
         QVERIFY(isUneditedInitialPlan(session.plan()));

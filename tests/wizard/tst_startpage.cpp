@@ -58,13 +58,13 @@ private slots:
         const test::TemporarySettings settings;
         QCOMPARE(createDefaultPlan(), initialPlanWithPattern(Pattern::FullyDistributed));
         for (const ProductProfile &profile : builtInProfiles()) {
-            rememberProduct(profile.id);
+            saveLastUsedProduct(profile.id);
             QCOMPARE(createDefaultPlan().product, profile.id);
             QCOMPARE(createDefaultPlan().pattern, profile.patterns.first());
         }
         // The remembered product may be unknown, for example if a newer DAS Setup saved it. A new
         // plan then uses the last built-in product.
-        rememberProduct(u"wso2sp-4.4.0"_s);
+        saveLastUsedProduct(u"wso2sp-4.4.0"_s);
         QCOMPARE(createDefaultPlan().product, builtInProfiles().last().id);
     }
 

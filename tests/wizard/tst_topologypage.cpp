@@ -41,7 +41,7 @@ ClusterPlan planWithNodeCount(int count)
         node.database = u"DB"_s + QString::number(i + 1);
         plan.nodes.append(node);
     }
-    plan.deploymentSync.autoCommitNode = u"node1"_s;
+    plan.deploymentSync.autoCommitNodeId = u"node1"_s;
     return plan;
 }
 

@@ -105,7 +105,7 @@ private slots:
         QCOMPARE(plan.eventStore.hbaseMaster, referencePlan.eventStore.hbaseMaster);
         QCOMPARE(plan.eventStore.hdfs, referencePlan.eventStore.hdfs);
         QCOMPARE(plan.eventStore.zookeeperQuorum.size(), 3);
-        QCOMPARE(plan.deploymentSync.autoCommitNode, u"receiver1"_s);
+        QCOMPARE(plan.deploymentSync.autoCommitNodeId, u"receiver1"_s);
         QCOMPARE(plan.spark.masterCount, referencePlan.spark.masterCount);
         const QList<Issue> issues = driver.session().issues();
         QVERIFY2(countIssues(issues).errors == 0, qPrintable(issues.value(0).message));

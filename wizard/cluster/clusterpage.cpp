@@ -76,7 +76,7 @@ StepStatus ClusterPage::status() const
         std::ranges::count(lastKnownDiagnosis.nodes, ServerState::Running, &NodeDiagnosis::state);
     const QString summary =
         tr("%1 of %2 running").arg(runningCount).arg(lastKnownDiagnosis.nodes.size());
-    const StatusMark mark = overallClusterMark(lastKnownDiagnosis);
+    const StatusMark mark = clusterStatusMark(lastKnownDiagnosis);
     if (!m_cluster->diagnosis().nodes.isEmpty())
         return {.summary = summary, .state = stepStateForStatusIcon(mark)};
     // The nodes have not been checked recently. Show the time of the last check, and no success
@@ -191,7 +191,7 @@ void ClusterPage::showSummary()
 {
     const ClusterDiagnosis &diagnosis = m_cluster->diagnosis();
     const bool canConnect = m_cluster->canConnect();
-    StatusMark mark = overallClusterMark(diagnosis);
+    StatusMark mark = clusterStatusMark(diagnosis);
     QString headline = tr("Nodes not checked yet");
     QString detail = canConnect ? tr("Checking connects over SSH and changes nothing.")
                                 : tr("Enter the address and folder of each node first.");
@@ -226,10 +226,10 @@ void ClusterPage::updateDiagram()
     TopologyState state = observedTopologyState(
         plan(), m_cluster->diagnosis(), event ? event->result.eventSteps : QList<TestEventStep>());
     const QStringList boxIds = nodeBoxIds(plan());
-    const QHash<QString, NodeControl> &commands = m_cluster->runningCommands();
+    const QHash<QString, ServerControlCommand> &commands = m_cluster->runningCommands();
     for (qsizetype i = 0; i < boxIds.size(); ++i) {
         if (const auto command = commands.find(plan().nodes[i].id); command != commands.end())
-            state.elements[boxIds[i]] = {StatusMark::Busy, *command == NodeControl::Start
+            state.elements[boxIds[i]] = {StatusMark::Busy, *command == ServerControlCommand::Start
                                                                ? tr("Starting")
                                                                : tr("Restarting")};
     }
@@ -246,7 +246,7 @@ void ClusterPage::selectNewlyFailedNode()
         return;
     const QStringList previouslyFailedNodes = std::exchange(m_failedNodes, {});
     for (qsizetype i = 0; i < nodes.size(); ++i) {
-        if (nodeCardState(nodes[i]).mark != StatusMark::Error)
+        if (diagramStateForDiagnosis(nodes[i]).mark != StatusMark::Error)
             continue;
         m_failedNodes.append(nodes[i].node);
         if (!previouslyFailedNodes.contains(nodes[i].node) && m_view->selectedCard().id.isEmpty() &&
@@ -260,7 +260,7 @@ void ClusterPage::showSelection()
     m_panel->showNode(plan().nodes.value(nodeBoxIds(plan()).indexOf(m_view->selectedCard().id)).id);
 }
 
-void ClusterPage::confirmAndRunNodeCommand(const QString &node, NodeControl command)
+void ClusterPage::confirmAndRunNodeCommand(const QString &node, ServerControlCommand command)
 {
     const auto runIfConfirmed = [this, node, command](bool isConfirmed) {
         if (!isConfirmed)
@@ -269,7 +269,7 @@ void ClusterPage::confirmAndRunNodeCommand(const QString &node, NodeControl comm
         m_view->setFocus();
         m_cluster->startOrRestartServer(node, command);
     };
-    if (command == NodeControl::Start)
+    if (command == ServerControlCommand::Start)
         return runIfConfirmed(true);
     dialogs().confirm(tr("Restart %1?").arg(node),
                       tr("The server stops, and does no work until it has started again. This can "

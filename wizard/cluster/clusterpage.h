@@ -39,7 +39,7 @@ private:
     void updateDiagram();
     void selectNewlyFailedNode();
     void showSelection();
-    void confirmAndRunNodeCommand(const QString &node, NodeControl command);
+    void confirmAndRunNodeCommand(const QString &node, ServerControlCommand command);
     void showLog(const QString &node, const QString &text);
 
     LiveCluster *m_cluster;

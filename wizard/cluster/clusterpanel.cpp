@@ -42,7 +42,7 @@ QList<IssueRow> nodeDiagnosisRows(const NodeDiagnosis &node)
                                ClusterPanel::tr("The state is not known"))};
     const QString details = node.details.join(u" · "_s);
     if (rows.isEmpty())
-        rows.append(createIssueRow(statusMarkIconName(nodeCardState(node).mark),
+        rows.append(createIssueRow(statusMarkIconName(diagramStateForDiagnosis(node).mark),
                                    ClusterPanel::tr("No issues were found"), details));
     else if (!details.isEmpty())
         rows.append(createIssueRow(u"hint"_s, ClusterPanel::tr("Details"), details));
@@ -63,7 +63,7 @@ QList<IssueRow> testEventRows(QList<TestEventStep> eventSteps)
     for (const TestEventStep &eventStep : std::as_const(eventSteps)) {
         rows.append(createIssueRow(statusMarkIconName(markForEventStepOutcome(eventStep.outcome)),
                                    u"%1 (%2)"_s.arg(eventStepTitle(eventStep.kind), eventStep.node),
-                                   withAdvice(eventStep.message, {eventStep.remedy})));
+                                   withFixInstructions(eventStep.message, {eventStep.remedy})));
     }
     return rows;
 }
@@ -137,15 +137,16 @@ void ClusterPanel::showNode(const QString &node)
     const NodeDiagnosis diagnosis = found == nullptr ? NodeDiagnosis() : *found;
     const bool hasNodeResponded =
         diagnosis.state != ServerState::Unknown && diagnosis.state != ServerState::Unreachable;
-    m_title->setText(
-        tr("%1 (%2): %3")
-            .arg(node, m_session.plan().node(node)->ip, nodeCardState(diagnosis).status));
+    m_title->setText(tr("%1 (%2): %3")
+                         .arg(node, m_session.plan().node(node)->ip,
+                              diagramStateForDiagnosis(diagnosis).status));
     m_issuesView->setRows(nodeDiagnosisRows(diagnosis));
     m_startButtonCommand = m_cluster.runningCommands().value(
-        node, hasNodeResponded && diagnosis.state != ServerState::Stopped ? NodeControl::Restart
-                                                                          : NodeControl::Start);
-    m_startOrRestartButton->setText(m_startButtonCommand == NodeControl::Start ? tr("&Start")
-                                                                               : tr("Re&start..."));
+        node, hasNodeResponded && diagnosis.state != ServerState::Stopped
+                  ? ServerControlCommand::Restart
+                  : ServerControlCommand::Start);
+    m_startOrRestartButton->setText(
+        m_startButtonCommand == ServerControlCommand::Start ? tr("&Start") : tr("Re&start..."));
     m_startOrRestartButton->setEnabled(hasNodeResponded &&
                                        !m_cluster.runningCommands().contains(node));
     // The button stays enabled while the log is read, so that it keeps the focus.

@@ -22,7 +22,7 @@ public:
     void showNode(const QString &node);
 
 signals:
-    void nodeCommandRequested(const QString &node, das::NodeControl command);
+    void nodeCommandRequested(const QString &node, das::ServerControlCommand command);
     void goToFieldRequested(const QString &planKey);
 
 private:
@@ -33,7 +33,7 @@ private:
     PlanSession &m_session;
     LiveCluster &m_cluster;
     QString m_node;
-    NodeControl m_startButtonCommand = NodeControl::Start;
+    ServerControlCommand m_startButtonCommand = ServerControlCommand::Start;
     ElidedLabel *m_title;
     QPushButton *m_showLogButton;
     QPushButton *m_startOrRestartButton;

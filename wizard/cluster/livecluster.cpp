@@ -80,7 +80,7 @@ QDateTime LiveCluster::observedAt() const
     return oldestObservationTime.toLocalTime();
 }
 
-void LiveCluster::startOrRestartServer(const QString &node, NodeControl command)
+void LiveCluster::startOrRestartServer(const QString &node, ServerControlCommand command)
 {
     m_runningCommandByNode.insert(node, command);
     const auto finish = [this, node](const Result<> &result) {

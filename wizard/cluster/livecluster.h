@@ -42,9 +42,12 @@ public:
     QDateTime observedAt() const;
 
     /// Starts or restarts a server. A failure is shown in a dialog.
-    void startOrRestartServer(const QString &node, NodeControl command);
+    void startOrRestartServer(const QString &node, ServerControlCommand command);
     /// Returns the commands that are in progress, by node.
-    const QHash<QString, NodeControl> &runningCommands() const { return m_runningCommandByNode; }
+    const QHash<QString, ServerControlCommand> &runningCommands() const
+    {
+        return m_runningCommandByNode;
+    }
     /// Reads the end of a node's log, and emits logTailReceived(). A failure is shown in a dialog.
     void readLog(const QString &node);
     bool isReadingLog() const { return m_isReadingLog; }
@@ -75,7 +78,7 @@ private:
     ClusterDiagnosis m_diagnosis;
     ClusterDiagnosis m_lastDiagnosis;
     QTimer m_diagnosisExpiryTimer;
-    QHash<QString, NodeControl> m_runningCommandByNode;
+    QHash<QString, ServerControlCommand> m_runningCommandByNode;
     bool m_isReadingLog = false;
     std::optional<TestEventState> m_testEvent;
     /// This member is declared last so that it is destroyed first. Its worker threads must end

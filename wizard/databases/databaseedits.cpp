@@ -19,13 +19,13 @@ QString defaultDatabaseUser(const SharedDatabase &sharedDatabase, const Database
     QString name = u"das_"_s;
     for (const QChar c : QString(sharedDatabase.key))
         name += c.isUpper() ? u'_' + QString(c.toLower()) : QString(c);
-    return type.usesUserAsDatabase ? name.toUpper() : name;
+    return type.usesUserSchemasAsDatabases ? name.toUpper() : name;
 }
 
 QString defaultDatabaseName(const SharedDatabase &sharedDatabase, const DatabaseType &type)
 {
-    return type.usesUserAsDatabase ? defaultDatabaseUser(sharedDatabase, type)
-                                   : QString(sharedDatabase.defaultDatabaseName);
+    return type.usesUserSchemasAsDatabases ? defaultDatabaseUser(sharedDatabase, type)
+                                           : QString(sharedDatabase.defaultDatabaseName);
 }
 
 /// Adapts a database to a new server type, for example from MySQL to Oracle. A default database
@@ -36,7 +36,7 @@ void adaptToDatabaseType(Database &database, const SharedDatabase &sharedDatabas
 {
     if (database.name == defaultDatabaseName(sharedDatabase, oldType))
         database.name = defaultDatabaseName(sharedDatabase, newType);
-    if (newType.usesUserAsDatabase)
+    if (newType.usesUserSchemasAsDatabases)
         database.user.clear();
 }
 
@@ -58,7 +58,7 @@ QString connectionTitle(const DatabaseConnection &connection)
         return connection.url.isEmpty() ? QString(connection.type->title)
                                         : Text::tr("%1 (custom URL)").arg(connection.type->title);
     QStringList hosts;
-    for (const DatabaseHost &host : hostsOf(connection))
+    for (const DatabaseHost &host : hostsInFailoverOrder(connection))
         hosts.append(shortHostName(host.name));
     const QString lastHost = hosts.takeLast();
     const QString hostListText =
@@ -106,10 +106,11 @@ void removeConnection(ClusterPlan &plan, const QString &name)
         });
     const QString targetConnectionName = firstRemainingConnection->name;
     for (const SharedDatabase &sharedDatabase : sharedDatabases()) {
-        if (plan.connectionOf(plan.databases.*sharedDatabase.member).name == removedConnection.name)
+        if (plan.connectionForDatabase(plan.databases.*sharedDatabase.member).name ==
+            removedConnection.name)
             moveDatabase(plan, sharedDatabase, targetConnectionName);
     }
-    if (plan.connectionOf(plan.databases.local).name == removedConnection.name)
+    if (plan.connectionForDatabase(plan.databases.local).name == removedConnection.name)
         plan.databases.local.connection = targetConnectionName;
     plan.connections.removeIf([&removedConnection](const DatabaseConnection &connection) {
         return connection.name == removedConnection.name;
@@ -123,7 +124,7 @@ void changeConnectionType(ClusterPlan &plan, const QString &name, const Database
     changeDatabaseType(connection, type);
     for (const SharedDatabase &sharedDatabase : sharedDatabases()) {
         Database &database = plan.databases.*sharedDatabase.member;
-        if (&plan.connectionOf(database) == &connection)
+        if (&plan.connectionForDatabase(database) == &connection)
             adaptToDatabaseType(database, sharedDatabase, oldType, type);
     }
 }
@@ -175,10 +176,10 @@ void setPerDatabaseUsers(ClusterPlan &plan, bool useSeparateUsers)
 {
     for (const SharedDatabase &sharedDatabase : sharedDatabases()) {
         Database &database = plan.databases.*sharedDatabase.member;
-        const DatabaseType &type = *plan.connectionOf(database).type;
+        const DatabaseType &type = *plan.connectionForDatabase(database).type;
         if (!useSeparateUsers)
             database.user.clear();
-        else if (sharedDatabase.isNeededBy(plan) && !type.usesUserAsDatabase)
+        else if (sharedDatabase.isNeededBy(plan) && !type.usesUserSchemasAsDatabases)
             database.user = defaultDatabaseUser(sharedDatabase, type);
     }
 }
@@ -187,12 +188,13 @@ void moveDatabase(ClusterPlan &plan, const SharedDatabase &sharedDatabase,
                   const QString &connection)
 {
     Database &database = plan.databases.*sharedDatabase.member;
-    const DatabaseType &oldType = *plan.connectionOf(database).type;
+    const DatabaseType &oldType = *plan.connectionForDatabase(database).type;
     database.connection = connection;
     database.isEmbedded = false;
     if (database.name.isEmpty() && database.url.isEmpty())
         database.name = defaultDatabaseName(sharedDatabase, oldType);
-    adaptToDatabaseType(database, sharedDatabase, oldType, *plan.connectionOf(database).type);
+    adaptToDatabaseType(database, sharedDatabase, oldType,
+                        *plan.connectionForDatabase(database).type);
 }
 
 void embedLocalRegistries(ClusterPlan &plan)

@@ -118,7 +118,7 @@ bool DatabaseModel::setData(const QModelIndex &index, const QVariant &value, int
     } else {
         m_session.update(tr("change of a database user"), [&row, &text](ClusterPlan &plan) {
             Database &database = plan.databases.*sharedDatabaseForKey(row.databaseJsonKey)->member;
-            database.user = text == plan.connectionOf(database).user ? QString() : text;
+            database.user = text == plan.connectionForDatabase(database).user ? QString() : text;
         });
     }
     return true;
@@ -172,12 +172,12 @@ DatabaseRow DatabaseModel::rowForSharedDatabase(const SharedDatabase &sharedData
 {
     const ClusterPlan &plan = m_session.plan();
     const Database &database = plan.databases.*sharedDatabase.member;
-    const DatabaseConnection &connection = plan.connectionOf(database);
-    const QString name = databaseNameOf(plan, database);
+    const DatabaseConnection &connection = plan.connectionForDatabase(database);
+    const QString name = effectiveDatabaseName(plan, database);
     DatabaseRow row{.databaseJsonKey = sharedDatabase.key,
                     .purposeTitle = Text::tr(sharedDatabase.title),
                     .connection = connectionTitle(connection),
-                    .isSchema = connection.type->usesUserAsDatabase};
+                    .isSchema = connection.type->usesUserSchemasAsDatabases};
     if (database.isEmbedded) {
         row.canChooseStorageLocation = plan.connections.size() == 1;
         row.connection = embeddedDatabaseText();
@@ -187,7 +187,7 @@ DatabaseRow DatabaseModel::rowForSharedDatabase(const SharedDatabase &sharedData
         return row;
     }
     row.name = row.isSchema ? QString() : name;
-    row.user = row.isSchema ? name : databaseUserOf(plan, database);
+    row.user = row.isSchema ? name : effectiveDatabaseUser(plan, database);
     row.password = m_session.secrets().contains(databasePasswordName(sharedDatabase.key))
                        ? QString(8, u'●')
                        : tr("same as above");
@@ -196,9 +196,10 @@ DatabaseRow DatabaseModel::rowForSharedDatabase(const SharedDatabase &sharedData
     // connections.
     const ClusterPlan planWithUrlConnections = withConnectionsForUrls(plan);
     const Database &testedDatabase = planWithUrlConnections.databases.*sharedDatabase.member;
-    row.state = databaseExistenceState(ConnectionTests::of(m_session).tests({kDatabaseProbeName}),
-                                       planWithUrlConnections.connectionOf(testedDatabase),
-                                       {databaseNameOf(planWithUrlConnections, testedDatabase)});
+    row.state =
+        databaseExistenceState(ConnectionTests::of(m_session).tests({kDatabaseProbeName}),
+                               planWithUrlConnections.connectionForDatabase(testedDatabase),
+                               {effectiveDatabaseName(planWithUrlConnections, testedDatabase)});
     return row;
 }
 
@@ -206,12 +207,12 @@ DatabaseRow DatabaseModel::rowForLocalRegistries() const
 {
     const ClusterPlan &plan = m_session.plan();
     const Database &localRegistry = plan.databases.local;
-    const DatabaseConnection &connection = plan.connectionOf(localRegistry);
+    const DatabaseConnection &connection = plan.connectionForDatabase(localRegistry);
     DatabaseRow row{.databaseJsonKey = kLocalRegistryJsonKey,
                     .purposeTitle = tr("Local registry (one per node)"),
                     .connection = localRegistry.isEmbedded ? embeddedDatabaseText()
                                                            : connectionTitle(connection),
-                    .isSchema = connection.type->usesUserAsDatabase,
+                    .isSchema = connection.type->usesUserSchemasAsDatabases,
                     .canChooseStorageLocation = plan.connections.size() == 1};
     QStringList names;
     for (const NodePlan &node : plan.nodes)
@@ -265,7 +266,7 @@ void DatabaseModel::rename(const SharedDatabase &sharedDatabase, const QString &
         Database &database = plan.databases.*sharedDatabase.member;
         database.isEmbedded = false;
         database.name = name;
-        if (plan.connectionOf(database).type->usesUserAsDatabase)
+        if (plan.connectionForDatabase(database).type->usesUserSchemasAsDatabases)
             // Clear the separate user name, because on servers such as Oracle the database name is
             // the user name.
             database.user.clear();

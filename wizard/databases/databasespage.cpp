@@ -41,7 +41,8 @@ bool isBlankConnection(const DatabaseConnection &connection, const ClusterPlan &
 {
     return connection.host.isEmpty() && connection.url.isEmpty() &&
            std::ranges::none_of(sharedDatabases(), [&](const SharedDatabase &sharedDatabase) {
-               return &plan.connectionOf(plan.databases.*sharedDatabase.member) == &connection;
+               return &plan.connectionForDatabase(plan.databases.*sharedDatabase.member) ==
+                      &connection;
            });
 }
 
@@ -265,7 +266,7 @@ void DatabasesPage::loadTable(const ClusterPlan &plan)
     m_model->reload();
     const bool usesOnlySchemas =
         std::ranges::all_of(plan.connections, [](const DatabaseConnection &connection) {
-            return connection.type->usesUserAsDatabase;
+            return connection.type->usesUserSchemasAsDatabases;
         });
     for (const auto column : {DatabaseModel::ConnectionColumn, DatabaseModel::NameColumn,
                               DatabaseModel::UserColumn, DatabaseModel::PasswordColumn})

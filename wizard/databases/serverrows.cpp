@@ -85,19 +85,19 @@ void ServerRows::load(const ClusterPlan &plan)
         m_connectionsInUrlMode.contains(m_connectionName) || !connection.url.isEmpty();
     m_driverLabel->setText(driverText(connection));
     m_hostRow->setVisible(!hasUrl);
-    m_hostRow->setFieldVisible(connectionPlanKey("service"_L1), type.usesUserAsDatabase);
+    m_hostRow->setFieldVisible(connectionPlanKey("service"_L1), type.usesUserSchemasAsDatabases);
     m_hostRow->setFieldVisible(connectionPlanKey("instance"_L1), type.name == "sqlserver"_L1);
     m_urlRow->setVisible(hasUrl);
-    m_urlRow->setExplanation(type.usesUserAsDatabase
+    m_urlRow->setExplanation(type.usesUserSchemasAsDatabases
                                  ? QString()
                                  : tr("{database} is replaced by each name in the table below."));
-    m_userRow->setVisible(!type.usesUserAsDatabase);
-    m_passwordRow->setVisible(type.usesUserAsDatabase);
+    m_userRow->setVisible(!type.usesUserSchemasAsDatabases);
+    m_passwordRow->setVisible(type.usesUserSchemasAsDatabases);
     m_urlPreviewRow->setVisible(!hasUrl);
     DatabaseConnection connectionWithPlaceholders = connection;
     if (connectionWithPlaceholders.host.isEmpty())
         connectionWithPlaceholders.host = tr("<host>");
-    if (type.usesUserAsDatabase && connectionWithPlaceholders.service.isEmpty() &&
+    if (type.usesUserSchemasAsDatabases && connectionWithPlaceholders.service.isEmpty() &&
         connectionWithPlaceholders.sid.isEmpty())
         connectionWithPlaceholders.service = tr("<service>");
     m_urlPreview->setText(jdbcUrl(connectionWithPlaceholders, tr("<database>")));
@@ -197,12 +197,12 @@ void ServerRows::addCredentialRows()
         new PasswordField(m_session, kDatabasePasswordName, u"mysqlPasswordEdit"_s),
         new PasswordField(m_session, kDatabasePasswordName, u"accountsPasswordEdit"_s)};
     m_userRow->addField(DatabasesPage::tr("Pass&word"), m_passwordFields[0],
-                        connectionPlanKey("password"_L1), kUserNameFieldChars);
+                        connectionPlanKey("password"_L1), kUserNameFieldWidthChars);
     alignLabels(m_form,
                 {m_hostRow->fieldForKey(connectionPlanKey("port"_L1)), m_passwordFields[0]});
     m_passwordRow = m_form.addRow();
     m_passwordRow->addField(DatabasesPage::tr("Pass&word"), m_passwordFields[1],
-                            connectionPlanKey("password"_L1), kNameFieldChars);
+                            connectionPlanKey("password"_L1), kNameFieldWidthChars);
     m_passwordRow->addSecondaryLabel(u"forAllAccountsLabel"_s)->setText(tr("for all users"));
 }
 

@@ -117,7 +117,8 @@ DeployMessage BundlesTarget::readyMessage() const
 
 void BundlesTarget::handleFixButtonClick()
 {
-    emit page().stepRequested(isProductPackMissing() ? u"start"_s : changes().stepToFix());
+    emit page().stepRequested(isProductPackMissing() ? u"start"_s
+                                                     : changes().stepIdForFixingError());
 }
 
 /// Shows RUNBOOK.md, which lists the commands that the user must run by hand after the bundles have
@@ -169,7 +170,8 @@ void BundlesTarget::start()
     QSettings().setValue(kBundleFoldersKey, folders);
     const bool includesProductFiles =
         m_includeProductCheckBox->isChecked() && m_includeProductCheckBox->isEnabled();
-    startWriting([work = changes().bundleInput(), path = folder(), otherPlan = m_foreignFilePolicy,
+    startWriting([work = changes().remoteDeploymentInput(), path = folder(),
+                  otherPlan = m_foreignFilePolicy,
                   kind = includesProductFiles ? BundleKind::WholePack : BundleKind::ChangedFiles](
                      const ProgressCallback &progress) -> Result<QStringList> {
         return writeBundles(work, path, progress, kind, otherPlan)

@@ -49,11 +49,11 @@ QString deployStateText(const DeployRow &row)
 
 } // namespace
 
-DeployModel::DeployModel(const QString &nameTitle, const QList<RowColumn<DeployRow>> &extraColumns,
-                         QObject *parent)
-    : RowsModel(QList<RowColumn<DeployRow>>{{nameTitle, &DeployRow::name},
-                                            {tr("State"), deployStateText, deployStateIcon,
-                                             deployStateText}} +
+DeployModel::DeployModel(const QString &nameTitle,
+                         const QList<RowsModelColumn<DeployRow>> &extraColumns, QObject *parent)
+    : RowsModel(QList<RowsModelColumn<DeployRow>>{{nameTitle, &DeployRow::name},
+                                                  {tr("State"), deployStateText, deployStateIcon,
+                                                   deployStateText}} +
                     extraColumns,
                 parent)
 {

@@ -26,7 +26,7 @@ public:
 
     /// Creates a model with a name column titled `nameTitle`, a state column, and then
     /// `extraColumns`.
-    DeployModel(const QString &nameTitle, const QList<RowColumn<DeployRow>> &extraColumns,
+    DeployModel(const QString &nameTitle, const QList<RowsModelColumn<DeployRow>> &extraColumns,
                 QObject *parent = nullptr);
 
     /// Marks `row` as in progress, earlier rows as done and later rows as waiting. Skipped rows

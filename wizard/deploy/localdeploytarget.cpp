@@ -56,7 +56,7 @@ DeployRow plannedFolderRow(const FolderReview &review)
     return row(DeployState::Planned, LocalDeployTarget::tr("will be changed"));
 }
 
-QList<RowColumn<DeployRow>> folderColumns()
+QList<RowsModelColumn<DeployRow>> folderColumns()
 {
     const auto fileCount = [](const DeployRow &row) {
         return row.files > 0 ? QString::number(row.files) : QString();
@@ -74,18 +74,19 @@ Result<QStringList> deployToLocalFolders(const QList<FolderReview> &folders,
                                          const DeploymentInput &work,
                                          const ProgressCallback &progress, QStringList &notes)
 {
-    QList<LocalFolder> localFolders;
+    QList<LocalFolderChanges> localFolders;
     for (const FolderReview &folder : folders)
         localFolders.append({folder.changes, folder.needsUnpacking, folder.previousHome});
-    return deployLocally(work, localFolders, progress).map([&notes](const LocalResult &result) {
-        notes = result.notes;
-        QStringList paths;
-        for (const AppliedHome &home : result.homes) {
-            for (const QString &file : home.files)
-                paths.append(home.home + u'/' + file);
-        }
-        return paths;
-    });
+    return deployLocally(work, localFolders, progress)
+        .map([&notes](const LocalDeploymentResult &result) {
+            notes = result.notes;
+            QStringList paths;
+            for (const DeployedFolder &home : result.homes) {
+                for (const QString &file : home.files)
+                    paths.append(home.home + u'/' + file);
+            }
+            return paths;
+        });
 }
 
 } // namespace

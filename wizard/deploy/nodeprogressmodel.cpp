@@ -26,7 +26,7 @@ QString deploymentStepIcon(const NodeProgress &node, DeploymentStep step)
     return node.isBusy() && isNextStep ? u"running"_s : u"todo"_s;
 }
 
-RowColumn<NodeProgress> stepColumn(const QString &title, DeploymentStep step)
+RowsModelColumn<NodeProgress> stepColumn(const QString &title, DeploymentStep step)
 {
     return {.title = title,
             .icon = [step](const NodeProgress &node) { return deploymentStepIcon(node, step); }};
@@ -91,7 +91,7 @@ QVariant NodeProgressModel::data(const QModelIndex &index, int role) const
         return accessibleStepText(icon.toString());
     const NodeProgress &node = rows()[index.row()];
     if (role == Qt::BackgroundRole && node.hasFailed && !node.hasNewHostKey())
-        return severityTint(Severity::Error, QApplication::palette());
+        return severityBackgroundColour(Severity::Error, QApplication::palette());
     return RowsModel::data(index, role);
 }
 

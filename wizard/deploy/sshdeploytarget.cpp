@@ -94,7 +94,7 @@ void SshDeployTarget::refresh()
     if (changes().state() == PlannedChanges::State::Ready)
         m_fields->setCanCreateDatabases(
             session().secrets().contains(kDatabasePasswordName) ||
-            changes().bundleInput().secrets.contains(kDatabasePasswordName));
+            changes().remoteDeploymentInput().secrets.contains(kDatabasePasswordName));
     if (canCheckNodes())
         m_nodeCheck->update(sessionDeploymentInput(session()),
                             DeploymentState::of(session()).access());
@@ -250,7 +250,7 @@ DeploymentOptions SshDeployTarget::takeOptionsForNextDeployment()
         // Also pass on the passwords that will go into the nodes' configuration files, so that they
         // are tested when the deployment prepares the databases.
         if (m_kind != DeploymentKind::Undo)
-            work.secrets.insert(changes().bundleInput().secrets);
+            work.secrets.insert(changes().remoteDeploymentInput().secrets);
         options.prepareDatabases = databasePreparationStep(work);
     }
     if (const QString unfinishedDeploymentAuthor =
@@ -297,7 +297,7 @@ void SshDeployTarget::start()
     m_fields->setEnabled(false);
     m_inProgressMarker.begin(session().filePath());
     DeploymentInput work = m_kind == DeploymentKind::Undo ? sessionDeploymentInput(session())
-                                                          : changes().bundleInput();
+                                                          : changes().remoteDeploymentInput();
     const std::optional<ClusterPlan> planToRestore = std::exchange(m_planToRestore, std::nullopt);
     if (m_kind == DeploymentKind::Undo)
         work.plan = planToRestore.value_or(work.plan);

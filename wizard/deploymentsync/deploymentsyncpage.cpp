@@ -68,10 +68,11 @@ DeploymentSyncPage::DeploymentSyncPage(PlanSession &session)
 StepStatus DeploymentSyncPage::status() const
 {
     const DeploymentSyncPlan &sync = plan().deploymentSync;
-    if (sync.kind == SyncKind::None)
+    if (sync.kind == DeploymentSyncKind::None)
         return {.summary = tr("None")};
-    const QString summary =
-        sync.autoCommitNode.isEmpty() ? tr("SVN") : tr("SVN, %1 commits").arg(sync.autoCommitNode);
+    const QString summary = sync.autoCommitNodeId.isEmpty()
+                                ? tr("SVN")
+                                : tr("SVN, %1 commits").arg(sync.autoCommitNodeId);
     return statusWithPendingTests({.summary = summary}, m_connectionTestPanel->counts());
 }
 
@@ -95,7 +96,7 @@ QString DeploymentSyncPage::helpText() const
 
 void DeploymentSyncPage::load(const ClusterPlan &plan)
 {
-    const bool isSvn = plan.deploymentSync.kind == SyncKind::Svn;
+    const bool isSvn = plan.deploymentSync.kind == DeploymentSyncKind::Svn;
     (isSvn ? m_svnCard : m_noSyncCard)->setChosen(true);
     for (QWidget *widget : std::as_const(m_svnWidgets))
         widget->setVisible(isSvn);
@@ -109,8 +110,9 @@ void DeploymentSyncPage::addSyncKindCards()
     m_noSyncCard =
         new ChoiceCard(tr("N&one"), tr("Simplest option. You deploy each artifact on every node."),
                        u"noSyncRadio"_s);
-    connect(m_svnCard, &ChoiceCard::chosen, this, [this] { setSyncKind(SyncKind::Svn); });
-    connect(m_noSyncCard, &ChoiceCard::chosen, this, [this] { setSyncKind(SyncKind::None); });
+    connect(m_svnCard, &ChoiceCard::chosen, this, [this] { setSyncKind(DeploymentSyncKind::Svn); });
+    connect(m_noSyncCard, &ChoiceCard::chosen, this,
+            [this] { setSyncKind(DeploymentSyncKind::None); });
     m_form->addLayout(ChoiceCard::createRow({m_svnCard, m_noSyncCard}));
 }
 
@@ -121,10 +123,10 @@ void DeploymentSyncPage::addRepositoryRows()
     m_svnWidgets.append(row);
 
     row = m_form->addRow();
-    row->addLineEdit({u"deploymentSync/user"_s, u"svnUserEdit"_s, kUserNameFieldChars});
+    row->addLineEdit({u"deploymentSync/user"_s, u"svnUserEdit"_s, kUserNameFieldWidthChars});
     row->addField(tr("Pass&word"),
                   new PasswordField(session(), kSvnPasswordName, u"svnPasswordEdit"_s),
-                  u"svn/password"_s, kUserNameFieldChars);
+                  u"svn/password"_s, kUserNameFieldWidthChars);
     addRememberPasswordBox(*row, session(), kSvnPasswordName, u"svnRememberCheck"_s);
     m_svnWidgets.append(row);
 }
@@ -159,30 +161,30 @@ void DeploymentSyncPage::addSvnCommitNodeRow()
     FormRow *row = m_form->addRow();
     row->addComboBox({.fieldKey = kSvnCommitNodeKey,
                       .objectName = u"committerBox"_s,
-                      .width = kUserNameFieldChars,
+                      .width = kUserNameFieldWidthChars,
                       .choices = nodeIdsForSvnCommitterChoice,
                       .read =
                           [](const ClusterPlan &plan) {
                               return int(nodeIdsForSvnCommitterChoice(plan).indexOf(
-                                  plan.deploymentSync.autoCommitNode));
+                                  plan.deploymentSync.autoCommitNodeId));
                           },
                       .write =
                           [](ClusterPlan &plan, int index) {
-                              plan.deploymentSync.autoCommitNode =
+                              plan.deploymentSync.autoCommitNodeId =
                                   nodeIdsForSvnCommitterChoice(plan)[index];
                           }});
     row->setExplanation(tr("Deploy artifacts on this node. It is usually a receiver."));
     m_svnWidgets.append(row);
 }
 
-void DeploymentSyncPage::setSyncKind(SyncKind kind)
+void DeploymentSyncPage::setSyncKind(DeploymentSyncKind kind)
 {
     session().update(tr("change of the deployment synchronizer"), [kind](ClusterPlan &plan) {
         plan.deploymentSync.kind = kind;
         const QList<NodePlan> receivers = plan.nodesWith(Role::Receiver);
-        if (kind == SyncKind::Svn && plan.deploymentSync.autoCommitNode.isEmpty() &&
+        if (kind == DeploymentSyncKind::Svn && plan.deploymentSync.autoCommitNodeId.isEmpty() &&
             !receivers.isEmpty())
-            plan.deploymentSync.autoCommitNode = receivers.first().id;
+            plan.deploymentSync.autoCommitNodeId = receivers.first().id;
     });
 }
 

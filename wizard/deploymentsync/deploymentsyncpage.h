@@ -34,7 +34,7 @@ private:
     void addRepositoryRows();
     void addJarRow();
     void addSvnCommitNodeRow();
-    void setSyncKind(SyncKind kind);
+    void setSyncKind(DeploymentSyncKind kind);
     void addSvnClientLibrary();
 
     Form *m_form;

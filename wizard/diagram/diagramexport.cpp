@@ -23,10 +23,10 @@ TopologyDiagram layOutExportDiagram(const DiagramExportData &exportData)
     return layoutTopology(exportData.plan, exportData.profile, exportData.reportDetails.state);
 }
 
-SvgTitle exportTitle(const DiagramExportData &exportData)
+DiagramHeading exportTitle(const DiagramExportData &exportData)
 {
-    SvgTitle title = svgTitle(exportData.reportDetails.name, exportData.plan, exportData.profile,
-                              exportData.reportDetails.state);
+    DiagramHeading title = diagramHeading(exportData.reportDetails.name, exportData.plan,
+                                          exportData.profile, exportData.reportDetails.state);
     title.origin = exportData.creationNote;
     return title;
 }

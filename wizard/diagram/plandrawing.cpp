@@ -125,7 +125,7 @@ void PlanDrawing::showSelection()
                                   tr("&Go to service"), worstIssueOfSelectedCard());
     } else if (id == kLoadBalancerCardId) {
         m_panel->showSelectedCard(
-            tr("Load balancer") + u"   "_s + plan.cluster.publicName,
+            tr("Load balancer") + u"   "_s + plan.cluster.loadBalancerHostName,
             tr("Publishes the dashboards on port 443. DAS Setup does not test it."),
             tr("&Go to service"), worstIssueOfSelectedCard());
     }
@@ -167,7 +167,7 @@ std::optional<Issue> PlanDrawing::connectionIssueOfSelectedCard() const
     QList<ProbeReport> reports = m_tests.reports();
     reports.removeIf([this, &id](const ProbeReport &report) {
         const QString element = diagramElementId(report, m_session.plan());
-        return (element.startsWith(quorumKey({})) ? QString(kHBaseCardId) : element) != id;
+        return (element.startsWith(zooKeeperServerKey({})) ? QString(kHBaseCardId) : element) != id;
     });
     const ProbeReport *worstTestReport = worstReport(reports);
     if (worstTestReport == nullptr || (worstTestReport->status != ProbeStatus::Failed &&

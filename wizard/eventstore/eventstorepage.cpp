@@ -40,7 +40,7 @@ EventStorePage::EventStorePage(PlanSession &session)
     m_form->addGap();
     addZooKeeperQuorumRow();
     m_hdfsRow = m_form->addRow();
-    m_hdfsRow->addLineEdit({u"eventStore/hdfs"_s, u"hdfsEdit"_s, kHostFieldChars});
+    m_hdfsRow->addLineEdit({u"eventStore/hdfs"_s, u"hdfsEdit"_s, kHostFieldWidthChars});
     addDatabaseRow();
     m_innoDbRow = m_form->addRow();
     m_innoDbRow->addCheckBox(u"eventStore/innoDb"_s, u"innoDbCheck"_s);
@@ -97,7 +97,7 @@ void EventStorePage::load(const ClusterPlan &plan)
     m_databaseRow->setVisible(!isHBase);
     m_innoDbRow->setVisible(
         plan.eventStore.innoDb ||
-        (!isHBase && isMySql(*plan.connectionOf(plan.databases.eventStore).type)));
+        (!isHBase && isMySql(*plan.connectionForDatabase(plan.databases.eventStore).type)));
     m_connectionTestPanel->setVisible(isHBase); // Databases are tested on the Databases page.
     m_hostsPanel->setVisible(isHBase || !plan.hosts.isEmpty());
     // Collect the settings that currently have no visible input field. Their validation issues are
@@ -172,7 +172,7 @@ void EventStorePage::addAdvancedRows()
     m_advancedSection = m_form->addAdvancedSection();
     m_form->addAdvancedRow()->addLineEdit({.fieldKey = u"eventStore/hbaseMaster"_s,
                                            .objectName = u"hbaseMasterEdit"_s,
-                                           .width = kHostFieldChars,
+                                           .width = kHostFieldWidthChars,
                                            .placeholder = u"hbase1.example.com:60000"_s});
     m_dataFolderRow = m_form->addAdvancedRow();
     m_dataFolderRow->addLineEdit(
@@ -184,7 +184,7 @@ void EventStorePage::addDatabaseRow()
 {
     m_databaseRow = m_form->addRow();
     m_databaseRow->addLineEdit({eventStoreDatabase().planKeyOfDatabaseName(),
-                                u"eventStoreDatabaseEdit"_s, kHostFieldChars});
+                                u"eventStoreDatabaseEdit"_s, kHostFieldWidthChars});
     m_databaseRow->setExplanation(
         tr("All nodes share it. The servers create its tables at the first start."));
 }

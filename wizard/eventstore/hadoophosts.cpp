@@ -39,7 +39,7 @@ QList<HadoopHost> hadoopHosts(const ClusterPlan &plan, bool includeNameNode)
         return hosts;
     for (const QString &name : store.zookeeperQuorum)
         addHostService(hosts, name.trimmed(), Text::tr("ZooKeeper"));
-    addHostService(hosts, hostOf(store.hbaseMaster.trimmed()), Text::tr("HBase master"));
+    addHostService(hosts, hostFromEndpoint(store.hbaseMaster.trimmed()), Text::tr("HBase master"));
     if (includeNameNode)
         addHostService(hosts, QUrl(store.hdfs.trimmed()).host(), Text::tr("NameNode"));
     return hosts;

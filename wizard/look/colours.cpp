@@ -77,7 +77,7 @@ QColor severityColour(Severity severity, const QPalette &palette)
     return colourForTheme(palette, 0x1f5fa8, 0x7fb5f5);
 }
 
-QColor severityTint(Severity severity, const QPalette &palette)
+QColor severityBackgroundColour(Severity severity, const QPalette &palette)
 {
     return mixColours(palette.color(QPalette::Active, QPalette::Base),
                       severityColour(severity, palette), isDark(palette) ? 0.14 : 0.09);

@@ -33,7 +33,7 @@ QColor severityColour(Severity severity, const QPalette &palette);
 /// Returns the green that marks a passed test or a completed step.
 QColor successColour(const QPalette &palette);
 /// Returns the pale background colour for an issue of `severity`.
-QColor severityTint(Severity severity, const QPalette &palette);
+QColor severityBackgroundColour(Severity severity, const QPalette &palette);
 
 /// Returns the colour of a node role, such as receiver or indexer. The cluster diagram and the node
 /// table use the same colours.

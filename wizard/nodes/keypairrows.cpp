@@ -50,10 +50,10 @@ void KeyPairRows::addKeystoreRow(const PlanPage &page)
                       .write =
                           [](ClusterPlan &plan, const QString &text) {
                               // If the user types a file name that equals the reserved word in
-                              // kKeystoreToBeCreated, prefix "./". The plan would otherwise read
-                              // the name as a request to create a new keystore.
+                              // kNewKeystorePathPlaceholder, prefix "./". The plan would otherwise
+                              // read the name as a request to create a new keystore.
                               plan.security.keystore =
-                                  text == kKeystoreToBeCreated ? u"./"_s + text : text;
+                                  text == kNewKeystorePathPlaceholder ? u"./"_s + text : text;
                           }});
     QPushButton *chooseButton = row->addButton(tr("Choose..."), u"chooseKeystoreButton"_s);
     setHelp(*chooseButton, tr("Uses a keystore that you already have."));
@@ -71,7 +71,7 @@ void KeyPairRows::addCertificateRow()
     setHelp(*renewButton, tr("Creates a new certificate for the same key, with the names of all "
                              "nodes. The next deployment installs it."));
     m_certificateRow->addField(tr("Certificate"), renewButton, u"security/certificate"_s,
-                               kUserNameFieldChars);
+                               kUserNameFieldWidthChars);
     renewButton->setAccessibleName(renewButton->text());
     m_exportButton = m_certificateRow->addButton({}, u"exportCertificateButton"_s);
     setHelp(*m_exportButton, tr("Writes the certificate file for publishers beside the keystore. "
@@ -94,7 +94,7 @@ void KeyPairRows::setKeyPairEnabled(bool isKeyPairEnabled)
     const QString removed =
         std::exchange(m_keystorePathBeforeDisabling, m_session.plan().security.keystore);
     if (isKeyPairEnabled)
-        setKeystore(removed.isEmpty() ? QString(kKeystoreToBeCreated) : removed);
+        setKeystore(removed.isEmpty() ? QString(kNewKeystorePathPlaceholder) : removed);
     else
         setKeystore({});
 }
@@ -138,7 +138,7 @@ QString KeyPairRows::certificateExplanation() const
     const QString validUntilText =
         tr("It is valid until %1.").arg(certificate->expiryTime.date().toString(Qt::ISODate));
     const QFileInfo file(
-        certificateFileOf(m_session.resolvePath(m_session.plan().security.keystore)));
+        certificatePathForKeystore(m_session.resolvePath(m_session.plan().security.keystore)));
     if (!file.exists())
         return validUntilText;
     return validUntilText + u' ' +

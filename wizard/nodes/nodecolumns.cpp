@@ -61,7 +61,7 @@ const ColumnInfo &columnInfo(NodeColumn column)
 /// role check box columns and for the read-only HTTPS port column.
 const Setting *settingForColumn(NodeColumn column)
 {
-    const std::span<const Setting> settings = settingsOf(NodePlan());
+    const std::span<const Setting> settings = settingDescriptions(NodePlan());
     return columnInfo(column).title != nullptr
                ? nullptr
                : &*std::ranges::find(settings, columnInfo(column).key, &Setting::key);

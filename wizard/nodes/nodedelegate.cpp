@@ -41,7 +41,7 @@ QColor cellBackground(const QStyleOptionViewItem &option, std::optional<Severity
     QColor colour = option.palette.color(QPalette::Active,
                                          isAlternateRow ? QPalette::AlternateBase : QPalette::Base);
     if (severity && *severity != Severity::Hint)
-        colour = severityTint(*severity, option.palette);
+        colour = severityBackgroundColour(*severity, option.palette);
     if (option.state.testFlag(QStyle::State_Selected)) {
         const QColor accentColour =
             QApplication::palette().color(QPalette::Active, QPalette::Highlight);

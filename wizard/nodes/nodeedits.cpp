@@ -14,8 +14,8 @@ namespace {
 void renameNode(ClusterPlan &plan, int row, const QString &id)
 {
     NodePlan &node = plan.nodes[row];
-    if (!node.id.isEmpty() && plan.deploymentSync.autoCommitNode == node.id)
-        plan.deploymentSync.autoCommitNode = id;
+    if (!node.id.isEmpty() && plan.deploymentSync.autoCommitNodeId == node.id)
+        plan.deploymentSync.autoCommitNodeId = id;
     for (NodePlan &referringNode : plan.nodes) {
         if (!node.id.isEmpty() && referringNode.templateNodeId == node.id)
             referringNode.templateNodeId = id;

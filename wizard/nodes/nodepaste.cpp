@@ -285,7 +285,7 @@ std::optional<Roles> parseRoles(const QString &text)
     static const QRegularExpression separatorPattern(u"[\\s,;+/&]+"_s);
     Roles roles;
     for (const QString &word : text.toLower().split(separatorPattern, Qt::SkipEmptyParts)) {
-        const std::optional<Role> role = roleNamed(word);
+        const std::optional<Role> role = roleFromKeyword(word);
         if (!role)
             return std::nullopt;
         roles |= *role;

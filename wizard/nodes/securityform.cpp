@@ -31,7 +31,7 @@ FormRow *SecurityForm::addPasswordRow(const QString &label, const QString &name,
 {
     FormRow *row = addRow();
     auto *field = new PasswordField(session(), name, objectName + u"Edit"_s);
-    row->addField(label, field, planKeyForPassword(name), kNameFieldChars,
+    row->addField(label, field, planKeyForPassword(name), kNameFieldWidthChars,
                   [row, name](const ClusterPlan &plan) {
                       // Hide the keystore password until the keystore file exists, because the
                       // password is generated together with the file.
@@ -46,7 +46,7 @@ FormRow *SecurityForm::addPasswordRow(const QString &label, const QString &name,
     GeneratedPasswords &passwords = GeneratedPasswords::of(session());
     const auto updateCopyButtonAndExplanation = [this, row, copyButton, name, &passwords] {
         copyButton->setEnabled(session().secrets().contains(name));
-        row->setExplanation(passwords.storageText(name));
+        row->setExplanation(passwords.storageLocationMessage(name));
     };
     connect(&passwords, &GeneratedPasswords::changed, this, updateCopyButtonAndExplanation);
     updateCopyButtonAndExplanation();

@@ -19,8 +19,8 @@ PackWatcher::PackWatcher(PlanSession &session, QObject *parent)
     connect(&m_scanDelayTimer, &QTimer::timeout, this, &PackWatcher::startScan);
     connect(&m_scanWatcher, &QFutureWatcherBase::finished, this, [this] {
         if (!m_scanWatcher.isCanceled())
-            m_session.setHomeAndJarInspections(m_scanWatcher.result().homes,
-                                               m_scanWatcher.result().jars);
+            m_session.setFolderAndJarScanResults(m_scanWatcher.result().homes,
+                                                 m_scanWatcher.result().jars);
     });
     connect(&session, &PlanSession::planReplaced, this, [this] { m_lastScannedPaths.reset(); });
     connect(&session, &PlanSession::planChanged, this, &PackWatcher::scheduleFolderScanIfNeeded);
@@ -31,11 +31,11 @@ JarSearchPaths PackWatcher::pathsToScan() const
 {
     const ClusterPlan &plan = m_session.plan();
     JarSearchPaths searchPaths{{}, m_session.resolvePath(plan.source), {}};
-    for (const QString &jar : jarPathsOf(plan))
+    for (const QString &jar : jarPathsInPlan(plan))
         searchPaths.localPathByPlanPath.insert(jar, m_session.resolvePath(jar));
     for (const NodePlan &node : plan.nodes) {
-        if (!node.snapshotOrHomePath().isEmpty())
-            searchPaths.installationFolders.append(node.snapshotOrHomePath());
+        if (!node.currentConfigurationPath().isEmpty())
+            searchPaths.installationFolders.append(node.currentConfigurationPath());
     }
     searchPaths.installationFolders.sort();
     searchPaths.installationFolders.removeDuplicates();

@@ -19,7 +19,7 @@ NodeTask createNodeDiffTask(ClusterPreview &preview, const ChangeReview &review)
     return [&preview, &review, maskedDiffs = NodeDiffCache(PasswordVisibility::Masked),
             unmaskedDiffs = NodeDiffCache(PasswordVisibility::Shown)](
                int index, const NodeChanges &changes,
-               const CancelCheck & /*isCancelled*/) mutable -> Result<JobCompletion> {
+               const CancelCheck & /*isCancelled*/) mutable -> Result<JobCompletionCallback> {
         NodePreview node{
             changes.nodeId, review.baseline(index), {}, changes.refusalReason, review.move(index)};
         for (const FileChange &file : changes.files) {

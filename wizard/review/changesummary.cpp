@@ -49,7 +49,7 @@ ChangeSummary::ChangeSummary(PlanPage &page, PlanSession &session)
     layout->addWidget(m_changedValuesLabel);
     layout->addWidget(m_notesLabel);
     connect(m_goToErrorButton, &QPushButton::clicked, this,
-            [this] { emit m_page.stepRequested(m_changes.stepToFix()); });
+            [this] { emit m_page.stepRequested(m_changes.stepIdForFixingError()); });
     connect(m_passwordButton, &QPushButton::clicked, this, &ChangeSummary::onPasswordButtonClicked);
     connect(&m_changes, &PlannedChanges::changed, this, &ChangeSummary::refresh);
     m_passwordButton->hide();
@@ -66,7 +66,7 @@ void ChangeSummary::refresh()
     using enum PlannedChanges::State;
     m_goToErrorButton->setVisible(m_changes.state() == NotPossible);
     if (m_changes.state() == NotPossible) {
-        m_goToErrorButton->setText(tr("Go to %1").arg(stepTitle(m_changes.stepToFix())));
+        m_goToErrorButton->setText(tr("Go to %1").arg(stepTitle(m_changes.stepIdForFixingError())));
         m_passwordButton->hide();
         return showText(m_changes.error().file.isEmpty() ? u"hint"_s : u"error"_s,
                         tr("The changes cannot be computed yet"), {m_changes.error().text()}, {});

@@ -62,7 +62,7 @@ ChangesView::~ChangesView()
 
 void ChangesView::goToNextChange(bool forward)
 {
-    const int next = m_diffView->currentChange() + (forward ? 1 : -1);
+    const int next = m_diffView->currentHunkIndex() + (forward ? 1 : -1);
     if (m_selectedFileIndex >= 0 && next >= 0 && next < m_diffView->changeCount())
         return m_diffView->setCurrentHunkIndex(next);
     if (m_tree->selectAdjacentFile(m_selectedNodeIndex, m_selectedFileIndex, forward) && !forward)
@@ -222,7 +222,7 @@ void ChangesView::showSelectedFileDiff()
             file.change.isNew ? tr("This file is added. It is not text: %1.")
                                     .arg(locale().formattedDataSize(file.change.after.size()))
                               : tr("This file is replaced. It is not text."));
-    const int change = m_diffView->currentChange();
+    const int change = m_diffView->currentHunkIndex();
     m_diffView->show(
         {m_showPasswordsCheckBox->isChecked() ? file.unmaskedDiff : file.masked.unified,
          file.masked.addedLineCount, file.masked.removedLineCount});
@@ -235,7 +235,7 @@ void ChangesView::updateChangeNumberLabel()
     m_changeNumberLabel->setText(m_diffView->changeCount() == 0
                                      ? QString()
                                      : tr("Change %1 of %2")
-                                           .arg(m_diffView->currentChange() + 1)
+                                           .arg(m_diffView->currentHunkIndex() + 1)
                                            .arg(m_diffView->changeCount()));
 }
 

@@ -20,7 +20,7 @@ public:
 
     int changeCount() const { return int(m_changes.size()); }
     /// Returns the zero-based index of the selected hunk of the diff, or -1 if none is selected.
-    int currentChange() const { return m_currentHunkIndex; }
+    int currentHunkIndex() const { return m_currentHunkIndex; }
     void setCurrentHunkIndex(int change);
     /// Scrolls to the block of changed lines that contains line number `lineNumberInNewFile` of the
     /// new file. If that line is unchanged, scrolls to the next block of changed lines.

@@ -72,7 +72,7 @@ void PasswordChange::open(QWidget *anchor)
 {
     const ClusterPlan &plan = m_session.plan();
     QStringList names = databasePasswordNames(plan) + perDatabasePasswordNames(plan);
-    if (plan.deploymentSync.kind == SyncKind::Svn)
+    if (plan.deploymentSync.kind == DeploymentSyncKind::Svn)
         names.append(kSvnPasswordName);
     m_serviceComboBox->clear();
     for (const QString &name : std::as_const(names))

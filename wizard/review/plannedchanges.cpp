@@ -67,7 +67,7 @@ void PlannedChanges::cancelPasswordReplacements()
     invalidate();
 }
 
-DeploymentInput PlannedChanges::bundleInput() const
+DeploymentInput PlannedChanges::remoteDeploymentInput() const
 {
     DeploymentInput deploymentInput = sessionDeploymentInput(m_session);
     if (m_state == State::Ready)

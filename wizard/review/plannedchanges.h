@@ -38,12 +38,12 @@ public:
     const ClusterPreview &preview() const { return m_preview; }
     /// Returns the plan and passwords with which to create bundles or deploy over SSH. Until the
     /// pending changes are computed, it contains only the passwords that the user has entered.
-    DeploymentInput bundleInput() const;
+    DeploymentInput remoteDeploymentInput() const;
     /// Returns why the changes cannot be computed. Valid if the state is NotPossible.
     const Error &error() const { return m_error; }
     /// Returns the ID of the wizard page, such as "start", on which the user can correct the
     /// problem that error() reports.
-    const QString &stepToFix() const { return m_stepIdForFixingError; }
+    const QString &stepIdForFixingError() const { return m_stepIdForFixingError; }
 
 signals:
     void changed();

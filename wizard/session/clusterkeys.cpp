@@ -48,7 +48,7 @@ ClusterKeys::ClusterKeys(PlanSession &session) : QObject(&session), m_session(se
 
 void ClusterKeys::createKeyPairIfMissing()
 {
-    if (m_session.plan().security.keystore != kKeystoreToBeCreated || m_isBusy ||
+    if (m_session.plan().security.keystore != kNewKeystorePathPlaceholder || m_isBusy ||
         !m_errorText.isEmpty())
         return;
     const QList<Issue> issues = m_session.issues() + m_session.missingValueIssues();
@@ -92,7 +92,7 @@ QString ClusterKeys::reasonNotReady() const
 {
     if (m_isBusy)
         return tr("Preparing the key pair...");
-    if (m_session.plan().security.keystore != kKeystoreToBeCreated)
+    if (m_session.plan().security.keystore != kNewKeystorePathPlaceholder)
         return {};
     if (!m_errorText.isEmpty())
         return tr("The key pair is not created: %1").arg(m_errorText);
@@ -147,7 +147,7 @@ void ClusterKeys::finish(const Result<KeyPair> &pair)
     if (!pair) {
         m_errorText = pair.error().text();
     } else if (m_session.plan().security.keystore == m_keystorePathBeforeKeytoolRun) {
-        if (m_keystorePathBeforeKeytoolRun == kKeystoreToBeCreated)
+        if (m_keystorePathBeforeKeytoolRun == kNewKeystorePathPlaceholder)
             m_createdKeystorePath = pair->keystore;
         storeKeystoreInPlan(pair->keystore);
         startKeystoreInspection();

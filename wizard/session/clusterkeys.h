@@ -12,8 +12,9 @@ class PlanSession;
 
 /// Creates, renews and inspects the keystore of the open plan in a worker thread.
 ///
-/// A new plan has the placeholder kKeystoreToBeCreated instead of a keystore path. The key pair is
-/// not created until the plan is reviewed, because the certificate needs the names of the nodes.
+/// A new plan has the placeholder kNewKeystorePathPlaceholder instead of a keystore path. The key
+/// pair is not created until the plan is reviewed, because the certificate needs the names of the
+/// nodes.
 class ClusterKeys : public QObject {
     Q_OBJECT
 

@@ -36,7 +36,7 @@ QString deriveHbaseMaster(const ClusterPlan &plan)
 /// for products other than DAS 3.0.0, because they do not use HDFS (facts: event store, hdfs).
 QString deriveHdfsUrl(const ClusterPlan &plan)
 {
-    const QString host = hostOf(plan.eventStore.hbaseMaster);
+    const QString host = hostFromEndpoint(plan.eventStore.hbaseMaster);
     const ProductProfile *profile = host.isEmpty() ? nullptr : profileById(plan.product);
     return profile != nullptr && profile->traits.hasAnalyticsFileSystem
                ? u"hdfs://%1:9000"_s.arg(host)
@@ -45,7 +45,7 @@ QString deriveHdfsUrl(const ClusterPlan &plan)
 
 QString deriveSvnCommitNode(const ClusterPlan &plan)
 {
-    if (plan.deploymentSync.kind != SyncKind::Svn)
+    if (plan.deploymentSync.kind != DeploymentSyncKind::Svn)
         return {};
     const auto receiver = std::ranges::find_if(
         plan.nodes, [](const NodePlan &node) { return node.roles.testFlag(Role::Receiver); });
@@ -83,7 +83,7 @@ void forEachDerivedClusterSetting(const auto &visit)
     visit(
         [](auto &plan) -> auto & { return plan.eventStore.hdfs; }, deriveHdfsUrl);
     visit(
-        [](auto &plan) -> auto & { return plan.deploymentSync.autoCommitNode; },
+        [](auto &plan) -> auto & { return plan.deploymentSync.autoCommitNodeId; },
         deriveSvnCommitNode);
     visit(
         [](auto &plan) -> auto & { return plan.spark.masterCount; }, deriveSparkMasterCount);

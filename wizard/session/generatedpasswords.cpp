@@ -56,7 +56,8 @@ void GeneratedPasswords::generate(const QString &name)
 
 void GeneratedPasswords::save()
 {
-    // No error handling is needed here, because storageText() tells the user if saving has failed.
+    // No error handling is needed here, because storageLocationMessage() tells the user if saving
+    // has failed.
     saveThenCall([](const Result<> & /*result*/) {});
 }
 
@@ -92,7 +93,7 @@ void GeneratedPasswords::saveThenCall(const std::function<void(const Result<> &)
                      ignoreReplyIfPlanChanges(finish));
 }
 
-QString GeneratedPasswords::storageText(const QString &name) const
+QString GeneratedPasswords::storageLocationMessage(const QString &name) const
 {
     const bool hasPassword = m_session.secrets().contains(name);
     if (hasPassword && name == kKeystorePasswordName &&

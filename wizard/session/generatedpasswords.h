@@ -33,10 +33,10 @@ public:
     /// has no file yet.
     void saveThenCall(const std::function<void(const Result<> &)> &onDone);
     /// Returns a sentence that says where the password `name` is saved, or why it is not.
-    QString storageText(const QString &name) const;
+    QString storageLocationMessage(const QString &name) const;
 
 signals:
-    /// Emitted when storageText() may have changed.
+    /// Emitted when storageLocationMessage() may have changed.
     void changed();
 
 private:

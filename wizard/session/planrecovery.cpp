@@ -29,7 +29,7 @@ std::optional<RecoveredPlan> readRecoveryFile(const QString &path)
     return RecoveredPlan{.plan = *plan,
                          .filePath = object[u"file"_s].toString(),
                          .recoveryFilePath = path,
-                         .isAutoDeriveEnabled = object[u"follows"_s].toBool()};
+                         .shouldRecomputeDefaults = object[u"follows"_s].toBool()};
 }
 
 } // namespace
@@ -88,7 +88,7 @@ void PlanRecovery::autosaveNow()
     const QJsonObject object{
         {u"file"_s, m_session.filePath()},
         {u"plan"_s, QString::fromUtf8(planToJson(m_session.plan()))},
-        {u"follows"_s, m_session.isAutoDeriveEnabled()},
+        {u"follows"_s, m_session.shouldRecomputeDefaults()},
     };
     if (!m_recoveryFileLock.isLocked()) {
         QDir().mkpath(m_recoveryFolder);

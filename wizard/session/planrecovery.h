@@ -20,7 +20,7 @@ struct RecoveredPlan {
     /// The autosave file from which the plan was read.
     QString recoveryFilePath;
     /// Whether computed defaults, such as node host names, are updated when the plan is edited.
-    bool isAutoDeriveEnabled = false;
+    bool shouldRecomputeDefaults = false;
 };
 
 /// Autosaves a plan with unsaved changes to a recovery file, at most one second after an edit.

@@ -76,7 +76,7 @@ QString clusteringDomainForName(const QString &clusterName)
 qsizetype indexOfNodeWithFile(const ClusterPlan &plan, const QString &file)
 {
     const auto node = std::ranges::find_if(plan.nodes, [&file](const NodePlan &candidate) {
-        const QString &path = candidate.snapshotOrHomePath();
+        const QString &path = candidate.currentConfigurationPath();
         return !path.isEmpty() && file.startsWith(path + u'/');
     });
     return node == plan.nodes.end() ? -1 : node - plan.nodes.begin();
@@ -99,7 +99,7 @@ Fix adaptFixAdviceToGui(const Fix &fix)
     if (const Result<QString> keytool = findKeytool(); !keytool)
         return {keytool.error().message};
     return {PlanSession::tr("Give the cluster its own key pair"),
-            [](ClusterPlan &plan) { plan.security.keystore = kKeystoreToBeCreated; }};
+            [](ClusterPlan &plan) { plan.security.keystore = kNewKeystorePathPlaceholder; }};
 }
 
 } // namespace
@@ -288,7 +288,7 @@ void PlanSession::setProductPackInspection(const std::optional<PackInspectionRes
                               m_packInspectionResults.jars, m_packInspectionResults.keystore});
 }
 
-void PlanSession::setHomeAndJarInspections(
+void PlanSession::setFolderAndJarScanResults(
     const QHash<QString, PackInspectionResult> &inspectionsByHomePath, const JarInventory &jars)
 {
     setPackInspectionResults({m_packInspectionResults.source, inspectionsByHomePath, jars,

@@ -41,8 +41,9 @@ public:
     const PackInspectionResults &packs() const { return m_packInspectionResults; }
     void setProductPackInspection(const std::optional<PackInspectionResult> &inspection);
     /// Stores the results of inspecting the installation folders (keyed by path) and the jars.
-    void setHomeAndJarInspections(const QHash<QString, PackInspectionResult> &inspectionsByHomePath,
-                                  const JarInventory &jars);
+    void
+    setFolderAndJarScanResults(const QHash<QString, PackInspectionResult> &inspectionsByHomePath,
+                               const JarInventory &jars);
     /// Stores the result of inspecting the plan's keystore.
     void setKeystoreInspection(const std::optional<KeystoreInspectionResult> &inspection);
 
@@ -110,12 +111,12 @@ public:
     bool isNew() const { return !m_areAllStepsVisited; }
     /// Returns whether computed defaults, such as node host names, are updated when the plan is
     /// edited. This is true for plans created in the wizard, and false for imported plans.
-    bool isAutoDeriveEnabled() const { return m_shouldRecomputeDefaults; }
+    bool shouldRecomputeDefaults() const { return m_shouldRecomputeDefaults; }
     /// Sets whether computed defaults, such as node host names, are updated when the plan is
     /// edited. Crash recovery calls this to restore the flag.
-    void setShouldRecomputeDefaults(bool isAutoDeriveEnabled)
+    void setShouldRecomputeDefaults(bool shouldRecomputeDefaults)
     {
-        m_shouldRecomputeDefaults = isAutoDeriveEnabled;
+        m_shouldRecomputeDefaults = shouldRecomputeDefaults;
     }
     bool isModified() const { return !m_undoStack.isClean(); }
     /// Returns the save status for display, such as "Unsaved changes" or "Saved 14:02".

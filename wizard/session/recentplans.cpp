@@ -65,7 +65,7 @@ bool wasCreatedInWizard(const QString &path, const QByteArray &fileContent)
 {
     const QVariantMap contentHashByPath = QSettings().value(kPlansCreatedInWizardKey).toMap();
     return contentHashByPath.contains(path) &&
-           contentHashByPath[path].toString() == sha256Of(fileContent);
+           contentHashByPath[path].toString() == sha256HexDigest(fileContent);
 }
 
 void setCreatedInWizard(const QString &path, const QByteArray &fileContent, bool isCreatedInWizard)
@@ -75,7 +75,7 @@ void setCreatedInWizard(const QString &path, const QByteArray &fileContent, bool
     contentHashByPath.removeIf([](auto entry) { return !QFile::exists(entry.key()); });
     contentHashByPath.remove(path);
     if (isCreatedInWizard)
-        contentHashByPath.insert(path, sha256Of(fileContent));
+        contentHashByPath.insert(path, sha256HexDigest(fileContent));
     settings.setValue(kPlansCreatedInWizardKey, contentHashByPath);
 }
 

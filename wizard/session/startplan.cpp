@@ -60,13 +60,13 @@ ClusterPlan createInitialPlan(Pattern pattern, const QString &productId)
     plan.registry = sample.registry;
     plan.cluster.domain = kDefaultClusteringDomain;
     if (findKeytool())
-        plan.security.keystore = kKeystoreToBeCreated;
+        plan.security.keystore = kNewKeystorePathPlaceholder;
     plan.security.hasCustomAdminPassword = true;
     plan.cluster.failoverSeconds = sample.cluster.failoverSeconds;
     plan.eventStore.kind = sample.eventStore.kind;
     plan.eventStore.dfsDataDir = sample.eventStore.dfsDataDir;
     plan.deploymentSync.kind =
-        pattern == Pattern::MinimumHa ? SyncKind::None : sample.deploymentSync.kind;
+        pattern == Pattern::MinimumHa ? DeploymentSyncKind::None : sample.deploymentSync.kind;
     if (pattern == Pattern::Custom)
         return plan;
     for (const NodePlan &node : sample.nodes) {
@@ -118,7 +118,7 @@ ClusterPlan createDefaultPlan()
     return createInitialPlan(isDas ? Pattern::FullyDistributed : Pattern::MinimumHa, productId);
 }
 
-void rememberProduct(const QString &productId)
+void saveLastUsedProduct(const QString &productId)
 {
     if (profileById(productId) != nullptr)
         QSettings().setValue(kLastUsedProductKey, productId);

@@ -27,6 +27,6 @@ QString defaultProductId();
 /// Returns an empty plan for the most recently used product, in that product's default pattern.
 ClusterPlan createDefaultPlan();
 /// Saves `productId` in QSettings as the product for new plans. Ignores an unsupported product.
-void rememberProduct(const QString &productId);
+void saveLastUsedProduct(const QString &productId);
 
 } // namespace das

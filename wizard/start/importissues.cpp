@@ -64,10 +64,10 @@ ImportIssues::ImportIssues(QWidget *host)
 
 QWidget *ImportIssues::createUnmanagedSettingsSection()
 {
-    const QList<RowColumn<ImportSummaryRow>> columns{{tr("Setting"), &ImportSummaryRow::name},
-                                                     {tr("Value"), &ImportSummaryRow::value},
-                                                     {tr("Where"), &ImportSummaryRow::nodes},
-                                                     {tr("File"), &ImportSummaryRow::file}};
+    const QList<RowsModelColumn<ImportSummaryRow>> columns{{tr("Setting"), &ImportSummaryRow::name},
+                                                           {tr("Value"), &ImportSummaryRow::value},
+                                                           {tr("Where"), &ImportSummaryRow::nodes},
+                                                           {tr("File"), &ImportSummaryRow::file}};
     m_unmanagedSettings = new RowsModel<ImportSummaryRow>(columns, this);
     auto *table = new PlanTable(u"leftSettingsTable"_s);
     table->setAccessibleName(tr("Settings that are not managed"));

@@ -218,7 +218,7 @@ void ReadClusterPopover::finishImport()
 
 void ReadClusterPopover::askForPasswordOrHostKeyTrust()
 {
-    const QStringList &hosts = m_remoteImport.hostsInQuestion();
+    const QStringList &hosts = m_remoteImport.hostsAwaitingAnswer();
     const auto count = static_cast<int>(hosts.size());
     const bool needsPassword = m_remoteImport.asksForPassword();
     const QString passwordPromptText =

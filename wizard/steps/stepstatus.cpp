@@ -11,7 +11,7 @@ QString withFullStop(const QString &text)
     return text.isEmpty() || text.endsWith(u'.') ? text : text + u'.';
 }
 
-QString withAdvice(const QString &sentence, const Fix &fix)
+QString withFixInstructions(const QString &sentence, const Fix &fix)
 {
     if (fix.apply || fix.label.isEmpty())
         return sentence;

@@ -35,7 +35,7 @@ struct StateText {
 QString withFullStop(const QString &text);
 /// Returns `sentence`, which describes an issue, followed by the instructions in `fix` on how to
 /// correct the issue by hand. If the fix is automatic, only `sentence` is returned.
-QString withAdvice(const QString &sentence, const Fix &fix);
+QString withFixInstructions(const QString &sentence, const Fix &fix);
 
 struct IssueCounts {
     qsizetype errors = 0;

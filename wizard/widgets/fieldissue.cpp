@@ -45,7 +45,7 @@ void FieldIssue::showIssue(const Issue &issue)
     const bool isNew = std::exchange(m_ruleId, issue.id) != issue.id;
     m_icon->setIcon(severityIconName(issue.severity));
     m_message = issue.message;
-    m_text->setText(withAdvice(issue.message, issue.fix));
+    m_text->setText(withFixInstructions(issue.message, issue.fix));
     m_text->setToolTip(issue.detail);
     m_whyButton->setRuleId(issue.id);
     setFixButtonText(*m_fixButton, issue.fix.label);

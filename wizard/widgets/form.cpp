@@ -176,7 +176,7 @@ QString Form::toPlanKey(const QString &fieldKey) const
 QString Form::toWildcardKey(const QString &planKey) const
 {
     if (m_connectionName.isEmpty())
-        return withFirstConnectionWildcarded(m_session.plan(), planKey);
+        return withWildcardForFirstConnectionName(m_session.plan(), planKey);
     const QString connectionPrefix = u"connections/%1/"_s.arg(m_connectionName);
     return planKey.startsWith(connectionPrefix)
                ? connectionPlanKey({}) + planKey.sliced(connectionPrefix.size())

@@ -28,9 +28,9 @@ struct Issue;
 /// The maximum widths, in characters, of the different kinds of input field. A field's width gives
 /// the user a hint of how long the value is expected to be.
 inline constexpr qreal kPortFieldWidthChars = 11;
-inline constexpr qreal kUserNameFieldChars = 32;
-inline constexpr qreal kNameFieldChars = 36;
-inline constexpr qreal kHostFieldChars = 45;
+inline constexpr qreal kUserNameFieldWidthChars = 32;
+inline constexpr qreal kNameFieldWidthChars = 36;
+inline constexpr qreal kHostFieldWidthChars = 45;
 /// Pass this value as a field's maximum width to let the field grow freely, as for a path or a URL.
 inline constexpr qreal kNoWidthLimit = 0;
 
@@ -39,8 +39,8 @@ inline constexpr qreal kNoWidthLimit = 0;
 struct LineEditSpec {
     /// The path of the plan setting to edit, such as "cluster/domain".
     QString fieldKey;
-    QString objectName;            ///< The widget's object name, such as "clusterDomainEdit".
-    qreal width = kNameFieldChars; ///< The maximum width in characters, or kNoWidthLimit.
+    QString objectName;                 ///< The widget's object name, such as "clusterDomainEdit".
+    qreal width = kNameFieldWidthChars; ///< The maximum width in characters, or kNoWidthLimit.
     QString placeholder = {};
     /// An optional getter for the line edit's text. By default, the setting at `fieldKey` is shown.
     std::function<QString(const ClusterPlan &)> read = {};
@@ -56,7 +56,7 @@ struct LineEditSpec {
 struct ComboBoxSpec {
     QString fieldKey;
     QString objectName;
-    qreal width = kNameFieldChars;
+    qreal width = kNameFieldWidthChars;
     /// Returns the item texts. It is called each time the form loads the plan.
     std::function<QStringList(const ClusterPlan &)> choices;
     std::function<int(const ClusterPlan &)> read;

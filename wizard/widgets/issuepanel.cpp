@@ -22,7 +22,7 @@ IssuePanel::IssuePanel(const Issue &issue, Shape shape) : m_severity(issue.sever
     const int verticalMargin = shape == Shape::ElidedLine ? 0 : grid.lines(1.0 / 2);
     layout->setContentsMargins(marginsMirroredForRtl(grid.lines(2.0 / 3), verticalMargin,
                                                      grid.lines(1.0 / 2), verticalMargin));
-    const QString detail = withAdvice(issue.detail, issue.fix);
+    const QString detail = withFixInstructions(issue.detail, issue.fix);
     if (shape == Shape::ElidedLine)
         buildSingleLineContent(issue, detail);
     else
@@ -100,7 +100,7 @@ void IssuePanel::paintEvent(QPaintEvent * /*event*/)
     QPainter painter(this);
     const QColor backgroundColour = m_severity == Severity::Hint
                                         ? palette().color(QPalette::Active, QPalette::Base)
-                                        : severityTint(m_severity, palette());
+                                        : severityBackgroundColour(m_severity, palette());
     if (m_shape == Shape::Card)
         return paintCard(painter, *this, rect(), backgroundColour);
     painter.fillRect(rect(), backgroundColour);

@@ -120,8 +120,9 @@ private:
                                 const IssueRow &row, bool isFirstRow)
     {
         const bool hasSeverityTint = row.severity && *row.severity != Severity::Hint;
-        painter->fillRect(option.rect, hasSeverityTint ? severityTint(*row.severity, option.palette)
-                                                       : option.palette.color(QPalette::Base));
+        painter->fillRect(option.rect, hasSeverityTint
+                                           ? severityBackgroundColour(*row.severity, option.palette)
+                                           : option.palette.color(QPalette::Base));
         if (!isFirstRow)
             painter->fillRect(option.rect.left(), option.rect.top(), option.rect.width(), 1,
                               hairlineColour(option.palette, QPalette::Base));

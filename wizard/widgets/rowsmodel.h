@@ -12,7 +12,7 @@ namespace das {
 
 /// Describes one column of a RowsModel.
 template <typename Row>
-struct RowColumn {
+struct RowsModelColumn {
     /// A function that returns a cell's text from its row, or a member pointer such as &Row::name.
     using CellGetter = std::function<QString(const Row &)>;
 
@@ -36,7 +36,7 @@ struct RowColumn {
 template <typename Row>
 class RowsModel : public QAbstractTableModel {
 public:
-    explicit RowsModel(const QList<RowColumn<Row>> &columns, QObject *parent = nullptr)
+    explicit RowsModel(const QList<RowsModelColumn<Row>> &columns, QObject *parent = nullptr)
         : QAbstractTableModel(parent),
           m_columns(columns)
     {
@@ -54,7 +54,7 @@ public:
     {
         if (!checkIndex(index, CheckIndexOption::IndexIsValid))
             return {};
-        const RowColumn<Row> &column = m_columns[index.column()];
+        const RowsModelColumn<Row> &column = m_columns[index.column()];
         if (role == Qt::TextAlignmentRole)
             return textAlignmentForColumn(column);
         const auto readCell = [&](const auto &getter) {
@@ -70,7 +70,7 @@ public:
     {
         if (orientation != Qt::Horizontal || section < 0 || section >= columnCount())
             return {};
-        const RowColumn<Row> &column = m_columns[section];
+        const RowsModelColumn<Row> &column = m_columns[section];
         if (role == Qt::TextAlignmentRole)
             return textAlignmentForColumn(column);
         if (role == StateDelegate::IconNameRole)
@@ -106,13 +106,13 @@ public:
     }
 
 private:
-    static QVariant textAlignmentForColumn(const RowColumn<Row> &column)
+    static QVariant textAlignmentForColumn(const RowsModelColumn<Row> &column)
     {
         return QVariant::fromValue((column.isNumber ? Qt::AlignRight : Qt::AlignLeft) |
                                    Qt::AlignVCenter);
     }
 
-    QList<RowColumn<Row>> m_columns;
+    QList<RowsModelColumn<Row>> m_columns;
     QList<Row> m_rows;
 };
 

@@ -140,7 +140,7 @@ void PlanFiles::saveThenCall(const std::function<void()> &onDone, bool shouldAsk
 void PlanFiles::addToRecentPlans()
 {
     addRecentPlan(m_session.filePath());
-    rememberProduct(m_session.plan().product);
+    saveLastUsedProduct(m_session.plan().product);
 }
 
 bool PlanFiles::eventFilter(QObject * /*watched*/, QEvent *event)
@@ -172,7 +172,7 @@ void PlanFiles::offerRecovery()
                        tr("&Recover"), [this, plan = *abandonedPlan](bool shouldDiscard) {
                            if (!shouldDiscard) {
                                m_session.start(plan.plan, true, plan.filePath);
-                               m_session.setShouldRecomputeDefaults(plan.isAutoDeriveEnabled);
+                               m_session.setShouldRecomputeDefaults(plan.shouldRecomputeDefaults);
                            }
                            PlanRecovery::discard(plan);
                        });

@@ -35,8 +35,8 @@ QString allDatabasesExistText(qsizetype databaseCount, const QJsonObject &tableC
 
 } // namespace
 
-QString formatFaultText(const char *messageTemplate, const QString &serverMessage,
-                        const SignInContext &signInContext)
+QString formatDatabaseErrorText(const char *messageTemplate, const QString &serverMessage,
+                                const SignInContext &signInContext)
 {
     QString text = Text::tr(messageTemplate);
     // Replace the placeholders %1, %2 and %3 in a single pass that never rescans the inserted text.
@@ -53,14 +53,14 @@ QString formatFaultText(const char *messageTemplate, const QString &serverMessag
     return text;
 }
 
-ProbeFault slowServerFault(const QString &target, const ProbeRun &run)
+ProbeError serverTooSlowError(const QString &target, const ProbeRun &run)
 {
     return {
         Text::tr("%1 is too slow: not finished within %2").arg(target, formatSeconds(run.budget())),
         Text::tr("Check the load of the server, or allow more time for the test")};
 }
 
-tl::unexpected<Error> failWithFault(const ProbeFault &fault)
+tl::unexpected<Error> failWithConnectionError(const ProbeError &fault)
 {
     return fail(fault.hint.isEmpty() ? fault.summary : fault.summary + u". "_s + fault.hint);
 }

@@ -28,8 +28,8 @@ struct SignInContext {
 
 /// Translates `messageTemplate` and replaces %1 with the user, %2 with the server and %3 with the
 /// server's message.
-QString formatFaultText(const char *messageTemplate, const QString &serverMessage,
-                        const SignInContext &signInContext);
+QString formatDatabaseErrorText(const char *messageTemplate, const QString &serverMessage,
+                                const SignInContext &signInContext);
 /// Maps a known database error to the message and the hint that are shown to the user.
 template <typename Identifier>
 struct KnownDatabaseError {
@@ -38,18 +38,18 @@ struct KnownDatabaseError {
     const char *summaryTemplate;
     const char *hintTemplate;
 
-    ProbeFault fault(const QString &serverMessage, const SignInContext &signInContext) const
+    ProbeError fault(const QString &serverMessage, const SignInContext &signInContext) const
     {
-        return {formatFaultText(summaryTemplate, serverMessage, signInContext),
-                formatFaultText(hintTemplate, serverMessage, signInContext)};
+        return {formatDatabaseErrorText(summaryTemplate, serverMessage, signInContext),
+                formatDatabaseErrorText(hintTemplate, serverMessage, signInContext)};
     }
 };
 
 /// Returns the "server is too slow" error for a connection test that has reached its time limit.
 /// `target` is the server as host:port.
-ProbeFault slowServerFault(const QString &target, const ProbeRun &run);
+ProbeError serverTooSlowError(const QString &target, const ProbeRun &run);
 /// Returns the given connection failure as an Error, so that it can be returned in a Result.
-tl::unexpected<Error> failWithFault(const ProbeFault &fault);
+tl::unexpected<Error> failWithConnectionError(const ProbeError &fault);
 
 /// Describes whether the JDBC driver encrypts the connection, as set by JDBC URL parameters such as
 /// useSSL.

@@ -14,9 +14,10 @@ namespace {
 
 bool connectsToHostAndPort(const DatabaseConnection &connection, const QString &target)
 {
-    return std::ranges::any_of(hostsOf(connection), [&target](const DatabaseHost &host) {
-        return formatHostAndPort(host.name, host.port) == target;
-    });
+    return std::ranges::any_of(hostsInFailoverOrder(connection),
+                               [&target](const DatabaseHost &host) {
+                                   return formatHostAndPort(host.name, host.port) == target;
+                               });
 }
 
 QString withPrepareThresholdZero(const QString &urlOptions)

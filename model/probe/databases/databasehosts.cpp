@@ -14,7 +14,7 @@ QList<ProbeInput> splitInputByServer(const ProbeInput &input, FailoverHostSelect
         ProbeInput serverInput = input;
         serverInput.plan = plan;
         serverInput.secrets = secrets;
-        const QList<DatabaseHost> hosts = hostsOf(plan.connection());
+        const QList<DatabaseHost> hosts = hostsInFailoverOrder(plan.connection());
         for (const DatabaseHost &host :
              selection == FailoverHostSelection::AllHosts ? hosts : hosts.first(1)) {
             serverInput.plan.connection().host = host.name;
@@ -61,10 +61,10 @@ QList<PlannedDatasource> plannedDatasources(const ProbeInput &input)
         const Database &database = plan.databases.*sharedDatabase.member;
         if (sharedDatabase.isNeededBy(plan))
             addDatasource({sharedDatabase.key,
-                           databaseNameOf(plan, database),
+                           effectiveDatabaseName(plan, database),
                            jdbcUrl(plan, database),
                            database.schema,
-                           databaseUserOf(plan, database),
+                           effectiveDatabaseUser(plan, database),
                            {},
                            sharedDatabase.tables});
     }
@@ -74,7 +74,7 @@ QList<PlannedDatasource> plannedDatasources(const ProbeInput &input)
                        node.database,
                        jdbcUrl(plan, node),
                        localRegistryDatabase(plan, node).schema,
-                       databaseUserOf(plan, node),
+                       effectiveDatabaseUser(plan, node),
                        {},
                        TableCreationMethod::ServerScript});
     return datasources;

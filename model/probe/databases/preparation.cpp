@@ -42,8 +42,8 @@ Result<QStringList> tableStatements(const ProbeInput &input, const TableScriptsB
 {
     QStringList statements;
     for (const TableCreationMethod creationMethod : creationMethodsByDatabase) {
-        const QString scriptPath = tableScript(*input.plan.connection().type, *input.profile,
-                                               creationMethod, useStrictModeScript);
+        const QString scriptPath = tableCreationScriptPath(
+            *input.plan.connection().type, *input.profile, creationMethod, useStrictModeScript);
         if (!scripts.contains(scriptPath))
             return fail(Text::tr("The product pack does not contain %1, which creates the tables. "
                                  "Choose the original pack, as downloaded")

@@ -30,7 +30,7 @@ QString abbreviateList(const QStringList &items)
 }
 
 /// Pings an HBase server with an RPC call. Returns the error, which is empty on success.
-ProbeFault pingHBaseServer(ProbeRun &run, const HBaseServer &server, const HadoopRpcMethod &method)
+ProbeError pingHBaseServer(ProbeRun &run, const HBaseServer &server, const HadoopRpcMethod &method)
 {
     const QString name = formatHostAndPort(server.host, server.port);
     ProbeSocket socket(run, server.host, server.port);
@@ -90,7 +90,8 @@ bool checkHostNamesResolve(ProbeRun &run, const HBaseRegistry &registry)
     const std::chrono::milliseconds dnsLookupTimeout(run.remainingMs() / 2);
     runInParallel(hostNames.size(), [&](qsizetype i) {
         resolvedAddresses[i] =
-            resolveName(hostNames.at(i), run.subRun(dnsLookupTimeout)).value_or(QStringList());
+            resolveName(hostNames.at(i), run.withSeparateTimeout(dnsLookupTimeout))
+                .value_or(QStringList());
     });
     QStringList unresolvedHostNames;
     QStringList addressMismatchMessages;
@@ -163,8 +164,8 @@ void checkHBaseMaster(ProbeRun &run, const HBaseRegistry &registry, const QStrin
     // Wait for the HBase master for at most half of the test's remaining time. If the master hangs,
     // there is then still time to test the region servers.
     ProbeRun runWithHalfOfRemainingTime =
-        run.subRun(std::chrono::milliseconds(run.remainingMs() / 2));
-    if (const ProbeFault fault =
+        run.withSeparateTimeout(std::chrono::milliseconds(run.remainingMs() / 2));
+    if (const ProbeError fault =
             pingHBaseServer(runWithHalfOfRemainingTime, master, kMasterPingMethod);
         !fault.summary.isEmpty())
         return run.report(u"master"_s, ProbeStatus::Failed, fault.summary, fault.hint,
@@ -193,7 +194,7 @@ void checkRegionServers(ProbeRun &run, const HBaseRegistry &registry)
         return run.report(u"region-servers"_s, ProbeStatus::Failed,
                           Text::tr("HBase is still starting: its catalog is not available yet"),
                           safeModeHint);
-    QList<ProbeFault> regionServerPingErrors(servers.size());
+    QList<ProbeError> regionServerPingErrors(servers.size());
     std::atomic<bool> ranOutOfTime = false;
     runInParallel(servers.size(), [&](qsizetype i) {
         if (run.remainingMs() == 0)
@@ -204,7 +205,7 @@ void checkRegionServers(ProbeRun &run, const HBaseRegistry &registry)
     });
     QStringList failureSummaries;
     QString hint;
-    for (const ProbeFault &fault : std::as_const(regionServerPingErrors)) {
+    for (const ProbeError &fault : std::as_const(regionServerPingErrors)) {
         if (fault.summary.isEmpty())
             continue;
         failureSummaries.append(fault.summary);

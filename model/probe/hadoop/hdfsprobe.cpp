@@ -77,7 +77,7 @@ QString firstErrorLine(const HadoopReply &reply, const ProbeRun &run)
 /// Adds advice to the connection error `fault` if the HDFS URL has a common mistake. The URL may
 /// name a high-availability nameservice instead of a host, or the NameNode's web port instead of
 /// its RPC port. Otherwise returns `fault` unchanged.
-ProbeFault withHdfsUrlAdvice(const ProbeFault &fault, ProbeRun &run, const NameNode &nameNode,
+ProbeError withHdfsUrlAdvice(const ProbeError &fault, ProbeRun &run, const NameNode &nameNode,
                              const NameNodeAddress &target)
 {
     if (nameNode.isHostUnresolved() && !target.hasExplicitPort)
@@ -92,8 +92,8 @@ ProbeFault withHdfsUrlAdvice(const ProbeFault &fault, ProbeRun &run, const NameN
 }
 
 /// Returns the error in `reply` if it would make all further NameNode calls fail too, such as
-/// "Kerberos required". Otherwise returns an empty ProbeFault.
-ProbeFault findFatalErrorInReply(const HadoopReply &reply, const ProbeRun &run,
+/// "Kerberos required". Otherwise returns an empty ProbeError.
+ProbeError findFatalErrorInReply(const HadoopReply &reply, const ProbeRun &run,
                                  const QString &server)
 {
     constexpr int kNoSuchProtocolError = 3;
@@ -269,7 +269,7 @@ QStringList fetchDataNodes(ProbeRun &run, const NameNodeAddress &target)
     constexpr qsizetype kMaxJmxResponseBytes = qsizetype(4) * 1024 * 1024;
     for (const int port : kNameNodeWebPorts) {
         ProbeRun runWithShorterTimeout =
-            run.subRun(std::chrono::milliseconds(run.remainingMs() / 3));
+            run.withSeparateTimeout(std::chrono::milliseconds(run.remainingMs() / 3));
         ProbeSocket socket(runWithShorterTimeout, target.host, port);
         if (!socket.connectToHost() ||
             !socket.write(
@@ -316,10 +316,10 @@ void testNameNode(ProbeRun &run, const NameNodeAddress &target)
 {
     // Give the NameNode calls 80% of the test's time limit. If they time out, the remaining time is
     // used to check whether the user entered the NameNode's web port instead of its RPC port.
-    ProbeRun runWithShorterTimeout = run.subRun(run.budget() * 4 / 5);
+    ProbeRun runWithShorterTimeout = run.withSeparateTimeout(run.budget() * 4 / 5);
     NameNode nameNode(runWithShorterTimeout, target.host, target.port);
     const ProbeResult<HadoopReply> stats = nameNode.call(kFileSystemStatisticsRpcMethod);
-    const ProbeFault fault =
+    const ProbeError fault =
         stats ? findFatalErrorInReply(*stats, run, formatHostAndPort(target.host, target.port))
               : withHdfsUrlAdvice(stats.error(), run, nameNode, target);
     if (!stats || !fault.summary.isEmpty())

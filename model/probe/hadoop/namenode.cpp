@@ -95,7 +95,7 @@ ProbeResult<HadoopReply> NameNode::readReply(int callId)
 ProbeResult<HadoopReply> NameNode::failWithWrongProtocol(const QByteArray &response)
 {
     const bool isHBase = response.contains("HEADER=HBas");
-    return tl::unexpected(ProbeFault{
+    return tl::unexpected(ProbeError{
         Text::tr("%1 is not a NameNode: %2")
             .arg(m_hostAndPort, isHBase ? Text::tr("it is an HBase server")
                                         : describeUnexpectedResponse(response, m_run)),
@@ -109,7 +109,7 @@ ProbeResult<HadoopReply> NameNode::failWithHadoopTooOld(const QByteArray &respon
     if (version == 0)
         return failWithWrongProtocol(kOldHadoopVersionErrorPrefix.toByteArray() + response);
     return tl::unexpected(
-        ProbeFault{Text::tr("%1 uses version %2 of Hadoop's IPC, so it is older than Hadoop 2.1")
+        ProbeError{Text::tr("%1 uses version %2 of Hadoop's IPC, so it is older than Hadoop 2.1")
                        .arg(m_hostAndPort)
                        .arg(version),
                    Text::tr("DAS needs Hadoop 2.6.0 or later")});

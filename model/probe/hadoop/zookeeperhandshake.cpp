@@ -45,7 +45,7 @@ QByteArray closeSessionRequest()
 bool lacksQuorum(ProbeRun &run, const QString &host, int port)
 {
     const Result<ZooKeeperStatus> status = queryZooKeeperStatus(run, host, port);
-    return status && !status->isServing;
+    return status && !status->isServingRequests;
 }
 
 } // namespace
@@ -136,11 +136,11 @@ ProbeResult<QString> performZooKeeperHandshake(ProbeRun &run, const QString &hos
     const QString target = formatHostAndPort(host, port);
     if (isNotZooKeeperProtocol)
         return tl::unexpected(
-            ProbeFault{Text::tr("%1 is not a ZooKeeper server: %2")
+            ProbeError{Text::tr("%1 is not a ZooKeeper server: %2")
                            .arg(target, describeUnexpectedResponse(firstResponseBytes, run)),
                        Text::tr("Check the port. ZooKeeper's clientPort is usually 2181")});
     if (socket.failure() == SocketFailure::Closed && lacksQuorum(run, host, port))
-        return tl::unexpected(ProbeFault{
+        return tl::unexpected(ProbeError{
             Text::tr("The ZooKeeper server %1 has no quorum, or is still starting").arg(target),
             Text::tr("Start the other ZooKeeper servers, and check the server lines in zoo.cfg")});
     return tl::unexpected(socket.fault(u"ZooKeeper"_s));

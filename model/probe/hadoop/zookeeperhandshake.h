@@ -14,7 +14,7 @@ namespace das {
 
 /// The parsed output of the ZooKeeper command "srvr".
 struct ZooKeeperStatus {
-    bool isServing = false;
+    bool isServingRequests = false;
     /// The ZooKeeper version, such as "3.4.13".
     QString version;
     /// The role of the server: "leader", "follower", "observer" or "standalone".

@@ -49,7 +49,7 @@ bool checkSessionOpens(ProbeRun &run, const ZooKeeperQuorumMember &member, const
 void checkQuorumRole(ProbeRun &run, const ZooKeeperQuorumMember &member)
 {
     const Result<ZooKeeperStatus> status = queryZooKeeperStatus(run, member.host, member.port);
-    if (!status || !status->isServing)
+    if (!status || !status->isServingRequests)
         return run.report(u"role"_s, ProbeStatus::Skipped,
                           Text::tr("It does not respond to the command srvr"));
     const QJsonObject facts{{u"mode"_s, status->mode}, {u"version"_s, status->version}};
@@ -68,7 +68,7 @@ void testQuorumMember(ProbeRun &run, const ZooKeeperQuorumMember &member)
 {
     const ProbeResult<QString> address = performZooKeeperHandshake(run, member.host, member.port);
     if (!address) {
-        ProbeFault fault = address.error();
+        ProbeError fault = address.error();
         if (!fault.hint.isEmpty())
             fault.hint.prepend(describeRequiredMajority(member) + u". "_s);
         return run.failAndSkipRemaining(u"server"_s, fault,

@@ -59,28 +59,28 @@ Result<> createMySqlDatabases(ProbeRun &run, const ProbeInput &input, QStringLis
 {
     const auto handshake = performMySqlHandshake(run, input.plan.connection());
     if (!handshake)
-        return failWithFault(handshake.error());
+        return failWithConnectionError(handshake.error());
     if (!handshake->greeting.offersTls &&
         mySqlTlsMode(input.plan.connection().urlOptions).policy == TlsMode::Policy::AlwaysEncrypt)
         return fail(
             Text::tr("The URL parameters require encryption, which the server does not support"));
     MySqlSession session(run);
     if (!session.open(mySqlCredentials(input, *handshake)))
-        return failWithFault(lastMySqlSessionFault(session, input, run));
+        return failWithConnectionError(describeLastMySqlError(session, input, run));
     const std::optional<MySqlServer> server =
         readMySqlServer(session, input, run, handshake->greeting);
     if (!server)
-        return failWithFault(lastMySqlSessionFault(session, input, run));
+        return failWithConnectionError(describeLastMySqlError(session, input, run));
     for (const PlannedDatabase &database : plannedDatabases(input.plan)) {
         if (!server->findSchemaName(database.name).isEmpty())
             continue;
         const QString name = quotedIdentifier(*input.plan.connection().type, database.name);
-        const QString characterSet = characterSetOf(productProfileOrDefault(input), database.tables,
-                                                    server->supportsLongKeys());
+        const QString characterSet = mySqlCharacterSetForDatabase(
+            productProfileOrDefault(input), database.tables, server->supportsLongKeys());
         if (session.query(u"CREATE DATABASE %1 CHARACTER SET %2"_s.arg(name, characterSet)))
             createdDatabases.append(database.name);
         else if (session.errorCode() != kDatabaseExistsError)
-            return failWithFault(lastMySqlSessionFault(session, input, run));
+            return failWithConnectionError(describeLastMySqlError(session, input, run));
     }
     return {};
 }
@@ -94,13 +94,14 @@ Result<bool> createMySqlTables(ProbeRun &run, const ProbeInput &input,
     inputWithDatasourceUser.secrets.insert(kDatabasePasswordName, datasource.password);
     const auto handshake = performMySqlHandshake(run, inputWithDatasourceUser.plan.connection());
     if (!handshake)
-        return failWithFault(handshake.error());
+        return failWithConnectionError(handshake.error());
     MySqlSession session(run);
     const QString name =
         quotedIdentifier(*inputWithDatasourceUser.plan.connection().type, datasource.database);
     if (!session.open(mySqlCredentials(inputWithDatasourceUser, *handshake)) ||
         !session.query(u"USE "_s + name))
-        return failWithFault(lastMySqlSessionFault(session, inputWithDatasourceUser, run));
+        return failWithConnectionError(
+            describeLastMySqlError(session, inputWithDatasourceUser, run));
     // Take a MySQL lock, so that two DAS Setup processes cannot create the same tables at once.
     // Otherwise one process would fail and then drop the other's tables while cleaning up.
     if (firstCell(session.query(
@@ -111,7 +112,8 @@ Result<bool> createMySqlTables(ProbeRun &run, const ProbeInput &input,
     MySqlServer server;
     server.version = handshake->greeting.version;
     if (tableCount.isEmpty() || !readMySqlVariables(session, server))
-        return failWithFault(lastMySqlSessionFault(session, inputWithDatasourceUser, run));
+        return failWithConnectionError(
+            describeLastMySqlError(session, inputWithDatasourceUser, run));
     if (tableCount != "0"_L1)
         return false;
     // Allow the date 0000-00-00 in this session, because WSO2's script dbscripts/mysql.sql uses it
@@ -128,7 +130,8 @@ Result<bool> createMySqlTables(ProbeRun &run, const ProbeInput &input,
         if (session.query(shouldAddPrimaryKeys ? withPrimaryKey(statement) : statement))
             continue;
         Error error =
-            failWithFault(lastMySqlSessionFault(session, inputWithDatasourceUser, run)).value();
+            failWithConnectionError(describeLastMySqlError(session, inputWithDatasourceUser, run))
+                .value();
         if (!dropCreatedTables(session, *scriptStatements))
             error.message +=
                 u". "_s +

@@ -10,7 +10,7 @@ namespace das {
 
 namespace {
 
-const QLatin1StringView kConnectorJ8Class{"com.mysql.cj.jdbc.Driver"};
+const QLatin1StringView kConnectorJ8DriverClassName{"com.mysql.cj.jdbc.Driver"};
 
 CheckResult checkMariaDbDriver(const JarInfo &jar, const QString &urlOptions)
 {
@@ -32,9 +32,9 @@ CheckResult checkDriverClass(const JarInfo &jar, const QString &driverClass)
     if (driverClass.isEmpty())
         return {ProbeStatus::Failed, Text::tr("The plan has no driver class"),
                 Text::tr("Use com.mysql.jdbc.Driver, or %1 from Connector/J 8 on")
-                    .arg(kConnectorJ8Class)};
+                    .arg(kConnectorJ8DriverClassName)};
     const bool isMariaDb = jar.kind == JarKind::MariaDbDriver;
-    if ((jar.isConnectorJBefore8() && driverClass == kConnectorJ8Class) ||
+    if ((jar.isConnectorJBefore8() && driverClass == kConnectorJ8DriverClassName) ||
         (isMariaDb && driverClass.startsWith("com.mysql."_L1)))
         return {ProbeStatus::Failed,
                 Text::tr("%1 does not contain the class %2").arg(jar.name(), driverClass),
@@ -120,7 +120,7 @@ CheckResult checkDriverCompatibility(const ProbeInput &input, const MySqlServer 
         return checkMariaDbDriver(jar, mysql.urlOptions);
     const QVersionNumber minimumVersion = minimumDriverVersion(input, server);
     const bool isDriverVersionUnknown =
-        jar.version.isNull() && mysql.driverClass != kConnectorJ8Class;
+        jar.version.isNull() && mysql.driverClass != kConnectorJ8DriverClassName;
     if (!minimumVersion.isNull() &&
         (isDriverVersionUnknown || (!jar.version.isNull() && jar.version < minimumVersion)))
         return driverTooOldResult(server, jar, minimumVersion);

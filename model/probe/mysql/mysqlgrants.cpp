@@ -182,7 +182,7 @@ QSet<QString> granteePrivileges(const QList<MySqlGrant> &grants, const QString &
             continue;
         if (grant.database == "*"_L1)
             privileges.unite({grant.privileges.cbegin(), grant.privileges.cend()});
-        else if (grantCovers(grant.database, database, matchRules) &&
+        else if (grantPatternMatchesDatabase(grant.database, database, matchRules) &&
                  (mostSpecificGrant == nullptr ||
                   patternSpecificity(grant.database, matchRules) >
                       patternSpecificity(mostSpecificGrant->database, matchRules)))
@@ -194,7 +194,7 @@ QSet<QString> granteePrivileges(const QList<MySqlGrant> &grants, const QString &
     }
     for (const MySqlGrant &grant : grants) {
         if (grant.grantee == grantee && grant.isRevoked &&
-            grantCovers(grant.database, database, {matchRules.ignoreCase, true}))
+            grantPatternMatchesDatabase(grant.database, database, {matchRules.ignoreCase, true}))
             privileges.subtract({grant.privileges.cbegin(), grant.privileges.cend()});
     }
     if (mostSpecificGrant != nullptr)
@@ -215,7 +215,8 @@ QList<MySqlGrant> parseGrants(const QStringList &lines)
     return grants;
 }
 
-bool grantCovers(const QString &pattern, const QString &database, const GrantMatchRules &matchRules)
+bool grantPatternMatchesDatabase(const QString &pattern, const QString &database,
+                                 const GrantMatchRules &matchRules)
 {
     return matchRules.ignoreCase
                ? matchesLikePattern(pattern.toLower(), database.toLower(),

@@ -35,8 +35,8 @@ QList<MySqlGrant> parseGrants(const QStringList &lines);
 
 /// Returns whether the database pattern of a grant matches `database`. In the pattern, a backslash
 /// escapes the wildcards _ and %.
-bool grantCovers(const QString &pattern, const QString &database,
-                 const GrantMatchRules &matchRules);
+bool grantPatternMatchesDatabase(const QString &pattern, const QString &database,
+                                 const GrantMatchRules &matchRules);
 
 /// Returns the required privileges that the user lacks on the database. As in MySQL, only the most
 /// specific grant counts if several database name patterns match.

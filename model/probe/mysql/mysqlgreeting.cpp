@@ -70,7 +70,7 @@ MySqlVersion mySqlVersion(QStringView text)
             text.startsWith("5.5.5-"_L1)};
 }
 
-qsizetype greetingLength(const QByteArray &header)
+qsizetype parseGreetingBodyLength(const QByteArray &header)
 {
     if (header.size() != kGreetingHeaderBytes || header.at(3) != 0)
         return 0;

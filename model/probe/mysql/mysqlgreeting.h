@@ -49,7 +49,7 @@ struct MySqlGreeting {
 
 /// Returns the body length in bytes from the four-byte header of a greeting packet. Returns 0 if
 /// `header` is not such a header.
-qsizetype greetingLength(const QByteArray &header);
+qsizetype parseGreetingBodyLength(const QByteArray &header);
 
 /// Parses the body of the server's first packet. Fails if the body is neither a MySQL greeting nor
 /// a MySQL error packet.

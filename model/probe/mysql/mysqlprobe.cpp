@@ -92,7 +92,7 @@ void reportSignInFailure(ProbeRun &run, const ProbeInput &input, const MySqlHand
 {
     const MySqlCredentials credentials = mySqlCredentials(input, handshake);
     const unsigned code = session.errorCode();
-    ProbeFault fault = lastMySqlSessionFault(session, input, run);
+    ProbeError fault = describeLastMySqlError(session, input, run);
     constexpr unsigned kTlsRequiredError = 3159;
     if ((code == 1045 || code == kTlsRequiredError) && handshake.greeting.offersTls &&
         !credentials.useTls && wouldSignInWithTls(run, credentials))
@@ -117,7 +117,7 @@ bool signIn(ProbeRun &run, const ProbeInput &input, const MySqlHandshake &handsh
         return false;
     const bool isSignedIn = session.open(mySqlCredentials(input, handshake));
     if (!isSignedIn && !session.isTimeUp() && session.errorCode() == MySqlSession::kTlsError) {
-        run.failAndSkipRemaining(kTlsCheckId, lastMySqlSessionFault(session, input, run),
+        run.failAndSkipRemaining(kTlsCheckId, describeLastMySqlError(session, input, run),
                                  Text::tr("Requires the encryption"), {{u"offered"_s, true}});
         return false;
     }
@@ -154,13 +154,13 @@ void testMySql(ProbeRun &run, const ProbeInput &input)
         return;
     std::optional<MySqlServer> server = readMySqlServer(session, input, run, handshake->greeting);
     if (!server)
-        return run.failAndSkipRemaining(kSignInCheckId, lastMySqlSessionFault(session, input, run),
+        return run.failAndSkipRemaining(kSignInCheckId, describeLastMySqlError(session, input, run),
                                         Text::tr("Requires the sign-in"),
                                         {{u"errorCode"_s, int(session.errorCode())}});
     run.report(kSignInCheckId, ProbeStatus::Passed,
                Text::tr("Signed in as %1").arg(server->account), {},
                {{u"account"_s, server->account}});
-    server->testWrite = performTestWrite(session, input, run, *server);
+    server->testWriteResult = performTestWrite(session, input, run, *server);
     reportServerChecks(run, input, *server);
 }
 

@@ -30,7 +30,7 @@ inline constexpr QLatin1StringView kInvisibleKeyColumn{
 struct MySqlTestWriteResult {
     bool wasAccepted = false;
     unsigned errorCode = 0;
-    ProbeFault fault = {};
+    ProbeError fault = {};
 };
 
 /// The configuration and contents of a MySQL server, as far as the signed-in user can see them.
@@ -61,7 +61,7 @@ struct MySqlServer {
     /// The quoted, qualified names of the MyISAM tables in the planned databases. They are read
     /// only if the server uses group replication.
     QStringList myIsamTables;
-    MySqlTestWriteResult testWrite;
+    MySqlTestWriteResult testWriteResult;
     /// The maximum size of one character in bytes, keyed by character set name.
     QMap<QString, int> maxBytesPerCharacterByCharset;
     QList<MySqlGrant> grants;

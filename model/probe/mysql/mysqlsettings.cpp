@@ -253,8 +253,8 @@ CheckResult checkServerSettings(const ProbeInput &input, const MySqlServer &serv
     QJsonObject tableStatusByDatabase;
     QStringList scriptsToRun;
     for (const PlannedDatabase &database : plannedDatabases(input.plan)) {
-        const QString script = tableScript(*input.plan.connection().type, profile, database.tables,
-                                           usesStrictModeScript);
+        const QString script = tableCreationScriptPath(*input.plan.connection().type, profile,
+                                                       database.tables, usesStrictModeScript);
         const bool tablesExist = hasTablesFromSqlScript(server, database);
         tableStatusByDatabase.insert(database.name, tablesExist        ? u"there"_s
                                                     : script.isEmpty() ? u"server"_s
@@ -264,8 +264,8 @@ CheckResult checkServerSettings(const ProbeInput &input, const MySqlServer &serv
         issues += findIncompleteTableIssues(server, database);
     }
     const QString tableScriptPath =
-        tableScript(*input.plan.connection().type, profile, TableCreationMethod::ServerScript,
-                    usesStrictModeScript);
+        tableCreationScriptPath(*input.plan.connection().type, profile,
+                                TableCreationMethod::ServerScript, usesStrictModeScript);
     // Some tables in WSO2's SQL script have no primary key. The user can therefore run the script
     // by hand only if the server either does not require primary keys or generates them
     // automatically.
@@ -280,11 +280,11 @@ CheckResult checkServerSettings(const ProbeInput &input, const MySqlServer &serv
         {u"lowerCaseTableNames"_s, server.number(u"lower_case_table_names"_s)},
         {u"clockAheadSeconds"_s, server.clockAheadSeconds},
         {u"storageEngine"_s, server.variables.value(u"default_storage_engine"_s)},
-        {u"acceptedWrite"_s, server.testWrite.wasAccepted},
+        {u"acceptedWrite"_s, server.testWriteResult.wasAccepted},
         {u"tables"_s, tableStatusByDatabase}};
     return combineIssues(
         issues,
-        server.testWrite.wasAccepted
+        server.testWriteResult.wasAccepted
             ? Text::tr("The server settings are correct, and a test write succeeded")
             : Text::tr("The server settings are correct, but no write was tested"),
         scriptsToRun.isEmpty()

@@ -14,14 +14,14 @@ namespace {
 
 constexpr qsizetype kPacketHeaderSize = 4;
 
-tl::unexpected<ProbeFault> wrongProtocolError(ProbeSocket &socket, const DatabaseConnection &mysql,
+tl::unexpected<ProbeError> wrongProtocolError(ProbeSocket &socket, const DatabaseConnection &mysql,
                                               QByteArray bytes, const ProbeRun &run)
 {
     constexpr qsizetype kResponseExcerptBytes = 40;
     if (bytes.size() <= kPacketHeaderSize)
         bytes += socket.readUntil("\n", kResponseExcerptBytes);
     return tl::unexpected(
-        ProbeFault{Text::tr("%1 is not a MySQL server: %2")
+        ProbeError{Text::tr("%1 is not a MySQL server: %2")
                        .arg(databaseHostAndPort(mysql), describeUnexpectedResponse(bytes, run)),
                    Text::tr("Check the port; MySQL's is 3306 by default")});
 }
@@ -124,7 +124,7 @@ ProbeResult<MySqlHandshake> performMySqlHandshake(ProbeRun &run, const DatabaseC
         socket.connectToHost() ? socket.read(kPacketHeaderSize) : QByteArray();
     if (socket.failure() != SocketFailure::None)
         return tl::unexpected(socket.fault(mysql.type->title));
-    const qsizetype length = greetingLength(header);
+    const qsizetype length = parseGreetingBodyLength(header);
     if (length == 0)
         return wrongProtocolError(socket, mysql, header, run);
     const QByteArray body = socket.read(length);
@@ -134,9 +134,9 @@ ProbeResult<MySqlHandshake> performMySqlHandshake(ProbeRun &run, const DatabaseC
     if (!greeting)
         return wrongProtocolError(socket, mysql, header + body, run);
     if (greeting->serverErrorCode != 0)
-        return tl::unexpected(mySqlFault(greeting->serverErrorCode,
-                                         run.redacted(greeting->refusalReason),
-                                         {mysql.user, databaseHostAndPort(mysql)}));
+        return tl::unexpected(describeMySqlError(greeting->serverErrorCode,
+                                                 run.redacted(greeting->refusalReason),
+                                                 {mysql.user, databaseHostAndPort(mysql)}));
     return MySqlHandshake{*greeting, socket.address()};
 }
 
@@ -147,8 +147,8 @@ MySqlCredentials mySqlCredentials(const ProbeInput &input, const MySqlHandshake 
             usesTls(mysql, handshake.greeting)};
 }
 
-ProbeFault lastMySqlSessionFault(const MySqlSession &session, const ProbeInput &input,
-                                 const ProbeRun &run)
+ProbeError describeLastMySqlError(const MySqlSession &session, const ProbeInput &input,
+                                  const ProbeRun &run)
 {
     const DatabaseConnection &mysql = input.plan.connection();
     const SignInContext signInContext{mysql.user, databaseHostAndPort(mysql),
@@ -156,12 +156,12 @@ ProbeFault lastMySqlSessionFault(const MySqlSession &session, const ProbeInput &
     if (run.isCancelled())
         return {Text::tr("Stopped")};
     if (session.isTimeUp())
-        return slowServerFault(signInContext.target, run);
-    return mySqlFault(session.errorCode(), session.errorText(), signInContext);
+        return serverTooSlowError(signInContext.target, run);
+    return describeMySqlError(session.errorCode(), session.errorText(), signInContext);
 }
 
-ProbeFault mySqlFault(unsigned code, const QString &serverMessage,
-                      const SignInContext &signInContext)
+ProbeError describeMySqlError(unsigned code, const QString &serverMessage,
+                              const SignInContext &signInContext)
 {
     // If an authentication plugin is not installed on this computer, the MySQL client library
     // returns the same error code as for a wrong password. Only the message tells the two cases
@@ -173,16 +173,16 @@ ProbeFault mySqlFault(unsigned code, const QString &serverMessage,
                 "Reinstall MariaDB Connector/C, or the portable download of DAS Setup. Details: %1")
                 .arg(serverMessage)};
     if (code == 1045 && !signInContext.wasPasswordGiven)
-        return {formatFaultText(QT_TRANSLATE_NOOP("das", "%1 needs a password on %2"),
-                                serverMessage, signInContext),
+        return {formatDatabaseErrorText(QT_TRANSLATE_NOOP("das", "%1 needs a password on %2"),
+                                        serverMessage, signInContext),
                 Text::tr("Enter the password")};
     const auto knownError = std::ranges::find_if(knownMySqlErrors(), [code](const auto &row) {
         return row.codesOrMessageFragments.contains(code);
     });
     if (knownError != knownMySqlErrors().cend())
         return knownError->fault(serverMessage, signInContext);
-    return {formatFaultText(QT_TRANSLATE_NOOP("das", "Response of %2: %3"), serverMessage,
-                            signInContext),
+    return {formatDatabaseErrorText(QT_TRANSLATE_NOOP("das", "Response of %2: %3"), serverMessage,
+                                    signInContext),
             Text::tr("Look up error %1 in the server's manual").arg(code)};
 }
 

@@ -23,12 +23,12 @@ ProbeResult<MySqlHandshake> performMySqlHandshake(ProbeRun &run, const DatabaseC
 MySqlCredentials mySqlCredentials(const ProbeInput &input, const MySqlHandshake &handshake);
 
 /// Returns the user-facing description of the last failure of `session`.
-ProbeFault lastMySqlSessionFault(const MySqlSession &session, const ProbeInput &input,
-                                 const ProbeRun &run);
+ProbeError describeLastMySqlError(const MySqlSession &session, const ProbeInput &input,
+                                  const ProbeRun &run);
 
 /// Returns the user-facing description of an error code of the server or the client library.
 /// Passwords in `serverMessage` must already be masked.
-ProbeFault mySqlFault(unsigned code, const QString &serverMessage,
-                      const SignInContext &signInContext);
+ProbeError describeMySqlError(unsigned code, const QString &serverMessage,
+                              const SignInContext &signInContext);
 
 } // namespace das

@@ -128,7 +128,7 @@ QList<CheckResult> findExistingTableIssues(const MySqlServer &server)
                  .arg(abbreviatedList(server.myIsamTables)),
              Text::tr("Run this for each of these tables: %1")
                  .arg(u"ALTER TABLE %1 ENGINE=InnoDB"_s.arg(server.myIsamTables.first()))});
-    if (server.testWrite.errorCode == kGroupReplicationErrorCode &&
+    if (server.testWriteResult.errorCode == kGroupReplicationErrorCode &&
         !server.tablesWithoutPrimaryKey.isEmpty())
         issues.append(
             {ProbeStatus::Failed,
@@ -154,7 +154,8 @@ QList<CheckResult> findPrimaryKeyRequirementIssues(const ProbeInput &input,
             emptyDatabases.append(database.name);
     }
     if (emptyDatabases.isEmpty() || server.isVariableOn(u"sql_generate_invisible_primary_key"_s) ||
-        !(server.requiresPrimaryKeys() || isMissingPrimaryKeyError(server.testWrite.errorCode)))
+        !(server.requiresPrimaryKeys() ||
+          isMissingPrimaryKeyError(server.testWriteResult.errorCode)))
         return {};
     const QString summary =
         server.usesGroupReplication()
@@ -176,7 +177,7 @@ QList<CheckResult> findPrimaryKeyRequirementIssues(const ProbeInput &input,
 
 QList<CheckResult> findTestWriteIssues(const MySqlServer &server)
 {
-    const MySqlTestWriteResult &write = server.testWrite;
+    const MySqlTestWriteResult &write = server.testWriteResult;
     if (write.errorCode == kStatementBinlogErrorCode || usesStatementBasedBinlog(server))
         return {
             {ProbeStatus::Failed,
@@ -210,7 +211,7 @@ MySqlTestWriteResult performTestWrite(MySqlSession &session, const ProbeInput &i
     for (const QString &statement :
          sessionSetupStatements + statements + QStringList{u"ROLLBACK"_s}) {
         if (!session.query(statement))
-            return {false, session.errorCode(), lastMySqlSessionFault(session, input, run)};
+            return {false, session.errorCode(), describeLastMySqlError(session, input, run)};
     }
     return {true};
 }

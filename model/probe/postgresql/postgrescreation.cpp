@@ -39,7 +39,7 @@ Result<SqlSessionResult> runPostgresSession(const ProbeRun &run, const DatabaseC
         return fail(missingPostgresDriverHint());
     SqlSessionResult sessionResult = reply->sessionResults.first();
     if (const auto fault = findPostgresSessionError(run, server, session, sessionResult))
-        sessionResult.error = failWithFault(*fault).value().message;
+        sessionResult.error = failWithConnectionError(*fault).value().message;
     return sessionResult;
 }
 
@@ -60,7 +60,7 @@ Result<> createPostgresDatabases(ProbeRun &run, const ProbeInput &input,
     const PostgresHandshakeResult handshake =
         performPostgresHandshake(run, server, datasources, server.user);
     if (!handshake)
-        return failWithFault(handshake.error().fault);
+        return failWithConnectionError(handshake.error().fault);
     const QList<PlannedDatabase> databasesInPlan = plannedDatabases(input.plan);
     SqlSession session{handshake->database,
                        server.user,
@@ -89,7 +89,8 @@ Result<> createPostgresDatabases(ProbeRun &run, const ProbeInput &input,
         return {};
     // The time limit is multiplied by the number of databases, because each CREATE DATABASE can be
     // slow on a busy server.
-    const ProbeRun extendedTimeoutRun = run.subRun(run.budget() * databasesToCreate.size());
+    const ProbeRun extendedTimeoutRun =
+        run.withSeparateTimeout(run.budget() * databasesToCreate.size());
     const Result<SqlSessionResult> creationResult =
         runPostgresSession(extendedTimeoutRun, server, *handshake, session);
     if (!creationResult)
@@ -106,7 +107,7 @@ Result<bool> createPostgresTables(ProbeRun &run, const ProbeInput &input,
     const PostgresHandshakeResult handshake =
         performPostgresHandshake(run, server, {datasource}, datasource.user);
     if (!handshake)
-        return failWithFault(handshake.error().fault);
+        return failWithConnectionError(handshake.error().fault);
     SqlSession session{
         datasource.database, datasource.user, datasource.password, {schemaInfoQuery(datasource)}};
     const Result<SqlSessionResult> sessionResult =

@@ -60,7 +60,7 @@ struct SignInAttempts {
     /// One session for each user whose handshake succeeded.
     QList<SqlSession> sessions;
     /// One error for each user who cannot sign in.
-    QList<ProbeFault> failures;
+    QList<ProbeError> failures;
     bool needsScram = false;
 };
 
@@ -116,7 +116,7 @@ bool signIn(ProbeRun &run, const ProbeInput &input, const PostgresHandshake &han
             parseServerInfo(server, session.user, reply->sessionResults[i]);
     }
     const QStringList signedInUsers = server.users.keys();
-    const ProbeFault fault = signInAttempts.failures.value(
+    const ProbeError fault = signInAttempts.failures.value(
         0, {Text::tr("%1 signed in").arg(abbreviatedList(signedInUsers)), {}});
     run.report(kSignInCheckId,
                signInAttempts.failures.isEmpty() ? ProbeStatus::Passed : ProbeStatus::Failed,
@@ -152,7 +152,7 @@ void inspectDatasources(ProbeRun &run, const ProbeInput &input, const PostgresHa
         datasourcesToInspect[i]->inspectedSchema = parseSchemaInfo(sessionResult);
         datasourcesToInspect[i]->fault =
             findPostgresSessionError(run, input.plan.connection(), sessions[i], sessionResult)
-                .value_or(ProbeFault());
+                .value_or(ProbeError());
     }
 }
 

@@ -54,7 +54,7 @@ Result<SqlReply> runPostgresSessions(const ProbeRun &run, const DatabaseConnecti
                                 u"gssencmode=disable;sslmode=disable"_s, sessions});
 }
 
-std::optional<ProbeFault> findPostgresSessionError(const ProbeRun &run,
+std::optional<ProbeError> findPostgresSessionError(const ProbeRun &run,
                                                    const DatabaseConnection &server,
                                                    const SqlSession &session,
                                                    const SqlSessionResult &sessionResult)
@@ -67,8 +67,8 @@ std::optional<ProbeFault> findPostgresSessionError(const ProbeRun &run,
         session.statements.size() + (session.triesPreparedStatement ? 1 : 0))
         return std::nullopt;
     if (run.isCancelled())
-        return ProbeFault{Text::tr("Stopped")};
-    return ProbeFault{
+        return ProbeError{Text::tr("Stopped")};
+    return ProbeError{
         Text::tr("%1 did not finish the sign-in of %2 within %3")
             .arg(databaseHostAndPort(server), session.user, formatSeconds(run.budget())),
         Text::tr("Check the load of the server, and proxies or firewalls on the "

@@ -19,7 +19,7 @@ Result<SqlReply> runPostgresSessions(const ProbeRun &run, const DatabaseConnecti
 
 /// Returns the error of an SQL session that failed or timed out, or std::nullopt if all of its
 /// statements ran.
-std::optional<ProbeFault> findPostgresSessionError(const ProbeRun &run,
+std::optional<ProbeError> findPostgresSessionError(const ProbeRun &run,
                                                    const DatabaseConnection &server,
                                                    const SqlSession &session,
                                                    const SqlSessionResult &sessionResult);

@@ -22,8 +22,8 @@ QString quotedName(const QString &name)
 }
 
 /// Returns an error if the datasource's user cannot create or use the tables. Returns an empty
-/// ProbeFault if the user has sufficient privileges.
-ProbeFault findMissingPrivilegeError(const PostgresDatasource &datasource)
+/// ProbeError if the user has sufficient privileges.
+ProbeError findMissingPrivilegeError(const PostgresDatasource &datasource)
 {
     if (!datasource.inspectedSchema)
         return datasource.fault;
@@ -93,12 +93,12 @@ CheckResult checkPrivileges(const PostgresServer &server)
         return {ProbeStatus::Skipped, Text::tr("Requires the databases")};
     // The report describes the missing privileges of the first affected database in full, and only
     // names the other affected databases.
-    ProbeFault firstPrivilegeError;
+    ProbeError firstPrivilegeError;
     QStringList databasesLackingPrivileges;
     for (const PostgresDatasource &datasource : server.datasources) {
         if (!server.databases.contains(datasource.database))
             continue;
-        const ProbeFault fault = findMissingPrivilegeError(datasource);
+        const ProbeError fault = findMissingPrivilegeError(datasource);
         if (fault.summary.isEmpty())
             continue;
         if (databasesLackingPrivileges.isEmpty())
@@ -156,8 +156,8 @@ CheckResult checkServerSettings(const ProbeInput &input, const PostgresServer &s
         const bool tablesExist =
             datasource.inspectedSchema && datasource.inspectedSchema->tableCount > 0;
         const QString script =
-            tableScript(*input.plan.connection().type, productProfileOrDefault(input),
-                        datasource.tables, false);
+            tableCreationScriptPath(*input.plan.connection().type, productProfileOrDefault(input),
+                                    datasource.tables, false);
         tables.insert(datasource.database, tablesExist        ? u"there"_s
                                            : script.isEmpty() ? u"server"_s
                                                               : script);

@@ -32,7 +32,7 @@ struct PostgresDatasource : PlannedDatasource {
     /// The state of the datasource's schema, or std::nullopt if the database was not opened.
     std::optional<PostgresSchema> inspectedSchema = {};
     /// The error from opening the database. Empty if opening succeeded or was not attempted.
-    ProbeFault fault = {};
+    ProbeError fault = {};
 };
 
 struct PostgresDatabase {

@@ -109,7 +109,7 @@ const QList<KnownDatabaseError<QLatin1StringView>> &knownPostgresErrors()
 }
 
 tl::unexpected<PostgresHandshakeError> handshakeFailure(const QString &check,
-                                                        const ProbeFault &fault)
+                                                        const ProbeError &fault)
 {
     return tl::unexpected(PostgresHandshakeError{check, fault});
 }
@@ -292,7 +292,7 @@ bool refusesStartupParameter(ProbeRun &run, const DatabaseConnection &server,
     return handshake && handshake->greeting.refusalReason.contains(name);
 }
 
-ProbeFault describePostgresError(const QString &serverMessage, const QString &sqlState,
+ProbeError describePostgresError(const QString &serverMessage, const QString &sqlState,
                                  const SignInContext &signInContext)
 {
     const auto knownError = std::ranges::find_if(knownPostgresErrors(), [&](const auto &error) {
@@ -304,8 +304,8 @@ ProbeFault describePostgresError(const QString &serverMessage, const QString &sq
     });
     if (knownError != knownPostgresErrors().cend())
         return knownError->fault(serverMessage, signInContext);
-    return {formatFaultText(QT_TRANSLATE_NOOP("das", "Response of %2: %3"), serverMessage,
-                            signInContext),
+    return {formatDatabaseErrorText(QT_TRANSLATE_NOOP("das", "Response of %2: %3"), serverMessage,
+                                    signInContext),
             Text::tr("Check the error log of the server")};
 }
 

@@ -71,7 +71,7 @@ inline constexpr const char *kAuthDowngradeMessage = "weaker sign-in than at fir
 struct PostgresHandshakeError {
     /// The ID of the check that failed: "server", "tls" or "sign-in".
     QString check;
-    ProbeFault fault;
+    ProbeError fault;
     PostgresHandshake handshake = {};
 };
 
@@ -96,7 +96,7 @@ bool refusesStartupParameter(ProbeRun &run, const DatabaseConnection &server,
 
 /// Returns the user-facing description of a server error. The error is recognised by `sqlState`, or
 /// by `serverMessage` if the SQL state is empty.
-ProbeFault describePostgresError(const QString &serverMessage, const QString &sqlState,
+ProbeError describePostgresError(const QString &serverMessage, const QString &sqlState,
                                  const SignInContext &signInContext);
 
 } // namespace das

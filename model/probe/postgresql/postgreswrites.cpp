@@ -97,7 +97,7 @@ void testWritesAndPreparedStatements(const ProbeRun &run, const ProbeInput &inpu
     for (qsizetype i = 0; i < sessions.size(); ++i) {
         const SqlSessionResult result =
             reply ? reply->sessionResults[i] : SqlSessionResult{{}, reply.error().text(), {}};
-        const std::optional<ProbeFault> fault =
+        const std::optional<ProbeError> fault =
             findPostgresSessionError(run, connection, sessions[i], result);
         if (sessions[i].triesPreparedStatement && server.writeTestIssues.isEmpty() &&
             result.rowsPerStatement.value(0).value(0).value(0) == "lost"_L1)

@@ -59,25 +59,25 @@ Result<SqlReply> queryDatasources(const ProbeRun &run, const QString &address, i
 }
 
 /// Returns the user-facing description of an ODBC session that failed or timed out.
-ProbeFault describeOdbcSessionError(const ProbeRun &run, const SignInContext &signInContext,
+ProbeError describeOdbcSessionError(const ProbeRun &run, const SignInContext &signInContext,
                                     const SqlSessionResult &sessionResult)
 {
     const QString serverMessage = run.redacted(sessionResult.error);
     if (serverMessage.isEmpty())
-        return slowServerFault(signInContext.target, run);
+        return serverTooSlowError(signInContext.target, run);
     if (sessionResult.code.contains("18456"_L1) || serverMessage.contains("Login failed"_L1))
-        return {formatFaultText(
+        return {formatDatabaseErrorText(
                     QT_TRANSLATE_NOOP("das", "Access denied for %1 on %2: wrong user or password"),
                     serverMessage, signInContext),
                 Text::tr("Check both, and whether the server allows SQL Server authentication")};
-    return {formatFaultText(QT_TRANSLATE_NOOP("das", "Response of %2: %3"), serverMessage,
-                            signInContext),
+    return {formatDatabaseErrorText(QT_TRANSLATE_NOOP("das", "Response of %2: %3"), serverMessage,
+                                    signInContext),
             Text::tr("Check the error log of the server")};
 }
 
-/// Returns an error if the datasource's user cannot create tables. Returns an empty ProbeFault if
+/// Returns an error if the datasource's user cannot create tables. Returns an empty ProbeError if
 /// the user has sufficient privileges.
-ProbeFault findCreateTablePrivilegeError(const ProbeRun &run, const QString &target,
+ProbeError findCreateTablePrivilegeError(const ProbeRun &run, const QString &target,
                                          const PlannedDatasource &datasource,
                                          const SqlSessionResult &sessionResult)
 {
@@ -108,7 +108,7 @@ QStringList reportDatabasesAndPrivileges(ProbeRun &run, const ProbeInput &input,
         queryDatasources(run, address, port, datasources,
                          u"SELECT HAS_PERMS_BY_NAME(DB_NAME(), 'DATABASE', 'CREATE TABLE'), "
                          "(SELECT COUNT(*) FROM sys.tables)"_s);
-    ProbeFault fault{reply ? QString() : reply.error().text(), {}};
+    ProbeError fault{reply ? QString() : reply.error().text(), {}};
     for (qsizetype i = 0; reply && i < datasources.size(); ++i) {
         const SqlSessionResult &sessionResult = reply->sessionResults[i];
         if (!sessionResult.rowsPerStatement.isEmpty())
@@ -151,7 +151,7 @@ std::optional<QStringList> testWithOdbc(ProbeRun &run, const ProbeInput &input,
     }
     const SqlSessionResult &sessionResult = reply->sessionResults.first();
     if (sessionResult.rowsPerStatement.isEmpty()) {
-        const ProbeFault fault = describeOdbcSessionError(
+        const ProbeError fault = describeOdbcSessionError(
             run, {server.user, databaseHostAndPort(server)}, sessionResult);
         run.report(kSignInCheckId, ProbeStatus::Failed, fault.summary, fault.hint);
         return std::nullopt;

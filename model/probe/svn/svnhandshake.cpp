@@ -142,7 +142,7 @@ ProbeResult<SvnHandshake> performSvnHandshake(const SvnTarget &target, ProbeRun 
         return SvnHandshake{socket.address(), *httpHead, QDateTime::currentDateTimeUtc()};
     if (socket.hasBytes())
         bytes += socket.readSome(kProtocolDetectionByteCount);
-    return tl::unexpected(ProbeFault{Text::tr("%1 does not use %2: %3")
+    return tl::unexpected(ProbeError{Text::tr("%1 does not use %2: %3")
                                          .arg(formatHostAndPort(target.host, target.port), protocol,
                                               describeUnexpectedResponse(bytes, run)),
                                      wrongProtocolHint(target, bytes)});

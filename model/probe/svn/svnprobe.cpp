@@ -55,7 +55,7 @@ public:
 private:
     /// Returns the user-facing description of the session's last failure, which occurred during
     /// `check`.
-    ProbeFault describeFailure(const QString &check) const;
+    ProbeError describeFailure(const QString &check) const;
     bool checkServerResponds();
     bool checkCertificateAndSignIn();
     /// Reports whether the user may read the repository. Returns false if the test cannot continue.
@@ -83,7 +83,7 @@ void SvnConnectionTest::run()
         m_run.report(kCommitCheckId, ProbeStatus::Passed,
                      Text::tr("The user can commit. The test committed nothing"));
     } else {
-        const ProbeFault fault = describeFailure(kCommitCheckId);
+        const ProbeError fault = describeFailure(kCommitCheckId);
         m_run.report(kCommitCheckId, ProbeStatus::Failed, fault.summary, fault.hint);
         if (m_run.remainingMs() == 0 || m_session.failure() == SvnFailure::TimedOut)
             return m_run.skipRemainingChecks(Text::tr("Not tested: the time was up"));
@@ -177,7 +177,7 @@ bool SvnConnectionTest::checkReadAccess()
 
 /// Returns the error for a user who may not read or commit. If `missingFolderUrl` is set, the error
 /// also suggests creating that folder in the repository.
-ProbeFault svnAccessDeniedError(const QString &check, const QString &user,
+ProbeError svnAccessDeniedError(const QString &check, const QString &user,
                                 const QString &missingFolderUrl)
 {
     const bool isCommitCheck = check == kCommitCheckId;
@@ -194,7 +194,7 @@ ProbeFault svnAccessDeniedError(const QString &check, const QString &user,
                            .arg(missingFolderUrl))};
 }
 
-ProbeFault SvnConnectionTest::describeFailure(const QString &check) const
+ProbeError SvnConnectionTest::describeFailure(const QString &check) const
 {
     const QString errorText = m_run.redacted(m_session.errorText());
     switch (m_session.failure()) {
@@ -317,7 +317,7 @@ QList<ProbeTask> svnTasks(const ProbeInput &input)
 {
     const DeploymentSyncPlan &plan = input.plan.deploymentSync;
     const QString url = plan.url.trimmed();
-    if (plan.kind != SyncKind::Svn || url.isEmpty())
+    if (plan.kind != DeploymentSyncKind::Svn || url.isEmpty())
         return {};
     const auto target = parseSvnUrl(url);
     ProbeTask task;
