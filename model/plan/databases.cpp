@@ -190,15 +190,15 @@ ClusterPlan planForSingleDatabaseServer(const ClusterPlan &plan,
         if (usesDifferentConnection(plan.databases.*sharedDatabase.member))
             singleServerPlan.databases.*sharedDatabase.member = {.isEmbedded = true};
     }
-    const bool isDefaultServerForLocalRegistries = !usesDifferentConnection(plan.databases.local);
-    bool serverHasAnyLocalRegistry = isDefaultServerForLocalRegistries;
+    const bool hostsLocalRegistriesByDefault = !usesDifferentConnection(plan.databases.local);
+    bool serverHasAnyLocalRegistry = hostsLocalRegistriesByDefault;
     for (NodePlan &node : singleServerPlan.nodes) {
-        const bool serverHostsLocalRegistry =
+        const bool isNodeRegistryOnServer =
             node.databaseUrl.isEmpty()
-                ? isDefaultServerForLocalRegistries
+                ? hostsLocalRegistriesByDefault
                 : isSameServer(connectionForUrl(node.databaseUrl, connection), connection);
-        serverHasAnyLocalRegistry |= serverHostsLocalRegistry;
-        if (!serverHostsLocalRegistry)
+        serverHasAnyLocalRegistry |= isNodeRegistryOnServer;
+        if (!isNodeRegistryOnServer)
             node.database.clear();
     }
     if (!serverHasAnyLocalRegistry)

@@ -21,7 +21,7 @@ struct PlanWithAllConnections {
     ClusterPlan plan;
     /// The databases whose JDBC URLs name a server that had no connection yet. One connection was
     /// added to `plan` for each of them, in the same order.
-    QList<DatabaseWithUrl> databasesOnAddedConnections;
+    QList<DatabaseWithUrl> databasesWithNewConnection;
 
     /// Returns the name of the plan's connection to the database server in `url`.
     ///
@@ -49,7 +49,7 @@ struct PlanWithAllConnections {
             name += "-url"_L1;
         server.name = name;
         plan.connections.append(server);
-        databasesOnAddedConnections.append(databaseWithUrl);
+        databasesWithNewConnection.append(databaseWithUrl);
         return name;
     }
 };
@@ -65,8 +65,8 @@ QString databaseNameInUrl(const QString &url, const QString &fallback)
 
 PlanWithAllConnections planWithAllConnections(const ClusterPlan &plan)
 {
-    PlanWithAllConnections planWithUrlConnections{plan, {}};
-    for (DatabaseConnection &connection : planWithUrlConnections.plan.connections) {
+    PlanWithAllConnections completedPlan{plan, {}};
+    for (DatabaseConnection &connection : completedPlan.plan.connections) {
         if (!connection.url.isEmpty())
             connection = connectionForUrl(connection.url, connection);
     }
@@ -75,28 +75,28 @@ PlanWithAllConnections planWithAllConnections(const ClusterPlan &plan)
         if (originalDatabase.url.isEmpty() || !sharedDatabase.isNeededBy(plan))
             continue;
         const QString url = jdbcUrl(plan, originalDatabase);
-        Database &database = planWithUrlConnections.plan.databases.*sharedDatabase.member;
+        Database &database = completedPlan.plan.databases.*sharedDatabase.member;
         database.user = effectiveDatabaseUser(plan, originalDatabase);
-        database.connection = planWithUrlConnections.findOrAddConnection(
+        database.connection = completedPlan.findOrAddConnection(
             url, sharedDatabase.key, {sharedDatabase.key, originalDatabase},
             plan.connectionForDatabase(originalDatabase));
         database.name = databaseNameInUrl(url, originalDatabase.name);
         database.url.clear();
     }
     const Database &local = plan.databases.local;
-    planWithUrlConnections.plan.databases.local.url.clear();
+    completedPlan.plan.databases.local.url.clear();
     for (qsizetype i = 0; i < plan.nodes.size() && !local.isEmbedded; ++i) {
         const NodePlan &node = plan.nodes[i];
         if (node.databaseUrl.isEmpty() && local.url.isEmpty())
             continue;
         const QString url = jdbcUrl(plan, node);
-        planWithUrlConnections.findOrAddConnection(url, u"local-"_s + node.id,
-                                                   {u"local"_s, localRegistryDatabase(plan, node)},
-                                                   plan.connectionForDatabase(local));
-        planWithUrlConnections.plan.nodes[i].databaseUrl = url;
-        planWithUrlConnections.plan.nodes[i].database = databaseNameInUrl(url, node.database);
+        completedPlan.findOrAddConnection(url, u"local-"_s + node.id,
+                                          {u"local"_s, localRegistryDatabase(plan, node)},
+                                          plan.connectionForDatabase(local));
+        completedPlan.plan.nodes[i].databaseUrl = url;
+        completedPlan.plan.nodes[i].database = databaseNameInUrl(url, node.database);
     }
-    return planWithUrlConnections;
+    return completedPlan;
 }
 
 /// Makes `server` sign in with the user and password of `databaseWithUrl`. This is for a server
@@ -138,7 +138,7 @@ QStringList jdbcUrlsUsingConnection(const ClusterPlan &plan, const DatabaseConne
 
 /// Returns a JDBC URL scheme such as "jdbc:db2" if all URLs of the connection need a driver that
 /// DAS Setup does not know. Otherwise returns an empty string.
-QString unknownDriverScheme(const ClusterPlan &plan, const DatabaseConnection &connection)
+QString jdbcSchemeIfDriverUnknown(const ClusterPlan &plan, const DatabaseConnection &connection)
 {
     const QStringList urls = jdbcUrlsUsingConnection(plan, connection);
     const bool areAllDriversUnknown = std::ranges::all_of(urls, [](const QString &url) {
@@ -156,32 +156,32 @@ ClusterPlan withConnectionsForUrls(const ClusterPlan &plan)
 
 QList<DatabaseServer> databaseServers(const ClusterPlan &plan, const Secrets &secrets)
 {
-    auto [planWithUrlConnections, databasesOnAddedConnections] = planWithAllConnections(plan);
+    auto [completedPlan, databasesWithNewConnection] = planWithAllConnections(plan);
     // Restore the JDBC URLs of the shared databases, which planWithAllConnections() has cleared in
     // its copy of the plan. The nodes connect with exactly these URLs.
     for (const SharedDatabase &sharedDatabase : sharedDatabases())
-        (planWithUrlConnections.databases.*sharedDatabase.member).url =
+        (completedPlan.databases.*sharedDatabase.member).url =
             (plan.databases.*sharedDatabase.member).url;
     QList<DatabaseServer> servers;
-    for (qsizetype i = 0; i < planWithUrlConnections.connections.size(); ++i) {
-        DatabaseConnection connection = planWithUrlConnections.connections.at(i);
+    for (qsizetype i = 0; i < completedPlan.connections.size(); ++i) {
+        DatabaseConnection connection = completedPlan.connections.at(i);
         if (const std::optional<DatabaseUrl> urlComponents = readJdbcUrl(connection.url))
             connection.urlOptions = urlComponents->options;
         if (i < plan.connections.size() && !plan.connections[i].url.isEmpty())
             connection.type = plan.connections[i].type;
-        servers.append({planForSingleDatabaseServer(planWithUrlConnections, connection), secrets});
+        servers.append({planForSingleDatabaseServer(completedPlan, connection), secrets});
         if (i < plan.connections.size())
             servers.last().secrets = secretsForConnection(plan, secrets, plan.connections[i]);
         else
             copyDatabaseCredentialsToServer(
-                plan, databasesOnAddedConnections[i - plan.connections.size()], servers.last());
+                plan, databasesWithNewConnection[i - plan.connections.size()], servers.last());
     }
     return servers;
 }
 
 QString unsupportedJdbcScheme(const ClusterPlan &plan, const DatabaseConnection &connection)
 {
-    const QString scheme = unknownDriverScheme(plan, connection);
+    const QString scheme = jdbcSchemeIfDriverUnknown(plan, connection);
     if (scheme.isEmpty())
         return {};
     // An unknown JDBC driver does not imply an unsupported database server. For example, a URL that
@@ -196,7 +196,7 @@ QString unsupportedJdbcScheme(const ClusterPlan &plan, const DatabaseConnection 
 const DatabaseType *requiredJdbcDriverType(const ClusterPlan &plan,
                                            const DatabaseConnection &connection)
 {
-    if (!unknownDriverScheme(plan, connection).isEmpty())
+    if (!jdbcSchemeIfDriverUnknown(plan, connection).isEmpty())
         return nullptr;
     const QStringList urls = jdbcUrlsUsingConnection(plan, connection);
     const DatabaseType *type = databaseTypeOfUrl(urls.value(0));
@@ -218,7 +218,8 @@ QString jdbcDriverDisplayName(const ClusterPlan &plan, const DatabaseConnection 
     const DatabaseType *type = requiredJdbcDriverType(plan, connection);
     return type != nullptr
                ? QString(type->driverDisplayName)
-               : unknownDriverScheme(plan, connection).section(u':', 1).toUpper() + " JDBC"_L1;
+               : jdbcSchemeIfDriverUnknown(plan, connection).section(u':', 1).toUpper() +
+                     " JDBC"_L1;
 }
 
 QList<DatabaseConnection> connectionsWithoutDriver(const ClusterPlan &plan)

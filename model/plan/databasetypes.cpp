@@ -37,9 +37,9 @@ QString postgreSqlClientCommand(const DatabaseConnection &connection, const QStr
     const DatabaseHost host = hostsInFailoverOrder(connection).first();
     const QString schema =
         database.isEmpty() ? QString() : postgreSqlSchemaFromUrlParameters(connection);
-    const QString schemaEnvironmentPrefix =
+    const QString pgOptionsAssignment =
         schema.isEmpty() ? QString() : u"PGOPTIONS='-c search_path=%1' "_s.arg(schema);
-    return schemaEnvironmentPrefix +
+    return pgOptionsAssignment +
            u"psql -h %1 -p %2 -U %3 -d %4 -v ON_ERROR_STOP=1 -f %5\n"_s.arg(
                shellQuoted(host.name), QString::number(host.port), shellQuoted(connection.user),
                shellQuoted(database.isEmpty() ? u"postgres"_s : database), script);
@@ -136,7 +136,7 @@ QString sqlServerCreationSql(const DatabaseConnection &connection, const QString
                                                             quotedSqlString(connection.user), user);
 }
 
-constexpr StrictModeWorkaround kMySqlStrictMode{
+constexpr StrictModeWorkaround kMySqlStrictModeWorkaround{
     "dbscripts/mysql5.7.sql"_L1,
     QT_TRANSLATE_NOOP("das", "MySQL 5.7 or newer"),
     QT_TRANSLATE_NOOP("das", "MySQL 5.6"),
@@ -169,7 +169,7 @@ constexpr std::array kDatabaseTypes{
                  "SELECT 1"_L1,
                  {u'`', u'`'},
                  false,
-                 &kMySqlStrictMode,
+                 &kMySqlStrictModeWorkaround,
                  "MYSQL_PWD"_L1,
                  "-- Existing databases are not changed.\n"
                  "-- The user {user} needs all privileges on each of them.\n"
@@ -311,9 +311,9 @@ QList<DatabaseHost> hostsInFailoverOrder(const DatabaseConnection &connection)
         const QString text = entry.trimmed();
         // Exactly one colon means "host:port". Several colons indicate an IPv6 address, which is
         // taken to have no port.
-        const bool entryHasPort = text.count(u':') == 1;
-        hosts.append({entryHasPort ? text.section(u':', 0, 0) : text,
-                      entryHasPort ? text.section(u':', 1).toInt() : connection.port});
+        const bool hostIncludesPort = text.count(u':') == 1;
+        hosts.append({hostIncludesPort ? text.section(u':', 0, 0) : text,
+                      hostIncludesPort ? text.section(u':', 1).toInt() : connection.port});
     }
     return hosts;
 }

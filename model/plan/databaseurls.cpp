@@ -261,14 +261,15 @@ QString driverClassForUrl(const DatabaseConnection &connection, const QString &u
 
 std::optional<UrlTemplate> readUrlTemplate(const QString &url)
 {
-    static const QRegularExpression databaseInPathPattern(uR"(\A[a-z:+]+//[^/?]*/([^/?#;\s]+))"_s);
+    static const QRegularExpression databaseNameInPathPattern(
+        uR"(\A[a-z:+]+//[^/?]*/([^/?#;\s]+))"_s);
     static const QRegularExpression parameterPattern(u"(?i);\\s*database(?:name)?\\s*=([^;{}]+)"_s);
     const DatabaseType *type = databaseTypeOfUrl(url);
     if (type == nullptr)
         return std::nullopt;
     if (type->usesUserSchemasAsDatabases)
         return UrlTemplate{url, {}};
-    QRegularExpressionMatch match = databaseInPathPattern.match(url);
+    QRegularExpressionMatch match = databaseNameInPathPattern.match(url);
     for (const QRegularExpressionMatch &parameterMatch : parameterPattern.globalMatch(url))
         match = parameterMatch;
     if (!match.hasMatch())
@@ -285,13 +286,13 @@ QString withoutUrlPassword(const QString &url)
         u"(?<=[?&;])[^?&;=]*password[^?&;=]*=[^&;]*[&;]?"_s,
         QRegularExpression::CaseInsensitiveOption);
     static const QRegularExpression trailingSeparator(u"[?&;]\\z"_s);
-    const QString urlWithoutPasswordBeforeHost =
+    const QString urlWithoutUserInfoPassword =
         QString(url).replace(credentialsBeforeHostPattern, u"\\1@"_s);
-    return parameterPattern.match(urlWithoutPasswordBeforeHost).hasMatch()
-               ? QString(urlWithoutPasswordBeforeHost)
+    return parameterPattern.match(urlWithoutUserInfoPassword).hasMatch()
+               ? QString(urlWithoutUserInfoPassword)
                      .remove(parameterPattern)
                      .remove(trailingSeparator)
-               : urlWithoutPasswordBeforeHost;
+               : urlWithoutUserInfoPassword;
 }
 
 QString withKeystorePasswordsCopied(QString url, const QString &previousUrl)
@@ -313,9 +314,9 @@ bool isEmbeddedUrl(const QString &url)
     // Matches the URL of an H2 database that several nodes can share. That is either an H2 server
     // (tcp: or ssl:), or a file with an absolute path and AUTO_SERVER=TRUE. A relative path would
     // be a different file on each node.
-    static const QRegularExpression multiNodeH2UrlPattern(
+    static const QRegularExpression shareableH2UrlPattern(
         u"(?i)\\Ajdbc:h2:(tcp:|ssl:|(file:)?/.*;\\s*AUTO_SERVER=TRUE)"_s);
-    return url.startsWith("jdbc:h2:"_L1) && !multiNodeH2UrlPattern.match(url).hasMatch();
+    return url.startsWith("jdbc:h2:"_L1) && !shareableH2UrlPattern.match(url).hasMatch();
 }
 
 bool isPasswordOption(const QString &option)

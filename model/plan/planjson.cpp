@@ -107,14 +107,13 @@ public:
     }
     void visitSettings(auto &section)
     {
-        const SettingAccessor &sectionKindAccessor = settingDescriptions(section).front().accessor;
+        const SettingAccessor &typeSettingAccessor = settingDescriptions(section).front().accessor;
         for (const Setting &setting : settingDescriptions(section)) {
-            const bool isRequiredBecauseHBaseOrSvnIsUsed =
+            const bool isRequiredByHBaseOrSvn =
                 setting.presence == KeyPresence::RequiredForHBaseOrSvn &&
-                sectionKindAccessor.read(&section) == sectionKindAccessor.allowedValues().first();
+                typeSettingAccessor.read(&section) == typeSettingAccessor.allowedValues().first();
             readSetting(setting, &section,
-                        isRequiredBecauseHBaseOrSvnIsUsed ? KeyPresence::Required
-                                                          : setting.presence);
+                        isRequiredByHBaseOrSvn ? KeyPresence::Required : setting.presence);
         }
     }
 
@@ -340,7 +339,7 @@ void readVersion1DatabaseNames(PlanSectionReader &namesReader, ClusterPlan &plan
 
 /// Reads a plan file in the old format version 1. That format has a single database server, under
 /// the key "mysql", and stores only the name of each database.
-void readVersion1(PlanSectionReader &root, ClusterPlan &plan)
+void readVersion1Plan(PlanSectionReader &root, ClusterPlan &plan)
 {
     const QLatin1StringView mySqlSectionKey = defaultDatabaseType().name;
     root.visitSettings(plan);
@@ -358,7 +357,7 @@ void readVersion1(PlanSectionReader &root, ClusterPlan &plan)
                                                 readVersion1DatabaseNames(names, plan);
                                             });
                      });
-    visitSectionsAfterDatabases(root, plan);
+    visitVersionIndependentSections(root, plan);
 }
 
 /// Records an error if a database names a connection that does not exist. Such a database would
@@ -424,7 +423,7 @@ Result<ClusterPlan> planFromJson(const QByteArray &json, const QString &file)
     // or in a database, and thus whether the plan file must describe a database for them.
     root.visitObject("eventStore"_L1, plan.eventStore);
     if (version == 1)
-        readVersion1(root, plan);
+        readVersion1Plan(root, plan);
     else
         visitPlanSection(root, plan);
     if (version > 1) {

@@ -17,10 +17,10 @@ namespace {
 /// or "connections.NAME.password".
 bool isPasswordName(const QString &key)
 {
-    const bool hasPasswordKeyPrefix =
+    const bool isConnectionOrDatabaseKey =
         key.startsWith("connections."_L1) || key.startsWith("databases."_L1);
     return environmentVariableForPassword(key) != nullptr || key == kSshPasswordName ||
-           (hasPasswordKeyPrefix && key.endsWith(".password"_L1) && key.count(u'.') >= 2);
+           (isConnectionOrDatabaseKey && key.endsWith(".password"_L1) && key.count(u'.') >= 2);
 }
 
 } // namespace

@@ -21,7 +21,7 @@ Value &readStructMember(void *section, Value Section::*member)
 }
 
 template <auto member>
-constexpr SettingAccessor kPlainFieldAccessor{
+constexpr SettingAccessor kStructMemberAccessor{
     [](const void *section) { return QVariant(readStructMember(section, member)); },
     [](void *section, const QVariant &value) {
         auto &target = readStructMember(section, member);
@@ -29,7 +29,7 @@ constexpr SettingAccessor kPlainFieldAccessor{
     }};
 
 template <const auto &keywordTable>
-QStringList keywordsInTable()
+QStringList allowedKeywords()
 {
     QStringList keywords;
     for (const auto &entry : keywordTable)
@@ -54,7 +54,7 @@ constexpr SettingAccessor kEnumKeywordAccessor{
                 readStructMember(section, member) = entry.value;
         }
     },
-    keywordsInTable<keywordTable>};
+    allowedKeywords<keywordTable>};
 
 constexpr SettingAccessor kNodeRolesAccessor{
     [](const void *node) { return QVariant(roleNames(readStructMember(node, &NodePlan::roles))); },
@@ -63,7 +63,7 @@ constexpr SettingAccessor kNodeRolesAccessor{
             readStructMember(node, &NodePlan::roles)
                 .setFlag(role, names.toStringList().contains(roleName(role)));
     },
-    keywordsInTable<kRoleKeywords>};
+    allowedKeywords<kRoleKeywords>};
 
 constexpr SettingAccessor kServerTypeAccessor{
     [](const void *connection) {
@@ -85,16 +85,16 @@ constexpr SettingAccessor kServerTypeAccessor{
 
 constexpr Setting kPlanSettings[]{
     {.key = "name"_L1,
-     .accessor = kPlainFieldAccessor<&ClusterPlan::name>,
+     .accessor = kStructMemberAccessor<&ClusterPlan::name>,
      .presence = OmittedIfDefault,
      .label = QT_TRANSLATE_NOOP("das", "Cluster n&ame"),
      .help = QT_TRANSLATE_NOOP(
          "das", "Names the plan file, the folder of the bundles and the cluster domain.")},
-    {.key = "product"_L1, .accessor = kPlainFieldAccessor<&ClusterPlan::product>},
+    {.key = "product"_L1, .accessor = kStructMemberAccessor<&ClusterPlan::product>},
     {.key = "pattern"_L1,
      .accessor = kEnumKeywordAccessor<&ClusterPlan::pattern, kPatternKeywords>},
     {.key = "source"_L1,
-     .accessor = kPlainFieldAccessor<&ClusterPlan::source>,
+     .accessor = kStructMemberAccessor<&ClusterPlan::source>,
      .presence = Optional},
 };
 
@@ -106,46 +106,46 @@ constexpr Setting kConnectionSettings[]{
          "das",
          "The type of database server. It determines the JDBC URL, the driver and the SQL.")},
     {.key = "host"_L1,
-     .accessor = kPlainFieldAccessor<&DatabaseConnection::host>,
+     .accessor = kStructMemberAccessor<&DatabaseConnection::host>,
      .label = QT_TRANSLATE_NOOP("das", "&Host"),
      .help = QT_TRANSLATE_NOOP(
          "das", "The host of the database server in every JDBC URL. All nodes must reach it, so do "
                 "not enter localhost. Separate several fail-over hosts with commas.")},
     {.key = "port"_L1,
-     .accessor = kPlainFieldAccessor<&DatabaseConnection::port>,
+     .accessor = kStructMemberAccessor<&DatabaseConnection::port>,
      .label = QT_TRANSLATE_NOOP("das", "P&ort"),
      .help = QT_TRANSLATE_NOOP("das", "The port of the database server in every JDBC URL."),
      .minimum = 1},
     {.key = "user"_L1,
-     .accessor = kPlainFieldAccessor<&DatabaseConnection::user>,
+     .accessor = kStructMemberAccessor<&DatabaseConnection::user>,
      .label = QT_TRANSLATE_NOOP("das", "&User"),
      .help = QT_TRANSLATE_NOOP("das", "Needs all privileges on these databases, from every node.")},
     {.key = "urlOptions"_L1,
-     .accessor = kPlainFieldAccessor<&DatabaseConnection::urlOptions>,
+     .accessor = kStructMemberAccessor<&DatabaseConnection::urlOptions>,
      .presence = Optional},
     {.key = "driverClass"_L1,
-     .accessor = kPlainFieldAccessor<&DatabaseConnection::driverClass>,
+     .accessor = kStructMemberAccessor<&DatabaseConnection::driverClass>,
      .presence = Optional},
     {.key = "driverJar"_L1,
-     .accessor = kPlainFieldAccessor<&DatabaseConnection::driverJar>,
+     .accessor = kStructMemberAccessor<&DatabaseConnection::driverJar>,
      .presence = Optional},
     {.key = "service"_L1,
-     .accessor = kPlainFieldAccessor<&DatabaseConnection::service>,
+     .accessor = kStructMemberAccessor<&DatabaseConnection::service>,
      .presence = OmittedIfDefault,
      .label = QT_TRANSLATE_NOOP("das", "Ser&vice"),
      .help = QT_TRANSLATE_NOOP("das",
                                "The Oracle service name in every JDBC URL. Enter a SID as :SID.")},
     {.key = "sid"_L1,
-     .accessor = kPlainFieldAccessor<&DatabaseConnection::sid>,
+     .accessor = kStructMemberAccessor<&DatabaseConnection::sid>,
      .presence = OmittedIfDefault},
     {.key = "instance"_L1,
-     .accessor = kPlainFieldAccessor<&DatabaseConnection::instance>,
+     .accessor = kStructMemberAccessor<&DatabaseConnection::instance>,
      .presence = OmittedIfDefault,
      .label = QT_TRANSLATE_NOOP("das", "Ins&tance"),
      .help = QT_TRANSLATE_NOOP(
          "das", "A named instance of SQL Server. Leave it empty to connect to the port.")},
     {.key = "url"_L1,
-     .accessor = kPlainFieldAccessor<&DatabaseConnection::url>,
+     .accessor = kStructMemberAccessor<&DatabaseConnection::url>,
      .presence = OmittedIfDefault,
      .label = QT_TRANSLATE_NOOP("das", "UR&L"),
      .help = QT_TRANSLATE_NOOP("das", "The JDBC URL of every datasource, with its URL parameters. "
@@ -158,29 +158,29 @@ constexpr Setting kDatabaseSettings[]{
      .accessor = kEnumKeywordAccessor<&Database::isEmbedded, kEmbeddedDatabaseKeywords>,
      .presence = OmittedIfDefault},
     {.key = "connection"_L1,
-     .accessor = kPlainFieldAccessor<&Database::connection>,
+     .accessor = kStructMemberAccessor<&Database::connection>,
      .presence = OmittedIfDefault},
     {.key = "name"_L1,
-     .accessor = kPlainFieldAccessor<&Database::name>,
+     .accessor = kStructMemberAccessor<&Database::name>,
      .presence = OmittedIfDefault,
      .label = QT_TRANSLATE_NOOP("das", "Data&base"),
      .help =
          QT_TRANSLATE_NOOP("das", "The database of the datasource WSO2_ANALYTICS_EVENT_STORE_DB in "
                                   "analytics-datasources.xml.")},
     {.key = "user"_L1,
-     .accessor = kPlainFieldAccessor<&Database::user>,
+     .accessor = kStructMemberAccessor<&Database::user>,
      .presence = OmittedIfDefault},
     {.key = "schema"_L1,
-     .accessor = kPlainFieldAccessor<&Database::schema>,
+     .accessor = kStructMemberAccessor<&Database::schema>,
      .presence = OmittedIfDefault},
     {.key = "url"_L1,
-     .accessor = kPlainFieldAccessor<&Database::url>,
+     .accessor = kStructMemberAccessor<&Database::url>,
      .presence = OmittedIfDefault},
 };
 
 constexpr Setting kRegistrySettings[]{
     {.key = "configPath"_L1,
-     .accessor = kPlainFieldAccessor<&RegistryMountPlan::configPath>,
+     .accessor = kStructMemberAccessor<&RegistryMountPlan::configPath>,
      .presence = OmittedIfDefault},
     {.key = "mount"_L1,
      .accessor = kEnumKeywordAccessor<&RegistryMountPlan::mount, kRegistryMountModeKeywords>,
@@ -191,16 +191,16 @@ constexpr Setting kEventStoreSettings[]{
     {.key = "kind"_L1,
      .accessor = kEnumKeywordAccessor<&EventStorePlan::kind, kEventStoreKeywords>},
     {.key = "hbaseMaster"_L1,
-     .accessor = kPlainFieldAccessor<&EventStorePlan::hbaseMaster>,
+     .accessor = kStructMemberAccessor<&EventStorePlan::hbaseMaster>,
      .presence = RequiredForHBaseOrSvn,
      .label = QT_TRANSLATE_NOOP("das", "HBase ma&ster"),
      .help = QT_TRANSLATE_NOOP(
          "das", "Sets hbase.master in analytics-datasources.xml: host and port of the master.")},
     {.key = "zookeeperQuorum"_L1,
-     .accessor = kPlainFieldAccessor<&EventStorePlan::zookeeperQuorum>,
+     .accessor = kStructMemberAccessor<&EventStorePlan::zookeeperQuorum>,
      .presence = RequiredForHBaseOrSvn},
     {.key = "zookeeperPort"_L1,
-     .accessor = kPlainFieldAccessor<&EventStorePlan::zookeeperPort>,
+     .accessor = kStructMemberAccessor<&EventStorePlan::zookeeperPort>,
      .presence = RequiredForHBaseOrSvn,
      .label = QT_TRANSLATE_NOOP("das", "P&ort"),
      .help = QT_TRANSLATE_NOOP("das",
@@ -208,22 +208,22 @@ constexpr Setting kEventStoreSettings[]{
                                "hbase.zookeeper.property.clientPort in analytics-datasources.xml."),
      .minimum = 1},
     {.key = "znodeParent"_L1,
-     .accessor = kPlainFieldAccessor<&EventStorePlan::znodeParent>,
+     .accessor = kStructMemberAccessor<&EventStorePlan::znodeParent>,
      .presence = Optional},
     {.key = "hdfs"_L1,
-     .accessor = kPlainFieldAccessor<&EventStorePlan::hdfs>,
+     .accessor = kStructMemberAccessor<&EventStorePlan::hdfs>,
      .presence = Optional,
      .label = QT_TRANSLATE_NOOP("das", "HDFS NameNod&e"),
      .help = QT_TRANSLATE_NOOP("das", "Sets fs.default.name in analytics-datasources.xml: hdfs://, "
                                       "host and port of the NameNode.")},
     {.key = "dfsDataDir"_L1,
-     .accessor = kPlainFieldAccessor<&EventStorePlan::dfsDataDir>,
+     .accessor = kStructMemberAccessor<&EventStorePlan::dfsDataDir>,
      .presence = Optional,
      .label = QT_TRANSLATE_NOOP("das", "&Data folder"),
      .help = QT_TRANSLATE_NOOP("das", "Sets dfs.data.dir in analytics-datasources.xml. Use the "
                                       "value from Hadoop's own configuration.")},
     {.key = "keepDays"_L1,
-     .accessor = kPlainFieldAccessor<&EventStorePlan::eventRetentionDays>,
+     .accessor = kStructMemberAccessor<&EventStorePlan::eventRetentionDays>,
      .presence = OmittedIfDefault,
      .label = QT_TRANSLATE_NOOP("das", "Days to &keep events"),
      .help = QT_TRANSLATE_NOOP(
@@ -231,7 +231,7 @@ constexpr Setting kEventStoreSettings[]{
                 "If it is not set, the nodes keep the purging settings that they have."),
      .maximum = 36500},
     {.key = "innoDb"_L1,
-     .accessor = kPlainFieldAccessor<&EventStorePlan::innoDb>,
+     .accessor = kStructMemberAccessor<&EventStorePlan::innoDb>,
      .presence = OmittedIfDefault,
      .label = QT_TRANSLATE_NOOP("das", "&Use InnoDB instead of MyISAM"),
      .help =
@@ -244,37 +244,37 @@ constexpr Setting kSyncSettings[]{
     {.key = "kind"_L1,
      .accessor = kEnumKeywordAccessor<&DeploymentSyncPlan::kind, kSyncKindKeywords>},
     {.key = "url"_L1,
-     .accessor = kPlainFieldAccessor<&DeploymentSyncPlan::url>,
+     .accessor = kStructMemberAccessor<&DeploymentSyncPlan::url>,
      .presence = RequiredForHBaseOrSvn,
      .label = QT_TRANSLATE_NOOP("das", "Repository &URL"),
      .help = QT_TRANSLATE_NOOP("das", "Sets SvnUrl in carbon.xml. All nodes must reach this URL.")},
     {.key = "user"_L1,
-     .accessor = kPlainFieldAccessor<&DeploymentSyncPlan::user>,
+     .accessor = kStructMemberAccessor<&DeploymentSyncPlan::user>,
      .presence = RequiredForHBaseOrSvn,
      .label = QT_TRANSLATE_NOOP("das", "Use&r"),
      .help = QT_TRANSLATE_NOOP(
          "das", "Sets SvnUser in carbon.xml. This user needs write access to the repository.")},
     {.key = "appendTenantId"_L1,
-     .accessor = kPlainFieldAccessor<&DeploymentSyncPlan::appendTenantId>,
+     .accessor = kStructMemberAccessor<&DeploymentSyncPlan::appendTenantId>,
      .presence = RequiredForHBaseOrSvn,
      .label = QT_TRANSLATE_NOOP("das", "Append the &tenant ID to the URL"),
      .help = QT_TRANSLATE_NOOP(
          "das",
          "Sets SvnUrlAppendTenantId in carbon.xml. Otherwise all tenants share one folder.")},
     {.key = "autoCommitNode"_L1,
-     .accessor = kPlainFieldAccessor<&DeploymentSyncPlan::autoCommitNodeId>,
+     .accessor = kStructMemberAccessor<&DeploymentSyncPlan::autoCommitNodeId>,
      .presence = RequiredForHBaseOrSvn,
      .label = QT_TRANSLATE_NOOP("das", "Committing no&de"),
      .help = QT_TRANSLATE_NOOP("das", "Turns on AutoCommit in carbon.xml of this node only. Deploy "
                                       "artifacts here; other nodes do not commit them.")},
     {.key = "clientJars"_L1,
-     .accessor = kPlainFieldAccessor<&DeploymentSyncPlan::clientJars>,
+     .accessor = kStructMemberAccessor<&DeploymentSyncPlan::clientJars>,
      .presence = Optional},
 };
 
 constexpr Setting kClusterSettings[]{
     {.key = "domain"_L1,
-     .accessor = kPlainFieldAccessor<&ClusterSettings::domain>,
+     .accessor = kStructMemberAccessor<&ClusterSettings::domain>,
      .label = QT_TRANSLATE_NOOP("das", "Cluster &domain"),
      .help = QT_TRANSLATE_NOOP(
          "das", "Sets the cluster domain in axis2.xml. Nodes with another domain do not join.")},
@@ -285,7 +285,7 @@ constexpr Setting kClusterSettings[]{
      .accessor = kEnumKeywordAccessor<&ClusterSettings::membership, kMembershipKeywords>,
      .presence = OmittedIfDefault},
     {.key = "failoverSeconds"_L1,
-     .accessor = kPlainFieldAccessor<&ClusterSettings::failoverSeconds>,
+     .accessor = kStructMemberAccessor<&ClusterSettings::failoverSeconds>,
      .presence = OmittedIfDefault,
      .label = QT_TRANSLATE_NOOP("das", "&Failover time"),
      .help = QT_TRANSLATE_NOOP(
@@ -294,14 +294,14 @@ constexpr Setting kClusterSettings[]{
      .minimum = 0,
      .maximum = 3600},
     {.key = "secureVault"_L1,
-     .accessor = kPlainFieldAccessor<&ClusterSettings::usesSecureVault>,
+     .accessor = kStructMemberAccessor<&ClusterSettings::usesSecureVault>,
      .presence = OmittedIfDefault,
      .label = QT_TRANSLATE_NOOP("das", "Encrypt passwords (Secure &Vault)"),
      .help =
          QT_TRANSLATE_NOOP("das", "Configuration files then contain aliases instead of passwords. "
                                   "Run ciphertool.sh on each node before its first start.")},
     {.key = "publicName"_L1,
-     .accessor = kPlainFieldAccessor<&ClusterSettings::loadBalancerHostName>,
+     .accessor = kStructMemberAccessor<&ClusterSettings::loadBalancerHostName>,
      .presence = OmittedIfDefault,
      .label = QT_TRANSLATE_NOOP("das", "P&ublic name"),
      .help = QT_TRANSLATE_NOOP(
@@ -311,17 +311,17 @@ constexpr Setting kClusterSettings[]{
 
 constexpr Setting kSparkSettings[]{
     {.key = "master"_L1,
-     .accessor = kPlainFieldAccessor<&SparkPlan::master>,
+     .accessor = kStructMemberAccessor<&SparkPlan::master>,
      .presence = OmittedIfDefault},
     {.key = "masterCount"_L1,
-     .accessor = kPlainFieldAccessor<&SparkPlan::masterCount>,
+     .accessor = kStructMemberAccessor<&SparkPlan::masterCount>,
      .label = QT_TRANSLATE_NOOP("das", "Spark &masters"),
      .help = QT_TRANSLATE_NOOP("das", "Sets carbon.spark.master.count in spark-defaults.conf. "
                                       "Spark starts only when that many analyzers run."),
      .minimum = 1,
      .maximum = 99},
     {.key = "symbolicLink"_L1,
-     .accessor = kPlainFieldAccessor<&SparkPlan::symbolicLink>,
+     .accessor = kStructMemberAccessor<&SparkPlan::symbolicLink>,
      .presence = Optional,
      .label = QT_TRANSLATE_NOOP("das", "Symbolic &link"),
      .help = QT_TRANSLATE_NOOP(
@@ -332,7 +332,7 @@ constexpr Setting kSparkSettings[]{
 
 constexpr Setting kEventProcessorSettings[]{
     {.key = "persistence"_L1,
-     .accessor = kPlainFieldAccessor<&EventProcessorPlan::persistence>,
+     .accessor = kStructMemberAccessor<&EventProcessorPlan::persistence>,
      .presence = Optional,
      .label = QT_TRANSLATE_NOOP("das", "Persist event-processing stat&e"),
      .help = QT_TRANSLATE_NOOP("das", "Sets persistence in event-processor.xml of the receivers. "
@@ -341,13 +341,13 @@ constexpr Setting kEventProcessorSettings[]{
 
 constexpr Setting kSecuritySettings[]{
     {.key = "ownAdminLogin"_L1,
-     .accessor = kPlainFieldAccessor<&SecurityPlan::hasCustomAdminPassword>,
+     .accessor = kStructMemberAccessor<&SecurityPlan::hasCustomAdminPassword>,
      .presence = OmittedIfDefault,
      .label = QT_TRANSLATE_NOOP("das", "Set the administrator's pass&word"),
      .help = QT_TRANSLATE_NOOP(
          "das", "Otherwise new nodes have the password of the product pack, which is admin.")},
     {.key = "keystore"_L1,
-     .accessor = kPlainFieldAccessor<&SecurityPlan::keystore>,
+     .accessor = kStructMemberAccessor<&SecurityPlan::keystore>,
      .presence = OmittedIfDefault,
      .label = QT_TRANSLATE_NOOP("das", "&Keystore"),
      .help = QT_TRANSLATE_NOOP("das", "The file with the cluster's private key. It replaces "
@@ -356,64 +356,64 @@ constexpr Setting kSecuritySettings[]{
 
 constexpr Setting kSshSettings[]{
     {.key = "user"_L1,
-     .accessor = kPlainFieldAccessor<&SshPlan::user>,
+     .accessor = kStructMemberAccessor<&SshPlan::user>,
      .presence = OmittedIfDefault},
     {.key = "port"_L1,
-     .accessor = kPlainFieldAccessor<&SshPlan::port>,
+     .accessor = kStructMemberAccessor<&SshPlan::port>,
      .presence = OmittedIfDefault},
     {.key = "keyFile"_L1,
-     .accessor = kPlainFieldAccessor<&SshPlan::keyFile>,
+     .accessor = kStructMemberAccessor<&SshPlan::keyFile>,
      .presence = OmittedIfDefault},
     {.key = "jumpHost"_L1,
-     .accessor = kPlainFieldAccessor<&SshPlan::jumpHost>,
+     .accessor = kStructMemberAccessor<&SshPlan::jumpHost>,
      .presence = OmittedIfDefault},
     {.key = "owner"_L1,
-     .accessor = kPlainFieldAccessor<&SshPlan::owner>,
+     .accessor = kStructMemberAccessor<&SshPlan::owner>,
      .presence = OmittedIfDefault},
 };
 
 constexpr Setting kNodeSettings[]{
     {.key = "id"_L1,
-     .accessor = kPlainFieldAccessor<&NodePlan::id>,
+     .accessor = kStructMemberAccessor<&NodePlan::id>,
      .label = QT_TRANSLATE_NOOP("das", "Node"),
      .help = QT_TRANSLATE_NOOP("das",
                                "A short name, such as receiver1. Its bundle has the same name.")},
     {.key = "roles"_L1, .accessor = kNodeRolesAccessor},
     {.key = "ip"_L1,
-     .accessor = kPlainFieldAccessor<&NodePlan::ip>,
+     .accessor = kStructMemberAccessor<&NodePlan::ip>,
      .label = QT_TRANSLATE_NOOP("das", "Address"),
      .help = QT_TRANSLATE_NOOP("das", "Sets localMemberHost in axis2.xml. All other nodes must "
                                       "reach this address, so do not enter localhost.")},
     {.key = "port"_L1,
-     .accessor = kPlainFieldAccessor<&NodePlan::port>,
+     .accessor = kStructMemberAccessor<&NodePlan::port>,
      .label = QT_TRANSLATE_NOOP("das", "Cluster port"),
      .help = QT_TRANSLATE_NOOP(
          "das", "Sets localMemberPort in axis2.xml, without the port offset. Open this port "
                 "between all nodes. Nodes on one host need different ports.")},
     {.key = "portOffset"_L1,
-     .accessor = kPlainFieldAccessor<&NodePlan::portOffset>,
+     .accessor = kStructMemberAccessor<&NodePlan::portOffset>,
      .presence = Optional,
      .label = QT_TRANSLATE_NOOP("das", "Port offset"),
      .help = QT_TRANSLATE_NOOP("das", "Sets Offset in carbon.xml, which is added to the server's "
                                       "ports. Nodes on one host need different offsets.")},
     {.key = "heapSize"_L1,
-     .accessor = kPlainFieldAccessor<&NodePlan::heapSize>,
+     .accessor = kStructMemberAccessor<&NodePlan::heapSize>,
      .presence = OmittedIfDefault,
      .label = QT_TRANSLATE_NOOP("das", "Heap size"),
      .help = QT_TRANSLATE_NOOP("das", "Sets -Xmx in wso2server.sh, such as 4g or 2048m. Leave it "
                                       "empty to keep the size that is there.")},
     {.key = "hostName"_L1,
-     .accessor = kPlainFieldAccessor<&NodePlan::hostName>,
+     .accessor = kStructMemberAccessor<&NodePlan::hostName>,
      .label = QT_TRANSLATE_NOOP("das", "Host name"),
      .help = QT_TRANSLATE_NOOP("das", "Sets HostName in carbon.xml, which appears in links. Users "
                                       "and clients must resolve it.")},
     {.key = "managementHostName"_L1,
-     .accessor = kPlainFieldAccessor<&NodePlan::managementHostName>,
+     .accessor = kStructMemberAccessor<&NodePlan::managementHostName>,
      .label = QT_TRANSLATE_NOOP("das", "Management host name"),
      .help = QT_TRANSLATE_NOOP(
          "das", "Sets MgtHostName in carbon.xml: the host name of the management console.")},
     {.key = "database"_L1,
-     .accessor = kPlainFieldAccessor<&NodePlan::database>,
+     .accessor = kStructMemberAccessor<&NodePlan::database>,
      .presence = Optional,
      .label = QT_TRANSLATE_NOOP("das", "Database"),
      .help = QT_TRANSLATE_NOOP(
@@ -421,27 +421,27 @@ constexpr Setting kNodeSettings[]{
          "The local registry: WSO2_CARBON_DB in master-datasources.xml. Each node needs its own "
          "database. Not used if the Databases page keeps local registries in H2 files.")},
     {.key = "databaseUser"_L1,
-     .accessor = kPlainFieldAccessor<&NodePlan::databaseUser>,
+     .accessor = kStructMemberAccessor<&NodePlan::databaseUser>,
      .presence = OmittedIfDefault},
     {.key = "databaseSchema"_L1,
-     .accessor = kPlainFieldAccessor<&NodePlan::databaseSchema>,
+     .accessor = kStructMemberAccessor<&NodePlan::databaseSchema>,
      .presence = OmittedIfDefault},
     {.key = "databaseUrl"_L1,
-     .accessor = kPlainFieldAccessor<&NodePlan::databaseUrl>,
+     .accessor = kStructMemberAccessor<&NodePlan::databaseUrl>,
      .presence = OmittedIfDefault},
     {.key = "home"_L1,
-     .accessor = kPlainFieldAccessor<&NodePlan::home>,
+     .accessor = kStructMemberAccessor<&NodePlan::home>,
      .label = QT_TRANSLATE_NOOP("das", "Installation folder"),
      .help = QT_TRANSLATE_NOOP(
          "das", "The folder on the node that contains the unpacked product pack (DAS_HOME).")},
     {.key = "localFolder"_L1,
-     .accessor = kPlainFieldAccessor<&NodePlan::localFolder>,
+     .accessor = kStructMemberAccessor<&NodePlan::localFolder>,
      .presence = OmittedIfDefault},
     {.key = "snapshot"_L1,
-     .accessor = kPlainFieldAccessor<&NodePlan::snapshot>,
+     .accessor = kStructMemberAccessor<&NodePlan::snapshot>,
      .presence = OmittedIfDefault},
     {.key = "like"_L1,
-     .accessor = kPlainFieldAccessor<&NodePlan::templateNodeId>,
+     .accessor = kStructMemberAccessor<&NodePlan::templateNodeId>,
      .presence = OmittedIfDefault,
      .label = QT_TRANSLATE_NOOP("das", "Settings from"),
      .help = QT_TRANSLATE_NOOP(

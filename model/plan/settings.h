@@ -56,7 +56,7 @@ std::span<const Setting> settingDescriptions(const NodePlan &);
 
 /// Passes the sections of a plan file from "eventStore" onward to `visitor`. These sections are the
 /// same in file format versions 1 and 2, so both versions share this function.
-void visitSectionsAfterDatabases(auto &visitor, auto &plan)
+void visitVersionIndependentSections(auto &visitor, auto &plan)
 {
     visitor.visitObject("eventStore"_L1, plan.eventStore);
     visitor.visitHostTable("hosts"_L1, plan.hosts);
@@ -94,7 +94,7 @@ void visitPlanSection(auto &visitor, Section &section)
         visitor.visitNamedObjects("connections"_L1, section.connections);
         visitor.visitObject("databases"_L1, section.databases);
         visitor.visitObject("registry"_L1, section.registry, KeyPresence::OmittedIfDefault);
-        visitSectionsAfterDatabases(visitor, section);
+        visitVersionIndependentSections(visitor, section);
     }
 }
 

@@ -17,7 +17,7 @@ QStringList requiredSparkLinkPaths(const ClusterPlan &plan, const NodePlan &node
     const auto normalizedInstallationPath = [](const NodePlan &nodePlan) {
         return QString(nodePlan.home).remove(trailingSlashes);
     };
-    QStringList linkPaths;
+    QStringList symlinkPaths;
     QStringList installationPathsOnSameHost{normalizedInstallationPath(node)};
     for (const NodePlan &otherNode : plan.nodes) {
         if (otherNode.home == node.home)
@@ -27,13 +27,13 @@ QStringList requiredSparkLinkPaths(const ClusterPlan &plan, const NodePlan &node
         if (!node.ip.isEmpty() && otherNode.ip == node.ip)
             installationPathsOnSameHost.append(normalizedInstallationPath(otherNode));
         else if (otherNode.roles.testFlag(Role::Analyzer) && otherNode.home.startsWith(u'/'))
-            linkPaths.append(normalizedInstallationPath(otherNode));
+            symlinkPaths.append(normalizedInstallationPath(otherNode));
     }
-    linkPaths.removeDuplicates();
-    linkPaths.removeIf([&installationPathsOnSameHost](const QString &home) {
+    symlinkPaths.removeDuplicates();
+    symlinkPaths.removeIf([&installationPathsOnSameHost](const QString &home) {
         return installationPathsOnSameHost.contains(home);
     });
-    return linkPaths;
+    return symlinkPaths;
 }
 
 } // namespace das
