@@ -15,7 +15,7 @@ namespace {
 
 /// The maximum number of threads of runInParallel(). The limit is high because each call to an
 /// unresponsive server blocks one thread until the connection test times out.
-constexpr qsizetype kMaxParallelCalls = 128;
+constexpr qsizetype kMaxParallelCallThreads = 128;
 
 } // namespace
 
@@ -54,7 +54,7 @@ void runInParallel(qsizetype count, const std::function<void(qsizetype)> &functi
             function(i);
     };
     std::vector<std::thread> threads;
-    for (qsizetype i = 1; i < std::min(count, kMaxParallelCalls); ++i)
+    for (qsizetype i = 1; i < std::min(count, kMaxParallelCallThreads); ++i)
         threads.emplace_back(workerLoop);
     workerLoop();
     for (std::thread &thread : threads)

@@ -90,7 +90,7 @@ void ProbeRun::failAndSkipRemaining(const QString &check, const ProbeError &faul
 
 QString ProbeRun::redacted(const QString &externalText) const
 {
-    constexpr qsizetype kMaxRedactedLength = 200;
+    constexpr qsizetype kMaxDisplayedTextLength = 200;
     QString text = externalText;
     for (const QString &secret : m_task.secrets) {
         if (!secret.isEmpty())
@@ -103,7 +103,8 @@ QString ProbeRun::redacted(const QString &externalText) const
         },
         u' ');
     text = text.simplified();
-    return text.size() > kMaxRedactedLength ? text.first(kMaxRedactedLength - 1) + u'…' : text;
+    return text.size() > kMaxDisplayedTextLength ? text.first(kMaxDisplayedTextLength - 1) + u'…'
+                                                 : text;
 }
 
 QMap<QString, QString> plannedHostAddresses(const ClusterPlan &plan)

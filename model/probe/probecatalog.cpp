@@ -15,10 +15,10 @@ QList<ProbeTask> probeTasks(const ProbeInput &input, const QStringList &selected
     for (const Probe &probe : probeCatalog()) {
         // Selecting the HBase test also selects the ZooKeeper test, because the HBase servers are
         // found through ZooKeeper.
-        const bool isZooKeeperProbeNeededByHBase =
+        const bool isImpliedByHBaseTest =
             probe.name == "zookeeper"_L1 && selectedProbeNames.contains("hbase"_L1);
         if (selectedProbeNames.isEmpty() || selectedProbeNames.contains(probe.name) ||
-            isZooKeeperProbeNeededByHBase)
+            isImpliedByHBaseTest)
             tasks.append(probe.tasks(input));
     }
     return tasks;

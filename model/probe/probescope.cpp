@@ -29,14 +29,14 @@ ProbeScope databaseTestScope(const ProbeInput &input)
     // Copy only those node settings that affect the database connection test. Besides the node's
     // own database, these are its roles, because they determine how many connections it opens.
     for (const NodePlan &node : input.plan.nodes) {
-        NodePlan nodeWithRelevantSettings;
-        nodeWithRelevantSettings.id = node.id;
-        nodeWithRelevantSettings.roles = node.roles;
-        nodeWithRelevantSettings.database = node.database;
-        nodeWithRelevantSettings.databaseUser = node.databaseUser;
-        nodeWithRelevantSettings.databaseSchema = node.databaseSchema;
-        nodeWithRelevantSettings.databaseUrl = node.databaseUrl;
-        scope.plan.nodes.append(nodeWithRelevantSettings);
+        NodePlan strippedNode;
+        strippedNode.id = node.id;
+        strippedNode.roles = node.roles;
+        strippedNode.database = node.database;
+        strippedNode.databaseUser = node.databaseUser;
+        strippedNode.databaseSchema = node.databaseSchema;
+        strippedNode.databaseUrl = node.databaseUrl;
+        scope.plan.nodes.append(strippedNode);
     }
     scope.secrets = input.secrets;
     scope.secrets.remove(kSvnPasswordName);

@@ -132,11 +132,11 @@ bool ProbeSocket::waitUntil(const std::function<bool()> &isDone,
                             SocketFailure timeoutFailure)
 {
     bool hasSocketError = false;
-    const bool endedBeforeTimeout = isDone() || m_run.waitUntil([&](int timeoutMs) {
+    const bool waitEndedBeforeTimeout = isDone() || m_run.waitUntil([&](int timeoutMs) {
         hasSocketError = !waitOnce(timeoutMs) && !isTimeoutError(*m_socket);
         return hasSocketError || isDone();
     });
-    if (endedBeforeTimeout && !hasSocketError)
+    if (waitEndedBeforeTimeout && !hasSocketError)
         return true;
     if (hasSocketError)
         m_errorText = m_socket->errorString();
@@ -193,7 +193,7 @@ ProbeError ProbeSocket::fault(const QString &expectedProtocol) const
     const QString unreachableHostHint =
         Text::tr("Check the address %1, the firewall, and whether the host is running")
             .arg(m_address);
-    const QString serverLoadHint =
+    const QString slowServerHint =
         Text::tr("Check the port and the load of the server, or allow more time for the test");
     switch (m_failure) {
     case SocketFailure::None:
@@ -214,10 +214,10 @@ ProbeError ProbeSocket::fault(const QString &expectedProtocol) const
     case SocketFailure::Silent:
         return {Text::tr("%1 accepts the connection, but does not respond within %2")
                     .arg(target, timeoutText),
-                serverLoadHint};
+                slowServerHint};
     case SocketFailure::Slow:
         return {Text::tr("%1 is too slow: not finished within %2").arg(target, timeoutText),
-                serverLoadHint};
+                slowServerHint};
     case SocketFailure::Closed:
         return {
             Text::tr("%1 closes the connection before the %2 handshake")

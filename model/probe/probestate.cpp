@@ -8,7 +8,7 @@ namespace das {
 
 namespace {
 
-StatusMark toDiagramMark(ProbeStatus status)
+StatusMark toDiagramStatusMark(ProbeStatus status)
 {
     switch (status) {
     case ProbeStatus::Skipped:
@@ -33,22 +33,22 @@ QString hostWithoutPort(const QString &target)
 }
 
 /// One server or host name that a connection test has checked, with the reports of all its checks.
-struct TargetReports {
+struct ProbeReportsOfTarget {
     QString probe;              ///< The name of the connection test, such as "zookeeper".
     QString target;             ///< The host name, with the port if the target is a server.
     QList<ProbeReport> reports; ///< The result of each check. The list is never empty.
 };
 
-QList<TargetReports> groupByTarget(const QList<ProbeReport> &reports)
+QList<ProbeReportsOfTarget> groupByTarget(const QList<ProbeReport> &reports)
 {
-    QList<TargetReports> targets;
+    QList<ProbeReportsOfTarget> targets;
     for (const ProbeReport &report : reports) {
-        const auto existingTarget =
-            std::ranges::find_if(targets, [&report](const TargetReports &candidate) {
+        const auto existingGroup =
+            std::ranges::find_if(targets, [&report](const ProbeReportsOfTarget &candidate) {
                 return candidate.probe == report.probe && candidate.target == report.target;
             });
-        if (existingTarget != targets.end())
-            existingTarget->reports.append(report);
+        if (existingGroup != targets.end())
+            existingGroup->reports.append(report);
         else
             targets.append({report.probe, report.target, {report}});
     }
@@ -82,9 +82,9 @@ QString findServerVersion(const QList<ProbeReport> &reports)
 
 /// Updates the status icon of a diagram element if the test result is worse than the one shown. A
 /// passed test for free ports changes nothing, because it does not show that a server works.
-void applyReportToElement(DiagramElementState &element, const ProbeReport &worstTargetReport)
+void showReportOnDiagramElement(DiagramElementState &element, const ProbeReport &worstTargetReport)
 {
-    const StatusMark mark = toDiagramMark(worstTargetReport.status);
+    const StatusMark mark = toDiagramStatusMark(worstTargetReport.status);
     if (worstTargetReport.probe == "hosts"_L1 && mark <= StatusMark::Passed)
         return;
     if (mark > element.mark && mark >= StatusMark::Warning)
@@ -94,14 +94,15 @@ void applyReportToElement(DiagramElementState &element, const ProbeReport &worst
 
 /// Shows the ZooKeeper test results on the HBase box of the topology diagram. A failed ZooKeeper
 /// server is only a warning as long as a majority of the quorum works.
-void applyQuorumReports(TopologyState &state, const QList<TargetReports> &zooKeeperServers)
+void showZooKeeperResultsInDiagram(TopologyState &state,
+                                   const QList<ProbeReportsOfTarget> &zooKeeperServers)
 {
-    const auto hasFailedCheck = [](const TargetReports &member) {
+    const auto hasFailedCheck = [](const ProbeReportsOfTarget &member) {
         return worstStatus(member.reports) == ProbeStatus::Failed;
     };
     const auto failedServerCount = std::ranges::count_if(zooKeeperServers, hasFailedCheck);
     DiagramElementState &hbaseElement = state.elements[kHBaseCardId];
-    for (const TargetReports &member : zooKeeperServers) {
+    for (const ProbeReportsOfTarget &member : zooKeeperServers) {
         ProbeReport worstTargetReport = *worstReport(member.reports);
         // The topology diagram shows ZooKeeper's results on the HBase card. Show only failures and
         // warnings there, because a working ZooKeeper server does not prove that HBase works.
@@ -111,11 +112,11 @@ void applyQuorumReports(TopologyState &state, const QList<TargetReports> &zooKee
         if (worstTargetReport.status == ProbeStatus::Failed &&
             2 * failedServerCount < zooKeeperServers.size())
             worstTargetReport.status = ProbeStatus::Warned;
-        applyReportToElement(hbaseElement, worstTargetReport);
+        showReportOnDiagramElement(hbaseElement, worstTargetReport);
     }
     const bool areAllUnreachable =
         !zooKeeperServers.isEmpty() &&
-        std::ranges::all_of(zooKeeperServers, isUnreachable, &TargetReports::reports);
+        std::ranges::all_of(zooKeeperServers, isUnreachable, &ProbeReportsOfTarget::reports);
     hbaseElement.reachable = hbaseElement.reachable && !areAllUnreachable;
 }
 
@@ -146,7 +147,7 @@ ProbeStatus worstStatus(const QList<ProbeReport> &reports)
 const ProbeReport *worstReport(const QList<ProbeReport> &reports)
 {
     const auto worstTargetReport = std::ranges::max_element(
-        reports, {}, [](const ProbeReport &report) { return toDiagramMark(report.status); });
+        reports, {}, [](const ProbeReport &report) { return toDiagramStatusMark(report.status); });
     return worstTargetReport == reports.end() ? nullptr : &*worstTargetReport;
 }
 
@@ -159,14 +160,14 @@ TopologyState applyProbeReports(TopologyState state, const ClusterPlan &plan,
                                 const QList<ProbeReport> &reports)
 {
     const QStringList nodeIds = nodeBoxIds(plan);
-    QList<TargetReports> zooKeeperServers;
-    for (const TargetReports &target : groupByTarget(reports)) {
+    QList<ProbeReportsOfTarget> zooKeeperServers;
+    for (const ProbeReportsOfTarget &target : groupByTarget(reports)) {
         const ProbeReport &worstTargetReport = *worstReport(target.reports);
         const QString id = diagramElementId(worstTargetReport, plan, nodeIds);
         if (id.isEmpty())
             continue;
         DiagramElementState &element = state.elements[id];
-        applyReportToElement(element, worstTargetReport);
+        showReportOnDiagramElement(element, worstTargetReport);
         // Skip the test named "hosts". It only looks for free ports on this computer, so it cannot
         // tell whether a server is reachable or which version it has.
         if (target.probe == "hosts"_L1)
@@ -181,7 +182,7 @@ TopologyState applyProbeReports(TopologyState state, const ClusterPlan &plan,
         if (target.probe == "zookeeper"_L1)
             zooKeeperServers.append(target);
     }
-    applyQuorumReports(state, zooKeeperServers);
+    showZooKeeperResultsInDiagram(state, zooKeeperServers);
     return state;
 }
 

@@ -18,8 +18,8 @@ constexpr qint64 kMaxBufferedBytes = 64 * 1024;
 
 Relay::Relay(ConnectionHandler handler)
 {
-    QSemaphore listeningSemaphore;
-    m_thread.reset(QThread::create([this, &listeningSemaphore, handler = std::move(handler)] {
+    QSemaphore serverStartedSemaphore;
+    m_thread.reset(QThread::create([this, &serverStartedSemaphore, handler = std::move(handler)] {
         QTcpServer server;
         server.setProxy(QNetworkProxy::NoProxy);
         server.listen(QHostAddress::LocalHost);
@@ -31,11 +31,11 @@ Relay::Relay(ConnectionHandler handler)
         });
         m_server = &server;
         m_port = server.serverPort();
-        listeningSemaphore.release();
+        serverStartedSemaphore.release();
         QEventLoop().exec();
     }));
     m_thread->start();
-    listeningSemaphore.acquire();
+    serverStartedSemaphore.acquire();
 }
 
 Relay::~Relay()

@@ -16,7 +16,7 @@ namespace {
 
 /// Returns a message such as "All 4 databases of the plan exist; all empty". `tableCounts` holds
 /// the number of tables, keyed by database name.
-QString allDatabasesExistText(qsizetype databaseCount, const QJsonObject &tableCounts)
+QString allDatabasesExistMessage(qsizetype databaseCount, const QJsonObject &tableCounts)
 {
     QStringList nonEmptyDatabases;
     for (auto it = tableCounts.begin(); it != tableCounts.end(); ++it) {
@@ -159,7 +159,7 @@ CheckResult checkDatabasesExist(const ProbeInput &input,
         localizedNumber(existingDatabases.size() + missingDatabaseNames.size());
     if (missingDatabaseNames.isEmpty())
         return {ProbeStatus::Passed,
-                allDatabasesExistText(existingDatabases.size(), serverDatabases.tableCounts),
+                allDatabasesExistMessage(existingDatabases.size(), serverDatabases.tableCounts),
                 {},
                 facts};
     if (!uncreatableDatabases.isEmpty() && !serverDatabases.account.isEmpty())
@@ -189,8 +189,8 @@ CheckResult checkConnectionLimits(const ProbeInput &input, const ConnectionLimit
     const qsizetype connectionsNeededOnServer =
         nodeCount * limits.connectionPoolsPerNode * kConnectionsPerPool;
     const auto roundUpToNextHundred = [](qsizetype number) {
-        constexpr qsizetype kHundred = 100;
-        return number / kHundred * kHundred + kHundred;
+        constexpr qsizetype kRoundingStep = 100;
+        return number / kRoundingStep * kRoundingStep + kRoundingStep;
     };
     QJsonObject facts{{u"maxConnections"_s, limits.maxConnections},
                       {u"needed"_s, connectionsNeededOnServer},
@@ -218,17 +218,15 @@ CheckResult checkConnectionLimits(const ProbeInput &input, const ConnectionLimit
                 facts};
     }
     for (const UserOrDatabaseConnectionLimit &userOrDatabaseLimit : limits.userAndDatabaseLimits) {
-        const qsizetype connectionsNeededForUserOrDatabase =
+        const qsizetype requiredConnectionCount =
             nodeCount * userOrDatabaseLimit.connectionPoolsPerNode * kConnectionsPerPool;
-        if (userOrDatabaseLimit.limit > 0 &&
-            userOrDatabaseLimit.limit < connectionsNeededForUserOrDatabase)
+        if (userOrDatabaseLimit.limit > 0 && userOrDatabaseLimit.limit < requiredConnectionCount)
             return {ProbeStatus::Warned,
                     Text::tr("The cluster needs up to %3 connections; %1 is limited to %2")
                         .arg(userOrDatabaseLimit.name, localizedNumber(userOrDatabaseLimit.limit),
-                             localizedNumber(connectionsNeededForUserOrDatabase)),
+                             localizedNumber(requiredConnectionCount)),
                     describePoolSizes(userOrDatabaseLimit.connectionPoolsPerNode) +
-                        userOrDatabaseLimit.fixHint(
-                            roundUpToNextHundred(connectionsNeededForUserOrDatabase)),
+                        userOrDatabaseLimit.fixHint(roundUpToNextHundred(requiredConnectionCount)),
                     facts};
     }
     return {ProbeStatus::Passed,

@@ -20,7 +20,7 @@ bool connectsToHostAndPort(const DatabaseConnection &connection, const QString &
                                });
 }
 
-QString withPrepareThresholdZero(const QString &urlOptions)
+QString withPreparedStatementsDisabled(const QString &urlOptions)
 {
     const QString otherOptions = withoutUrlOption(urlOptions, u"prepareThreshold"_s);
     return (otherOptions.isEmpty() ? QString() : otherOptions + u'&') + u"prepareThreshold=0"_s;
@@ -30,20 +30,21 @@ QString withPrepareThresholdZero(const QString &urlOptions)
 /// JDBC URL of the plan that connects to the server `target` ("host:port").
 void turnOffPreparedStatements(ClusterPlan &plan, const QString &target)
 {
-    const auto addPrepareThresholdIfUrlMatchesServer = [&target](QString &url) {
+    const auto disablePreparedStatementsInUrl = [&target](QString &url) {
         if (!url.isEmpty() && connectsToHostAndPort(connectionForUrl(url, {}), target))
-            url = url.section(u'?', 0, 0) + u'?' + withPrepareThresholdZero(url.section(u'?', 1));
+            url = url.section(u'?', 0, 0) + u'?' +
+                  withPreparedStatementsDisabled(url.section(u'?', 1));
     };
     for (DatabaseConnection &connection : plan.connections) {
         if (connection.url.isEmpty() && connectsToHostAndPort(connection, target))
-            connection.urlOptions = withPrepareThresholdZero(connection.urlOptions);
-        addPrepareThresholdIfUrlMatchesServer(connection.url);
+            connection.urlOptions = withPreparedStatementsDisabled(connection.urlOptions);
+        disablePreparedStatementsInUrl(connection.url);
     }
     for (const SharedDatabase &database : sharedDatabases())
-        addPrepareThresholdIfUrlMatchesServer((plan.databases.*database.member).url);
-    addPrepareThresholdIfUrlMatchesServer(plan.databases.local.url);
+        disablePreparedStatementsInUrl((plan.databases.*database.member).url);
+    disablePreparedStatementsInUrl(plan.databases.local.url);
     for (NodePlan &node : plan.nodes)
-        addPrepareThresholdIfUrlMatchesServer(node.databaseUrl);
+        disablePreparedStatementsInUrl(node.databaseUrl);
 }
 
 } // namespace

@@ -7,7 +7,7 @@ namespace das {
 
 QList<ProbeInput> splitInputByServer(const ProbeInput &input, FailoverHostSelection selection)
 {
-    QList<ProbeInput> serverInputs;
+    QList<ProbeInput> inputsPerServer;
     for (const auto &[plan, secrets] : databaseServers(input.plan, input.secrets)) {
         if (!unsupportedJdbcScheme(plan, plan.connection()).isEmpty())
             continue;
@@ -19,10 +19,10 @@ QList<ProbeInput> splitInputByServer(const ProbeInput &input, FailoverHostSelect
              selection == FailoverHostSelection::AllHosts ? hosts : hosts.first(1)) {
             serverInput.plan.connection().host = host.name;
             serverInput.plan.connection().port = host.port;
-            serverInputs.append(serverInput);
+            inputsPerServer.append(serverInput);
         }
     }
-    return serverInputs;
+    return inputsPerServer;
 }
 
 const ProductProfile &productProfileOrDefault(const ProbeInput &input)

@@ -10,8 +10,8 @@ namespace {
 
 /// Returns the connection test context (ProbeRun) that the database functions need for their time
 /// limit and cancellation. No test is running here, so its reports are discarded.
-ProbeRun createRunWithoutReports(const ProbeInput &input, std::chrono::milliseconds timeBudget,
-                                 const CancelCheck &isCancelled)
+ProbeRun createSilentProbeRun(const ProbeInput &input, std::chrono::milliseconds timeBudget,
+                              const CancelCheck &isCancelled)
 {
     ProbeTask task;
     task.hosts = plannedHostAddresses(input.plan);
@@ -26,7 +26,7 @@ Result<> createDatabasesOnServer(const ProbeInput &input, std::chrono::milliseco
     const DatabaseConnection &server = input.plan.connection();
     if (server.host.isEmpty())
         return fail(Text::tr("The plan has no %1 server").arg(server.type->title));
-    ProbeRun run = createRunWithoutReports(input, timeBudget, isCancelled);
+    ProbeRun run = createSilentProbeRun(input, timeBudget, isCancelled);
     return databaseClientFor(*server.type).createDatabases(run, input, createdDatabases);
 }
 
@@ -36,12 +36,13 @@ constexpr std::chrono::milliseconds kTableCreationTimeout = std::chrono::minutes
 
 /// Returns the SQL statements from the selected table creation scripts, such as
 /// dbscripts/mysql.sql. Fails if a script is missing or invalid.
-Result<QStringList> tableStatements(const ProbeInput &input, const TableScriptsByPath &scripts,
-                                    const QList<TableCreationMethod> &creationMethodsByDatabase,
-                                    bool useStrictModeScript)
+Result<QStringList> tableCreationStatements(const ProbeInput &input,
+                                            const TableScriptsByPath &scripts,
+                                            const QList<TableCreationMethod> &creationMethods,
+                                            bool useStrictModeScript)
 {
     QStringList statements;
-    for (const TableCreationMethod creationMethod : creationMethodsByDatabase) {
+    for (const TableCreationMethod creationMethod : creationMethods) {
         const QString scriptPath = tableCreationScriptPath(
             *input.plan.connection().type, *input.profile, creationMethod, useStrictModeScript);
         if (!scripts.contains(scriptPath))
@@ -74,12 +75,12 @@ Result<> createTablesOnServer(const ProbeInput &input, const TableScriptsByPath 
     }
     const DatabaseClient client = databaseClientFor(*input.plan.connection().type);
     for (const PlannedDatasource &datasource : std::as_const(datasources)) {
-        ProbeRun run = createRunWithoutReports(input, kTableCreationTimeout, isCancelled);
+        ProbeRun run = createSilentProbeRun(input, kTableCreationTimeout, isCancelled);
         const Result<bool> didCreateTables =
             client.createTables(run, input, datasource, [&](bool useStrictModeScript) {
-                return tableStatements(input, scripts,
-                                       creationMethodsByDatabase.value(datasource.database),
-                                       useStrictModeScript);
+                return tableCreationStatements(input, scripts,
+                                               creationMethodsByDatabase.value(datasource.database),
+                                               useStrictModeScript);
             });
         if (!didCreateTables)
             return fail(datasource.database + u": "_s + didCreateTables.error().text());

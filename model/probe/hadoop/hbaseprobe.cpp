@@ -132,7 +132,7 @@ bool checkHostNamesResolve(ProbeRun &run, const HBaseRegistry &registry)
 
 /// Returns whether `server` is the HBase master named in the plan. Compares the port, and the host
 /// name or IP address.
-bool isPlannedMaster(ProbeRun &run, const QString &plannedMaster, const HBaseServer &server)
+bool isMasterNamedInPlan(ProbeRun &run, const QString &plannedMaster, const HBaseServer &server)
 {
     const QString host = plannedMaster.section(u':', 0, -2);
     if (plannedMaster == formatHostAndPort(server.host, server.port))
@@ -163,15 +163,14 @@ void checkHBaseMaster(ProbeRun &run, const HBaseRegistry &registry, const QStrin
     const QString name = formatHostAndPort(master.host, master.port);
     // Wait for the HBase master for at most half of the test's remaining time. If the master hangs,
     // there is then still time to test the region servers.
-    ProbeRun runWithHalfOfRemainingTime =
+    ProbeRun masterPingRun =
         run.withSeparateTimeout(std::chrono::milliseconds(run.remainingMs() / 2));
-    if (const ProbeError fault =
-            pingHBaseServer(runWithHalfOfRemainingTime, master, kMasterPingMethod);
+    if (const ProbeError fault = pingHBaseServer(masterPingRun, master, kMasterPingMethod);
         !fault.summary.isEmpty())
         return run.report(u"master"_s, ProbeStatus::Failed, fault.summary, fault.hint,
                           masterDetailsAsJson(registry));
     const bool isUnexpectedMaster =
-        !plannedMaster.isEmpty() && !isPlannedMaster(run, plannedMaster, master);
+        !plannedMaster.isEmpty() && !isMasterNamedInPlan(run, plannedMaster, master);
     run.report(u"master"_s, ProbeStatus::Passed, Text::tr("The active master is %1").arg(name),
                isUnexpectedMaster
                    ? Text::tr("The plan has %1. DAS finds the master through ZooKeeper, so "

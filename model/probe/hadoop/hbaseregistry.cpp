@@ -25,10 +25,10 @@ ProbeResult<QString> findRespondingZooKeeper(ProbeRun &run, const QStringList &q
     QMutex addressMutex;
     ProbeResult<QString> address;
     runInParallel(quorum.size(), [&](qsizetype i) {
-        ProbeRun runUntilAnyServerResponds(
-            run.task(), run.budget(), {}, [&] { return hasRespondingServer || run.isCancelled(); });
+        ProbeRun handshakeRun(run.task(), run.budget(), {},
+                              [&] { return hasRespondingServer || run.isCancelled(); });
         const ProbeResult<QString> handshake =
-            performZooKeeperHandshake(runUntilAnyServerResponds, quorum.at(i), port);
+            performZooKeeperHandshake(handshakeRun, quorum.at(i), port);
         const QMutexLocker lock(&addressMutex);
         if (!hasRespondingServer && (handshake || i == 0)) {
             address = handshake;

@@ -11,7 +11,7 @@ namespace das {
 
 namespace {
 
-constexpr char kMetadataMagicByte = '\xff';
+constexpr char kZnodeHeaderMagicByte = '\xff';
 constexpr QByteArrayView kProtobufMagic("PBUF");
 constexpr qsizetype kMaxZnodeBytes = qsizetype(1024) * 1024;
 
@@ -50,13 +50,13 @@ std::optional<HBaseServer> parseHBaseServerName(const QString &name)
 
 QByteArray stripZnodeHeader(const QByteArray &znodeData)
 {
-    constexpr qsizetype kZnodeHeaderPrefixBytes = 5;
-    if (znodeData.size() < kZnodeHeaderPrefixBytes || znodeData.front() != kMetadataMagicByte)
+    constexpr qsizetype kZnodeMagicAndLengthBytes = 5;
+    if (znodeData.size() < kZnodeMagicAndLengthBytes || znodeData.front() != kZnodeHeaderMagicByte)
         return znodeData;
     const auto size = qFromBigEndian<qint32>(znodeData.constData() + 1);
-    if (size < 0 || size > znodeData.size() - kZnodeHeaderPrefixBytes)
+    if (size < 0 || size > znodeData.size() - kZnodeMagicAndLengthBytes)
         return {};
-    return znodeData.mid(kZnodeHeaderPrefixBytes + size);
+    return znodeData.mid(kZnodeMagicAndLengthBytes + size);
 }
 
 Result<HBaseServer> parseHBaseServerZnode(const QByteArray &znodeData)

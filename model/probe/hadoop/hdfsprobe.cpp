@@ -26,7 +26,7 @@ constexpr HadoopRpcMethod kHighAvailabilityStatusMethod{"org.apache.hadoop.ha.HA
 constexpr HadoopRpcMethod kVersionRpcMethod{
     "org.apache.hadoop.hdfs.server.protocol.NamenodeProtocol", "versionRequest"};
 constexpr HadoopRpcMethod kFileInfoRpcMethod{kHdfsClientProtocol, "getFileInfo"};
-constexpr int kGetSafeModeStateActionCode = 3;
+constexpr int kSafeModeQueryAction = 3;
 /// The NameNode port that is used if the hdfs:// URL has none.
 constexpr int kDefaultNameNodePort = 8020;
 /// The default web ports of a NameNode: 9870 since Hadoop 3, and 50070 before.
@@ -77,8 +77,8 @@ QString firstErrorLine(const HadoopReply &reply, const ProbeRun &run)
 /// Adds advice to the connection error `fault` if the HDFS URL has a common mistake. The URL may
 /// name a high-availability nameservice instead of a host, or the NameNode's web port instead of
 /// its RPC port. Otherwise returns `fault` unchanged.
-ProbeError withHdfsUrlAdvice(const ProbeError &fault, ProbeRun &run, const NameNode &nameNode,
-                             const NameNodeAddress &target)
+ProbeError withHintAboutHdfsUrl(const ProbeError &fault, ProbeRun &run, const NameNode &nameNode,
+                                const NameNodeAddress &target)
 {
     if (nameNode.isHostUnresolved() && !target.hasExplicitPort)
         return {fault.summary,
@@ -169,7 +169,7 @@ bool checkNameNodeIsActive(ProbeRun &run, NameNode &nameNode, const HadoopReply 
 void checkSafeMode(ProbeRun &run, NameNode &nameNode)
 {
     wire::SafeModeRequest request;
-    request.set_action(kGetSafeModeStateActionCode);
+    request.set_action(kSafeModeQueryAction);
     const ProbeResult<HadoopReply> rpcReply =
         nameNode.call(kSafeModeRpcMethod, QByteArray::fromStdString(request.SerializeAsString()));
     const auto reply = parseReplyBody<wire::SafeModeReply>(rpcReply);
@@ -268,9 +268,9 @@ QStringList fetchDataNodes(ProbeRun &run, const NameNodeAddress &target)
 {
     constexpr qsizetype kMaxJmxResponseBytes = qsizetype(4) * 1024 * 1024;
     for (const int port : kNameNodeWebPorts) {
-        ProbeRun runWithShorterTimeout =
+        ProbeRun shortTimeoutRun =
             run.withSeparateTimeout(std::chrono::milliseconds(run.remainingMs() / 3));
-        ProbeSocket socket(runWithShorterTimeout, target.host, port);
+        ProbeSocket socket(shortTimeoutRun, target.host, port);
         if (!socket.connectToHost() ||
             !socket.write(
                 "GET /jmx?qry=Hadoop:service=NameNode,name=NameNodeInfo HTTP/1.0\r\n\r\n"))
@@ -316,12 +316,12 @@ void testNameNode(ProbeRun &run, const NameNodeAddress &target)
 {
     // Give the NameNode calls 80% of the test's time limit. If they time out, the remaining time is
     // used to check whether the user entered the NameNode's web port instead of its RPC port.
-    ProbeRun runWithShorterTimeout = run.withSeparateTimeout(run.budget() * 4 / 5);
-    NameNode nameNode(runWithShorterTimeout, target.host, target.port);
+    ProbeRun shortTimeoutRun = run.withSeparateTimeout(run.budget() * 4 / 5);
+    NameNode nameNode(shortTimeoutRun, target.host, target.port);
     const ProbeResult<HadoopReply> stats = nameNode.call(kFileSystemStatisticsRpcMethod);
     const ProbeError fault =
         stats ? findFatalErrorInReply(*stats, run, formatHostAndPort(target.host, target.port))
-              : withHdfsUrlAdvice(stats.error(), run, nameNode, target);
+              : withHintAboutHdfsUrl(stats.error(), run, nameNode, target);
     if (!stats || !fault.summary.isEmpty())
         return run.failAndSkipRemaining(u"server"_s, fault,
                                         Text::tr("The NameNode does not respond"));

@@ -15,7 +15,7 @@ namespace {
 
 /// The maximum number of RPC messages to read while waiting for one reply. The limit prevents an
 /// endless loop if the server keeps sending unrelated messages.
-constexpr int kMaxMessagesReadPerCall = 4;
+constexpr int kMaxMessagesPerRpcCall = 4;
 
 } // namespace
 
@@ -67,7 +67,7 @@ ProbeResult<HadoopReply> NameNode::call(const HadoopRpcMethod &method, const QBy
 
 ProbeResult<HadoopReply> NameNode::readReply(int callId)
 {
-    for (int i = 0; i < kMaxMessagesReadPerCall; ++i) {
+    for (int i = 0; i < kMaxMessagesPerRpcCall; ++i) {
         const QByteArray lengthPrefix = m_socket.read(4);
         if (m_socket.failure() != SocketFailure::None)
             return failWithSocketError();

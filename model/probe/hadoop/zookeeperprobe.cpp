@@ -46,7 +46,7 @@ bool checkSessionOpens(ProbeRun &run, const ZooKeeperQuorumMember &member, const
     return true;
 }
 
-void checkQuorumRole(ProbeRun &run, const ZooKeeperQuorumMember &member)
+void checkZooKeeperServerMode(ProbeRun &run, const ZooKeeperQuorumMember &member)
 {
     const Result<ZooKeeperStatus> status = queryZooKeeperStatus(run, member.host, member.port);
     if (!status || !status->isServingRequests)
@@ -77,7 +77,7 @@ void testQuorumMember(ProbeRun &run, const ZooKeeperQuorumMember &member)
     run.report(u"server"_s, ProbeStatus::Passed, Text::tr("A ZooKeeper server"), {},
                {{u"address"_s, *address}});
     if (checkSessionOpens(run, member, *address))
-        checkQuorumRole(run, member);
+        checkZooKeeperServerMode(run, member);
 }
 
 /// Returns the number of different ZooKeeper servers among the host names in `quorum`. Two names

@@ -43,10 +43,10 @@ qint64 runningServerPid(const NodePlan &node, const QString &startScriptPath)
 {
     if (const qint64 pid = readServerPid(node.home + u"/wso2carbon.pid"_s))
         return pid;
-    const QString serverSubfolder = startScriptPath.section(u"/bin/"_s, 0, 0);
-    return serverSubfolder == startScriptPath || serverSubfolder.isEmpty()
+    const QString folderAboveBin = startScriptPath.section(u"/bin/"_s, 0, 0);
+    return folderAboveBin == startScriptPath || folderAboveBin.isEmpty()
                ? 0
-               : readServerPid(u"%1/%2/wso2carbon.pid"_s.arg(node.home, serverSubfolder));
+               : readServerPid(u"%1/%2/wso2carbon.pid"_s.arg(node.home, folderAboveBin));
 }
 
 void testPorts(const NodePlan &node, const QList<EffectivePort> &ports,

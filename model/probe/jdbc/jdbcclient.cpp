@@ -81,8 +81,8 @@ std::optional<CheckResult> testWithJdbcDriver(const ProbeRun &run, const ProbeIn
 {
     // The database host name may not resolve on this computer. If the plan lists an IP address for
     // that name, the JDBC driver connects to the address instead.
-    ProbeInput inputWithReachableHost = input;
-    DatabaseConnection &server = inputWithReachableHost.plan.connection();
+    ProbeInput inputWithHostResolved = input;
+    DatabaseConnection &server = inputWithHostResolved.plan.connection();
     server.host = run.task().hosts.value(server.host, server.host);
     if (relayPort != 0) {
         server.host = u"127.0.0.1"_s;
@@ -92,7 +92,7 @@ std::optional<CheckResult> testWithJdbcDriver(const ProbeRun &run, const ProbeIn
     const QFileInfo helperClassFile(helperProgramPath(u"DasSetupJdbc.class"_s));
     const QFileInfo jar(server.driverJar);
     const QList<PlannedDatasource> datasources =
-        datasourcesToOpen(inputWithReachableHost, databasesToSkip);
+        datasourcesToOpen(inputWithHostResolved, databasesToSkip);
     if (javaPath.isEmpty() || !helperClassFile.isFile() || !jar.isFile() || datasources.isEmpty())
         return std::nullopt;
     QList<QStringList> responseRows;

@@ -49,7 +49,7 @@ QString withPrimaryKey(QString statement)
     static const QRegularExpression keylessTablePattern(
         uR"((?is)\A(?!.*\bPRIMARY\s+KEY\b)CREATE\s+TABLE\s[^(]*\()"_s);
     if (const auto match = keylessTablePattern.match(statement); match.hasMatch())
-        statement.insert(match.capturedEnd(), QString(kInvisibleKeyColumn) + u',');
+        statement.insert(match.capturedEnd(), QString(kInvisiblePrimaryKeySql) + u',');
     return statement;
 }
 
@@ -76,7 +76,7 @@ Result<> createMySqlDatabases(ProbeRun &run, const ProbeInput &input, QStringLis
             continue;
         const QString name = quotedIdentifier(*input.plan.connection().type, database.name);
         const QString characterSet = mySqlCharacterSetForDatabase(
-            productProfileOrDefault(input), database.tables, server->supportsLongKeys());
+            productProfileOrDefault(input), database.tables, server->supportsLongIndexKeys());
         if (session.query(u"CREATE DATABASE %1 CHARACTER SET %2"_s.arg(name, characterSet)))
             createdDatabases.append(database.name);
         else if (session.errorCode() != kDatabaseExistsError)
@@ -121,7 +121,7 @@ Result<bool> createMySqlTables(ProbeRun &run, const ProbeInput &input,
     session.query(
         u"SET SESSION sql_mode = REPLACE(REPLACE(@@SESSION.sql_mode, 'NO_ZERO_DATE', ''), "
         "'NO_ZERO_IN_DATE', '')"_s);
-    const Result<QStringList> scriptStatements = statements(server.needsStrictModeScript());
+    const Result<QStringList> scriptStatements = statements(server.needsMySql57TableScript());
     if (!scriptStatements)
         return tl::unexpected(scriptStatements.error());
     const bool shouldAddPrimaryKeys =

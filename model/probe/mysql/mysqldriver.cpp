@@ -86,11 +86,11 @@ CheckResult driverTooOldResult(const MySqlServer &server, const JarInfo &jar,
         return {ProbeStatus::Warned,
                 Text::tr("Not every Connector/J can connect to %1").arg(server.version.text()),
                 hint};
-    const bool worksOnlyWithOldJava =
+    const bool driverNeedsOldJava =
         server.isEncrypted && !server.version.isMySqlAtLeast(8, 0) && offersLegacyTls(server);
     return {
-        worksOnlyWithOldJava ? ProbeStatus::Warned : ProbeStatus::Failed,
-        worksOnlyWithOldJava
+        driverNeedsOldJava ? ProbeStatus::Warned : ProbeStatus::Failed,
+        driverNeedsOldJava
             ? Text::tr("%1 supports no TLS version that Java accepts since 8u291").arg(jar.name())
             : Text::tr("%1 is too old for %2").arg(jar.name(), server.version.text()),
         hint};

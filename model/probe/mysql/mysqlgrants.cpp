@@ -130,14 +130,14 @@ bool matchesLikePattern(QStringView pattern, QStringView name, bool areWildcards
     qsizetype patternIndex = 0;
     qsizetype nameIndex = 0;
     qsizetype lastWildcardIndex = -1;
-    qsizetype nameIndexToRetryFrom = 0;
+    qsizetype backtrackNameIndex = 0;
     while (nameIndex < name.size()) {
         const bool isEscaped =
             patternIndex + 1 < pattern.size() && pattern.at(patternIndex) == u'\\';
         const qsizetype patternTokenLength = isEscaped ? 2 : 1;
         if (patternIndex < pattern.size() && !isEscaped && pattern.at(patternIndex) == u'%') {
             lastWildcardIndex = patternIndex++;
-            nameIndexToRetryFrom = nameIndex;
+            backtrackNameIndex = nameIndex;
         } else if (patternIndex < pattern.size() &&
                    ((!isEscaped && pattern.at(patternIndex) == u'_') ||
                     pattern.at(patternIndex + patternTokenLength - 1) == name.at(nameIndex))) {
@@ -145,7 +145,7 @@ bool matchesLikePattern(QStringView pattern, QStringView name, bool areWildcards
             ++nameIndex;
         } else if (lastWildcardIndex >= 0) {
             patternIndex = lastWildcardIndex + 1;
-            nameIndex = ++nameIndexToRetryFrom;
+            nameIndex = ++backtrackNameIndex;
         } else {
             return false;
         }

@@ -80,7 +80,7 @@ void reportTlsOffered(ProbeRun &run, const TlsMode &tlsMode, bool driverUsesTls,
 }
 
 /// Returns whether the user can sign in if the connection is encrypted.
-bool wouldSignInWithTls(ProbeRun &run, MySqlCredentials credentials)
+bool canSignInWithTls(ProbeRun &run, MySqlCredentials credentials)
 {
     credentials.useTls = true;
     MySqlSession session(run);
@@ -95,7 +95,7 @@ void reportSignInFailure(ProbeRun &run, const ProbeInput &input, const MySqlHand
     ProbeError fault = describeLastMySqlError(session, input, run);
     constexpr unsigned kTlsRequiredError = 3159;
     if ((code == 1045 || code == kTlsRequiredError) && handshake.greeting.offersTls &&
-        !credentials.useTls && wouldSignInWithTls(run, credentials))
+        !credentials.useTls && canSignInWithTls(run, credentials))
         fault = {
             Text::tr("%1 can sign in only over an encrypted connection").arg(credentials.user),
             usesConnectorJ5(input.plan.connection())
@@ -128,7 +128,7 @@ bool signIn(ProbeRun &run, const ProbeInput &input, const MySqlHandshake &handsh
     return isSignedIn;
 }
 
-void reportServerChecks(ProbeRun &run, const ProbeInput &input, const MySqlServer &server)
+void runServerChecks(ProbeRun &run, const ProbeInput &input, const MySqlServer &server)
 {
     const CheckResult databasesResult = checkDatabasesExist(input, server);
     reportResult(run, u"databases"_s, databasesResult);
@@ -161,7 +161,7 @@ void testMySql(ProbeRun &run, const ProbeInput &input)
                Text::tr("Signed in as %1").arg(server->account), {},
                {{u"account"_s, server->account}});
     server->testWriteResult = performTestWrite(session, input, run, *server);
-    reportServerChecks(run, input, *server);
+    runServerChecks(run, input, *server);
 }
 
 } // namespace

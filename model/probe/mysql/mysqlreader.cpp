@@ -58,8 +58,8 @@ bool readCharacterSets(MySqlSession &session, MySqlServer &server)
         u"SELECT CHARACTER_SET_NAME, MAXLEN FROM information_schema.CHARACTER_SETS"_s);
     if (!rows)
         return false;
-    const QMap<QString, QString> characterSizeByCharset = toNameValueMap(*rows);
-    for (auto it = characterSizeByCharset.cbegin(); it != characterSizeByCharset.cend(); ++it)
+    const QMap<QString, QString> maxBytesTextByCharset = toNameValueMap(*rows);
+    for (auto it = maxBytesTextByCharset.cbegin(); it != maxBytesTextByCharset.cend(); ++it)
         server.maxBytesPerCharacterByCharset.insert(it.key(), it->toInt());
     return true;
 }

@@ -88,13 +88,13 @@ QString MySqlServer::findSchemaName(const QString &name) const
     return {};
 }
 
-bool MySqlServer::supportsLongKeys() const
+bool MySqlServer::supportsLongIndexKeys() const
 {
     const QString defaultRowFormat = variables.value(u"innodb_default_row_format"_s).toLower();
-    const bool rowFormatAllowsLongKeys =
+    const bool rowFormatAllowsLongIndexKeys =
         defaultRowFormat == "dynamic"_L1 || defaultRowFormat == "compressed"_L1;
-    return rowFormatAllowsLongKeys && (!variables.contains(u"innodb_large_prefix"_s) ||
-                                       isVariableOn(u"innodb_large_prefix"_s));
+    return rowFormatAllowsLongIndexKeys && (!variables.contains(u"innodb_large_prefix"_s) ||
+                                            isVariableOn(u"innodb_large_prefix"_s));
 }
 
 bool MySqlServer::refusesZeroDates() const
@@ -102,7 +102,7 @@ bool MySqlServer::refusesZeroDates() const
     return variables.value(u"sql_mode"_s).contains("NO_ZERO_DATE"_L1);
 }
 
-bool MySqlServer::needsStrictModeScript() const
+bool MySqlServer::needsMySql57TableScript() const
 {
     // WSO2 has a special table creation script for servers that reject the date 0000-00-00. It
     // needs MariaDB or at least MySQL 5.6, because MySQL 5.5 lets only one column per table default
@@ -194,14 +194,14 @@ CheckResult checkConnectionLimits(const ProbeInput &input, const MySqlServer &se
     const qsizetype otherClientConnectionCount =
         std::max(0, server.status.value(u"threads_connected"_s).toInt() - 1);
     const int connectionPoolsPerNode = connectionPoolCount(input.profile, input.plan);
-    const UserOrDatabaseConnectionLimit userLimit{
+    const UserOrDatabaseConnectionLimit userConnectionLimit{
         server.account, server.maxUserConnections, connectionPoolsPerNode, [](qsizetype limit) {
             return Text::tr("Increase MAX_USER_CONNECTIONS of the user to %1").arg(limit);
         }};
     return checkConnectionLimits(input, {server.number(u"max_connections"_s),
                                          otherClientConnectionCount,
                                          connectionPoolsPerNode,
-                                         {userLimit},
+                                         {userConnectionLimit},
                                          Text::tr("Set max_connections to %1 in my.cnf")});
 }
 

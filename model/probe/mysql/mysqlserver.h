@@ -22,7 +22,7 @@ struct MySqlSchema {
 /// The SQL definition of a primary key column that is added to tables that have none. The column is
 /// invisible, so it does not affect the product's queries. MySQL adds the same column itself if
 /// sql_generate_invisible_primary_key is on.
-inline constexpr QLatin1StringView kInvisibleKeyColumn{
+inline constexpr QLatin1StringView kInvisiblePrimaryKeySql{
     "my_row_id BIGINT UNSIGNED NOT NULL AUTO_INCREMENT INVISIBLE PRIMARY KEY"};
 
 /// The result of testing whether the MySQL server accepts writes. The test write is always rolled
@@ -82,15 +82,16 @@ struct MySqlServer {
     QString findSchemaName(const QString &name) const;
     /// Returns whether an index key may have 3072 bytes (the default since MySQL 5.7 and MariaDB
     /// 10.2) instead of 767 bytes.
-    bool supportsLongKeys() const;
+    bool supportsLongIndexKeys() const;
     bool refusesZeroDates() const;
     /// Returns whether the tables must be created with WSO2's SQL script for MySQL 5.7, because the
     /// server rejects the date 0000-00-00 that the standard script contains.
-    bool needsStrictModeScript() const;
+    bool needsMySql57TableScript() const;
     bool usesGroupReplication() const;
     /// Returns whether the server refuses tables without a primary key, or writes to such tables.
     bool requiresPrimaryKeys() const;
-    /// Returns whether the server accepts kInvisibleKeyColumn, as MySQL 8.0.23 and MariaDB 10.3 do.
+    /// Returns whether the server accepts kInvisiblePrimaryKeySql, as MySQL 8.0.23 and MariaDB 10.3
+    /// do.
     bool supportsInvisibleColumns() const;
 };
 

@@ -36,7 +36,7 @@ bool hasUserManagementTables(const MySqlServer &server, const PlannedDatabase &d
 }
 
 /// Returns whether the product's SQL script has already created its tables in the database.
-bool hasTablesFromSqlScript(const MySqlServer &server, const PlannedDatabase &database)
+bool wasTableScriptRun(const MySqlServer &server, const PlannedDatabase &database)
 {
     switch (database.tables) {
     case TableCreationMethod::ServerScript:
@@ -53,10 +53,10 @@ bool hasTablesFromSqlScript(const MySqlServer &server, const PlannedDatabase &da
 
 /// DAS 3.0.0 stores file paths in the table AN_FS_PATH. This is the length, in characters, of that
 /// table's longest index key (facts: databases, character sets).
-constexpr int kFilePathIndexLengthInCharacters = 256;
+constexpr int kMaxIndexedPathLength = 256;
 constexpr int kMaxMyIsamKeyBytes = 1000;
 
-bool willHaveFilePathTable(const ProbeInput &input, const PlannedDatabase &database)
+bool willStoreAnalyticsFileSystem(const ProbeInput &input, const PlannedDatabase &database)
 {
     return productProfileOrDefault(input).traits.hasAnalyticsFileSystem &&
            input.plan.eventStore.kind == EventStoreKind::Database &&
@@ -65,7 +65,7 @@ bool willHaveFilePathTable(const ProbeInput &input, const PlannedDatabase &datab
 
 /// Returns true if DAS will create very wide tables (ten VARCHAR(4000) columns) in the database.
 /// With a multi-byte character set, these tables exceed MySQL's row size limit of 65535 bytes.
-bool willHaveTablesWithLargeRows(const ProbeInput &input, const PlannedDatabase &database)
+bool willContainWideTables(const ProbeInput &input, const PlannedDatabase &database)
 {
     return hasWideEventTables(productProfileOrDefault(input)) &&
            database.tables == TableCreationMethod::CreatedAtRuntime;
@@ -79,36 +79,36 @@ std::optional<CheckResult> findEncodingIssue(const ProbeInput &input, const MySq
     const QString name = server.findSchemaName(database.name);
     const QString characterSet = server.schemas.value(name).characterSet;
     const int bytesPerCharacter = server.maxBytesPerCharacterByCharset.value(characterSet, 1);
-    if (bytesPerCharacter <= 1 || hasTablesFromSqlScript(server, database))
+    if (bytesPerCharacter <= 1 || wasTableScriptRun(server, database))
         return {};
     const QString hint = Text::tr("Before it has tables: ALTER DATABASE %1 CHARACTER SET latin1")
                              .arg(u'`' + QString(name).replace(u'`', u"``"_s) + u'`');
-    const auto makeSizeLimitError = [&](const QString &errorCode) {
+    const auto makeRowOrKeyTooLongError = [&](const QString &errorCode) {
         return CheckResult{ProbeStatus::Failed,
                            Text::tr("%1 is %2: its tables would fail with error %3")
                                .arg(database.name, characterSet, errorCode),
                            hint};
     };
-    if (willHaveTablesWithLargeRows(input, database))
-        return makeSizeLimitError(u"1118"_s);
-    if (willHaveFilePathTable(input, database) &&
-        kFilePathIndexLengthInCharacters * bytesPerCharacter > kMaxMyIsamKeyBytes)
-        return makeSizeLimitError(u"1071"_s);
+    if (willContainWideTables(input, database))
+        return makeRowOrKeyTooLongError(u"1118"_s);
+    if (willStoreAnalyticsFileSystem(input, database) &&
+        kMaxIndexedPathLength * bytesPerCharacter > kMaxMyIsamKeyBytes)
+        return makeRowOrKeyTooLongError(u"1071"_s);
     // The product's Spark scripts will create tables in this database, with keys of up to eight
     // text columns. With a multi-byte character set, MySQL rejects such keys as too long (error
     // 1071).
     if (database.tables == TableCreationMethod::ScheduledSparkScripts)
-        return makeSizeLimitError(u"1071"_s);
+        return makeRowOrKeyTooLongError(u"1071"_s);
     if (database.tables != TableCreationMethod::ServerScript)
         return {};
     // With a multi-byte character set, the product's index keys exceed the 767-byte limit of older
     // servers. MySQL 5.5 with utf8 is an exception, because it shortens the keys automatically.
-    if (!server.supportsLongKeys() &&
+    if (!server.supportsLongIndexKeys() &&
         (bytesPerCharacter > 3 || server.version.isMariaDb || server.version.isMySqlAtLeast(5, 6)))
-        return makeSizeLimitError(server.variables.contains(u"innodb_large_prefix"_s) &&
-                                          !server.isVariableOn(u"innodb_large_prefix"_s)
-                                      ? u"1071"_s
-                                      : u"1709"_s);
+        return makeRowOrKeyTooLongError(server.variables.contains(u"innodb_large_prefix"_s) &&
+                                                !server.isVariableOn(u"innodb_large_prefix"_s)
+                                            ? u"1071"_s
+                                            : u"1709"_s);
     if (!productProfileOrDefault(input).traits.hasMySqlStrictModeScript)
         return CheckResult{ProbeStatus::Warned,
                            Text::tr("%1 is %2, but the script of this version expects latin1")
@@ -118,7 +118,7 @@ std::optional<CheckResult> findEncodingIssue(const ProbeInput &input, const MySq
 }
 
 /// Returns whether the user has a privilege that allows writing although read_only is on.
-bool canWriteWhenReadOnly(const MySqlServer &server)
+bool userCanBypassReadOnlyMode(const MySqlServer &server)
 {
     // Since MariaDB 10.11, the SUPER privilege no longer allows writing to a read-only server.
     const bool isMariaDb1011OrLater =
@@ -141,8 +141,8 @@ QList<CheckResult> findReadOnlyIssues(const MySqlServer &server)
         server.isVariableOn(u"super_read_only"_s) || server.isVariableOn(u"innodb_read_only"_s);
     if (!isReadOnlyEvenForAdmins && !server.isVariableOn(u"read_only"_s))
         return {};
-    return {{isReadOnlyEvenForAdmins || !canWriteWhenReadOnly(server) ? ProbeStatus::Failed
-                                                                      : ProbeStatus::Warned,
+    return {{isReadOnlyEvenForAdmins || !userCanBypassReadOnlyMode(server) ? ProbeStatus::Failed
+                                                                           : ProbeStatus::Warned,
              Text::tr("The server is read-only"),
              Text::tr("Enter the primary server, not a replica, or turn off read_only")}};
 }
@@ -165,8 +165,8 @@ QList<CheckResult> findClockIssues(const MySqlServer &server)
 
 /// Warns if a database contains only some of the product's tables. The SQL script that creates them
 /// was then interrupted, and it cannot be run a second time (facts: databases, tables).
-QList<CheckResult> findIncompleteTableIssues(const MySqlServer &server,
-                                             const PlannedDatabase &database)
+QList<CheckResult> warnIfSomeTablesAreMissing(const MySqlServer &server,
+                                              const PlannedDatabase &database)
 {
     if (database.tables != TableCreationMethod::ServerScript ||
         !hasRegistryTables(server, database) || hasUserManagementTables(server, database))
@@ -180,7 +180,7 @@ QList<CheckResult> findIncompleteTableIssues(const MySqlServer &server,
 /// Returns a warning that the MySQL server rejects the date 0000-00-00, which WSO2's table creation
 /// script contains. The user must therefore run the script by hand
 /// (facts: databases, mysql scripts).
-CheckResult zeroDateIssue(const QString &script)
+CheckResult zeroDatesRejectedWarning(const QString &script)
 {
     const QString summary = Text::tr(
         "sql_mode contains NO_ZERO_DATE, so dbscripts/mysql.sql and -Dsetup fail with error 1067");
@@ -204,7 +204,7 @@ QString userNameEncodingHint(const ProbeInput &input, const MySqlServer &server)
         return {};
     if (!characterSet.startsWith("utf8"_L1))
         return productProfileOrDefault(input).traits.hasMySqlStrictModeScript &&
-                       server.supportsLongKeys()
+                       server.supportsLongIndexKeys()
                    ? Text::tr("User names can contain only Latin letters. To change this before it "
                               "has tables: ALTER DATABASE %1 CHARACTER SET utf8")
                          .arg(quotedIdentifier(*input.plan.connection().type, usersDatabase))
@@ -236,7 +236,7 @@ CheckResult checkCharacterSets(const ProbeInput &input, const MySqlServer &serve
     const QJsonObject facts{
         {u"serverCharacterSet"_s, server.variables.value(u"character_set_server"_s)},
         {u"serverCollation"_s, server.variables.value(u"collation_server"_s)},
-        {u"keyBytes"_s, server.supportsLongKeys() ? 3072 : 767},
+        {u"keyBytes"_s, server.supportsLongIndexKeys() ? 3072 : 767},
         {u"databases"_s, databases}};
     const QString successSummary =
         databases.isEmpty() ? Text::tr("The databases are missing. das-setup creates them "
@@ -248,32 +248,34 @@ CheckResult checkCharacterSets(const ProbeInput &input, const MySqlServer &serve
 CheckResult checkServerSettings(const ProbeInput &input, const MySqlServer &server)
 {
     const ProductProfile &profile = productProfileOrDefault(input);
-    const bool usesStrictModeScript = server.needsStrictModeScript();
+    const bool usesMySql57TableScript = server.needsMySql57TableScript();
     QList<CheckResult> issues = findReadOnlyIssues(server);
     QJsonObject tableStatusByDatabase;
     QStringList scriptsToRun;
     for (const PlannedDatabase &database : plannedDatabases(input.plan)) {
         const QString script = tableCreationScriptPath(*input.plan.connection().type, profile,
-                                                       database.tables, usesStrictModeScript);
-        const bool tablesExist = hasTablesFromSqlScript(server, database);
+                                                       database.tables, usesMySql57TableScript);
+        const bool tablesExist = wasTableScriptRun(server, database);
         tableStatusByDatabase.insert(database.name, tablesExist        ? u"there"_s
                                                     : script.isEmpty() ? u"server"_s
                                                                        : script);
         if (!tablesExist && !script.isEmpty() && !scriptsToRun.contains(script))
             scriptsToRun.append(script);
-        issues += findIncompleteTableIssues(server, database);
+        issues += warnIfSomeTablesAreMissing(server, database);
     }
     const QString tableScriptPath =
         tableCreationScriptPath(*input.plan.connection().type, profile,
-                                TableCreationMethod::ServerScript, usesStrictModeScript);
+                                TableCreationMethod::ServerScript, usesMySql57TableScript);
     // Some tables in WSO2's SQL script have no primary key. The user can therefore run the script
     // by hand only if the server either does not require primary keys or generates them
     // automatically.
-    const bool canRunScriptByHand = !server.requiresPrimaryKeys() ||
-                                    server.isVariableOn(u"sql_generate_invisible_primary_key"_s);
-    if (server.refusesZeroDates() && canRunScriptByHand && scriptsToRun.contains(tableScriptPath))
-        issues.append(zeroDateIssue(tableScriptPath));
-    issues.append(findWriteIssues(input, server));
+    const bool canRunTableScriptManually =
+        !server.requiresPrimaryKeys() ||
+        server.isVariableOn(u"sql_generate_invisible_primary_key"_s);
+    if (server.refusesZeroDates() && canRunTableScriptManually &&
+        scriptsToRun.contains(tableScriptPath))
+        issues.append(zeroDatesRejectedWarning(tableScriptPath));
+    issues.append(findIssuesThatBlockWrites(input, server));
     issues.append(findClockIssues(server));
     const QJsonObject facts{
         {u"sqlMode"_s, server.variables.value(u"sql_mode"_s)},

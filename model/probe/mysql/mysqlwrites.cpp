@@ -118,7 +118,7 @@ QList<CheckResult> findNewMyIsamTableIssues(const ProbeInput &input, const MySql
 
 /// Reports existing tables that group replication refuses to write to. DAS Setup does not alter
 /// them, because that locks and rebuilds tables that contain data.
-QList<CheckResult> findExistingTableIssues(const MySqlServer &server)
+QList<CheckResult> findUnreplicableTableIssues(const MySqlServer &server)
 {
     QList<CheckResult> issues;
     if (server.usesGroupReplication() && !server.myIsamTables.isEmpty())
@@ -137,7 +137,7 @@ QList<CheckResult> findExistingTableIssues(const MySqlServer &server)
              server.supportsInvisibleColumns()
                  ? Text::tr("Run this for each of these tables: %1")
                        .arg(u"ALTER TABLE %1 ADD %2"_s.arg(server.tablesWithoutPrimaryKey.first(),
-                                                           kInvisibleKeyColumn))
+                                                           kInvisiblePrimaryKeySql))
                  : Text::tr("Use a server that accepts such tables, or MySQL 8.0.23 or newer")});
     return issues;
 }
@@ -216,11 +216,11 @@ MySqlTestWriteResult performTestWrite(MySqlSession &session, const ProbeInput &i
     return {true};
 }
 
-QList<CheckResult> findWriteIssues(const ProbeInput &input, const MySqlServer &server)
+QList<CheckResult> findIssuesThatBlockWrites(const ProbeInput &input, const MySqlServer &server)
 {
     QList<CheckResult> issues =
         findTestWriteIssues(server) + findNewMyIsamTableIssues(input, server) +
-        findPrimaryKeyRequirementIssues(input, server) + findExistingTableIssues(server);
+        findPrimaryKeyRequirementIssues(input, server) + findUnreplicableTableIssues(server);
     if (isGaleraMember(server))
         issues.append(
             {ProbeStatus::Warned,

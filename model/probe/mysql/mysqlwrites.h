@@ -20,6 +20,6 @@ MySqlTestWriteResult performTestWrite(MySqlSession &session, const ProbeInput &i
                                       const ProbeRun &run, const MySqlServer &server);
 
 /// Returns the reasons why the server refuses or loses writes of the nodes, each with its remedy.
-QList<CheckResult> findWriteIssues(const ProbeInput &input, const MySqlServer &server);
+QList<CheckResult> findIssuesThatBlockWrites(const ProbeInput &input, const MySqlServer &server);
 
 } // namespace das

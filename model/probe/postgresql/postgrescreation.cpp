@@ -69,14 +69,14 @@ Result<> createPostgresDatabases(ProbeRun &run, const ProbeInput &input,
                        handshake->fallbackDatabase};
     for (const PlannedDatabase &database : databasesInPlan)
         session.statements.append(createDatabaseIfMissingQuery(server, datasources, database.name));
-    const Result<SqlSessionResult> statementQueryResult =
+    const Result<SqlSessionResult> generatedSqlResult =
         runPostgresSession(run, server, *handshake, session).and_then(failOnSqlError);
-    if (!statementQueryResult)
-        return tl::unexpected(statementQueryResult.error());
+    if (!generatedSqlResult)
+        return tl::unexpected(generatedSqlResult.error());
     QStringList databasesToCreate;
     session.statements.clear();
     for (qsizetype i = 0; i < databasesInPlan.size(); ++i) {
-        for (const QStringList &row : statementQueryResult->rowsPerStatement[i]) {
+        for (const QStringList &row : generatedSqlResult->rowsPerStatement[i]) {
             // Skip duplicates. A database that holds several schemas appears several times in the
             // list, but must be created only once.
             if (databasesToCreate.contains(databasesInPlan[i].name))

@@ -157,7 +157,7 @@ void inspectDatasources(ProbeRun &run, const ProbeInput &input, const PostgresHa
 }
 
 /// Returns a copy of `input` whose only datasource is in the database `name`.
-ProbeInput withOnlyDatabase(ProbeInput input, const QString &name)
+ProbeInput inputForSingleDatabase(ProbeInput input, const QString &name)
 {
     input.plan.nodes.clear();
     input.plan.databases = {};
@@ -166,8 +166,9 @@ ProbeInput withOnlyDatabase(ProbeInput input, const QString &name)
     return input;
 }
 
-CheckResult testDriver(ProbeRun &run, const ProbeInput &input, const PostgresHandshake &handshake,
-                       bool needsScram, const QStringList &missingDatabaseNames)
+CheckResult testJdbcDriver(ProbeRun &run, const ProbeInput &input,
+                           const PostgresHandshake &handshake, bool needsScram,
+                           const QStringList &missingDatabaseNames)
 {
     CheckResult result = checkJdbcDriver(input, needsScram);
     if (result.status == ProbeStatus::Failed)
@@ -190,8 +191,8 @@ CheckResult testDriver(ProbeRun &run, const ProbeInput &input, const PostgresHan
         // None of the planned databases exists yet, so test the JDBC driver on the default database
         // (usually "postgres"). Only a failure is reported, because a success would not prove that
         // the driver can connect to the planned databases.
-        jdbcResult =
-            testWithJdbcDriver(run, withOnlyDatabase(input, handshake.database), {}, relayPort);
+        jdbcResult = testWithJdbcDriver(run, inputForSingleDatabase(input, handshake.database), {},
+                                        relayPort);
         if (jdbcResult && jdbcResult->status != ProbeStatus::Failed)
             return result;
     }
@@ -230,7 +231,7 @@ void testPostgres(ProbeRun &run, const ProbeInput &input)
     if (signInAttempts.failures.isEmpty())
         reportResult(
             run, u"driver"_s,
-            testDriver(run, input, handshake, signInAttempts.needsScram, missingDatabaseNames));
+            testJdbcDriver(run, input, handshake, signInAttempts.needsScram, missingDatabaseNames));
     run.skipRemainingChecks(Text::tr("Requires the sign-in"));
 }
 

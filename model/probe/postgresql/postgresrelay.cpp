@@ -48,9 +48,9 @@ void refuseClient(QTcpSocket *client)
 
 /// Forwards one client connection to the PostgreSQL server, and blocks the server's attempts to
 /// downgrade the authentication method.
-class DowngradeBlockingConnection : public QObject {
+class PostgresRelayConnection : public QObject {
 public:
-    DowngradeBlockingConnection(QTcpSocket *client, PostgresHandshake handshake, int port)
+    PostgresRelayConnection(QTcpSocket *client, PostgresHandshake handshake, int port)
         : QObject(client),
           m_clientSocket(client),
           m_handshake(std::move(handshake))
@@ -61,14 +61,14 @@ public:
                 [client] { client->disconnectFromHost(); });
         if (m_handshake.tlsVersion.isEmpty()) {
             connect(&m_serverSocket, &QSslSocket::connected, this,
-                    &DowngradeBlockingConnection::waitForStartupPacket);
+                    &PostgresRelayConnection::waitForStartupPacket);
         } else {
             connect(&m_serverSocket, &QSslSocket::connected, this,
                     [this] { m_serverSocket.write(postgresTlsRequest()); });
             connect(&m_serverSocket, &QSslSocket::readyRead, this,
-                    &DowngradeBlockingConnection::startTls, Qt::SingleShotConnection);
+                    &PostgresRelayConnection::startTls, Qt::SingleShotConnection);
             connect(&m_serverSocket, &QSslSocket::encrypted, this,
-                    &DowngradeBlockingConnection::waitForStartupPacket);
+                    &PostgresRelayConnection::waitForStartupPacket);
         }
         m_serverSocket.connectToHost(m_handshake.address, quint16(port));
     }
@@ -87,7 +87,7 @@ private:
     void waitForStartupPacket()
     {
         connect(m_clientSocket, &QTcpSocket::readyRead, this,
-                &DowngradeBlockingConnection::startForwarding);
+                &PostgresRelayConnection::startForwarding);
         startForwarding();
     }
 
@@ -104,7 +104,7 @@ private:
         if (packet.size() < kStartupHeaderSize || packet.size() < readInt32(packet, 0))
             return;
         disconnect(m_clientSocket, &QTcpSocket::readyRead, this,
-                   &DowngradeBlockingConnection::startForwarding);
+                   &PostgresRelayConnection::startForwarding);
         const QList<QByteArray> fields = packet.sliced(kStartupHeaderSize).split('\0');
         const QString user = QString::fromUtf8(fields.value(fields.indexOf("user") + 1));
         forwardSocketData(m_clientSocket, &m_serverSocket, kMaxRelayedBytes);
@@ -173,7 +173,7 @@ QByteArray PostgresAuthDowngradeGuard::blockMessageIfDowngrade(const QByteArray 
 std::unique_ptr<Relay> startPostgresRelay(const PostgresHandshake &handshake, int port)
 {
     return std::make_unique<Relay>([handshake, port](QTcpSocket *client) {
-        new DowngradeBlockingConnection(client, handshake, port);
+        new PostgresRelayConnection(client, handshake, port);
     });
 }
 

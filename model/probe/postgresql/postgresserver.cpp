@@ -28,13 +28,13 @@ ProbeError findMissingPrivilegeError(const PostgresDatasource &datasource)
     if (!datasource.inspectedSchema)
         return datasource.fault;
     const PostgresSchema &schema = *datasource.inspectedSchema;
-    const QString runAsDatabaseOwnerAdvice =
+    const QString runAsOwnerHintPrefix =
         Text::tr("As the owner of the database %1: ").arg(datasource.database);
     if (!schema.exists)
         return {Text::tr("%1 has no schema %2 for %3")
                     .arg(datasource.database, schema.name.isEmpty() ? u"public"_s : schema.name,
                          datasource.user),
-                runAsDatabaseOwnerAdvice +
+                runAsOwnerHintPrefix +
                     u"CREATE SCHEMA %1 AUTHORIZATION %2"_s.arg(
                         quotedName(schema.name.isEmpty() ? datasource.user : schema.name),
                         quotedName(datasource.user))};
@@ -43,17 +43,15 @@ ProbeError findMissingPrivilegeError(const PostgresDatasource &datasource)
     const bool mustCreateTables = schema.tableCount == 0 || !areTablesCreatedByScript;
     if (mustCreateTables && !schema.canCreateTables)
         return {Text::tr("%1 cannot create tables in %2").arg(datasource.user, datasource.database),
-                runAsDatabaseOwnerAdvice +
-                    u"GRANT ALL ON SCHEMA %1 TO %2"_s.arg(quotedName(schema.name),
-                                                          quotedName(datasource.user))};
+                runAsOwnerHintPrefix + u"GRANT ALL ON SCHEMA %1 TO %2"_s.arg(
+                                           quotedName(schema.name), quotedName(datasource.user))};
     if (schema.inaccessibleTableCount > 0)
         return {Text::tr("%1 cannot read and write %2 of the %3 tables in %4")
                     .arg(datasource.user, localizedNumber(schema.inaccessibleTableCount),
                          localizedNumber(schema.tableCount), datasource.database),
-                runAsDatabaseOwnerAdvice +
-                    u"GRANT ALL ON ALL TABLES IN SCHEMA %1 TO %2; "
-                    "GRANT ALL ON ALL SEQUENCES IN SCHEMA %1 TO %2"_s.arg(
-                        quotedName(schema.name), quotedName(datasource.user))};
+                runAsOwnerHintPrefix + u"GRANT ALL ON ALL TABLES IN SCHEMA %1 TO %2; "
+                                       "GRANT ALL ON ALL SEQUENCES IN SCHEMA %1 TO %2"_s.arg(
+                                           quotedName(schema.name), quotedName(datasource.user))};
     return {};
 }
 
@@ -164,7 +162,7 @@ CheckResult checkServerSettings(const ProbeInput &input, const PostgresServer &s
         if (!tablesExist && !script.isEmpty() && !scriptsToRun.contains(script))
             scriptsToRun.append(script);
     }
-    const QJsonObject facts{{u"tables"_s, tables}, {u"acceptedWrite"_s, server.hasAcceptedWrite}};
+    const QJsonObject facts{{u"tables"_s, tables}, {u"acceptedWrite"_s, server.hasPassedWriteTest}};
     const QString targetServerType =
         urlOption(input.plan.connection().urlOptions, u"targetServerType"_s);
     if (!server.isWritable && targetServerType.isEmpty())
@@ -184,8 +182,9 @@ CheckResult checkServerSettings(const ProbeInput &input, const PostgresServer &s
                  .arg(server.version),
              Text::tr("Use PostgreSQL 9.5 or newer")});
     const QString versionSupportedMessage =
-        server.hasAcceptedWrite ? Text::tr("PostgreSQL %1 is supported, and a test write succeeded")
-                                : Text::tr("PostgreSQL %1 is supported, but no write was tested");
+        server.hasPassedWriteTest
+            ? Text::tr("PostgreSQL %1 is supported, and a test write succeeded")
+            : Text::tr("PostgreSQL %1 is supported, but no write was tested");
     return combineIssues(
         issues,
         server.isWritable ? versionSupportedMessage.arg(server.version)

@@ -68,7 +68,7 @@ struct PostgresServer {
     QList<PostgresDatasource> datasources;
     /// The problems that were found by testing a write and a prepared statement on this server.
     QList<CheckResult> writeTestIssues;
-    bool hasAcceptedWrite = false;
+    bool hasPassedWriteTest = false;
 };
 
 /// Checks that each database of the plan exists, or that the connection's user may create it.

@@ -17,7 +17,7 @@ namespace {
 /// Returns SQL statements that test whether the user can write to `schema`; the caller rolls them
 /// back. Returns an empty list if the user lacks the privileges, which checkPrivileges() reports
 /// separately.
-QStringList rolledBackWriteStatements(const DatabaseType &type, const PostgresSchema &schema)
+QStringList writeAccessTestStatements(const DatabaseType &type, const PostgresSchema &schema)
 {
     const QString prefix = quotedIdentifier(type, schema.name) + u'.';
     QStringList statements;
@@ -40,7 +40,7 @@ QStringList rolledBackWriteStatements(const DatabaseType &type, const PostgresSc
 /// Returns the SQL sessions that test writes and prepared statements. They cover every shared
 /// database and one node's local registry database, because a connection pooler such as PgBouncer
 /// can be configured differently for each database.
-QList<SqlSession> writeTestSessions(const DatabaseType &type, const PostgresServer &server)
+QList<SqlSession> sessionsForWriteTest(const DatabaseType &type, const PostgresServer &server)
 {
     QList<SqlSession> sessions;
     QSet<QString> testedDatasourcePurposes;
@@ -58,14 +58,14 @@ QList<SqlSession> writeTestSessions(const DatabaseType &type, const PostgresServ
         if (session.triesPreparedStatement)
             testedDatabaseUserPairs.insert(databaseAndUser);
         if (server.isWritable && datasource.tables == TableCreationMethod::ServerScript)
-            session.statements = rolledBackWriteStatements(type, *datasource.inspectedSchema);
+            session.statements = writeAccessTestStatements(type, *datasource.inspectedSchema);
         if (session.triesPreparedStatement || !session.statements.isEmpty())
             sessions.append(session);
     }
     return sessions;
 }
 
-CheckResult lostPreparedStatementIssue()
+CheckResult poolerBreaksPreparedStatementsError()
 {
     return {ProbeStatus::Failed,
             Text::tr("A pooler such as PgBouncer shares each server connection and its prepared "
@@ -80,7 +80,7 @@ void testWritesAndPreparedStatements(const ProbeRun &run, const ProbeInput &inpu
                                      const PostgresHandshake &handshake, PostgresServer &server)
 {
     const DatabaseConnection &connection = input.plan.connection();
-    QList<SqlSession> sessions = writeTestSessions(*connection.type, server);
+    QList<SqlSession> sessions = sessionsForWriteTest(*connection.type, server);
     // If none of the planned databases exists yet, test prepared statements on the default database
     // (usually "postgres"). That is enough to detect a connection pooler such as PgBouncer.
     if (server.databases.isEmpty() && server.users.contains(connection.user) &&
@@ -101,9 +101,9 @@ void testWritesAndPreparedStatements(const ProbeRun &run, const ProbeInput &inpu
             findPostgresSessionError(run, connection, sessions[i], result);
         if (sessions[i].triesPreparedStatement && server.writeTestIssues.isEmpty() &&
             result.rowsPerStatement.value(0).value(0).value(0) == "lost"_L1)
-            server.writeTestIssues.append(lostPreparedStatementIssue());
+            server.writeTestIssues.append(poolerBreaksPreparedStatementsError());
         if (!fault)
-            server.hasAcceptedWrite |= !sessions[i].statements.isEmpty();
+            server.hasPassedWriteTest |= !sessions[i].statements.isEmpty();
         else if (!firstFailure && result.error.isEmpty())
             firstFailure = {ProbeStatus::Warned,
                             Text::tr("The test transactions did not finish in time"), fault->hint};
@@ -121,21 +121,22 @@ std::optional<CheckResult> findRefusedStartupParameter(ProbeRun &run, const Prob
                                                        const PostgresHandshake &handshake)
 {
     const DatabaseConnection &connection = input.plan.connection();
-    const auto isRefused = [&](const QString &name, const QString &value) {
+    const auto serverRefusesParameter = [&](const QString &name, const QString &value) {
         return refusesStartupParameter(run, connection, handshake.database, name, value);
     };
-    const bool usesSchema =
+    const bool anyDatasourceHasSchema =
         std::ranges::any_of(plannedDatasources(input), [](const PlannedDatasource &datasource) {
             return !datasource.schema.isEmpty();
         });
-    if (usesSchema && isRefused(u"search_path"_s, u"public"_s))
+    if (anyDatasourceHasSchema && serverRefusesParameter(u"search_path"_s, u"public"_s))
         return CheckResult{
             ProbeStatus::Failed,
             Text::tr("The pooler refuses connections whose JDBC URL contains currentSchema"),
             Text::tr("Remove the schema from the plan, and make it the default instead: ALTER ROLE "
                      "... IN DATABASE ... SET search_path = ...")};
     const QVersionNumber driverVersion = identifyJar(connection.driverJar).version;
-    if (driverVersion >= QVersionNumber(42, 7, 5) || !isRefused(u"extra_float_digits"_s, u"2"_s))
+    if (driverVersion >= QVersionNumber(42, 7, 5) ||
+        !serverRefusesParameter(u"extra_float_digits"_s, u"2"_s))
         return std::nullopt;
     return CheckResult{
         driverVersion.isNull() ? ProbeStatus::Warned : ProbeStatus::Failed,

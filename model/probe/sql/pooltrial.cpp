@@ -57,8 +57,8 @@ struct SqlStatementRunner {
 
 /// Returns true if a connection pooler shares PostgreSQL connections between clients. This is
 /// detected from the server's process IDs: one client sees several IDs, or both see the same ID.
-bool sharesServerConnections(SqlStatementRunner &runner, const QSqlDatabase &first,
-                             const QSqlDatabase &second)
+bool poolerSharesServerConnections(SqlStatementRunner &runner, const QSqlDatabase &first,
+                                   const QSqlDatabase &second)
 {
     const QString query = u"SELECT pg_backend_pid()"_s;
     QSet<QString> serverPidsOfFirstClient;
@@ -86,9 +86,10 @@ bool preparedStatementSurvivesCommit(SqlStatementRunner &runner, const QSqlDatab
     // leak to other clients. It is then removed before the transaction ends. A crash before that
     // point is harmless, because the pooler closes the server connection.
     const QString name = QString::fromLatin1(kTestPreparedStatementName);
-    const QString nameQuery = u"SELECT name FROM pg_prepared_statements WHERE name = '%1'"_s;
+    const QString findStatementByNameSql =
+        u"SELECT name FROM pg_prepared_statements WHERE name = '%1'"_s;
     const bool isPreparedStatementLost =
-        areConnectionsShared && runner.run(database, nameQuery.arg(name)) == name;
+        areConnectionsShared && runner.run(database, findStatementByNameSql.arg(name)) == name;
     if (isPreparedStatementLost)
         runner.run(database, u"DEALLOCATE "_s + name);
     runner.run(database, u"COMMIT"_s);
@@ -106,7 +107,7 @@ QJsonObject tryPreparedStatement(const QSqlDatabase &first)
         return {{u"error"_s, second.lastError().databaseText()}};
     SqlStatementRunner runner;
     runner.run(second, kResetByteaOutputSql);
-    const bool areConnectionsShared = sharesServerConnections(runner, first, second);
+    const bool areConnectionsShared = poolerSharesServerConnections(runner, first, second);
     second.close();
     const bool doesStatementSurviveCommit =
         preparedStatementSurvivesCommit(runner, first, areConnectionsShared);

@@ -34,11 +34,11 @@ QString odbcConnectionString(const QString &driver, const QString &address, int 
     const auto quoteWithBraces = [](const QString &value) {
         return u'{' + QString(value).replace(u'}', u"}}"_s) + u'}';
     };
-    const QString serverOptionsTemplate =
+    const QString odbcAddressTemplate =
         driver == "FreeTDS"_L1 ? u"SERVER=%1;PORT=%2;TDS_Version=7.4;Encryption=require;"_s
                                : u"SERVER=%1,%2;Encrypt=yes;TrustServerCertificate=yes;"_s;
     return u"DRIVER="_s + quoteWithBraces(driver) + u';' +
-           serverOptionsTemplate.arg(address, QString::number(port)) + u"DATABASE="_s +
+           odbcAddressTemplate.arg(address, QString::number(port)) + u"DATABASE="_s +
            quoteWithBraces(datasource.database) + u";UID="_s + quoteWithBraces(datasource.user) +
            u";PWD="_s + quoteWithBraces(datasource.password);
 }

@@ -18,7 +18,7 @@ struct SvnCertificate {
     QString sha256Fingerprint;
     QString sha1Fingerprint;
     /// The translated reasons why the certificate is not trusted.
-    QStringList failures;
+    QStringList distrustReasons;
 };
 
 /// The credentials for a Subversion server, and what happened during authentication. The libsvn

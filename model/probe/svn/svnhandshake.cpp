@@ -24,7 +24,7 @@ QString protocolDisplayName(const QString &scheme)
 
 /// Reads the server's first response into `bytes`. Returns false if the response does not match the
 /// protocol of the repository URL (svn, http or https).
-bool readExpectedFirstResponse(ProbeSocket &socket, const SvnTarget &target, QByteArray &bytes)
+bool respondsWithExpectedProtocol(ProbeSocket &socket, const SvnTarget &target, QByteArray &bytes)
 {
     if (target.scheme == "https"_L1) {
         bytes = socket.write(tlsClientHello()) ? socket.read(2) : QByteArray();
@@ -132,7 +132,7 @@ ProbeResult<SvnHandshake> performSvnHandshake(const SvnTarget &target, ProbeRun 
     ProbeSocket socket(run, target.host, target.port);
     QByteArray bytes;
     const bool hasExpectedPrefix =
-        socket.connectToHost() && readExpectedFirstResponse(socket, target, bytes);
+        socket.connectToHost() && respondsWithExpectedProtocol(socket, target, bytes);
     if (socket.failure() != SocketFailure::None)
         return tl::unexpected(socket.fault(protocol));
     if (hasExpectedPrefix && (target.scheme == "https"_L1 || isSvnGreeting(bytes)))

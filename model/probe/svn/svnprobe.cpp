@@ -18,17 +18,17 @@ const QString kSvnServerCheckId = u"server"_s;
 const QString kCertificateCheckId = u"certificate"_s;
 const QString kSvnSignInCheckId = u"sign-in"_s;
 const QString kRepositoryCheckId = u"repository"_s;
-const QString kReadCheckId = u"read"_s;
-const QString kCommitCheckId = u"commit"_s;
+const QString kReadAccessCheckId = u"read"_s;
+const QString kCommitAccessCheckId = u"commit"_s;
 const QString kSvnVersionCheckId = u"version"_s;
 const QString kClockCheckId = u"clock"_s;
 
 QList<ProbeCheck> svnChecksForScheme(const QString &scheme)
 {
     QList<ProbeCheck> checks{
-        {kSvnServerCheckId, Text::tr("Server")},      {kSvnSignInCheckId, Text::tr("Sign-in")},
-        {kRepositoryCheckId, Text::tr("Repository")}, {kReadCheckId, Text::tr("Reading")},
-        {kCommitCheckId, Text::tr("Committing")},     {kSvnVersionCheckId, Text::tr("Version")},
+        {kSvnServerCheckId, Text::tr("Server")},        {kSvnSignInCheckId, Text::tr("Sign-in")},
+        {kRepositoryCheckId, Text::tr("Repository")},   {kReadAccessCheckId, Text::tr("Reading")},
+        {kCommitAccessCheckId, Text::tr("Committing")}, {kSvnVersionCheckId, Text::tr("Version")},
     };
     if (scheme == "https"_L1)
         checks.insert(1, {kCertificateCheckId, Text::tr("Certificate")});
@@ -80,11 +80,11 @@ void SvnConnectionTest::run()
     if (!checkServerResponds() || !checkCertificateAndSignIn() || !checkReadAccess())
         return;
     if (m_session.tryCommit(m_repository)) {
-        m_run.report(kCommitCheckId, ProbeStatus::Passed,
+        m_run.report(kCommitAccessCheckId, ProbeStatus::Passed,
                      Text::tr("The user can commit. The test committed nothing"));
     } else {
-        const ProbeError fault = describeFailure(kCommitCheckId);
-        m_run.report(kCommitCheckId, ProbeStatus::Failed, fault.summary, fault.hint);
+        const ProbeError fault = describeFailure(kCommitAccessCheckId);
+        m_run.report(kCommitAccessCheckId, ProbeStatus::Failed, fault.summary, fault.hint);
         if (m_run.remainingMs() == 0 || m_session.failure() == SvnFailure::TimedOut)
             return m_run.skipRemainingChecks(Text::tr("Not tested: the time was up"));
     }
@@ -143,7 +143,7 @@ bool SvnConnectionTest::checkReadAccess()
         const bool isForbidden = m_session.failure() == SvnFailure::Forbidden;
         if (isForbidden)
             m_run.report(kRepositoryCheckId, ProbeStatus::Skipped, Text::tr("Not visible"));
-        const QString &check = isForbidden ? kReadCheckId : kRepositoryCheckId;
+        const QString &check = isForbidden ? kReadAccessCheckId : kRepositoryCheckId;
         m_run.failAndSkipRemaining(check, describeFailure(check),
                                    isForbidden ? Text::tr("Not tested: cannot read")
                                                : Text::tr("Not tested: the repository is missing"));
@@ -151,7 +151,7 @@ bool SvnConnectionTest::checkReadAccess()
     }
     reportRepositoryInfo();
     if (!m_session.listCheckoutFolder(m_repository)) {
-        m_run.failAndSkipRemaining(kReadCheckId, describeFailure(kReadCheckId),
+        m_run.failAndSkipRemaining(kReadAccessCheckId, describeFailure(kReadAccessCheckId),
                                    Text::tr("Not tested: cannot read"));
         return false;
     }
@@ -160,13 +160,13 @@ bool SvnConnectionTest::checkReadAccess()
     // Existing files in the repository deserve a warning. When a node first synchronizes with
     // Subversion, they overwrite the node's local files of the same names.
     if (m_repository.checkoutFolderHasFiles)
-        m_run.report(kReadCheckId, ProbeStatus::Warned,
+        m_run.report(kReadAccessCheckId, ProbeStatus::Warned,
                      Text::tr("The repository already contains files. They replace folders of the "
                               "same names on a new node"),
                      Text::tr("Use an empty folder for a new cluster"), facts);
     else
         m_run.report(
-            kReadCheckId, ProbeStatus::Passed,
+            kReadAccessCheckId, ProbeStatus::Passed,
             m_repository.missingCheckoutFolders.isEmpty()
                 ? Text::tr("Read access is OK")
                 : Text::tr("Read access is OK. The committing node will create the folder %1")
@@ -180,7 +180,7 @@ bool SvnConnectionTest::checkReadAccess()
 ProbeError svnAccessDeniedError(const QString &check, const QString &user,
                                 const QString &missingFolderUrl)
 {
-    const bool isCommitCheck = check == kCommitCheckId;
+    const bool isCommitCheck = check == kCommitAccessCheckId;
     if (user.isEmpty())
         return {isCommitCheck ? Text::tr("Committing requires a user")
                               : Text::tr("Reading requires a user"),
@@ -247,20 +247,21 @@ void SvnConnectionTest::reportCertificate()
         return m_run.report(kCertificateCheckId, ProbeStatus::Passed,
                             Text::tr("The certificate is trusted"));
     const SvnCertificate certificate = m_session.certificate();
-    const QJsonObject facts{{u"subject"_s, m_run.redacted(certificate.subject)},
-                            {u"issuer"_s, m_run.redacted(certificate.issuer)},
-                            {u"validFrom"_s, certificate.validFrom},
-                            {u"validUntil"_s, certificate.validUntil},
-                            {u"sha256"_s, certificate.sha256Fingerprint},
-                            {u"sha1"_s, certificate.sha1Fingerprint},
-                            {u"failures"_s, QJsonArray::fromStringList(certificate.failures)}};
+    const QJsonObject facts{
+        {u"subject"_s, m_run.redacted(certificate.subject)},
+        {u"issuer"_s, m_run.redacted(certificate.issuer)},
+        {u"validFrom"_s, certificate.validFrom},
+        {u"validUntil"_s, certificate.validUntil},
+        {u"sha256"_s, certificate.sha256Fingerprint},
+        {u"sha1"_s, certificate.sha1Fingerprint},
+        {u"failures"_s, QJsonArray::fromStringList(certificate.distrustReasons)}};
     m_run.report(kCertificateCheckId, ProbeStatus::Warned,
                  Text::tr("The certificate is not trusted: %1. Subject %2, issuer %3, valid from "
                           "%4 until %5, SHA-256 %6, SHA-1 %7")
-                     .arg(certificate.failures.join(", "_L1), m_run.redacted(certificate.subject),
-                          m_run.redacted(certificate.issuer), certificate.validFrom,
-                          certificate.validUntil, certificate.sha256Fingerprint,
-                          certificate.sha1Fingerprint),
+                     .arg(certificate.distrustReasons.join(", "_L1),
+                          m_run.redacted(certificate.subject), m_run.redacted(certificate.issuer),
+                          certificate.validFrom, certificate.validUntil,
+                          certificate.sha256Fingerprint, certificate.sha1Fingerprint),
                  Text::tr("The nodes accept it, but this test does not. Add its issuer to the "
                           "trusted certificates of this computer to test the rest"),
                  facts);

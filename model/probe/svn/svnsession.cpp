@@ -20,7 +20,7 @@ namespace {
 
 /// The time reserved for aborting the commit that tests write access. Over HTTP, a commit that is
 /// not aborted leaves a stale transaction on the server.
-constexpr int kCommitAbortTimeMs = 400;
+constexpr int kCommitAbortTimeoutMs = 400;
 
 /// Initialises APR and libsvn once for all threads, and returns their pool, which is never
 /// destroyed.
@@ -111,7 +111,7 @@ bool SvnSession::isTimeUp() const
         return m_run.remainingMs() == 0;
     case Phase::Committing:
         return m_run.remainingMs() <=
-               std::min<qint64>(kCommitAbortTimeMs, m_run.budget().count() / 4);
+               std::min<qint64>(kCommitAbortTimeoutMs, m_run.budget().count() / 4);
     case Phase::Aborting:
         break;
     }
@@ -185,7 +185,7 @@ svn_ra_callbacks2_t *SvnSession::callbacks()
 
 /// Moves the session URL up the folder tree until it points to an existing folder. Records the
 /// missing folders in `repository`.
-bool SvnSession::moveToExistingAncestor(SvnRepository &repository)
+bool SvnSession::moveToExistingParentFolder(SvnRepository &repository)
 {
     const auto revision = svn_revnum_t(repository.revision);
     while (true) {
@@ -246,7 +246,8 @@ bool SvnSession::open(const QString &address, bool forbidsBasicAuth)
         m_relay = startSvnRelay(address, m_target.port);
         m_watchdog.emplace(m_run, [this] {
             const bool mustAbortTestCommit = m_phase != Phase::Reading;
-            m_relay->close(std::chrono::milliseconds(mustAbortTestCommit ? kCommitAbortTimeMs : 0));
+            m_relay->close(
+                std::chrono::milliseconds(mustAbortTestCommit ? kCommitAbortTimeoutMs : 0));
         });
     }
     const QString folderSuffix = m_checkoutFolder.isEmpty() ? QString() : u'/' + m_checkoutFolder;
@@ -282,7 +283,7 @@ bool SvnSession::readRepositoryInfo(SvnRepository &repository)
         repository.root.replace(0, repository.root.indexOf(u':'), m_target.scheme);
     repository.uuid = QString::fromUtf8(uuid);
     repository.revision = revision;
-    return moveToExistingAncestor(repository);
+    return moveToExistingParentFolder(repository);
 }
 
 bool SvnSession::listCheckoutFolder(SvnRepository &repository)

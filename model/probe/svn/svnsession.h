@@ -86,7 +86,7 @@ private:
     bool checkSvnResult(svn_error_t *error);
     apr_hash_t *createConfiguration(bool forbidsBasicAuth);
     svn_ra_callbacks2_t *callbacks();
-    bool moveToExistingAncestor(SvnRepository &repository);
+    bool moveToExistingParentFolder(SvnRepository &repository);
     svn_error_t *makeTestCommitChanges(const svn_delta_editor_t &editor, void *editBaton,
                                        const SvnRepository &repository);
 

@@ -14,7 +14,7 @@ namespace das {
 
 struct SvnTunnel::Connection {
     ProbeSocket socket;
-    qint64 bytesLeftBeforeLimit = kMaxSvnConnectionBytes;
+    qint64 remainingByteQuota = kMaxSvnConnectionBytes;
 
     static svn_error_t *readSome(void *baton, char *buffer, apr_size_t *size);
     static svn_error_t *writeAll(void *baton, const char *data, apr_size_t *size);
@@ -80,11 +80,11 @@ void connectToSvnServer(QTcpSocket *client, const QString &address, int port)
 svn_error_t *SvnTunnel::Connection::readSome(void *baton, char *buffer, apr_size_t *size)
 {
     auto &tunnelConnection = *static_cast<Connection *>(baton);
-    const QByteArray bytes = tunnelConnection.socket.readSome(std::min<qint64>(
-        qint64(*size), std::max<qint64>(1, tunnelConnection.bytesLeftBeforeLimit)));
+    const QByteArray bytes = tunnelConnection.socket.readSome(
+        std::min<qint64>(qint64(*size), std::max<qint64>(1, tunnelConnection.remainingByteQuota)));
     *size = apr_size_t(bytes.size());
-    tunnelConnection.bytesLeftBeforeLimit -= bytes.size();
-    if (tunnelConnection.bytesLeftBeforeLimit < 0)
+    tunnelConnection.remainingByteQuota -= bytes.size();
+    if (tunnelConnection.remainingByteQuota < 0)
         return svn_error_create(SVN_ERR_RA_SVN_MALFORMED_DATA, nullptr, nullptr);
     if (bytes.isEmpty() && tunnelConnection.socket.failure() != SocketFailure::Closed)
         return toSvnError(tunnelConnection.socket);
