@@ -12,7 +12,7 @@ constexpr auto kDb2Scheme = "jdbc:db2:"_L1;
 constexpr auto kDb2ValidationQuery = "SELECT 1 FROM SYSIBM.SYSDUMMY1"_L1;
 
 /// A database together with the JDBC URL and user that one node uses to connect to it.
-struct NodeDatabaseAccess {
+struct NodeDatabaseSettings {
     QString key; ///< Identifies what the database is used for, such as "users" or "local".
     Database database;
     QString url;
@@ -22,10 +22,10 @@ struct NodeDatabaseAccess {
     bool hasNodeSpecificUrl = false; ///< True if the node overrides the JDBC URL of this database.
 };
 
-QList<NodeDatabaseAccess> databaseCountPerNode(const ClusterPlan &plan, const NodePlan &node)
+QList<NodeDatabaseSettings> databaseCountPerNode(const ClusterPlan &plan, const NodePlan &node)
 {
     const Database localRegistry = localRegistryDatabase(plan, node);
-    QList<NodeDatabaseAccess> databases{
+    QList<NodeDatabaseSettings> databases{
         {kLocalRegistryJsonKey, localRegistry, jdbcUrl(plan, localRegistry),
          effectiveDatabaseUser(plan, localRegistry),
          !localRegistry.isEmbedded &&
@@ -46,7 +46,7 @@ QList<NodeDatabaseAccess> databaseCountPerNode(const ClusterPlan &plan, const No
 ///
 /// The databases that Spark uses have separate flags, because Spark usually cannot read Secure
 /// Vault. The argument `tables` tells these databases from the others.
-QString vaultFlagNameForDatabase(TableCreationMethod tables)
+QString secureVaultFlagName(TableCreationMethod tables)
 {
     if (tables == TableCreationMethod::CreatedAtRuntime || tables == TableCreationMethod::Manual)
         return u"vault.coversStores"_s;
@@ -57,7 +57,7 @@ QString vaultFlagNameForDatabase(TableCreationMethod tables)
 /// Returns the JDBC URL to write to the datasource. If the existing URL is equivalent to the
 /// planned one, it is kept, unless it contains a password that must be replaced. Keystore passwords
 /// in the existing URL are carried over to a new URL, because the JDBC driver needs them.
-QString urlToWrite(const NodeDatabaseAccess &nodeDatabase, const DatasourceInfo &datasource,
+QString urlToWrite(const NodeDatabaseSettings &nodeDatabase, const DatasourceInfo &datasource,
                    bool hasPassword = true)
 {
     const bool keepsDatasourceUrl =
@@ -71,7 +71,7 @@ QString urlToWrite(const NodeDatabaseAccess &nodeDatabase, const DatasourceInfo 
 ///
 /// Returns an empty string if the datasource switches to the plan's main database user and no
 /// password was supplied. This clears the previous user's password.
-std::optional<QString> passwordToWrite(const NodeDatabaseAccess &nodeDatabase,
+std::optional<QString> passwordToWrite(const NodeDatabaseSettings &nodeDatabase,
                                        const ClusterPlan &plan, const Secrets &secrets,
                                        const DatasourceInfo &datasource)
 {
@@ -95,7 +95,7 @@ std::optional<QString> passwordToWrite(const NodeDatabaseAccess &nodeDatabase,
 /// Adds the template variables for a datasource's password. A password is moved into Secure Vault
 /// only if the vault is not yet encrypted, because a plain-text entry in an encrypted vault
 /// prevents the server from starting (facts: vault, ciphertool.sh).
-void addPasswordVariables(TemplateVariables &variables, const NodeDatabaseAccess &nodeDatabase,
+void addPasswordVariables(TemplateVariables &variables, const NodeDatabaseSettings &nodeDatabase,
                           const DatasourceInfo &datasource, std::optional<QString> password)
 {
     variables.flags[nodeDatabase.key + u".keepsVariable"_s] =
@@ -107,8 +107,7 @@ void addPasswordVariables(TemplateVariables &variables, const NodeDatabaseAccess
     const bool hasVaultAlias = !datasource.alias.isEmpty();
     const bool needsNewVaultAlias =
         !hasVaultAlias && datasource.variable.isEmpty() &&
-        variables.satisfies(vaultFlagNameForDatabase(nodeDatabase.tables) +
-                            u" !vault.isEncrypted"_s);
+        variables.satisfies(secureVaultFlagName(nodeDatabase.tables) + u" !vault.isEncrypted"_s);
     const bool isPasswordInVault =
         needsNewVaultAlias || (hasVaultAlias && variables.satisfies(u"vault.isOn"_s));
     variables.texts[nodeDatabase.key + u".alias"_s] =
@@ -122,7 +121,7 @@ void addPasswordVariables(TemplateVariables &variables, const NodeDatabaseAccess
     variables.flags[nodeDatabase.key + u".isInVault"_s] = isPasswordInVault;
 }
 
-void addDatasourceVariables(TemplateVariables &variables, const NodeDatabaseAccess &nodeDatabase,
+void addDatasourceVariables(TemplateVariables &variables, const NodeDatabaseSettings &nodeDatabase,
                             const DatasourceInfo &datasource, const DatabaseConnection &connection)
 {
     const QString variablePrefix = nodeDatabase.key + u'.';
@@ -130,7 +129,7 @@ void addDatasourceVariables(TemplateVariables &variables, const NodeDatabaseAcce
                                    variables.satisfies(variablePrefix + u"hasPassword"_s));
     // Leave <username> unchanged if the datasource already signs in as the planned user. That user
     // may come from the JDBC URL, which takes precedence over <username>.
-    const bool keepsUsernameElement =
+    const bool shouldKeepCurrentUserName =
         !datasource.user.isEmpty() && url == datasource.url &&
         effectiveUser(datasource.url, datasource.user) == nodeDatabase.user;
     const DatabaseType *currentDatabaseType = databaseTypeOfUrl(datasource.url);
@@ -142,7 +141,7 @@ void addDatasourceVariables(TemplateVariables &variables, const NodeDatabaseAcce
     variables.texts[variablePrefix + u"jndiName"_s] = datasource.jndiName;
     variables.texts[variablePrefix + u"url"_s] = url;
     variables.texts[variablePrefix + u"user"_s] =
-        keepsUsernameElement ? datasource.user : nodeDatabase.user;
+        shouldKeepCurrentUserName ? datasource.user : nodeDatabase.user;
     variables.texts[variablePrefix + u"driverClass"_s] =
         driverClassForUrl(connection, nodeDatabase.url);
     variables.texts[variablePrefix + u"validationQuery"_s] =
@@ -208,7 +207,7 @@ void addDatabaseVariables(TemplateVariables &variables, const ClusterPlan &plan,
                           const NodePlan &node, const Secrets &secrets,
                           const InstalledSettings &installedSettings)
 {
-    for (const NodeDatabaseAccess &nodeDatabase : databaseCountPerNode(plan, node)) {
+    for (const NodeDatabaseSettings &nodeDatabase : databaseCountPerNode(plan, node)) {
         const DatasourceInfo datasource =
             installedSettings.datasourcesByDatabaseKey.value(nodeDatabase.key);
         addPasswordVariables(variables, nodeDatabase, datasource,
@@ -237,7 +236,7 @@ QStringList filesWithPlainPasswords(const ProductProfile &profile, const Cluster
     QStringList files;
     for (const SharedDatabase &sharedDatabase : sharedDatabases()) {
         if (sharedDatabase.isNeededBy(plan) &&
-            !variables.satisfies(vaultFlagNameForDatabase(sharedDatabase.tables)) &&
+            !variables.satisfies(secureVaultFlagName(sharedDatabase.tables)) &&
             !files.contains(sharedDatabase.datasourceFile))
             files.append(sharedDatabase.datasourceFile);
     }

@@ -71,7 +71,7 @@ QList<EditOp> expandEdits(const FileEditRules &file, const TemplateVariables &va
     for (const EditRule &editRule : file.edits) {
         if (!variables.satisfies(editRule.condition))
             continue;
-        const QList<TextMap> variablesForEachLoopItem =
+        const QList<TextMap> variablesPerIteration =
             variables.lists.value(editRule.loopListName, {TextMap()});
         if (editRule.op.verb == EditVerb::SetChildren && editRule.loopListName.isEmpty()) {
             // This edit rule replaces the children of an XML element with a fixed list. The rule's
@@ -82,11 +82,11 @@ QList<EditOp> expandEdits(const FileEditRules &file, const TemplateVariables &va
             EditOp &op = ops.emplaceBack(fillEditPlaceholders(editRule.op, variables, {}));
             op.value.clear();
             const QStringList valueSplitAtPlaceholders = splitAtPlaceholders(editRule.op.value);
-            for (const TextMap &loopVariables : variablesForEachLoopItem)
+            for (const TextMap &loopVariables : variablesPerIteration)
                 op.items.append(substitutePlaceholders(valueSplitAtPlaceholders, variables,
                                                        loopVariables, true));
         } else {
-            for (const TextMap &loopVariables : variablesForEachLoopItem)
+            for (const TextMap &loopVariables : variablesPerIteration)
                 ops.append(fillEditPlaceholders(editRule.op, variables, loopVariables));
         }
     }

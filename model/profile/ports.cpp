@@ -127,10 +127,10 @@ QList<QList<EffectivePort>> effectivePortsPerNode(const ClusterPlan &plan,
                                                   const ProductProfile *profile)
 {
     QList<QList<EffectivePort>> ports(plan.nodes.size());
-    const PortAllocator freePorts(plan, profile);
+    const PortAllocator portAllocator(plan, profile);
     if (profile != nullptr)
-        std::ranges::transform(plan.nodes, ports.begin(), [&freePorts](const NodePlan &node) {
-            return freePorts.portsOpenedBy(node);
+        std::ranges::transform(plan.nodes, ports.begin(), [&portAllocator](const NodePlan &node) {
+            return portAllocator.portsOpenedBy(node);
         });
     return ports;
 }

@@ -101,7 +101,7 @@ struct ProductTraits {
     /// (facts: event store, stores).
     bool hasWriteOptimizedStore = false;
     /// True if the launcher supports the option -dashboardNode (facts: launcher, role options).
-    bool hasDashboardNodeOption = true;
+    bool hasDashboardNodeLauncherOption = true;
     /// True if the product includes WSO2 Machine Learner, which the flag -DdisableMl turns off
     /// (facts: launcher, flags).
     bool hasMachineLearner = false;
@@ -128,7 +128,7 @@ struct ProductTraits {
     bool sparkExecutorsCanReadVault = false;
     /// True if Spark can use API Manager's statistics database with its password in Secure Vault,
     /// even if `sparkExecutorsCanReadVault` is false (facts: vault, spark).
-    bool canEncryptStatisticsPassword = false;
+    bool canEncryptStatisticsDbPassword = false;
     /// True if the product pack has the files that ciphertool.sh needs
     /// (facts: vault, ciphertool.sh).
     bool hasCipherTool = true;

@@ -33,7 +33,7 @@ const QStringList kOptionalRuleAttributeNames{u"secret"_s, u"default"_s, u"trimm
 constexpr std::array kBooleanTraitAttributes{
     Keyword{&ProductTraits::hasAnalyticsFileSystem, "analytics-file-system"_L1},
     Keyword{&ProductTraits::hasWriteOptimizedStore, "write-optimized-store"_L1},
-    Keyword{&ProductTraits::hasDashboardNodeOption, "dashboard-option"_L1},
+    Keyword{&ProductTraits::hasDashboardNodeLauncherOption, "dashboard-option"_L1},
     Keyword{&ProductTraits::hasMachineLearner, "machine-learner"_L1},
     Keyword{&ProductTraits::startupWaitsForPeers, "task-server-count"_L1},
     Keyword{&ProductTraits::hasMySqlStrictModeScript, "mysql57-script"_L1},
@@ -154,7 +154,7 @@ private:
         traits.portOffset = m_xml.readIntAttribute(element, u"port-offset"_s);
         traits.indexNodeIdPaths =
             element.attribute(u"node-id-files"_s).split(u' ', Qt::SkipEmptyParts);
-        traits.canEncryptStatisticsPassword =
+        traits.canEncryptStatisticsDbPassword =
             m_xml.readBoolAttribute(element, u"statistics-in-vault"_s);
         traits.needsJava8 = m_xml.readBoolAttribute(element, u"needs-java8"_s);
         traits.hasCipherTool = m_xml.readBoolAttribute(element, u"cipher-tool"_s, true);
@@ -259,11 +259,11 @@ private:
         file.isCreatedIfMissing = m_xml.readBoolAttribute(element, u"create"_s);
         file.optional = file.optional || file.isCreatedIfMissing;
         for (const QDomElement &edit : m_xml.children(element))
-            readEdit(edit, file);
+            readEditRule(edit, file);
         m_profile.files.append(file);
     }
 
-    void readEdit(const QDomElement &element, FileEditRules &file)
+    void readEditRule(const QDomElement &element, FileEditRules &file)
     {
         const auto *verbKeyword =
             std::ranges::find(kEditVerbKeywords, element.tagName(), &Keyword<EditVerb>::word);
@@ -284,7 +284,7 @@ private:
         edit.op.precedingSiblingPath = element.attribute(u"after"_s);
         edit.op.insertsOnlyIfMissing = m_xml.readBoolAttribute(element, u"once"_s);
         edit.op.reason = element.attribute(u"why"_s);
-        edit.op.effect = readEffect(element);
+        edit.op.effect = readEditEffect(element);
         edit.path = file.path;
         edit.kind = file.kind;
         edit.isOptional = file.optional;
@@ -300,7 +300,7 @@ private:
 
     /// Parses the XML attribute "effect", which says how an edit affects a running server. Records
     /// an error if its value is unknown.
-    EditEffect readEffect(const QDomElement &element)
+    EditEffect readEditEffect(const QDomElement &element)
     {
         const QString name = element.attribute(u"effect"_s);
         const auto *effect =

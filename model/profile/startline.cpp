@@ -10,12 +10,12 @@ namespace {
 
 /// Returns the launcher option for a node with a single role, such as "-receiverNode". Returns an
 /// empty string for several roles, or if the product version has no such option.
-QString roleOption(const ProductProfile &profile, Roles roles)
+QString launcherOptionForRole(const ProductProfile &profile, Roles roles)
 {
     for (const Role role : allRoles()) {
         if (roles != Roles(role))
             continue;
-        return role == Role::Dashboard && !profile.traits.hasDashboardNodeOption
+        return role == Role::Dashboard && !profile.traits.hasDashboardNodeLauncherOption
                    ? QString()
                    : u'-' + roleName(role) + u"Node"_s;
     }
@@ -31,7 +31,7 @@ bool hasAllRoles(Roles roles)
 
 QStringList roleRestrictionProperties(const ProductProfile &profile, Roles roles)
 {
-    if (hasAllRoles(roles) || !roleOption(profile, roles).isEmpty())
+    if (hasAllRoles(roles) || !launcherOptionForRole(profile, roles).isEmpty())
         return {};
     QStringList flags;
     if (!roles.testFlag(Role::Receiver))
@@ -58,7 +58,7 @@ QString sparkBindAddress(const ProductProfile &profile, const NodePlan &node)
 QStringList launcherOptions(const ProductProfile &profile, const NodePlan &node,
                             bool areRolesSetInStartScript)
 {
-    if (const QString option = roleOption(profile, node.roles); !option.isEmpty())
+    if (const QString option = launcherOptionForRole(profile, node.roles); !option.isEmpty())
         return {option};
     QStringList options;
     if (!areRolesSetInStartScript) {
@@ -77,7 +77,7 @@ QString startCommandLine(const ProductProfile &profile, const NodePlan &node,
             QStringList{u"env"_s, u"SPARK_LOCAL_IP="_s + shellQuoted(address)} + commandWords;
     QStringList options = launcherOptions(profile, node, areRolesSetInStartScript);
     // Order the arguments as WSO2's guides do: "-receiverNode start", but "start -Dname=true".
-    options.insert(roleOption(profile, node.roles).isEmpty() ? 0 : 1, u"start"_s);
+    options.insert(launcherOptionForRole(profile, node.roles).isEmpty() ? 0 : 1, u"start"_s);
     return (commandWords + options).join(u' ');
 }
 

@@ -44,11 +44,12 @@ bool isWellKnownMember(const ClusterPlan &plan, const NodePlan &node)
 bool isMemberListComplete(const ClusterPlan &plan, const NodePlan &listOwner,
                           QHash<QString, qint64> lineByListedEndpoint)
 {
-    const auto isListedIfRequired = [&](const NodePlan &node) {
+    const auto hasRequiredMemberEntry = [&](const NodePlan &node) {
         return lineByListedEndpoint.remove(node.endpoint()) || !isWellKnownMember(plan, node) ||
                node.id == listOwner.id;
     };
-    return !lineByListedEndpoint.isEmpty() && std::ranges::all_of(plan.nodes, isListedIfRequired) &&
+    return !lineByListedEndpoint.isEmpty() &&
+           std::ranges::all_of(plan.nodes, hasRequiredMemberEntry) &&
            lineByListedEndpoint.isEmpty();
 }
 
@@ -92,14 +93,15 @@ void addInstallationVariables(TemplateVariables &variables,
         {u"fileSystem.isOpen"_s,
          !installedSettings.separatelyConfiguredRecordStores.contains(u"analytics-file-system"_s)},
     });
-    QList<TextMap> &modesToDisable = variables.lists[u"eventProcessor.modesBeforeHa"_s];
+    QList<TextMap> &eventProcessorModesToDisable =
+        variables.lists[u"eventProcessor.modesBeforeHa"_s];
     for (const QString &mode : installedSettings.enabledModesBeforeHaMode)
-        modesToDisable.append({{u"item.name"_s, mode}});
+        eventProcessorModesToDisable.append({{u"item.name"_s, mode}});
 }
 
 /// Returns the template variables that describe a file to copy to the nodes: its path, its name and
 /// the key of the plan setting that lists it, such as "deploymentSync/clientJars".
-TextMap loopVariablesForFile(const QString &path, const QString &planKey)
+TextMap templateVariablesForFile(const QString &path, const QString &planKey)
 {
     return {{u"item.path"_s, path},
             {u"item.fileName"_s, QFileInfo(path).fileName()},
@@ -111,19 +113,19 @@ TextMap loopVariablesForFile(const QString &path, const QString &planKey)
 /// (facts: subversion, client libraries).
 void addJarListVariables(TemplateVariables &variables, const ClusterPlan &plan)
 {
-    QList<TextMap> &driverJarItems = variables.lists[u"database.driverJars"_s];
+    QList<TextMap> &driverJarVariables = variables.lists[u"database.driverJars"_s];
     for (const DatabaseConnection &connection : plan.connections) {
         const TextMap jar =
-            loopVariablesForFile(connection.driverJar, connectionPlanKey("driverJar"_L1));
-        if (!connection.driverJar.isEmpty() && !driverJarItems.contains(jar))
-            driverJarItems.append(jar);
+            templateVariablesForFile(connection.driverJar, connectionPlanKey("driverJar"_L1));
+        if (!connection.driverJar.isEmpty() && !driverJarVariables.contains(jar))
+            driverJarVariables.append(jar);
     }
     variables.lists[u"svn.bundles"_s] = variables.lists[u"svn.libraries"_s] = {};
     const DeploymentSyncPlan &deploymentSync = plan.deploymentSync;
     for (const QString &path :
          deploymentSync.kind == DeploymentSyncKind::Svn ? deploymentSync.clientJars : QStringList())
         variables.lists[isSvnKitBundle(path) ? u"svn.bundles"_s : u"svn.libraries"_s].append(
-            loopVariablesForFile(path, u"deploymentSync/clientJars"_s));
+            templateVariablesForFile(path, u"deploymentSync/clientJars"_s));
 }
 
 void addDeploymentSyncVariables(TemplateVariables &variables, const ClusterPlan &plan,
@@ -206,8 +208,8 @@ void addLoadBalancerVariables(TemplateVariables &variables, const ClusterPlan &p
 
 bool TemplateVariables::satisfies(const QString &condition) const
 {
-    const QStringList terms = condition.split(u' ', Qt::SkipEmptyParts);
-    return std::ranges::all_of(terms, [this](const QString &term) {
+    const QStringList conditionTerms = condition.split(u' ', Qt::SkipEmptyParts);
+    return std::ranges::all_of(conditionTerms, [this](const QString &term) {
         return term.startsWith(u'!') ? !flags.value(term.mid(1)) : flags.value(term);
     });
 }
@@ -220,9 +222,9 @@ TemplateVariables conditionFlagsFor(const ProductProfile &profile, const Cluster
     const bool runsSpark = node.roles.testFlag(Role::Analyzer);
     // Unless the product's Spark can read Secure Vault, nodes that run Spark must keep the
     // passwords of the analytics databases in plain text (facts: vault, spark).
-    const bool hasVault = plan.cluster.usesSecureVault;
+    const bool usesSecureVault = plan.cluster.usesSecureVault;
     const bool vaultHoldsAnalyticsPasswords =
-        hasVault && (traits.sparkExecutorsCanReadVault || !runsSpark);
+        usesSecureVault && (traits.sparkExecutorsCanReadVault || !runsSpark);
     return {.flags = {
                 {u"product.hasFileSystem"_s, traits.hasAnalyticsFileSystem},
                 {u"product.hasWriteOptimizedStore"_s, traits.hasWriteOptimizedStore},
@@ -235,17 +237,18 @@ TemplateVariables conditionFlagsFor(const ProductProfile &profile, const Cluster
                 // If the start script lacks the option -dashboardNode, a dashboard-only node needs
                 // -D flags that disable the other roles (facts: launcher, role options).
                 {u"node.needsLauncherFlags"_s,
-                 node.roles == Roles(Role::Dashboard) && !traits.hasDashboardNodeOption},
+                 node.roles == Roles(Role::Dashboard) && !traits.hasDashboardNodeLauncherOption},
                 {u"eventStore.isHBase"_s, plan.eventStore.kind == EventStoreKind::HBase},
                 {u"eventStore.isDatabase"_s, plan.eventStore.kind == EventStoreKind::Database},
                 {u"cluster.isStandalone"_s, isStandalone(plan)},
                 {u"cluster.isMinimumHa"_s, plan.pattern == Pattern::MinimumHa},
                 {u"cluster.isWka"_s, plan.cluster.membership == Membership::WellKnownAddresses},
                 {u"sync.isSvn"_s, plan.deploymentSync.kind == DeploymentSyncKind::Svn},
-                {u"vault.isOn"_s, hasVault},
+                {u"vault.isOn"_s, usesSecureVault},
                 {u"vault.coversStores"_s, vaultHoldsAnalyticsPasswords},
                 {u"vault.coversStatistics"_s,
-                 vaultHoldsAnalyticsPasswords || (hasVault && traits.canEncryptStatisticsPassword)},
+                 vaultHoldsAnalyticsPasswords ||
+                     (usesSecureVault && traits.canEncryptStatisticsDbPassword)},
             }};
 }
 
