@@ -49,7 +49,7 @@ private slots:
     void full_bundles_and_the_cluster_folder_are_written()
     {
         QVERIFY(test::makePackZip(path(u"pack.zip"_s), {u"--odd"_s}));
-        const CliRun run = runCliCommand({u"bundle"_s, savePlanWithSource(u"pack.zip"_s),
+        const CliRun run = runCliCommand({u"bundle"_s, savePlanWithPackPath(u"pack.zip"_s),
                                           u"--out"_s, path(u"out"_s), u"--full"_s});
         QVERIFY2(run.exitCode == ExitDone, run.err.constData());
         QVERIFY(run.out.contains("/out/node1.zip\n"));
@@ -100,7 +100,7 @@ private slots:
         QVERIFY(test::makePackZip(path(u"pack.zip"_s), {u"--megabytes"_s, u"300"_s}));
         QProcess program;
         program.start(QStringLiteral(DAS_SETUP_PROGRAM),
-                      {u"bundle"_s, savePlanWithSource(u"pack.zip"_s), u"--out"_s, path(u"out"_s),
+                      {u"bundle"_s, savePlanWithPackPath(u"pack.zip"_s), u"--out"_s, path(u"out"_s),
                        u"--full"_s});
         const auto hasStartedWritingBundles = [this] {
             return QDirIterator(path(u"out"_s), {u"*.zip"_s}, QDir::Files | QDir::Hidden,
@@ -123,8 +123,8 @@ private slots:
         // With --full, the product pack must be a zip, not a folder. Unset the password to prove
         // that the command checks this before it needs a password.
         qunsetenv("DAS_SETUP_MYSQL_PASSWORD");
-        const CliRun run = runCliCommand(
-            {u"bundle"_s, savePlanWithSource(u"pack"_s), u"--out"_s, path(u"out"_s), u"--full"_s});
+        const CliRun run = runCliCommand({u"bundle"_s, savePlanWithPackPath(u"pack"_s), u"--out"_s,
+                                          path(u"out"_s), u"--full"_s});
         QCOMPARE(run.exitCode, int(ExitUsage));
         QVERIFY2(run.err.contains("pack: is a folder, but whole packs need a zip"),
                  run.err.constData());
@@ -134,19 +134,19 @@ private slots:
     void error_names_the_unreadable_zip()
     {
         QVERIFY_OK(writeFile(path(u"pack.zip"_s), "PK", kPublicFileMode));
-        const CliRun run = runCliCommand({u"bundle"_s, savePlanWithSource(u"pack.zip"_s),
+        const CliRun run = runCliCommand({u"bundle"_s, savePlanWithPackPath(u"pack.zip"_s),
                                           u"--out"_s, path(u"out"_s), u"--full"_s});
         QCOMPARE(run.exitCode, int(ExitFailure));
         QVERIFY2(run.err.contains("pack.zip: cannot be opened as a zip"), run.err.constData());
         QVERIFY(!QFileInfo::exists(path(u"out"_s)));
     }
 
-    void memory_does_not_grow_with_the_pack()
+    void memory_use_stays_low_for_a_large_product_pack()
     {
         QVERIFY(test::makePackZip(path(u"pack.zip"_s), {u"--megabytes"_s, u"300"_s}));
         QProcess program;
         program.start(QStringLiteral(DAS_SETUP_PROGRAM),
-                      {u"bundle"_s, savePlanWithSource(u"pack.zip"_s), u"--out"_s, path(u"out"_s),
+                      {u"bundle"_s, savePlanWithPackPath(u"pack.zip"_s), u"--out"_s, path(u"out"_s),
                        u"--full"_s});
         QVERIFY(program.waitForFinished(120'000));
         QVERIFY2(program.exitCode() == 0, program.readAllStandardError().constData());
@@ -177,7 +177,7 @@ private:
 
     /// Saves a plan with two nodes and the product pack `source`. Returns its path, or an empty
     /// string on failure.
-    QString savePlanWithSource(const QString &source) const
+    QString savePlanWithPackPath(const QString &source) const
     {
         ClusterPlan plan = samplePlan(Pattern::MinimumHa, u"wso2das-3.0.0"_s);
         plan.source = source;

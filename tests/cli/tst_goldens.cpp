@@ -44,13 +44,13 @@ bool isUpdatingGoldenFiles()
     return qEnvironmentVariableIsSet(kUpdateGoldensVariable.toLatin1().constData());
 }
 
-void addFolder(Outputs &outputs, const QString &name, const QString &folder)
+void addFolderToOutputs(Outputs &outputs, const QString &name, const QString &folder)
 {
     const test::FolderSnapshot tree = test::snapshotTree(folder);
     for (auto file = tree.cbegin(); file != tree.cend(); ++file) {
         // The file .das-setup-files contains only the hashes of the other files.
-        const bool isHashList = file.key().endsWith(u".das-setup-files"_s);
-        if (!isHashList && QFileInfo(folder + u'/' + file.key()).isFile())
+        const bool isChecksumFile = file.key().endsWith(u".das-setup-files"_s);
+        if (!isChecksumFile && QFileInfo(folder + u'/' + file.key()).isFile())
             outputs.insert(name + file.key(), file->content);
     }
 }
@@ -63,13 +63,13 @@ Result<Outputs> readFilesInZips(const QString &folder)
         const QTemporaryDir target;
         if (QProcess::execute(u"unzip"_s, {u"-q"_s, zip.filePath(), u"-d"_s, target.path()}) != 0)
             return fail(u"cannot be unpacked"_s, zip.filePath());
-        addFolder(files, zip.completeBaseName() + u'/', target.path());
+        addFolderToOutputs(files, zip.completeBaseName() + u'/', target.path());
     }
     return files;
 }
 
 /// Splits `diff` by node, and adds each part to `outputs` as "NODE/changes.diff".
-void addDiffs(Outputs &outputs, const QByteArray &diff)
+void addPerNodeDiffs(Outputs &outputs, const QByteArray &diff)
 {
     for (qsizetype start = 0; start < diff.size();) {
         const qsizetype nextHeader = diff.indexOf("\n--- ", start);
@@ -125,10 +125,10 @@ Result<Outputs> generateOutputs(const QString &product, Pattern pattern, const Q
         if (commandLine.first() == "check"_L1)
             outputs.insert(u"check.json"_s, run.out);
         else if (commandLine.first() == "diff"_L1)
-            addDiffs(outputs, run.out);
+            addPerNodeDiffs(outputs, run.out);
     }
-    addFolder(outputs, {}, path(u"bundles"_s));
-    addFolder(outputs, u"rollout/"_s, path(u"rollout"_s));
+    addFolderToOutputs(outputs, {}, path(u"bundles"_s));
+    addFolderToOutputs(outputs, u"rollout/"_s, path(u"rollout"_s));
     removeDuplicateOutputs(outputs);
     outputs.removeIf([](const Outputs::iterator &it) { return it.key().endsWith(".zip"_L1); });
     const Result<Outputs> bundles = readFilesInZips(path(u"bundles"_s));
@@ -168,7 +168,7 @@ QByteArray sha256Hex(const QByteArray &bytes)
 Outputs readGoldens(const QString &prefix)
 {
     Outputs outputs;
-    addFolder(outputs, {}, goldensFolder() + u"texts"_s);
+    addFolderToOutputs(outputs, {}, goldensFolder() + u"texts"_s);
     for (const QFileInfo &file : QDir(goldensFolder() + u"sums"_s).entryInfoList(QDir::Files)) {
         for (const QByteArray &line :
              readFile(file.filePath()).value_or(QByteArray()).split('\n')) {
@@ -250,16 +250,17 @@ private slots:
         QTest::addColumn<QString>("pack");
         QTest::addColumn<QString>("product");
         QTest::addColumn<Pattern>("pattern");
-        const auto addRows = [](const QString &pack, const ProductProfile &profile) {
+        const auto addRowPerPattern = [](const QString &pack, const ProductProfile &profile) {
             for (const Pattern pattern : profile.patterns)
                 QTest::addRow("%s, %s, %s", qPrintable(pack), qPrintable(profile.id),
                               qPrintable(patternName(pattern)))
                     << pack << profile.id << pattern;
         };
         for (const ProductProfile &profile : builtInProfiles()) {
-            addRows(profile.id == kSamplePackProductId ? u"sample"_s : profile.id, profile);
+            addRowPerPattern(profile.id == kSamplePackProductId ? u"sample"_s : profile.id,
+                             profile);
             if (test::unpackedPackNames().contains(profile.id))
-                addRows(u"stock-"_s + profile.id, profile);
+                addRowPerPattern(u"stock-"_s + profile.id, profile);
         }
     }
 

@@ -61,10 +61,10 @@ QString commandLineError(const QString &commandLine)
     for (const CommandOption &option : command->options) {
         const bool isRequired =
             option.kind == OptionKind::Required || option.kind == OptionKind::PositionalList;
-        const bool isPresent = option.isPositional()
-                                   ? !words.isEmpty() && !words.first().startsWith(u"--"_s)
-                                   : givenOptions.contains(option.name);
-        if (isRequired && !isPresent)
+        const bool isOptionGiven = option.isPositional()
+                                       ? !words.isEmpty() && !words.first().startsWith(u"--"_s)
+                                       : givenOptions.contains(option.name);
+        if (isRequired && !isOptionGiven)
             return option.name + u" is missing"_s;
     }
     return {};
@@ -79,22 +79,22 @@ QString shellCodeBlock(const QStringList &lines)
 QString generateCommandsPage()
 {
     QString overviewRows;
-    QString sections;
+    QString commandSections;
     for (const Command &command : visibleCommands()) {
         const QString text = command.description + u". "_s + command.longDescription;
         overviewRows += u"| [`%1`](#%1) | %2 |\n"_s.arg(command.name, command.description);
-        sections += u"\n## "_s + command.name + u"\n\n"_s + text.trimmed() + u'\n' +
-                    shellCodeBlock({subcommandSynopsis(command)}) +
-                    u"\n| option | meaning |\n| --- | --- |\n"_s;
+        commandSections += u"\n## "_s + command.name + u"\n\n"_s + text.trimmed() + u'\n' +
+                           shellCodeBlock({subcommandSynopsis(command)}) +
+                           u"\n| option | meaning |\n| --- | --- |\n"_s;
         for (const CommandOption &option : command.options)
-            sections += u"| `%1` | %2%3 |\n"_s.arg(
+            commandSections += u"| `%1` | %2%3 |\n"_s.arg(
                 (option.name + u' ' + option.value).trimmed(), option.help,
                 option.defaultValue.isEmpty() ? QString()
                                               : u"; by default "_s + option.defaultValue);
-        sections += u"\nFor example:\n"_s + shellCodeBlock(command.examples);
+        commandSections += u"\nFor example:\n"_s + shellCodeBlock(command.examples);
     }
     return u"# The commands of das-setup\n\n| command | does |\n| --- | --- |\n"_s + overviewRows +
-           sections;
+           commandSections;
 }
 
 } // namespace

@@ -107,25 +107,25 @@ void createZip(const QString &path, const QString &home, const QString &lines)
 /// file.
 QStringList listFolder(const QString &folder)
 {
-    QStringList listing;
+    QStringList entryDescriptions;
     QDirIterator iterator(folder,
                           QDir::AllEntries | QDir::Hidden | QDir::System | QDir::NoDotAndDotDot,
                           QDirIterator::Subdirectories);
     while (iterator.hasNext()) {
         const QFileInfo info(iterator.next());
         const QDateTime time = info.isFile() ? info.lastModified() : QDateTime();
-        listing.append(info.filePath() + u' ' + time.toString(Qt::ISODateWithMs) + u' ' +
-                       (info.isFile() ? QString::number(info.size()) : QString()));
+        entryDescriptions.append(info.filePath() + u' ' + time.toString(Qt::ISODateWithMs) + u' ' +
+                                 (info.isFile() ? QString::number(info.size()) : QString()));
     }
-    listing.sort();
-    return listing;
+    entryDescriptions.sort();
+    return entryDescriptions;
 }
 
 long peakMemoryKib()
 {
-    rusage usage{};
-    ::getrusage(RUSAGE_SELF, &usage);
-    return usage.ru_maxrss;
+    rusage resourceUsage{};
+    ::getrusage(RUSAGE_SELF, &resourceUsage);
+    return resourceUsage.ru_maxrss;
 }
 
 } // namespace
@@ -220,7 +220,7 @@ private slots:
         QCOMPARE(listFolder(path(u"homes"_s)), listingBefore);
     }
 
-    void pipe_in_a_pack_does_not_block()
+    void named_pipe_in_a_product_pack_blocks_no_command()
     {
         const QString file = m_plan.source + u'/' + kCarbonXml;
         QVERIFY(QFile::remove(file));
@@ -237,21 +237,22 @@ private slots:
     {
         QTest::addColumn<QString>("lines");
         QTest::addColumn<QByteArray>("reason");
-        const QString addCarbonXmlCode =
+        const QString pythonToAddCarbonXml =
             u"z.write(sys.argv[2] + '/' + carbon, 'pack/' + carbon)\n"_s;
         QTest::newRow("entry path leaves the folder with ..")
-            << addCarbonXmlCode + u"z.writestr(entry('../../x'), 'x')"_s
+            << pythonToAddCarbonXml + u"z.writestr(entry('../../x'), 'x')"_s
             << QByteArray("is outside the zip's folder");
         QTest::newRow("absolute entry path")
-            << addCarbonXmlCode + u"z.writestr(zipfile.ZipInfo('/x'), 'x')"_s
+            << pythonToAddCarbonXml + u"z.writestr(zipfile.ZipInfo('/x'), 'x')"_s
             << QByteArray("is outside the zip's folder");
         QTest::newRow("duplicate entry")
-            << addCarbonXmlCode + addCarbonXmlCode << QByteArray("duplicate entry");
+            << pythonToAddCarbonXml + pythonToAddCarbonXml << QByteArray("duplicate entry");
         QTest::newRow("carbon.xml is a symbolic link")
             << u"z.writestr(entry(carbon, stat.S_IFLNK), '/etc/passwd')"_s
             << QByteArray("carbon.xml: is not a regular file");
         QTest::newRow("conf folder is also a symbolic link")
-            << addCarbonXmlCode + u"z.writestr(entry('repository/conf', stat.S_IFLNK), '/etc')"_s
+            << pythonToAddCarbonXml +
+                   u"z.writestr(entry('repository/conf', stat.S_IFLNK), '/etc')"_s
             << QByteArray("is both a file and a folder");
         QTest::newRow("zip bomb") << u"z.writestr(entry(carbon), bytes(200 << 20))"_s
                                   << QByteArray("carbon.xml: is too long (209715200 bytes)");
@@ -263,10 +264,11 @@ private slots:
             << u"z.writestr(entry(carbon), bytes(60 << 20))"_s
             << QByteArray("carbon.xml: is too long; the limit is 1 MB");
         QTest::newRow("many entries share the same data")
-            << addCarbonXmlCode + u"z.writestr(entry('x'), os.urandom(1 << 20))\n"
-                                  "for n in range(1000):\n"
-                                  "    i = copy.copy(z.filelist[-1]); i.filename = f'pack/{n}'\n"
-                                  "    z.filelist.append(i)"_s
+            << pythonToAddCarbonXml +
+                   u"z.writestr(entry('x'), os.urandom(1 << 20))\n"
+                   "for n in range(1000):\n"
+                   "    i = copy.copy(z.filelist[-1]); i.filename = f'pack/{n}'\n"
+                   "    z.filelist.append(i)"_s
             << QByteArray("is damaged; download the pack again");
         QTest::newRow("encrypted entry")
             << u"i = entry(carbon); z.writestr(i, 'x' * 100)\ni.flag_bits |= 1"_s
@@ -292,7 +294,7 @@ private slots:
 
     /// A zip entry that the bundle does not need to read is copied without being unpacked, whatever
     /// its unpacked size.
-    void unread_zip_bomb_is_copied_without_unpacking()
+    void zip_bomb_entry_is_copied_without_being_unpacked()
     {
         createZip(path(u"pack.zip"_s), m_plan.source,
                   u"z.write(sys.argv[2] + '/' + carbon, 'pack/' + carbon)\n"

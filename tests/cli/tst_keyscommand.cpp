@@ -95,7 +95,7 @@ CliRun runShell(const QString &folder, const QStringList &arguments)
     return {process.exitCode(), process.readAllStandardOutput(), process.readAllStandardError()};
 }
 
-bool isPrivate(const QString &path)
+bool isReadableOnlyByOwner(const QString &path)
 {
     return !(QFile::permissions(path) & (QFile::ReadGroup | QFile::ReadOther));
 }
@@ -113,16 +113,16 @@ bool isPrivate(const QString &path)
 class TestKeysCommand : public QObject {
     Q_OBJECT
 
-    QTemporaryDir m_sharedKeystoresFolder;
+    QTemporaryDir m_fixtureKeystoresFolder;
     std::unique_ptr<QTemporaryDir> m_folder;
     ClusterPlan m_plan;
 
     QString path(const QString &name) const { return m_folder->filePath(name); }
     QString planFile() const { return test::samplePlanPath(m_folder->path()); }
     QString home() const { return m_plan.nodes.first().home; }
-    QByteArray sharedKeystore(const QString &name) const
+    QByteArray fixtureKeystoreBytes(const QString &name) const
     {
-        return fileContent(m_sharedKeystoresFolder.filePath(name));
+        return fileContent(m_fixtureKeystoresFolder.filePath(name));
     }
     void savePlan() const { createFile(planFile(), planToJson(m_plan)); }
     void reloadPlan() { m_plan = planFromJson(fileContent(planFile()), planFile()).value(); }
@@ -137,19 +137,19 @@ class TestKeysCommand : public QObject {
 
     void useKeystore(const QString &name)
     {
-        createFile(path(name), sharedKeystore(name));
+        createFile(path(name), fixtureKeystoreBytes(name));
         m_plan.security.keystore = name;
         savePlan();
     }
 
     /// Returns a line "SEVERITY RULE MESSAGE" for each issue about keys that `check` reports.
-    QString keyIssues() const
+    QString keystoreIssuesText() const
     {
-        static const QRegularExpression keyRulePattern(u"key|pack.certificate"_s);
+        static const QRegularExpression keystoreRuleIdPattern(u"key|pack.certificate"_s);
         QString lines;
         for (const auto &issue : QJsonDocument::fromJson(run(u"check --json"_s).out).array()) {
             const QJsonObject fields = issue.toObject();
-            if (fields[u"rule"_s].toString().contains(keyRulePattern))
+            if (fields[u"rule"_s].toString().contains(keystoreRuleIdPattern))
                 lines += u"%1 %2 %3\n"_s.arg(fields[u"severity"_s].toString(),
                                              fields[u"rule"_s].toString(),
                                              fields[u"message"_s].toString());
@@ -190,11 +190,11 @@ class TestKeysCommand : public QObject {
                                    m_plan.nodes.first().id});
     }
 
-    void verifyNodeUses(const QString &planKeystore) const
+    void verifyNodeUsesKeystore(const QString &planKeystore) const
     {
         const QByteArray expected = fileContent(path(planKeystore));
         QCOMPARE(fileContent(home() + kKeystore), expected);
-        QVERIFY(isPrivate(home() + kKeystore));
+        QVERIFY(isReadableOnlyByOwner(home() + kKeystore));
         QCOMPARE(fileContent(home() + kCarbonXml).count(kPassword), 2);
         QVERIFY(fileContent(home() + kTomcatXml).contains("keystorePass=\"" + kPassword + '"'));
         QVERIFY(fileContent(home() + kDataBridgeConfigXml).contains('>' + kPassword + '<'));
@@ -215,7 +215,7 @@ class TestKeysCommand : public QObject {
 private slots:
     void initTestCase()
     {
-        QVERIFY_EXIT(runShell(m_sharedKeystoresFolder.path(), {u"-ec"_s, kCreateKeystoresScript}),
+        QVERIFY_EXIT(runShell(m_fixtureKeystoresFolder.path(), {u"-ec"_s, kCreateKeystoresScript}),
                      0);
     }
 
@@ -237,8 +237,8 @@ private slots:
             const QString &folder = sevenNodePlan.nodes[i].home;
             if (i < 2)
                 m_plan.nodes[i].home = folder;
-            createFile(folder + kKeystore, sharedKeystore(u"stock.jks"_s));
-            createFile(folder + kTruststore, sharedKeystore(u"trust.jks"_s));
+            createFile(folder + kKeystore, fixtureKeystoreBytes(u"stock.jks"_s));
+            createFile(folder + kTruststore, fixtureKeystoreBytes(u"trust.jks"_s));
             replaceInFile(folder + kCarbonXml, "</Server>",
                           "<Security><KeyStore><Location>" + kDefaultKeystoreLocation +
                               "</Location>\n<Password>wso2carbon</Password>\n<KeyAlias>wso2carbon"
@@ -263,24 +263,25 @@ private slots:
         qunsetenv(kKeystorePasswordVariable);
         m_plan.hosts.append({.name = u"no_name.example.com"_s, .address = m_plan.nodes[1].ip});
         savePlan();
-        const CliRun keysRun = run(u"keys"_s);
-        QVERIFY_EXIT(keysRun, ExitDone);
+        const CliRun keysCommandRun = run(u"keys"_s);
+        QVERIFY_EXIT(keysCommandRun, ExitDone);
         const QByteArray password =
             readSecretsFileOfPlan(planFile()).value().value(kKeystorePasswordName).toUtf8();
         QVERIFY(password.size() >= 20);
-        QVERIFY(!(keysRun.out + keysRun.err + fileContent(planFile())).contains(password));
-        QVERIFY(keysRun.err.contains("cannot contain no_name.example.com"));
+        QVERIFY(!(keysCommandRun.out + keysCommandRun.err + fileContent(planFile()))
+                     .contains(password));
+        QVERIFY(keysCommandRun.err.contains("cannot contain no_name.example.com"));
         m_plan.security.keystore = u"cluster.jks"_s;
         QCOMPARE(fileContent(planFile()), planToJson(m_plan));
-        QVERIFY(isPrivate(path(u"cluster.jks"_s)));
+        QVERIFY(isReadableOnlyByOwner(path(u"cluster.jks"_s)));
         const QByteArray description = describeKeystore(u"cluster.jks"_s, password);
         for (const QByteArray &line :
              {"Keystore type: JKS"_ba, "contains 1 entry"_ba, "2048-bit RSA"_ba,
               "Alias name: wso2carbon"_ba, "DNSName: localhost"_ba, "DNSName: node2.example.com"_ba,
               QByteArray("IPAddress: " + m_plan.nodes[1].ip.toUtf8())})
             QVERIFY2(description.contains(line), (line + '\n' + description).constData());
-        QCOMPARE(keyIssues(), u""_s);
-        const QString command = QString::fromUtf8(keysRun.out).section(u'\n', -2);
+        QCOMPARE(keystoreIssuesText(), u""_s);
+        const QString command = QString::fromUtf8(keysCommandRun.out).section(u'\n', -2);
         QVERIFY_EXIT(
             runShell(path({}), {u"-c"_s, command.trimmed() + u" -noprompt -storepass secret"_s}),
             0);
@@ -302,7 +303,7 @@ private slots:
     {
         QVERIFY_EXIT(run(u"keys"_s), ExitDone);
         QVERIFY_EXIT(run(u"deploy --local"_s), ExitDone);
-        verifyNodeUses(u"cluster.jks"_s);
+        verifyNodeUsesKeystore(u"cluster.jks"_s);
         const auto certificate = [this] {
             return serverCertificate(fileContent(path(u"cluster.jks"_s)), kDefaultKeyAlias).value();
         };
@@ -310,7 +311,7 @@ private slots:
         reloadPlan();
         m_plan.nodes[0].hostName = u"new.example.com"_s;
         savePlan();
-        QCOMPARE(keyIssues(),
+        QCOMPARE(keystoreIssuesText(),
                  u"warning keystore.names The certificate lacks these names: new.example.com\n"_s);
         QVERIFY(run(u"keys --renew"_s).err.contains("also accept this one"));
         QVERIFY(describeKeystore(u"cluster.jks"_s, kPassword).contains("CA:true"));
@@ -319,11 +320,11 @@ private slots:
         QCOMPARE(certificate().names, oldCertificate.names + QStringList{u"new.example.com"_s});
         QCOMPARE(fileContent(path(u"cluster-certificate.pem"_s)), certificate().toPem());
         QVERIFY_EXIT(run(u"deploy --local"_s), ExitDone);
-        verifyNodeUses(u"cluster.jks"_s);
+        verifyNodeUsesKeystore(u"cluster.jks"_s);
         QVERIFY_EXIT(run(u"diff"_s), ExitDone);
     }
 
-    void failure_writes_nothing_data()
+    void failed_keys_command_writes_no_files_data()
     {
         QTest::addColumn<QString>("name");
         QTest::addColumn<QString>("command");
@@ -345,7 +346,7 @@ private slots:
             << u"issued.jks"_s << u"keys --renew"_s << kPassword << "keytool -certreq"_ba;
     }
 
-    void failure_writes_nothing()
+    void failed_keys_command_writes_no_files()
     {
         QFETCH(QString, name);
         QFETCH(QString, command);
@@ -408,17 +409,18 @@ private slots:
         QFETCH(QString, issue);
         m_plan.cluster.usesSecureVault = true;
         useKeystore(name);
-        QVERIFY2(keyIssues().contains(issue), qPrintable(keyIssues()));
+        QVERIFY2(keystoreIssuesText().contains(issue), qPrintable(keystoreIssuesText()));
     }
 
     void check_reports_a_keystore_that_it_cannot_inspect()
     {
         useKeystore(u"expired.p12"_s);
         qunsetenv(kKeystorePasswordVariable);
-        QVERIFY(keyIssues().contains("keystore.untested The contents of the keystore are not"_L1));
+        QVERIFY(keystoreIssuesText().contains(
+            "keystore.untested The contents of the keystore are not"_L1));
         m_plan.security.keystore = kNewKeystorePathPlaceholder;
         savePlan();
-        QVERIFY(keyIssues().startsWith("error keystore.pending"_L1));
+        QVERIFY(keystoreIssuesText().startsWith("error keystore.pending"_L1));
         QVERIFY_EXIT(run(u"deploy --local"_s), ExitUsage);
     }
 
@@ -447,23 +449,25 @@ private slots:
         QFETCH(QString, name);
         QFETCH(QString, alias);
         QFETCH(QString, issue);
-        createFile(home() + u"/repository/resources/security/own.jks"_s, sharedKeystore(name));
+        createFile(home() + u"/repository/resources/security/own.jks"_s,
+                   fixtureKeystoreBytes(name));
         replaceInFile(home() + kCarbonXml, "wso2carbon.jks", "own.jks");
         replaceInFile(home() + kCarbonXml, "<KeyAlias>wso2carbon", "<KeyAlias>" + alias.toUtf8());
         replaceInFile(home() + kCarbonXml, "\n<Password>wso2carbon", "\n<Password>" + kPassword);
         m_plan.cluster.usesSecureVault = true;
         savePlan();
-        QVERIFY2(keyIssues().contains(issue), qPrintable(keyIssues()));
+        QVERIFY2(keystoreIssuesText().contains(issue), qPrintable(keystoreIssuesText()));
     }
 
     void check_warns_about_the_default_key()
     {
-        QCOMPARE(keyIssues(), u"warning pack.key The server still has WSO2's default private key "
-                              "(on node1, node2)\n"_s);
+        QCOMPARE(keystoreIssuesText(),
+                 u"warning pack.key The server still has WSO2's default private key "
+                 "(on node1, node2)\n"_s);
         for (NodePlan &node : m_plan.nodes)
             node.home = u"/opt/not-on-this-computer"_s;
         savePlan();
-        QCOMPARE(keyIssues(),
+        QCOMPARE(keystoreIssuesText(),
                  u"warning pack.key The nodes will have WSO2's default private key\n"_s);
     }
 
@@ -471,27 +475,28 @@ private slots:
     {
         useKeystore(u"expired.p12"_s);
         QVERIFY_EXIT(installBundle(), 0);
-        verifyNodeUses(u"expired.p12"_s);
+        verifyNodeUsesKeystore(u"expired.p12"_s);
         QVERIFY_EXIT(run(u"keys"_s), ExitDone);
-        QCOMPARE(fileContent(path(u"expired.p12"_s)), sharedKeystore(u"expired.p12"_s));
+        QCOMPARE(fileContent(path(u"expired.p12"_s)), fixtureKeystoreBytes(u"expired.p12"_s));
         QVERIFY(describeKeystore(u"cluster.jks"_s, kPassword).contains("Keystore type: JKS"));
         QVERIFY_EXIT(installBundle(), 0);
-        verifyNodeUses(u"cluster.jks"_s);
+        verifyNodeUsesKeystore(u"cluster.jks"_s);
     }
 
     void bundles_export_the_certificate_and_undo_restores_the_keystores()
     {
         useKeystore(u"issued.jks"_s);
         QVERIFY_EXIT(installBundle(), 0);
-        verifyNodeUses(u"issued.jks"_s);
-        QCOMPARE(fileContent(path(u"zips/cluster/certificate.pem"_s)),
-                 serverCertificate(sharedKeystore(u"issued.jks"_s), u"leaf"_s).value().toPem());
+        verifyNodeUsesKeystore(u"issued.jks"_s);
+        QCOMPARE(
+            fileContent(path(u"zips/cluster/certificate.pem"_s)),
+            serverCertificate(fixtureKeystoreBytes(u"issued.jks"_s), u"leaf"_s).value().toPem());
         QVERIFY(fileContent(path(u"zips/cluster/clients.md"_s)).contains("-file certificate.pem"));
         for (const test::TreeEntry &entry : test::snapshotTree(path(u"zips/cluster"_s)))
             QVERIFY(!entry.content.contains(kPassword));
         QVERIFY_EXIT(runShell(home(), {u"das-setup/node.sh"_s, u"undo"_s}), 0);
-        QCOMPARE(fileContent(home() + kKeystore), sharedKeystore(u"stock.jks"_s));
-        QCOMPARE(fileContent(home() + kTruststore), sharedKeystore(u"trust.jks"_s));
+        QCOMPARE(fileContent(home() + kKeystore), fixtureKeystoreBytes(u"stock.jks"_s));
+        QCOMPARE(fileContent(home() + kTruststore), fixtureKeystoreBytes(u"trust.jks"_s));
     }
 
     void playbooks_accept_only_the_correct_keystore_password()
@@ -523,7 +528,7 @@ private slots:
         m_plan.cluster.domain = u"changed.domain"_s;
         savePlan();
         QVERIFY_EXIT(run(u"deploy --local"_s), ExitDone);
-        verifyNodeUses(u"usage.jks"_s);
+        verifyNodeUsesKeystore(u"usage.jks"_s);
         QVERIFY(
             fileContent(home() + u"/repository/conf/axis2/axis2.xml"_s).contains("changed.domain"));
     }
@@ -532,16 +537,17 @@ private slots:
     {
         QVERIFY_EXIT(run(u"deploy --local"_s), ExitDone);
         QVERIFY(QDir(home() + u"/das-setup-backup"_s).removeRecursively());
-        QCOMPARE(fileContent(home() + kKeystore), sharedKeystore(u"stock.jks"_s));
+        QCOMPARE(fileContent(home() + kKeystore), fixtureKeystoreBytes(u"stock.jks"_s));
         useKeystore(u"usage.jks"_s);
         takeSnapshots();
-        const QByteArray checksum = sharedKeystore(u"trust.jks"_s).right(20).toHex();
-        QVERIFY(!fileContent(path(m_plan.nodes[0].snapshot)).contains(checksum));
-        createFile(home() + kTruststore, sharedKeystore(u"own.jks"_s));
+        const QByteArray truststoreChecksum =
+            fixtureKeystoreBytes(u"trust.jks"_s).right(20).toHex();
+        QVERIFY(!fileContent(path(m_plan.nodes[0].snapshot)).contains(truststoreChecksum));
+        createFile(home() + kTruststore, fixtureKeystoreBytes(u"own.jks"_s));
         QVERIFY(installBundle().err.contains("client-truststore.jks has changed since"));
-        createFile(home() + kTruststore, sharedKeystore(u"trust.jks"_s));
+        createFile(home() + kTruststore, fixtureKeystoreBytes(u"trust.jks"_s));
         QVERIFY_EXIT(installBundle(), 0);
-        verifyNodeUses(u"usage.jks"_s);
+        verifyNodeUsesKeystore(u"usage.jks"_s);
         takeSnapshots();
         QVERIFY_EXIT(installBundle(), 0);
         QVERIFY(!QFile::exists(path(u"bundle/das-setup/files"_s + kKeystore)));
@@ -601,9 +607,9 @@ private slots:
         QVERIFY_EXIT(run(u"bundle --out "_s + path(u"zips"_s)), ExitDone);
         QVERIFY_EXIT(runShell(path({}), {u"-c"_s, u"unzip -q zips/node1.zip -d bundle"_s}), 0);
         static const QRegularExpression comment(u"(?s)<!--.*?-->"_s);
-        static const QRegularExpression defaultPassword(
+        static const QRegularExpression defaultPasswordPattern(
             uR"(wso2carbon\.jks(?s:(?!</KeyStore>).){0,300}(Password>|Pass=.)wso2carbon)"_s);
-        int filesWithDefaultPassword = 0;
+        int defaultPasswordFileCount = 0;
         // Search only the analytics server's folder, because the other servers in an Enterprise
         // Integrator pack have their own keystores.
         const QString serverFolder = m_plan.source + u'/' + profileById(product)->analyticsFolder();
@@ -614,17 +620,17 @@ private slots:
             const auto hasDefaultPassword = [](const QString &file) {
                 return QString::fromLatin1(fileContent(file))
                     .remove(comment)
-                    .contains(defaultPassword);
+                    .contains(defaultPasswordPattern);
             };
             if (!hasDefaultPassword(original.filePath()))
                 continue;
-            ++filesWithDefaultPassword;
-            const QString bundledFile = path(u"bundle"_s + name);
-            QVERIFY2(fileContent(bundledFile).contains(kPassword) &&
-                         !hasDefaultPassword(bundledFile),
+            ++defaultPasswordFileCount;
+            const QString pathInBundle = path(u"bundle"_s + name);
+            QVERIFY2(fileContent(pathInBundle).contains(kPassword) &&
+                         !hasDefaultPassword(pathInBundle),
                      qPrintable(name));
         }
-        QVERIFY(filesWithDefaultPassword >= 2);
+        QVERIFY(defaultPasswordFileCount >= 2);
     }
 };
 

@@ -42,16 +42,16 @@ public:
             const QString &name :
             u"bash busybox c++ dash mariadb-install-db mariadbd my_print_defaults ninja openssl patch python3 sh shellcheck svnadmin svnserve unzip xmllint zip"_s
                 .split(u' '))
-            install(name, {});
-        install(u"ctest"_s, "echo \"Servers required: ${DAS_REQUIRE_SERVERS:-no}\"");
-        install(u"cmake"_s, "echo cmake version 3.25.1");
+            installStubProgram(name, {});
+        installStubProgram(u"ctest"_s, "echo \"Servers required: ${DAS_REQUIRE_SERVERS:-no}\"");
+        installStubProgram(u"cmake"_s, "echo cmake version 3.25.1");
         QDir(m_folder.path()).mkpath(u"build/release/app"_s);
-        install(u"../build/release/app/das-setup-wizard"_s, {});
+        installStubProgram(u"../build/release/app/das-setup-wizard"_s, {});
     }
 
     /// Creates or replaces the stub for the program `name`. The stub also runs the shell code in
     /// `commands`.
-    void install(const QString &name, const QByteArray &commands) const
+    void installStubProgram(const QString &name, const QByteArray &commands) const
     {
         QFile file(programPath(name));
         QVERIFY(file.open(QIODevice::WriteOnly));
@@ -59,14 +59,14 @@ public:
         file.setPermissions(QFile::ReadOwner | QFile::WriteOwner | QFile::ExeOwner);
     }
 
-    void uninstall(const QString &name) const { QVERIFY(QFile::remove(programPath(name))); }
+    void removeStubProgram(const QString &name) const { QVERIFY(QFile::remove(programPath(name))); }
 
     /// Adds Debian's package manager and an ordinary user. No package is installed.
-    void installApt(const QByteArray &aptGetCommands) const
+    void installAptStubs(const QByteArray &aptGetCommands) const
     {
-        install(u"apt-get"_s, aptGetCommands);
-        install(u"dpkg-query"_s, "exit 1");
-        install(u"id"_s, "echo 1000");
+        installStubProgram(u"apt-get"_s, aptGetCommands);
+        installStubProgram(u"dpkg-query"_s, "exit 1");
+        installStubProgram(u"id"_s, "echo 1000");
     }
 
     CommandResult run(const QString &script) const
@@ -116,9 +116,9 @@ private slots:
         QFETCH(const QString, script);
         QFETCH(const QString, program);
         const SimulatedSystem system;
-        system.install(u"cmake"_s, "echo cmake version 3.22.1");
-        system.uninstall(u"ninja"_s);
-        system.uninstall(program);
+        system.installStubProgram(u"cmake"_s, "echo cmake version 3.22.1");
+        system.removeStubProgram(u"ninja"_s);
+        system.removeStubProgram(program);
         const auto [exitCode, output] = system.run(script);
         QCOMPARE(exitCode, 1);
         QVERIFY2(output.contains(u"again: cmake (3.25 or later) ninja %1\n"_s.arg(program)),
@@ -131,7 +131,7 @@ private slots:
     void portable_download_is_suggested_if_a_library_is_missing()
     {
         const SimulatedSystem system;
-        system.install(u"cmake"_s, "echo cmake version 4.1.0; [ $1 != --preset ]");
+        system.installStubProgram(u"cmake"_s, "echo cmake version 4.1.0; [ $1 != --preset ]");
         const auto [exitCode, output] = system.run(u"run.sh"_s);
         QCOMPARE(exitCode, 1);
         QVERIFY2(output.contains("portable download"_L1) && !output.contains("--build"_L1),
@@ -141,7 +141,7 @@ private slots:
     void user_without_sudo_is_shown_the_packages_and_continues()
     {
         const SimulatedSystem system;
-        system.installApt({});
+        system.installAptStubs({});
         const auto [exitCode, output] = system.run(u"run.sh"_s);
         QVERIFY2(exitCode == 0 && output.contains("qt6-base-dev"_L1), qPrintable(output));
         QVERIFY2(!output.contains("apt-get"_L1), qPrintable(output));
@@ -150,8 +150,8 @@ private slots:
     void nothing_is_installed_if_apt_lacks_a_package()
     {
         const SimulatedSystem system;
-        system.installApt("[ $1 = update ]");
-        system.install(u"sudo"_s, "exec \"$@\"");
+        system.installAptStubs("[ $1 = update ]");
+        system.installStubProgram(u"sudo"_s, "exec \"$@\"");
         const auto [exitCode, output] = system.run(u"run.sh"_s);
         QVERIFY2(exitCode == 0 && output.contains("does not offer all packages"_L1),
                  qPrintable(output));
@@ -161,8 +161,8 @@ private slots:
     void server_tests_are_mandatory_if_all_packages_are_installed()
     {
         const SimulatedSystem system;
-        system.installApt({});
-        system.install(u"dpkg-query"_s, "echo installed");
+        system.installAptStubs({});
+        system.installStubProgram(u"dpkg-query"_s, "echo installed");
         const QString output = system.run(u"test.sh"_s).output;
         QVERIFY2(output.contains("Servers required: 1"_L1), qPrintable(output));
     }

@@ -25,11 +25,11 @@ namespace {
 
 const QString kArtifactsFolder = u"/repository/deployment/server/"_s;
 const QString kCarbonAppFile = kArtifactsFolder + u"carbonapps/my orders.car"_s;
-const QString kIndexFile = u"/repository/data/index_data/0/segments"_s;
+const QString kSearchIndexFile = u"/repository/data/index_data/0/segments"_s;
 const QString kNodeIdFile = u"/repository/conf/analytics/my-node-id.dat"_s;
 const QString kCustomizedFile = u"/repository/conf/log4j.properties"_s;
 const QString kCarbonXml = u"/repository/conf/carbon.xml"_s;
-const QString kPortalFile = kArtifactsFolder + u"jaggeryapps/portal/index.jag"_s;
+const QString kPortalIndexPage = kArtifactsFolder + u"jaggeryapps/portal/index.jag"_s;
 
 void createFile(const QString &path, const QByteArray &bytes)
 {
@@ -86,7 +86,7 @@ class TestPackUpdate : public QObject {
     {
         QDir().mkpath(QFileInfo(m_newHome).path());
         QCOMPARE(runProgram(u"cp"_s, {u"-a"_s, path(u"stock"_s), m_newHome}).exitCode, 0);
-        createFile(m_newHome + kPortalFile, "corrected");
+        createFile(m_newHome + kPortalIndexPage, "corrected");
         createFile(m_newHome + kArtifactsFolder + u"webapps/analytics.war"_s, "corrected");
         createFile(m_newHome + kCustomizedFile, "of the new pack");
         createFile(m_newHome + u"/repository/components/lib/common-1.1.jar"_s, "corrected");
@@ -116,7 +116,7 @@ class TestPackUpdate : public QObject {
     void verifyNodeIsInstalledIn(const QString &home) const
     {
         QCOMPARE(fileContent(home + kNodeIdFile), "the ID");
-        QCOMPARE(fileContent(home + kIndexFile), "index");
+        QCOMPARE(fileContent(home + kSearchIndexFile), "index");
         QCOMPARE(fileContent(home + kCarbonAppFile), "orders");
         QCOMPARE(fileContent(home + kCustomizedFile), "own");
         QVERIFY(fileContent(home + u"/repository/conf/datasources/master-datasources.xml"_s)
@@ -147,10 +147,10 @@ private slots:
         QVERIFY(QFile::link(m_oldHome, m_plan.spark.symbolicLink));
         createFile(m_oldHome + u"/repository/logs/wso2carbon.log"_s, "started");
         createFile(m_oldHome + kNodeIdFile, "the ID");
-        createFile(m_oldHome + kIndexFile, "index");
+        createFile(m_oldHome + kSearchIndexFile, "index");
         createFile(m_oldHome + kCarbonAppFile, "orders");
         createFile(m_oldHome + kCustomizedFile, "own");
-        createFile(m_oldHome + kPortalFile, "vulnerable");
+        createFile(m_oldHome + kPortalIndexPage, "vulnerable");
     }
 
     void local_deployment_moves_the_node_and_leaves_the_old_folder()
@@ -190,14 +190,14 @@ private slots:
         QCOMPARE(QFileInfo(m_newHome).permissions(), QFileInfo(m_oldHome).permissions());
         QCOMPARE(fileContent(m_newHome + u"/das-setup-backup/replaced"_s + kCustomizedFile),
                  "of the new pack");
-        QStringList listedFiles;
+        QStringList filesInUpdateNotes;
         for (const QByteArray &line :
              fileContent(m_newHome + u"/das-setup-backup/update-notes.txt"_s).trimmed().split('\n'))
-            listedFiles.append(QString::fromUtf8(line)
-                                   .section(u':', 0, 0)
-                                   .section(u'/', -1, -1, QString::SectionSkipEmpty));
-        listedFiles.sort();
-        QCOMPARE(listedFiles.join(u' '),
+            filesInUpdateNotes.append(QString::fromUtf8(line)
+                                          .section(u':', 0, 0)
+                                          .section(u'/', -1, -1, QString::SectionSkipEmpty));
+        filesInUpdateNotes.sort();
+        QCOMPARE(filesInUpdateNotes.join(u' '),
                  u"analytics.war common-1.0.jar index.jag log4j.properties own.xml patch0007"_s);
     }
 
@@ -211,25 +211,25 @@ private slots:
         const QStringList options{u"--local"_s, u"--node"_s, u"analyzer1"_s};
         VERIFY_RUN(run(u"deploy"_s, options), ExitDone);
         QVERIFY(fileContent(m_newHome + kCarbonXml).contains("changed.example.com"));
-        createFile(m_newHome + kIndexFile + u'2', "newer");
+        createFile(m_newHome + kSearchIndexFile + u'2', "newer");
         createFile(m_newHome + kArtifactsFolder + u"eventstreams/newer.json"_s, "newer");
         QVERIFY(QFile::remove(m_newHome + kArtifactsFolder + u"carbonapps/deleted.car"_s));
         VERIFY_RUN(runCliCommand({u"undo"_s, m_newHome}), ExitDone);
         verifyNodeIsInstalledIn(m_oldHome);
         QCOMPARE(fileContent(m_oldHome + kCarbonXml), carbonXml);
-        QCOMPARE(fileContent(m_oldHome + kIndexFile + u'2'), "newer");
+        QCOMPARE(fileContent(m_oldHome + kSearchIndexFile + u'2'), "newer");
         QCOMPARE(fileContent(m_oldHome + kArtifactsFolder + u"eventstreams/newer.json"_s), "newer");
         QCOMPARE(fileContent(m_oldHome + kArtifactsFolder + u"carbonapps/deleted.car"_s),
                  "missing");
-        QCOMPARE(fileContent(m_oldHome + kPortalFile), "vulnerable");
+        QCOMPARE(fileContent(m_oldHome + kPortalIndexPage), "vulnerable");
         QCOMPARE(fileContent(m_oldHome + kArtifactsFolder + u"webapps/analytics.war"_s), "missing");
         VERIFY_RUN(runCliCommand({u"undo"_s, m_newHome}), ExitFailure);
         VERIFY_OUTPUT("the node has moved to " + m_oldHome.toUtf8());
 
-        createFile(m_oldHome + kIndexFile + u'2', "newest");
+        createFile(m_oldHome + kSearchIndexFile + u'2', "newest");
         VERIFY_RUN(run(u"deploy"_s, options), ExitDone);
         verifyNodeIsInstalledIn(m_newHome);
-        QCOMPARE(fileContent(m_newHome + kIndexFile + u'2'), "newest");
+        QCOMPARE(fileContent(m_newHome + kSearchIndexFile + u'2'), "newest");
     }
 
     void undo_refuses_if_the_old_folder_is_gone()
@@ -237,12 +237,12 @@ private slots:
         node().home = m_newHome;
         VERIFY_RUN(run(u"deploy"_s), ExitDone);
         QVERIFY(QDir(m_oldHome).removeRecursively());
-        const QString otherHome = node(u"receiver1"_s).home;
-        const QByteArray otherCarbonXml = fileContent(otherHome + kCarbonXml);
-        VERIFY_RUN(runCliCommand({u"undo"_s, otherHome, m_newHome}), ExitFailure);
+        const QString otherNodeHome = node(u"receiver1"_s).home;
+        const QByteArray otherNodeCarbonXml = fileContent(otherNodeHome + kCarbonXml);
+        VERIFY_RUN(runCliCommand({u"undo"_s, otherNodeHome, m_newHome}), ExitFailure);
         VERIFY_OUTPUT("cannot return to");
         verifyNodeIsInstalledIn(m_newHome);
-        QCOMPARE(fileContent(otherHome + kCarbonXml), otherCarbonXml);
+        QCOMPARE(fileContent(otherNodeHome + kCarbonXml), otherNodeCarbonXml);
     }
 
     void symlinked_search_index_survives_deletion_of_the_old_folder_data()
@@ -263,7 +263,7 @@ private slots:
         unzipBundle();
         VERIFY_RUN(runNodeScript({u"install"_s, u"--from"_s, m_oldHome}), 0);
         QVERIFY(QDir(m_oldHome).removeRecursively());
-        QCOMPARE(fileContent(m_newHome + kIndexFile), "index");
+        QCOMPARE(fileContent(m_newHome + kSearchIndexFile), "index");
     }
 
     void running_server_prevents_a_local_move()
@@ -282,7 +282,7 @@ private slots:
         VERIFY_RUN(run(u"deploy"_s), ExitDone);
         VERIFY_OUTPUT("the product pack was unpacked in " + m_newHome.toUtf8());
         QVERIFY(fileContent(m_newHome + kCarbonXml).contains(node().hostName.toUtf8()));
-        QCOMPARE(fileContent(m_newHome + kIndexFile), "missing");
+        QCOMPARE(fileContent(m_newHome + kSearchIndexFile), "missing");
     }
 
     void install_needs_the_from_option_if_two_old_installations_exist()
@@ -336,9 +336,9 @@ private slots:
         if (::geteuid() != 0)
             QSKIP("only root can give a folder to another user");
         unzipBundle();
-        const QString otherHome = node(u"indexer1"_s).home;
-        createFile(otherHome + u"/repository/logs/wso2carbon.log"_s, "started");
-        createFile(m_oldHome + u"/das-setup-backup/moved-to"_s, otherHome.toUtf8() + '\n');
+        const QString otherNodeHome = node(u"indexer1"_s).home;
+        createFile(otherNodeHome + u"/repository/logs/wso2carbon.log"_s, "started");
+        createFile(m_oldHome + u"/das-setup-backup/moved-to"_s, otherNodeHome.toUtf8() + '\n');
         const QStringList status{u"status"_s, u"--porcelain"_s};
         VERIFY_RUN(runNodeScript(status), 0);
         VERIFY_OUTPUT("current_home=");

@@ -54,11 +54,11 @@ class TestProgram : public QObject {
 private slots:
     void links_neither_qt_gui_nor_qt_sql()
     {
-        const ProcessOutput libraries = run(u"ldd"_s, {kProgram});
-        QCOMPARE(libraries.exitCode, 0);
-        QVERIFY(libraries.out.contains("Qt6Core"));
+        const ProcessOutput lddOutput = run(u"ldd"_s, {kProgram});
+        QCOMPARE(lddOutput.exitCode, 0);
+        QVERIFY(lddOutput.out.contains("Qt6Core"));
         for (const char *library : {"Qt6Gui", "Qt6Widgets", "Qt6Sql"})
-            QVERIFY2(!libraries.out.contains(library), libraries.out.constData());
+            QVERIFY2(!lddOutput.out.contains(library), lddOutput.out.constData());
     }
 
     void sql_helper_reports_a_missing_driver()
@@ -141,13 +141,15 @@ private slots:
         const ProcessOutput sql = run(kProgram, {u"databases"_s, plan});
         QCOMPARE(sql.exitCode, 0);
         QVERIFY2(sql.out.contains("CREATE DATABASE"), sql.out.constData());
-        const QStringList createArguments{u"databases"_s, plan, u"--create"_s};
-        QCOMPARE(run(kProgram, createArguments).exitCode, 2); // The database password is missing.
+        const QStringList createDatabasesArguments{u"databases"_s, plan, u"--create"_s};
+        QCOMPARE(run(kProgram, createDatabasesArguments).exitCode,
+                 2); // The database password is missing.
         qputenv(kDatabasePasswordVariable, "secret");
-        const ProcessOutput createRun = run(kProgram, createArguments);
+        const ProcessOutput createDatabasesRun = run(kProgram, createDatabasesArguments);
         qunsetenv(kDatabasePasswordVariable);
-        QCOMPARE(createRun.exitCode, 3);
-        QVERIFY2(createRun.err.contains("127.0.0.1:1"), createRun.err.constData());
+        QCOMPARE(createDatabasesRun.exitCode, 3);
+        QVERIFY2(createDatabasesRun.err.contains("127.0.0.1:1"),
+                 createDatabasesRun.err.constData());
     }
 };
 

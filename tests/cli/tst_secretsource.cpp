@@ -30,13 +30,14 @@ private slots:
     void invalid_file_is_refused();
 
 private:
-    Result<Secrets> readFromSources(const QString &file, const QStringList &requiredNames);
+    Result<Secrets> readFromFileOrEnvironment(const QString &file,
+                                              const QStringList &requiredNames);
     QString saveSecretsFile(const QByteArray &json);
 
     QTemporaryDir m_folder;
-    std::istringstream m_in;
-    std::ostringstream m_out;
-    std::ostringstream m_err;
+    std::istringstream m_standardInput;
+    std::ostringstream m_standardOutput;
+    std::ostringstream m_standardError;
 };
 
 void TestSecretSource::init()
@@ -45,10 +46,11 @@ void TestSecretSource::init()
     qunsetenv("DAS_SETUP_SVN_PASSWORD");
 }
 
-Result<Secrets> TestSecretSource::readFromSources(const QString &file,
-                                                  const QStringList &requiredNames)
+Result<Secrets> TestSecretSource::readFromFileOrEnvironment(const QString &file,
+                                                            const QStringList &requiredNames)
 {
-    const CommandContext context{{m_in, m_out, m_err, secretsFromEnvironment()}};
+    const CommandContext context{
+        {m_standardInput, m_standardOutput, m_standardError, secretsFromEnvironment()}};
     return readSecrets(file, requiredNames, {}, context);
 }
 
@@ -63,9 +65,9 @@ QString TestSecretSource::saveSecretsFile(const QByteArray &json)
 void TestSecretSource::file_takes_precedence_over_the_environment()
 {
     qputenv("DAS_SETUP_MYSQL_PASSWORD", "of the environment");
-    const Result<Secrets> secrets =
-        readFromSources(saveSecretsFile(R"({"mysql.password": "of the file", "svn.password": ""})"),
-                        {u"mysql.password"_s, u"svn.password"_s});
+    const Result<Secrets> secrets = readFromFileOrEnvironment(
+        saveSecretsFile(R"({"mysql.password": "of the file", "svn.password": ""})"),
+        {u"mysql.password"_s, u"svn.password"_s});
     QVERIFY_OK(secrets);
     QVERIFY((*secrets ==
              Secrets{{kDatabasePasswordName, u"of the file"_s}, {kSvnPasswordName, u""_s}}));
@@ -73,21 +75,25 @@ void TestSecretSource::file_takes_precedence_over_the_environment()
 
 void TestSecretSource::sign_in_passwords_are_returned_only_on_request()
 {
-    CommandContext context{{m_in, m_out, m_err, {}}};
+    CommandContext context{{m_standardInput, m_standardOutput, m_standardError, {}}};
     QCOMPARE(readSshPassword({}, context).value(), QString());
     const QString file =
         saveSecretsFile(R"({"mysql.password": "a", "ssh.password": "b", "admin.password": "c"})");
     context.arguments.insert(u"--secrets"_s, {file});
     QCOMPARE(readSshPassword({}, context).value(), u"b"_s);
-    QCOMPARE(readFromSources(file, {}).value().keys(), QStringList{kDatabasePasswordName});
-    QCOMPARE(readFromSources(file, {kAdminPasswordName}).value().value(kAdminPasswordName), u"c"_s);
+    QCOMPARE(readFromFileOrEnvironment(file, {}).value().keys(),
+             QStringList{kDatabasePasswordName});
+    QCOMPARE(
+        readFromFileOrEnvironment(file, {kAdminPasswordName}).value().value(kAdminPasswordName),
+        u"c"_s);
 }
 
 void TestSecretSource::environment_is_used_without_a_file()
 {
     qputenv("DAS_SETUP_MYSQL_PASSWORD", "p\xc3\xa9");
     qputenv("DAS_SETUP_SVN_PASSWORD", "s");
-    const Result<Secrets> secrets = readFromSources({}, {u"mysql.password"_s, u"svn.password"_s});
+    const Result<Secrets> secrets =
+        readFromFileOrEnvironment({}, {u"mysql.password"_s, u"svn.password"_s});
     QVERIFY_OK(secrets);
     QVERIFY(
         (*secrets == Secrets{{kDatabasePasswordName, u"p\u00e9"_s}, {kSvnPasswordName, u"s"_s}}));
@@ -108,12 +114,13 @@ void TestSecretSource::child_processes_do_not_inherit_password_variables()
 void TestSecretSource::empty_variable_counts_as_missing()
 {
     qputenv("DAS_SETUP_MYSQL_PASSWORD", "");
-    QVERIFY_ERROR(readFromSources({}, {u"mysql.password"_s}), u"mysql.password is missing"_s);
+    QVERIFY_ERROR(readFromFileOrEnvironment({}, {u"mysql.password"_s}),
+                  u"mysql.password is missing"_s);
 }
 
 void TestSecretSource::reading_succeeds_when_no_password_is_needed()
 {
-    const Result<Secrets> secrets = readFromSources({}, {});
+    const Result<Secrets> secrets = readFromFileOrEnvironment({}, {});
     QVERIFY_OK(secrets);
     QVERIFY(*secrets == Secrets{});
 }
@@ -121,8 +128,8 @@ void TestSecretSource::reading_succeeds_when_no_password_is_needed()
 void TestSecretSource::error_names_the_missing_password()
 {
     const Result<Secrets> secrets =
-        readFromSources(saveSecretsFile(R"({"mysql.password": "s3cret"})"),
-                        {u"mysql.password"_s, u"svn.password"_s});
+        readFromFileOrEnvironment(saveSecretsFile(R"({"mysql.password": "s3cret"})"),
+                                  {u"mysql.password"_s, u"svn.password"_s});
     QVERIFY_ERROR(secrets,
                   u"svn.password is missing. Enter it when prompted, or use --secrets FILE or "
                   "DAS_SETUP_SVN_PASSWORD"_s);
@@ -133,13 +140,13 @@ void TestSecretSource::each_user_can_have_a_separate_password()
     const QString file = saveSecretsFile(R"({"connections.main.password": "first",
         "connections.reports.password": "second", "databases.users.password": "third"})");
     const Result<Secrets> secrets =
-        readFromSources(file, {u"mysql.password"_s, u"connections.reports.password"_s});
+        readFromFileOrEnvironment(file, {u"mysql.password"_s, u"connections.reports.password"_s});
     QVERIFY_OK(secrets);
     QCOMPARE(*secrets, (Secrets{{u"mysql.password"_s, u"first"_s},
                                 {u"connections.reports.password"_s, u"second"_s},
                                 {u"databases.users.password"_s, u"third"_s}}));
     QVERIFY_ERROR(
-        readFromSources(file, {u"mysql.password"_s, u"connections.other.password"_s}),
+        readFromFileOrEnvironment(file, {u"mysql.password"_s, u"connections.other.password"_s}),
         u"connections.other.password is missing. Enter it when prompted, or use --secrets FILE"_s);
 }
 
@@ -157,7 +164,7 @@ void TestSecretSource::file_that_others_can_read_is_refused()
     QFETCH(int, permission);
     const QString path = saveSecretsFile(R"({"mysql.password": "s3cret"})");
     QVERIFY(QFile::setPermissions(path, kPrivateFileMode | QFileDevice::Permissions(permission)));
-    const Result<Secrets> secrets = readFromSources(path, {});
+    const Result<Secrets> secrets = readFromFileOrEnvironment(path, {});
     QVERIFY_ERROR(secrets, u"chmod 600"_s);
     QCOMPARE(secrets.error().file, path);
 }
@@ -182,10 +189,11 @@ void TestSecretSource::invalid_file_is_refused()
 {
     QFETCH(QByteArray, json);
     QFETCH(QString, error);
-    const Result<Secrets> secrets = readFromSources(saveSecretsFile(json), {});
+    const Result<Secrets> secrets = readFromFileOrEnvironment(saveSecretsFile(json), {});
     QVERIFY_ERROR(secrets, error);
     QVERIFY(!secrets.error().text().contains("s3cret"_L1));
-    QVERIFY_ERROR(readFromSources(m_folder.filePath(u"absent"_s), {}), u"absent: cannot be read"_s);
+    QVERIFY_ERROR(readFromFileOrEnvironment(m_folder.filePath(u"absent"_s), {}),
+                  u"absent: cannot be read"_s);
 }
 
 QTEST_GUILESS_MAIN(TestSecretSource)

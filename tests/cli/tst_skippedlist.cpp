@@ -21,18 +21,18 @@ class ExampleTest : public QObject {
     Q_OBJECT
 
 private slots:
-    void passes() { QVERIFY(!test::projectRootFolder().isEmpty()); }
+    void passes_without_skipping() { QVERIFY(!test::projectRootFolder().isEmpty()); }
     /// Is skipped entirely, because the WSO2 product packs are not available.
-    void needs_stock() { DAS_NEEDS_PRODUCT_PACKS(); }
+    void skips_without_product_packs() { DAS_NEEDS_PRODUCT_PACKS(); }
     /// Passes, but reports that its cases for the WSO2 product packs were skipped.
-    void loses_cases() { QVERIFY(test::unpackedPackNames().isEmpty()); }
-    void needs_root_data()
+    void skips_some_cases_without_product_packs() { QVERIFY(test::unpackedPackNames().isEmpty()); }
+    void skips_every_data_row_data()
     {
         QTest::addColumn<int>("number");
         QTest::newRow("first") << 1;
         QTest::newRow("second") << 2;
     }
-    void needs_root() { QSKIP("only root (user 0) can mount"); }
+    void skips_every_data_row() { QSKIP("only root (user 0) can mount"); }
 };
 
 class TestSkippedList : public QObject {
@@ -41,25 +41,25 @@ class TestSkippedList : public QObject {
 private slots:
     void lists_each_skipped_function_once_under_its_reason()
     {
-        QCOMPARE(skippedListAfterRunning(QString()),
+        QCOMPARE(runAndListSkippedTests(QString()),
                  "Skipped tests, by reason:\n\n  "_ba + test::kMissingPacksMessage +
                      "\n"
-                     "    tst_example: loses_cases (some cases)\n"
-                     "    tst_example: needs_stock\n"
+                     "    tst_example: skips_some_cases_without_product_packs (some cases)\n"
+                     "    tst_example: skips_without_product_packs\n"
                      "\n"
                      "  only root (user 0) can mount\n"
-                     "    tst_example: needs_root\n");
+                     "    tst_example: skips_every_data_row\n");
     }
 
     void reports_that_nothing_was_skipped()
     {
-        QCOMPARE(skippedListAfterRunning(u"passes"_s), "No test was skipped.\n"_ba);
+        QCOMPARE(runAndListSkippedTests(u"passes_without_skipping"_s), "No test was skipped.\n"_ba);
     }
 
 private:
     /// Runs one function of ExampleTest with CTest, or all if `function` is empty, and returns the
     /// output of the script.
-    static QByteArray skippedListAfterRunning(const QString &function)
+    static QByteArray runAndListSkippedTests(const QString &function)
     {
         const QTemporaryDir folder;
         QFile tests(folder.filePath(u"CTestTestfile.cmake"_s));

@@ -31,7 +31,7 @@ using test::runCliCommand;
 namespace {
 
 const QString kConfFolder = u"/repository/conf/"_s;
-const QString kUserStore = u"/repository/deployment/server/userstores/CORP.xml"_s;
+const QString kUserStoreXml = u"/repository/deployment/server/userstores/CORP.xml"_s;
 const QString kKeystore = u"/repository/resources/security/own.jks"_s;
 
 void createFile(const QString &path, const QByteArray &bytes)
@@ -163,7 +163,7 @@ class TestSnapshots : public QObject {
                    "backup");
         createFile(home(templateNodeId) + u"/repository/components/patches/patch0042/a.jar"_s,
                    "patched");
-        createFile(home(templateNodeId) + kUserStore, "<UserStoreManager/>");
+        createFile(home(templateNodeId) + kUserStoreXml, "<UserStoreManager/>");
         createFile(home(templateNodeId) + kConfFolder + u"hazelcast.properties"_s,
                    "a=" + m_plan.node(templateNodeId)->ip.toUtf8());
         createFile(home(templateNodeId) + kConfFolder + u"etc/jmx.xml"_s,
@@ -173,7 +173,7 @@ class TestSnapshots : public QObject {
     void verifyNewNodeIsCopiedFrom(const QString &templateNodeId) const
     {
         const QString newNodeHome = home(u"indexer3"_s);
-        for (const QString &file : {kKeystore, kUserStore, kConfFolder + u"user-mgt.xml"_s,
+        for (const QString &file : {kKeystore, kUserStoreXml, kConfFolder + u"user-mgt.xml"_s,
                                     u"/repository/components/patches/patch0042/a.jar"_s})
             QCOMPARE(readFile(newNodeHome + file), readFile(home(templateNodeId) + file));
         QCOMPARE(readFile(newNodeHome + kConfFolder + u"etc/jmx.xml"_s).value(),
@@ -378,14 +378,14 @@ private slots:
                 QVERIFY2(isWellFormedXml(maskedContent), maskedContent.constData());
             createFile(path(u"hidden"_s), maskedContent);
             for (const QString &mode : {u"fill"_s, u"again"_s}) {
-                const CliRun fillRun = runShell(
+                const CliRun fillInSecretsRun = runShell(
                     {u"-c"_s,
                      secretMaskingShellVariables() +
                          u"home=$1 become=; . $0/owner.sh; . $0/secrets.sh; with_secrets $2 $3 $4"_s,
                      test::projectRootFolder() + u"/resources/node"_s, node, mode, file,
                      path(u"hidden"_s)},
                     path(u"tools"_s));
-                QCOMPARE(fillRun.out, text);
+                QCOMPARE(fillInSecretsRun.out, text);
             }
         }
     }
@@ -409,11 +409,12 @@ private slots:
             QCOMPARE(paths.filter(u"analytics-data-config.xml"_s).size(),
                      aliases.contains("analytics-data-config.xml"));
             for (auto [name, bytes] : snapshot.files.asKeyValueRange()) {
-                QByteArray withDefaultPasswords = bytes;
+                QByteArray contentWithDefaultPasswords = bytes;
                 for (const QString &placeholder : secretPlaceholdersIn(bytes))
-                    withDefaultPasswords.replace(placeholder.toLatin1(), "admin");
-                withDefaultPasswords.replace("[admin]", "admin").replace("[wso2carbon]", "admin");
-                QCOMPARE(name + secretNamesIn(withDefaultPasswords).join(u' '), name);
+                    contentWithDefaultPasswords.replace(placeholder.toLatin1(), "admin");
+                contentWithDefaultPasswords.replace("[admin]", "admin")
+                    .replace("[wso2carbon]", "admin");
+                QCOMPARE(name + secretNamesIn(contentWithDefaultPasswords).join(u' '), name);
             }
         }
     }
@@ -424,7 +425,7 @@ private slots:
         QStringList importArguments{u"import"_s};
         for (const NodePlan &node : std::as_const(m_plan.nodes))
             importArguments.append(node.home);
-        const ClusterPlan planFromHomes =
+        const ClusterPlan planImportedFromFolders =
             planFromJson(runCliCommand(importArguments).out, {}).value();
         importSnapshots();
         qunsetenv(kDatabasePasswordVariable);
@@ -434,7 +435,7 @@ private slots:
         QVERIFY2(diff.exitCode == ExitDone, (diff.out + diff.err).constData());
         for (NodePlan &node : m_plan.nodes)
             QCOMPARE(std::exchange(node.snapshot, {}), node.id + kSnapshotSuffix);
-        QCOMPARE(planToJson(m_plan), planToJson(planFromHomes));
+        QCOMPARE(planToJson(m_plan), planToJson(planImportedFromFolders));
     }
 
     void bundle_from_a_snapshot_sets_the_public_host_name_of_the_portal()
@@ -599,8 +600,8 @@ private slots:
     void secure_vault_refuses_a_snapshot_without_passwords()
     {
         simulateManualSetup();
-        const QString userConfigFile = home(u"receiver1"_s) + kConfFolder + u"user-mgt.xml"_s;
-        createFile(userConfigFile, readFile(userConfigFile)
+        const QString userMgtXmlPath = home(u"receiver1"_s) + kConfFolder + u"user-mgt.xml"_s;
+        createFile(userMgtXmlPath, readFile(userMgtXmlPath)
                                        .value()
                                        .replace(">admin</Password>", ">Own-Secret</Password>"));
         importSnapshots();
@@ -849,14 +850,14 @@ private slots:
             openSnapshot(path(u"indexer1"_s + kSnapshotSuffix)).value().files.value(file);
         createFile(path(u"edited"_s),
                    masked + secretPlaceholdersIn(masked).values().first().toLatin1());
-        const CliRun fillRun = runShell(
+        const CliRun fillInSecretsRun = runShell(
             {u"-c"_s,
              secretMaskingShellVariables() +
                  u"home=$1 become=; . $0/owner.sh; . $0/secrets.sh; with_secrets fill $2 $3"_s,
              test::projectRootFolder() + u"/resources/node"_s, home(u"indexer1"_s), file,
              path(u"edited"_s)});
-        QCOMPARE(fillRun.exitCode, 1);
-        QCOMPARE(fillRun.out + fillRun.err, QByteArray());
+        QCOMPARE(fillInSecretsRun.exitCode, 1);
+        QCOMPARE(fillInSecretsRun.out + fillInSecretsRun.err, QByteArray());
     }
 
     void salted_hashes_in_a_snapshot_reveal_whether_a_password_changes_data()

@@ -22,12 +22,12 @@ namespace das {
 namespace {
 
 /// Simulates a server: the process has a server's command line, and listens on a free port.
-const QString kServerScript = u"import socket, sys\n"
-                              "listener = socket.create_server(('127.0.0.1', 0))\n"
-                              "print(listener.getsockname()[1], flush=True)\n"
-                              "sys.stdin.read()"_s;
+const QString kFakeServerScript = u"import socket, sys\n"
+                                  "listener = socket.create_server(('127.0.0.1', 0))\n"
+                                  "print(listener.getsockname()[1], flush=True)\n"
+                                  "sys.stdin.read()"_s;
 
-QByteArray errorLine(const QString &message)
+QByteArray errorLogLine(const QString &message)
 {
     return test::logLine(u"2016-09-21 12:00:00,000"_s, u"ERROR"_s, u"a.B"_s, message);
 }
@@ -43,8 +43,11 @@ class TestStatusCommand : public QObject {
     ClusterPlan m_plan;
     int m_port = 0;
 
-    QString pathInHome(const QString &path) const { return m_plan.nodes[0].home + u'/' + path; }
-    QString logFile() const { return pathInHome(u"repository/logs/wso2carbon.log"_s); }
+    QString pathInInstallation(const QString &path) const
+    {
+        return m_plan.nodes[0].home + u'/' + path;
+    }
+    QString logFile() const { return pathInInstallation(u"repository/logs/wso2carbon.log"_s); }
     QString planFile() const { return m_folder->filePath(u"cluster.dasplan"_s); }
 
     static void appendToFile(const QString &path, const QByteArray &bytes)
@@ -62,7 +65,7 @@ class TestStatusCommand : public QObject {
             MonitorOptions{.settings = {.areOnThisComputer = true}});
     }
 
-    static LogFacts refreshedLog(ClusterMonitor &monitor)
+    static LogFacts refreshAndGetLogFacts(ClusterMonitor &monitor)
     {
         monitor.refresh();
         return monitor.state().nodes[0].log.value();
@@ -95,13 +98,16 @@ private slots:
         node.roles = Role::Dashboard;
         node.home = m_folder->filePath(u"it's home"_s);
         appendToFile(planFile(), planToJson(m_plan));
-        appendToFile(pathInHome(u"bin/version.txt"_s), "WSO2 Data Analytics Server v3.1.0\n");
+        appendToFile(pathInInstallation(u"bin/version.txt"_s),
+                     "WSO2 Data Analytics Server v3.1.0\n");
         m_server = std::make_unique<QProcess>();
-        m_server->start(u"python3"_s, {u"-c"_s, kServerScript, u"-Dcarbon.home="_s + node.home});
+        m_server->start(u"python3"_s,
+                        {u"-c"_s, kFakeServerScript, u"-Dcarbon.home="_s + node.home});
         while (!m_server->canReadLine())
             QVERIFY(m_server->waitForReadyRead(-1));
         m_port = m_server->readLine().trimmed().toInt();
-        appendToFile(pathInHome(u"wso2carbon.pid"_s), QByteArray::number(m_server->processId()));
+        appendToFile(pathInInstallation(u"wso2carbon.pid"_s),
+                     QByteArray::number(m_server->processId()));
         test::LogCluster cluster(m_plan);
         cluster.start(node.id);
         cluster.add(node.id, u"INFO"_s, u"a.HttpsTransportListener"_s,
@@ -143,7 +149,7 @@ private slots:
         QVERIFY2(run.exitCode == ExitDone && run.out.startsWith("unknown      "),
                  run.out.constData());
         QVERIFY2(run.out.contains("the log ends at 2016-09-21 11:00:"), run.out.constData());
-        appendToFile(logFile(), errorLine(u"Communications link failure"_s));
+        appendToFile(logFile(), errorLogLine(u"Communications link failure"_s));
         QCOMPARE(test::runCliCommand(arguments).exitCode, int(ExitIssuesFound));
     }
 
@@ -152,14 +158,14 @@ private slots:
         QProcess watch;
         watch.start(QStringLiteral(DAS_SETUP_PROGRAM), {u"status"_s, planFile(), u"--watch"_s});
         QByteArray output;
-        const auto waitFor = [&](const char *text) {
+        const auto waitForOutput = [&](const char *text) {
             while (!output.contains(text) && watch.waitForReadyRead(120'000))
                 output += watch.readAll();
             return output.contains(text);
         };
-        QVERIFY2(waitFor("\nrunning  "), output.constData());
+        QVERIFY2(waitForOutput("\nrunning  "), output.constData());
         killServer();
-        QVERIFY2(waitFor("No node is running."), output.constData());
+        QVERIFY2(waitForOutput("No node is running."), output.constData());
         QCOMPARE(::kill(pid_t(watch.processId()), SIGINT), 0);
         QVERIFY(watch.waitForFinished());
         QCOMPARE(watch.exitCode(), int(ExitIssuesFound));
@@ -184,11 +190,11 @@ private slots:
     void reported_certificate_matches_the_key_alias_in_carbon_xml()
     {
         appendToFile(
-            pathInHome(u"repository/conf/carbon.xml"_s),
+            pathInInstallation(u"repository/conf/carbon.xml"_s),
             "<Server><!-- <KeyStore><Location>old.jks</Location></KeyStore> --><Security>\n"
             "<KeyStore>\n<Location>${carbon.home}/own key.jks</Location>\n"
             "<KeyAlias> wso2carbon </KeyAlias></KeyStore></Security></Server>");
-        const QString file = pathInHome(u"own key.jks"_s);
+        const QString file = pathInInstallation(u"own key.jks"_s);
         for (const QString &alias : {u"other"_s, u"wso2carbon"_s})
             QCOMPARE(
                 QProcess::execute(
@@ -209,17 +215,17 @@ private slots:
 
     void only_spark_executors_that_have_exited_count_as_failed()
     {
-        QCOMPARE(QProcess::execute(u"touch"_s,
-                                   {u"-d"_s, u"1 minute ago"_s, pathInHome(u"wso2carbon.pid"_s)}),
+        QCOMPARE(QProcess::execute(u"touch"_s, {u"-d"_s, u"1 minute ago"_s,
+                                                pathInInstallation(u"wso2carbon.pid"_s)}),
                  0);
         for (const char *folder : {"app-20160920-0000/0", "app-20160921-0000/0",
                                    "app-20160921-0000/1", "app-20160921-0000/2"})
             appendToFile(
-                pathInHome(u"work/%1/stderr"_s.arg(QLatin1StringView(folder))),
+                pathInInstallation(u"work/%1/stderr"_s.arg(QLatin1StringView(folder))),
                 "Caused by: java.io.IOException: Keystore was tampered with, or password was "
                 "incorrect\n");
         QProcess fakeSparkExecutor;
-        fakeSparkExecutor.setWorkingDirectory(pathInHome(u"work/app-20160921-0000/2"_s));
+        fakeSparkExecutor.setWorkingDirectory(pathInInstallation(u"work/app-20160921-0000/2"_s));
         fakeSparkExecutor.start(u"sh"_s,
                                 {u"-c"_s, u"read line"_s, u"CoarseGrainedExecutorBackend"_s});
         QVERIFY(fakeSparkExecutor.waitForStarted());
@@ -235,7 +241,7 @@ private slots:
     void each_refresh_reads_only_new_log_lines()
     {
         const auto monitor = createMonitor();
-        QVERIFY(refreshedLog(*monitor).started.isKnown());
+        QVERIFY(refreshAndGetLogFacts(*monitor).started.isKnown());
         // Overwrite the "Carbon started" line that was already read. If the monitor read the whole
         // log again, it would no longer report the server as started.
         QFile log(logFile());
@@ -243,11 +249,11 @@ private slots:
         QByteArray content = log.readAll();
         QVERIFY(log.seek(0) && log.write(content.replace("Carbon started", "Carbon xxxxxxx")) > 0);
         log.close();
-        const QByteArray line = errorLine(u"odd"_s);
+        const QByteArray line = errorLogLine(u"odd"_s);
         appendToFile(logFile(), line + line.first(20));
-        QCOMPARE(refreshedLog(*monitor).unknownErrors.value(0).count, 1);
+        QCOMPARE(refreshAndGetLogFacts(*monitor).unknownErrors.value(0).count, 1);
         appendToFile(logFile(), line.sliced(20));
-        const LogFacts facts = refreshedLog(*monitor);
+        const LogFacts facts = refreshAndGetLogFacts(*monitor);
         QVERIFY(facts.started.isKnown());
         QCOMPARE(facts.unknownErrors.size(), 1);
         QCOMPARE(facts.unknownErrors[0].count, 2);
@@ -258,11 +264,12 @@ private slots:
     {
         const auto monitor = createMonitor();
         monitor->refresh();
-        appendToFile(logFile(), errorLine(u"odd"_s));
+        appendToFile(logFile(), errorLogLine(u"odd"_s));
         QVERIFY(QFile::rename(logFile(), logFile() + u".2016-09-21"_s));
-        appendToFile(logFile(), errorLine(u"odd"_s));
+        appendToFile(logFile(), errorLogLine(u"odd"_s));
         for (const LogFacts &facts :
-             {refreshedLog(*monitor), refreshedLog(*monitor), refreshedLog(*createMonitor())}) {
+             {refreshAndGetLogFacts(*monitor), refreshAndGetLogFacts(*monitor),
+              refreshAndGetLogFacts(*createMonitor())}) {
             QVERIFY(facts.started.isKnown());
             QCOMPARE(facts.unknownErrors.value(0).count, 2);
             QCOMPARE(facts.last.place, (FileLocation{logFile(), 1}));
@@ -273,10 +280,11 @@ private slots:
     {
         const auto monitor = createMonitor();
         monitor->refresh();
-        appendToFile(logFile(), errorLine(u"odd"_s));
+        appendToFile(logFile(), errorLogLine(u"odd"_s));
         QVERIFY(QFile::rename(logFile(), logFile() + u".2016-09-21"_s));
         for (const LogFacts &facts :
-             {refreshedLog(*monitor), refreshedLog(*monitor), refreshedLog(*createMonitor())}) {
+             {refreshAndGetLogFacts(*monitor), refreshAndGetLogFacts(*monitor),
+              refreshAndGetLogFacts(*createMonitor())}) {
             QVERIFY(facts.started.isKnown());
             QCOMPARE(facts.unknownErrors.value(0).count, 1);
         }
@@ -287,8 +295,8 @@ private slots:
         const auto monitor = createMonitor();
         monitor->refresh();
         QVERIFY(QFile::resize(logFile(), 0));
-        appendToFile(logFile(), errorLine(u"odd"_s));
-        const LogFacts facts = refreshedLog(*monitor);
+        appendToFile(logFile(), errorLogLine(u"odd"_s));
+        const LogFacts facts = refreshAndGetLogFacts(*monitor);
         QVERIFY(!facts.run.isKnown());
         QCOMPARE(facts.unknownErrors.size(), 1);
     }
@@ -296,7 +304,7 @@ private slots:
     void large_log_is_parsed_with_correct_line_numbers()
     {
         const auto monitor = createMonitor();
-        LogFacts expected = refreshedLog(*monitor);
+        LogFacts expected = refreshAndGetLogFacts(*monitor);
         const QByteArray irrelevantLogLine =
             test::logLine(u"2016-09-21 11:30:00,000"_s, u"INFO"_s, u"a.DataBridge"_s,
                           u"user admin connected"_s)
@@ -305,9 +313,10 @@ private slots:
                      irrelevantLogLine +
                          test::logLine(u"2016-09-21 11:40:00,000"_s, u"INFO"_s, u"a.HAManager"_s,
                                        u"Became CEP HA Active Member"_s) +
-                         irrelevantLogLine + errorLine(u"odd"_s));
+                         irrelevantLogLine + errorLogLine(u"odd"_s));
         const qint64 lineCount = expected.last.place.line + 100'002;
-        for (const LogFacts &facts : {refreshedLog(*monitor), refreshedLog(*createMonitor())}) {
+        for (const LogFacts &facts :
+             {refreshAndGetLogFacts(*monitor), refreshAndGetLogFacts(*createMonitor())}) {
             QCOMPARE(facts.haRole.place.line, lineCount - 50'001);
             QCOMPARE(facts.unknownErrors.value(0).place.line, lineCount);
             expected.haRole = facts.haRole;
@@ -322,7 +331,7 @@ private slots:
         const QByteArray irrelevantLogLine =
             test::logLine(u"2016-09-21 12:30:00,000"_s, u"INFO"_s, u"a.B"_s, QString(1000, u'x'));
         appendToFile(logFile(),
-                     errorLine(u"Error in executing task"_s) +
+                     errorLogLine(u"Error in executing task"_s) +
                          "java.lang.IllegalStateException: SparkContext has been shutdown\n" +
                          irrelevantLogLine.repeated(5000));
         QVERIFY(createMonitor()->refresh().nodes[0].hasIssue("spark.stopped"_L1));

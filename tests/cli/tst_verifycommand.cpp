@@ -133,7 +133,7 @@ private slots:
         QVERIFY(run.out.contains("ok  receiver1  "));
     }
 
-    void logs_option_overrides_the_logs_in_the_homes()
+    void logs_option_overrides_the_default_log_files()
     {
         writeLogs();
         const QString dashboardLog = m_folder->filePath(u"a=b.log"_s);
@@ -141,13 +141,13 @@ private slots:
         const QString indexerLog = m_folder->filePath(u"indexer.log"_s);
         QVERIFY(QFile::copy(logPath(u"indexer1"_s), indexerLog));
         createFile(logPath(u"indexer1"_s), "not this one\n");
-        const CliRun singleOptionRun =
+        const CliRun runWithOneLogsOption =
             runVerify({u"--logs"_s, u"dashboard="_s + dashboardLog, u"indexer1="_s + indexerLog});
-        QVERIFY2(singleOptionRun.exitCode == ExitDone, singleOptionRun.err.constData());
-        const CliRun repeatedOptionRun =
+        QVERIFY2(runWithOneLogsOption.exitCode == ExitDone, runWithOneLogsOption.err.constData());
+        const CliRun runWithTwoLogsOptions =
             runCliCommand({u"verify"_s, u"--logs"_s, u"dashboard="_s + dashboardLog, u"--logs"_s,
                            u"indexer1="_s + indexerLog, planFile()});
-        QVERIFY2(repeatedOptionRun.exitCode == ExitDone, repeatedOptionRun.err.constData());
+        QVERIFY2(runWithTwoLogsOptions.exitCode == ExitDone, runWithTwoLogsOptions.err.constData());
     }
 
     void files_of_one_node_are_read_in_the_order_given()
@@ -220,11 +220,11 @@ private slots:
     /// they lack the leading "TID: [...]" and the trailing "{class name}". Both forms must be read.
     void console_log_is_accepted()
     {
-        static const QRegularExpression fileLinePattern(
+        static const QRegularExpression logFileLinePattern(
             u"^TID: \\[.*?\\] \\[\\] (.*) \\{[\\w.]+\\}$"_s, QRegularExpression::MultilineOption);
         for (const NodePlan &node : m_plan.nodes)
             createFile(logPath(node.id), QString::fromUtf8(m_cluster->log(node.id))
-                                             .replace(fileLinePattern, u"\\1"_s)
+                                             .replace(logFileLinePattern, u"\\1"_s)
                                              .toUtf8());
         const CliRun run = runVerify();
         QVERIFY2(run.exitCode == ExitDone, run.err.constData());
