@@ -34,7 +34,7 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, std::size_t size)
 
     FuzzedDataProvider input(data, size);
     const qsizetype replacedFileIndex = input.ConsumeIntegral<uint8_t>() % files.size();
-    const PackSource *packWithRemainingFiles = input.ConsumeBool() ? sample.get() : &emptyPack;
+    const PackSource *basePack = input.ConsumeBool() ? sample.get() : &emptyPack;
     FileChange change;
     change.path = files[replacedFileIndex];
     change.after = QByteArray::fromStdString(input.ConsumeRemainingBytesAsString());
@@ -43,8 +43,7 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, std::size_t size)
     changes.files.append(change);
 
     OpenedInstallations opened{profile, {}};
-    opened.homes.push_back(
-        {u"/home/a"_s, std::make_unique<test::OverlayPack>(*packWithRemainingFiles, changes)});
+    opened.homes.push_back({u"/home/a"_s, std::make_unique<test::OverlayPack>(*basePack, changes)});
     const Result<ImportedCluster> cluster = importHomes(opened);
     if (!cluster)
         return 0;

@@ -12,13 +12,14 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, std::size_t size)
     const qsizetype separatorOffset = bytes.indexOf("\n---\n");
     const QByteArray includableFileContent =
         separatorOffset < 0 ? QByteArray() : bytes.mid(separatorOffset + 5);
-    const auto readPart = [&includableFileContent](const QString &name) -> Result<QByteArray> {
+    const auto readIncludedFile =
+        [&includableFileContent](const QString &name) -> Result<QByteArray> {
         if (name != "other"_L1)
             return fail(u"there is no part "_s + name);
         return includableFileContent;
     };
     const Result<ProductProfile> profile =
-        readProfile(bytes.left(separatorOffset), u"file"_s, readPart);
+        readProfile(bytes.left(separatorOffset), u"file"_s, readIncludedFile);
     fuzz::require(profile || !profile.error().message.isEmpty(), u"an error says what is wrong"_s);
     return 0;
 }

@@ -12,7 +12,7 @@ using namespace Qt::StringLiterals;
 namespace {
 
 /// Returns the names that an edit with `verb` can address: the script's variables or Java options.
-QStringList editableNames(const SourceText &source, EditVerb verb)
+QStringList variableOrOptionNames(const SourceText &source, EditVerb verb)
 {
     static const QRegularExpression variable(u"(?:^|\\n)((?:export )?[A-Za-z_][A-Za-z0-9_]*)="_s);
     static const QRegularExpression option(u"(-D[A-Za-z0-9_.-]+)"_s);
@@ -37,7 +37,7 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, std::size_t size)
     const auto source = fuzz::takeFile(input, DocumentKind::Shell);
     if (!source)
         return 0;
-    const QStringList names = editableNames(*source, op.verb);
+    const QStringList names = variableOrOptionNames(*source, op.verb);
     if (nameIndex < names.size())
         op.location = names[nameIndex];
     const Result<SourceText> edited = fuzz::applyAndVerifyEdit(DocumentKind::Shell, *source, op);

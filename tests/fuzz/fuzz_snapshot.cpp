@@ -14,8 +14,9 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, std::size_t size)
     for (const Snapshot &snapshot : snapshots.value_or(QList<Snapshot>())) {
         fuzz::require(std::ranges::all_of(snapshot.files.keys(), isSafeRelativePath),
                       u"no path leaves the installation folder"_s);
-        const Result<QList<Snapshot>> reread = readSnapshots(snapshot.bytes, u"file"_s);
-        fuzz::require(reread && reread->size() == 1 && reread->first().files == snapshot.files,
+        const Result<QList<Snapshot>> reparsedSnapshots = readSnapshots(snapshot.bytes, u"file"_s);
+        fuzz::require(reparsedSnapshots && reparsedSnapshots->size() == 1 &&
+                          reparsedSnapshots->first().files == snapshot.files,
                       u"a snapshot can be saved and read again"_s);
     }
     return 0;

@@ -8,19 +8,20 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-/// Returns the XML path to edit, which is at or below `element`. A `targetChoice` of 1 selects the
-/// attribute `name`, 2 the child `name`, and 3 or more an existing attribute. Otherwise, the path
-/// selects `element` itself.
-XmlPath choosePath(const XmlIndex &index, int element, qsizetype targetChoice, const QString &name)
+/// Returns the XML path to edit, which is at or below `element`. A `editTargetChoice` of 1 selects
+/// the attribute `name`, 2 the child `name`, and 3 or more an existing attribute. Otherwise, the
+/// path selects `element` itself.
+XmlPath choosePathToEdit(const XmlIndex &index, int element, qsizetype editTargetChoice,
+                         const QString &name)
 {
     XmlPath path = test::xmlPathToElement(index, element);
     const QList<XmlAttribute> &attributes = index.element(element).attributes;
-    if (targetChoice == 1)
+    if (editTargetChoice == 1)
         path.attribute = name;
-    else if (targetChoice == 2)
+    else if (editTargetChoice == 2)
         (path = test::withoutChildPredicates(path)).steps.append({name, {}});
-    else if (targetChoice - 3 < attributes.size() && targetChoice >= 3)
-        path.attribute = attributes[targetChoice - 3].name;
+    else if (editTargetChoice - 3 < attributes.size() && editTargetChoice >= 3)
+        path.attribute = attributes[editTargetChoice - 3].name;
     return path;
 }
 
@@ -32,7 +33,7 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, std::size_t size)
     EditOp op;
     op.verb = fuzz::takeChoice(input, 2) == 0 ? EditVerb::Set : EditVerb::Uncomment;
     const qsizetype element = fuzz::takeChoice(input, 256);
-    const qsizetype targetChoice = fuzz::takeChoice(input, 8);
+    const qsizetype editTargetChoice = fuzz::takeChoice(input, 8);
     op.value = fuzz::takeValue(input);
     const QString name = fuzz::takeName(input);
     const auto source = fuzz::takeFile(input, DocumentKind::Xml);
@@ -41,7 +42,7 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, std::size_t size)
     const Result<XmlIndex> index = XmlIndex::build(*source);
     fuzz::require(index.has_value(), u"a file that decodes has an index"_s);
     const int id = int(element % index->elements().size());
-    op.location = choosePath(*index, id, targetChoice, name).text();
+    op.location = choosePathToEdit(*index, id, editTargetChoice, name).text();
     // The result is ignored, because the editor may refuse a random edit. If the editor produces a
     // wrong file, applyAndVerifyEdit() aborts the program.
     std::ignore = fuzz::applyAndVerifyEdit(DocumentKind::Xml, *source, op);

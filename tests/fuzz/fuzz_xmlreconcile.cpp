@@ -12,12 +12,12 @@ namespace {
 
 /// Returns the XPath step that selects the root element of the XML `fragment`, such as "member".
 /// With `matchesByAttribute`, the step includes the element's first attribute: "member[@id='1']".
-XmlStep stepToRoot(const QString &fragment, bool matchesByAttribute)
+XmlStep pathStepForRootElement(const QString &fragment, bool matchesByAttribute)
 {
-    const Result<XmlFile> parsed = parseFragment(fragment, u"file"_s);
-    if (!parsed)
+    const Result<XmlFile> parsedFragment = parseFragment(fragment, u"file"_s);
+    if (!parsedFragment)
         return {u"broken"_s, {}};
-    const XmlElement &root = parsed->index.element(0);
+    const XmlElement &root = parsedFragment->index.element(0);
     XmlStep step{root.name, {}};
     if (matchesByAttribute && !root.attributes.isEmpty() &&
         !root.attributes.first().value.contains(u'"'))
@@ -47,7 +47,7 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, std::size_t size)
     XmlPath path = test::withoutChildPredicates(test::xmlPathToElement(*index, id));
     if (op.verb == EditVerb::Ensure) {
         op.value = fragment;
-        path.steps.append(stepToRoot(fragment, matchesByAttribute));
+        path.steps.append(pathStepForRootElement(fragment, matchesByAttribute));
         if (const auto &children = index->element(id).children; sibling < children.size())
             op.precedingSiblingPath = test::xmlPathToElement(*index, children[sibling]).text();
     }
