@@ -186,10 +186,10 @@ private slots:
         QVERIFY_OK(writeExport());
         const YAML::Node variable = loadYaml(u"host_vars/receiver1/plan.yml"_s)["das_home"];
         QCOMPARE(yamlString(variable), home);
-        const bool isTemplate = home.contains(u'{');
+        const bool looksLikeJinjaTemplate = home.contains(u'{');
         // Only a value that looks like a Jinja template is tagged "!unsafe". Other quoted strings
         // have YAML's default tag "!".
-        QCOMPARE(variable.Tag() == "!unsafe", isTemplate);
+        QCOMPARE(variable.Tag() == "!unsafe", looksLikeJinjaTemplate);
     }
 
     /// Ansible must not interpret special characters, such as quotes and braces, in exported
@@ -320,7 +320,7 @@ private slots:
         QVERIFY(installProcess.readAll().contains("carbon.xml still lacks its passwords"));
     }
 
-    void large_cluster_is_exported_with_grouped_port_rows()
+    void large_cluster_export_lists_a_common_port_once()
     {
         const NodePlan node = m_plan.nodes.first();
         m_plan.nodes.clear();

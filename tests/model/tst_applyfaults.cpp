@@ -84,20 +84,22 @@ private slots:
             const QStorageInfo storage(disk.folder());
             QFile diskFillerFile(disk.folder() + u"/filler"_s);
             QVERIFY(diskFillerFile.open(QIODevice::WriteOnly | QIODevice::Unbuffered));
-            const QByteArray block(4 * kKiB, 'x');
+            const QByteArray fillerBlock(4 * kKiB, 'x');
             for (qint64 bytesToFill = storage.bytesAvailable() - freeKiB * kKiB; bytesToFill > 0;
                  bytesToFill -= 4 * kKiB)
-                diskFillerFile.write(block);
+                diskFillerFile.write(fillerBlock);
             diskFillerFile.close();
             const ScriptRun run = m_fixture->run(kShell, u"install"_s);
-            verifyOutcome(run, m_installedFiles, m_originalFiles);
+            verifyFilesAfterRun(run, m_installedFiles, m_originalFiles);
             if (run.exitCode == 0) {
                 ++successCount;
-                verifyOutcome(m_fixture->run(kShell, u"undo"_s), m_originalFiles, m_installedFiles);
+                verifyFilesAfterRun(m_fixture->run(kShell, u"undo"_s), m_originalFiles,
+                                    m_installedFiles);
             }
             QVERIFY(diskFillerFile.remove());
-            if (!filesMatch(m_originalFiles))
-                verifyOutcome(m_fixture->run(kShell, u"undo"_s), m_originalFiles, m_installedFiles);
+            if (!installationFilesMatch(m_originalFiles))
+                verifyFilesAfterRun(m_fixture->run(kShell, u"undo"_s), m_originalFiles,
+                                    m_installedFiles);
             QVERIFY2(!QTest::currentTestFailed(), qPrintable(u"%1 KiB free"_s.arg(freeKiB)));
             removeBackups();
         }
@@ -109,29 +111,36 @@ private slots:
         setUpInstallationFolder(QFileInfo(u"/dev/shm"_s).isWritable() ? u"/dev/shm"_s
                                                                       : QDir::tempPath());
         const auto killCommand = u"kill -9 0"_s; // This kills the script's whole process group.
-        for (int faultPoint = 1; runUntilKilled(u"install"_s, faultPoint, killCommand);
-             ++faultPoint) {
-            verifyOutcome(m_fixture->run(kShell, u"undo"_s), m_originalFiles, m_originalFiles);
+        for (int faultCallNumber = 1; runUntilKilled(u"install"_s, faultCallNumber, killCommand);
+             ++faultCallNumber) {
+            verifyFilesAfterRun(m_fixture->run(kShell, u"undo"_s), m_originalFiles,
+                                m_originalFiles);
             // Delete the backups, so that the next installation runs the same sequence of commands
             // and is killed at the same point.
             removeBackups();
-            if (!runUntilKilled(u"install"_s, faultPoint, killCommand))
+            if (!runUntilKilled(u"install"_s, faultCallNumber, killCommand))
                 break; // The script finished before it reached the command chosen for the kill.
-            verifyOutcome(m_fixture->run(kShell, u"install"_s), m_installedFiles, m_installedFiles);
-            verifyOutcome(m_fixture->run(kShell, u"undo"_s), m_originalFiles, m_originalFiles);
-            QVERIFY2(!QTest::currentTestFailed(), qPrintable(u"install, %1"_s.arg(faultPoint)));
+            verifyFilesAfterRun(m_fixture->run(kShell, u"install"_s), m_installedFiles,
+                                m_installedFiles);
+            verifyFilesAfterRun(m_fixture->run(kShell, u"undo"_s), m_originalFiles,
+                                m_originalFiles);
+            QVERIFY2(!QTest::currentTestFailed(),
+                     qPrintable(u"install, %1"_s.arg(faultCallNumber)));
             removeBackups();
         }
-        QVERIFY(filesMatch(m_installedFiles));
-        int faultPoint = 1;
-        for (; runUntilKilled(u"undo"_s, faultPoint, killCommand); ++faultPoint) {
-            verifyOutcome(m_fixture->run(kShell, u"undo"_s), m_originalFiles, m_originalFiles);
+        QVERIFY(installationFilesMatch(m_installedFiles));
+        int faultCallNumber = 1;
+        for (; runUntilKilled(u"undo"_s, faultCallNumber, killCommand); ++faultCallNumber) {
+            verifyFilesAfterRun(m_fixture->run(kShell, u"undo"_s), m_originalFiles,
+                                m_originalFiles);
             removeBackups();
-            verifyOutcome(m_fixture->run(kShell, u"install"_s), m_installedFiles, m_installedFiles);
-            QVERIFY2(!QTest::currentTestFailed(), qPrintable(u"undo, %1"_s.arg(faultPoint)));
+            verifyFilesAfterRun(m_fixture->run(kShell, u"install"_s), m_installedFiles,
+                                m_installedFiles);
+            QVERIFY2(!QTest::currentTestFailed(), qPrintable(u"undo, %1"_s.arg(faultCallNumber)));
         }
-        QVERIFY(filesMatch(m_originalFiles));
-        QVERIFY2(faultPoint > 15, qPrintable(u"only %1 commands were counted"_s.arg(faultPoint)));
+        QVERIFY(installationFilesMatch(m_originalFiles));
+        QVERIFY2(faultCallNumber > 15,
+                 qPrintable(u"only %1 commands were counted"_s.arg(faultCallNumber)));
     }
 
     void scripts_recover_from_a_power_cut_before_any_command()
@@ -140,11 +149,13 @@ private slots:
         setUpInstallationFolder(disk.folder());
         const QString copy = m_folder.filePath(u"copy.cut"_s);
         const QString powerCutCommand = imageCopyCommand(disk.file(), copy) + u"; kill -9 0"_s;
-        for (int faultPoint = 1; runUntilKilled(u"install"_s, faultPoint, powerCutCommand);
-             faultPoint += 3) {
-            verifyImageCopy(copy, m_originalFiles);
-            QVERIFY2(!QTest::currentTestFailed(), qPrintable(u"install, %1"_s.arg(faultPoint)));
-            verifyOutcome(m_fixture->run(kShell, u"undo"_s), m_originalFiles, m_originalFiles);
+        for (int faultCallNumber = 1;
+             runUntilKilled(u"install"_s, faultCallNumber, powerCutCommand); faultCallNumber += 3) {
+            verifyUndoAfterPowerCut(copy, m_originalFiles);
+            QVERIFY2(!QTest::currentTestFailed(),
+                     qPrintable(u"install, %1"_s.arg(faultCallNumber)));
+            verifyFilesAfterRun(m_fixture->run(kShell, u"undo"_s), m_originalFiles,
+                                m_originalFiles);
             removeBackups();
         }
     }
@@ -153,11 +164,12 @@ private slots:
     {
         const DiskImage disk(m_folder.filePath(u"later"_s));
         setUpInstallationFolder(disk.folder());
-        verifyOutcome(m_fixture->run(kShell, u"install"_s), m_installedFiles, m_installedFiles);
+        verifyFilesAfterRun(m_fixture->run(kShell, u"install"_s), m_installedFiles,
+                            m_installedFiles);
         const QString copy = m_folder.filePath(u"copy.later"_s);
         for (int seconds = 0; seconds <= 40; seconds += 8) {
             QCOMPARE(QProcess::execute(u"sh"_s, {u"-c"_s, imageCopyCommand(disk.file(), copy)}), 0);
-            verifyImageCopy(copy, m_installedFiles);
+            verifyUndoAfterPowerCut(copy, m_installedFiles);
             QVERIFY2(!QTest::currentTestFailed(), qPrintable(u"%1 s"_s.arg(seconds)));
             if (seconds < 40)
                 // The test must let real time pass, because the kernel writes its cache to the disk
@@ -184,8 +196,10 @@ private slots:
             // Each run either completes (exit code 0) or is refused (exit code 2).
             for (const QByteArray &code : exitCodes)
                 QVERIFY2(code == "0" || code == "2", code.constData());
-            QVERIFY(filesMatch(exitCodes.contains("0") ? m_installedFiles : m_originalFiles));
-            verifyOutcome(m_fixture->run(kShell, u"undo"_s), m_originalFiles, m_originalFiles);
+            QVERIFY(installationFilesMatch(exitCodes.contains("0") ? m_installedFiles
+                                                                   : m_originalFiles));
+            verifyFilesAfterRun(m_fixture->run(kShell, u"undo"_s), m_originalFiles,
+                                m_originalFiles);
             QVERIFY2(!QTest::currentTestFailed(), qPrintable(u"pair %1"_s.arg(attempt)));
             removeBackups();
         }
@@ -211,17 +225,17 @@ private:
         m_originalFiles = productFiles(m_fixture->home);
         QCOMPARE(m_fixture->run(kShell, u"install"_s).exitCode, 0);
         m_installedFiles = productFiles(m_fixture->home);
-        QVERIFY(!filesMatch(m_originalFiles));
-        verifyOutcome(m_fixture->run(kShell, u"undo"_s), m_originalFiles, {});
+        QVERIFY(!installationFilesMatch(m_originalFiles));
+        verifyFilesAfterRun(m_fixture->run(kShell, u"undo"_s), m_originalFiles, {});
         removeBackups();
-        createCountingWrappers();
+        createFaultInjectingWrappers();
     }
 
     static FolderSnapshot productFiles(const QString &home)
     {
         return BundleScriptFixture::productFilesIn(home);
     }
-    bool filesMatch(const FolderSnapshot &expected) const
+    bool installationFilesMatch(const FolderSnapshot &expected) const
     {
         return test::firstDifference(productFiles(m_fixture->home), expected).isEmpty();
     }
@@ -233,21 +247,22 @@ private:
 
     /// Verifies that a successful run left `filesOnSuccess`, or that a failed run reported its
     /// failure and left `filesOnFailure`.
-    void verifyOutcome(const ScriptRun &run, const FolderSnapshot &filesOnSuccess,
-                       const FolderSnapshot &filesOnFailure) const
+    void verifyFilesAfterRun(const ScriptRun &run, const FolderSnapshot &filesOnSuccess,
+                             const FolderSnapshot &filesOnFailure) const
     {
         const bool hasSucceeded = run.exitCode == 0;
-        const bool reportsFailure = run.output.contains(u"nothing was changed"_s) ||
-                                    run.output.contains(u"were restored"_s);
-        QVERIFY2(hasSucceeded || reportsFailure, qPrintable(run.output));
-        const QString difference = test::firstDifference(
+        const bool reportsCleanFailure = run.output.contains(u"nothing was changed"_s) ||
+                                         run.output.contains(u"were restored"_s);
+        QVERIFY2(hasSucceeded || reportsCleanFailure, qPrintable(run.output));
+        const QString firstFileDifference = test::firstDifference(
             productFiles(m_fixture->home), hasSucceeded ? filesOnSuccess : filesOnFailure);
-        QVERIFY2(difference.isEmpty(), qPrintable(difference + u'\n' + run.output));
+        QVERIFY2(firstFileDifference.isEmpty(),
+                 qPrintable(firstFileDifference + u'\n' + run.output));
     }
 
     /// Mounts a copy of the disk image, as a host would after a power cut, and verifies that
     /// "node.sh undo" restores the original files.
-    void verifyImageCopy(const QString &copy, const FolderSnapshot &expected) const
+    void verifyUndoAfterPowerCut(const QString &copy, const FolderSnapshot &expected) const
     {
         const DiskImage disk(m_folder.filePath(u"found"_s), copy);
         QVERIFY(disk.isMounted());
@@ -267,11 +282,11 @@ private:
     }
 
     /// Runs node.sh, and executes the shell command `action` before the script's external command
-    /// number `faultPoint`. Returns true if that killed the script.
-    bool runUntilKilled(const QString &command, int faultPoint, const QString &action) const
+    /// number `faultCallNumber`. Returns true if that killed the script.
+    bool runUntilKilled(const QString &command, int faultCallNumber, const QString &action) const
     {
         BundleScriptFixture::createFile(m_fixture->folder.filePath(u"count"_s),
-                                        QByteArray::number(faultPoint) + '\n');
+                                        QByteArray::number(faultCallNumber) + '\n');
         BundleScriptFixture::createFile(m_fixture->folder.filePath(u"deed"_s),
                                         action.toUtf8() + '\n');
         const ScriptRun run = m_fixture->run(
@@ -281,7 +296,7 @@ private:
 
     /// Wraps every program that node.sh may call in a script that counts the calls, and that
     /// injects the fault at the chosen call.
-    void createCountingWrappers() const
+    void createFaultInjectingWrappers() const
     {
         const QString text =
             QString::fromUtf8(readFile(m_fixture->script()).value_or(QByteArray()));

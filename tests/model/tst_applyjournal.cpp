@@ -47,19 +47,19 @@ private slots:
     void second_bundle_applies_over_the_first_and_each_can_be_rolled_back()
     {
         QCOMPARE(install().exitCode, 0);
-        const FolderSnapshot afterFirstInstall = productFiles();
-        changePlan();
+        const FolderSnapshot filesAfterFirstInstall = productFiles();
+        regenerateBundleWithNewConfig();
         const ScriptRun secondRun = install();
         QVERIFY2(secondRun.exitCode == 0, qPrintable(secondRun.output));
         // The second installation no longer modifies the start script, so that script returns to
         // its original content. The jars from the first installation stay in place.
-        FolderSnapshot expected = afterFirstInstall;
+        FolderSnapshot expected = filesAfterFirstInstall;
         expected[m_fixture->config].content = "changed again\n";
         expected[m_fixture->launcher] = m_originalFiles[m_fixture->launcher];
         QCOMPARE(test::firstDifference(productFiles(), expected), QString());
         QVERIFY(install().output.contains(u"is up to date"_s));
         QCOMPARE(undo().exitCode, 0);
-        QCOMPARE(test::firstDifference(productFiles(), afterFirstInstall), QString());
+        QCOMPARE(test::firstDifference(productFiles(), filesAfterFirstInstall), QString());
         QCOMPARE(undo().exitCode, 0);
         QCOMPARE(test::firstDifference(productFiles(), m_originalFiles), QString());
         QVERIFY(undo().output.contains(u"no backup to restore"_s));
@@ -69,7 +69,7 @@ private slots:
     {
         QCOMPARE(install().exitCode, 0);
         for (const QString &path : {m_fixture->config, m_fixture->launcher}) {
-            changePlan();
+            regenerateBundleWithNewConfig();
             const QByteArray installedContent = readFile(m_fixture->home + u'/' + path).value();
             BundleScriptFixture::createFile(m_fixture->home + u'/' + path, "by hand");
             const FolderSnapshot before = productFiles();
@@ -102,7 +102,7 @@ private slots:
     {
         QCOMPARE(install().exitCode, 0);
         const FolderSnapshot before = productFiles();
-        changePlan();
+        regenerateBundleWithNewConfig();
         const QString lock = m_fixture->home + u"/das-setup-backup/lock/"_s;
         const QString host = u'@' + QSysInfo::machineHostName();
         BundleScriptFixture::createFile(lock + QString::number(::getpid()) + host, {});
@@ -172,7 +172,7 @@ private slots:
         QVERIFY(!QFileInfo::exists(m_fixture->home + u"/das-setup-backup"_s));
     }
 
-    void unzipped_file_with_a_password_is_made_private()
+    void unzipped_file_with_a_password_gets_mode_0600()
     {
         m_fixture->changes.files.first().mode = 0600;
         m_fixture->regenerateBundle();
@@ -195,7 +195,7 @@ private slots:
         FolderSnapshot expected = m_originalFiles;
         // A backup in the oldest format does not list the folders that the installation created, so
         // undo leaves the jar's folders in place.
-        addJarFolders(expected);
+        addJarParentFolders(expected);
         QCOMPARE(test::firstDifference(productFiles(), expected), QString());
     }
 
@@ -213,7 +213,7 @@ private:
         return BundleScriptFixture::productFilesIn(m_fixture->home);
     }
 
-    void changePlan() const
+    void regenerateBundleWithNewConfig() const
     {
         m_fixture->changes.files = {
             {m_fixture->config, "stock\n", "changed again\n", 0644, false, false, {}}};
@@ -222,7 +222,7 @@ private:
 
     /// Adds the jar's parent folders to `expected`. Undo does not remove them if the backup does
     /// not list them as created.
-    void addJarFolders(FolderSnapshot &expected) const
+    void addJarParentFolders(FolderSnapshot &expected) const
     {
         for (const QString &folder : {u"repository/components"_s, u"repository/components/lib"_s})
             expected.insert(folder, productFiles()[folder]);

@@ -24,7 +24,7 @@ namespace {
 constexpr int kHomeCount = 7;
 
 /// Returns a folder name that would break careless shell quoting or a line-based list.
-QString homeName(int number)
+QString hostileFolderName(int number)
 {
     static const QStringList names{
         u"receiver1"_s,   u"two words"_s,   u"it's \"quoted\""_s, u"Empfänger-エージェント"_s,
@@ -44,17 +44,18 @@ void createFile(const QString &path, const QByteArray &bytes)
 void createHomes(const QString &folder)
 {
     for (int i = 0; i < kHomeCount; ++i) {
-        const QString home = folder + u'/' + homeName(i);
+        const QString home = folder + u'/' + hostileFolderName(i);
         createFile(home + u"/bin/version.txt"_s, "WSO2 Data Analytics Server v3.0.0");
         createFile(home + u"/conf/axis2.xml"_s, "<axis2 node='stock'/>");
         createFile(home + u"/conf/carbon.xml"_s, "<carbon/>\n");
         QVERIFY(QFile::setPermissions(home + u"/conf/axis2.xml"_s,
                                       QFile::ReadOwner | QFile::WriteOwner | QFile::ReadGroup));
     }
-    const QString homeWithLink = folder + u'/' + homeName(1);
-    createFile(homeWithLink + u"/common/carbon.xml"_s, "<carbon/>\n");
-    QVERIFY(QFile::remove(homeWithLink + u"/conf/carbon.xml"_s));
-    QVERIFY(QFile::link(u"../common/carbon.xml"_s, homeWithLink + u"/conf/carbon.xml"_s));
+    const QString installationWithSymlink = folder + u'/' + hostileFolderName(1);
+    createFile(installationWithSymlink + u"/common/carbon.xml"_s, "<carbon/>\n");
+    QVERIFY(QFile::remove(installationWithSymlink + u"/conf/carbon.xml"_s));
+    QVERIFY(
+        QFile::link(u"../common/carbon.xml"_s, installationWithSymlink + u"/conf/carbon.xml"_s));
 }
 
 QList<HomeChanges> plannedChanges(const QString &folder)
@@ -63,7 +64,7 @@ QList<HomeChanges> plannedChanges(const QString &folder)
     for (int i = 0; i < kHomeCount; ++i) {
         const QByteArray number = QByteArray::number(i);
         homes.append({u"node"_s + QString::number(i),
-                      folder + u'/' + homeName(i),
+                      folder + u'/' + hostileFolderName(i),
                       {{u"conf/axis2.xml"_s,
                         "<axis2 node='stock'/>",
                         "<axis2 node='" + number + "'/>",
@@ -85,7 +86,7 @@ QList<HomeChanges> plannedChanges(const QString &folder)
 
 /// A fault is injected at every Nth system call. Builds with a sanitizer test only every seventh
 /// call, because fork() is slow there.
-constexpr int kFaultPointStep = DAS_HAS_SANITIZER ? 7 : 1;
+constexpr int kFaultInjectionInterval = DAS_HAS_SANITIZER ? 7 : 1;
 
 QStringList homePaths(const QList<HomeChanges> &homes)
 {
@@ -138,7 +139,7 @@ private slots:
         int faultPoint = 1;
         for (; runUntilKilled(InjectedFault::Kill, faultPoint,
                               [this] { std::ignore = deployToInstallationFolders(changes(), {}); });
-             faultPoint += kFaultPointStep) {
+             faultPoint += kFaultInjectionInterval) {
             const Result<RestoreOutcome> restored =
                 restoreHomes(homePaths(changes()), EditedFilePolicy::Refuse);
             QVERIFY_OK(restored);
@@ -157,7 +158,7 @@ private slots:
         int faultPoint = 1;
         for (; runUntilKilled(InjectedFault::Kill, faultPoint,
                               [this] { std::ignore = deployToInstallationFolders(changes(), {}); });
-             faultPoint += kFaultPointStep) {
+             faultPoint += kFaultInjectionInterval) {
             QVERIFY_OK(recoverInterruptedDeployments(homePaths(changes())));
             if (!hasDeployedFiles()) {
                 QVERIFY2(
@@ -185,7 +186,7 @@ private slots:
             std::ignore = restoreHomes(homePaths(changes()), EditedFilePolicy::Refuse);
         };
         for (int faultPoint = 1; runUntilKilled(InjectedFault::Kill, faultPoint, restore);
-             faultPoint += kFaultPointStep) {
+             faultPoint += kFaultInjectionInterval) {
             QVERIFY_OK(restoreHomes(homePaths(changes()), EditedFilePolicy::Refuse));
             QVERIFY2(
                 hasOriginalFiles(),
@@ -215,29 +216,29 @@ private slots:
     {
         QFETCH(const int, fault);
         int failureCount = 0;
-        for (int faultPoint = 1;; faultPoint += kFaultPointStep) {
+        for (int faultPoint = 1;; faultPoint += kFaultInjectionInterval) {
             test::injectFaultAtCall(InjectedFault(fault), faultPoint);
-            const Result<QList<DeployedFolder>> applied =
+            const Result<QList<DeployedFolder>> deploymentResult =
                 deployToInstallationFolders(changes(), {});
             const bool wasFaultInjected = test::fileSystemCallCount() >= faultPoint;
             test::injectFaultAtCall(InjectedFault::None, 0);
             if (!wasFaultInjected)
                 break;
-            if (applied) {
+            if (deploymentResult) {
                 // If the deployment reports success despite the fault, all files must be new.
                 QVERIFY2(hasDeployedFiles(),
                          qPrintable(QString::number(faultPoint) + m_firstFileDifference));
                 QVERIFY_OK(restoreHomes(homePaths(changes()), EditedFilePolicy::Refuse));
             } else {
                 ++failureCount;
-                QVERIFY(!applied.error().message.isEmpty());
+                QVERIFY(!deploymentResult.error().message.isEmpty());
             }
             QVERIFY2(
                 hasOriginalFiles(),
                 qPrintable(u"failed at call %1: %2"_s.arg(faultPoint).arg(m_firstFileDifference)));
             removeBackups();
         }
-        QVERIFY(failureCount > 200 / kFaultPointStep);
+        QVERIFY(failureCount > 200 / kFaultInjectionInterval);
     }
 
 private:
@@ -267,9 +268,10 @@ private:
             FolderSnapshot expected =
                 test::withoutModificationTimes(m_originalSnapshots.value(home.home));
             expected[u"conf/axis2.xml"_s].content = qUncompress(home.files[0].compressedContent);
-            const QString carbon =
-                home.home.endsWith(homeName(1)) ? u"common/carbon.xml"_s : u"conf/carbon.xml"_s;
-            expected[carbon].content = qUncompress(home.files[1].compressedContent);
+            const QString carbonXmlPath = home.home.endsWith(hostileFolderName(1))
+                                              ? u"common/carbon.xml"_s
+                                              : u"conf/carbon.xml"_s;
+            expected[carbonXmlPath].content = qUncompress(home.files[1].compressedContent);
             test::TreeEntry folder = expected[u"conf"_s];
             expected.insert(u"lib"_s, folder);
             expected.insert(u"lib/ext"_s, folder);

@@ -17,7 +17,7 @@ namespace {
 
 /// Deletes `link` and records its removal in the newest backup. Version 1.0.0 wrote such backups,
 /// and undo must still recreate the link from them.
-bool recordLinkAsRemoved(const QString &home, const QString &link)
+bool removeLinkAndRecordInBackup(const QString &home, const QString &link)
 {
     QDir backup(listBackups(home).value().last().folder());
     return QFile::remove(link) && backup.rename(u"link"_s, u"unlink"_s);
@@ -127,7 +127,7 @@ private slots:
     void edit_between_two_deployments_is_not_mistaken_for_the_original_data() { addShellRows(); }
     void edit_between_two_deployments_is_not_mistaken_for_the_original()
     {
-        const auto installChange = [this](const QByteArray &before, const QByteArray &after) {
+        const auto installFileChange = [this](const QByteArray &before, const QByteArray &after) {
             m_fixture->changes.files.first().before = before;
             m_fixture->changes.files.first().after = after;
             m_fixture->regenerateBundle();
@@ -135,8 +135,8 @@ private slots:
         };
         QCOMPARE(install().exitCode, 0);
         BundleScriptFixture::createFile(m_fixture->home + u'/' + m_fixture->config, "edited\n");
-        QCOMPARE(installChange("edited\n", "edited, changed\n"), 0);
-        QCOMPARE(installChange("stock\n", "changed again\n"), 2);
+        QCOMPARE(installFileChange("edited\n", "edited, changed\n"), 0);
+        QCOMPARE(installFileChange("stock\n", "changed again\n"), 2);
         QCOMPARE(fileContent(m_fixture->home + u'/' + m_fixture->config),
                  QByteArray("edited, changed\n"));
     }
@@ -201,8 +201,8 @@ private slots:
         QVERIFY(!QFileInfo::exists(m_fixture->home + u"/lib"_s));
     }
 
-    void file_with_a_password_is_made_private_data() { addShellRows(); }
-    void file_with_a_password_is_made_private()
+    void file_with_a_password_gets_mode_0600_data() { addShellRows(); }
+    void file_with_a_password_gets_mode_0600()
     {
         m_fixture->changes.files.first().mode = 0600;
         m_fixture->regenerateBundle();
@@ -352,12 +352,12 @@ private slots:
         m_fixture->plan.spark.symbolicLink = link;
         m_fixture->regenerateBundle();
         QCOMPARE(install().exitCode, 0);
-        QVERIFY(recordLinkAsRemoved(m_fixture->home, link));
+        QVERIFY(removeLinkAndRecordInBackup(m_fixture->home, link));
         QCOMPARE(undo().exitCode, 0);
         QCOMPARE(QFileInfo(link).symLinkTarget(), QFileInfo(m_fixture->home).canonicalFilePath());
         QVERIFY(QFile::remove(link));
         QCOMPARE(install().exitCode, 0);
-        QVERIFY(recordLinkAsRemoved(m_fixture->home, link));
+        QVERIFY(removeLinkAndRecordInBackup(m_fixture->home, link));
         QVERIFY_OK(restoreHomes({m_fixture->home}, EditedFilePolicy::Refuse));
         QVERIFY(QFileInfo(link).isSymLink());
     }
@@ -369,16 +369,16 @@ private slots:
                          BundleScriptFixture::kInstallationOwnerUid, 0),
                  0);
         const QString link = m_fixture->folder.filePath(u"link"_s);
-        const QString foreignFolder = m_fixture->folder.filePath(u"others"_s);
+        const QString unrelatedFolder = m_fixture->folder.filePath(u"others"_s);
         m_fixture->plan.spark.symbolicLink = link;
         m_fixture->regenerateBundle();
         QCOMPARE(install().exitCode, 0);
-        QVERIFY(recordLinkAsRemoved(m_fixture->home, link));
-        QVERIFY(QDir().mkpath(foreignFolder) && QFile::link(foreignFolder, link));
+        QVERIFY(removeLinkAndRecordInBackup(m_fixture->home, link));
+        QVERIFY(QDir().mkpath(unrelatedFolder) && QFile::link(unrelatedFolder, link));
         const ScriptRun failedRun = undo();
         QCOMPARE(failedRun.exitCode, 3);
         QVERIFY2(failedRun.output.contains(link), qPrintable(failedRun.output));
-        QVERIFY(QDir(foreignFolder).isEmpty());
+        QVERIFY(QDir(unrelatedFolder).isEmpty());
         QVERIFY(fileContent(m_fixture->home + u'/' + m_fixture->config) != "stock\n");
     }
 
@@ -423,16 +423,16 @@ private slots:
 
         // Spark needs a symbolic link at the installation path of each analyzer on another host.
         // The configuration files are up to date, so this deployment creates only those links.
-        const QStringList links{parentFolder + u"/analyzer's 2/a/das"_s,
-                                parentFolder + u"/analyzer's 2/b/das"_s,
-                                parentFolder + u"/empty/das"_s};
-        for (const QString &link : links)
+        const QStringList analyzerLinkPaths{parentFolder + u"/analyzer's 2/a/das"_s,
+                                            parentFolder + u"/analyzer's 2/b/das"_s,
+                                            parentFolder + u"/empty/das"_s};
+        for (const QString &link : analyzerLinkPaths)
             addAnalyzer(link + u'/');
         QCOMPARE(run(u"install"_s, {u"--check"_s}).exitCode, 1);
         QCOMPARE(snapshot(parentFolder), before);
         const ScriptRun installRun = install();
         QVERIFY2(installRun.exitCode == 0, qPrintable(installRun.output));
-        for (const QString &link : links) {
+        for (const QString &link : analyzerLinkPaths) {
             QCOMPARE(QFileInfo(link).symLinkTarget(),
                      QFileInfo(m_fixture->home).canonicalFilePath());
             QCOMPARE(fileOwner(link), creator);

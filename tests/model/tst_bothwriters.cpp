@@ -21,8 +21,9 @@ namespace {
 /// A state of the installation folder before a deployment.
 struct InstallationFolderScenario {
     const char *name;
-    const char *setUp;            ///< Shell commands, which run in repository/.
-    const char *refusedPath = ""; ///< The path that a refusal must name. Empty if none is expected.
+    const char *setUpCommands; ///< Shell commands, which run in repository/.
+    const char *expectedPathInError =
+        ""; ///< The path that a refusal must name. Empty if none is expected.
 };
 
 constexpr std::array kInstallationFolderScenarios{
@@ -141,17 +142,17 @@ private slots:
         QCOMPARE(::chown(qPrintable(folder), BundleScriptFixture::kInstallationOwnerUid, 0), 0);
     }
 
-    void files_are_written_and_restored_or_refused_data()
+    void deployment_is_either_reversible_or_refused_data()
     {
         QTest::addColumn<int>("index");
         for (size_t i = 0; i < kInstallationFolderScenarios.size(); ++i)
             QTest::newRow(kInstallationFolderScenarios.at(i).name) << int(i);
     }
-    void files_are_written_and_restored_or_refused()
+    void deployment_is_either_reversible_or_refused()
     {
         QFETCH(const int, index);
         const InstallationFolderScenario &scenario = kInstallationFolderScenarios.at(size_t(index));
-        QVERIFY(runInRepositoryFolder(scenario.setUp));
+        QVERIFY(runInRepositoryFolder(scenario.setUpCommands));
         const FolderSnapshot homeFilesBefore = filesInsideHome();
         const FolderSnapshot outsideFilesBefore = filesOutsideHome();
         // The setup commands of this test case may have changed the permissions of the
@@ -163,7 +164,7 @@ private slots:
 
         const QString error = install();
         QCOMPARE(test::firstDifference(filesOutsideHome(), outsideFilesBefore), QString());
-        if (const QString path = QString::fromUtf8(scenario.refusedPath); !path.isEmpty()) {
+        if (const QString path = QString::fromUtf8(scenario.expectedPathInError); !path.isEmpty()) {
             QVERIFY2(mentionsExactPath(error, path), qPrintable(error));
         } else {
             QCOMPARE(error, QString());

@@ -146,12 +146,12 @@ private slots:
 
         // If one output file cannot be replaced, the files that were already renamed to "NAME~"
         // must get their old names back.
-        const QByteArray renamedContent = *readFile(sql + u'~');
+        const QByteArray sqlBackupContent = *readFile(sql + u'~');
         QVERIFY_OK(writeFile(sql, "edited", kPublicFileMode));
         QVERIFY(QDir().mkpath(folder.filePath(u"renamed.zip~"_s)));
         QVERIFY_ERROR(writeBundles(m_input, folder.path()), u"cannot be replaced"_s);
         QCOMPARE(*readFile(sql), QByteArray("edited"));
-        QCOMPARE(*readFile(sql + u'~'), renamedContent);
+        QCOMPARE(*readFile(sql + u'~'), sqlBackupContent);
     }
 
     void failure_keeps_older_bundles_and_adds_no_files()
@@ -159,8 +159,8 @@ private slots:
         const QTemporaryDir folder;
         const QString olderBundle = folder.filePath(m_plan.nodes.first().id + u".zip"_s);
         QVERIFY_OK(writeFile(olderBundle, "older", kPrivateFileMode));
-        const QString blockingFolder = folder.filePath(m_plan.nodes.last().id + u".zip"_s);
-        QVERIFY(QDir().mkpath(blockingFolder));
+        const QString folderAtBundlePath = folder.filePath(m_plan.nodes.last().id + u".zip"_s);
+        QVERIFY(QDir().mkpath(folderAtBundlePath));
         const QStringList before = folderEntries(folder.path());
         QVERIFY_ERROR(writeBundles(m_input, folder.path()), u"is not a file"_s);
         QCOMPARE(*readFile(olderBundle), QByteArray("older"));
@@ -196,9 +196,9 @@ private slots:
         };
         QCOMPARE(stagingFolders().size(), 2);
         {
-            StagedFolder nextStagingFolder(target.path(), m_input);
-            nextStagingFolder.add(u"node.zip"_s, "password", kPrivateFileMode);
-            QVERIFY_OK(nextStagingFolder.place());
+            StagedFolder stagingFolderOfNextRun(target.path(), m_input);
+            stagingFolderOfNextRun.add(u"node.zip"_s, "password", kPrivateFileMode);
+            QVERIFY_OK(stagingFolderOfNextRun.place());
         }
         QCOMPARE(stagingFolders().size(), 1);
         QVERIFY_OK(activeStagingFolder.check());
@@ -347,15 +347,15 @@ private slots:
         QVERIFY(text.contains(u"`max_connections` above %1."_s.arg(pools * 50 * 4)));
     }
 
-    void runbook_has_every_server_with_its_own_databases()
+    void runbook_lists_the_databases_of_each_database_server()
     {
         ClusterPlan plan = samplePlan(Pattern::FullyDistributed, u"wso2das-3.1.0"_s);
-        DatabaseConnection oracle;
-        changeDatabaseType(oracle, *databaseTypeOfUrl(u"jdbc:oracle:"_s));
-        oracle.name = u"ora"_s;
-        oracle.host = u"db9"_s;
-        plan.connections.append(oracle);
-        plan.databases.metrics = {.connection = oracle.name, .name = u"das_metrics"_s};
+        DatabaseConnection oracleConnection;
+        changeDatabaseType(oracleConnection, *databaseTypeOfUrl(u"jdbc:oracle:"_s));
+        oracleConnection.name = u"ora"_s;
+        oracleConnection.host = u"db9"_s;
+        plan.connections.append(oracleConnection);
+        plan.databases.metrics = {.connection = oracleConnection.name, .name = u"das_metrics"_s};
         plan.databases.users.user = u"useradmin"_s;
         plan.databases.local.isEmbedded = true;
         const QString text = runbook(*profileById(plan.product), plan, {});
@@ -396,12 +396,12 @@ private slots:
     {
         QList<BundleFile> files = clusterFolderFiles(profile(), m_plan, m_changes);
         for (const NodeChanges &changes : m_changes) {
-            QList<BundleFile> setupFiles =
+            QList<BundleFile> filesInDasSetupFolder =
                 nodeBundle(profile(), m_plan, *m_plan.node(changes.nodeId), changes);
-            setupFiles.removeIf(
+            filesInDasSetupFolder.removeIf(
                 [](const BundleFile &file) { return !file.path.startsWith("das-setup/"_L1); });
-            QVERIFY(!setupFiles.isEmpty());
-            files += setupFiles;
+            QVERIFY(!filesInDasSetupFolder.isEmpty());
+            files += filesInDasSetupFolder;
         }
         for (const BundleFile &file : files) {
             QVERIFY2(!file.bytes.contains(kMySqlPassword.toUtf8()), qPrintable(file.path));

@@ -140,7 +140,7 @@ private slots:
         QCOMPARE(changes->notes.filter(u"${db.password}"_s).size(), 1);
     }
 
-    void shared_datasource_cannot_get_two_databases()
+    void registry_and_users_sharing_a_datasource_need_the_same_database()
     {
         InMemoryHomes homes = twoNodeHomes();
         homes.replaceOnAllNodes(kUserMgtXml, u"jdbc/WSO2_DAS_UM"_s, u"jdbc/WSO2_DAS_REG"_s);

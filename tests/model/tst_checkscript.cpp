@@ -18,7 +18,7 @@ class TestCheckScript : public QObject {
     Q_OBJECT
 
     std::unique_ptr<BundleScriptFixture> m_fixture;
-    QTcpServer m_fakeServiceServer;
+    QTcpServer m_dummyTcpListener;
 
     ScriptRun runCheck(const QByteArray &javaVersion = "1.8.0_292",
                        const QStringList &options = {}) const
@@ -60,12 +60,12 @@ private slots:
     void init()
     {
         m_fixture = std::make_unique<BundleScriptFixture>();
-        QVERIFY(m_fakeServiceServer.isListening() ||
-                m_fakeServiceServer.listen(QHostAddress::LocalHost));
+        QVERIFY(m_dummyTcpListener.isListening() ||
+                m_dummyTcpListener.listen(QHostAddress::LocalHost));
         m_fixture->node.ip = u"127.0.0.1"_s;
         m_fixture->node.port = findFreePort();
         m_fixture->plan.connection().host = u"127.0.0.1"_s;
-        m_fixture->plan.connection().port = m_fakeServiceServer.serverPort();
+        m_fixture->plan.connection().port = m_dummyTcpListener.serverPort();
         m_fixture->plan.hosts = {{u"localhost"_s, u"127.0.0.1"_s}};
         NodePlan otherNode;
         otherNode.id = u"other"_s;
@@ -83,7 +83,7 @@ private slots:
         QVERIFY(run.output.contains(u"ok       Java 1.8.0_292\n"_s));
         QVERIFY(run.output.contains(u"ok       this host has the address 127.0.0.1\n"_s));
         QVERIFY(run.output.contains(
-            u"ok       127.0.0.1:%1 responds (MySQL)\n"_s.arg(m_fakeServiceServer.serverPort())));
+            u"ok       127.0.0.1:%1 responds (MySQL)\n"_s.arg(m_dummyTcpListener.serverPort())));
         // A refused connection counts as "reachable", because the other node's server has not been
         // started yet.
         QVERIFY(run.output.contains(
@@ -121,13 +121,13 @@ private slots:
         m_fixture->plan.hosts = {{u"localhost"_s, u"192.0.2.7"_s}};
         m_fixture->plan.connection().port = findFreePort();
         m_fixture->node.ip = u"192.0.2.1"_s;
-        m_fixture->node.port = m_fakeServiceServer.serverPort();
+        m_fixture->node.port = m_dummyTcpListener.serverPort();
         const ScriptRun run = runCheck("17.0.9");
         QCOMPARE(run.exitCode, 1);
         const QStringList expected{u"java is version 17.0.9, but the server needs 1.7 or 1.8"_s,
                                    u"failed   this host does not have the address 192.0.2.1"_s,
                                    u"failed   port %1 is in use by another program: "_s.arg(
-                                       m_fakeServiceServer.serverPort()),
+                                       m_dummyTcpListener.serverPort()),
                                    u"failed   127.0.0.1:%1 refuses connections (MySQL)"_s.arg(
                                        m_fixture->plan.connection().port)};
         for (const QString &text : expected)
@@ -190,7 +190,7 @@ private slots:
         const ScriptRun run = runCheck("1.8.0_292", hostsFileOptions());
         QVERIFY2(run.exitCode == 0, qPrintable(run.output));
         QVERIFY(run.output.contains(u"ok       database.invalid:%1 responds (MySQL)\n"_s.arg(
-            m_fakeServiceServer.serverPort())));
+            m_dummyTcpListener.serverPort())));
     }
 
     void host_that_cannot_resolve_its_own_name_is_reported_data()
@@ -207,18 +207,18 @@ private slots:
         BundleScriptFixture::createFile(m_fixture->folder.filePath(u"tools/uname"_s),
                                         "#!/bin/sh\necho own.invalid\n", 0755);
         qputenv("PATH", m_fixture->folder.filePath(u"tools:"_s).toLocal8Bit() + path);
-        const QString expectedAdvice =
+        const QString unresolvedHostNameMessage =
             u"this host cannot resolve its own name: add the line \"127.0.0.1 own.invalid\""_s;
         const ScriptRun analyzer = runCheck();
         QCOMPARE(analyzer.exitCode, 1);
-        QVERIFY2(analyzer.output.contains(u"failed   "_s + expectedAdvice),
+        QVERIFY2(analyzer.output.contains(u"failed   "_s + unresolvedHostNameMessage),
                  qPrintable(analyzer.output));
         QCOMPARE(runCheck("1.8.0_292", hostsFileOptions()).exitCode, 0);
 
         m_fixture->node.roles = Role::Receiver;
         const ScriptRun receiver = runCheck();
         QCOMPARE(receiver.exitCode, 0);
-        QVERIFY2(receiver.output.contains(u"warning  "_s + expectedAdvice),
+        QVERIFY2(receiver.output.contains(u"warning  "_s + unresolvedHostNameMessage),
                  qPrintable(receiver.output));
     }
 
@@ -236,13 +236,13 @@ private slots:
         QVERIFY2(
             runWithoutLink.output.contains(u"failed   Spark needs the symbolic link "_s + link),
             qPrintable(runWithoutLink.output));
-        const ScriptRun deploymentRun = runCheck("1.8.0_292", {u"--for-deployment"_s});
-        QVERIFY2(deploymentRun.exitCode == 0, qPrintable(deploymentRun.output));
+        const ScriptRun checkForDeploymentRun = runCheck("1.8.0_292", {u"--for-deployment"_s});
+        QVERIFY2(checkForDeploymentRun.exitCode == 0, qPrintable(checkForDeploymentRun.output));
 
         QVERIFY(QDir().mkpath(link));
-        const ScriptRun blockedRun = runCheck("1.8.0_292", {u"--for-deployment"_s});
-        QVERIFY2(blockedRun.output.contains(u"failed   %1 exists, but"_s.arg(link)),
-                 qPrintable(blockedRun.output));
+        const ScriptRun runWithFolderAtLinkPath = runCheck("1.8.0_292", {u"--for-deployment"_s});
+        QVERIFY2(runWithFolderAtLinkPath.output.contains(u"failed   %1 exists, but"_s.arg(link)),
+                 qPrintable(runWithFolderAtLinkPath.output));
         QVERIFY(QDir().rmdir(link) && QFile::link(m_fixture->home, link));
         QCOMPARE(runCheck().exitCode, 0);
     }
@@ -250,20 +250,20 @@ private slots:
     void running_server_may_use_its_own_ports_data() { addShellRows(); }
     void running_server_may_use_its_own_ports()
     {
-        m_fixture->node.port = m_fakeServiceServer.serverPort();
+        m_fixture->node.port = m_dummyTcpListener.serverPort();
         // Let root own the installation folder. The check runs as that owner, and must be able to
         // list the sockets of the fake server, which root starts.
         m_fixture->chownInstallationFolder(0);
         {
             // The node's server is running, but another process (this test) listens on its port.
-            const test::StandInServer serverWithoutSocket(m_fixture->home);
+            const test::StandInServer nonListeningServer(m_fixture->home);
             const ScriptRun run = runCheck();
             QCOMPARE(run.exitCode, 1);
             QVERIFY2(run.output.contains(u"failed   port %1 is in use by another program: "_s.arg(
-                         m_fakeServiceServer.serverPort())),
+                         m_dummyTcpListener.serverPort())),
                      qPrintable(run.output));
         }
-        const test::StandInServer server(m_fixture->home, m_fakeServiceServer.socketDescriptor());
+        const test::StandInServer server(m_fixture->home, m_dummyTcpListener.socketDescriptor());
         const ScriptRun run = runCheck();
         QVERIFY2(run.exitCode == 0, qPrintable(run.output));
         QVERIFY(
@@ -278,7 +278,7 @@ private slots:
     void start_ignores_a_stale_pid_file_but_not_a_running_server()
     {
         QFETCH(const QStringList, shell);
-        m_fixture->plan.nodes[1].port = m_fakeServiceServer.serverPort();
+        m_fixture->plan.nodes[1].port = m_dummyTcpListener.serverPort();
         m_fixture->regenerateBundle();
         m_fixture->addServerLauncher();
         const QByteArray testPid = QByteArray::number(QCoreApplication::applicationPid());

@@ -70,15 +70,16 @@ private slots:
                  u"https://%1:9445/portal"_s.arg(plan.nodes.last().ip));
     }
 
-    void integrator_steps_contain_the_receiver_url()
+    void enterprise_integrator_setup_steps_contain_the_receiver_url()
     {
         const ClusterPlan plan = samplePlan(Pattern::MinimumHa, u"wso2ei-6.1.1"_s);
-        QString allText;
+        QString joinedStepTexts;
         for (const RunbookStep &step : clientSteps(*profileById(plan.product), plan))
-            allText += step.note + step.text;
-        QVERIFY(allText.contains("MessageFlowStatisticsPublisher.xml"_L1));
-        QVERIFY(allText.contains(" conf/synapse.properties"_L1));
-        QVERIFY(allText.contains(u"\"receiverURL\">{tcp://%1:7612|"_s.arg(plan.nodes[0].ip)));
+            joinedStepTexts += step.note + step.text;
+        QVERIFY(joinedStepTexts.contains("MessageFlowStatisticsPublisher.xml"_L1));
+        QVERIFY(joinedStepTexts.contains(" conf/synapse.properties"_L1));
+        QVERIFY(
+            joinedStepTexts.contains(u"\"receiverURL\">{tcp://%1:7612|"_s.arg(plan.nodes[0].ip)));
     }
 
     void every_client_product_gets_its_configuration_lines_data()
@@ -128,15 +129,16 @@ private slots:
                 continue;
             ++productCount;
             const ClusterPlan plan = twoNodePlan(profile.id);
-            const QString allText = clientStepTexts(plan).join(QString());
+            const QString joinedStepTexts = clientStepTexts(plan).join(QString());
             const QString notes = clientsDocument(profile, plan);
             for (const QString &line : lines) {
-                QVERIFY2(allText.contains(line), qPrintable(line + u" is not in\n"_s + allText));
+                QVERIFY2(joinedStepTexts.contains(line),
+                         qPrintable(line + u" is not in\n"_s + joinedStepTexts));
                 QVERIFY2(notes.contains(line), qPrintable(line));
             }
             // All receiver URLs must be in one pair of braces. With "{a},{b}", a client would send
             // each event to both receivers, and it would be counted twice.
-            QVERIFY(!allText.contains("},{"_L1) && !allText.contains(u"},\n"_s));
+            QVERIFY(!joinedStepTexts.contains("},{"_L1) && !joinedStepTexts.contains(u"},\n"_s));
         }
         QVERIFY(productCount > 0);
     }

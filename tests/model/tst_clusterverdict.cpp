@@ -20,7 +20,7 @@ const QString kWkaLogger =
 const QString kHazelcastLogger =
     QStringLiteral("org.wso2.carbon.core.clustering.hazelcast.HazelcastClusteringAgent");
 
-const QString kDropsEventsMessage = QStringLiteral(
+const QString kDroppedEventsLogMessage = QStringLiteral(
     "This node will not the leader, and hence it will drop the events received by the node.");
 
 /// A function that adds one problem to the simulated logs of a healthy cluster.
@@ -55,14 +55,14 @@ QStringList missingMembers(const QList<NodeLogAssessment> &verdicts, const QStri
 /// Returns the node name and the issue ID, separated by a space, for every error and warning.
 QStringList errorsAndWarnings(const QList<NodeLogAssessment> &verdicts)
 {
-    QStringList issueKeys;
+    QStringList nodeAndIssueIds;
     for (const NodeLogAssessment &verdict : verdicts) {
         for (const Issue &issue : verdict.issues) {
             if (issue.severity != Severity::Hint)
-                issueKeys.append(verdict.node + u' ' + issue.id);
+                nodeAndIssueIds.append(verdict.node + u' ' + issue.id);
         }
     }
-    return issueKeys;
+    return nodeAndIssueIds;
 }
 
 } // namespace
@@ -259,9 +259,9 @@ private slots:
         QTest::addColumn<LogMutation>("mutateLogs");
         /// The issues that must be reported, each as node name and issue ID. Others may appear too.
         QTest::addColumn<QStringList>("expectedIssues");
-        addLogRows();
-        addClusterRows();
-        addRoleRows();
+        addLogAndStartupFaultRows();
+        addClusteringFaultRows();
+        addNodeRoleFaultRows();
     }
     void each_problem_is_reported_on_the_affected_node()
     {
@@ -544,7 +544,7 @@ private:
         QTest::newRow(name) << mutateLogs << expectedIssues;
     }
 
-    static void addLogRows()
+    static void addLogAndStartupFaultRows()
     {
         addFaultRow("empty log", {u"indexer1 log.empty"_s}, [](LogCluster &cluster) {
             cluster.replaceInLog(u"indexer1"_s, cluster.log(u"indexer1"_s), "not a log\n");
@@ -592,7 +592,7 @@ private:
         });
     }
 
-    static void addClusterRows()
+    static void addClusteringFaultRows()
     {
         addFaultRow("clustering off", {u"indexer1 cluster.off"_s}, [](LogCluster &cluster) {
             cluster.replaceInLog(u"indexer1"_s, "Clustering has been enabled",
@@ -642,7 +642,7 @@ private:
                     });
     }
 
-    static void addRoleRows()
+    static void addNodeRoleFaultRows()
     {
         addFaultRow("Spark in local mode", {u"analyzer1 spark.alone"_s}, [](LogCluster &cluster) {
             cluster.add(u"analyzer1"_s, u"INFO"_s, u"a.SparkAnalyticsExecutor"_s,
@@ -691,11 +691,11 @@ private:
                     [](LogCluster &cluster) {
                         for (const QString &node : {u"receiver1"_s, u"receiver2"_s})
                             cluster.add(node, u"INFO"_s, u"a.CarbonEventSinkManagementService"_s,
-                                        kDropsEventsMessage);
+                                        kDroppedEventsLogMessage);
                     });
         addFaultRow("only the standby receiver drops events", {}, [](LogCluster &cluster) {
             cluster.add(u"receiver2"_s, u"INFO"_s, u"a.CarbonEventSinkManagementService"_s,
-                        kDropsEventsMessage);
+                        kDroppedEventsLogMessage);
         });
         addFaultRow("event sync lost", {u"receiver1 ha.disconnected"_s}, [](LogCluster &cluster) {
             cluster.add(u"receiver1"_s, u"INFO"_s, u"a.EventHandler"_s,

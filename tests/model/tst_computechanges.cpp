@@ -81,14 +81,14 @@ private slots:
         const ClusterPlan plan = samplePlan(Pattern::FullyDistributed, kProduct);
         const Result<NodeChanges> changes = changesForNode(plan, u"receiver1"_s, *samplePack());
         QVERIFY(changes.has_value());
-        QMap<QString, EditEffect> editEffects;
+        QMap<QString, EditEffect> effectByEditId;
         for (const FileChange &file : changes->files) {
             for (const Change &change : file.changes)
-                editEffects.insert(change.editId, change.effect);
+                effectByEditId.insert(change.editId, change.effect);
         }
-        QCOMPARE(editEffects.value(u"clustering.members"_s), EditEffect::NextStart);
-        QCOMPARE(editEffects.value(u"clustering.domain"_s), EditEffect::SplitsCluster);
-        QVERIFY(editEffects.keys(EditEffect::NeedsRestart).contains(u"clustering.host"_s));
+        QCOMPARE(effectByEditId.value(u"clustering.members"_s), EditEffect::NextStart);
+        QCOMPARE(effectByEditId.value(u"clustering.domain"_s), EditEffect::SplitsCluster);
+        QVERIFY(effectByEditId.keys(EditEffect::NeedsRestart).contains(u"clustering.host"_s));
     }
 
     void failover_time_is_written_to_new_or_existing_hazelcast_properties()
@@ -115,7 +115,8 @@ private slots:
     void receiver_start_delay_is_added_only_if_supported_and_not_yet_set()
     {
         const QString path = u"repository/conf/data-bridge/data-bridge-config.xml"_s;
-        const auto isDelayAdded = [&path](const QString &product, const QByteArray &settings) {
+        const auto addsReceiverStartDelay = [&path](const QString &product,
+                                                    const QByteArray &settings) {
             const ClusterPlan plan = samplePlan(Pattern::MinimumHa, product);
             const QByteArray original = "<dataBridgeConfiguration><dataReceiver name=\"Thrift\">" +
                                         settings + "</dataReceiver></dataBridgeConfiguration>";
@@ -126,10 +127,10 @@ private slots:
             return findFileChange(changes, path) != nullptr &&
                    findFileChange(changes, path)->after.contains(">60000<");
         };
-        QVERIFY(isDelayAdded(u"wso2das-3.2.0"_s, {}));
-        QVERIFY(!isDelayAdded(u"wso2das-3.1.0"_s, {}));
-        QVERIFY(!isDelayAdded(u"wso2das-3.2.0"_s,
-                              R"(<config name="waitingTimeInMilliSeconds">5</config>)"));
+        QVERIFY(addsReceiverStartDelay(u"wso2das-3.2.0"_s, {}));
+        QVERIFY(!addsReceiverStartDelay(u"wso2das-3.1.0"_s, {}));
+        QVERIFY(!addsReceiverStartDelay(u"wso2das-3.2.0"_s,
+                                        R"(<config name="waitingTimeInMilliSeconds">5</config>)"));
     }
 
     void member_list_contains_all_other_nodes_or_only_those_of_one_role()
@@ -168,7 +169,7 @@ private slots:
         const ClusterPlan plan = samplePlan(Pattern::FullyDistributed, kProduct);
         const Result<NodeChanges> changes = changesForNode(plan, u"receiver1"_s, *samplePack());
         QVERIFY_OK(changes);
-        int checkedCount = 0;
+        int checkedChangeCount = 0;
         for (const FileChange &file : changes->files) {
             const QList<QByteArray> lines = file.after.split('\n');
             for (const Change &change : file.changes) {
@@ -179,10 +180,10 @@ private slots:
                 const QString line = QString::fromUtf8(lines[change.line - 1]);
                 QVERIFY2(line.contains(change.after.toHtmlEscaped()) || line.contains(change.after),
                          qPrintable(change.editId + u": "_s + line));
-                ++checkedCount;
+                ++checkedChangeCount;
             }
         }
-        QVERIFY(checkedCount > 15);
+        QVERIFY(checkedChangeCount > 15);
     }
 
     void changes_contain_no_password()
@@ -221,16 +222,16 @@ private slots:
     {
         const ClusterPlan plan = samplePlan(Pattern::FullyDistributed, kProduct);
         const QString launcher = u"bin/wso2server.sh"_s;
-        const Result<NodeChanges> withLauncher =
+        const Result<NodeChanges> changesWithLauncher =
             changesForNode(plan, u"dashboard"_s, *samplePack());
-        QVERIFY_OK(withLauncher);
-        QVERIFY(withLauncher->areRolesSetInStartScript);
-        QVERIFY(findFileChange(*withLauncher, launcher) != nullptr);
-        const Result<NodeChanges> withoutLauncher =
+        QVERIFY_OK(changesWithLauncher);
+        QVERIFY(changesWithLauncher->areRolesSetInStartScript);
+        QVERIFY(findFileChange(*changesWithLauncher, launcher) != nullptr);
+        const Result<NodeChanges> changesWithoutLauncher =
             changesForNode(plan, u"dashboard"_s, PackWithOverrides({{launcher, std::nullopt}}));
-        QVERIFY_OK(withoutLauncher);
-        QVERIFY(!withoutLauncher->areRolesSetInStartScript);
-        QCOMPARE(withoutLauncher->notes.size(), 1);
+        QVERIFY_OK(changesWithoutLauncher);
+        QVERIFY(!changesWithoutLauncher->areRolesSetInStartScript);
+        QCOMPARE(changesWithoutLauncher->notes.size(), 1);
         const Result<NodeChanges> receiver = changesForNode(plan, u"receiver1"_s, *samplePack());
         QVERIFY_OK(receiver);
         QVERIFY(!receiver->areRolesSetInStartScript);
@@ -313,15 +314,17 @@ private slots:
     void errors_point_to_the_plan_key_to_correct()
     {
         ClusterPlan plan = samplePlan(Pattern::FullyDistributed, kProduct);
-        const auto errorPlanKey = [&plan](const Secrets &secrets) {
+        const auto planKeyNamedInError = [&plan](const Secrets &secrets) {
             const Result<NodeChanges> changes =
                 changesForNode(plan, u"receiver1"_s, *samplePack(), secrets);
             return changes ? u"no error"_s : changes.error().where;
         };
-        QCOMPARE(errorPlanKey({{kDatabasePasswordName, u"${a}"_s}}), u"connections/*/password"_s);
-        QCOMPARE(errorPlanKey({{kSvnPasswordName, u"${a}"_s}}), u"svn/password"_s);
+        QCOMPARE(planKeyNamedInError({{kDatabasePasswordName, u"${a}"_s}}),
+                 u"connections/*/password"_s);
+        QCOMPARE(planKeyNamedInError({{kSvnPasswordName, u"${a}"_s}}), u"svn/password"_s);
         plan.deploymentSync.clientJars = {u"/nowhere/svnkit.jar"_s};
-        QCOMPARE(errorPlanKey({{kDatabasePasswordName, u"a"_s}}), u"deploymentSync/clientJars"_s);
+        QCOMPARE(planKeyNamedInError({{kDatabasePasswordName, u"a"_s}}),
+                 u"deploymentSync/clientJars"_s);
     }
 
     void ipv6_host_with_a_zone_keeps_its_port()

@@ -18,7 +18,7 @@ namespace das {
 
 namespace {
 
-const DatabaseType &typeNamed(QLatin1StringView name)
+const DatabaseType &databaseTypeNamed(QLatin1StringView name)
 {
     return *std::ranges::find(databaseTypes(), name, &DatabaseType::name);
 }
@@ -69,12 +69,12 @@ private slots:
     void sid_instance_and_schema_appear_in_the_url()
     {
         DatabaseConnection oracle;
-        changeDatabaseType(oracle, typeNamed("oracle"_L1));
+        changeDatabaseType(oracle, databaseTypeNamed("oracle"_L1));
         oracle.host = u"db"_s;
         oracle.sid = u"ORCL"_s;
         QCOMPARE(jdbcUrl(oracle, {}), u"jdbc:oracle:thin:@db:1521:ORCL"_s);
         DatabaseConnection sqlExpressConnection;
-        changeDatabaseType(sqlExpressConnection, typeNamed("sqlserver"_L1));
+        changeDatabaseType(sqlExpressConnection, databaseTypeNamed("sqlserver"_L1));
         sqlExpressConnection.host = u"db"_s;
         sqlExpressConnection.urlOptions.clear();
         sqlExpressConnection.instance = u"SQLEXPRESS"_s;
@@ -83,7 +83,7 @@ private slots:
         ClusterPlan plan = planWithDatabaseType(u"postgresql"_s);
         plan.databases.users.schema = u"users"_s;
         QVERIFY(jdbcUrl(plan, plan.databases.users).endsWith("/userdb?currentSchema=users"_L1));
-        QCOMPARE(quotedIdentifier(typeNamed("sqlserver"_L1), u"a]b"_s), u"[a]]b]"_s);
+        QCOMPARE(quotedIdentifier(databaseTypeNamed("sqlserver"_L1), u"a]b"_s), u"[a]]b]"_s);
     }
 
     void database_type_round_trips_through_plan_and_homes_data()
@@ -98,9 +98,9 @@ private slots:
     {
         QFETCH(const QString, type);
         const ClusterPlan plan = planWithDatabaseType(type);
-        const Result<ClusterPlan> reloaded = planFromJson(planToJson(plan), u"x.dasplan"_s);
-        QVERIFY_OK(reloaded);
-        QCOMPARE(*reloaded, plan);
+        const Result<ClusterPlan> reloadedPlan = planFromJson(planToJson(plan), u"x.dasplan"_s);
+        QVERIFY_OK(reloadedPlan);
+        QCOMPARE(*reloadedPlan, plan);
         for (const Issue &issue : validate(plan, profileById(plan.product), {}))
             QVERIFY2(issue.severity != Severity::Error, qPrintable(issue.message));
 
@@ -139,7 +139,8 @@ private slots:
         QVERIFY_OK(pack);
         const ProductProfile &profile = *profileById(tree);
         ClusterPlan plan = samplePlan(Pattern::MinimumHa, tree);
-        changeDatabaseType(plan.connection(), typeNamed(QLatin1StringView(type.toLatin1())));
+        changeDatabaseType(plan.connection(),
+                           databaseTypeNamed(QLatin1StringView(type.toLatin1())));
         const Result<NodeChanges> changes =
             computeChanges(profile, plan, plan.nodes.first(), test::kInstalledPasswords, **pack);
         QVERIFY_OK(changes);
@@ -164,21 +165,21 @@ private slots:
             }
             QCOMPARE(home.read(path)->value().bytes, expected);
         }
-        const Result<NodeChanges> secondChanges =
+        const Result<NodeChanges> changesOnSecondRun =
             computeChanges(profile, plan, plan.nodes.first(), test::kInstalledPasswords, home);
-        QVERIFY_OK(secondChanges);
-        QCOMPARE(secondChanges->files.size(), 0);
+        QVERIFY_OK(changesOnSecondRun);
+        QCOMPARE(changesOnSecondRun->files.size(), 0);
     }
 
     void registry_columns_are_widened_where_the_pack_needs_it()
     {
         ClusterPlan plan = planWithDatabaseType(u"postgresql"_s);
         plan.connection().host = u"db"_s;
-        const QString wideningCommand =
+        const QString widenColumnsCommand =
             u"sed 's/VARCHAR *(20)/VARCHAR(31)/' dbscripts/postgresql.sql | psql "
             "-h db -p 5432 -U wso2 -d regdb -v ON_ERROR_STOP=1 -f -\n"_s;
         QVERIFY(createTablesCommands(*profileById(u"wso2ei-6.1.1"_s), plan, true)
-                    .contains(wideningCommand));
+                    .contains(widenColumnsCommand));
         QVERIFY(
             !createTablesCommands(*profileById(u"wso2ei-6.2.0"_s), plan, true).contains("sed"_L1));
     }

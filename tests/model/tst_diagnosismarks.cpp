@@ -24,7 +24,7 @@ NodeDiagnosis nodeWithState(ServerState state, std::optional<Severity> severity 
 
 /// Returns the status marks (such as passed or error) that the cluster diagram shows on its three
 /// arrows: to the receivers, to the event store and to the index.
-QList<StatusMark> arrowMarks(const QList<TestEventStep> &eventSteps)
+QList<StatusMark> diagramArrowStatuses(const QList<TestEventStep> &eventSteps)
 {
     const TopologyState state = observedTopologyState(twoNodePlan(), {}, eventSteps);
     return {state.element(kPublisherToReceiverArrowId).mark,
@@ -87,30 +87,31 @@ private slots:
     {
         using enum TestEventStepKind;
         using enum TestEventStepOutcome;
-        QCOMPARE(arrowMarks({eventStep(SignIn, Passed)}), QList<StatusMark>(3, StatusMark::None));
-        QCOMPARE(arrowMarks({eventStep(SignIn, Failed)}),
+        QCOMPARE(diagramArrowStatuses({eventStep(SignIn, Passed)}),
+                 QList<StatusMark>(3, StatusMark::None));
+        QCOMPARE(diagramArrowStatuses({eventStep(SignIn, Failed)}),
                  (QList{StatusMark::Error, StatusMark::None, StatusMark::None}));
-        QCOMPARE(arrowMarks({eventStep(Send, Passed), eventStep(Store, Passed),
-                             eventStep(Index, Running)}),
+        QCOMPARE(diagramArrowStatuses({eventStep(Send, Passed), eventStep(Store, Passed),
+                                       eventStep(Index, Running)}),
                  (QList{StatusMark::Passed, StatusMark::Passed, StatusMark::Busy}));
-        QCOMPARE(arrowMarks({eventStep(Send, Passed), eventStep(Store, Passed),
-                             eventStep(Store, NotReadBack)}),
+        QCOMPARE(diagramArrowStatuses({eventStep(Send, Passed), eventStep(Store, Passed),
+                                       eventStep(Store, NotReadBack)}),
                  (QList{StatusMark::Passed, StatusMark::Unknown, StatusMark::None}));
     }
 
     void deployed_node_passes_only_when_it_has_joined()
     {
-        const auto markForProgress = [](NodeProgress node) {
+        const auto statusMarkForProgress = [](NodeProgress node) {
             node.node = u"node1"_s;
             return progressTopologyState(twoNodePlan(), {node}).element(u"node:node1"_s).mark;
         };
-        QCOMPARE(markForProgress({.step = DeploymentStep::Started}), StatusMark::Unknown);
-        QCOMPARE(markForProgress({.step = DeploymentStep::Started, .activity = u"joins"_s}),
+        QCOMPARE(statusMarkForProgress({.step = DeploymentStep::Started}), StatusMark::Unknown);
+        QCOMPARE(statusMarkForProgress({.step = DeploymentStep::Started, .activity = u"joins"_s}),
                  StatusMark::Busy);
-        QCOMPARE(markForProgress({.step = DeploymentStep::Joined}), StatusMark::Passed);
-        QCOMPARE(markForProgress({.step = DeploymentStep::Joined, .hasFailed = true}),
+        QCOMPARE(statusMarkForProgress({.step = DeploymentStep::Joined}), StatusMark::Passed);
+        QCOMPARE(statusMarkForProgress({.step = DeploymentStep::Joined, .hasFailed = true}),
                  StatusMark::Error);
-        QCOMPARE(markForProgress({.step = DeploymentStep::Restored}), StatusMark::Unknown);
+        QCOMPARE(statusMarkForProgress({.step = DeploymentStep::Restored}), StatusMark::Unknown);
     }
 };
 

@@ -34,7 +34,7 @@ void addRowPerOriginalFile(const QStringList &patterns)
 
 /// The approximate number of XML locations that are tested in each file. Testing all of them would
 /// take a minute.
-constexpr qsizetype kLocationsPerFile = 40;
+constexpr qsizetype kTestedLocationsPerFile = 40;
 
 /// Lists every element, attribute and comment with its text, as read by an independent XML parser
 /// that honours the declared encoding.
@@ -43,18 +43,18 @@ QStringList parsedXmlValues(const QByteArray &bytes)
     QXmlStreamReader reader(bytes);
     reader.setNamespaceProcessing(false);
     QStringList parsedValues;
-    QList<qsizetype> openElements;
+    QList<qsizetype> openElementIndexes;
     while (!reader.atEnd()) {
         reader.readNext();
         if (reader.isStartElement()) {
-            openElements.append(parsedValues.size());
+            openElementIndexes.append(parsedValues.size());
             parsedValues += reader.qualifiedName().toString() + u": "_s;
             for (const QXmlStreamAttribute &attribute : reader.attributes())
                 parsedValues += u"@%1: %2"_s.arg(attribute.qualifiedName(), attribute.value());
         } else if (reader.isEndElement()) {
-            openElements.removeLast();
-        } else if (reader.isCharacters() && !openElements.isEmpty()) {
-            parsedValues[openElements.last()] += reader.text();
+            openElementIndexes.removeLast();
+        } else if (reader.isCharacters() && !openElementIndexes.isEmpty()) {
+            parsedValues[openElementIndexes.last()] += reader.text();
         } else if (reader.isComment()) {
             parsedValues += u"comment: "_s + reader.text().toString();
         }
@@ -99,7 +99,7 @@ QStringList splitLines(const SourceText &source)
     return source.text().toString().split(u'\n');
 }
 
-EditOp makeSetOperation(const QString &location)
+EditOp makeSetValueEdit(const QString &location)
 {
     EditOp op;
     op.id = u"law"_s;
@@ -127,28 +127,28 @@ private slots:
         const QStringList parsedValues = parsedXmlValues(*bytes);
         const Result<XmlIndex> index = XmlIndex::build(*source);
         QVERIFY_OK(index);
-        QStringList locations;
+        QStringList xmlPaths;
         for (int id = 0; id < index->elements().size(); ++id) {
             XmlPath location = test::xmlPathToElement(*index, id);
             if (index->find(location).size() != 1)
                 continue;
             if (index->element(id).children.isEmpty())
-                locations += location.text();
+                xmlPaths += location.text();
             for (const XmlAttribute &attribute : index->element(id).attributes) {
                 location.attribute = attribute.name;
-                locations += location.text();
+                xmlPaths += location.text();
             }
         }
-        const qsizetype step = std::max(qsizetype(1), locations.size() / kLocationsPerFile);
-        for (qsizetype i = 0; i < locations.size(); i += step) {
-            const QString &location = locations[i];
+        const qsizetype step = std::max(qsizetype(1), xmlPaths.size() / kTestedLocationsPerFile);
+        for (qsizetype i = 0; i < xmlPaths.size(); i += step) {
+            const QString &location = xmlPaths[i];
             const Result<SourceText> edited =
-                applyAndVerifyEdit(DocumentKind::Xml, *source, makeSetOperation(location));
+                applyAndVerifyEdit(DocumentKind::Xml, *source, makeSetValueEdit(location));
             QVERIFY_OK(edited);
             QVERIFY2(countDifferences(parsedValues, parsedXmlValues(edited->bytes())) == 1,
                      qPrintable(location));
         }
-        m_xmlLocationCount += locations.size();
+        m_xmlLocationCount += xmlPaths.size();
     }
 
     void more_than_3000_xml_values_were_tested() { QCOMPARE_GT(m_xmlLocationCount, 3000); }
@@ -170,7 +170,7 @@ private slots:
             if (key.isEmpty() || key.startsWith(u'#') || key.contains(u'\\') ||
                 key.startsWith(u'!'))
                 continue;
-            const EditOp op = makeSetOperation(key);
+            const EditOp op = makeSetValueEdit(key);
             if (const Result<QString> value = currentValue(DocumentKind::Properties, *source, op);
                 !value || value->isEmpty() || line.endsWith(u'\\'))
                 continue;
@@ -204,7 +204,7 @@ private slots:
         QFETCH(const QString, value);
         const DocumentKind kind =
             name.endsWith(u".xml"_s) ? DocumentKind::Xml : DocumentKind::Properties;
-        EditOp op = makeSetOperation(at);
+        EditOp op = makeSetValueEdit(at);
         op.verb = EditVerb::Uncomment;
         op.value = value;
         QDirIterator files(test::unpackedPacksFolder(), {name}, QDir::Files,
@@ -237,7 +237,7 @@ private slots:
     {
         QFETCH(const QString, text);
         const Result<SourceText> source = SourceText::decode(text.toUtf8(), "UTF-8", u"a/file"_s);
-        EditOp op = makeSetOperation(u"/a/c"_s);
+        EditOp op = makeSetValueEdit(u"/a/c"_s);
         op.value = u"2"_s;
         const Result<QList<TextEdit>> edits = planEdit(DocumentKind::Xml, *source, op);
         QVERIFY_OK(edits);

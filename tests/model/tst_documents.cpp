@@ -17,7 +17,7 @@ namespace das {
 
 namespace {
 
-const QString kPlanFile = u"resources/guide/plan-file.md"_s;
+const QString kPlanFileReferencePage = u"resources/guide/plan-file.md"_s;
 
 QString readDocument(const QString &path)
 {
@@ -62,11 +62,11 @@ QStringList allCaptures(const QString &text, const QString &pattern)
 /// Returns the anchor that GitHub generates for each heading of a document.
 QStringList headingAnchors(const QString &path)
 {
-    static const QRegularExpression punctuation(u"[^\\w\\- ]"_s,
-                                                QRegularExpression::UseUnicodePropertiesOption);
+    static const QRegularExpression punctuationPattern(
+        u"[^\\w\\- ]"_s, QRegularExpression::UseUnicodePropertiesOption);
     QStringList anchors;
     for (const QString &heading : allCaptures(textWithoutCode(path), u"^#+ (.*)$"_s))
-        anchors.append(heading.toLower().remove(punctuation).replace(u' ', u'-'));
+        anchors.append(heading.toLower().remove(punctuationPattern).replace(u' ', u'-'));
     return anchors;
 }
 
@@ -74,7 +74,7 @@ QStringList headingAnchors(const QString &path)
 struct PlanKey {
     QString path;
     bool isOptional = false;
-    QStringList allowedWords;
+    QStringList allowedValues;
 };
 
 /// Returns all keys that settings.cpp defines, in a form such as "nodes/NUMBER/ip".
@@ -158,13 +158,13 @@ private slots:
 
     void every_plan_key_is_documented()
     {
-        const QString page = textWithoutCode(kPlanFile);
+        const QString page = textWithoutCode(kPlanFileReferencePage);
         QStringList paths;
         for (const PlanKey &key : planKeys()) {
             const QString row = allCaptures(page, u"^(\\| `%1` \\|.*)$"_s.arg(key.path)).value(0);
             QVERIFY2(!row.isEmpty(), qPrintable(key.path + u" is missing"_s));
             QVERIFY2(row.contains("optional"_L1) == key.isOptional, qPrintable(row));
-            for (const QString &word : key.allowedWords)
+            for (const QString &word : key.allowedValues)
                 QVERIFY2(row.contains(u'`' + word + u'`'), qPrintable(row + u" lacks "_s + word));
             paths.append(key.path);
         }
@@ -177,16 +177,18 @@ private slots:
         QStringList keys;
         for (const SharedDatabase &shared : sharedDatabases())
             keys.append(shared.key);
-        const QString databases =
-            textWithoutCode(kPlanFile).section(u"\n## Databases"_s, 1).section(u"\n## "_s, 0, 0);
+        const QString databases = textWithoutCode(kPlanFileReferencePage)
+                                      .section(u"\n## Databases"_s, 1)
+                                      .section(u"\n## "_s, 0, 0);
         QCOMPARE(allCaptures(databases, u"^\\| `(\\w+)` \\|"_s), keys + QStringList{u"local"_s});
     }
 
     void documented_sample_plan_has_no_errors()
     {
-        const QString json =
-            readDocument(kPlanFile).section(u"```json\n"_s, 1, 1).section(u"```"_s, 0, 0);
-        const Result<ClusterPlan> plan = planFromJson(json.toUtf8(), kPlanFile);
+        const QString json = readDocument(kPlanFileReferencePage)
+                                 .section(u"```json\n"_s, 1, 1)
+                                 .section(u"```"_s, 0, 0);
+        const Result<ClusterPlan> plan = planFromJson(json.toUtf8(), kPlanFileReferencePage);
         QVERIFY2(plan, plan ? "" : qPrintable(plan.error().text()));
         for (const Issue &issue : validate(*plan, profileById(plan->product)))
             QVERIFY2(issue.severity != Severity::Error, qPrintable(issue.id));

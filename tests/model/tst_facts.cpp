@@ -23,7 +23,7 @@ const QRegularExpression
                              u"|\\.\\./sha"_s + u"red/"_s);
 
 /// Returns the content of every text file in the repository by its relative path.
-QMap<QString, QString> repositoryTexts()
+QMap<QString, QString> repositoryTextsByPath()
 {
     QMap<QString, QString> texts;
     const QDir repositoryRoot(test::projectRootFolder());
@@ -48,12 +48,12 @@ QMap<QString, QString> repositoryTexts()
 QStringList citedFactNames(QString text)
 {
     static const QRegularExpression commentLineBreak(u"\\s*\\n\\s*(///<|///|//|#|\\*)?\\s*"_s);
-    static const QRegularExpression citation(u"\\(facts: ([^()]+)\\)"_s);
+    static const QRegularExpression citationPattern(u"\\(facts: ([^()]+)\\)"_s);
     QStringList names;
     if (!text.contains("(facts:"_L1))
         return names;
     text.replace(commentLineBreak, u" "_s);
-    for (const QRegularExpressionMatch &match : citation.globalMatch(text))
+    for (const QRegularExpressionMatch &match : citationPattern.globalMatch(text))
         names.append(match.captured(1).split(u"; "_s));
     return names;
 }
@@ -88,7 +88,7 @@ private slots:
     void each_citation_refers_to_a_documented_product_fact()
     {
         qsizetype count = 0;
-        for (const auto &[path, text] : repositoryTexts().asKeyValueRange()) {
+        for (const auto &[path, text] : repositoryTextsByPath().asKeyValueRange()) {
             for (const QString &name : citedFactNames(text)) {
                 QVERIFY2(findProductFact(name) != nullptr, qPrintable(path + u": "_s + name));
                 ++count;
@@ -99,11 +99,11 @@ private slots:
 
     void sources_cite_no_files_outside_the_repository()
     {
-        for (const auto &[path, text] : repositoryTexts().asKeyValueRange()) {
-            const bool locatesProductPacks =
+        for (const auto &[path, text] : repositoryTextsByPath().asKeyValueRange()) {
+            const bool mayCiteExternalFiles =
                 path.startsWith("tests/support/stock."_L1) || path == "tests/realcluster/run.sh"_L1;
             const QRegularExpressionMatch match = kExternalDocumentPattern.match(text);
-            QVERIFY2(locatesProductPacks || !match.hasMatch(),
+            QVERIFY2(mayCiteExternalFiles || !match.hasMatch(),
                      qPrintable(path + u" names "_s + match.captured()));
         }
     }

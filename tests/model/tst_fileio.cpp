@@ -71,12 +71,12 @@ private slots:
         QVERIFY(QDir(folder.path()).mkdir(u"below"_s));
         const QString targetFile = folder.filePath(u"below/real"_s);
         const QString link = folder.filePath(u"below/link"_s);
-        const QString outerLink = folder.filePath(u"first"_s);
+        const QString linkToLink = folder.filePath(u"first"_s);
         QVERIFY(::symlink("real", qPrintable(link)) == 0 &&
-                ::symlink("below/link", qPrintable(outerLink)) == 0);
+                ::symlink("below/link", qPrintable(linkToLink)) == 0);
         for (const char *text : {"new", "newer"}) { // The first write goes through a dangling link.
-            QVERIFY_OK(writeFile(outerLink, text, kPublicFileMode));
-            QVERIFY(QFileInfo(outerLink).isSymLink() && QFileInfo(link).isSymLink());
+            QVERIFY_OK(writeFile(linkToLink, text, kPublicFileMode));
+            QVERIFY(QFileInfo(linkToLink).isSymLink() && QFileInfo(link).isSymLink());
             QCOMPARE(*readFile(targetFile), QByteArray(text));
         }
     }
@@ -92,9 +92,9 @@ private slots:
         QVERIFY(QFile::link(u"/proc/self/fd/%1"_s.arg(reader), link));
         for (const QString &name : {path, link}) {
             QVERIFY_OK(writeFile(name, "plan", kPublicFileMode));
-            QByteArray received(5, '\0');
-            QCOMPARE(::read(reader, received.data(), 5), 4);
-            QCOMPARE(received.first(4), QByteArray("plan"));
+            QByteArray bytesFromPipe(5, '\0');
+            QCOMPARE(::read(reader, bytesFromPipe.data(), 5), 4);
+            QCOMPARE(bytesFromPipe.first(4), QByteArray("plan"));
         }
         QVERIFY(QFileInfo(link).isSymLink() && !QFileInfo(path).isFile());
         ::close(reader);
@@ -120,7 +120,7 @@ private slots:
         ::close(fullDevice);
     }
 
-    void older_file_is_kept_only_if_it_differs()
+    void backup_copy_is_made_only_if_the_content_changes()
     {
         const QTemporaryDir folder;
         const QString path = folder.filePath(u"a.dasplan"_s);

@@ -311,29 +311,29 @@ private slots:
         QVERIFY(!readme.contains("node.sh install") && !readme.contains("`undo`"));
     }
 
-    void output_zip_is_private_even_while_it_is_written()
+    void output_zip_has_mode_0600_even_while_it_is_written()
     {
-        QStringList stagedFileObservations;
+        QStringList observedZipStates;
         const auto inspectStagedFiles = [&](int) {
-            QDirIterator staged(outputFolder(), {u"*.zip"_s}, QDir::Files | QDir::Hidden,
-                                QDirIterator::Subdirectories);
-            while (staged.hasNext()) {
-                const QFileInfo info(staged.next());
+            QDirIterator stagedZipIterator(outputFolder(), {u"*.zip"_s}, QDir::Files | QDir::Hidden,
+                                           QDirIterator::Subdirectories);
+            while (stagedZipIterator.hasNext()) {
+                const QFileInfo info(stagedZipIterator.next());
                 if (fileMode(info.filePath()) != 0600U)
-                    stagedFileObservations.append(u"open to others: "_s + info.filePath());
+                    observedZipStates.append(u"open to others: "_s + info.filePath());
                 if (info.size() > 0)
-                    stagedFileObservations.append(u"half written"_s);
+                    observedZipStates.append(u"half written"_s);
             }
             return true;
         };
         QVERIFY_OK(writeFullPacks(m_largeZip, inspectStagedFiles));
-        stagedFileObservations.removeDuplicates();
-        QCOMPARE(stagedFileObservations, QStringList{u"half written"_s});
+        observedZipStates.removeDuplicates();
+        QCOMPARE(observedZipStates, QStringList{u"half written"_s});
         for (const NodePlan &node : m_plan.nodes)
             QCOMPARE(fileMode(outputFolder() + u'/' + node.id + u".zip"_s), 0600U);
     }
 
-    void cancel_during_a_pack_leaves_no_output_folder()
+    void cancel_while_writing_a_zip_leaves_no_output_folder()
     {
         int callCount = 0;
         const auto cancelAtFifthCall = [&callCount](int) { return ++callCount < 5; };
@@ -343,7 +343,7 @@ private slots:
         QCOMPARE(folderEntries(m_folder->path()), QStringList());
     }
 
-    void failure_during_a_pack_leaves_no_output_folder()
+    void failure_while_writing_a_zip_leaves_no_output_folder()
     {
         const FileSizeLimit limit(3'000'000);
         QVERIFY_ERROR(writeFullPacks(m_largeZip), u"cannot be written: File too large"_s);
@@ -356,7 +356,7 @@ private slots:
         QVERIFY(QDir(m_folder->path()).mkdir(u"a"_s));
         if (::mount("tmpfs", mountPoint.constData(), "tmpfs", 0, "size=8m") != 0)
             DAS_SKIP_UNPRIVILEGED("only root can mount a small disk");
-        const auto unmount = qScopeGuard([&] { ::umount(mountPoint.constData()); });
+        const auto unmountGuard = qScopeGuard([&] { ::umount(mountPoint.constData()); });
         int progressCallCount = 0;
         const Result<ExportResult> written = writeFullPacks(
             m_largeZip, [&progressCallCount](int) { return ++progressCallCount > 0; });
@@ -373,7 +373,7 @@ private slots:
         // temporary copy.
         if (::mount("tmpfs", mountPoint.constData(), "tmpfs", 0, "size=43m") != 0)
             DAS_SKIP_UNPRIVILEGED("only root can mount a small disk");
-        const auto unmount = qScopeGuard([&] { ::umount(mountPoint.constData()); });
+        const auto unmountGuard = qScopeGuard([&] { ::umount(mountPoint.constData()); });
         QVERIFY_OK(writeFullPacks(m_largeZip));
     }
 

@@ -107,16 +107,16 @@ private slots:
     {
         QFETCH(const QByteArray, frame);
         const Result<HadoopReply> reply = parseHadoopReply(frame);
-        QString actual = u"refused"_s;
+        QString replyDescription = u"refused"_s;
         if (reply) {
             const QString id = QString::number(reply->callId);
             const QString failure = reply->exceptionClass + u' ' + reply->message;
-            actual = reply->status == HadoopStatus::Success
-                         ? id + u" success "_s + QString::fromLatin1(reply->body.toHex())
-                     : reply->status == HadoopStatus::Error ? id + u" error "_s + failure
-                                                            : id + u" fatal "_s + failure;
+            replyDescription = reply->status == HadoopStatus::Success
+                                   ? id + u" success "_s + QString::fromLatin1(reply->body.toHex())
+                               : reply->status == HadoopStatus::Error ? id + u" error "_s + failure
+                                                                      : id + u" fatal "_s + failure;
         }
-        QTEST(actual, "expected");
+        QTEST(replyDescription, "expected");
     }
 
     void versions_of_old_servers_are_parsed_data()

@@ -16,7 +16,7 @@ namespace das {
 
 namespace {
 
-const QString kFile = u"pack/conf/carbon.xml"_s;
+const QString kDocumentPath = u"pack/conf/carbon.xml"_s;
 constexpr qsizetype kMegabyte = 1024 * 1024;
 
 QByteArray xmlWithDtdSubset(const QByteArray &declarations, const QByteArray &text = "&e9;")
@@ -43,7 +43,7 @@ QByteArray encodeText(const QString &text, QStringConverter::Encoding encoding,
     return encoder(text);
 }
 
-EditOp setElementOperation()
+EditOp makeSetElementEdit()
 {
     EditOp op;
     op.verb = EditVerb::Set;
@@ -156,8 +156,8 @@ private slots:
         QFETCH(const QByteArray, bytes);
         QFETCH(const QString, reason);
         [[maybe_unused]] const long before = peakMemoryKiB();
-        const Result<SourceText> source = decodeDocument(DocumentKind::Xml, bytes, kFile);
-        QVERIFY_ERROR(source, kFile);
+        const Result<SourceText> source = decodeDocument(DocumentKind::Xml, bytes, kDocumentPath);
+        QVERIFY_ERROR(source, kDocumentPath);
         QVERIFY_ERROR(source, reason);
         QVERIFY2(source.error().text().size() < 300, "the reason repeats what the file holds");
 #if !DAS_HAS_SANITIZER
@@ -177,10 +177,10 @@ private slots:
                                  "\"?>\n<a xmlns:xi='http://www.w3.org/2001/XInclude'><xi:include "
                                  "href=\"" +
                                  pipe.toUtf8() + "\"/><c>old</c></a>\n";
-        const Result<SourceText> source = decodeDocument(DocumentKind::Xml, bytes, kFile);
+        const Result<SourceText> source = decodeDocument(DocumentKind::Xml, bytes, kDocumentPath);
         QVERIFY_OK(source);
         const Result<QList<TextEdit>> edits =
-            planEdit(DocumentKind::Xml, *source, setElementOperation());
+            planEdit(DocumentKind::Xml, *source, makeSetElementEdit());
         QVERIFY_OK(edits);
         const Result<SourceText> edited = source->withEdits(*edits);
         QVERIFY_OK(edited);
@@ -197,12 +197,12 @@ private slots:
     void profile_with_entity_declarations_is_refused()
     {
         QFETCH(const QByteArray, declarations);
-        const auto rejectPart = [](const QString &name) -> Result<QByteArray> {
+        const auto rejectIncludedFile = [](const QString &name) -> Result<QByteArray> {
             return fail(name);
         };
         QVERIFY_ERROR(
             readProfile("<!DOCTYPE profile [" + declarations + "]>\n<profile id='x' title='&e9;'/>",
-                        u"x.xml"_s, rejectPart),
+                        u"x.xml"_s, rejectIncludedFile),
             u"x.xml:2: "_s);
     }
 
@@ -238,16 +238,16 @@ private slots:
     void unusual_but_valid_xml_keeps_its_bytes()
     {
         QFETCH(const QByteArray, bytes);
-        const Result<SourceText> source = decodeDocument(DocumentKind::Xml, bytes, kFile);
+        const Result<SourceText> source = decodeDocument(DocumentKind::Xml, bytes, kDocumentPath);
         QVERIFY_OK(source);
         QCOMPARE(source->bytes(), bytes);
         const Result<QList<TextEdit>> edits =
-            planEdit(DocumentKind::Xml, *source, setElementOperation());
+            planEdit(DocumentKind::Xml, *source, makeSetElementEdit());
         QVERIFY_OK(edits);
         QCOMPARE(edits->size(), 1);
         const Result<SourceText> edited = source->withEdits(*edits);
         QVERIFY_OK(edited);
-        QCOMPARE(*currentValue(DocumentKind::Xml, *edited, setElementOperation()), u"new"_s);
+        QCOMPARE(*currentValue(DocumentKind::Xml, *edited, makeSetElementEdit()), u"new"_s);
         QCOMPARE(edited->bytes().size(), bytes.size());
     }
 
@@ -273,7 +273,7 @@ private slots:
         QFETCH(const QByteArray, piece);
         QByteArray bytes = piece.repeated((kMegabyte - 100) / piece.size());
         const auto document = DocumentKind(kind);
-        EditOp op = setElementOperation();
+        EditOp op = makeSetElementEdit();
         if (document == DocumentKind::Xml)
             bytes = "<a>" + bytes + "<c>old</c></a>";
         else
@@ -281,7 +281,7 @@ private slots:
         if (document == DocumentKind::Shell)
             op.verb = EditVerb::JavaOption;
         // An error is acceptable here. The test only requires that the call returns in time.
-        if (const Result<SourceText> source = decodeDocument(document, bytes, kFile))
+        if (const Result<SourceText> source = decodeDocument(document, bytes, kDocumentPath))
             static_cast<void>(planEdit(document, *source, op));
     }
 };

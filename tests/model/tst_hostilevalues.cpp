@@ -81,16 +81,18 @@ bool isRefused(const ClusterPlan &plan, const QString &planKey)
 }
 
 /// Runs readback.py, which reads the generated files with independent parsers. Returns the test
-/// values that it did not read back unchanged. `referenceFolder` has the files for a value without
-/// special characters. Each item of `cases` is a test value and the folder with its files.
-QStringList readBackMismatches(const QString &referenceFolder,
-                               const QList<std::pair<QString, QString>> &cases)
+/// values that it did not read back unchanged. `baselineOutputFolder` has the files for a value
+/// without special characters. Each item of `valuesAndOutputFolders` is a test value and the folder
+/// with its files.
+QStringList findAlteredValues(const QString &baselineOutputFolder,
+                              const QList<std::pair<QString, QString>> &valuesAndOutputFolders)
 {
     QJsonArray rows;
-    for (const auto &[value, folder] : cases)
+    for (const auto &[value, folder] : valuesAndOutputFolders)
         rows.append(QJsonObject{{u"value"_s, value}, {u"folder"_s, folder}});
-    const QJsonObject manifest{
-        {u"harmless"_s, kHarmlessValue}, {u"reference"_s, referenceFolder}, {u"cases"_s, rows}};
+    const QJsonObject manifest{{u"harmless"_s, kHarmlessValue},
+                               {u"reference"_s, baselineOutputFolder},
+                               {u"cases"_s, rows}};
     QProcess python;
     const QTemporaryDir
         workingFolder; // A value that is executed as a command would create a file here.
@@ -134,18 +136,19 @@ private slots:
         const auto planWithFieldValue = [&](const QString &value) {
             return test::samplePlanWithValue(textField, value, folder.path());
         };
-        const QString referenceFolder = folder.filePath(u"reference"_s);
+        const QString baselineOutputFolder = folder.filePath(u"reference"_s);
         QVERIFY_OK(
-            writeGeneratedFiles(planWithFieldValue(kHarmlessValue), secrets, referenceFolder));
-        QList<std::pair<QString, QString>> cases;
-        int refusedCount = 0;
+            writeGeneratedFiles(planWithFieldValue(kHarmlessValue), secrets, baselineOutputFolder));
+        QList<std::pair<QString, QString>> valuesAndOutputFolders;
+        int refusedValueCount = 0;
         for (const HostileValue &value : test::hostileValues()) {
             const ClusterPlan plan = planWithFieldValue(value.value);
             if (isRefused(plan, QLatin1StringView(textField.where))) {
-                ++refusedCount;
+                ++refusedValueCount;
                 continue;
             }
-            const QString caseFolder = folder.filePath(u"case-"_s + QString::number(cases.size()));
+            const QString caseFolder =
+                folder.filePath(u"case-"_s + QString::number(valuesAndOutputFolders.size()));
             const Result<> written = writeGeneratedFiles(plan, secrets, caseFolder);
             if (!written && !QFileInfo::exists(written.error().file)) {
                 // The export failed because this value cannot be a file name, so the test could not
@@ -155,10 +158,11 @@ private slots:
             }
             QVERIFY2(written, qPrintable(QLatin1StringView(value.name) + u": "_s +
                                          (written ? QString() : written.error().text())));
-            cases.append({value.value, caseFolder});
+            valuesAndOutputFolders.append({value.value, caseFolder});
         }
-        QCOMPARE_GT(refusedCount, 8); // Every field refuses values such as control characters.
-        QCOMPARE(readBackMismatches(referenceFolder, cases).join(u'\n'), QString());
+        QCOMPARE_GT(refusedValueCount, 8); // Every field refuses values such as control characters.
+        QCOMPARE(findAlteredValues(baselineOutputFolder, valuesAndOutputFolders).join(u'\n'),
+                 QString());
     }
 
     /// In the start scripts of WSO2 Enterprise Integrator, DAS Setup sets a Java option and a shell
@@ -173,17 +177,17 @@ private slots:
                                   "    -Dkey=\"old\" \\\n"
                                   "    org.wso2.carbon.bootstrap.Bootstrap $*\n";
         const QTemporaryDir folder;
-        int executedCount = 0;
+        int launcherRunCount = 0;
         for (const HostileValue &value : test::hostileValues()) {
             Result<SourceText> source = decodeDocument(DocumentKind::Shell, script, u"x.sh"_s);
             QVERIFY_OK(source);
-            const QString pathWithValue = u"/home/"_s + value.value + u"/../lib"_s;
+            const QString hostilePath = u"/home/"_s + value.value + u"/../lib"_s;
             for (const auto &[verb, location] : {std::pair(EditVerb::Set, u"link"_s),
                                                  std::pair(EditVerb::JavaOption, u"-Dkey"_s)}) {
                 EditOp op;
                 op.verb = verb;
                 op.location = location;
-                op.value = pathWithValue;
+                op.value = hostilePath;
                 const Result<QList<TextEdit>> edits =
                     source.and_then([&op](const SourceText &text) {
                         return planEdit(DocumentKind::Shell, text, op);
@@ -204,13 +208,13 @@ private slots:
             shell.start(u"sh"_s, {file});
             QVERIFY(shell.waitForFinished());
             QCOMPARE(shell.readAllStandardOutput().split('\0').mid(0, 3),
-                     (QByteArrayList{pathWithValue.toUtf8(), "-Dkey=" + pathWithValue.toUtf8(),
+                     (QByteArrayList{hostilePath.toUtf8(), "-Dkey=" + hostilePath.toUtf8(),
                                      "org.wso2.carbon.bootstrap.Bootstrap"}));
             QCOMPARE(shell.readAllStandardError(), QByteArray());
             QVERIFY(QDir(workingFolder.path()).isEmpty());
-            ++executedCount;
+            ++launcherRunCount;
         }
-        QCOMPARE_GT(executedCount, 30);
+        QCOMPARE_GT(launcherRunCount, 30);
     }
 
     void hostile_password_is_refused_or_written_unchanged()
@@ -218,19 +222,20 @@ private slots:
         const QTemporaryDir folder;
         const ClusterPlan plan =
             test::samplePlanWithValue(test::planTextFields().first(), u"10.0.0.1"_s, folder.path());
-        const QString referenceFolder = folder.filePath(u"reference"_s);
+        const QString baselineOutputFolder = folder.filePath(u"reference"_s);
         QVERIFY_OK(writeGeneratedFiles(
             plan, {{kDatabasePasswordName, kHarmlessValue}, {kSvnPasswordName, kHarmlessValue}},
-            referenceFolder));
-        QList<std::pair<QString, QString>> cases;
+            baselineOutputFolder));
+        QList<std::pair<QString, QString>> valuesAndOutputFolders;
         QStringList refusedValues;
         for (const HostileValue &value : test::hostileValues()) {
-            const QString caseFolder = folder.filePath(u"case-"_s + QString::number(cases.size()));
+            const QString caseFolder =
+                folder.filePath(u"case-"_s + QString::number(valuesAndOutputFolders.size()));
             const Result<> written = writeGeneratedFiles(
                 plan, {{kDatabasePasswordName, value.value}, {kSvnPasswordName, value.value}},
                 caseFolder);
             if (written) {
-                cases.append({value.value, caseFolder});
+                valuesAndOutputFolders.append({value.value, caseFolder});
                 continue;
             }
             refusedValues.append(QLatin1StringView(value.name));
@@ -239,7 +244,8 @@ private slots:
         }
         QCOMPARE(refusedValues.join(u", "_s),
                  u"variable, line break, return, tab, NUL, escape, no character, half a pair"_s);
-        QCOMPARE(readBackMismatches(referenceFolder, cases).join(u'\n'), QString());
+        QCOMPARE(findAlteredValues(baselineOutputFolder, valuesAndOutputFolders).join(u'\n'),
+                 QString());
     }
 };
 

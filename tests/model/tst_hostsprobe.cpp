@@ -29,7 +29,7 @@ const ProductProfile &profile()
     return *profileById(u"wso2das-3.1.0");
 }
 
-NodePlan nodeAt(const QString &ip, const QString &hostName)
+NodePlan makeNodeWithAddress(const QString &ip, const QString &hostName)
 {
     NodePlan node;
     node.id = u"node1"_s;
@@ -44,7 +44,7 @@ QList<ProbeTask> probeTasksForPlan(const ClusterPlan &plan, const ProductProfile
     return hostsProbe().tasks({plan, product, {}});
 }
 
-ProbeTask portsTask(const NodePlan &node)
+ProbeTask makePortProbeTask(const NodePlan &node)
 {
     ClusterPlan plan;
     plan.nodes = {node};
@@ -67,7 +67,7 @@ private slots:
     void free_ports_pass()
     {
         const QList<ProbeReport> reports =
-            test::runProbeTask(portsTask(nodeAt(u"127.0.0.1"_s, {})));
+            test::runProbeTask(makePortProbeTask(makeNodeWithAddress(u"127.0.0.1"_s, {})));
         QVERIFY2(reports.first().status == ProbeStatus::Passed,
                  qPrintable(test::formatReports(reports)));
     }
@@ -105,9 +105,9 @@ private slots:
         QFETCH(const QString, words);
         QTcpServer server;
         QVERIFY(server.listen(QHostAddress(address), quint16(port)));
-        NodePlan node = nodeAt(u"127.0.0.1"_s, {});
+        NodePlan node = makeNodeWithAddress(u"127.0.0.1"_s, {});
         node.portOffset = offset;
-        const QList<ProbeReport> reports = test::runProbeTask(portsTask(node));
+        const QList<ProbeReport> reports = test::runProbeTask(makePortProbeTask(node));
         QCOMPARE(reports.size(), 1);
         QVERIFY2(reports.first().status == status, qPrintable(test::formatReports(reports)));
         QVERIFY2(reports.first().summary.contains(words), qPrintable(reports.first().summary));
@@ -137,23 +137,24 @@ private slots:
         QTcpServer server;
         QVERIFY(server.listen(QHostAddress::Any, 9443));
         const QTemporaryDir home;
-        NodePlan node = nodeAt(u"127.0.0.1"_s, {});
+        NodePlan node = makeNodeWithAddress(u"127.0.0.1"_s, {});
         node.home = home.path();
         std::optional<test::StandInServer> nodeServer(home.path());
-        QList<ProbeReport> reports = test::runProbeTask(portsTask(node));
+        QList<ProbeReport> reports = test::runProbeTask(makePortProbeTask(node));
         QVERIFY2(reports.first().status == ProbeStatus::Warned,
                  qPrintable(test::formatReports(reports)));
         QVERIFY2(reports.first().summary.contains(u"node1 is already running"_s),
                  qPrintable(test::formatReports(reports)));
         nodeServer.reset(); // The stopped server leaves its PID file behind.
-        reports = test::runProbeTask(portsTask(node));
+        reports = test::runProbeTask(makePortProbeTask(node));
         QCOMPARE(reports.first().status, ProbeStatus::Failed);
     }
 
     void ports_are_tested_only_for_nodes_on_this_computer()
     {
         ClusterPlan plan;
-        plan.nodes = {nodeAt(u"192.0.2.1"_s, {}), nodeAt(u"127.0.0.1"_s, {}), nodeAt({}, {})};
+        plan.nodes = {makeNodeWithAddress(u"192.0.2.1"_s, {}),
+                      makeNodeWithAddress(u"127.0.0.1"_s, {}), makeNodeWithAddress({}, {})};
         const QList<ProbeTask> tasks = probeTasksForPlan(plan, &profile());
         QCOMPARE(tasks.size(), 1);
         QCOMPARE(tasks.first().where, u"nodes/1/ip"_s);

@@ -23,9 +23,9 @@ using test::InMemoryHomes;
 
 namespace {
 
-constexpr qsizetype kReceiver1 = 0;
-constexpr qsizetype kReceiver2 = 1;
-constexpr qsizetype kAnalyzer2 = 3;
+constexpr qsizetype kReceiver1Index = 0;
+constexpr qsizetype kReceiver2Index = 1;
+constexpr qsizetype kAnalyzer2Index = 3;
 
 /// Returns the seven-node plan from WSO2's guide, with folders such as
 /// /home/receiver1/wso2das-3.0.0.
@@ -145,7 +145,7 @@ private slots:
     void missing_file_in_a_home_is_reported()
     {
         InMemoryHomes homes(sevenNodePlan());
-        homes.edited[kAnalyzer2]->missing.append(kRegistryXml);
+        homes.edited[kAnalyzer2Index]->missing.append(kRegistryXml);
         const auto imported = importHomes(homes.opened);
         QVERIFY_OK(imported);
         const QStringList issueIds = issueIdsAndKeys(*imported);
@@ -153,7 +153,7 @@ private slots:
         ClusterPlan plan = withoutUnimportableValues(homes.plan);
         // The import cannot find this node's local database, because only registry.xml names it and
         // that file is missing.
-        plan.nodes[kAnalyzer2].database.clear();
+        plan.nodes[kAnalyzer2Index].database.clear();
         QCOMPARE(imported->plan, plan);
     }
 
@@ -172,127 +172,128 @@ private slots:
             QTest::newRow(name) << node << file << pattern << after << rule
                                 << (line.isEmpty() ? QRegularExpression::escape(after) : line);
         };
-        addRow("domain", kAnalyzer2, kAxis2Xml, u"wso2\\.qa\\.das\\.domain"_s, u"wso2.other"_s,
+        addRow("domain", kAnalyzer2Index, kAxis2Xml, u"wso2\\.qa\\.das\\.domain"_s, u"wso2.other"_s,
                u"import.domain"_s);
         addRow(
-            "member missing", kAnalyzer2, kAxis2Xml,
+            "member missing", kAnalyzer2Index, kAxis2Xml,
             u"<member>\\s*<hostName>192\\.0\\.2\\.26</hostName>\\s*<port>4000</port>\\s*</member>"_s,
             u"<!-- -->"_s, u"import.member.missing"_s, u"<members>"_s);
-        addRow("member unknown", kAnalyzer2, kAxis2Xml, u"</members>"_s,
+        addRow("member unknown", kAnalyzer2Index, kAxis2Xml, u"</members>"_s,
                u"<member><hostName>10.0.0.1</hostName><port>4000</port></member></members>"_s,
                u"import.member.unknown"_s);
-        addRow("loopback member from the original file", kAnalyzer2, kAxis2Xml, u"<members>"_s,
+        addRow("loopback member from the original file", kAnalyzer2Index, kAxis2Xml, u"<members>"_s,
                u"<members>\n<member><hostName>127.0.0.1</hostName><port>4000</port></member>"_s,
                u"import.member.loopback"_s, u"127\\.0\\.0\\.1</hostName>"_s);
-        addRow("clustering off", kAnalyzer2, kAxis2Xml, u"enable=\"true\""_s, u"enable=\"false\""_s,
-               u"import.clustering.off"_s);
-        addRow("multicast", kAnalyzer2, kAxis2Xml, u">wka<"_s, u">multicast<"_s,
+        addRow("clustering off", kAnalyzer2Index, kAxis2Xml, u"enable=\"true\""_s,
+               u"enable=\"false\""_s, u"import.clustering.off"_s);
+        addRow("multicast", kAnalyzer2Index, kAxis2Xml, u">wka<"_s, u">multicast<"_s,
                u"import.clustering.scheme"_s);
-        addRow("database", kAnalyzer2, kMasterDatasources, u"/regdb<"_s, u"/regdb2<"_s,
+        addRow("database", kAnalyzer2Index, kMasterDatasources, u"/regdb<"_s, u"/regdb2<"_s,
                u"import.database"_s);
-        addRow("local database of another node", kAnalyzer2, kMasterDatasources,
+        addRow("local database of another node", kAnalyzer2Index, kMasterDatasources,
                u"/dasanalyzer2<"_s, u"/dasanalyzer1<"_s, u"node.database.shared"_s);
-        addRow("MySQL host", kAnalyzer2, kMasterDatasources, u"192\\.0\\.2\\.53:3306/userdb"_s,
+        addRow("MySQL host", kAnalyzer2Index, kMasterDatasources, u"192\\.0\\.2\\.53:3306/userdb"_s,
                u"192.0.2.54:3306/userdb"_s, u"import.mysql.host"_s);
-        addRow("MySQL port", kAnalyzer2, kMetricsDatasources, u":3306/"_s, u":3307/"_s,
+        addRow("MySQL port", kAnalyzer2Index, kMetricsDatasources, u":3306/"_s, u":3307/"_s,
                u"import.mysql.port"_s);
-        addRow("MySQL user", kAnalyzer2, kMetricsDatasources, u"<username>root"_s,
+        addRow("MySQL user", kAnalyzer2Index, kMetricsDatasources, u"<username>root"_s,
                u"<username>das"_s, u"import.mysql.user"_s);
-        addRow("URL options", kAnalyzer2, kMasterDatasources, u"/userdb<"_s,
+        addRow("URL options", kAnalyzer2Index, kMasterDatasources, u"/userdb<"_s,
                u"/userdb?useSSL=false<"_s, u"import.mysql.options"_s);
-        addRow("password in the URL", kAnalyzer2, kMasterDatasources, u"/userdb<"_s,
+        addRow("password in the URL", kAnalyzer2Index, kMasterDatasources, u"/userdb<"_s,
                u"/userdb?password=hunter2<"_s, u"mysql.url-options.secret"_s);
-        addRow("placeholder of the guide", kAnalyzer2, kMasterDatasources,
+        addRow("placeholder of the guide", kAnalyzer2Index, kMasterDatasources,
                u"jdbc:mysql://192\\.0\\.2\\.53:3306/userdb"_s,
                u"jdbc:mysql://[MySQL DB url]:[port]/userdb"_s, u"import.database.url"_s);
-        addRow("URL of another form", kAnalyzer2, kMasterDatasources,
+        addRow("URL of another form", kAnalyzer2Index, kMasterDatasources,
                u"jdbc:mysql://192\\.0\\.2\\.53:3306/userdb"_s,
                u"jdbc:mysql://root:hunter2@192.0.2.53:3306/userdb"_s, u"import.database.url"_s);
-        addRow("user in the vault", kAnalyzer2, kMetricsDatasources, u"<username>root"_s,
+        addRow("user in the vault", kAnalyzer2Index, kMetricsDatasources, u"<username>root"_s,
                u"<username svns:secretAlias=\"a\">x"_s, u"import.vault"_s);
-        addRow("driver class", kAnalyzer2, kMetricsDatasources, u"com\\.mysql\\.jdbc\\.Driver"_s,
-               u"com.mysql.cj.jdbc.Driver"_s, u"import.mysql.driver"_s);
-        addRow("H2 for the metrics", kAnalyzer2, kMetricsDatasources,
+        addRow("driver class", kAnalyzer2Index, kMetricsDatasources,
+               u"com\\.mysql\\.jdbc\\.Driver"_s, u"com.mysql.cj.jdbc.Driver"_s,
+               u"import.mysql.driver"_s);
+        addRow("H2 for the metrics", kAnalyzer2Index, kMetricsDatasources,
                u"jdbc:mysql://192\\.0\\.2\\.53:3306/metrics"_s, u"jdbc:h2:repository/database/M"_s,
                u"import.database.own-file"_s);
-        addRow("H2 for the shared user database", kAnalyzer2, kMasterDatasources,
+        addRow("H2 for the shared user database", kAnalyzer2Index, kMasterDatasources,
                u"jdbc:mysql://192\\.0\\.2\\.53:3306/userdb"_s, u"jdbc:h2:repository/database/U"_s,
                u"import.database.embedded"_s);
-        addRow("datasource missing", kAnalyzer2, kUserMgtXml, u"jdbc/WSO2_DAS_UM"_s,
+        addRow("datasource missing", kAnalyzer2Index, kUserMgtXml, u"jdbc/WSO2_DAS_UM"_s,
                u"jdbc/Nothing"_s, u"import.datasource.missing"_s);
-        addRow("users in the local database", kAnalyzer2, kUserMgtXml, u"jdbc/WSO2_DAS_UM"_s,
+        addRow("users in the local database", kAnalyzer2Index, kUserMgtXml, u"jdbc/WSO2_DAS_UM"_s,
                u"jdbc/WSO2CarbonDB"_s, u"import.database.local"_s);
-        addRow("mount missing", kAnalyzer2, kRegistryXml,
+        addRow("mount missing", kAnalyzer2Index, kRegistryXml,
                u"(?s)<mount path=\"/_system/config\"[^>]*>\\s*<instanceId>gov.*?</mount>"_s,
                u"<!-- -->"_s, u"import.mount.missing"_s, u"<wso2registry>"_s);
-        addRow("mount elsewhere", kAnalyzer2, kRegistryXml, u"<targetPath>/_system/config<"_s,
+        addRow("mount elsewhere", kAnalyzer2Index, kRegistryXml, u"<targetPath>/_system/config<"_s,
                u"<targetPath>/_system/das<"_s, u"import.mount.target"_s);
-        addRow("mount of an unknown instance", kAnalyzer2, kRegistryXml,
+        addRow("mount of an unknown instance", kAnalyzer2Index, kRegistryXml,
                u"(<mount path=\"/_system/config\"[^>]*>\\s*)<instanceId>gov<"_s,
                u"<mount path=\"/_system/config\" overwrite=\"true\">\n<instanceId>registry<"_s,
                u"import.mount.broken"_s, u"<instanceId>registry<"_s);
-        addRow("datasource twice", kAnalyzer2, kMasterDatasources, u"</datasources>"_s,
+        addRow("datasource twice", kAnalyzer2Index, kMasterDatasources, u"</datasources>"_s,
                u"<datasource><name>WSO2_DAS_UM</name></datasource></datasources>"_s,
                u"import.datasource.twice"_s);
-        addRow("space after the datasource name", kAnalyzer2, kUserMgtXml, u"jdbc/WSO2_DAS_UM"_s,
-               u"jdbc/WSO2_DAS_UM "_s, u"import.datasource.missing"_s);
-        addRow("misspelled dataSource property", kAnalyzer2, kUserMgtXml,
+        addRow("space after the datasource name", kAnalyzer2Index, kUserMgtXml,
+               u"jdbc/WSO2_DAS_UM"_s, u"jdbc/WSO2_DAS_UM "_s, u"import.datasource.missing"_s);
+        addRow("misspelled dataSource property", kAnalyzer2Index, kUserMgtXml,
                u"<Property name=\"dataSource\">"_s, u"<Property name=\"datasource\">"_s,
                u"import.datasource.unnamed"_s, u"<Configuration>"_s);
-        addRow("second host name", kAnalyzer2, kCarbonXml, u"</Server>"_s,
+        addRow("second host name", kAnalyzer2Index, kCarbonXml, u"</Server>"_s,
                u"<HostName>later</HostName></Server>"_s, u"import.value.twice"_s);
-        addRow("Spark master of another version", kAnalyzer2, kSparkDefaults,
+        addRow("Spark master of another version", kAnalyzer2Index, kSparkDefaults,
                u"(?m)^carbon\\.spark\\.master\\s+local"_s, u"carbon.spark.master carbon"_s,
                u"import.spark.master"_s, u"carbon\\.spark\\.master carbon"_s);
-        addRow("no space between Spark key and value", kAnalyzer2, kSparkDefaults,
+        addRow("no space between Spark key and value", kAnalyzer2Index, kSparkDefaults,
                u"(?m)^carbon\\.spark\\.master\\.count\\s+2"_s,
                u"carbon.spark.master.count 2\ncarbon.spark.master.count2"_s,
                u"import.spark.blank"_s, u"carbon\\.spark\\.master\\.count2"_s);
-        addRow("second committer", kAnalyzer2, kCarbonXml, u"<AutoCommit>false"_s,
+        addRow("second committer", kAnalyzer2Index, kCarbonXml, u"<AutoCommit>false"_s,
                u"<AutoCommit>true"_s, u"import.sync.commit"_s);
-        addRow("no committer", kReceiver1, kCarbonXml, u"<AutoCommit>true"_s,
+        addRow("no committer", kReceiver1Index, kCarbonXml, u"<AutoCommit>true"_s,
                u"<AutoCommit>false"_s, u"sync.commit-node.missing"_s);
-        addRow("synchronizer off", kAnalyzer2, kCarbonXml, u"<Enabled>true"_s, u"<Enabled>false"_s,
-               u"import.sync"_s);
-        addRow("no checkout", kAnalyzer2, kCarbonXml, u"<AutoCheckout>true"_s,
+        addRow("synchronizer off", kAnalyzer2Index, kCarbonXml, u"<Enabled>true"_s,
+               u"<Enabled>false"_s, u"import.sync"_s);
+        addRow("no checkout", kAnalyzer2Index, kCarbonXml, u"<AutoCheckout>true"_s,
                u"<AutoCheckout>false"_s, u"import.sync.checkout"_s);
-        addRow("other repository", kAnalyzer2, kCarbonXml, u"das300rc_repo"_s, u"other_repo"_s,
+        addRow("other repository", kAnalyzer2Index, kCarbonXml, u"das300rc_repo"_s, u"other_repo"_s,
                u"import.sync.url"_s);
-        addRow("password in the repository's URL", kAnalyzer2, kCarbonXml,
+        addRow("password in the repository's URL", kAnalyzer2Index, kCarbonXml,
                u"http://svn\\.example"_s, u"http://das:hunter2@svn.example"_s,
                u"import.sync.url"_s);
-        addRow("other Subversion user", kAnalyzer2, kCarbonXml, u"<SvnUser>das<"_s,
+        addRow("other Subversion user", kAnalyzer2Index, kCarbonXml, u"<SvnUser>das<"_s,
                u"<SvnUser>jo<"_s, u"import.sync.user"_s);
-        addRow("tenant ID not appended to the SVN URL", kAnalyzer2, kCarbonXml,
+        addRow("tenant ID not appended to the SVN URL", kAnalyzer2Index, kCarbonXml,
                u"<SvnUrlAppendTenantId>true"_s, u"<SvnUrlAppendTenantId>false"_s,
                u"import.sync.tenant"_s);
-        addRow("no host name", kAnalyzer2, kCarbonXml, u"<HostName>[^<]*</HostName>"_s,
+        addRow("no host name", kAnalyzer2Index, kCarbonXml, u"<HostName>[^<]*</HostName>"_s,
                u"<!-- -->"_s, u"node.host-name.missing"_s, u"<Server "_s);
-        addRow("offset is no number", kAnalyzer2, kCarbonXml, u"<Offset>0"_s, u"<Offset>a"_s,
+        addRow("offset is no number", kAnalyzer2Index, kCarbonXml, u"<Offset>0"_s, u"<Offset>a"_s,
                u"import.value"_s);
-        addRow("symbolic link", kAnalyzer2, kSparkDefaults,
+        addRow("symbolic link", kAnalyzer2Index, kSparkDefaults,
                u"(?m)^carbon\\.das\\.symbolic\\.link(.*)/home/das_symlink"_s,
                u"carbon.das.symbolic.link /home/other"_s, u"import.spark.link"_s);
-        addRow("Spark masters", kAnalyzer2, kSparkDefaults,
+        addRow("Spark masters", kAnalyzer2Index, kSparkDefaults,
                u"(?m)^carbon\\.spark\\.master\\.count\\s+2"_s, u"carbon.spark.master.count 1"_s,
                u"import.spark.master-count"_s);
-        addRow("store", kAnalyzer2, kAnalyticsConfig, u"hbase\\.HBaseAnalyticsRecordStore"_s,
+        addRow("store", kAnalyzer2Index, kAnalyticsConfig, u"hbase\\.HBaseAnalyticsRecordStore"_s,
                u"rdbms.RDBMSAnalyticsRecordStore"_s, u"import.store.kind"_s);
-        addRow("quorum", kAnalyzer2, kAnalyticsDatasources, u",hbase3.example.com<"_s,
+        addRow("quorum", kAnalyzer2Index, kAnalyticsDatasources, u",hbase3.example.com<"_s,
                u",hbase4.example.com<"_s, u"import.hbase.quorum"_s);
-        addRow("HBase master", kAnalyzer2, kAnalyticsDatasources,
+        addRow("HBase master", kAnalyzer2Index, kAnalyticsDatasources,
                u"<value>hbase1.example.com:60000"_s, u"<value>hbase2.example.com:60000"_s,
                u"import.hbase.master"_s);
-        addRow("HDFS", kAnalyzer2, kAnalyticsDatasources, u"hdfs://hbase1.example.com:9000"_s,
+        addRow("HDFS", kAnalyzer2Index, kAnalyticsDatasources, u"hdfs://hbase1.example.com:9000"_s,
                u"hdfs://hbase1.example.com:9001"_s, u"import.hdfs.url"_s);
         addRow(
-            "provider in a comment", kAnalyzer2, kAnalyticsDatasources,
+            "provider in a comment", kAnalyzer2Index, kAnalyticsDatasources,
             u"<provider>org\\.wso2\\.carbon\\.datasource\\.reader\\.hadoop\\.HBaseDataSourceReader</provider>"_s,
             u"<!-- -->"_s, u"import.provider.missing"_s, u"<providers>"_s);
-        addRow("receiver without HA", kReceiver2, kEventProcessorXml,
+        addRow("receiver without HA", kReceiver2Index, kEventProcessorXml,
                u"name=\"HA\" enable=\"true\""_s, u"name=\"HA\" enable=\"false\""_s,
                u"import.ha.off"_s);
-        addRow("HA address", kReceiver2, kEventProcessorXml, u"<hostName>192\\.0\\.2\\.21<"_s,
+        addRow("HA address", kReceiver2Index, kEventProcessorXml, u"<hostName>192\\.0\\.2\\.21<"_s,
                u"<hostName>0.0.0.0<"_s, u"import.ha.host"_s);
     }
 
@@ -335,10 +336,10 @@ private slots:
         QCOMPARE(issue->place.file, homes.edited[node]->describe(file));
         QCOMPARE(issue->place.line, lineNumberOfMatch(homes.bytes(node, file), line));
 
-        const QString allOutput =
+        const QString issuesAndPlanText =
             issueText(imported->issues).join(u' ') + QString::fromUtf8(planToJson(imported->plan));
         for (const QString &password : {u"db-secret"_s, u"svn-secret"_s, u"hunter2"_s})
-            QVERIFY2(!allOutput.contains(password), qPrintable(allOutput));
+            QVERIFY2(!issuesAndPlanText.contains(password), qPrintable(issuesAndPlanText));
     }
 
     void password_is_removed_from_an_imported_url()
@@ -359,7 +360,7 @@ private slots:
     void imported_and_untouched_settings_are_listed()
     {
         InMemoryHomes homes(sevenNodePlan());
-        for (const qsizetype node : {kReceiver1, kAnalyzer2})
+        for (const qsizetype node : {kReceiver1Index, kAnalyzer2Index})
             homes.edit(node, kCarbonXml, u"</Server>"_s,
                        u"<Security><KeyStore><Location>orders.jks</Location></KeyStore></Security>"
                        "</Server>"_s);
@@ -383,10 +384,10 @@ private slots:
         QVERIFY(imported->settings.contains(domain));
 
         useLanguage(u"ar"_s, BidiIsolation::On);
-        const auto importInArabic = importHomes(homes.opened);
+        const auto importWithArabicTranslation = importHomes(homes.opened);
         useLanguage(u"en"_s);
-        QVERIFY_OK(importInArabic);
-        QCOMPARE(importInArabic->settings.size(), imported->settings.size());
+        QVERIFY_OK(importWithArabicTranslation);
+        QCOMPARE(importWithArabicTranslation->settings.size(), imported->settings.size());
     }
 
     void members_limited_to_one_role_are_not_an_issue()
@@ -417,8 +418,9 @@ private slots:
         QVERIFY(importWithH2Registry->plan.cluster.usesSecureVault);
         QVERIFY(!issueIdsAndKeys(*importWithH2Registry)
                      .contains(u"import.vault.use cluster/secureVault"_s));
-        for (const auto &[path, bytes] : QMap(homes.edited[kReceiver1]->files).asKeyValueRange())
-            homes.edited[kReceiver1]->files[path] =
+        for (const auto &[path, bytes] :
+             QMap(homes.edited[kReceiver1Index]->files).asKeyValueRange())
+            homes.edited[kReceiver1Index]->files[path] =
                 QByteArray(bytes).replace("svns:secretAlias", "a");
         const auto importWithoutAliases = importHomes(homes.opened);
         QVERIFY_OK(importWithoutAliases);
@@ -430,7 +432,7 @@ private slots:
     void one_deviating_node_does_not_change_the_plan()
     {
         InMemoryHomes homes(sevenNodePlan());
-        homes.edit(kReceiver1, kAxis2Xml, u"wso2\\.qa\\.das\\.domain"_s, u"wso2.other"_s);
+        homes.edit(kReceiver1Index, kAxis2Xml, u"wso2\\.qa\\.das\\.domain"_s, u"wso2.other"_s);
         const auto imported = importHomes(homes.opened);
         QVERIFY_OK(imported);
         QCOMPARE(imported->plan, withoutUnimportableValues(homes.plan));
@@ -439,7 +441,7 @@ private slots:
     void node_with_an_empty_member_list_gets_missing_member_errors()
     {
         InMemoryHomes homes(sevenNodePlan());
-        homes.edit(kReceiver1, kAxis2Xml, u"(?s)<members>.*?</members>"_s,
+        homes.edit(kReceiver1Index, kAxis2Xml, u"(?s)<members>.*?</members>"_s,
                    u"<members></members>"_s);
         const auto imported = importHomes(homes.opened);
         QVERIFY_OK(imported);
@@ -454,7 +456,7 @@ private slots:
     void loopback_address_is_reported_with_file_and_line()
     {
         InMemoryHomes homes(sevenNodePlan());
-        homes.edit(kAnalyzer2, kAxis2Xml, u"localMemberHost\">192\\.0\\.2\\.23"_s,
+        homes.edit(kAnalyzer2Index, kAxis2Xml, u"localMemberHost\">192\\.0\\.2\\.23"_s,
                    u"localMemberHost\">127.0.0.1"_s);
         const auto imported = importHomes(homes.opened);
         QVERIFY_OK(imported);
@@ -462,28 +464,28 @@ private slots:
             return candidate.id == "node.ip.loopback"_L1;
         });
         QVERIFY(issue != imported->issues.end());
-        QCOMPARE(issue->place.file, homes.edited[kAnalyzer2]->describe(kAxis2Xml));
-        QCOMPARE(issue->place.line,
-                 lineNumberOfMatch(homes.bytes(kAnalyzer2, kAxis2Xml), u"localMemberHost\">127"_s));
+        QCOMPARE(issue->place.file, homes.edited[kAnalyzer2Index]->describe(kAxis2Xml));
+        QCOMPARE(issue->place.line, lineNumberOfMatch(homes.bytes(kAnalyzer2Index, kAxis2Xml),
+                                                      u"localMemberHost\">127"_s));
     }
 
     void whitespace_line_endings_and_comments_do_not_affect_the_import()
     {
         InMemoryHomes homes(sevenNodePlan());
-        homes.edit(kAnalyzer2, kAxis2Xml, u"<parameter name=\"domain\">"_s,
+        homes.edit(kAnalyzer2Index, kAxis2Xml, u"<parameter name=\"domain\">"_s,
                    u"<parameter\n   name = 'domain'  >"_s);
-        homes.edit(kAnalyzer2, kAxis2Xml, u"enable=\"true\""_s, u"enable = ' true '"_s);
-        homes.edit(kAnalyzer2, kAxis2Xml, u"<hostName>"_s, u"<hostName>\n\t "_s);
-        homes.edit(kAnalyzer2, kCarbonXml, u"<Offset>"_s, u"<!-- d\u00e9calage --><Offset>"_s);
-        homes.edit(kAnalyzer2, kMasterDatasources, u"<url>jdbc:mysql:"_s,
+        homes.edit(kAnalyzer2Index, kAxis2Xml, u"enable=\"true\""_s, u"enable = ' true '"_s);
+        homes.edit(kAnalyzer2Index, kAxis2Xml, u"<hostName>"_s, u"<hostName>\n\t "_s);
+        homes.edit(kAnalyzer2Index, kCarbonXml, u"<Offset>"_s, u"<!-- d\u00e9calage --><Offset>"_s);
+        homes.edit(kAnalyzer2Index, kMasterDatasources, u"<url>jdbc:mysql:"_s,
                    u"<url>jdbc:<!-- -->mysql:"_s);
-        homes.edit(kAnalyzer2, kSparkDefaults, u"(?m)^carbon\\.spark\\.master\\.count\\s+2"_s,
+        homes.edit(kAnalyzer2Index, kSparkDefaults, u"(?m)^carbon\\.spark\\.master\\.count\\s+2"_s,
                    u"  carbon.spark.master.count : \\\n   2"_s);
         for (const QString &file :
              {kAxis2Xml, kCarbonXml, kRegistryXml, kMasterDatasources, kSparkDefaults}) {
-            QByteArray bytes = homes.bytes(kAnalyzer2, file);
+            QByteArray bytes = homes.bytes(kAnalyzer2Index, file);
             bytes.replace("\r\n", "\n").replace("\n", "\r\n");
-            homes.edited[kAnalyzer2]->files.insert(file, bytes);
+            homes.edited[kAnalyzer2Index]->files.insert(file, bytes);
         }
         const auto imported = importHomes(homes.opened);
         QVERIFY_OK(imported);
@@ -495,7 +497,7 @@ private slots:
     void duplicate_xml_element_is_read_the_way_the_server_reads_it()
     {
         InMemoryHomes homes(sevenNodePlan());
-        homes.edit(kAnalyzer2, kAxis2Xml, u"<parameter name=\"domain\">"_s,
+        homes.edit(kAnalyzer2Index, kAxis2Xml, u"<parameter name=\"domain\">"_s,
                    u"<parameter name=\"domain\">first</parameter><parameter name=\"domain\">"_s);
         const auto imported = importHomes(homes.opened);
         QVERIFY_OK(imported);
@@ -544,14 +546,14 @@ private slots:
     void unconfigured_home_does_not_affect_the_cluster_settings()
     {
         InMemoryHomes homes(sevenNodePlan());
-        homes.edited[kAnalyzer2]->files.clear();
+        homes.edited[kAnalyzer2Index]->files.clear();
         const auto imported = importHomes(homes.opened);
         QVERIFY_OK(imported);
         ClusterPlan plan = withoutUnimportableValues(homes.plan);
-        plan.nodes[kAnalyzer2] = imported->plan.nodes[kAnalyzer2];
+        plan.nodes[kAnalyzer2Index] = imported->plan.nodes[kAnalyzer2Index];
         QCOMPARE(imported->plan, plan);
-        QCOMPARE(imported->plan.nodes[kAnalyzer2].id, u"analyzer2"_s);
-        QVERIFY(imported->plan.nodes[kAnalyzer2].ip.isEmpty());
+        QCOMPARE(imported->plan.nodes[kAnalyzer2Index].id, u"analyzer2"_s);
+        QVERIFY(imported->plan.nodes[kAnalyzer2Index].ip.isEmpty());
         const QStringList issueIds = issueIdsAndKeys(*imported);
         QVERIFY(issueIds.contains(u"import.member.unknown nodes/0"_s));
         QCOMPARE(issueIds.filter(u" nodes/3"_s), QStringList{u"import.home.stock nodes/3"_s});
@@ -568,7 +570,7 @@ private slots:
             homes.edited[node]->files.remove(kEventProcessorXml);
             homes.edit(node, kRegistryXml, u"192\\.0\\.2\\.53:3306/"_s, u"192.0.2.53:3306:3306/"_s);
         }
-        homes.edit(kReceiver1, kAxis2Xml,
+        homes.edit(kReceiver1Index, kAxis2Xml,
                    u"<member>\\s*<hostName>192\\.0\\.2\\.26<[^z]*?</member>"_s, u"<!-- -->"_s);
         const auto imported = importHomes(homes.opened);
         QVERIFY_OK(imported);
@@ -588,13 +590,14 @@ private slots:
     /// carbon.das.symbolic.link from its value.
     void mistakes_in_the_two_node_guide_are_reported()
     {
-        const QString conf = u"wso2/analytics/conf/"_s;
+        const QString confFolder = u"wso2/analytics/conf/"_s;
         InMemoryHomes homes(test::samplePlanWithGuidePaths(Pattern::MinimumHa, u"wso2ei-6.2.0"_s));
         for (qsizetype node = 0; node < homes.edited.size(); ++node) {
-            homes.edit(node, conf + u"event-processor.xml"_s, u"name=\"Single\" enable=\"false\""_s,
-                       u"name=\"Single\" enable=\"true\""_s);
-            homes.edit(node, conf + u"registry.xml"_s, u"192\\.0\\.2\\.53:"_s, u"localhost:"_s);
-            homes.edit(node, conf + u"analytics/spark/spark-defaults.conf"_s,
+            homes.edit(node, confFolder + u"event-processor.xml"_s,
+                       u"name=\"Single\" enable=\"false\""_s, u"name=\"Single\" enable=\"true\""_s);
+            homes.edit(node, confFolder + u"registry.xml"_s, u"192\\.0\\.2\\.53:"_s,
+                       u"localhost:"_s);
+            homes.edit(node, confFolder + u"analytics/spark/spark-defaults.conf"_s,
                        u"(?m)^carbon\\.das\\.symbolic\\.link\\s+"_s, u"carbon.das.symbolic.link"_s);
         }
         const auto imported = importHomes(homes.opened);
@@ -677,23 +680,24 @@ private slots:
     void broken_xml_is_reported_with_its_line()
     {
         InMemoryHomes homes(sevenNodePlan());
-        homes.edit(kAnalyzer2, kCarbonXml, u"</Ports>"_s, u"</Prts>"_s);
-        const int line = lineNumberOfMatch(homes.bytes(kAnalyzer2, kCarbonXml), u"</Prts>"_s);
-        QVERIFY_ERROR(importHomes(homes.opened),
-                      u"%1:%2:"_s.arg(homes.edited[kAnalyzer2]->describe(kCarbonXml)).arg(line));
+        homes.edit(kAnalyzer2Index, kCarbonXml, u"</Ports>"_s, u"</Prts>"_s);
+        const int line = lineNumberOfMatch(homes.bytes(kAnalyzer2Index, kCarbonXml), u"</Prts>"_s);
+        QVERIFY_ERROR(
+            importHomes(homes.opened),
+            u"%1:%2:"_s.arg(homes.edited[kAnalyzer2Index]->describe(kCarbonXml)).arg(line));
     }
 
     void xml_error_does_not_show_the_password()
     {
         InMemoryHomes homes(sevenNodePlan());
-        homes.edit(kAnalyzer2, kMetricsDatasources, u"<password>[^<]*<"_s,
+        homes.edit(kAnalyzer2Index, kMetricsDatasources, u"<password>[^<]*<"_s,
                    u"<password>a&hunter2;b<"_s);
         const auto imported = importHomes(homes.opened);
         const int line =
-            lineNumberOfMatch(homes.bytes(kAnalyzer2, kMetricsDatasources), u"&hunter2"_s);
-        QVERIFY_ERROR(
-            imported,
-            u"%1:%2:"_s.arg(homes.edited[kAnalyzer2]->describe(kMetricsDatasources)).arg(line));
+            lineNumberOfMatch(homes.bytes(kAnalyzer2Index, kMetricsDatasources), u"&hunter2"_s);
+        QVERIFY_ERROR(imported,
+                      u"%1:%2:"_s.arg(homes.edited[kAnalyzer2Index]->describe(kMetricsDatasources))
+                          .arg(line));
         QVERIFY2(!imported.error().text().contains(u"hunter2"_s),
                  qPrintable(imported.error().text()));
     }

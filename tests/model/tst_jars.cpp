@@ -93,8 +93,8 @@ private slots:
         const QString mavenJar = writeJar(
             u".m2/repository/mysql/mysql-connector-java/5.1.49/mysql-connector-java-5.1.49.jar"_s,
             osgiManifest("com.mysql.jdbc", "5.1.49"));
-        const QString olderJar = writeJar(u"Downloads/mysql-connector-java-5.1.38-bin.jar"_s,
-                                          osgiManifest("com.mysql.jdbc", "5.1.38"));
+        const QString olderDriverJar = writeJar(u"Downloads/mysql-connector-java-5.1.38-bin.jar"_s,
+                                                osgiManifest("com.mysql.jdbc", "5.1.38"));
         const QString svnKitJarPath =
             writeJar(u"home/repository/components/dropins/svnkit-all-1.8.7.wso2v1.jar"_s,
                      osgiManifest("svnkit-all", "1.8.7.wso2v1"));
@@ -110,8 +110,8 @@ private slots:
             if (jar.path.startsWith(m_folder->path()))
                 pathsInTestFolder.append(jar.path);
         }
-        QCOMPARE(pathsInTestFolder, (QStringList{mavenJar, olderJar, jarBesidePack, svnKitJarPath,
-                                                 trileadSshJarPath}));
+        QCOMPARE(pathsInTestFolder, (QStringList{mavenJar, olderDriverJar, jarBesidePack,
+                                                 svnKitJarPath, trileadSshJarPath}));
 
         // For each kind of jar that the plan lacks, validation offers an automatic fix. Applying
         // the fixes must add the discovered jar files to the plan.
@@ -130,11 +130,11 @@ private slots:
 
     void fix_for_a_missing_jar_names_the_version()
     {
-        QStringList fixes;
+        QStringList fixLabels;
         for (const Issue &issue :
              validateWithJars(samplePlan(Pattern::Custom, u"wso2das-3.0.0"_s), {}))
-            fixes.append(issue.fix.label);
-        const QString text = fixes.join(u'\n');
+            fixLabels.append(issue.fix.label);
+        const QString text = fixLabels.join(u'\n');
         QVERIFY2(text.contains(u"mysql:mysql-connector-java:5.1.49"_s), qPrintable(text));
         QVERIFY2(text.contains(u"--fetch-jars"_s), qPrintable(text));
     }

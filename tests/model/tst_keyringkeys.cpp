@@ -53,12 +53,15 @@ private slots:
         oracle.url = u"jdbc:oracle:thin:@ora:1522/pdb1"_s;
         plan.connections.append(oracle);
         plan.databases.metrics = {.connection = u"reports"_s, .name = u"DAS_METRICS"_s};
-        const auto keyForPassword = [&plan](const QString &name) { return keyringKey(plan, name); };
-        QCOMPARE(keyForPassword(u"databases.users.password"_s), u"mysql://people@db:3306"_s);
-        QCOMPARE(keyForPassword(u"connections.reports.password"_s), u"oracle://*@ora:1522"_s);
-        QCOMPARE(keyForPassword(u"databases.metrics.password"_s),
+        const auto keyringKeyForPassword = [&plan](const QString &name) {
+            return keyringKey(plan, name);
+        };
+        QCOMPARE(keyringKeyForPassword(u"databases.users.password"_s), u"mysql://people@db:3306"_s);
+        QCOMPARE(keyringKeyForPassword(u"connections.reports.password"_s),
+                 u"oracle://*@ora:1522"_s);
+        QCOMPARE(keyringKeyForPassword(u"databases.metrics.password"_s),
                  u"oracle://DAS_METRICS@ora:1522"_s);
-        QCOMPARE(keyForPassword(u"connections.gone.password"_s), QString());
+        QCOMPARE(keyringKeyForPassword(u"connections.gone.password"_s), QString());
         QCOMPARE(passwordNamesToLookUp(plan),
                  (QStringList{u"mysql.password"_s, u"connections.reports.password"_s,
                               u"databases.users.password"_s, u"databases.metrics.password"_s,

@@ -19,8 +19,8 @@ struct LogSample {
     const char *level;
     const char *logger;
     const char *message;
-    const char *more = "";
-    bool isAfterStart = false;
+    const char *continuationLines = "";
+    bool isLoggedAfterStartup = false;
 };
 
 constexpr const char *kAnalyticsLogger =
@@ -166,7 +166,7 @@ const LogSample kSamples[] = {
      .level = "ERROR",
      .logger = kHaLogger,
      .message = "CEP HA State syncing failed, No execution plans exist for tenant  -1234",
-     .isAfterStart = true},
+     .isLoggedAfterStartup = true},
     {"ha.no-plans", "ERROR", kHaLogger,
      "CEP HA State syncing failed, No execution plans exist for tenant  -1234"},
     {"spark.key-alias", "ERROR", kAnalyticsLogger,
@@ -462,9 +462,9 @@ QByteArray makeLogLine(const char *level, const char *logger, const QString &mes
 
 LogFacts parseLogFacts(const LogSample &sample, const QByteArray &event)
 {
-    const QByteArray startedLine = makeLogLine("INFO", "a.StartupFinalizerServiceComponent",
-                                               u"WSO2 Carbon started in 9 sec"_s);
-    return parseLogFacts(sample.isAfterStart ? startedLine + event : event);
+    const QByteArray serverStartedLogLine = makeLogLine(
+        "INFO", "a.StartupFinalizerServiceComponent", u"WSO2 Carbon started in 9 sec"_s);
+    return parseLogFacts(sample.isLoggedAfterStartup ? serverStartedLogLine + event : event);
 }
 
 } // namespace
@@ -477,16 +477,17 @@ private slots:
     {
         QTest::addColumn<QByteArray>("row");
         QTest::addColumn<QString>("message");
-        const QByteArray elementStart = "<error id='a' signs='abc' means='m' ";
+        const QByteArray unclosedErrorTag = "<error id='a' signs='abc' means='m' ";
         QTest::newRow("unknown element") << "<warning/>"_ba << u"unknown element <warning>"_s;
-        QTest::newRow("unknown attribute") << QByteArray(elementStart + "cure='c' loger='L'/>")
+        QTest::newRow("unknown attribute") << QByteArray(unclosedErrorTag + "cure='c' loger='L'/>")
                                            << u"<error> has no attribute loger"_s;
         QTest::newRow("missing attribute")
-            << QByteArray(elementStart + "/>") << u"<error> needs the attribute cure"_s;
-        QTest::newRow("unknown severity") << QByteArray(elementStart + "cure='c' severity='warn'/>")
-                                          << u"there is no severity \"warn\""_s;
-        QTest::newRow("unknown kind")
-            << QByteArray(elementStart + "cure='c' kind='odd'/>") << u"there is no kind \"odd\""_s;
+            << QByteArray(unclosedErrorTag + "/>") << u"<error> needs the attribute cure"_s;
+        QTest::newRow("unknown severity")
+            << QByteArray(unclosedErrorTag + "cure='c' severity='warn'/>")
+            << u"there is no severity \"warn\""_s;
+        QTest::newRow("unknown kind") << QByteArray(unclosedErrorTag + "cure='c' kind='odd'/>")
+                                      << u"there is no kind \"odd\""_s;
         QTest::newRow("broken XML") << "<error></warning>"_ba << QString();
     }
 
@@ -513,10 +514,10 @@ private slots:
         const LogSample &sample = kSamples[index];
         const LogFacts facts = parseLogFacts(
             sample, makeLogLine(sample.level, sample.logger, QString::fromLatin1(sample.message)) +
-                        sample.more + '\n');
+                        sample.continuationLines + '\n');
         QCOMPARE(facts.errors.size(), 1);
         QCOMPARE(facts.errors[0].known->id, QLatin1StringView(sample.id));
-        QCOMPARE(facts.errors[0].place.line, sample.isAfterStart ? 2 : 1);
+        QCOMPARE(facts.errors[0].place.line, sample.isLoggedAfterStartup ? 2 : 1);
         QCOMPARE(facts.unknownErrors.size(), 0);
     }
 
@@ -525,8 +526,9 @@ private slots:
     {
         for (const LogSample &sample : kSamples) {
             QString message = QString::fromLatin1(sample.message);
-            if (*sample.more != '\0')
-                message += u'_' + QString::fromLatin1(sample.more).replace(u'\n', u'_') +
+            if (*sample.continuationLines != '\0')
+                message += u'_' +
+                           QString::fromLatin1(sample.continuationLines).replace(u'\n', u'_') +
                            u" (Sanitized)"_s;
             const LogFacts facts =
                 parseLogFacts(sample, makeLogLine(sample.level, sample.logger, message));
@@ -547,11 +549,12 @@ private slots:
                      id.constData());
             QVERIFY2(!row.translatedExplanation().endsWith(u'.'), id.constData());
             for (const QString &sign : row.searchTexts) {
-                const auto containsIdentifyingText = [&](const LogSample &sample) {
+                const auto sampleContainsSearchText = [&](const LogSample &sample) {
                     return sample.id == id &&
-                           (QByteArray(sample.message) + sample.more).contains(sign.toLatin1());
+                           (QByteArray(sample.message) + sample.continuationLines)
+                               .contains(sign.toLatin1());
                 };
-                QVERIFY2(!sign.isEmpty() && std::ranges::any_of(kSamples, containsIdentifyingText),
+                QVERIFY2(!sign.isEmpty() && std::ranges::any_of(kSamples, sampleContainsSearchText),
                          qPrintable(sign));
             }
         }
@@ -560,7 +563,7 @@ private slots:
     void error_text_includes_the_innermost_exception_data()
     {
         QTest::addColumn<QString>("message");
-        QTest::addColumn<QByteArray>("more");
+        QTest::addColumn<QByteArray>("continuationLines");
         QTest::addColumn<QString>("text");
         QTest::newRow("no exception") << u"broken"_s << QByteArray("second line\n") << u"broken"_s;
         QTest::newRow("first exception")
@@ -593,11 +596,12 @@ private slots:
     void error_text_includes_the_innermost_exception()
     {
         QFETCH(const QString, message);
-        QFETCH(const QByteArray, more);
+        QFETCH(const QByteArray, continuationLines);
         QFETCH(const QString, text);
-        QCOMPARE(
-            parseLogFacts(makeLogLine("ERROR", "a.B", message) + more).unknownErrors.at(0).text(),
-            text);
+        QCOMPARE(parseLogFacts(makeLogLine("ERROR", "a.B", message) + continuationLines)
+                     .unknownErrors.at(0)
+                     .text(),
+                 text);
     }
 
     void error_texts_in_unrelated_info_and_warning_lines_are_ignored()
@@ -626,14 +630,15 @@ private slots:
 
     void each_failed_event_store_is_reported_until_it_is_deployed()
     {
-        const char *deployer = "a.AnalyticsEventStoreDeployer";
+        const char *deployerLogger = "a.AnalyticsEventStoreDeployer";
         const QString failureMessage = u"Unable to deploy the event store: "_s;
-        const QByteArray log = makeLogLine("ERROR", deployer, failureMessage + u"BIG_A.xml"_s) +
-                               makeLogLine("ERROR", deployer, failureMessage + u"A.xml"_s);
+        const QByteArray log =
+            makeLogLine("ERROR", deployerLogger, failureMessage + u"BIG_A.xml"_s) +
+            makeLogLine("ERROR", deployerLogger, failureMessage + u"A.xml"_s);
         QCOMPARE(parseLogFacts(log).errors.size(), 2);
         const LogFacts facts = parseLogFacts(
-            log +
-            makeLogLine("INFO", deployer, u"Deployed successfully analytics event store: A.xml"_s));
+            log + makeLogLine("INFO", deployerLogger,
+                              u"Deployed successfully analytics event store: A.xml"_s));
         QCOMPARE(facts.errors.size(), 1);
         QCOMPARE(facts.errors[0].signature, u"BIG_A.xml"_s);
     }

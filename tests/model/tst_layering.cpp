@@ -38,11 +38,11 @@ QStringList includedHeaders(const QString &path)
     QFile file(path);
     if (!file.open(QIODevice::ReadOnly))
         return {};
-    static const QRegularExpression include(u"^#include [<\"]([^>\"]+)[>\"]"_s,
-                                            QRegularExpression::MultilineOption);
+    static const QRegularExpression includePattern(u"^#include [<\"]([^>\"]+)[>\"]"_s,
+                                                   QRegularExpression::MultilineOption);
     QStringList names;
     for (const QRegularExpressionMatch &match :
-         include.globalMatch(QString::fromUtf8(file.readAll())))
+         includePattern.globalMatch(QString::fromUtf8(file.readAll())))
         names.append(match.captured(1));
     return names;
 }
@@ -83,13 +83,13 @@ private slots:
 
     void model_and_cli_include_no_gui_headers()
     {
-        static const QRegularExpression guiHeader(
+        static const QRegularExpression guiHeaderPattern(
             u"^(Q(Widget|Wizard|Dialog|Painter|Graphics|Icon|Pixmap|Image|Palette|Font|Color|"
             u"GuiApplication|Application)|"
             "QtGui|QtWidgets|QtSvg)"_s);
         for (const QString &path : sourcesBelow(u"model"_s) + sourcesBelow(u"app/cli"_s)) {
             for (const QString &name : includedHeaders(path))
-                QVERIFY2(!guiHeader.match(name).hasMatch(),
+                QVERIFY2(!guiHeaderPattern.match(name).hasMatch(),
                          qPrintable(path + u" includes "_s + name));
         }
     }

@@ -141,9 +141,10 @@ private slots:
                  unifiedDiff(u"n"_s, change, PasswordVisibility::Masked).unified);
         QCOMPARE(diffs.cachedUnifiedDiff(u"m"_s, change).unified,
                  unifiedDiff(u"m"_s, change, PasswordVisibility::Masked).unified);
-        const FileChange otherChange = makeFileChange("a\nb\n", "a\nd\n");
-        QCOMPARE(diffs.cachedUnifiedDiff(u"m"_s, otherChange).unified,
-                 unifiedDiff(u"m"_s, otherChange, PasswordVisibility::Masked).unified);
+        const FileChange changeWithDifferentContent = makeFileChange("a\nb\n", "a\nd\n");
+        QCOMPARE(
+            diffs.cachedUnifiedDiff(u"m"_s, changeWithDifferentContent).unified,
+            unifiedDiff(u"m"_s, changeWithDifferentContent, PasswordVisibility::Masked).unified);
     }
 
     void passwords_are_shown_on_request()

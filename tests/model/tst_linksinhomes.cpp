@@ -51,14 +51,14 @@ private slots:
         QVERIFY(QFile::link(m_fixture->folder.filePath(target), linkPath));
         m_fixture->chownInstallationFolder(BundleScriptFixture::kInstallationOwnerUid);
         QCOMPARE(::chmod(qPrintable(rootOwnedFolder), 0700), 0);
-        m_outsideBefore = filesOutsideHome();
+        m_originalFilesOutsideHome = filesOutsideHome();
     }
 
     void scripts_do_not_follow_links_out_of_the_home()
     {
         for (const QString &command : {u"install"_s, u"install"_s, u"undo"_s}) {
             const test::ScriptRun run = m_fixture->run({u"dash"_s}, command);
-            QVERIFY2(isOutsideUnchanged(), qPrintable(run.output));
+            QVERIFY2(areOutsideFilesUnchanged(), qPrintable(run.output));
         }
     }
 
@@ -66,10 +66,12 @@ private slots:
     {
         const Result<QList<DeployedFolder>> applied = deployToInstallationFolders(
             {{m_fixture->node.id, m_fixture->home, m_fixture->changes.files}}, "{}");
-        QVERIFY2(isOutsideUnchanged(), qPrintable(applied ? QString() : applied.error().text()));
+        QVERIFY2(areOutsideFilesUnchanged(),
+                 qPrintable(applied ? QString() : applied.error().text()));
         const Result<RestoreOutcome> restored =
             restoreHomes({m_fixture->home}, EditedFilePolicy::Replace);
-        QVERIFY2(isOutsideUnchanged(), qPrintable(restored ? QString() : restored.error().text()));
+        QVERIFY2(areOutsideFilesUnchanged(),
+                 qPrintable(restored ? QString() : restored.error().text()));
         QCOMPARE(::geteuid(), 0U);
         // The process has root's permissions again.
         QVERIFY(readFile(m_fixture->folder.filePath(u"outside/folder/file"_s)));
@@ -80,7 +82,7 @@ private slots:
         for (const QString &command : {u"lock"_s, u"stop"_s, u"unlock"_s}) {
             const test::ScriptRun run = m_fixture->run(
                 {u"dash"_s}, command, {u"--run"_s, u"1"_s, u"--acquire"_s, u"--finished"_s});
-            QVERIFY2(isOutsideUnchanged(), qPrintable(run.output));
+            QVERIFY2(areOutsideFilesUnchanged(), qPrintable(run.output));
         }
     }
 
@@ -89,13 +91,13 @@ private:
     {
         return test::snapshotTree(m_fixture->folder.filePath(u"outside"_s));
     }
-    bool isOutsideUnchanged() const
+    bool areOutsideFilesUnchanged() const
     {
-        return test::firstDifference(filesOutsideHome(), m_outsideBefore).isEmpty();
+        return test::firstDifference(filesOutsideHome(), m_originalFilesOutsideHome).isEmpty();
     }
 
     std::unique_ptr<BundleScriptFixture> m_fixture;
-    test::FolderSnapshot m_outsideBefore;
+    test::FolderSnapshot m_originalFilesOutsideHome;
 };
 
 } // namespace das

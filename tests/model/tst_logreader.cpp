@@ -12,8 +12,8 @@ using test::logLine;
 
 namespace {
 
-const QString kTime = QStringLiteral("2016-09-21 11:15:25,984");
-const QString kLaterTime = QStringLiteral("2016-09-21 11:15:26,001");
+const QString kTimestamp = QStringLiteral("2016-09-21 11:15:25,984");
+const QString kLaterTimestamp = QStringLiteral("2016-09-21 11:15:26,001");
 
 /// Feeds `bytes` to a LogReader in chunks, and returns all events, including the pending ones.
 QList<LogEvent> parseEvents(const QByteArray &bytes, qsizetype chunkSize = 1 << 20)
@@ -48,11 +48,11 @@ private slots:
     void event_line_is_parsed_into_its_fields()
     {
         const QList<LogEvent> events =
-            parseEvents(logLine(kTime, u"WARN"_s, u"a.b.C"_s, u"text"_s));
+            parseEvents(logLine(kTimestamp, u"WARN"_s, u"a.b.C"_s, u"text"_s));
         QCOMPARE(events.size(), 1);
         QCOMPARE(events[0].place, (FileLocation{u"a.log"_s, 1}));
         QCOMPARE(events[0].level, LogLevel::Warn);
-        QCOMPARE(events[0].time, kTime);
+        QCOMPARE(events[0].time, kTimestamp);
         QCOMPARE(events[0].logger, u"a.b.C"_s);
         QCOMPARE(events[0].message, u"text"_s);
     }
@@ -62,10 +62,11 @@ private slots:
     void parser_agrees_with_the_log_pattern_of_the_product_data()
     {
         QTest::addColumn<QByteArray>("line");
-        QTest::newRow("plain") << logLine(kTime, u"INFO"_s, u"a.B"_s, u"text"_s);
-        QTest::newRow("braces in the text") << logLine(kTime, u"ERROR"_s, u"a.B"_s, u"x {a.B} y"_s);
+        QTest::newRow("plain") << logLine(kTimestamp, u"INFO"_s, u"a.B"_s, u"text"_s);
+        QTest::newRow("braces in the text")
+            << logLine(kTimestamp, u"ERROR"_s, u"a.B"_s, u"x {a.B} y"_s);
         QTest::newRow("a level in the text")
-            << logLine(kTime, u"INFO"_s, u"a.B"_s, u"ERROR {x} - "_s);
+            << logLine(kTimestamp, u"INFO"_s, u"a.B"_s, u"ERROR {x} - "_s);
         QTest::newRow("no class at the end")
             << QByteArray("TID: [-1] [] [2016-09-21 11:15:25,984]  INFO {a.B} -  text\n");
         QTest::newRow("another class at the end")
@@ -77,8 +78,8 @@ private slots:
             << QByteArray("TID: [-1234] [echo] [2016-09-21 11:15:25,984]  INFO {a.B} -  t {a.B}\n");
         QTest::newRow("no tenant")
             << QByteArray("TID: [] [] [2016-09-21 11:15:25,984] FATAL {a.B} -  text {a.B}\n");
-        QTest::newRow("empty text") << logLine(kTime, u"DEBUG"_s, u"a.B"_s, {});
-        QTest::newRow("not ASCII") << logLine(kTime, u"INFO"_s, u"a.B"_s, u"Ω\u2028x"_s);
+        QTest::newRow("empty text") << logLine(kTimestamp, u"DEBUG"_s, u"a.B"_s, {});
+        QTest::newRow("not ASCII") << logLine(kTimestamp, u"INFO"_s, u"a.B"_s, u"Ω\u2028x"_s);
         QTest::newRow("no date") << QByteArray("TID: [-1] [] []  INFO {a.B} -  text {a.B}\n");
         QTest::newRow("no level") << QByteArray(
             "TID: [-1] [] [2016-09-21 11:15:25,984] {a.B} - t\n");
@@ -131,26 +132,28 @@ private slots:
         QFETCH(const QByteArray, server);
         const QByteArray stackTrace =
             "a.B: outer\n\tat a.B.c(B.java:1)\n\tat a.B.d(B.java:2)\nend Ω\n";
-        const QByteArray file = logLine(kTime, u"ERROR"_s, u"a.B"_s, u"broken Ω"_s) + stackTrace +
-                                logLine(kLaterTime, u"INFO"_s, u"c.D"_s, u"next"_s);
+        const QByteArray file = logLine(kTimestamp, u"ERROR"_s, u"a.B"_s, u"broken Ω"_s) +
+                                stackTrace +
+                                logLine(kLaterTimestamp, u"INFO"_s, u"c.D"_s, u"next"_s);
         const QByteArray consoleOutput =
-            '[' + kTime.toLatin1() + ']' + server + "ERROR {a.B} -  broken Ω\n" + stackTrace + '[' +
-            kLaterTime.toLatin1() + ']' + server + " INFO {c.D} -  next";
-        QByteArray prefixedOutput;
+            '[' + kTimestamp.toLatin1() + ']' + server + "ERROR {a.B} -  broken Ω\n" + stackTrace +
+            '[' + kLaterTimestamp.toLatin1() + ']' + server + " INFO {c.D} -  next";
+        QByteArray outputWithLinePrefixes;
         for (const QByteArray &line : consoleOutput.split('\n'))
-            prefixedOutput += prefix + line + "\r\n";
-        QCOMPARE(eventTexts(parseEvents(prefixedOutput)), eventTexts(parseEvents(file)));
-        QCOMPARE(eventTexts(parseEvents(prefixedOutput.chopped(2))), eventTexts(parseEvents(file)));
-        QCOMPARE(parseEvents(prefixedOutput)[0].time, kTime);
+            outputWithLinePrefixes += prefix + line + "\r\n";
+        QCOMPARE(eventTexts(parseEvents(outputWithLinePrefixes)), eventTexts(parseEvents(file)));
+        QCOMPARE(eventTexts(parseEvents(outputWithLinePrefixes.chopped(2))),
+                 eventTexts(parseEvents(file)));
+        QCOMPARE(parseEvents(outputWithLinePrefixes)[0].time, kTimestamp);
     }
 
     void continuation_lines_belong_to_the_previous_event()
     {
         const QByteArray log = "left over from before\n" +
-                               logLine(kTime, u"ERROR"_s, u"a.B"_s, u"broken"_s) +
+                               logLine(kTimestamp, u"ERROR"_s, u"a.B"_s, u"broken"_s) +
                                "java.lang.Exception: outer\n\tat a.B.c(B.java:1)\n\t... 12 more\n"
                                "Caused by: inner\n\n" +
-                               logLine(kLaterTime, u"INFO"_s, u"a.B"_s, u"next"_s);
+                               logLine(kLaterTimestamp, u"INFO"_s, u"a.B"_s, u"next"_s);
         const QList<LogEvent> events = parseEvents(log);
         QCOMPARE(events.size(), 2);
         QCOMPARE(events[0].place.line, 2);
@@ -161,8 +164,8 @@ private slots:
 
     void windows_line_endings_are_stripped()
     {
-        QByteArray log = logLine(kTime, u"ERROR"_s, u"a.B"_s, u"one"_s) + "below\n" +
-                         logLine(kLaterTime, u"INFO"_s, u"a.B"_s, u"two"_s);
+        QByteArray log = logLine(kTimestamp, u"ERROR"_s, u"a.B"_s, u"one"_s) + "below\n" +
+                         logLine(kLaterTimestamp, u"INFO"_s, u"a.B"_s, u"two"_s);
         log.replace("\n", "\r\n");
         QCOMPARE(eventTexts(parseEvents(log)),
                  (QStringList{u"1 4 a.B one below\n"_s, u"3 2 a.B two "_s}));
@@ -170,14 +173,15 @@ private slots:
 
     void byte_order_mark_is_skipped()
     {
-        QCOMPARE(parseEvents("\xEF\xBB\xBF" + logLine(kTime, u"INFO"_s, u"a.B"_s, u"x"_s)).size(),
-                 1);
+        QCOMPARE(
+            parseEvents("\xEF\xBB\xBF" + logLine(kTimestamp, u"INFO"_s, u"a.B"_s, u"x"_s)).size(),
+            1);
     }
 
     void chunks_of_any_size_give_the_same_events()
     {
-        const QByteArray log = logLine(kTime, u"ERROR"_s, u"a.B"_s, u"ä"_s) + "one\r\ntwo\n" +
-                               logLine(kLaterTime, u"INFO"_s, u"c.D"_s, u"y"_s);
+        const QByteArray log = logLine(kTimestamp, u"ERROR"_s, u"a.B"_s, u"ä"_s) + "one\r\ntwo\n" +
+                               logLine(kLaterTimestamp, u"INFO"_s, u"c.D"_s, u"y"_s);
         const QStringList expectedTexts = eventTexts(parseEvents(log));
         QCOMPARE(expectedTexts.size(), 2);
         for (qsizetype chunkSize = 1; chunkSize < log.size(); ++chunkSize)
@@ -186,8 +190,8 @@ private slots:
 
     void last_line_is_used_only_when_complete()
     {
-        const QByteArray log = logLine(kTime, u"INFO"_s, u"a.B"_s, u"first"_s) +
-                               logLine(kLaterTime, u"INFO"_s, u"a.B"_s, u"second"_s);
+        const QByteArray log = logLine(kTimestamp, u"INFO"_s, u"a.B"_s, u"first"_s) +
+                               logLine(kLaterTimestamp, u"INFO"_s, u"a.B"_s, u"second"_s);
         QCOMPARE(parseEvents(log.chopped(1)).size(), 2); // Only the final line break is missing.
         for (qsizetype missingBytes = 2; missingBytes < 60; ++missingBytes)
             QCOMPARE(parseEvents(log.chopped(missingBytes)).size(), 1);
@@ -202,9 +206,10 @@ private slots:
         };
         LogReader reader;
         reader.beginFile(u"old"_s, collectEvent);
-        reader.feed(logLine(kTime, u"INFO"_s, u"a.B"_s, u"x"_s) + "cut of", collectEvent);
+        reader.feed(logLine(kTimestamp, u"INFO"_s, u"a.B"_s, u"x"_s) + "cut of", collectEvent);
         reader.beginFile(u"new"_s, collectEvent);
-        reader.feed("stray\n" + logLine(kLaterTime, u"INFO"_s, u"a.B"_s, u"y"_s), collectEvent);
+        reader.feed("stray\n" + logLine(kLaterTimestamp, u"INFO"_s, u"a.B"_s, u"y"_s),
+                    collectEvent);
         QCOMPARE(messages, QStringList{u"old:1 x "_s});
         QCOMPARE(reader.pending().at(0).place, (FileLocation{u"new"_s, 2}));
     }
@@ -212,10 +217,10 @@ private slots:
     void garbage_yields_no_event_data()
     {
         QTest::addColumn<QByteArray>("bytes");
-        QByteArray noise;
+        QByteArray pseudoRandomBytes;
         for (int i = 0; i < 100'000; ++i)
-            noise.append(char(i * 7919 >> 3));
-        QTest::newRow("noise") << noise;
+            pseudoRandomBytes.append(char(i * 7919 >> 3));
+        QTest::newRow("noise") << pseudoRandomBytes;
         QTest::newRow("NUL") << QByteArray(100'000, '\0');
         QTest::newRow("line breaks") << QByteArray(100'000, '\n');
         QTest::newRow("carriage returns") << QByteArray(100'000, '\r');
@@ -228,16 +233,16 @@ private slots:
         QFETCH(const QByteArray, bytes);
         QCOMPARE(parseEvents(bytes).size(), 0);
         const QList<LogEvent> events =
-            parseEvents(bytes + '\n' + logLine(kTime, u"INFO"_s, u"a.B"_s, u"x"_s));
+            parseEvents(bytes + '\n' + logLine(kTimestamp, u"INFO"_s, u"a.B"_s, u"x"_s));
         QCOMPARE(events.size(), 1);
         QCOMPARE(events[0].message, u"x"_s);
     }
 
     void long_lines_and_events_are_truncated()
     {
-        const QByteArray shortLine = logLine(kTime, u"ERROR"_s, u"a.B"_s, u"x"_s);
+        const QByteArray shortLine = logLine(kTimestamp, u"ERROR"_s, u"a.B"_s, u"x"_s);
         const QList<LogEvent> events =
-            parseEvents(logLine(kTime, u"ERROR"_s, u"a.B"_s, QString(5'000'000, u'x')) +
+            parseEvents(logLine(kTimestamp, u"ERROR"_s, u"a.B"_s, QString(5'000'000, u'x')) +
                         QByteArray("more\n").repeated(100'000) + shortLine);
         QCOMPARE(events.size(), 2);
         QVERIFY(events[0].message.size() < 20'000);

@@ -75,15 +75,15 @@ private slots:
             const Result<MySqlGreeting> truncatedGreeting = parseGreeting(payload.first(size));
             QVERIFY(!truncatedGreeting || truncatedGreeting->version.major == 8);
             for (const char byte : {'\0', '\x7f', '\xff'}) {
-                QByteArray corrupted = payload;
-                corrupted[size] = byte;
-                const Result<MySqlGreeting> changed = parseGreeting(corrupted);
+                QByteArray corruptedPayload = payload;
+                corruptedPayload[size] = byte;
+                const Result<MySqlGreeting> changed = parseGreeting(corruptedPayload);
                 QVERIFY(!changed || changed->authPlugin.size() < 100);
             }
         }
     }
 
-    void other_protocols_have_no_greeting_length_data()
+    void greeting_length_is_zero_for_a_non_mysql_header_data()
     {
         QTest::addColumn<QByteArray>("header");
         QTest::addColumn<qsizetype>("length");
@@ -93,7 +93,7 @@ private slots:
         QTest::newRow("megabytes") << "\xff\xff\xff\0"_ba << qsizetype(0);
         QTest::newRow("short") << "\x4a\0\0"_ba << qsizetype(0);
     }
-    void other_protocols_have_no_greeting_length()
+    void greeting_length_is_zero_for_a_non_mysql_header()
     {
         QFETCH(const QByteArray, header);
         QTEST(parseGreetingBodyLength(header), "length");

@@ -40,12 +40,14 @@ MySqlServer makeServer(const ProbeInput &input, const QString &version, const Va
 }
 
 /// The server variables that differ between MySQL versions (facts: databases, mysql scripts).
-const Variables kMySql56{{u"innodb_large_prefix"_s, u"OFF"_s}};
-const Variables kMySql57{{u"innodb_large_prefix"_s, u"ON"_s},
-                         {u"innodb_default_row_format"_s, u"dynamic"_s},
-                         {u"sql_mode"_s, u"STRICT_TRANS_TABLES,NO_ZERO_IN_DATE,NO_ZERO_DATE"_s}};
-const Variables kMySql8{{u"innodb_default_row_format"_s, u"dynamic"_s},
-                        {u"sql_mode"_s, u"STRICT_TRANS_TABLES,NO_ZERO_IN_DATE,NO_ZERO_DATE"_s}};
+const Variables kMySql56Variables{{u"innodb_large_prefix"_s, u"OFF"_s}};
+const Variables kMySql57Variables{
+    {u"innodb_large_prefix"_s, u"ON"_s},
+    {u"innodb_default_row_format"_s, u"dynamic"_s},
+    {u"sql_mode"_s, u"STRICT_TRANS_TABLES,NO_ZERO_IN_DATE,NO_ZERO_DATE"_s}};
+const Variables kMySql8Variables{
+    {u"innodb_default_row_format"_s, u"dynamic"_s},
+    {u"sql_mode"_s, u"STRICT_TRANS_TABLES,NO_ZERO_IN_DATE,NO_ZERO_DATE"_s}};
 
 Variables withVariable(Variables variables, const QString &name, const QString &value)
 {
@@ -66,28 +68,32 @@ private slots:
         QTest::addColumn<QString>("characterSet");
         QTest::addColumn<ProbeStatus>("status");
         QTest::addColumn<QString>("words");
-        const QString das300 = u"wso2das-3.0.0"_s;
-        const QString das310 = u"wso2das-3.1.0"_s;
-        QTest::newRow("5.6 latin1") << das300 << kMySql56 << u"latin1"_s << kPassed << QString();
-        QTest::newRow("5.6 utf8") << das300 << kMySql56 << u"utf8"_s << kFailed << u"1071"_s;
-        QTest::newRow("5.6 utf8, 3.1.0") << das310 << kMySql56 << u"utf8"_s << kFailed << u"1071"_s;
+        const QString das300Id = u"wso2das-3.0.0"_s;
+        const QString das310Id = u"wso2das-3.1.0"_s;
+        QTest::newRow("5.6 latin1")
+            << das300Id << kMySql56Variables << u"latin1"_s << kPassed << QString();
+        QTest::newRow("5.6 utf8") << das300Id << kMySql56Variables << u"utf8"_s << kFailed
+                                  << u"1071"_s;
+        QTest::newRow("5.6 utf8, 3.1.0")
+            << das310Id << kMySql56Variables << u"utf8"_s << kFailed << u"1071"_s;
         QTest::newRow("5.7 utf8mb4, 3.1.0")
-            << das310 << kMySql57 << u"utf8mb4"_s << kPassed << QString();
+            << das310Id << kMySql57Variables << u"utf8mb4"_s << kPassed << QString();
         QTest::newRow("8 utf8mb4, 3.1.0")
-            << das310 << kMySql8 << u"utf8mb4"_s << kPassed << QString();
+            << das310Id << kMySql8Variables << u"utf8mb4"_s << kPassed << QString();
         QTest::newRow("8 utf8mb4, 3.0.0")
-            << das300 << kMySql8 << u"utf8mb4"_s << kWarned << u"expects latin1"_s;
+            << das300Id << kMySql8Variables << u"utf8mb4"_s << kWarned << u"expects latin1"_s;
         QTest::newRow("5.7 with short keys")
-            << das310 << withVariable(kMySql57, u"innodb_large_prefix"_s, u"OFF"_s) << u"utf8mb4"_s
-            << kFailed << u"1071"_s;
+            << das310Id << withVariable(kMySql57Variables, u"innodb_large_prefix"_s, u"OFF"_s)
+            << u"utf8mb4"_s << kFailed << u"1071"_s;
         QTest::newRow("5.7 with compact rows")
-            << das310 << withVariable(kMySql57, u"innodb_default_row_format"_s, u"compact"_s)
+            << das310Id
+            << withVariable(kMySql57Variables, u"innodb_default_row_format"_s, u"compact"_s)
             << u"utf8mb4"_s << kFailed << u"1709"_s;
         // With utf8mb4, a row of EI's record tables exceeds MySQL's row size limit.
         QTest::newRow("8 utf8mb4, EI")
-            << u"wso2ei-6.3.0"_s << kMySql8 << u"utf8mb4"_s << kFailed << u"1118"_s;
+            << u"wso2ei-6.3.0"_s << kMySql8Variables << u"utf8mb4"_s << kFailed << u"1118"_s;
         QTest::newRow("8 latin1, EI")
-            << u"wso2ei-6.3.0"_s << kMySql8 << u"latin1"_s << kPassed << QString();
+            << u"wso2ei-6.3.0"_s << kMySql8Variables << u"latin1"_s << kPassed << QString();
     }
     void character_set_check_depends_on_mysql_version_and_product()
     {
@@ -121,7 +127,7 @@ private slots:
         QFETCH(const QString, hint);
         ProbeInput input = makeProbeInput(u"wso2das-3.1.0"_s);
         input.plan.connection().urlOptions = options;
-        MySqlServer server = makeServer(input, u"5.7.42"_s, kMySql57);
+        MySqlServer server = makeServer(input, u"5.7.42"_s, kMySql57Variables);
         server.schemas[u"userdb"_s].characterSet = characterSet;
         const CheckResult verdict = checkCharacterSets(input, server);
         QCOMPARE(verdict.status, kPassed);
@@ -132,7 +138,7 @@ private slots:
     void partly_created_tables_are_reported()
     {
         const ProbeInput input = makeProbeInput(u"wso2das-3.1.0"_s);
-        MySqlServer server = makeServer(input, u"8.0.36"_s, kMySql8);
+        MySqlServer server = makeServer(input, u"8.0.36"_s, kMySql8Variables);
         server.tables[u"regdb"_s] = {u"REG_PATH"_s};
         const CheckResult verdict = checkServerSettings(input, server);
         QVERIFY2(verdict.summary.contains(u"regdb contains only some of its tables"_s),
@@ -151,7 +157,7 @@ private slots:
     {
         QFETCH(const QString, characterSet);
         const ProbeInput input = makeProbeInput(u"wso2das-3.0.0"_s, EventStoreKind::Database);
-        MySqlServer server = makeServer(input, u"5.7.42"_s, kMySql57);
+        MySqlServer server = makeServer(input, u"5.7.42"_s, kMySql57Variables);
         server.schemas[u"events"_s].characterSet = characterSet;
         const CheckResult verdict = checkCharacterSets(input, server);
         QTEST(verdict.status, "status");
@@ -166,47 +172,48 @@ private slots:
         QTest::addColumn<ProbeStatus>("status");
         QTest::addColumn<QString>("words");
         QTest::addColumn<QString>("hint");
-        const QString das300 = u"wso2das-3.0.0"_s;
-        const QString das310 = u"wso2das-3.1.0"_s;
-        QTest::newRow("5.6") << das310 << kMySql56 << kPassed << QString()
+        const QString das300Id = u"wso2das-3.0.0"_s;
+        const QString das310Id = u"wso2das-3.1.0"_s;
+        QTest::newRow("5.6") << das310Id << kMySql56Variables << kPassed << QString()
                              << u"dbscripts/mysql.sql"_s;
-        QTest::newRow("8, 3.1.0") << das310 << kMySql8 << kWarned << u"1067"_s
+        QTest::newRow("8, 3.1.0") << das310Id << kMySql8Variables << kWarned << u"1067"_s
                                   << u"Run dbscripts/mysql5.7.sql yourself"_s;
-        QTest::newRow("8, 3.0.0") << das300 << kMySql8 << kWarned << u"1067"_s
+        QTest::newRow("8, 3.0.0") << das300Id << kMySql8Variables << kWarned << u"1067"_s
                                   << u"SET SESSION sql_mode=''"_s;
-        QTest::newRow("Galera") << das310
+        QTest::newRow("Galera") << das310Id
                                 << Variables{{u"wsrep_on"_s, u"ON"_s},
                                              {u"wsrep_provider"_s, u"/usr/lib/libgalera_smm.so"_s}}
                                 << kWarned << u"Galera cluster, but some tables"_s
                                 << u"the same cluster member"_s;
         QTest::newRow("Galera with MyISAM stores")
-            << das300
+            << das300Id
             << Variables{{u"wsrep_on"_s, u"ON"_s}, {u"wsrep_provider"_s, u"/x/libgalera.so"_s}}
             << kWarned << u"MyISAM tables of the stores"_s << u"eventStore/innoDb"_s;
         QTest::newRow("Galera without a provider")
-            << das300 << Variables{{u"wsrep_on"_s, u"ON"_s}, {u"wsrep_provider"_s, u"none"_s}}
+            << das300Id << Variables{{u"wsrep_on"_s, u"ON"_s}, {u"wsrep_provider"_s, u"none"_s}}
             << kPassed << QString() << QString();
         QTest::newRow("group replication")
-            << das310 << Variables{{u"group_replication_group_name"_s, u"aaaa-bbbb"_s}} << kFailed
+            << das310Id << Variables{{u"group_replication_group_name"_s, u"aaaa-bbbb"_s}} << kFailed
             << u"Group replication refuses"_s << u"--create --tables"_s;
         QTest::newRow("keys demanded")
-            << das310 << Variables{{u"sql_require_primary_key"_s, u"ON"_s}} << kFailed
+            << das310Id << Variables{{u"sql_require_primary_key"_s, u"ON"_s}} << kFailed
             << u"without a primary key"_s << u"--create --tables"_s;
         QTest::newRow("keys demanded and generated")
-            << das310
+            << das310Id
             << Variables{{u"sql_require_primary_key"_s, u"ON"_s},
                          {u"sql_generate_invisible_primary_key"_s, u"ON"_s}}
             << kPassed << QString() << QString();
-        const Variables withoutMyIsam{{u"disabled_storage_engines"_s, u"MyISAM,BLACKHOLE"_s},
-                                      {u"sql_mode"_s, u"NO_ENGINE_SUBSTITUTION"_s}};
-        QTest::newRow("MyISAM disabled") << das300 << withoutMyIsam << kFailed
+        const Variables myIsamDisabledVariables{
+            {u"disabled_storage_engines"_s, u"MyISAM,BLACKHOLE"_s},
+            {u"sql_mode"_s, u"NO_ENGINE_SUBSTITUTION"_s}};
+        QTest::newRow("MyISAM disabled") << das300Id << myIsamDisabledVariables << kFailed
                                          << u"MyISAM is disabled"_s << u"eventStore/innoDb"_s;
         QTest::newRow("MyISAM disabled, but replaced")
-            << das300 << withVariable(withoutMyIsam, u"sql_mode"_s, {}) << kPassed << QString()
-            << QString();
+            << das300Id << withVariable(myIsamDisabledVariables, u"sql_mode"_s, {}) << kPassed
+            << QString() << QString();
         QTest::newRow("MyISAM disabled, unused")
-            << das310 << withoutMyIsam << kPassed << QString() << QString();
-        QTest::newRow("read-only for all") << das310 << Variables{{u"super_read_only"_s, u"ON"_s}}
+            << das310Id << myIsamDisabledVariables << kPassed << QString() << QString();
+        QTest::newRow("read-only for all") << das310Id << Variables{{u"super_read_only"_s, u"ON"_s}}
                                            << kFailed << u"read-only"_s << u"primary server"_s;
     }
     void harmful_server_settings_are_reported()
@@ -227,7 +234,8 @@ private slots:
     {
         const ProbeInput input = makeProbeInput(u"wso2das-3.1.0"_s);
         const QJsonValue tables =
-            checkServerSettings(input, makeServer(input, u"8.0.36"_s, kMySql8)).facts[u"tables"_s];
+            checkServerSettings(input, makeServer(input, u"8.0.36"_s, kMySql8Variables))
+                .facts[u"tables"_s];
         QCOMPARE(tables[u"regdb"_s].toString(), u"dbscripts/mysql5.7.sql"_s);
         QCOMPARE(tables[u"metrics"_s].toString(), u"dbscripts/metrics/mysql.sql"_s);
         QCOMPARE(tables[u"analytics_processed_data_store"_s].toString(), u"server"_s);
@@ -244,7 +252,7 @@ private slots:
     void clock_difference_is_reported()
     {
         const ProbeInput input = makeProbeInput(u"wso2das-3.1.0"_s);
-        MySqlServer server = makeServer(input, u"5.6.51"_s, kMySql56);
+        MySqlServer server = makeServer(input, u"5.6.51"_s, kMySql56Variables);
         QFETCH(const qint64, ahead);
         QFETCH(const QString, words);
         server.clockAheadSeconds = ahead;
@@ -260,19 +268,20 @@ private slots:
         QTest::addColumn<ProbeStatus>("status");
         QTest::addColumn<int>("needed");
         QTest::addColumn<int>("advised");
-        const QString das300 = u"wso2das-3.0.0"_s;
-        const QString das310 = u"wso2das-3.1.0"_s;
+        const QString das300Id = u"wso2das-3.0.0"_s;
+        const QString das310Id = u"wso2das-3.1.0"_s;
         // The expected numbers assume seven nodes with 50 connections in each connection pool. The
         // simulated server already has 12 open connections, one of which is DAS Setup's own.
-        QTest::newRow("HBase") << das310 << EventStoreKind::HBase << 151 << kWarned << 1750 << 1800;
-        QTest::newRow("MySQL") << das310 << EventStoreKind::Database << 151 << kWarned << 2100
+        QTest::newRow("HBase") << das310Id << EventStoreKind::HBase << 151 << kWarned << 1750
+                               << 1800;
+        QTest::newRow("MySQL") << das310Id << EventStoreKind::Database << 151 << kWarned << 2100
                                << 2200;
         QTest::newRow("MySQL with the file system of 3.0.0")
-            << das300 << EventStoreKind::Database << 151 << kWarned << 2450 << 2500;
+            << das300Id << EventStoreKind::Database << 151 << kWarned << 2450 << 2500;
         QTest::newRow("just enough")
-            << das310 << EventStoreKind::HBase << 1761 << kPassed << 1750 << 0;
+            << das310Id << EventStoreKind::HBase << 1761 << kPassed << 1750 << 0;
         QTest::newRow("one too few")
-            << das310 << EventStoreKind::HBase << 1760 << kWarned << 1750 << 1800;
+            << das310Id << EventStoreKind::HBase << 1760 << kWarned << 1750 << 1800;
     }
     void connection_limit_is_compared_with_the_needed_connections()
     {
@@ -305,54 +314,56 @@ private slots:
         const QString driver5146 = u"C:\\jars\\mysql-connector-java-5.1.46-bin.jar"_s;
         const QString driver5149 = u"/jars/mysql-connector-java-5.1.49.jar"_s;
         const QString driver8 = u"mysql-connector-j-8.0.33.jar"_s;
-        const QString tlsOff = u"useSSL=false"_s;
-        const QString tlsOn = u"useSSL=true&verifyServerCertificate=false"_s;
-        const QString tlsOnWithProtocol = tlsOn + u"&enabledTLSProtocols=TLSv1.2"_s;
+        const QString tlsOffParameters = u"useSSL=false"_s;
+        const QString tlsOnParameters = u"useSSL=true&verifyServerCertificate=false"_s;
+        const QString tlsOnWithProtocol = tlsOnParameters + u"&enabledTLSProtocols=TLSv1.2"_s;
         const QString tlsOffWithKeyRetrieval = u"useSSL=false&allowPublicKeyRetrieval=true"_s;
-        const QString modernTls = u"TLSv1.2,TLSv1.3"_s;
-        const QString legacyTls = u"TLSv1,TLSv1.1,TLSv1.2"_s;
+        const QString modernTlsVersions = u"TLSv1.2,TLSv1.3"_s;
+        const QString legacyTlsVersions = u"TLSv1,TLSv1.1,TLSv1.2"_s;
         const auto addRow = [](const char *name, const QString &greeting, const QString &tls,
                                const QString &jar, const QString &options, ProbeStatus status,
                                const QString &words = {}) {
             QTest::newRow(name) << greeting << tls << jar << options << status << words;
         };
-        addRow("5.7, no TLS parameters, 5.1.38", u"5.7.44"_s, legacyTls, driver5138, {}, kWarned,
-               u"since 8u291"_s);
-        addRow("5.7, no TLS parameters, 5.1.46", u"5.7.44"_s, legacyTls, driver5146, {}, kWarned,
-               u"since 8u291"_s);
-        addRow("5.7, no TLS parameters, 5.1.49", u"5.7.44"_s, legacyTls, driver5149, {}, kPassed);
-        addRow("5.7, no TLS parameters, 8", u"5.7.44"_s, legacyTls, driver8, {}, kPassed);
-        addRow("5.7, no TLS parameters, no jar", u"5.7.44"_s, legacyTls, {}, {}, kWarned,
+        addRow("5.7, no TLS parameters, 5.1.38", u"5.7.44"_s, legacyTlsVersions, driver5138, {},
+               kWarned, u"since 8u291"_s);
+        addRow("5.7, no TLS parameters, 5.1.46", u"5.7.44"_s, legacyTlsVersions, driver5146, {},
+               kWarned, u"since 8u291"_s);
+        addRow("5.7, no TLS parameters, 5.1.49", u"5.7.44"_s, legacyTlsVersions, driver5149, {},
+               kPassed);
+        addRow("5.7, no TLS parameters, 8", u"5.7.44"_s, legacyTlsVersions, driver8, {}, kPassed);
+        addRow("5.7, no TLS parameters, no jar", u"5.7.44"_s, legacyTlsVersions, {}, {}, kWarned,
                u"Not every Connector/J can connect"_s);
-        addRow("5.7, off, 5.1.38", u"5.7.44"_s, legacyTls, driver5138, tlsOff, kPassed);
-        addRow("5.7, off, no jar", u"5.7.44"_s, legacyTls, {}, tlsOff, kPassed);
-        addRow("8, 5.1.38", u"8.0.36"_s, modernTls, driver5138, tlsOffWithKeyRetrieval, kFailed,
-               u"too old for MySQL 8.0.36"_s);
-        addRow("8, 5.1.46", u"8.0.36"_s, modernTls, driver5146, {}, kPassed);
-        addRow("8, off, 5.1.49", u"8.0.36"_s, modernTls, driver5149, tlsOff, kWarned,
+        addRow("5.7, off, 5.1.38", u"5.7.44"_s, legacyTlsVersions, driver5138, tlsOffParameters,
+               kPassed);
+        addRow("5.7, off, no jar", u"5.7.44"_s, legacyTlsVersions, {}, tlsOffParameters, kPassed);
+        addRow("8, 5.1.38", u"8.0.36"_s, modernTlsVersions, driver5138, tlsOffWithKeyRetrieval,
+               kFailed, u"too old for MySQL 8.0.36"_s);
+        addRow("8, 5.1.46", u"8.0.36"_s, modernTlsVersions, driver5146, {}, kPassed);
+        addRow("8, off, 5.1.49", u"8.0.36"_s, modernTlsVersions, driver5149, tlsOffParameters,
+               kWarned, u"caching_sha2_password"_s);
+        addRow("8, off, 8", u"8.0.36"_s, modernTlsVersions, driver8, tlsOffParameters, kWarned,
                u"caching_sha2_password"_s);
-        addRow("8, off, 8", u"8.0.36"_s, modernTls, driver8, tlsOff, kWarned,
-               u"caching_sha2_password"_s);
-        addRow("8, off with the key, 5.1.49", u"8.0.36"_s, modernTls, driver5149,
+        addRow("8, off with the key, 5.1.49", u"8.0.36"_s, modernTlsVersions, driver5149,
                tlsOffWithKeyRetrieval, kPassed);
-        addRow("9.7, off with the key, 8", u"9.7.4"_s, modernTls, driver8, tlsOffWithKeyRetrieval,
-               kPassed);
-        addRow("9.7, off with the key, no jar", u"9.7.4"_s, modernTls, {}, tlsOffWithKeyRetrieval,
-               kWarned, u"every"_s);
-        addRow("MariaDB 10, no TLS parameters, 5.1.38", u"5.5.5-10.11.6-MariaDB"_s, modernTls,
-               driver5138, {}, kPassed);
-        addRow("MariaDB 10, on, 5.1.49", u"5.5.5-10.11.6-MariaDB"_s, modernTls, driver5149, tlsOn,
-               kFailed, u"too old"_s);
-        addRow("MariaDB 10, TLS on with protocol, 5.1.49", u"5.5.5-10.11.6-MariaDB"_s, modernTls,
-               driver5149, tlsOnWithProtocol, kPassed);
-        addRow("MariaDB 10, TLS on with protocol, 5.1.38", u"5.5.5-10.11.6-MariaDB"_s, modernTls,
-               driver5138, tlsOnWithProtocol, kFailed, u"too old"_s);
-        addRow("MariaDB 11, no TLS parameters, 5.1.38", u"11.8.9-MariaDB"_s, modernTls, driver5138,
-               {}, kFailed, u"too old for MariaDB 11.8.9"_s);
-        addRow("MariaDB 11, off, 5.1.38", u"11.8.9-MariaDB"_s, modernTls, driver5138, tlsOff,
-               kPassed);
-        addRow("MariaDB 11, no TLS parameters, 5.1.46", u"11.8.9-MariaDB"_s, modernTls, driver5146,
-               {}, kPassed);
+        addRow("9.7, off with the key, 8", u"9.7.4"_s, modernTlsVersions, driver8,
+               tlsOffWithKeyRetrieval, kPassed);
+        addRow("9.7, off with the key, no jar", u"9.7.4"_s, modernTlsVersions, {},
+               tlsOffWithKeyRetrieval, kWarned, u"every"_s);
+        addRow("MariaDB 10, no TLS parameters, 5.1.38", u"5.5.5-10.11.6-MariaDB"_s,
+               modernTlsVersions, driver5138, {}, kPassed);
+        addRow("MariaDB 10, on, 5.1.49", u"5.5.5-10.11.6-MariaDB"_s, modernTlsVersions, driver5149,
+               tlsOnParameters, kFailed, u"too old"_s);
+        addRow("MariaDB 10, TLS on with protocol, 5.1.49", u"5.5.5-10.11.6-MariaDB"_s,
+               modernTlsVersions, driver5149, tlsOnWithProtocol, kPassed);
+        addRow("MariaDB 10, TLS on with protocol, 5.1.38", u"5.5.5-10.11.6-MariaDB"_s,
+               modernTlsVersions, driver5138, tlsOnWithProtocol, kFailed, u"too old"_s);
+        addRow("MariaDB 11, no TLS parameters, 5.1.38", u"11.8.9-MariaDB"_s, modernTlsVersions,
+               driver5138, {}, kFailed, u"too old for MariaDB 11.8.9"_s);
+        addRow("MariaDB 11, off, 5.1.38", u"11.8.9-MariaDB"_s, modernTlsVersions, driver5138,
+               tlsOffParameters, kPassed);
+        addRow("MariaDB 11, no TLS parameters, 5.1.46", u"11.8.9-MariaDB"_s, modernTlsVersions,
+               driver5146, {}, kPassed);
     }
     void driver_is_checked_against_the_server_version()
     {
@@ -429,7 +440,7 @@ private slots:
     void database_name_differing_only_in_case_is_pointed_out()
     {
         const ProbeInput input = makeProbeInput(u"wso2das-3.1.0"_s);
-        MySqlServer server = makeServer(input, u"8.0.36"_s, kMySql8);
+        MySqlServer server = makeServer(input, u"8.0.36"_s, kMySql8Variables);
         server.schemas.insert(u"UserDB"_s, server.schemas.take(u"userdb"_s));
         const CheckResult verdict = checkDatabasesExist(input, server);
         QCOMPARE(verdict.status, kFailed);

@@ -6,20 +6,21 @@ namespace das {
 
 namespace {
 
-const NodeIdentity kNode{u"das.domain"_s, u"192.0.2.11"_s, u"/opt/das"_s};
+const NodeIdentity kNodeIdentity{u"das.domain"_s, u"192.0.2.11"_s, u"/opt/das"_s};
 
 /// The cluster.json of version 1.0 after two deployments, of which the second changed the roles.
-const QByteArray kLegacyHistory =
+const QByteArray kVersion1HistoryOutput =
     R"(legacy_history={"own": {"address": "192.0.2.11", "domain": "das.domain", "home": "/opt/das"},
 legacy_history= "earlier": [{"before": "", "rollout": "20260101T100000000Z", "was": {"ran": false, "start": null}}],
 legacy_history= "before": "20260101T100005Z-101", "rollout": "20260202T100000000Z", "open": false,
 legacy_history= "was": {"ran": true, "start": "sh bin/wso2server.sh start"}, "start": "sh bin/wso2server.sh -indexerNode start",
 legacy_history= "ids": {"n1": "abc"}, "nodes": [{"address": "192.0.2.11", "home": "/opt/das", "id": "n1"}]}
 )";
-const QByteArray kTwoBackups = "backup=20260101T100005Z-101\nbackup_file=- 11 lib/a b.jar\n"
-                               "backup=20260202T100005Z-101\n";
+const QByteArray kOutputWithTwoBackups =
+    "backup=20260101T100005Z-101\nbackup_file=- 11 lib/a b.jar\n"
+    "backup=20260202T100005Z-101\n";
 
-NodeHistory parseHistory(const QByteArray &output, const NodeIdentity &identity = kNode)
+NodeHistory parseHistory(const QByteArray &output, const NodeIdentity &identity = kNodeIdentity)
 {
     return readNodeHistory(parseKeyValueOutput(output), identity);
 }
@@ -32,7 +33,7 @@ class TestNodeHistory : public QObject {
 private slots:
     void history_of_version_1_assigns_each_backup_to_its_deployment()
     {
-        const NodeHistory history = parseHistory(kTwoBackups + kLegacyHistory);
+        const NodeHistory history = parseHistory(kOutputWithTwoBackups + kVersion1HistoryOutput);
         QCOMPARE(history.backups.size(), 2);
         QCOMPARE(history.backups[0].deployment, u"20260101T100000000Z"_s);
         QCOMPARE(history.backups[0].startCommand, u"sh bin/wso2server.sh start"_s);
@@ -48,15 +49,16 @@ private slots:
 
     void empty_record_counts_as_damaged()
     {
-        QVERIFY(parseHistory(kTwoBackups + "legacy_history=\n").isDamaged);
-        QVERIFY(parseHistory(kTwoBackups + "backup_record=\n").isDamaged);
-        QVERIFY(!parseHistory(kTwoBackups).isDamaged);
+        QVERIFY(parseHistory(kOutputWithTwoBackups + "legacy_history=\n").isDamaged);
+        QVERIFY(parseHistory(kOutputWithTwoBackups + "backup_record=\n").isDamaged);
+        QVERIFY(!parseHistory(kOutputWithTwoBackups).isDamaged);
     }
 
     void copied_folder_has_no_history_of_its_own()
     {
-        const NodeHistory history = parseHistory(
-            kTwoBackups + kLegacyHistory, {u"copy.domain"_s, u"192.0.2.40"_s, u"/opt/das"_s});
+        const NodeHistory history =
+            parseHistory(kOutputWithTwoBackups + kVersion1HistoryOutput,
+                         {u"copy.domain"_s, u"192.0.2.40"_s, u"/opt/das"_s});
         QVERIFY(history.nodes.isEmpty());
         QVERIFY(history.backups.last().belongsToOtherCluster);
     }
@@ -72,17 +74,19 @@ private slots:
     void removed_node_is_no_longer_listed()
     {
         const NodeHistory history =
-            parseHistory(kLegacyHistory + "history=own=das.domain\t192.0.2.11\t/opt/das\n"
-                                          "history=removed=n1\t192.0.2.11\t/opt/das\n"
-                                          "history=finished=20260303T100000000Z\n");
+            parseHistory(kVersion1HistoryOutput + "history=own=das.domain\t192.0.2.11\t/opt/das\n"
+                                                  "history=removed=n1\t192.0.2.11\t/opt/das\n"
+                                                  "history=finished=20260303T100000000Z\n");
         QVERIFY(history.nodes.isEmpty());
         QCOMPARE(history.removedNodes.value(history.lastFinishedDeploymentId).size(), 1);
     }
 
     void truncated_status_is_a_failure()
     {
-        QVERIFY(readNodeState(u"n1"_s, parseKeyValueOutput("server=12:34\n"), kNode).failure);
-        QVERIFY(readNodeState(u"n1"_s, parseKeyValueOutput("server=12:34\ninstalled=yes\n"), kNode)
+        QVERIFY(
+            readNodeState(u"n1"_s, parseKeyValueOutput("server=12:34\n"), kNodeIdentity).failure);
+        QVERIFY(readNodeState(u"n1"_s, parseKeyValueOutput("server=12:34\ninstalled=yes\n"),
+                              kNodeIdentity)
                     .isRunning());
     }
 

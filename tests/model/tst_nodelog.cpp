@@ -29,24 +29,24 @@ const QString kSparkLogger =
 const QString kTaskLogger =
     QStringLiteral("org.wso2.carbon.ntask.core.impl.clustered.ClusterGroupCommunicator");
 
-QByteArray infoLine(const QString &logger, const QString &message)
+QByteArray infoLogLine(const QString &logger, const QString &message)
 {
     return test::logLine(u"2016-09-21 11:15:25,984"_s, u"INFO"_s, logger, message);
 }
 
-QByteArray startingLine()
+QByteArray serverStartingLogLine()
 {
-    return infoLine(u"org.wso2.carbon.core.internal.CarbonCoreActivator"_s,
-                    u"Starting WSO2 Carbon..."_s);
+    return infoLogLine(u"org.wso2.carbon.core.internal.CarbonCoreActivator"_s,
+                       u"Starting WSO2 Carbon..."_s);
 }
 
-QByteArray startedLine(int seconds)
+QByteArray serverStartedLogLine(int seconds)
 {
-    return infoLine(u"org.wso2.carbon.core.internal.StartupFinalizerServiceComponent"_s,
-                    u"WSO2 Carbon started in %1 sec"_s.arg(seconds));
+    return infoLogLine(u"org.wso2.carbon.core.internal.StartupFinalizerServiceComponent"_s,
+                       u"WSO2 Carbon started in %1 sec"_s.arg(seconds));
 }
 
-QByteArray errorLine(const QString &message)
+QByteArray errorLogLine(const QString &message)
 {
     return test::logLine(u"2016-09-21 11:15:25,984"_s, u"ERROR"_s, u"a.B"_s, message);
 }
@@ -77,81 +77,85 @@ private slots:
         QTest::addColumn<QByteArray>("log");
         QTest::addColumn<Member>("fact");
         QTest::addColumn<QString>("value");
-        QTest::newRow("started") << startedLine(45) << &LogFacts::started << u"45"_s;
+        QTest::newRow("started") << serverStartedLogLine(45) << &LogFacts::started << u"45"_s;
         QTest::newRow("OSGi services")
-            << infoLine(u"a.AppDeployerServiceComponent"_s,
-                        u"Waiting for required OSGi services: a.B,c.D,"_s)
+            << infoLogLine(u"a.AppDeployerServiceComponent"_s,
+                           u"Waiting for required OSGi services: a.B,c.D,"_s)
             << &LogFacts::awaitedServices << u"a.B,c.D"_s;
-        QTest::newRow("delayed") << infoLine(u"a.CarbonServerManager"_s,
-                                             u"Waiting for required Listener: https"_s)
+        QTest::newRow("delayed") << infoLogLine(u"a.CarbonServerManager"_s,
+                                                u"Waiting for required Listener: https"_s)
                                  << &LogFacts::awaitedServices << u"Listener: https"_s;
-        QTest::newRow("stopped") << infoLine(u"a.CarbonServerManager"_s, u"Halting JVM"_s)
+        QTest::newRow("stopped") << infoLogLine(u"a.CarbonServerManager"_s, u"Halting JVM"_s)
                                  << &LogFacts::stopped << QString();
         QTest::newRow("no clustering")
-            << infoLine(u"a.ClusterBuilder"_s, u"Clustering has been disabled"_s)
+            << infoLogLine(u"a.ClusterBuilder"_s, u"Clustering has been disabled"_s)
             << &LogFacts::clusteringDisabledLine << QString();
         QTest::newRow("other configuration")
-            << infoLine(kHazelcastLogger,
-                        u"Loading hazelcast configuration from default path: /x"_s)
+            << infoLogLine(kHazelcastLogger,
+                           u"Loading hazelcast configuration from default path: /x"_s)
             << &LogFacts::configuration << u"default path: /x"_s;
-        QTest::newRow("scheme") << infoLine(kHazelcastLogger,
-                                            u"Using multicast based membership management scheme"_s)
+        QTest::newRow("scheme") << infoLogLine(
+                                       kHazelcastLogger,
+                                       u"Using multicast based membership management scheme"_s)
                                 << &LogFacts::scheme << u"multicast"_s;
-        QTest::newRow("domain") << infoLine(kHazelcastLogger, u"Cluster domain: a.b"_s)
+        QTest::newRow("domain") << infoLogLine(kHazelcastLogger, u"Cluster domain: a.b"_s)
                                 << &LogFacts::domain << u"a.b"_s;
         const QByteArray local =
-            infoLine(kHazelcastLogger,
-                     u"Local member: [id-1] - Host:10.0.0.5, Remote Host:null, Port: 4001, "
-                     "HTTP:9763, HTTPS:9443, Domain: d, Sub-domain:worker, Active:true"_s);
+            infoLogLine(kHazelcastLogger,
+                        u"Local member: [id-1] - Host:10.0.0.5, Remote Host:null, Port: 4001, "
+                        "HTTP:9763, HTTPS:9443, Domain: d, Sub-domain:worker, Active:true"_s);
         QTest::newRow("bound port") << local << &LogFacts::localMemberAddress << u"10.0.0.5:4001"_s;
         QTest::newRow("own id") << local << &LogFacts::localMemberId << u"id-1"_s;
         QTest::newRow("coordinator")
-            << infoLine(kHazelcastLogger, u"Elected this member [id-1] as the Coordinator node"_s)
+            << infoLogLine(kHazelcastLogger,
+                           u"Elected this member [id-1] as the Coordinator node"_s)
             << &LogFacts::electedAsCoordinatorLine << u"id-1"_s;
         const QString leader = u"Checking for leader of the Group : %1. This member = Member "
                                "[10.0.0.6]:4000 this , current leader = Member [10.0.0.5]:4000"_s;
-        QTest::newRow("leader") << infoLine(kClusterManagerLogger,
-                                            leader.arg(u"__ANALYTICS_DATASERVICE_GROUP__"_s))
+        QTest::newRow("leader") << infoLogLine(kClusterManagerLogger,
+                                               leader.arg(u"__ANALYTICS_DATASERVICE_GROUP__"_s))
                                 << &LogFacts::groupLeader << u"10.0.0.5:4000"_s;
         QTest::newRow("leader of another group")
-            << infoLine(kClusterManagerLogger, leader.arg(u"__ANALYTICS_INDEXING_GROUP__"_s))
+            << infoLogLine(kClusterManagerLogger, leader.arg(u"__ANALYTICS_INDEXING_GROUP__"_s))
             << &LogFacts::groupLeader << QString();
-        QTest::newRow("master") << infoLine(kSparkLogger,
-                                            u"Started SPARK MASTER in spark://a:7077 with webUI "
-                                            "port : 8081"_s)
+        QTest::newRow("master") << infoLogLine(kSparkLogger,
+                                               u"Started SPARK MASTER in spark://a:7077 with webUI "
+                                               "port : 8081"_s)
                                 << &LogFacts::sparkMasterStartedLine << u"spark://a:7077"_s;
         QTest::newRow("master of 1.3.25")
-            << infoLine(kSparkLogger,
-                        u"[Spark init - master] Started SPARK MASTER in spark://a:7077 with "
-                        "webUI port : 8081"_s)
+            << infoLogLine(kSparkLogger,
+                           u"[Spark init - master] Started SPARK MASTER in spark://a:7077 with "
+                           "webUI port : 8081"_s)
             << &LogFacts::sparkMasterStartedLine << u"spark://a:7077"_s;
         QTest::newRow("worker")
-            << infoLine(kSparkLogger,
-                        u"Started SPARK WORKER in a:1 with webUI port 2 with Masters [x]"_s)
+            << infoLogLine(kSparkLogger,
+                           u"Started SPARK WORKER in a:1 with webUI port 2 with Masters [x]"_s)
             << &LogFacts::sparkWorkerStartedLine << u"a:1"_s;
-        QTest::newRow("passive") << infoLine(u"a.HAManager"_s, u"Became CEP HA Passive Member"_s)
+        QTest::newRow("passive") << infoLogLine(u"a.HAManager"_s, u"Became CEP HA Passive Member"_s)
                                  << &LogFacts::haRole << u"Passive"_s;
         QTest::newRow("stores events")
-            << infoLine(
+            << infoLogLine(
                    u"a.CarbonEventSinkManagementService"_s,
                    u"This has become the leader, hence this will be storing the incoming events."_s)
             << &LogFacts::eventStoringStatus << u"has become"_s;
         QTest::newRow("indexing, 3.0.0")
-            << infoLine(u"a.AnalyticsDataIndexer"_s, u"Analytics Indexing Mode: CLUSTERED"_s)
+            << infoLogLine(u"a.AnalyticsDataIndexer"_s, u"Analytics Indexing Mode: CLUSTERED"_s)
             << &LogFacts::indexingMode << u"CLUSTERED"_s;
         QTest::newRow("indexing off")
-            << infoLine(u"a.IndexNodeCoordinator"_s,
-                        u"Indexing Initialized: CLUSTERED [0] | Current Node Indexing: No"_s)
+            << infoLogLine(u"a.IndexNodeCoordinator"_s,
+                           u"Indexing Initialized: CLUSTERED [0] | Current Node Indexing: No"_s)
             << &LogFacts::indexingMode << u"No"_s;
-        QTest::newRow("mount") << infoLine(u"a.EmbeddedRegistryService"_s,
-                                           u"Connected to mount at govregistry in 12ms"_s)
+        QTest::newRow("mount") << infoLogLine(u"a.EmbeddedRegistryService"_s,
+                                              u"Connected to mount at govregistry in 12ms"_s)
                                << &LogFacts::mount << u"govregistry"_s;
-        QTest::newRow("commit") << infoLine(u"a.CarbonDeploymentSchedulerTask"_s,
-                                            u"Sent [SynchronizeRepositoryRequest{tenantId=-1234, "
-                                            "tenantDomain='carbon.super', messageId=0a-1b}]"_s)
+        QTest::newRow("commit") << infoLogLine(
+                                       u"a.CarbonDeploymentSchedulerTask"_s,
+                                       u"Sent [SynchronizeRepositoryRequest{tenantId=-1234, "
+                                       "tenantDomain='carbon.super', messageId=0a-1b}]"_s)
                                 << &LogFacts::lastSentSyncRequestLine << u"0a-1b"_s;
         QTest::newRow("same message from another logger")
-            << infoLine(u"a.Other"_s, u"Cluster domain: a.b"_s) << &LogFacts::domain << QString();
+            << infoLogLine(u"a.Other"_s, u"Cluster domain: a.b"_s) << &LogFacts::domain
+            << QString();
     }
     void node_state_is_extracted_from_log_lines()
     {
@@ -167,17 +171,17 @@ private slots:
         for (const QString &text :
              {u"Data purging is enabled in this node"_s, u"Data purging is disabled in this node"_s,
               u"Current Node Data Purging: No"_s})
-            QVERIFY(parseLogFacts(infoLine(u"a.AnalyticsDataServiceImpl"_s, text))
+            QVERIFY(parseLogFacts(infoLogLine(u"a.AnalyticsDataServiceImpl"_s, text))
                         .eventStoresStartedLine.isKnown());
     }
 
     void members_are_recorded_with_address_and_name()
     {
         const LogFacts facts = parseLogFacts(
-            infoLine(kWkaLogger, u"Member joined [id-1]: /10.0.0.5:4000"_s) +
-            infoLine(kWkaLogger, u"Member joined [id-2]: das-2/10.0.0.6:4001"_s) +
-            infoLine(kWkaLogger, u"Member left [id-1]: /10.0.0.5:4000"_s) +
-            infoLine(kWkaLogger, u"WKA member Host:10.0.0.5, Port: 4000 left cluster."_s));
+            infoLogLine(kWkaLogger, u"Member joined [id-1]: /10.0.0.5:4000"_s) +
+            infoLogLine(kWkaLogger, u"Member joined [id-2]: das-2/10.0.0.6:4001"_s) +
+            infoLogLine(kWkaLogger, u"Member left [id-1]: /10.0.0.5:4000"_s) +
+            infoLogLine(kWkaLogger, u"WKA member Host:10.0.0.5, Port: 4000 left cluster."_s));
         QCOMPARE(facts.members.keys(), (QStringList{u"10.0.0.5:4000"_s, u"10.0.0.6:4001"_s}));
         QVERIFY(!facts.members[u"10.0.0.5:4000"_s].isInCluster);
         QCOMPARE(facts.members[u"10.0.0.5:4000"_s].fact.place.line, 3);
@@ -189,39 +193,41 @@ private slots:
     void leader_is_cleared_when_it_leaves()
     {
         const QByteArray leader =
-            infoLine(kClusterManagerLogger,
-                     u"Checking for leader of the Group : __ANALYTICS_DATASERVICE_GROUP__. This "
-                     "member = Member [10.0.0.6]:4000 this , current leader = Member "
-                     "[10.0.0.5]:4000"_s);
-        QVERIFY(!parseLogFacts(leader + infoLine(kWkaLogger, u"Member left [x]: /10.0.0.5:4000"_s))
-                     .groupLeader.isKnown());
+            infoLogLine(kClusterManagerLogger,
+                        u"Checking for leader of the Group : __ANALYTICS_DATASERVICE_GROUP__. This "
+                        "member = Member [10.0.0.6]:4000 this , current leader = Member "
+                        "[10.0.0.5]:4000"_s);
         QVERIFY(
-            !parseLogFacts(leader + infoLine(kClusterManagerLogger,
-                                             u"Member Removed Event : Member [10.0.0.5]:4000"_s))
+            !parseLogFacts(leader + infoLogLine(kWkaLogger, u"Member left [x]: /10.0.0.5:4000"_s))
                  .groupLeader.isKnown());
-        QVERIFY(parseLogFacts(leader + infoLine(kWkaLogger, u"Member left [x]: /10.0.0.7:4000"_s))
-                    .groupLeader.isKnown());
+        QVERIFY(
+            !parseLogFacts(leader + infoLogLine(kClusterManagerLogger,
+                                                u"Member Removed Event : Member [10.0.0.5]:4000"_s))
+                 .groupLeader.isKnown());
+        QVERIFY(
+            parseLogFacts(leader + infoLogLine(kWkaLogger, u"Member left [x]: /10.0.0.7:4000"_s))
+                .groupLeader.isKnown());
     }
 
     void task_waits_until_all_its_servers_are_activated()
     {
         const QByteArray waiting =
-            infoLine(kTaskLogger, u"Waiting for 2 [ANALYTICS_SPARK] task executor nodes..."_s) +
-            infoLine(kTaskLogger, u"Waiting for 2 [JMX_SERVICE_TASK] task executor nodes..."_s);
+            infoLogLine(kTaskLogger, u"Waiting for 2 [ANALYTICS_SPARK] task executor nodes..."_s) +
+            infoLogLine(kTaskLogger, u"Waiting for 2 [JMX_SERVICE_TASK] task executor nodes..."_s);
         QCOMPARE(parseLogFacts(waiting).awaitedTaskTypes.size(), 2);
         const LogFacts facts = parseLogFacts(
             waiting +
-            infoLine(kTaskLogger, u"All task servers activated for [JMX_SERVICE_TASK]."_s));
+            infoLogLine(kTaskLogger, u"All task servers activated for [JMX_SERVICE_TASK]."_s));
         QCOMPARE(facts.awaitedTaskTypes.keys(), QStringList{u"ANALYTICS_SPARK"_s});
         QCOMPARE(facts.awaitedTaskTypes.first().value, u"2"_s);
     }
 
     void only_the_log_since_the_last_server_start_counts()
     {
-        const LogFacts facts =
-            parseLogFacts(errorLine(u"before"_s) + startingLine() + errorLine(u"old"_s) +
-                          infoLine(kHazelcastLogger, u"Cluster domain: old"_s) + startedLine(1) +
-                          startingLine() + startedLine(2));
+        const LogFacts facts = parseLogFacts(
+            errorLogLine(u"before"_s) + serverStartingLogLine() + errorLogLine(u"old"_s) +
+            infoLogLine(kHazelcastLogger, u"Cluster domain: old"_s) + serverStartedLogLine(1) +
+            serverStartingLogLine() + serverStartedLogLine(2));
         QCOMPARE(facts.run.place.line, 6);
         QCOMPARE(facts.started.value, u"2"_s);
         QCOMPARE(facts.unknownErrors.size(), 0);
@@ -232,14 +238,14 @@ private slots:
     {
         NodeLog log;
         log.beginFile(u"a.log"_s);
-        log.feed(startingLine());
+        log.feed(serverStartingLogLine());
         QVERIFY(log.facts().run.isKnown());
-        const QByteArray line = startedLine(7);
+        const QByteArray line = serverStartedLogLine(7);
         log.feed(line.first(80));
         QVERIFY(!log.facts().started.isKnown());
         log.feed(line.sliced(80));
         QVERIFY(log.facts().started.isKnown());
-        log.feed(errorLine(u"x"_s));
+        log.feed(errorLogLine(u"x"_s));
         QCOMPARE(log.facts().unknownErrors.size(), 1);
         log.feed("Caused by: Too many connections\n");
         // With its "Caused by" line, the log event matches a known error and is no longer counted
@@ -273,11 +279,12 @@ private slots:
 
     void truncated_member_address_is_ignored()
     {
-        const QByteArray joined = infoLine(kWkaLogger, u"Member joined [id-1]: /10.0.0.5:4000"_s);
-        for (qsizetype size = 1; size < joined.size() - 1; ++size)
-            QVERIFY2(parseLogFacts(joined.first(size)).members.isEmpty(),
+        const QByteArray memberJoinedLogLine =
+            infoLogLine(kWkaLogger, u"Member joined [id-1]: /10.0.0.5:4000"_s);
+        for (qsizetype size = 1; size < memberJoinedLogLine.size() - 1; ++size)
+            QVERIFY2(parseLogFacts(memberJoinedLogLine.first(size)).members.isEmpty(),
                      qPrintable(QString::number(size)));
-        QCOMPARE(parseLogFacts(joined.chopped(1)).members.size(), 1);
+        QCOMPARE(parseLogFacts(memberJoinedLogLine.chopped(1)).members.size(), 1);
     }
 
     void rotated_files_come_before_the_current_one()
@@ -298,12 +305,14 @@ private slots:
 
     void run_spanning_rotated_files_is_read_completely()
     {
-        writeLogFile(u"wso2carbon.log.2016-09-19"_s, startingLine() + errorLine(u"old"_s));
-        writeLogFile(u"wso2carbon.log.2016-09-20"_s, startingLine() + startedLine(3));
+        writeLogFile(u"wso2carbon.log.2016-09-19"_s,
+                     serverStartingLogLine() + errorLogLine(u"old"_s));
+        writeLogFile(u"wso2carbon.log.2016-09-20"_s,
+                     serverStartingLogLine() + serverStartedLogLine(3));
         writeLogFile(u"wso2carbon.log.2016-09-21"_s,
-                     infoLine(kHazelcastLogger, u"Cluster domain: d"_s));
+                     infoLogLine(kHazelcastLogger, u"Cluster domain: d"_s));
         writeLogFile(u"wso2carbon.log"_s,
-                     infoLine(kWkaLogger, u"Member joined [id-1]: /10.0.0.5:4000"_s));
+                     infoLogLine(kWkaLogger, u"Member joined [id-1]: /10.0.0.5:4000"_s));
         const Result<LogFacts> facts = readLog(findLogFiles(pathInFolder(u"wso2carbon.log"_s)));
         QVERIFY_OK(facts);
         QCOMPARE(facts->started.value, u"3"_s);
@@ -316,9 +325,9 @@ private slots:
     void files_before_the_last_run_are_not_opened()
     {
         QVERIFY(QDir(m_folder->path()).mkdir(u"folder"_s));
-        writeLogFile(u"wso2carbon.log"_s, startingLine() + startedLine(3));
+        writeLogFile(u"wso2carbon.log"_s, serverStartingLogLine() + serverStartedLogLine(3));
         QVERIFY_OK(readLog({pathInFolder(u"folder"_s), pathInFolder(u"wso2carbon.log"_s)}));
-        writeLogFile(u"wso2carbon.log"_s, startedLine(3));
+        writeLogFile(u"wso2carbon.log"_s, serverStartedLogLine(3));
         QVERIFY_ERROR(readLog({pathInFolder(u"folder"_s), pathInFolder(u"wso2carbon.log"_s)}),
                       pathInFolder(u"folder"_s));
     }
@@ -332,9 +341,11 @@ private slots:
     /// node.
     void log_of_several_containers_is_refused()
     {
-        writeLogFile(u"all.log"_s, "das1-1  | " + startedLine(3) + "das2-1  | " + startedLine(4));
+        writeLogFile(u"all.log"_s, "das1-1  | " + serverStartedLogLine(3) + "das2-1  | " +
+                                       serverStartedLogLine(4));
         QVERIFY_ERROR(readLog({pathInFolder(u"all.log"_s)}), u"das2-1"_s);
-        writeLogFile(u"one.log"_s, "das1-1  | " + startedLine(3) + "das1-1  | what | it prints\n");
+        writeLogFile(u"one.log"_s,
+                     "das1-1  | " + serverStartedLogLine(3) + "das1-1  | what | it prints\n");
         QVERIFY_OK(readLog({pathInFolder(u"one.log"_s)}));
     }
 
@@ -343,12 +354,12 @@ private slots:
         QByteArray log;
         for (int i = 0; i < 20'000; ++i) {
             const QString number = QString::number(i);
-            log += infoLine(kWkaLogger, u"Member joined [%1]: /10.0.0.5:%1"_s.arg(number));
-            log +=
-                infoLine(kTaskLogger, u"Waiting for 2 [%1] task executor nodes..."_s.arg(number));
-            log +=
-                infoLine(u"a.SynchronizeRepositoryRequest"_s,
-                         u"Received [SynchronizeRepositoryRequest{messageId=%1}] "_s.arg(number));
+            log += infoLogLine(kWkaLogger, u"Member joined [%1]: /10.0.0.5:%1"_s.arg(number));
+            log += infoLogLine(kTaskLogger,
+                               u"Waiting for 2 [%1] task executor nodes..."_s.arg(number));
+            log += infoLogLine(
+                u"a.SynchronizeRepositoryRequest"_s,
+                u"Received [SynchronizeRepositoryRequest{messageId=%1}] "_s.arg(number));
         }
         const LogFacts facts = parseLogFacts(log);
         QVERIFY(facts.members.size() < 5'000);
@@ -362,16 +373,17 @@ private slots:
     {
         constexpr qint64 kLogSizeBytes = DAS_HAS_SANITIZER ? 20'000'000 : 200'000'000;
         QByteArray chunk =
-            infoLine(u"org.wso2.carbon.databridge.core.DataBridge"_s, u"user admin connected"_s)
+            infoLogLine(u"org.wso2.carbon.databridge.core.DataBridge"_s, u"user admin connected"_s)
                 .repeated(4'000);
-        chunk += errorLine(u"unheard of"_s) + QByteArray("\tat a.B.c(B.java:1)\n").repeated(4'000);
+        chunk +=
+            errorLogLine(u"unheard of"_s) + QByteArray("\tat a.B.c(B.java:1)\n").repeated(4'000);
         QFile log(pathInFolder(u"wso2carbon.log"_s));
         QVERIFY(log.open(QIODevice::WriteOnly));
-        log.write(startingLine());
+        log.write(serverStartingLogLine());
         int chunkCount = 0;
         for (; log.size() < kLogSizeBytes; ++chunkCount)
             log.write(chunk);
-        log.write(startedLine(4));
+        log.write(serverStartedLogLine(4));
         log.close();
 
         [[maybe_unused]] const long before = peakMemoryKiB();

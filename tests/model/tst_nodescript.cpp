@@ -100,8 +100,10 @@ private slots:
         BundleScriptFixture::createFile(m_fixture->home + u"/data"_s, "events");
         VERIFY_EXIT(0, u"stop"_s, u"--undo --run 1"_s);
         QVERIFY(!QFileInfo::exists(m_fixture->home));
-        const QString keptFolder = m_lastRun.output.section(u"kept_folder="_s, 1).trimmed();
-        QVERIFY2(QFileInfo::exists(keptFolder + u"/data"_s), qPrintable(m_lastRun.output));
+        const QString renamedInstallationFolder =
+            m_lastRun.output.section(u"kept_folder="_s, 1).trimmed();
+        QVERIFY2(QFileInfo::exists(renamedInstallationFolder + u"/data"_s),
+                 qPrintable(m_lastRun.output));
     }
 
     void damaged_pack_leaves_no_folder()
@@ -186,12 +188,12 @@ private slots:
         m_fixture->regenerateBundle();
         VERIFY_EXIT(0, u"restart"_s, u"--install --job 1"_s);
         QCOMPARE(configFileContent(), QByteArray("better\n"));
-        const QByteArray pidBefore =
+        const QByteArray pidBeforeRepeatedRestart =
             readFile(m_fixture->home + u"/wso2carbon.pid"_s).value_or(QByteArray());
         // Repeating a restart with the same job ID must not restart the server again.
         VERIFY_EXIT(0, u"restart"_s, u"--install --job 1"_s);
         QCOMPARE(readFile(m_fixture->home + u"/wso2carbon.pid"_s).value_or(QByteArray()),
-                 pidBefore);
+                 pidBeforeRepeatedRestart);
         VERIFY_EXIT(0, u"restart"_s, u"--undo"_s);
         QCOMPARE(configFileContent(), QByteArray("stock\n"));
     }

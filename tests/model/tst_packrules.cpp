@@ -36,7 +36,7 @@ public:
         NodeChanges changes;
         for (auto file = files.begin(); file != files.end(); ++file)
             changes.files.append({file.key(), {}, file.value(), 0644, true, false, {}});
-        m_pack = std::make_unique<test::OverlayPack>(*m_sample, changes);
+        m_pack = std::make_unique<test::OverlayPack>(*m_samplePack, changes);
     }
     PackInspectionResult inspect(const QString &product) const
     {
@@ -44,7 +44,7 @@ public:
     }
 
 private:
-    std::unique_ptr<PackSource> m_sample = samplePack();
+    std::unique_ptr<PackSource> m_samplePack = samplePack();
     std::unique_ptr<test::OverlayPack> m_pack;
 };
 
@@ -60,7 +60,7 @@ PackInspectionResult inspectionWithoutIssues()
     return inspection;
 }
 
-ClusterPlan customPlan()
+ClusterPlan planWithCustomPattern()
 {
     return test::samplePlanWithGuidePaths(Pattern::Custom, kProductId);
 }
@@ -149,15 +149,15 @@ void TestPackRules::traces_of_earlier_use_are_found_data()
     const QString hazelcastXmlPath = kConfigurationFolder + u"etc/hazelcast.xml"_s;
     QTest::newRow("node id") << kProductId << id << u"id"_s;
     QTest::newRow("node id, 3.0.1") << u"wso2das-3.0.1"_s << id << u"id"_s;
-    const QString analytics = u"wso2/analytics/"_s;
+    const QString analyticsFolder = u"wso2/analytics/"_s;
     QTest::newRow("node id, EI 6.1.1")
-        << u"wso2ei-6.1.1"_s << analytics + u"conf/analytics/my-node-id.dat"_s << u"id"_s;
+        << u"wso2ei-6.1.1"_s << analyticsFolder + u"conf/analytics/my-node-id.dat"_s << u"id"_s;
     QTest::newRow("node id, EI 6.2.0")
-        << u"wso2ei-6.2.0"_s << analytics + u"repository/datamy-node-id.dat"_s << u"id"_s;
+        << u"wso2ei-6.2.0"_s << analyticsFolder + u"repository/datamy-node-id.dat"_s << u"id"_s;
     QTest::newRow("node id, EI 6.3.0")
-        << u"wso2ei-6.3.0"_s << analytics + u"repository/data/my-node-id.dat"_s << u"id"_s;
+        << u"wso2ei-6.3.0"_s << analyticsFolder + u"repository/data/my-node-id.dat"_s << u"id"_s;
     QTest::newRow("node id of an earlier version, EI 6.3.0")
-        << u"wso2ei-6.3.0"_s << analytics + u"conf/analytics/my-node-id.dat"_s << u"id"_s;
+        << u"wso2ei-6.3.0"_s << analyticsFolder + u"conf/analytics/my-node-id.dat"_s << u"id"_s;
     QTest::newRow("3.0.0 has no node id") << u"wso2das-3.0.0"_s << id << QString();
     QTest::newRow("hazelcast.xml") << kProductId << hazelcastXmlPath << u"hazelcast"_s;
     QTest::newRow("3.0.1 does not read hazelcast.xml")
@@ -204,15 +204,15 @@ void TestPackRules::configured_files_are_detected()
         computeChanges(profile, configuredPlan, configuredPlan.nodes[0],
                        {{kDatabasePasswordName, u"a"_s}, {kSvnPasswordName, u"b"_s}}, **opened);
     QVERIFY_OK(changes);
-    QSet<QString> detectedFiles;
+    QSet<QString> filesDetectedAsEdited;
     for (const FileChange &file : changes->files) {
-        NodeChanges singleChange;
-        singleChange.files = {file};
+        NodeChanges changesToOneFile;
+        changesToOneFile.files = {file};
         const QStringList edited =
-            inspectPackFiles(test::OverlayPack(**opened, singleChange), profile).editedFiles;
+            inspectPackFiles(test::OverlayPack(**opened, changesToOneFile), profile).editedFiles;
         QVERIFY2(edited.isEmpty() || edited == QStringList{file.path}, qPrintable(file.path));
         if (!edited.isEmpty())
-            detectedFiles.insert(file.path.mid(profile.configuration.size() + 1));
+            filesDetectedAsEdited.insert(file.path.mid(profile.configuration.size() + 1));
     }
     // analytics-config.xml is not listed, because a plan that stores its events in MySQL does not
     // change that file.
@@ -225,7 +225,7 @@ void TestPackRules::configured_files_are_detected()
                                  u"datasources/analytics-datasources.xml"_s,
                                  u"event-processor.xml"_s,
                                  u"analytics/spark/spark-defaults.conf"_s};
-    QCOMPARE(detectedFiles, expected);
+    QCOMPARE(filesDetectedAsEdited, expected);
 }
 
 void TestPackRules::copies_of_datasource_files_are_found_data()
@@ -294,12 +294,12 @@ void TestPackRules::jars_are_looked_for_in_the_folders_of_each_version()
 {
     for (const ProductProfile &profile : builtInProfiles()) {
         const QString driver = u"/mysql-connector-java-5.1.49-bin.jar"_s;
-        const QString svnKit = u"/svnkit-all-1.8.7.wso2v1.jar"_s;
-        const QString trilead = u"/trilead-ssh2-1.0.0-build215.jar"_s;
+        const QString svnKitJar = u"/svnkit-all-1.8.7.wso2v1.jar"_s;
+        const QString trileadSshJar = u"/trilead-ssh2-1.0.0-build215.jar"_s;
         const PackInspectionResult inspectionWithJarsInPlace =
             FakePack({{profile.driverFolder + driver, "j"},
-                      {profile.osgiBundleFolder + svnKit, "j"},
-                      {profile.driverFolder + trilead, "j"}})
+                      {profile.osgiBundleFolder + svnKitJar, "j"},
+                      {profile.driverFolder + trileadSshJar, "j"}})
                 .inspect(profile.id);
         QCOMPARE(u'/' + inspectionWithJarsInPlace.driverJarByDatabaseType.value(u"mysql"_s),
                  driver);
@@ -307,7 +307,7 @@ void TestPackRules::jars_are_looked_for_in_the_folders_of_each_version()
         const PackInspectionResult inspectionWithMisplacedJars =
             FakePack({{profile.osgiBundleFolder + driver, "j"},
                       {profile.osgiBundleFolder + u"/svnkit_1.8.9_1.0.0.jar"_s, "j"},
-                      {profile.osgiBundleFolder + trilead, "j"},
+                      {profile.osgiBundleFolder + trileadSshJar, "j"},
                       {profile.driverFolder + driver + u".txt"_s, "j"}})
                 .inspect(profile.id);
         QCOMPARE(inspectionWithMisplacedJars.driverJarByDatabaseType.value(u"mysql"_s) +
@@ -348,14 +348,14 @@ void TestPackRules::each_trace_of_earlier_use_gives_an_issue_data()
             m_testedRuleIds.insert(line.section(u' ', 1, 1));
         QTest::newRow(name) << lines << text << spoil;
     };
-    const auto addHomeInspection = [](ClusterPlan &plan, PackInspectionResults &packs,
-                                      qsizetype node) -> PackInspectionResult & {
+    const auto addInspectionForNode = [](ClusterPlan &plan, PackInspectionResults &packs,
+                                         qsizetype node) -> PackInspectionResult & {
         return *packs.homes.insert(plan.nodes[node].home, inspectionWithoutIssues());
     };
 
     addRow("no issues", {}, {},
-           [addHomeInspection](ClusterPlan &plan, PackInspectionResults &packs) {
-               addHomeInspection(plan, packs, 0);
+           [addInspectionForNode](ClusterPlan &plan, PackInspectionResults &packs) {
+               addInspectionForNode(plan, packs, 0);
            });
     addRow(
         "no pack", {u"error pack.unusable source"_s}, u"cannot be used"_s,
@@ -370,16 +370,16 @@ void TestPackRules::each_trace_of_earlier_use_gives_an_issue_data()
                packs.source->missingFiles = {kConfigurationFolder + u"a.xml"_s};
            });
     addRow("installation folder without a product", {u"warning pack.home nodes/1/home"_s},
-           u"intake2"_s, [addHomeInspection](ClusterPlan &plan, PackInspectionResults &packs) {
-               addHomeInspection(plan, packs, 1).problem = u"empty"_s;
+           u"intake2"_s, [addInspectionForNode](ClusterPlan &plan, PackInspectionResults &packs) {
+               addInspectionForNode(plan, packs, 1).problem = u"empty"_s;
            });
     addRow("home of another version", {u"warning pack.home nodes/1/home"_s}, u"WSO2 DAS 3.1.0"_s,
-           [addHomeInspection](ClusterPlan &plan, PackInspectionResults &packs) {
-               addHomeInspection(plan, packs, 1).productId = u"wso2das-3.0.1"_s;
+           [addInspectionForNode](ClusterPlan &plan, PackInspectionResults &packs) {
+               addInspectionForNode(plan, packs, 1).productId = u"wso2das-3.0.1"_s;
            });
     addRow("home incomplete", {u"warning pack.home nodes/1/home"_s}, u"intake2"_s,
-           [addHomeInspection](ClusterPlan &plan, PackInspectionResults &packs) {
-               addHomeInspection(plan, packs, 1).missingFiles = {u"a"_s};
+           [addInspectionForNode](ClusterPlan &plan, PackInspectionResults &packs) {
+               addInspectionForNode(plan, packs, 1).missingFiles = {u"a"_s};
            });
     addRow("node id in the pack", {u"warning pack.node-id source"_s}, u"my-node-id.dat"_s,
            [](ClusterPlan &, PackInspectionResults &packs) {
@@ -387,18 +387,19 @@ void TestPackRules::each_trace_of_earlier_use_gives_an_issue_data()
            });
     addRow("node ids of two homes", {u"warning pack.node-id nodes/3/home"_s},
            u"intake2 and evaluation2 have the same node ID"_s,
-           [addHomeInspection](ClusterPlan &plan, PackInspectionResults &packs) {
-               addHomeInspection(plan, packs, 0).nodeId = {u"id"_s, "1"};
-               addHomeInspection(plan, packs, 1).nodeId = {u"id"_s, "2"};
-               addHomeInspection(plan, packs, 3).nodeId = {u"id"_s, "2"};
+           [addInspectionForNode](ClusterPlan &plan, PackInspectionResults &packs) {
+               addInspectionForNode(plan, packs, 0).nodeId = {u"id"_s, "1"};
+               addInspectionForNode(plan, packs, 1).nodeId = {u"id"_s, "2"};
+               addInspectionForNode(plan, packs, 3).nodeId = {u"id"_s, "2"};
            });
     addRow("pid in the pack", {u"warning pack.pid source"_s}, u"wso2carbon.pid"_s,
            [](ClusterPlan &, PackInspectionResults &packs) { packs.source->processId = 7; });
     addRow("server runs in a home", {u"warning pack.pid nodes/2/home"_s},
            u"The installation folder of evaluation1 has a running server: process 7"_s,
-           [addHomeInspection](ClusterPlan &plan, PackInspectionResults &packs) {
-               addHomeInspection(plan, packs, 1).processId = 6; // A stale PID file causes no issue.
-               PackInspectionResult &running = addHomeInspection(plan, packs, 2);
+           [addInspectionForNode](ClusterPlan &plan, PackInspectionResults &packs) {
+               addInspectionForNode(plan, packs, 1).processId =
+                   6; // A stale PID file causes no issue.
+               PackInspectionResult &running = addInspectionForNode(plan, packs, 2);
                running.processId = 7;
                running.isRunning = true;
            });
@@ -407,20 +408,22 @@ void TestPackRules::each_trace_of_earlier_use_gives_an_issue_data()
            [](ClusterPlan &, PackInspectionResults &packs) { packs.source->isPurgingOff = true; });
     addRow("mail server of one receiver", {u"warning pack.mail nodes/1/home"_s},
            u"intake1 and intake2"_s,
-           [addHomeInspection](ClusterPlan &plan, PackInspectionResults &packs) {
-               addHomeInspection(plan, packs, 0).mailSenderAndHost =
+           [addInspectionForNode](ClusterPlan &plan, PackInspectionResults &packs) {
+               addInspectionForNode(plan, packs, 0).mailSenderAndHost =
                    u"das@a.example, smtp.a.example"_s;
-               addHomeInspection(plan, packs, 1);
-               addHomeInspection(plan, packs, 2); // Only receivers are compared.
+               addInspectionForNode(plan, packs, 1);
+               addInspectionForNode(plan, packs, 2); // Only receivers are compared.
            });
     addRow("default password in configured folders", {u"hint pack.administrator nodes/0/home"_s},
            u"admin, on intake1, evaluation1"_s,
-           [addHomeInspection](ClusterPlan &plan, PackInspectionResults &packs) {
-               addHomeInspection(plan, packs, 1);
+           [addInspectionForNode](ClusterPlan &plan, PackInspectionResults &packs) {
+               addInspectionForNode(plan, packs, 1);
                for (const int index : {0, 2}) {
-                   PackInspectionResult &configured = addHomeInspection(plan, packs, index);
-                   configured.hasDefaultAdminPassword = true;
-                   configured.editedFiles = QStringList{u"repository/conf/user-mgt.xml"_s};
+                   PackInspectionResult &configuredNodeInspection =
+                       addInspectionForNode(plan, packs, index);
+                   configuredNodeInspection.hasDefaultAdminPassword = true;
+                   configuredNodeInspection.editedFiles =
+                       QStringList{u"repository/conf/user-mgt.xml"_s};
                }
            });
     addRow("default password in a new plan",
@@ -430,38 +433,40 @@ void TestPackRules::each_trace_of_earlier_use_gives_an_issue_data()
            });
     addRow("default keystore",
            {u"warning pack.key nodes/1/home"_s, u"hint pack.key-password nodes/2/home"_s},
-           u"intake2"_s, [addHomeInspection](ClusterPlan &plan, PackInspectionResults &packs) {
+           u"intake2"_s, [addInspectionForNode](ClusterPlan &plan, PackInspectionResults &packs) {
                const QDateTime futureExpiry = QDateTime::currentDateTimeUtc().addYears(1);
-               addHomeInspection(plan, packs, 0).keystore.inspection.certificate = {futureExpiry,
-                                                                                    false};
-               PackInspectionResult &defaultKeystore = addHomeInspection(plan, packs, 1);
+               addInspectionForNode(plan, packs, 0).keystore.inspection.certificate = {futureExpiry,
+                                                                                       false};
+               PackInspectionResult &defaultKeystore = addInspectionForNode(plan, packs, 1);
                defaultKeystore.keystore.inspection.certificate = {futureExpiry, true};
                // This node's default keystore password gets no hint of its own, because the node
                // already gets the warning about the default key.
                defaultKeystore.hasDefaultKeystorePassword = true;
-               addHomeInspection(plan, packs, 2).hasDefaultKeystorePassword = true;
+               addInspectionForNode(plan, packs, 2).hasDefaultKeystorePassword = true;
            });
     addRow("keystores with defects",
            {u"error pack.vault-key nodes/1/home"_s, u"warning pack.keystore nodes/0/home"_s,
             u"hint cluster.vault.executors cluster/secureVault"_s},
-           u"RSA key"_s, [addHomeInspection](ClusterPlan &plan, PackInspectionResults &packs) {
+           u"RSA key"_s, [addInspectionForNode](ClusterPlan &plan, PackInspectionResults &packs) {
                plan.cluster.usesSecureVault = true;
-               addHomeInspection(plan, packs, 0).keystore.isCertificateMissingFromTruststore = true;
-               addHomeInspection(plan, packs, 1).keystore.inspection.certificate =
+               addInspectionForNode(plan, packs, 0).keystore.isCertificateMissingFromTruststore =
+                   true;
+               addInspectionForNode(plan, packs, 1).keystore.inspection.certificate =
                    ServerCertificate{.expiryTime = QDateTime::currentDateTimeUtc().addYears(1),
                                      .hasRsaKey = false};
            });
-    addRow("expiring certificates",
-           {u"warning pack.certificate nodes/1/home"_s, u"warning pack.certificate nodes/2/home"_s},
-           u"(on intake2)"_s, [addHomeInspection](ClusterPlan &plan, PackInspectionResults &packs) {
-               const QDateTime now = QDateTime::currentDateTimeUtc();
-               addHomeInspection(plan, packs, 0).keystore.inspection.certificate = {
-                   now.addDays(100), false};
-               addHomeInspection(plan, packs, 1).keystore.inspection.certificate = {now.addDays(-1),
+    addRow(
+        "expiring certificates",
+        {u"warning pack.certificate nodes/1/home"_s, u"warning pack.certificate nodes/2/home"_s},
+        u"(on intake2)"_s, [addInspectionForNode](ClusterPlan &plan, PackInspectionResults &packs) {
+            const QDateTime now = QDateTime::currentDateTimeUtc();
+            addInspectionForNode(plan, packs, 0).keystore.inspection.certificate = {
+                now.addDays(100), false};
+            addInspectionForNode(plan, packs, 1).keystore.inspection.certificate = {now.addDays(-1),
                                                                                     false};
-               addHomeInspection(plan, packs, 2).keystore.inspection.certificate = {now.addDays(80),
+            addInspectionForNode(plan, packs, 2).keystore.inspection.certificate = {now.addDays(80),
                                                                                     false};
-           });
+        });
     addRow("older store queries", {u"warning pack.store-queries source"_s}, u"recordMergeQuery"_s,
            [](ClusterPlan &, PackInspectionResults &packs) {
                const FakePack pack({{kConfigurationFolder + u"analytics/rdbms-config.xml"_s,
@@ -477,41 +482,41 @@ void TestPackRules::each_trace_of_earlier_use_gives_an_issue_data()
                plan.cluster.membership = Membership::KeepExisting;
            });
     addRow("member that only serves the quorum", {u"hint pack.quorum cluster/domain"_s},
-           u"quorum"_s, [addHomeInspection](ClusterPlan &plan, PackInspectionResults &packs) {
+           u"quorum"_s, [addInspectionForNode](ClusterPlan &plan, PackInspectionResults &packs) {
                plan = test::samplePlanWithGuidePaths(Pattern::MinimumHa, plan.product);
-               addHomeInspection(plan, packs, 0).isQuorumEnabled = true;
+               addInspectionForNode(plan, packs, 0).isQuorumEnabled = true;
            });
     addRow("a config registry for nodes that have run",
            {u"warning pack.mount databases/configRegistry/name"_s}, u"old database"_s,
-           [addHomeInspection](ClusterPlan &plan, PackInspectionResults &packs) {
+           [addInspectionForNode](ClusterPlan &plan, PackInspectionResults &packs) {
                plan.databases.configRegistry.name = u"configdb"_s;
-               PackInspectionResult &inspection = addHomeInspection(plan, packs, 0);
+               PackInspectionResult &inspection = addInspectionForNode(plan, packs, 0);
                inspection.usesOneRemoteInstanceForBothRegistries = true;
                inspection.processId = 1;
            });
     addRow("hazelcast.xml",
            {u"warning pack.hazelcast source"_s, u"warning pack.hazelcast nodes/0/home"_s},
            u"hazelcast.xml"_s,
-           [addHomeInspection](ClusterPlan &plan, PackInspectionResults &packs) {
+           [addInspectionForNode](ClusterPlan &plan, PackInspectionResults &packs) {
                packs.source->hazelcastXml = u"repository/conf/etc/hazelcast.xml"_s;
-               addHomeInspection(plan, packs, 0).hazelcastXml = packs.source->hazelcastXml;
+               addInspectionForNode(plan, packs, 0).hazelcastXml = packs.source->hazelcastXml;
            });
     addRow("copies of data sources",
            {u"warning pack.datasources source"_s, u"warning pack.datasources source"_s,
             u"warning pack.datasources nodes/0/home"_s},
            u"the server also loads a-datasources.xml, which defines A, B again"_s,
-           [addHomeInspection](ClusterPlan &plan, PackInspectionResults &packs) {
+           [addInspectionForNode](ClusterPlan &plan, PackInspectionResults &packs) {
                packs.source->invalidDatasourceFiles = {{u"a-datasources.xml"_s, {u"A"_s, u"B"_s}},
                                                        {u"b-datasources.xml"_s, {}}};
-               addHomeInspection(plan, packs, 0).invalidDatasourceFiles =
+               addInspectionForNode(plan, packs, 0).invalidDatasourceFiles =
                    packs.source->invalidDatasourceFiles.first(1);
            });
     addRow("configured pack", {u"warning pack.configured source"_s}, u"a, b, c and 2 more"_s,
-           [addHomeInspection](ClusterPlan &plan, PackInspectionResults &packs) {
+           [addInspectionForNode](ClusterPlan &plan, PackInspectionResults &packs) {
                packs.source->editedFiles = {u"a"_s, u"b"_s, u"c"_s, u"d"_s, u"e"_s};
                // Edited files are reported for the product pack, but not for a node's installation
                // folder, where they are normal.
-               addHomeInspection(plan, packs, 0).editedFiles = {u"a"_s};
+               addInspectionForNode(plan, packs, 0).editedFiles = {u"a"_s};
            });
     addRow("pack with a bundle", {u"warning pack.configured source"_s}, u"das-setup"_s,
            [](ClusterPlan &, PackInspectionResults &packs) {
@@ -533,21 +538,21 @@ void TestPackRules::each_trace_of_earlier_use_gives_an_issue_data()
                                   *databaseTypeOfUrl(u"jdbc:postgresql:"_s));
            });
     addRow("no driver in a home", {u"warning pack.driver nodes/3/home"_s}, u"evaluation2"_s,
-           [addHomeInspection](ClusterPlan &plan, PackInspectionResults &packs) {
-               addHomeInspection(plan, packs, 3).driverJarByDatabaseType.clear();
+           [addInspectionForNode](ClusterPlan &plan, PackInspectionResults &packs) {
+               addInspectionForNode(plan, packs, 3).driverJarByDatabaseType.clear();
            });
     addRow("driver missing on several nodes is reported once",
            {u"warning pack.driver connections/main/driverJar"_s},
            u"The installation folders of intake1, evaluation2 have no MySQL driver"_s,
-           [addHomeInspection](ClusterPlan &plan, PackInspectionResults &packs) {
-               addHomeInspection(plan, packs, 0).driverJarByDatabaseType.clear();
-               addHomeInspection(plan, packs, 3).driverJarByDatabaseType.clear();
+           [addInspectionForNode](ClusterPlan &plan, PackInspectionResults &packs) {
+               addInspectionForNode(plan, packs, 0).driverJarByDatabaseType.clear();
+               addInspectionForNode(plan, packs, 3).driverJarByDatabaseType.clear();
            });
     addRow("all homes have the driver that the pack lacks", {}, {},
-           [addHomeInspection](ClusterPlan &plan, PackInspectionResults &packs) {
+           [addInspectionForNode](ClusterPlan &plan, PackInspectionResults &packs) {
                packs.source->driverJarByDatabaseType.clear();
                for (qsizetype i = 0; i < plan.nodes.size(); ++i)
-                   addHomeInspection(plan, packs, i);
+                   addInspectionForNode(plan, packs, i);
            });
     addRow("no SVNKit", {u"warning pack.svn-client deploymentSync/clientJars"_s},
            u"needs SVN client libraries"_s, [](ClusterPlan &, PackInspectionResults &packs) {
@@ -574,7 +579,7 @@ void TestPackRules::each_trace_of_earlier_use_gives_an_issue()
     QFETCH(QStringList, lines);
     QFETCH(QString, text);
     QFETCH(InputMutation, spoil);
-    ClusterPlan changed = customPlan();
+    ClusterPlan changed = planWithCustomPattern();
     PackInspectionResults packs{inspectionWithoutIssues(), {}};
     spoil(changed, packs);
     QList<Issue> issues = validateWithPacks(changed, packs);
@@ -602,10 +607,10 @@ void TestPackRules::each_trace_of_earlier_use_gives_an_issue()
 void TestPackRules::expired_certificate_is_renewed_with_the_same_key()
 {
     PackInspectionResults packs{inspectionWithoutIssues(), {}};
-    packs.homes.insert(customPlan().nodes[0].home, inspectionWithoutIssues())
+    packs.homes.insert(planWithCustomPattern().nodes[0].home, inspectionWithoutIssues())
         ->keystore.inspection.certificate =
         ServerCertificate{.expiryTime = QDateTime::currentDateTimeUtc().addDays(-1)};
-    const QList<Issue> issues = validateWithPacks(customPlan(), packs);
+    const QList<Issue> issues = validateWithPacks(planWithCustomPattern(), packs);
     const auto issue = std::ranges::find(issues, u"pack.certificate"_s, &Issue::id);
     QVERIFY(issue != issues.end());
     QVERIFY2(issue->fix.label.contains("with the same key"_L1), qPrintable(issue->fix.label));
@@ -624,11 +629,12 @@ void TestPackRules::jars_in_the_pack_remove_the_missing_jar_hints()
 {
     const QStringList hints{u"hint mysql.driver-jar.missing connections/main/driverJar"_s,
                             u"hint sync.client-jars.missing deploymentSync/clientJars"_s};
-    QCOMPARE(issueLines(validateWithPacks(customPlan(), {})), hints);
-    QCOMPARE(issueLines(validateWithPacks(customPlan(), {inspectionWithoutIssues(), {}})),
-             QStringList());
+    QCOMPARE(issueLines(validateWithPacks(planWithCustomPattern(), {})), hints);
+    QCOMPARE(
+        issueLines(validateWithPacks(planWithCustomPattern(), {inspectionWithoutIssues(), {}})),
+        QStringList());
     PackInspectionResults homes;
-    const ClusterPlan clusterPlan = customPlan();
+    const ClusterPlan clusterPlan = planWithCustomPattern();
     for (const NodePlan &node : clusterPlan.nodes) {
         // The hints about missing jars remain until the jars have been found in the installation
         // folder of every node.

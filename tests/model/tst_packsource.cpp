@@ -46,7 +46,7 @@ void makeZip(const QString &path, const QString &lines)
     QVERIFY2(python.exitCode() == 0, python.readAllStandardError().constData());
 }
 
-const QString kAddVersionFile = u"z.writestr(entry('pack/bin/version.txt'), 'v')\n"_s;
+const QString kPythonToAddVersionFile = u"z.writestr(entry('pack/bin/version.txt'), 'v')\n"_s;
 
 } // namespace
 
@@ -154,7 +154,7 @@ private slots:
     {
         const QTemporaryDir folder;
         const QString path = folder.filePath(u"pack.zip"_s);
-        makeZip(path, kAddVersionFile +
+        makeZip(path, kPythonToAddVersionFile +
                           u"z.writestr(entry('pack/bin/run.sh', 0o755), 'run' * 1000)\n"
                           "z.writestr(entry('pack/bin/deep/x'), '')\n"
                           "i = zipfile.ZipInfo('pack/dos'); i.create_system = 0\n"
@@ -168,9 +168,9 @@ private slots:
         const auto entryWithoutUnixMode = (*pack)->read(u"dos"_s);
         QVERIFY_OK(entryWithoutUnixMode);
         QCOMPARE(entryWithoutUnixMode->value().mode, 0644);
-        const auto empty = (*pack)->read(u"bin/deep/x"_s);
-        QVERIFY_OK(empty);
-        QCOMPARE(empty->value().bytes, QByteArray());
+        const auto emptyFile = (*pack)->read(u"bin/deep/x"_s);
+        QVERIFY_OK(emptyFile);
+        QCOMPARE(emptyFile->value().bytes, QByteArray());
         QCOMPARE((*pack)->fileNames(u"bin"_s), (QStringList{u"run.sh"_s, u"version.txt"_s}));
         QCOMPARE((*pack)->fileNames(QString()), QStringList{u"dos"_s});
         const auto missing = (*pack)->read(u"bin"_s);
@@ -205,14 +205,14 @@ private slots:
         QFETCH(QString, name);
         const QTemporaryDir folder;
         makeZip(folder.filePath(u"p.zip"_s),
-                kAddVersionFile + u"z.writestr(entry('%1'), 'x')"_s.arg(name));
+                kPythonToAddVersionFile + u"z.writestr(entry('%1'), 'x')"_s.arg(name));
         QVERIFY_ERROR(openPack(folder.filePath(u"p.zip"_s)), u"is outside the zip's folder"_s);
     }
 
     void zip_with_a_duplicate_entry_is_refused()
     {
         const QTemporaryDir folder;
-        makeZip(folder.filePath(u"p.zip"_s), kAddVersionFile + kAddVersionFile);
+        makeZip(folder.filePath(u"p.zip"_s), kPythonToAddVersionFile + kPythonToAddVersionFile);
         QVERIFY_ERROR(openPack(folder.filePath(u"p.zip"_s)), u"duplicate entry"_s);
     }
 
@@ -221,11 +221,12 @@ private slots:
     {
         const QTemporaryDir folder;
         makeZip(folder.filePath(u"p.zip"_s),
-                kAddVersionFile + u"import copy, random\n"
-                                  "z.writestr(entry('pack/x'), random.Random(1).randbytes(20000))\n"
-                                  "for n in range(100):\n"
-                                  " e = copy.copy(z.filelist[-1]); e.filename = f'pack/{n}'\n"
-                                  " z.filelist.append(e)"_s);
+                kPythonToAddVersionFile +
+                    u"import copy, random\n"
+                    "z.writestr(entry('pack/x'), random.Random(1).randbytes(20000))\n"
+                    "for n in range(100):\n"
+                    " e = copy.copy(z.filelist[-1]); e.filename = f'pack/{n}'\n"
+                    " z.filelist.append(e)"_s);
         QVERIFY_ERROR(openPack(folder.filePath(u"p.zip"_s)),
                       u"is damaged; download the pack again"_s);
     }
@@ -243,7 +244,7 @@ private slots:
     {
         QFETCH(QString, lines);
         const QTemporaryDir folder;
-        makeZip(folder.filePath(u"p.zip"_s), kAddVersionFile + lines);
+        makeZip(folder.filePath(u"p.zip"_s), kPythonToAddVersionFile + lines);
         QVERIFY_ERROR(openPack(folder.filePath(u"p.zip"_s)), u"is both a file and a folder"_s);
     }
 
@@ -251,7 +252,7 @@ private slots:
     {
         const QTemporaryDir folder;
         makeZip(folder.filePath(u"p.zip"_s),
-                kAddVersionFile +
+                kPythonToAddVersionFile +
                     u"z.writestr(entry('pack/link', 0o777, stat.S_IFLNK), '/etc/passwd')"_s);
         const auto pack = openPack(folder.filePath(u"p.zip"_s));
         QVERIFY_OK(pack);
@@ -275,7 +276,7 @@ private slots:
     {
         const QTemporaryDir folder;
         makeZip(folder.filePath(u"p.zip"_s),
-                kAddVersionFile + u"z.writestr(entry('pack/bomb'), b'0' * (65 << 20))"_s);
+                kPythonToAddVersionFile + u"z.writestr(entry('pack/bomb'), b'0' * (65 << 20))"_s);
         const auto pack = openPack(folder.filePath(u"p.zip"_s));
         QVERIFY_OK(pack);
         QVERIFY_ERROR((*pack)->read(u"bomb"_s), u"is too long"_s);
@@ -293,7 +294,8 @@ private slots:
         QFETCH(QString, field);
         const QTemporaryDir folder;
         makeZip(folder.filePath(u"p.zip"_s),
-                kAddVersionFile + u"s = entry('pack/x'); z.writestr(s, b'0' * 1000)\n"_s + field);
+                kPythonToAddVersionFile + u"s = entry('pack/x'); z.writestr(s, b'0' * 1000)\n"_s +
+                    field);
         const auto pack = openPack(folder.filePath(u"p.zip"_s));
         QVERIFY_OK(pack);
         QVERIFY_ERROR((*pack)->read(u"x"_s), u"download the pack again"_s);
@@ -328,7 +330,7 @@ private slots:
         QFETCH(QString, lines);
         QFETCH(QString, error);
         const QTemporaryDir folder;
-        makeZip(folder.filePath(u"p.zip"_s), kAddVersionFile + lines);
+        makeZip(folder.filePath(u"p.zip"_s), kPythonToAddVersionFile + lines);
         const auto pack = openPack(folder.filePath(u"p.zip"_s));
         if (pack && error == u"*"_s) {
             QVERIFY(!(*pack)->read(kVersionFile));
@@ -360,8 +362,8 @@ private slots:
         QVERIFY_OK(pack);
         // Root can read every file, so the test switches users.
         const bool isRoot = ::geteuid() == 0;
-        constexpr uid_t kNobody = 65534;
-        QVERIFY(!isRoot || ::seteuid(kNobody) == 0);
+        constexpr uid_t kNobodyUid = 65534;
+        QVERIFY(!isRoot || ::seteuid(kNobodyUid) == 0);
         const auto read = (*pack)->read(kVersionFile);
         QVERIFY(!isRoot || ::seteuid(0) == 0);
         QVERIFY_ERROR(read, u"bin/version.txt: cannot be read"_s);

@@ -13,7 +13,7 @@ using test::InMemoryHomes;
 namespace {
 
 const QString kConfFolder = u"repository/conf/"_s;
-const QString kIssueId = u"import.setting.differs"_s;
+const QString kSettingDiffersIssueId = u"import.setting.differs"_s;
 
 ClusterPlan makePlan(Pattern pattern, const QString &product = u"wso2das-3.1.0"_s)
 {
@@ -24,7 +24,7 @@ ClusterPlan makePlan(Pattern pattern, const QString &product = u"wso2das-3.1.0"_
 QString reportedDifferences(const InMemoryHomes &homes)
 {
     QStringList lines;
-    for (const Issue &issue : homes.importIssues(kIssueId))
+    for (const Issue &issue : homes.importIssues(kSettingDiffersIssueId))
         lines.append(u"%1 %2"_s.arg(QString::number(issue.place.line), issue.message));
     return lines.join(u'\n');
 }
@@ -133,7 +133,7 @@ private slots:
                 homes.edited[node]->files[kConfFolder + u"own.properties"_s] +=
                     "a." + QByteArray::number(i) + '=' + QByteArray::number(node) + '\n';
         }
-        QCOMPARE(homes.importIssues(kIssueId).size(), 6);
+        QCOMPARE(homes.importIssues(kSettingDiffersIssueId).size(), 6);
         QVERIFY(reportedDifferences(homes).endsWith("more settings differ from those of node1"_L1));
     }
 };

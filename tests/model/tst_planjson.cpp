@@ -219,16 +219,16 @@ void TestPlanJson::invalid_version_2_content_is_refused()
 
 void TestPlanJson::unknown_keys_are_kept_at_every_level()
 {
-    const QJsonObject extra{{u"note"_s, u"keep me"_s},
-                            {u"many"_s, QJsonArray{1, 0.1, true, QJsonValue::Null}},
-                            {u"big"_s, Q_INT64_C(9007199254740993)},
-                            {u"inner"_s, QJsonObject{{u"a"_s, 1}}}};
+    const QJsonObject unknownJsonFields{{u"note"_s, u"keep me"_s},
+                                        {u"many"_s, QJsonArray{1, 0.1, true, QJsonValue::Null}},
+                                        {u"big"_s, Q_INT64_C(9007199254740993)},
+                                        {u"inner"_s, QJsonObject{{u"a"_s, 1}}}};
     ClusterPlan plan = samplePlan(Pattern::MinimumHa, u"wso2das-3.1.0"_s);
     for (QJsonObject *unknownKeys :
          {&plan.unknownKeys, &plan.connection().unknownKeys, &plan.databases.unknownKeys,
           &plan.eventStore.unknownKeys, &plan.deploymentSync.unknownKeys, &plan.cluster.unknownKeys,
           &plan.spark.unknownKeys, &plan.nodes[0].unknownKeys, &plan.nodes[1].unknownKeys})
-        *unknownKeys = extra;
+        *unknownKeys = unknownJsonFields;
     plan.cluster.wellKnownMembers = Role::Receiver;
     plan.cluster.usesSecureVault = true;
     plan.cluster.loadBalancerHostName = u"das.example.com"_s;

@@ -135,9 +135,10 @@ private slots:
                 path.startsWith(u"databases/"_s))
                 continue;
             if (parsed) {
-                const QJsonObject rewritten = QJsonDocument::fromJson(planToJson(*parsed)).object();
+                const QJsonObject roundTrippedPlan =
+                    QJsonDocument::fromJson(planToJson(*parsed)).object();
                 const QString keyWithDefault = u"eventProcessor/persistence"_s;
-                QCOMPARE(withValueAt(rewritten, keyWithDefault, true),
+                QCOMPARE(withValueAt(roundTrippedPlan, keyWithDefault, true),
                          withValueAt(modifiedPlan, keyWithDefault, true));
                 continue;
             }

@@ -212,7 +212,7 @@ QString describeDifferences(const QStringList &written, const QStringList &read)
 
 /// Returns the password "secret" for every database user and for Subversion. With one password for
 /// all, it does not matter if an import renames the database connections.
-Secrets uniformSecrets(const ClusterPlan &plan)
+Secrets secretsWithSamePassword(const ClusterPlan &plan)
 {
     QStringList names = databasePasswordNames(plan) + perDatabasePasswordNames(plan);
     names += {kSvnPasswordName, databasePasswordName(u"local"_s)};
@@ -228,7 +228,7 @@ Result<FileContents> changedFileContents(const ClusterPlan &plan, const NodePlan
                                          const PackSource &pack)
 {
     const ProductProfile &profile = *profileById(plan.product);
-    return computeChanges(profile, plan, node, uniformSecrets(plan), pack)
+    return computeChanges(profile, plan, node, secretsWithSamePassword(plan), pack)
         .map([](const NodeChanges &changes) {
             FileContents files;
             for (const FileChange &file : changes.files)

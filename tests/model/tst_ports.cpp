@@ -172,11 +172,11 @@ void TestPorts::ports_collide_only_at_known_offset_differences_data()
     QTest::addColumn<QSet<int>>("differences");
     // These offset differences make two ports equal, such as 9999 and 10005, 9711 and 9763, 8000
     // and 8081, or 7611 and 7711 (facts: ports, collisions).
-    const QSet<int> collidingDifferences{6,   52,  81,  100, 111, 113, 152, 168, 224,
-                                         236, 242, 268, 276, 288, 289, 294, 320};
+    const QSet<int> collidingOffsetDifferences{6,   52,  81,  100, 111, 113, 152, 168, 224,
+                                               236, 242, 268, 276, 288, 289, 294, 320};
     for (const ProductProfile &profile : builtInProfiles())
         if (!isDas30x(profile.id))
-            QTest::newRow(qPrintable(profile.id)) << profile.id << collidingDifferences;
+            QTest::newRow(qPrintable(profile.id)) << profile.id << collidingOffsetDifferences;
 }
 
 void TestPorts::ports_collide_only_at_known_offset_differences()
@@ -244,9 +244,10 @@ void TestPorts::each_port_error_is_reported_with_a_fix_data()
         };
         const QString collisionRuleId = u"node.ports.collide"_s;
         for (const EffectivePort &port : portsOfNode(4) + portsOfNode(5)) {
-            const bool isHazelcast = port.id == u"hazelcast"_s;
+            const bool isHazelcastPort = port.id == u"hazelcast"_s;
             addRow(u"cluster port on a neighbour's %1 %2"_s.arg(port.id).arg(port.number),
-                   (isHazelcast ? u"cluster.port.shared"_s : collisionRuleId) + u" nodes/6/port"_s,
+                   (isHazelcastPort ? u"cluster.port.shared"_s : collisionRuleId) +
+                       u" nodes/6/port"_s,
                    u":%1"_s.arg(port.number), [number = port.number](ClusterPlan &changedPlan) {
                        changedPlan.nodes[6].port = number;
                    });

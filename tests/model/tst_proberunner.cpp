@@ -14,20 +14,21 @@ namespace {
 
 ProbeTask makeProbeTask(int port)
 {
-    return {u"test"_s,
-            u"127.0.0.1:"_s + QString::number(port),
-            {},
-            {{u"answers"_s, u"Answers"_s}, {u"signs-in"_s, u"Sign-in"_s}},
-            {},
-            {},
-            [port](ProbeRun &run) {
-                ProbeSocket socket(run, u"127.0.0.1"_s, port);
-                const bool isAnswered = socket.connectToHost() && socket.read(1).size() == 1;
-                run.report(u"answers"_s, isAnswered ? ProbeStatus::Passed : ProbeStatus::Failed,
-                           socket.fault(u"test"_s).summary, socket.fault({}).hint);
-                if (isAnswered)
-                    run.report(u"signs-in"_s, ProbeStatus::Passed, u"yes"_s);
-            }};
+    return {
+        u"test"_s,
+        u"127.0.0.1:"_s + QString::number(port),
+        {},
+        {{u"answers"_s, u"Answers"_s}, {u"signs-in"_s, u"Sign-in"_s}},
+        {},
+        {},
+        [port](ProbeRun &run) {
+            ProbeSocket socket(run, u"127.0.0.1"_s, port);
+            const bool hasServerResponded = socket.connectToHost() && socket.read(1).size() == 1;
+            run.report(u"answers"_s, hasServerResponded ? ProbeStatus::Passed : ProbeStatus::Failed,
+                       socket.fault(u"test"_s).summary, socket.fault({}).hint);
+            if (hasServerResponded)
+                run.report(u"signs-in"_s, ProbeStatus::Passed, u"yes"_s);
+        }};
 }
 
 } // namespace

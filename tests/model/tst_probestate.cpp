@@ -214,9 +214,9 @@ private slots:
         QFETCH(const std::function<void(ClusterPlan &)>, change);
         ClusterPlan changed = sevenNodePlan();
         change(changed);
-        const bool isScopeUnchanged = probeScope(probe, {sevenNodePlan(), nullptr, {}}) ==
-                                      probeScope(probe, {changed, nullptr, {}});
-        QTEST(!isScopeUnchanged, "isInside");
+        const bool isProbeScopeUnchanged = probeScope(probe, {sevenNodePlan(), nullptr, {}}) ==
+                                           probeScope(probe, {changed, nullptr, {}});
+        QTEST(!isProbeScopeUnchanged, "isInside");
     }
 
     void connection_test_scope_includes_the_ip_address_of_its_host()

@@ -34,7 +34,7 @@ Result<NodeChanges> changesForNode(const ClusterPlan &plan, const NodePlan &node
 
 /// Returns the names of the tables of expected configuration values (in tests/data/values) that
 /// apply to a two-node high-availability cluster of `product`.
-QStringList minimumHaExpectedValueTables(const QString &product, EventStoreKind store)
+QStringList expectedTableNamesForMinimumHa(const QString &product, EventStoreKind store)
 {
     const bool isDas = product.startsWith("wso2das-"_L1);
     QStringList tables{u"minimum-ha"_s, isDas ? u"minimum-ha-das"_s : u"minimum-ha-siblings"_s,
@@ -59,7 +59,7 @@ QStringList minimumHaExpectedValueTables(const QString &product, EventStoreKind 
 /// Replaces the placeholders in `table`, such as CONF and KEY, with the values for `product`.
 QList<ExpectedValue> fillPlaceholders(const QString &product, QList<ExpectedValue> table)
 {
-    const bool hasTasks =
+    const bool setsTaskServerCount =
         product.startsWith("wso2ei-"_L1) || product == u"wso2esb-analytics-5.0.0"_s;
     for (ExpectedValue &row : table) {
         row.file.replace(QRegularExpression(u"^CONF(?=/)"_s), profileById(product)->configuration);
@@ -73,7 +73,7 @@ QList<ExpectedValue> fillPlaceholders(const QString &product, QList<ExpectedValu
             product.startsWith("wso2am-"_L1))
             row.values.append(u"stats-datasources.xml"_s);
         if (row.values == QStringList{u"TASKS"_s})
-            row.values = hasTasks ? QStringList{u"2"_s} : QStringList();
+            row.values = setsTaskServerCount ? QStringList{u"2"_s} : QStringList();
     }
     return table;
 }
@@ -89,11 +89,11 @@ struct Hunk {
 QList<Hunk> diffLines(const QList<QByteArray> &before, const QList<QByteArray> &after)
 {
     const auto start = std::ranges::mismatch(before, after).in1 - before.begin();
-    const qsizetype rows = before.size() - start;
-    const qsizetype columns = after.size() - start;
-    std::vector<int> lcsLengths(size_t(rows + 1) * size_t(columns + 1));
+    const qsizetype lcsRowCount = before.size() - start;
+    const qsizetype lcsColumnCount = after.size() - start;
+    std::vector<int> lcsLengths(size_t(lcsRowCount + 1) * size_t(lcsColumnCount + 1));
     const auto lcsLength = [&](qsizetype i, qsizetype j) -> int & {
-        return lcsLengths[size_t(i - start) * size_t(columns + 1) + size_t(j - start)];
+        return lcsLengths[size_t(i - start) * size_t(lcsColumnCount + 1) + size_t(j - start)];
     };
     for (qsizetype i = before.size() - 1; i >= start; --i) {
         for (qsizetype j = after.size() - 1; j >= start; --j)
@@ -130,7 +130,7 @@ QByteArray joinAndSimplify(const QList<QByteArray> &lines)
 
 /// Returns true if one of the reported `changes` accounts for the diff hunk. A change does so if
 /// its line number is in or next to the hunk, or if its new text contains the hunk's added lines.
-bool isExplainedByChanges(const Hunk &hunk, const QList<Change> &changes)
+bool isHunkInReportedChanges(const Hunk &hunk, const QList<Change> &changes)
 {
     const qsizetype first = hunk.firstLineInNewFile;
     const qsizetype last = hunk.firstLineInNewFile + hunk.added.size() + 1;
@@ -143,7 +143,7 @@ bool isExplainedByChanges(const Hunk &hunk, const QList<Change> &changes)
 
 /// Describes the first unexplained or whitespace-only edit of a file. Returns an empty string if
 /// there is none.
-QString findDiffProblem(const FileChange &file)
+QString describeUnexpectedDiff(const FileChange &file)
 {
     if (file.after == file.before)
         return u"is in the bundle and did not change"_s;
@@ -152,7 +152,7 @@ QString findDiffProblem(const FileChange &file)
         const QString linePrefix = u"line %1: "_s.arg(hunk.firstLineInNewFile + 1);
         if (joinAndSimplify(hunk.removed) == joinAndSimplify(hunk.added))
             return linePrefix + u"only white space differs"_s;
-        if (!isExplainedByChanges(hunk, file.changes))
+        if (!isHunkInReportedChanges(hunk, file.changes))
             return linePrefix + u"no change names this: "_s +
                    QString::fromUtf8(joinAndSimplify(hunk.added));
         for (const QByteArray &line : hunk.removed) {
@@ -236,19 +236,19 @@ void TestProductValues::configured_files_contain_the_expected_values_data()
             // The names of the tables with the expected values in the start script. The list stays
             // empty for WSO2's original product packs, because the test data omits their start
             // scripts.
-            QStringList launcherTables;
+            QStringList launcherTableNames;
             if (product == u"wso2das-3.0.0"_s && pack != product)
-                launcherTables.append(u"wso2das-3.0.0-launcher"_s);
+                launcherTableNames.append(u"wso2das-3.0.0-launcher"_s);
             else if (product.startsWith("wso2ei-"_L1) && pack != product)
-                launcherTables.append(product < u"wso2ei-6.2.0"_s ? u"link-options"_s
-                                                                  : u"link-variables"_s);
+                launcherTableNames.append(product < u"wso2ei-6.2.0"_s ? u"link-options"_s
+                                                                      : u"link-variables"_s);
             if (profileById(product)->patterns.contains(Pattern::FullyDistributed))
                 addRow(Pattern::FullyDistributed,
                        QStringList{u"fully-distributed"_s, product,
                                    product + (isHBase ? u"-hbase"_s : u"-mysql"_s)} +
-                           launcherTables);
+                           launcherTableNames);
             addRow(Pattern::MinimumHa,
-                   minimumHaExpectedValueTables(product, store) + launcherTables);
+                   expectedTableNamesForMinimumHa(product, store) + launcherTableNames);
         }
     }
 }
@@ -414,7 +414,7 @@ void TestProductValues::changes_satisfy_the_invariants_and_are_idempotent()
 void TestProductValues::verifyFileInvariants(const FileChange &file)
 {
     QVERIFY2(checkSyntax(file.path, file.after), qPrintable(file.path));
-    const QString problem = file.isNew || file.isBinary ? QString() : findDiffProblem(file);
+    const QString problem = file.isNew || file.isBinary ? QString() : describeUnexpectedDiff(file);
     QVERIFY2(problem.isEmpty(), qPrintable(file.path + u": "_s + problem));
 
     // The line endings and the presence of a final newline are preserved (facts: files, bytes).

@@ -18,7 +18,7 @@ QByteArray profileXmlWith(const QByteArray &content)
            "\n</profile>\n";
 }
 
-Result<QByteArray> rejectAllParts(const QString &name)
+Result<QByteArray> rejectAllIncludes(const QString &name)
 {
     return fail(u"there is no part "_s + name);
 }
@@ -110,17 +110,17 @@ private slots:
     {
         QFETCH(QByteArray, content);
         QFETCH(QString, message);
-        QVERIFY_ERROR(readProfile(content, u"x.xml"_s, rejectAllParts), message);
+        QVERIFY_ERROR(readProfile(content, u"x.xml"_s, rejectAllIncludes), message);
     }
 
     void duplicate_id_in_a_part_is_reported_with_the_file_of_the_part()
     {
-        const QByteArray readElement = "<read id='a' file='f' at='/a'/>";
-        const auto readPart = [&readElement](const QString & /*name*/) -> Result<QByteArray> {
-            return QByteArray("<part>\n" + readElement + "</part>");
+        const QByteArray readElementXml = "<read id='a' file='f' at='/a'/>";
+        const auto readPart = [&readElementXml](const QString & /*name*/) -> Result<QByteArray> {
+            return QByteArray("<part>\n" + readElementXml + "</part>");
         };
         QVERIFY_ERROR(
-            readProfile(profileXmlWith(readElement + "<use part='p'/>"), u"x.xml"_s, readPart),
+            readProfile(profileXmlWith(readElementXml + "<use part='p'/>"), u"x.xml"_s, readPart),
             u"parts/p.xml:2: the id \"a\" is used twice"_s);
     }
 
@@ -131,12 +131,12 @@ private slots:
             profileXmlWith(
                 "<file path='a' kind='xml'><ensure id='a' at='/a' why='w'>\n  <![CDATA[" +
                 fragment + "]]>\n</ensure></file>"),
-            u"x.xml"_s, rejectAllParts);
+            u"x.xml"_s, rejectAllIncludes);
         QVERIFY_OK(profile);
         QCOMPARE(profile->files.first().edits.first().op.value.toUtf8(), fragment);
     }
 
-    void part_that_uses_itself_is_refused()
+    void circular_include_of_profile_parts_is_refused()
     {
         const auto readPart = [](const QString &name) -> Result<QByteArray> {
             return name == "a"_L1 ? "<part>\n<use part='b'/></part>"_ba

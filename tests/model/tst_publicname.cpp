@@ -14,7 +14,7 @@ using test::InMemoryHomes;
 
 namespace {
 
-const QString kPublicName = u"das.example.com"_s;
+const QString kPublicHostName = u"das.example.com"_s;
 const QString kCarbonXml = u"repository/conf/carbon.xml"_s;
 const QString kTomcatConfig = u"repository/conf/tomcat/catalina-server.xml"_s;
 const QString kPortalConfig =
@@ -22,7 +22,7 @@ const QString kPortalConfig =
 
 /// Adds minimal configuration files for Tomcat and the dashboard portal to every node, because the
 /// test pack lacks them.
-void addTomcatAndPortal(InMemoryHomes &homes)
+void addTomcatAndPortalConfigs(InMemoryHomes &homes)
 {
     const ProductProfile &profile = *homes.opened.profile;
     for (test::EditedPack *home : std::as_const(homes.edited)) {
@@ -50,8 +50,8 @@ private slots:
     {
         for (const ProductProfile &profile : builtInProfiles()) {
             InMemoryHomes homes(makePlan(Pattern::MinimumHa, profile.id));
-            addTomcatAndPortal(homes);
-            homes.plan.cluster.loadBalancerHostName = kPublicName;
+            addTomcatAndPortalConfigs(homes);
+            homes.plan.cluster.loadBalancerHostName = kPublicHostName;
             const Result<NodeChanges> changes = homes.changes(1);
             QVERIFY_OK(changes);
             QByteArray text;
@@ -69,8 +69,8 @@ private slots:
     void non_dashboard_nodes_get_the_portal_address_only_if_they_sync_artifacts()
     {
         InMemoryHomes homes(makePlan(Pattern::FullyDistributed), u"seven"_s);
-        addTomcatAndPortal(homes);
-        homes.plan.cluster.loadBalancerHostName = kPublicName;
+        addTomcatAndPortalConfigs(homes);
+        homes.plan.cluster.loadBalancerHostName = kPublicHostName;
         const QList<FileChange> files = homes.changes(0).value().files;
         QCOMPARE(files.size(), 1);
         QCOMPARE(files.first().path, kPortalConfig);
@@ -83,12 +83,12 @@ private slots:
     void hosts_file_never_maps_the_name_of_a_load_balancer_to_a_node()
     {
         ClusterPlan plan = makePlan(Pattern::MinimumHa);
-        plan.nodes[0].hostName = kPublicName;
+        plan.nodes[0].hostName = kPublicHostName;
         QVERIFY(hostsFileLines(plan).contains("das.example.com"));
-        plan.nodes[1].managementHostName = kPublicName.toUpper();
+        plan.nodes[1].managementHostName = kPublicHostName.toUpper();
         QVERIFY(!hostsFileLines(plan).toLower().contains("das.example.com"));
         plan.nodes[1].managementHostName.clear();
-        plan.cluster.loadBalancerHostName = kPublicName;
+        plan.cluster.loadBalancerHostName = kPublicHostName;
         QVERIFY(!hostsFileLines(plan).contains("das.example.com"));
         QVERIFY(hostsFileLines(plan).contains(plan.nodes[1].hostName.toUtf8()));
     }
@@ -96,25 +96,26 @@ private slots:
     void single_dashboard_node_is_recognised_by_its_proxy_port()
     {
         InMemoryHomes homes(makePlan(Pattern::FullyDistributed), u"seven"_s);
-        addTomcatAndPortal(homes);
+        addTomcatAndPortalConfigs(homes);
         QCOMPARE(importHomes(homes.opened)->plan.cluster.loadBalancerHostName, QString());
-        homes.plan.cluster.loadBalancerHostName = kPublicName;
+        homes.plan.cluster.loadBalancerHostName = kPublicHostName;
         homes.deploy();
-        QCOMPARE(importHomes(homes.opened)->plan.cluster.loadBalancerHostName, kPublicName);
+        QCOMPARE(importHomes(homes.opened)->plan.cluster.loadBalancerHostName, kPublicHostName);
         QVERIFY(homes.importIssues(u"import.balancer"_s).isEmpty());
     }
 
     void imported_load_balancer_keeps_its_settings_until_the_user_asks()
     {
         InMemoryHomes homes(makePlan(Pattern::MinimumHa));
-        addTomcatAndPortal(homes);
-        homes.replaceOnAllNodes(kCarbonXml, u"<HostName>[^<]*"_s, u"<HostName>"_s + kPublicName);
+        addTomcatAndPortalConfigs(homes);
+        homes.replaceOnAllNodes(kCarbonXml, u"<HostName>[^<]*"_s,
+                                u"<HostName>"_s + kPublicHostName);
         homes.replaceOnAllNodes(kTomcatConfig, u"SSL"_s, uR"(proxyPort="8443" SSL)"_s);
         QCOMPARE(homes.importIssues(u"import.balancer.proxy-port"_s).size(), 2);
         QCOMPARE(homes.importIssues(u"import.balancer.portal"_s).size(), 2);
         QVERIFY(homes.importIssues(u"node.host-name"_s).isEmpty());
         homes.plan = importHomes(homes.opened)->plan;
-        QCOMPARE(homes.plan.cluster.loadBalancerHostName, kPublicName);
+        QCOMPARE(homes.plan.cluster.loadBalancerHostName, kPublicHostName);
         QCOMPARE(homes.changes(0)->files.size(), 0);
 
         homes.plan.nodes[0].hostName = u"node1.example.com"_s;
@@ -125,8 +126,8 @@ private slots:
     void removing_the_public_name_notes_the_remaining_proxy_port()
     {
         InMemoryHomes homes(makePlan(Pattern::MinimumHa));
-        addTomcatAndPortal(homes);
-        homes.plan.cluster.loadBalancerHostName = kPublicName;
+        addTomcatAndPortalConfigs(homes);
+        homes.plan.cluster.loadBalancerHostName = kPublicHostName;
         homes.deploy();
         QCOMPARE(homes.changes(0)->notes, QStringList());
         homes.plan.cluster.loadBalancerHostName.clear();

@@ -23,15 +23,16 @@ ClusterPlan twoNodePlan(const QString &product)
 }
 
 /// Gives all nodes purging settings as an administrator would write them.
-void setPurging(InMemoryHomes &homes, const QString &isEnabled, const QString &tableList)
+void writePurgingSettings(InMemoryHomes &homes, const QString &isEnabled,
+                          const QString &purgedTablesXml)
 {
     homes.replaceOnAllNodes(
         kAnalyticsConfig, u"<purging-enable>false</purging-enable>"_s,
         u"<purging-enable>%1</purging-enable>\n<cron-expression>0 0 3 * * ?</cron-expression>\n"
-        "%2\n<data-retention-days>365</data-retention-days>"_s.arg(isEnabled, tableList));
+        "%2\n<data-retention-days>365</data-retention-days>"_s.arg(isEnabled, purgedTablesXml));
 }
 
-QString tableList(const QString &table)
+QString purgedTablesXml(const QString &table)
 {
     return u"<purge-include-tables><table>%1</table></purge-include-tables>"_s.arg(table);
 }
@@ -76,7 +77,7 @@ private slots:
     void original_table_list_is_replaced_and_the_schedule_is_kept()
     {
         InMemoryHomes homes(twoNodePlan(kApiManagerProductId));
-        setPurging(homes, u"false"_s, tableList(u".*"_s));
+        writePurgingSettings(homes, u"false"_s, purgedTablesXml(u".*"_s));
         homes.plan.eventStore.eventRetentionDays = 30;
         homes.deploy();
         const QByteArray file = homes.bytes(1, kAnalyticsConfig);
@@ -93,13 +94,13 @@ private slots:
     void custom_table_list_is_neither_imported_nor_replaced()
     {
         InMemoryHomes homes(twoNodePlan(kDasProductId));
-        setPurging(homes, u"true"_s, tableList(u"RAW_.*"_s));
+        writePurgingSettings(homes, u"true"_s, purgedTablesXml(u"RAW_.*"_s));
         QCOMPARE(importHomes(homes.opened)->plan.eventStore.eventRetentionDays, 0);
         QVERIFY(homes.importIssues(u"import.purging"_s).isEmpty());
         homes.plan.eventStore.eventRetentionDays = 30;
         QCOMPARE(homes.changes(0)->notes.filter(u"own list of tables"_s).size(), 1);
         homes.deploy();
-        QVERIFY(homes.bytes(0, kAnalyticsConfig).contains(tableList(u"RAW_.*"_s).toUtf8()));
+        QVERIFY(homes.bytes(0, kAnalyticsConfig).contains(purgedTablesXml(u"RAW_.*"_s).toUtf8()));
     }
 
     void faulty_purging_is_reported_and_not_imported_data()
@@ -108,18 +109,19 @@ private slots:
         QTest::addColumn<QString>("tables");
         QTest::addColumn<QStringList>("editOfSecondNode");
         QTest::addColumn<QString>("issueId");
-        const QString allTables = tableList(u".*"_s);
+        const QString purgeAllTablesXml = purgedTablesXml(u".*"_s);
         QTest::newRow("enabled on one node only")
-            << kDasProductId << allTables << QStringList{u"enable>true"_s, u"enable>false"_s}
-            << u"import.purging.differs"_s;
+            << kDasProductId << purgeAllTablesXml
+            << QStringList{u"enable>true"_s, u"enable>false"_s} << u"import.purging.differs"_s;
         QTest::newRow("different retention periods")
-            << kDasProductId << allTables << QStringList{u"365"_s, u"30"_s}
+            << kDasProductId << purgeAllTablesXml << QStringList{u"365"_s, u"30"_s}
             << u"import.purging.differs"_s;
         QTest::newRow("misspelled list")
-            << kDasProductId << QString(allTables).replace(u"tables"_s, u"patterns"_s)
+            << kDasProductId << QString(purgeAllTablesXml).replace(u"tables"_s, u"patterns"_s)
             << QStringList() << u"import.purging.no-table"_s;
         QTest::newRow("summary tables are purged too")
-            << kApiManagerProductId << allTables << QStringList() << u"import.purging.all-tables"_s;
+            << kApiManagerProductId << purgeAllTablesXml << QStringList()
+            << u"import.purging.all-tables"_s;
     }
     void faulty_purging_is_reported_and_not_imported()
     {
@@ -128,7 +130,7 @@ private slots:
         QFETCH(const QStringList, editOfSecondNode);
         QFETCH(const QString, issueId);
         InMemoryHomes homes(twoNodePlan(product));
-        setPurging(homes, u"true"_s, tables);
+        writePurgingSettings(homes, u"true"_s, tables);
         if (!editOfSecondNode.isEmpty())
             homes.edit(1, kAnalyticsConfig, editOfSecondNode[0], editOfSecondNode[1]);
         const QList<Issue> issues = homes.importIssues(u"import."_s);

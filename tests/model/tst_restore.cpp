@@ -30,19 +30,19 @@ private slots:
         m_folder = std::make_unique<QTemporaryDir>();
         for (const QString &home : homes()) {
             createFile(home + u"/bin/version.txt"_s, "WSO2 Data Analytics Server v3.0.0");
-            createFile(home + kConfig, "stock\n");
+            createFile(home + kCarbonXmlPath, "stock\n");
         }
     }
 
     void repeated_undo_leads_to_the_original_files()
     {
         const test::FolderSnapshot originalFiles = snapshotFolders();
-        deployConfig("one\n", true);
-        const test::FolderSnapshot afterFirstDeployment = snapshotFolders();
-        deployConfig("two\n", false);
+        deployCarbonXml("one\n", true);
+        const test::FolderSnapshot filesAfterFirstDeployment = snapshotFolders();
+        deployCarbonXml("two\n", false);
 
         QVERIFY_OK(undoDeployment(lastBackups(), EditedFilePolicy::Refuse));
-        QCOMPARE(test::firstDifference(snapshotFolders(), afterFirstDeployment), QString());
+        QCOMPARE(test::firstDifference(snapshotFolders(), filesAfterFirstDeployment), QString());
         QCOMPARE(filesToRestore(lastBackups().first()).value().size(), 2);
         QVERIFY_OK(undoDeployment(lastBackups(), EditedFilePolicy::Refuse));
         // The comparison includes modes, owners and modification times.
@@ -52,8 +52,8 @@ private slots:
 
     void last_deployment_excludes_folders_that_it_did_not_change()
     {
-        deployConfig("one\n", false);
-        deployConfig("two\n", false);
+        deployCarbonXml("one\n", false);
+        deployCarbonXml("two\n", false);
         QVERIFY_OK(restoreHomes({homes().last()}, EditedFilePolicy::Refuse));
         QCOMPARE(lastBackups().size(), 1);
         QCOMPARE(lastBackups().first().home, homes().first());
@@ -61,8 +61,8 @@ private slots:
 
     void edited_file_is_reported_and_kept()
     {
-        deployConfig("one\n", false);
-        const QString edited = homes().first() + kConfig;
+        deployCarbonXml("one\n", false);
+        const QString edited = homes().first() + kCarbonXmlPath;
         createFile(edited, "by hand\n");
         const auto isEdited = [](const QString &home) {
             return filesToRestore(listBackups(home).value().last()).value().first().isEdited;
@@ -79,23 +79,23 @@ private slots:
 
     void undo_refuses_if_another_deployment_followed()
     {
-        deployConfig("one\n", false);
-        const QList<BackupSet> confirmedBackups = lastBackups();
-        deployConfig("two\n", false);
-        const test::FolderSnapshot afterSecondDeployment = snapshotFolders();
-        QVERIFY_ERROR(undoDeployment(confirmedBackups, EditedFilePolicy::Replace),
+        deployCarbonXml("one\n", false);
+        const QList<BackupSet> backupsOfFirstDeployment = lastBackups();
+        deployCarbonXml("two\n", false);
+        const test::FolderSnapshot filesAfterSecondDeployment = snapshotFolders();
+        QVERIFY_ERROR(undoDeployment(backupsOfFirstDeployment, EditedFilePolicy::Replace),
                       u"in the meantime"_s);
-        QCOMPARE(test::firstDifference(snapshotFolders(), afterSecondDeployment), QString());
+        QCOMPARE(test::firstDifference(snapshotFolders(), filesAfterSecondDeployment), QString());
     }
 
     void damaged_backup_leaves_all_folders_unchanged()
     {
-        deployConfig("one\n", false);
-        const test::FolderSnapshot afterFirstDeployment = snapshotFolders();
+        deployCarbonXml("one\n", false);
+        const test::FolderSnapshot filesAfterFirstDeployment = snapshotFolders();
         const BackupSet backup = listBackups(homes().last()).value().first();
         createFile(backup.contentBeforeDeploymentPath(backup.files.first()), "damaged\n");
         QVERIFY_ERROR(undoDeployment(lastBackups(), EditedFilePolicy::Refuse), u"is damaged"_s);
-        QCOMPARE(test::firstDifference(snapshotFolders(), afterFirstDeployment), QString());
+        QCOMPARE(test::firstDifference(snapshotFolders(), filesAfterFirstDeployment), QString());
         QCOMPARE(interruptedHomes(homes()).value(), QStringList());
     }
 
@@ -103,7 +103,7 @@ private slots:
     {
         if (::geteuid() != 0)
             QSKIP("only root switches to the owner of a folder");
-        deployConfig("one\n", false);
+        deployCarbonXml("one\n", false);
         const uid_t owner = 54321;
         QCOMPARE(::chown(qPrintable(homes().first()), owner, owner), 0);
         QCOMPARE(::chown(qPrintable(ownerReferenceFilePath(homes().first())), owner, owner), 0);
@@ -119,11 +119,11 @@ private slots:
         };
         QVERIFY_ERROR(std::async(std::launch::async, restoreWithoutSetuid).get(),
                       u"cannot switch to the owner"_s);
-        QCOMPARE(readFile(homes().first() + kConfig).value(), "one\n");
+        QCOMPARE(readFile(homes().first() + kCarbonXmlPath).value(), "one\n");
     }
 
 private:
-    static constexpr auto kConfig = "/repository/conf/carbon.xml"_L1;
+    static constexpr auto kCarbonXmlPath = "/repository/conf/carbon.xml"_L1;
 
     QStringList homes() const { return {m_folder->filePath(u"a"_s), m_folder->filePath(u"b"_s)}; }
     QList<BackupSet> lastBackups() const { return lastDeployment(homes()).value().sets; }
@@ -137,13 +137,13 @@ private:
 
     /// Deploys `text` as carbon.xml to both installation folders. If `addsJar` is true, also adds a
     /// jar in a new folder.
-    void deployConfig(const QByteArray &text, bool addsJar) const
+    void deployCarbonXml(const QByteArray &text, bool addsJar) const
     {
         QList<HomeChanges> changes;
         for (const QString &home : homes()) {
             QList<FileChange> files;
-            files.append({QString(kConfig).mid(1),
-                          readFile(home + kConfig).value(),
+            files.append({QString(kCarbonXmlPath).mid(1),
+                          readFile(home + kCarbonXmlPath).value(),
                           text,
                           0640,
                           false,
