@@ -31,7 +31,7 @@ SelectionPanel::SelectionPanel(QWidget *parent)
       m_issueLabel(new ElidedLabel(1)),
       m_ports(new ElidedLabel(2, ElidedLabel::TextColour::Secondary)),
       m_fixButton(newButton({}, u"topologyFixButton"_s)),
-      m_goToButton(newButton({}, u"topologyGoToButton"_s))
+      m_goToFieldButton(newButton({}, u"topologyGoToButton"_s))
 {
     setObjectName(u"topologySelectionPanel"_s);
     setSizePolicy(QSizePolicy::Preferred, QSizePolicy::Fixed);
@@ -53,20 +53,21 @@ SelectionPanel::SelectionPanel(QWidget *parent)
     row->addLayout(texts, 1);
     row->addSpacing(grid.lines(1.0 / 2));
     row->addWidget(m_fixButton, 0, Qt::AlignVCenter);
-    row->addWidget(m_goToButton, 0, Qt::AlignVCenter);
+    row->addWidget(m_goToFieldButton, 0, Qt::AlignVCenter);
     connect(m_fixButton, &QPushButton::clicked, this, &SelectionPanel::fixRequested);
-    connect(m_goToButton, &QPushButton::clicked, this, &SelectionPanel::goToFieldRequested);
+    connect(m_goToFieldButton, &QPushButton::clicked, this, &SelectionPanel::goToFieldRequested);
 }
 
 void SelectionPanel::showSelectedCard(const QString &title, const QString &details,
-                                      const QString &goToText, const std::optional<Issue> &issue)
+                                      const QString &goToFieldText,
+                                      const std::optional<Issue> &issue)
 {
     m_icon->setVisible(issue.has_value());
     m_issueLabel->setVisible(issue.has_value());
     m_fixButton->setVisible(issue && issue->fix.apply);
     m_nameLabel->setText(title);
     m_ports->setText(details);
-    m_goToButton->setText(goToText);
+    m_goToFieldButton->setText(goToFieldText);
     if (!issue)
         return;
     m_icon->setIcon(severityIconName(issue->severity));

@@ -20,8 +20,8 @@ class SelectionPanel : public Panel {
 public:
     explicit SelectionPanel(QWidget *parent = nullptr);
 
-    void showSelectedCard(const QString &title, const QString &details, const QString &goToText,
-                          const std::optional<Issue> &issue);
+    void showSelectedCard(const QString &title, const QString &details,
+                          const QString &goToFieldText, const std::optional<Issue> &issue);
 
 signals:
     void fixRequested();
@@ -33,7 +33,7 @@ private:
     ElidedLabel *m_issueLabel;
     ElidedLabel *m_ports;
     QPushButton *m_fixButton;
-    QPushButton *m_goToButton;
+    QPushButton *m_goToFieldButton;
 };
 
 } // namespace das
