@@ -39,11 +39,11 @@ EventStorePage::EventStorePage(PlanSession &session)
     addStoreKindCards();
     m_form->addGap();
     addZooKeeperQuorumRow();
-    m_hdfsRow = m_form->addRow();
-    m_hdfsRow->addLineEdit({u"eventStore/hdfs"_s, u"hdfsEdit"_s, kHostFieldWidthChars});
+    m_hdfsUrlRow = m_form->addRow();
+    m_hdfsUrlRow->addLineEdit({u"eventStore/hdfs"_s, u"hdfsEdit"_s, kHostFieldWidthChars});
     addDatabaseRow();
-    m_innoDbRow = m_form->addRow();
-    m_innoDbRow->addCheckBox(u"eventStore/innoDb"_s, u"innoDbCheck"_s);
+    m_useInnoDbRow = m_form->addRow();
+    m_useInnoDbRow->addCheckBox(u"eventStore/innoDb"_s, u"innoDbCheck"_s);
     FormRow *retentionDaysRow = m_form->addRow();
     retentionDaysRow->addSpinBox(u"eventStore/keepDays"_s, u"keepDaysEdit"_s)
         ->setSpecialValueText(tr("Not set"));
@@ -93,9 +93,9 @@ void EventStorePage::load(const ClusterPlan &plan)
     m_zooKeeperQuorumRow->setVisible(isHBase);
     m_advancedSection->setVisible(isHBase);
     m_dataFolderRow->setVisible(hasHdfs);
-    m_hdfsRow->setVisible(isHBase && hasHdfs);
+    m_hdfsUrlRow->setVisible(isHBase && hasHdfs);
     m_databaseRow->setVisible(!isHBase);
-    m_innoDbRow->setVisible(
+    m_useInnoDbRow->setVisible(
         plan.eventStore.innoDb ||
         (!isHBase && isMySql(*plan.connectionForDatabase(plan.databases.eventStore).type)));
     m_connectionTestPanel->setVisible(isHBase); // Databases are tested on the Databases page.

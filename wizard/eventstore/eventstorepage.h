@@ -40,9 +40,9 @@ private:
     ChoiceCard *m_hbaseCard = nullptr;
     ChoiceCard *m_databaseCard = nullptr;
     FormRow *m_zooKeeperQuorumRow = nullptr;
-    FormRow *m_hdfsRow = nullptr;
+    FormRow *m_hdfsUrlRow = nullptr;
     FormRow *m_databaseRow = nullptr;
-    FormRow *m_innoDbRow = nullptr;
+    FormRow *m_useInnoDbRow = nullptr;
     QWidget *m_advancedSection = nullptr;
     FormRow *m_dataFolderRow = nullptr;
     HostsPanel *m_hostsPanel;

@@ -13,7 +13,7 @@ namespace das {
 
 namespace {
 
-void addHostService(QList<HadoopHost> &hosts, const QString &name, const QString &serviceName)
+void addServiceToHost(QList<HadoopHost> &hosts, const QString &name, const QString &serviceName)
 {
     if (name.isEmpty())
         return;
@@ -38,10 +38,11 @@ QList<HadoopHost> hadoopHosts(const ClusterPlan &plan, bool includeNameNode)
     if (store.kind != EventStoreKind::HBase)
         return hosts;
     for (const QString &name : store.zookeeperQuorum)
-        addHostService(hosts, name.trimmed(), Text::tr("ZooKeeper"));
-    addHostService(hosts, hostFromEndpoint(store.hbaseMaster.trimmed()), Text::tr("HBase master"));
+        addServiceToHost(hosts, name.trimmed(), Text::tr("ZooKeeper"));
+    addServiceToHost(hosts, hostFromEndpoint(store.hbaseMaster.trimmed()),
+                     Text::tr("HBase master"));
     if (includeNameNode)
-        addHostService(hosts, QUrl(store.hdfs.trimmed()).host(), Text::tr("NameNode"));
+        addServiceToHost(hosts, QUrl(store.hdfs.trimmed()).host(), Text::tr("NameNode"));
     return hosts;
 }
 
@@ -65,7 +66,7 @@ QList<HostEntry> parseHostEntries(const QString &text)
         const bool startsWithIpAddress = isIpv4(words.value(0));
         QString address;
         QStringList names;
-        const auto addCollectedHostNames = [&] {
+        const auto addEntriesForCurrentAddress = [&] {
             for (const QString &name : std::as_const(names)) {
                 if (!address.isEmpty() && !isLoopback(address))
                     hosts.append({name, address});
@@ -78,14 +79,14 @@ QList<HostEntry> parseHostEntries(const QString &text)
                 continue;
             }
             if (startsWithIpAddress)
-                addCollectedHostNames();
+                addEntriesForCurrentAddress();
             address = word;
             if (!startsWithIpAddress)
-                addCollectedHostNames();
+                addEntriesForCurrentAddress();
         }
         // Add the host names that follow the last IP address on the line, such as "a" and "b" in
         // "192.0.2.1 a b".
-        addCollectedHostNames();
+        addEntriesForCurrentAddress();
     }
     return hosts;
 }

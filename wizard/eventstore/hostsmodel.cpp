@@ -37,7 +37,7 @@ bool HostsModel::setData(const QModelIndex &index, const QVariant &value, int ro
     return true;
 }
 
-QStringList HostsModel::unlistedHostNames() const
+QStringList HostsModel::missingHostNames() const
 {
     return unlistedHadoopHostNames(m_session.plan(), usesHdfs(m_session.profile()));
 }
@@ -66,8 +66,8 @@ void HostsModel::addOrUpdateHosts(const QList<HostEntry> &hosts)
 
 void HostsModel::removeHosts(const QList<int> &rowNumbers)
 {
-    const bool isSingleHost = rowNumbers.size() == 1;
-    m_session.update(isSingleHost ? tr("removal of a host") : tr("removal of hosts"),
+    const bool removesSingleHost = rowNumbers.size() == 1;
+    m_session.update(removesSingleHost ? tr("removal of a host") : tr("removal of hosts"),
                      [&rowNumbers](ClusterPlan &plan) {
                          QList<HostEntry> remainingHosts;
                          for (int i = 0; i < plan.hosts.size(); ++i) {
@@ -80,12 +80,12 @@ void HostsModel::removeHosts(const QList<int> &rowNumbers)
 
 void HostsModel::reload()
 {
-    const QList<HadoopHost> hostsWithServices =
+    const QList<HadoopHost> hadoopServiceHosts =
         hadoopHosts(m_session.plan(), usesHdfs(m_session.profile()));
     QList<HadoopHost> rows;
     for (const HostEntry &entry : m_session.plan().hosts) {
         QStringList serviceNames;
-        for (const HadoopHost &host : hostsWithServices) {
+        for (const HadoopHost &host : hadoopServiceHosts) {
             if (host.name == entry.name || host.name == entry.address)
                 serviceNames += host.serviceNames;
         }

@@ -19,7 +19,7 @@ public:
     bool setData(const QModelIndex &index, const QVariant &value, int role) override;
 
     /// Returns the names of the ZooKeeper, HBase master and NameNode hosts that have no row.
-    QStringList unlistedHostNames() const;
+    QStringList missingHostNames() const;
     void addHosts(const QStringList &names);
     /// Adds `hosts` to the plan. A host that is already listed gets the new address.
     void addOrUpdateHosts(const QList<HostEntry> &hosts);

@@ -109,7 +109,7 @@ void HostsPanel::addHost()
 void HostsPanel::addMissingHosts()
 {
     const int row = m_model->rowCount();
-    m_model->addHosts(m_model->unlistedHostNames());
+    m_model->addHosts(m_model->missingHostNames());
     const QModelIndex address = m_model->index(row, HostsModel::AddressColumn);
     m_table->setCurrentIndex(address);
     m_table->setFocus(Qt::OtherFocusReason);
@@ -150,9 +150,9 @@ void HostsPanel::removeSelectedHosts()
 
 void HostsPanel::updateControls()
 {
-    const auto unlistedHostCount = static_cast<int>(m_model->unlistedHostNames().size());
-    m_addMissingHostsButton->setText(tr("Add %n &missing names", nullptr, unlistedHostCount));
-    m_addMissingHostsButton->setVisible(unlistedHostCount > 0);
+    const auto missingHostCount = static_cast<int>(m_model->missingHostNames().size());
+    m_addMissingHostsButton->setText(tr("Add %n &missing names", nullptr, missingHostCount));
+    m_addMissingHostsButton->setVisible(missingHostCount > 0);
     m_removeButton->setEnabled(m_table->selectionModel()->hasSelection());
     const bool isEmpty = m_model->rowCount() == 0;
     m_emptyState->setVisible(isEmpty);
