@@ -20,16 +20,18 @@ KeyPairRows::KeyPairRows(Form &form, const PlanPage &page)
       m_form(form),
       m_session(form.session()),
       m_clusterKeys(ClusterKeys::of(form.session())),
-      m_ownKeyPairCheckBox(new QCheckBox(tr("Give the cluster its own ke&y pair"))),
-      m_ownKeyPairRow(form.addRow())
+      m_useClusterKeyPairCheckBox(new QCheckBox(tr("Give the cluster its own ke&y pair"))),
+      m_useClusterKeyPairRow(form.addRow())
 {
-    m_ownKeyPairCheckBox->setObjectName(u"ownKeyPairCheck"_s);
-    setHelp(*m_ownKeyPairCheckBox,
+    m_useClusterKeyPairCheckBox->setObjectName(u"ownKeyPairCheck"_s);
+    setHelp(*m_useClusterKeyPairCheckBox,
             tr("Otherwise each node keeps the key that it has. Every product pack "
                "contains the same one."));
-    m_ownKeyPairRow->addField({}, m_ownKeyPairCheckBox, u"security/keyPair"_s, kNoWidthLimit,
-                              [this](const ClusterPlan & /*plan*/) { refresh(); });
-    connect(m_ownKeyPairCheckBox, &QCheckBox::clicked, this, &KeyPairRows::setKeyPairEnabled);
+    m_useClusterKeyPairRow->addField({}, m_useClusterKeyPairCheckBox, u"security/keyPair"_s,
+                                     kNoWidthLimit,
+                                     [this](const ClusterPlan & /*plan*/) { refresh(); });
+    connect(m_useClusterKeyPairCheckBox, &QCheckBox::clicked, this,
+            &KeyPairRows::setKeyPairEnabled);
     connect(&m_session, &PlanSession::planReplaced, this,
             [this] { m_keystorePathBeforeDisabling.clear(); });
     connect(&m_clusterKeys, &ClusterKeys::changed, this, &KeyPairRows::refresh);
@@ -102,10 +104,10 @@ void KeyPairRows::setKeyPairEnabled(bool isKeyPairEnabled)
 void KeyPairRows::refresh()
 {
     const bool isKeyPairEnabled = !m_session.plan().security.keystore.isEmpty();
-    m_ownKeyPairCheckBox->setChecked(isKeyPairEnabled);
-    m_ownKeyPairCheckBox->setEnabled(isKeyPairEnabled || !m_keystorePathBeforeDisabling.isEmpty() ||
-                                     findKeytool().has_value());
-    m_ownKeyPairRow->setExplanation(keyPairExplanation());
+    m_useClusterKeyPairCheckBox->setChecked(isKeyPairEnabled);
+    m_useClusterKeyPairCheckBox->setEnabled(
+        isKeyPairEnabled || !m_keystorePathBeforeDisabling.isEmpty() || findKeytool().has_value());
+    m_useClusterKeyPairRow->setExplanation(keyPairExplanation());
     const KeystoreInspectionResult inspection =
         m_session.packs().keystore.value_or(KeystoreInspectionResult());
     m_certificateRow->setVisible(hasKeystoreFile(m_session.plan()) && inspection.certificate &&

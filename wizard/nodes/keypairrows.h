@@ -39,8 +39,8 @@ private:
     Form &m_form;
     PlanSession &m_session;
     ClusterKeys &m_clusterKeys;
-    QCheckBox *m_ownKeyPairCheckBox;
-    FormRow *m_ownKeyPairRow;
+    QCheckBox *m_useClusterKeyPairCheckBox;
+    FormRow *m_useClusterKeyPairRow;
     FormRow *m_certificateRow = nullptr;
     QPushButton *m_exportButton = nullptr;
     /// The keystore path that the plan had before the user unchecked "Give the cluster its own key

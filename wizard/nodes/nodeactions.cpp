@@ -42,7 +42,8 @@ NodeActions::NodeActions(PlanSession &session, NodeTableModel &model, NodeTable 
                  [this] { deleteSelection(); });
     createAction(tr("Copy the selected cells"), u"copy"_s, u"copyCells"_s, QKeySequence::Copy,
                  [this] { copy(); });
-    connect(table.nodeDelegate(), &NodeDelegate::textEdited, this, &NodeActions::applyTypedText);
+    connect(table.nodeDelegate(), &NodeDelegate::textEdited, this,
+            &NodeActions::applyEditedCellText);
     connect(table.nodeDelegate(), &NodeDelegate::roleToggled, this, &NodeActions::toggleRole);
     connect(&table, &NodeTable::rowDragged, this, &NodeActions::moveRow);
     connect(table.selectionModel(), &QItemSelectionModel::selectionChanged, this,
@@ -160,11 +161,11 @@ void NodeActions::paste()
 {
     const QList<QStringList> cells = parseClipboardCells(QApplication::clipboard()->text());
     const bool isSingleCell = cells.size() == 1 && cells.first().size() == 1;
-    NodePlan scratchNode;
+    NodePlan nodeForValidatingText;
     if (isSingleCell && m_table.currentIndex().isValid() &&
-        !setCellText(scratchNode, m_table.currentColumn(), cells.first().first()))
-        applyTypedText(m_table.currentIndex().row(), m_table.currentColumn(),
-                       cells.first().first());
+        !setCellText(nodeForValidatingText, m_table.currentColumn(), cells.first().first()))
+        applyEditedCellText(m_table.currentIndex().row(), m_table.currentColumn(),
+                            cells.first().first());
     else if (!cells.isEmpty())
         emit rowsPasted(cells);
 }
@@ -184,7 +185,7 @@ void NodeActions::copy()
         QApplication::clipboard()->setText(text);
 }
 
-void NodeActions::applyTypedText(int row, NodeColumn column, const QString &text)
+void NodeActions::applyEditedCellText(int row, NodeColumn column, const QString &text)
 {
     if (const QStringList values = expandCellRange(column, text); values.size() > 1)
         return m_session.update(tr("fill series"), [&](ClusterPlan &plan) {

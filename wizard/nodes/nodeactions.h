@@ -53,7 +53,7 @@ private:
     void paste();
     void copy();
     void moveRow(int from, int to);
-    void applyTypedText(int row, NodeColumn column, const QString &text);
+    void applyEditedCellText(int row, NodeColumn column, const QString &text);
     void toggleRole(int row, NodeColumn column);
     /// Returns the rows to which an edit in `row` applies: all selected rows if `row` is selected,
     /// otherwise only `row`.

@@ -122,7 +122,7 @@ QString planFileKey(NodeColumn column)
     return columnInfo(column).key;
 }
 
-QString columnWidthSample(NodeColumn column)
+QString sampleTextForColumnWidth(NodeColumn column)
 {
     return QLatin1StringView(columnInfo(column).widthSampleText);
 }

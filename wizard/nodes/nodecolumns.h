@@ -50,7 +50,7 @@ QString columnHelp(NodeColumn column);
 QString planFileKey(NodeColumn column);
 /// Returns a typical long value that is used to size the column, or an empty string if the title
 /// determines the width.
-QString columnWidthSample(NodeColumn column);
+QString sampleTextForColumnWidth(NodeColumn column);
 /// Returns the column called `name`, or std::nullopt if there is none. `name` may be the translated
 /// title, the English title or a key of the plan file such as "portOffset", in any letter case. The
 /// key "roles" matches no column, because four columns share it.

@@ -109,11 +109,12 @@ void fillDown(ClusterPlan &plan, const QList<int> &rows, NodeColumn column,
 int addNode(ClusterPlan &plan, const ProductProfile *profile, int row)
 {
     const bool isValidRow = row >= 0 && row < plan.nodes.size();
-    const int templateRow = isValidRow ? row : static_cast<int>(plan.nodes.size()) - 1;
-    NodePlan node = suggestedNode(plan, templateRow < 0 ? nullptr : &plan.nodes[templateRow]);
+    const int templateNodeRow = isValidRow ? row : static_cast<int>(plan.nodes.size()) - 1;
+    NodePlan node =
+        suggestedNode(plan, templateNodeRow < 0 ? nullptr : &plan.nodes[templateNodeRow]);
     PortAllocator(plan, profile).assignPorts(node);
-    plan.nodes.insert(templateRow + 1, node);
-    return templateRow + 1;
+    plan.nodes.insert(templateNodeRow + 1, node);
+    return templateNodeRow + 1;
 }
 
 QList<int> duplicateRows(ClusterPlan &plan, const ProductProfile *profile, const QList<int> &rows)
@@ -151,31 +152,30 @@ void moveRowsOneStep(ClusterPlan &plan, const QList<int> &rows, int direction)
 {
     // A selected row does not move if it is at the edge of the table, or if only selected rows lie
     // between it and the edge. This variable holds the index that such a row would have.
-    qsizetype immovableRowIndex = direction < 0 ? 0 : plan.nodes.size() - 1;
+    qsizetype blockedRowAtEdge = direction < 0 ? 0 : plan.nodes.size() - 1;
     for (const int row : direction < 0 ? rows : QList<int>(rows.crbegin(), rows.crend())) {
-        if (row != immovableRowIndex)
+        if (row != blockedRowAtEdge)
             plan.nodes.swapItemsAt(row, row + direction);
-        immovableRowIndex -= direction;
+        blockedRowAtEdge -= direction;
     }
 }
 
 QStringList expandCellRange(NodeColumn column, const QString &text)
 {
-    const bool mayBeRange =
+    const bool mayBeRangePattern =
         column == NodeColumn::Address || (isNameOrPathColumn(column) && text.contains(u'['));
-    return mayBeRange ? expandRangePatterns(text).value_or(QStringList()) : QStringList();
+    return mayBeRangePattern ? expandRangePatterns(text).value_or(QStringList()) : QStringList();
 }
 
 void writeValuesDownColumn(ClusterPlan &plan, const ProductProfile *profile, int firstRow,
                            NodeColumn column, const QStringList &values)
 {
-    const qsizetype valueCountForExistingRows =
-        std::min(values.size(), plan.nodes.size() - firstRow);
-    for (int i = 0; i < valueCountForExistingRows; ++i)
+    const qsizetype overwrittenRowCount = std::min(values.size(), plan.nodes.size() - firstRow);
+    for (int i = 0; i < overwrittenRowCount; ++i)
         setCells(plan, {firstRow + i}, column, values[i]);
     const ClusterPlan planBeforeAddingNodes = plan;
     PortAllocator freePorts(planBeforeAddingNodes, profile);
-    for (const QString &value : values.sliced(valueCountForExistingRows)) {
+    for (const QString &value : values.sliced(overwrittenRowCount)) {
         NodePlan node = suggestedNode(plan, &plan.nodes.constLast());
         setCellText(node, column, value);
         freePorts.assignPorts(node);

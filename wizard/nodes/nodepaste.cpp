@@ -31,16 +31,19 @@ QString readQuotedCell(const QString &text, qsizetype &position)
     return cellContent;
 }
 
-std::optional<PasteTarget> pasteTargetForHeader(const QString &title)
+std::optional<PasteTarget> columnMappingForHeader(const QString &title)
 {
     // Common spreadsheet headers that are accepted in addition to the table's own column titles.
-    static const QHash<QString, PasteTarget> targetByHeader{
-        {u"role"_s, {.isRoleList = true}},      {u"roles"_s, {.isRoleList = true}},
-        {u"name"_s, {NodeColumn::Id}},          {u"ip address"_s, {NodeColumn::Address}},
-        {u"host"_s, {NodeColumn::Address}},     {u"hostname"_s, {NodeColumn::HostName}},
+    static const QHash<QString, PasteTarget> mappingByHeader{
+        {u"role"_s, {.containsRoleNames = true}},
+        {u"roles"_s, {.containsRoleNames = true}},
+        {u"name"_s, {NodeColumn::Id}},
+        {u"ip address"_s, {NodeColumn::Address}},
+        {u"host"_s, {NodeColumn::Address}},
+        {u"hostname"_s, {NodeColumn::HostName}},
         {u"offset"_s, {NodeColumn::PortOffset}}};
-    if (const auto matchingHeader = targetByHeader.find(title.trimmed().toLower());
-        matchingHeader != targetByHeader.end())
+    if (const auto matchingHeader = mappingByHeader.find(title.trimmed().toLower());
+        matchingHeader != mappingByHeader.end())
         return *matchingHeader;
     const std::optional<NodeColumn> column = findColumnByName(title);
     return column ? std::optional(PasteTarget{column}) : std::nullopt;
@@ -62,14 +65,14 @@ bool looksLikeYesOrNo(const QString &cell)
     // A column of the numbers 0 and 1 is more likely to hold port offsets than yes/no values, so
     // integers are not accepted here.
     cell.toInt(&isInteger);
-    NodePlan scratchNode;
-    return !isInteger && !setCellText(scratchNode, NodeColumn::Receiver, cell);
+    NodePlan nodeForValidatingText;
+    return !isInteger && !setCellText(nodeForValidatingText, NodeColumn::Receiver, cell);
 }
 
 /// Guesses what a pasted column contains, such as addresses or ports, by looking at its cells. A
 /// yes/no column is mapped to the first of `unusedRoleColumns`, which is removed from that list.
-PasteTarget guessPasteTarget(const ClusterPlan &plan, const PastedTable &paste, qsizetype column,
-                             QList<NodeColumn> &unusedRoleColumns)
+PasteTarget guessColumnMapping(const ClusterPlan &plan, const PastedTable &paste, qsizetype column,
+                               QList<NodeColumn> &unusedRoleColumns)
 {
     const auto allColumnCellsMatch = [&](const auto &predicate) {
         return allCellsMatch(paste, column, predicate);
@@ -77,7 +80,7 @@ PasteTarget guessPasteTarget(const ClusterPlan &plan, const PastedTable &paste, 
     if (allColumnCellsMatch(isIpv4))
         return {NodeColumn::Address};
     if (allColumnCellsMatch([](const QString &cell) { return parseRoles(cell).has_value(); }))
-        return {.isRoleList = true};
+        return {.containsRoleNames = true};
     if (allColumnCellsMatch([](const QString &cell) {
             return cell.toInt() > 1023 && isValidPortNumber(cell.toInt());
         }))
@@ -99,24 +102,24 @@ PasteTarget guessPasteTarget(const ClusterPlan &plan, const PastedTable &paste, 
 
 /// Guesses from its cells which node property each pasted column contains, such as the address. No
 /// property is assigned to two columns.
-QList<PasteTarget> guessPasteTargets(const ClusterPlan &plan, const PastedTable &paste)
+QList<PasteTarget> guessColumnMappings(const ClusterPlan &plan, const PastedTable &paste)
 {
     QList<PasteTarget> targets(paste.columnTitles.size());
-    const auto assignTargetIfUnused = [&](qsizetype column, const PasteTarget &target) {
+    const auto assignMappingIfUnused = [&](qsizetype column, const PasteTarget &target) {
         if (targets[column] == PasteTarget() && !targets.contains(target))
             targets[column] = target;
     };
     QList<NodeColumn> unusedRoleColumns{NodeColumn::Receiver, NodeColumn::Analyzer,
                                         NodeColumn::Indexer, NodeColumn::Dashboard};
     for (qsizetype column = 0; column < targets.size(); ++column)
-        assignTargetIfUnused(column, guessPasteTarget(plan, paste, column, unusedRoleColumns));
+        assignMappingIfUnused(column, guessColumnMapping(plan, paste, column, unusedRoleColumns));
     for (qsizetype column = 0; column < targets.size(); ++column) {
         const bool isDnsName = allCellsMatch(paste, column, [](const QString &cell) {
             return isHostName(cell) && cell.contains(u'.');
         });
         if (isDnsName)
-            assignTargetIfUnused(column, {NodeColumn::Address});
-        assignTargetIfUnused(column, {isDnsName ? NodeColumn::HostName : NodeColumn::Id});
+            assignMappingIfUnused(column, {NodeColumn::Address});
+        assignMappingIfUnused(column, {isDnsName ? NodeColumn::HostName : NodeColumn::Id});
     }
     return targets;
 }
@@ -167,7 +170,7 @@ private:
             const PasteTarget &target = m_pastedTable.targets[i];
             if (text.isEmpty() || target == PasteTarget())
                 continue;
-            if (target.isRoleList) {
+            if (target.containsRoleNames) {
                 const std::optional<Roles> roles = parseRoles(text);
                 if (!roles)
                     return Text::tr("\"%1\" is not a role").arg(text);
@@ -207,17 +210,17 @@ private:
         const auto withoutTrailingDigits = [](QString id) {
             return id.remove(trailingDigitsPattern).toLower();
         };
-        const auto differsOnlyInNumber = [&](const NodePlan &other) {
+        const auto hasSameIdExceptNumber = [&](const NodePlan &other) {
             return withoutTrailingDigits(other.id) == withoutTrailingDigits(node.id);
         };
         const auto similarlyNamedNode =
-            std::ranges::find_if(m_planWithNewNodes.nodes, differsOnlyInNumber);
+            std::ranges::find_if(m_planWithNewNodes.nodes, hasSameIdExceptNumber);
         if (!node.roles && !node.id.isEmpty() &&
             similarlyNamedNode != m_planWithNewNodes.nodes.end())
             node.roles = similarlyNamedNode->roles;
         if (!node.roles && m_planWithNewNodes.pattern == Pattern::MinimumHa)
             node.roles = suggestedNode(m_planWithNewNodes, nullptr).roles;
-        const NodePlan templateNode = templateNodeFor(m_planWithNewNodes, node.roles);
+        const NodePlan templateNode = templateNodeForRoles(m_planWithNewNodes, node.roles);
         const bool addressIsHostName = isHostName(node.ip) && !isIpv4(node.ip);
         if (node.id.isEmpty())
             node.id = addressIsHostName ? node.ip.section(u'.', 0, 0) : templateNode.id;
@@ -255,20 +258,20 @@ void assignFreePortsToPastedNodes(const ClusterPlan &plan, const ProductProfile 
             planWithAssignedPorts.nodes[pastedNode.index] = pastedNode.node;
         }
     }
-    QSet<QString> occupiedAddresses;
+    QSet<QString> addressesOfOtherNodes;
     for (qsizetype i = planWithAssignedPorts.nodes.size() - 1; i >= 0; --i) {
         if (nodeIndexesNeedingPorts.contains(i))
             planWithAssignedPorts.nodes.removeAt(i);
         else
-            occupiedAddresses.insert(planWithAssignedPorts.nodes[i].ip);
+            addressesOfOtherNodes.insert(planWithAssignedPorts.nodes[i].ip);
     }
     PortAllocator freePorts(planWithAssignedPorts, profile);
     for (PastedNode *pastedNode : nodesNeedingPorts) {
         NodePlan nodeWithFreePorts = pastedNode->node;
         freePorts.assignPorts(nodeWithFreePorts);
-        const bool keepsExistingPorts = !occupiedAddresses.contains(nodeWithFreePorts.ip) &&
+        const bool keepsExistingPorts = !addressesOfOtherNodes.contains(nodeWithFreePorts.ip) &&
                                         pastedNode->index < plan.nodes.size();
-        occupiedAddresses.insert(nodeWithFreePorts.ip);
+        addressesOfOtherNodes.insert(nodeWithFreePorts.ip);
         if (keepsExistingPorts)
             continue; // No other node uses this address, so the node's ports cannot conflict.
         if (!paste.hasColumn(NodeColumn::Port))
@@ -315,22 +318,22 @@ QList<QStringList> parseClipboardCells(const QString &text)
     return lines;
 }
 
-const QList<PasteTarget> &allPasteTargets()
+const QList<PasteTarget> &allColumnMappings()
 {
     static const QList<PasteTarget> targets = [] {
-        QList<PasteTarget> targetsInMenuOrder{{}, {NodeColumn::Id}, {.isRoleList = true}};
+        QList<PasteTarget> mappingsInMenuOrder{{}, {NodeColumn::Id}, {.containsRoleNames = true}};
         for (int i = 1; i < kNodeColumnCount; ++i) {
             if (static_cast<NodeColumn>(i) != NodeColumn::HttpsPort)
-                targetsInMenuOrder.append({static_cast<NodeColumn>(i)});
+                mappingsInMenuOrder.append({static_cast<NodeColumn>(i)});
         }
-        return targetsInMenuOrder;
+        return mappingsInMenuOrder;
     }();
     return targets;
 }
 
 QString pasteTargetTitle(const PasteTarget &target)
 {
-    if (target.isRoleList)
+    if (target.containsRoleNames)
         return Text::tr("Roles");
     return target.column ? columnTitle(*target.column) : Text::tr("Skip");
 }
@@ -343,7 +346,7 @@ PastedTable detectPastedColumns(const ClusterPlan &plan, QList<QStringList> cell
     for (const QStringList &row : std::as_const(cells))
         columnCount = std::max(columnCount, row.size());
     const auto recognizedTitleCount = std::ranges::count_if(
-        firstRow, [](const QString &cell) { return pasteTargetForHeader(cell).has_value(); });
+        firstRow, [](const QString &cell) { return columnMappingForHeader(cell).has_value(); });
     paste.hasTitleRow = recognizedTitleCount > 0 &&
                         (recognizedTitleCount > 1 || recognizedTitleCount == firstRow.size());
     if (paste.hasTitleRow)
@@ -354,13 +357,13 @@ PastedTable detectPastedColumns(const ClusterPlan &plan, QList<QStringList> cell
         paste.columnTitles.append(title.isEmpty() ? Text::tr("column %1").arg(i + 1) : title);
         if (!paste.hasTitleRow)
             continue;
-        const PasteTarget target = pasteTargetForHeader(title).value_or(PasteTarget());
+        const PasteTarget target = columnMappingForHeader(title).value_or(PasteTarget());
         const bool isReadOnlyColumn = target.column == NodeColumn::HttpsPort;
         paste.targets.append(isReadOnlyColumn || paste.targets.contains(target) ? PasteTarget()
                                                                                 : target);
     }
     if (!paste.hasTitleRow)
-        paste.targets = guessPasteTargets(plan, paste);
+        paste.targets = guessColumnMappings(plan, paste);
     // Choose whether the pasted rows update existing nodes or add new ones by default. They update
     // nodes if they contain node names, if there is one row per node, or if a node has no address
     // yet.

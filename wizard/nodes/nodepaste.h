@@ -24,7 +24,7 @@ QList<QStringList> parseClipboardCells(const QString &text);
 /// PasteTarget means that the pasted column is ignored.
 struct PasteTarget {
     std::optional<NodeColumn> column = std::nullopt;
-    bool isRoleList = false;
+    bool containsRoleNames = false;
 
     bool operator==(const PasteTarget &) const = default;
 };
@@ -32,7 +32,7 @@ struct PasteTarget {
 /// a role name.
 std::optional<Roles> parseRoles(const QString &text);
 /// Returns the choices offered for each pasted column: first "Skip", then the node properties.
-const QList<PasteTarget> &allPasteTargets();
+const QList<PasteTarget> &allColumnMappings();
 QString pasteTargetTitle(const PasteTarget &target);
 
 /// The spreadsheet rows that the user pasted, and the user's choices for turning them into nodes.

@@ -35,7 +35,7 @@ const QStringList kSecurityTabSettingPaths{u"security"_s, u"admin"_s, u"keystore
 constexpr int kSecurityTabIndex = 2;
 constexpr int kAdvancedTabIndex = 3;
 
-QToolButton *addToolButton(QLayout *toolLayout, QAction *action, bool showsText)
+QToolButton *addToolButton(QLayout *toolbarLayout, QAction *action, bool showsText)
 {
     auto *button = new QToolButton;
     button->setObjectName(action->objectName() + u"Button"_s);
@@ -44,7 +44,7 @@ QToolButton *addToolButton(QLayout *toolLayout, QAction *action, bool showsText)
     button->setFocusPolicy(Qt::TabFocus);
     button->setToolButtonStyle(showsText ? Qt::ToolButtonTextBesideIcon : Qt::ToolButtonIconOnly);
     button->setAccessibleName(withoutMnemonic(action->text()));
-    toolLayout->addWidget(button);
+    toolbarLayout->addWidget(button);
     return button;
 }
 
@@ -66,7 +66,7 @@ NodesPage::NodesPage(PlanSession &session)
 {
     auto *tableLayout = new QVBoxLayout;
     tableLayout->setSpacing(0); // The tabs must touch the top edge of the table.
-    tableLayout->addWidget(buildToolRow());
+    tableLayout->addWidget(buildToolbar());
     tableLayout->addWidget(m_table, 1);
     body()->addLayout(tableLayout, 1);
     body()->addWidget(m_issueStrip);
@@ -159,27 +159,28 @@ void NodesPage::keyPressEvent(QKeyEvent *event)
         PlanPage::keyPressEvent(event);
 }
 
-QWidget *NodesPage::buildToolRow()
+QWidget *NodesPage::buildToolbar()
 {
     const Grid grid(this);
     auto *row = new ToolRow;
-    auto *toolLayout = newLayout<QHBoxLayout>(row, 0);
-    m_addNodeButton = addToolButton(toolLayout, m_nodeActions->addNodeAction(), true);
-    toolLayout->addSpacing(grid.lines(1.0 / 6));
-    toolLayout->addWidget(newSeparator());
-    toolLayout->addSpacing(grid.lines(1.0 / 6));
+    auto *toolbarLayout = newLayout<QHBoxLayout>(row, 0);
+    m_addNodeButton = addToolButton(toolbarLayout, m_nodeActions->addNodeAction(), true);
+    toolbarLayout->addSpacing(grid.lines(1.0 / 6));
+    toolbarLayout->addWidget(newSeparator());
+    toolbarLayout->addSpacing(grid.lines(1.0 / 6));
     for (QAction *action : m_nodeActions->actionsOnSelectedRows())
-        addToolButton(toolLayout, action, false);
-    QToolButton *fillButton = addToolButton(toolLayout, m_nodeActions->fillSeriesAction(), false);
+        addToolButton(toolbarLayout, action, false);
+    QToolButton *fillSeriesButton =
+        addToolButton(toolbarLayout, m_nodeActions->fillSeriesAction(), false);
     // Give the Fill button its own click handler, so that Ctrl+click can copy a value down without
     // incrementing it. The button's QAction cannot test for the Ctrl key, because the action's
     // shortcut, Ctrl+D, would then never increment.
-    disconnect(fillButton, nullptr, m_nodeActions->fillSeriesAction(), nullptr);
-    connect(fillButton, &QToolButton::clicked, this, [this] {
+    disconnect(fillSeriesButton, nullptr, m_nodeActions->fillSeriesAction(), nullptr);
+    connect(fillSeriesButton, &QToolButton::clicked, this, [this] {
         m_nodeActions->fillDown(QApplication::keyboardModifiers().testFlag(Qt::ControlModifier));
     });
-    toolLayout->addStretch();
-    toolLayout->addWidget(m_tabBar, 0, Qt::AlignBottom);
+    toolbarLayout->addStretch();
+    toolbarLayout->addWidget(m_tabBar, 0, Qt::AlignBottom);
     row->setCollapsibleButtons({m_addNodeButton});
     return row;
 }
@@ -259,7 +260,7 @@ void NodesPage::showTab(int tabIndex)
 /// Marks each tab that contains an error or a warning with an icon, except for the current tab.
 void NodesPage::updateTabIcons()
 {
-    const auto worstSeverityOfForm = [this](int tabIndex) {
+    const auto worstSeverityInFormTab = [this](int tabIndex) {
         const QList<Issue> issues = session().issuesForSettings(
             tabIndex == kSecurityTabIndex ? kSecurityTabSettingPaths : kAdvancedTabSettingPaths);
         // The first issue is the most severe one, because the list is sorted with errors first.
@@ -268,7 +269,7 @@ void NodesPage::updateTabIcons()
     for (int tabIndex = 0; tabIndex < m_tabBar->count(); ++tabIndex) {
         const std::optional<Severity> worstSeverity =
             tabIndex >= kSecurityTabIndex
-                ? worstSeverityOfForm(tabIndex)
+                ? worstSeverityInFormTab(tabIndex)
                 : m_model->worstSeverityIn(static_cast<NodeColumnSet>(tabIndex));
         const bool showsIcon = worstSeverity && *worstSeverity != Severity::Hint &&
                                tabIndex != m_tabBar->currentIndex();
@@ -284,7 +285,7 @@ void NodesPage::openPastePopover(const QList<QStringList> &cells)
         connect(m_pastePopover, &PastePopover::accepted, m_nodeActions,
                 &NodeActions::applyPastedNodes);
     }
-    m_pastePopover->openFor(cells, m_addNodeButton, m_table->width());
+    m_pastePopover->openWithCells(cells, m_addNodeButton, m_table->width());
 }
 
 } // namespace das

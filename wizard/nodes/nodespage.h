@@ -35,7 +35,7 @@ protected:
     void keyPressEvent(QKeyEvent *event) override;
 
 private:
-    QWidget *buildToolRow();
+    QWidget *buildToolbar();
     void buildEmptyTablePlaceholder();
     void addAdvancedTabFields();
     void showTab(int tabIndex);

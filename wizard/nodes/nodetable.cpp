@@ -47,7 +47,7 @@ NodeTable::NodeTable(NodeTableModel &nodes) : m_model(nodes), m_delegate(new Nod
     });
     usePaleSelectionColour(*this);
     updateTablePalette();
-    updateMetrics();
+    updateRowAndHeaderSizes();
     updateColumnVisibility();
 }
 
@@ -177,7 +177,7 @@ void NodeTable::changeEvent(QEvent *event)
 {
     QTableView::changeEvent(event);
     if (event->type() == QEvent::FontChange || event->type() == QEvent::StyleChange)
-        updateMetrics();
+        updateRowAndHeaderSizes();
     if (event->type() == QEvent::PaletteChange)
         updateTablePalette();
 }
@@ -235,7 +235,7 @@ void NodeTable::onRowHeaderDragged(int /*logicalIndex*/, int from, int to)
     emit rowDragged(from, to);
 }
 
-void NodeTable::updateMetrics()
+void NodeTable::updateRowAndHeaderSizes()
 {
     const int height = Grid(this).lines(5.0 / 3);
     verticalHeader()->setMinimumSectionSize(height);
@@ -289,7 +289,7 @@ int NodeTable::preferredWidth(NodeColumn column) const
     const QFontMetrics metrics(font());
     const int textWidth =
         std::max(metrics.horizontalAdvance(columnTitle(column)),
-                 metrics.horizontalAdvance(columnWidthSample(column)) +
+                 metrics.horizontalAdvance(sampleTextForColumnWidth(column)) +
                      (needsSpaceForIssueIcon(column) ? NodeDelegate::issueIconWidth(font()) : 0));
     const int paddedTextWidth = textWidth + Grid(font()).lines(2.0 / 3) + 4;
     // Columns of roles and ports have a fixed width. Columns of names and paths grow to fit their

@@ -55,7 +55,7 @@ protected:
 
 private:
     void buildHeaders();
-    void updateMetrics();
+    void updateRowAndHeaderSizes();
     void updateTablePalette();
     /// Returns the columns of the current column set, except those hidden by
     /// setInapplicableColumns().

@@ -30,7 +30,7 @@ void applyMutedTextStyle(QStandardItem &item)
 }
 
 /// Styles the item as a value that was generated rather than pasted: italic secondary text.
-void applyGeneratedValueStyle(QStandardItem &item)
+void applyAutoFilledCellStyle(QStandardItem &item)
 {
     applyMutedTextStyle(item);
     QFont font = QApplication::font();
@@ -45,11 +45,11 @@ QStandardItem *newReadOnlyItem(const QString &text)
     return item;
 }
 
-/// Returns whether the two nodes have different values for the node property `target`.
-bool nodesDifferInProperty(const PasteTarget &target, const NodePlan &pastedNode,
-                           const NodePlan &existingNode)
+/// Returns whether the two nodes have different values for the property that `mapping` fills.
+bool pasteChangesNodeProperty(const PasteTarget &target, const NodePlan &pastedNode,
+                              const NodePlan &existingNode)
 {
-    if (target.isRoleList)
+    if (target.containsRoleNames)
         return pastedNode.roles != existingNode.roles;
     return target.column &&
            cellText(pastedNode, *target.column) != cellText(existingNode, *target.column);
@@ -95,24 +95,24 @@ PastePopover::PastePopover(PlanSession &session, QWidget *coveredWidget)
     m_table->setSelectionMode(QAbstractItemView::NoSelection);
     connect(m_previewModel, &QStandardItemModel::itemChanged, this,
             [this](const QStandardItem *item) {
-                // Queue the call, because setColumnTarget() rebuilds the model and must not run
+                // Queue the call, because setColumnMapping() rebuilds the model and must not run
                 // while the cell's editor is still open.
                 QMetaObject::invokeMethod(
                     this,
                     [this, column = item->column(), comboBoxIndex = item->text().toInt()] {
-                        setColumnTarget(column, comboBoxIndex);
+                        setColumnMapping(column, comboBoxIndex);
                     },
                     Qt::QueuedConnection);
             });
     column->addWidget(m_table);
-    column->addLayout(buildPasteModeRadioButtons());
+    column->addLayout(buildUpdateOrAddRadioButtons());
     column->addLayout(buildFooter());
 }
 
-void PastePopover::openFor(const QList<QStringList> &cells, QWidget *anchor, int width)
+void PastePopover::openWithCells(const QList<QStringList> &cells, QWidget *anchor, int width)
 {
     m_pastedTable = detectPastedColumns(m_session.plan(), cells);
-    m_pasteModeButtonGroup->button(m_pastedTable.updatesExistingNodes ? 1 : 0)->setChecked(true);
+    m_updateOrAddButtonGroup->button(m_pastedTable.updatesExistingNodes ? 1 : 0)->setChecked(true);
     m_titleLabel->setText(
         tr("Paste %n rows", nullptr, static_cast<int>(m_pastedTable.rows.size())));
     m_explanationLabel->setText(
@@ -126,27 +126,27 @@ void PastePopover::openFor(const QList<QStringList> &cells, QWidget *anchor, int
     m_table->setCurrentIndex(m_previewModel->index(0, 1));
 }
 
-QLayout *PastePopover::buildPasteModeRadioButtons()
+QLayout *PastePopover::buildUpdateOrAddRadioButtons()
 {
     auto *row = newLayout<QHBoxLayout>();
-    m_pasteModeWidget = new QWidget;
-    auto *pasteModeLayout = newLayout<QHBoxLayout>(m_pasteModeWidget);
-    m_pasteModeLabel = new QLabel;
-    pasteModeLayout->addWidget(m_pasteModeLabel);
-    m_pasteModeButtonGroup = new QButtonGroup(this);
+    m_updateOrAddWidget = new QWidget;
+    auto *updateOrAddLayout = newLayout<QHBoxLayout>(m_updateOrAddWidget);
+    m_updateOrAddLabel = new QLabel;
+    updateOrAddLayout->addWidget(m_updateOrAddLabel);
+    m_updateOrAddButtonGroup = new QButtonGroup(this);
     const auto addRadioButton = [&](const QString &text, const QString &name, int id) {
         auto *button = new QRadioButton(text);
         button->setObjectName(name);
-        m_pasteModeButtonGroup->addButton(button, id);
-        pasteModeLayout->addWidget(button);
+        m_updateOrAddButtonGroup->addButton(button, id);
+        updateOrAddLayout->addWidget(button);
     };
     addRadioButton(tr("Chan&ge the node"), u"pasteChangesRadio"_s, 1);
     addRadioButton(tr("Add it under a new na&me"), u"pasteAddsRadio"_s, 0);
-    connect(m_pasteModeButtonGroup, &QButtonGroup::idClicked, this, [this](int id) {
+    connect(m_updateOrAddButtonGroup, &QButtonGroup::idClicked, this, [this](int id) {
         m_pastedTable.updatesExistingNodes = id == 1;
         refresh();
     });
-    row->addWidget(m_pasteModeWidget);
+    row->addWidget(m_updateOrAddWidget);
     row->addStretch();
     return row;
 }
@@ -154,10 +154,10 @@ QLayout *PastePopover::buildPasteModeRadioButtons()
 QLayout *PastePopover::buildFooter()
 {
     auto *footer = newLayout<QHBoxLayout>();
-    m_generatedValuesLabel = new SecondaryLabel(
+    m_italicsLegendLabel = new SecondaryLabel(
         tr("Values in italics were generated from the name and the other nodes."));
     // Give the label a very large stretch factor, so that it takes all spare width in the footer.
-    footer->addWidget(m_generatedValuesLabel, 1000);
+    footer->addWidget(m_italicsLegendLabel, 1000);
     footer->addStretch(1);
     QPushButton *cancelButton = newButton(tr("Cancel"), u"pasteCancelButton"_s);
     connect(cancelButton, &QPushButton::clicked, this, &PastePopover::closeAndReturnFocus);
@@ -168,17 +168,17 @@ QLayout *PastePopover::buildFooter()
     return footer;
 }
 
-void PastePopover::setColumnTarget(int column, int comboBoxIndex)
+void PastePopover::setColumnMapping(int column, int comboBoxIndex)
 {
-    const PasteTarget newTarget = allPasteTargets().value(comboBoxIndex);
+    const PasteTarget newMapping = allColumnMappings().value(comboBoxIndex);
     QList<PasteTarget> &targets = m_pastedTable.targets;
     if (column < 1 || column > targets.size())
         return;
     // A node property can come from only one pasted column. If another column was assigned to this
     // property, set that column to "Skip".
-    if (newTarget != PasteTarget())
-        std::ranges::replace(targets, newTarget, PasteTarget());
-    targets[column - 1] = newTarget;
+    if (newMapping != PasteTarget())
+        std::ranges::replace(targets, newMapping, PasteTarget());
+    targets[column - 1] = newMapping;
     refresh();
     m_table->setCurrentIndex(m_previewModel->index(0, column));
 }
@@ -207,14 +207,14 @@ void PastePopover::refresh()
 
 void PastePopover::appendColumnMappingRow(const QList<NodeColumn> &autoFilledColumns)
 {
-    QStringList targetTitles;
-    for (const PasteTarget &target : allPasteTargets())
-        targetTitles.append(pasteTargetTitle(target));
+    QStringList mappingTitles;
+    for (const PasteTarget &target : allColumnMappings())
+        mappingTitles.append(pasteTargetTitle(target));
     QList<QStandardItem *> cells{newReadOnlyItem(tr("Column"))};
     applyMutedTextStyle(*cells.first());
     for (const PasteTarget &target : std::as_const(m_pastedTable.targets)) {
         auto *item = new QStandardItem(pasteTargetTitle(target));
-        item->setData(targetTitles, CellDelegate::ChoicesRole);
+        item->setData(mappingTitles, CellDelegate::ChoicesRole);
         item->setFont(scaledFont(QApplication::font(), 1, QFont::DemiBold));
         cells.append(item);
     }
@@ -223,7 +223,7 @@ void PastePopover::appendColumnMappingRow(const QList<NodeColumn> &autoFilledCol
     });
     for (qsizetype i = 0; i < autoFilledColumns.size(); ++i) {
         cells.append(newReadOnlyItem(addsNodes ? tr("Generated") : tr("Unchanged")));
-        applyGeneratedValueStyle(*cells.last());
+        applyAutoFilledCellStyle(*cells.last());
     }
     m_previewModel->appendRow(cells);
 }
@@ -239,7 +239,7 @@ void PastePopover::appendNodeRow(int row, const QList<NodeColumn> &autoFilledCol
         const PasteTarget &target = m_pastedTable.targets[i];
         QStandardItem *item = newReadOnlyItem(m_pastedTable.rows[row].value(i));
         if (!isRowSkipped && !isNewNode &&
-            nodesDifferInProperty(target, pastedNode.node, existingNodes[pastedNode.index]))
+            pasteChangesNodeProperty(target, pastedNode.node, existingNodes[pastedNode.index]))
             item->setFont(scaledFont(QApplication::font(), 1, QFont::DemiBold));
         if (target == PasteTarget() || isRowSkipped)
             applyMutedTextStyle(*item);
@@ -250,7 +250,7 @@ void PastePopover::appendNodeRow(int row, const QList<NodeColumn> &autoFilledCol
         const bool isAutoFilled =
             isNewNode || cells.last()->text() != cellText(existingNodes[pastedNode.index], column);
         if (isAutoFilled)
-            applyGeneratedValueStyle(*cells.last());
+            applyAutoFilledCellStyle(*cells.last());
         else
             applyMutedTextStyle(*cells.last());
     }
@@ -276,11 +276,11 @@ void PastePopover::updateFooter()
                                 ? tr("&Change %n nodes", nullptr, changedNodeCount)
                                 : tr("A&dd %n nodes", nullptr, addedNodeCount));
     m_acceptButton->setEnabled(addedNodeCount + changedNodeCount > 0);
-    m_generatedValuesLabel->setVisible(addedNodeCount > 0);
+    m_italicsLegendLabel->setVisible(addedNodeCount > 0);
     const bool hasNodeNameColumn = m_pastedTable.hasColumn(NodeColumn::Id);
-    m_pasteModeLabel->setText(hasNodeNameColumn ? tr("If a name exists:")
-                                                : tr("If a node exists:"));
-    m_pasteModeWidget->setVisible(!existingNodes.isEmpty());
+    m_updateOrAddLabel->setText(hasNodeNameColumn ? tr("If a name exists:")
+                                                  : tr("If a node exists:"));
+    m_updateOrAddWidget->setVisible(!existingNodes.isEmpty());
 }
 
 void PastePopover::accept()

@@ -22,7 +22,7 @@ public:
     PastePopover(PlanSession &session, QWidget *coveredWidget);
 
     /// Shows the preview of `cells` next to `anchor`. `width` is in pixels.
-    void openFor(const QList<QStringList> &cells, QWidget *anchor, int width);
+    void openWithCells(const QList<QStringList> &cells, QWidget *anchor, int width);
 
 signals:
     /// Emitted when the user confirms the paste. `nodes` includes the skipped rows.
@@ -32,9 +32,9 @@ protected:
     void accept() override;
 
 private:
-    QLayout *buildPasteModeRadioButtons();
+    QLayout *buildUpdateOrAddRadioButtons();
     QLayout *buildFooter();
-    void setColumnTarget(int column, int comboBoxIndex);
+    void setColumnMapping(int column, int comboBoxIndex);
     void refresh();
     void appendColumnMappingRow(const QList<NodeColumn> &autoFilledColumns);
     void appendNodeRow(int row, const QList<NodeColumn> &autoFilledColumns);
@@ -47,10 +47,10 @@ private:
     QLabel *m_explanationLabel = nullptr;
     QStandardItemModel *m_previewModel;
     PlanTable *m_table;
-    QWidget *m_pasteModeWidget = nullptr;
-    QLabel *m_pasteModeLabel = nullptr;
-    QButtonGroup *m_pasteModeButtonGroup = nullptr;
-    QLabel *m_generatedValuesLabel = nullptr;
+    QWidget *m_updateOrAddWidget = nullptr;
+    QLabel *m_updateOrAddLabel = nullptr;
+    QButtonGroup *m_updateOrAddButtonGroup = nullptr;
+    QLabel *m_italicsLegendLabel = nullptr;
     QPushButton *m_acceptButton = nullptr;
 };
 

@@ -75,7 +75,7 @@ Result<QStringList> expandBracketedNumberList(QStringView bracketContent, qsizet
 
 /// Expands one pattern such as "das[1-3]" to "das1", "das2" and "das3". `offsetInInput` is the
 /// position of the pattern in the user's text, which error messages report.
-Result<QStringList> expandPattern(QStringView pattern, qsizetype offsetInInput)
+Result<QStringList> expandRangePattern(QStringView pattern, qsizetype offsetInInput)
 {
     QStringList values{QString()};
     const auto appendSuffixes = [&values](const QStringList &suffixes) {
@@ -134,7 +134,7 @@ Result<QStringList> expandRangePatterns(const QString &text)
         if (!isEndOfText && (isInBrackets || !isPatternSeparator(text[i])))
             continue;
         if (i > patternStart) {
-            const Result<QStringList> expandedValues = expandPattern(
+            const Result<QStringList> expandedValues = expandRangePattern(
                 QStringView(text).sliced(patternStart, i - patternStart), patternStart);
             if (!expandedValues)
                 return expandedValues;

@@ -81,7 +81,7 @@ QStringList fieldValuesOfAllNodes(const ClusterPlan &plan, QString NodePlan::*me
 ///
 /// Returns an empty string if the analyzers use different folders, or if a node at `address`
 /// already uses that folder.
-QString reusableAnalyzerFolder(const ClusterPlan &plan, const QString &address)
+QString sharedAnalyzerFolderIfFree(const ClusterPlan &plan, const QString &address)
 {
     const QList<NodePlan> analyzers = plan.nodesWith(Role::Analyzer);
     if (analyzers.isEmpty() || haveDifferentHomePaths(analyzers))
@@ -158,7 +158,7 @@ QString withNodeIdReplaced(const QString &text, const QString &fromId, const QSt
                                   : textWithNewId;
 }
 
-NodePlan templateNodeFor(const ClusterPlan &plan, Roles roles)
+NodePlan templateNodeForRoles(const ClusterPlan &plan, Roles roles)
 {
     const auto lastNodeWithSameRoles =
         std::find_if(plan.nodes.crbegin(), plan.nodes.crend(),
@@ -188,7 +188,7 @@ NodePlan suggestedNode(const ClusterPlan &plan, const NodePlan *templateNode)
 void fillNamesFromTemplate(const ClusterPlan &plan, const NodePlan &templateNode, NodePlan &node)
 {
     if (node.home.isEmpty() && node.roles.testFlag(Role::Analyzer))
-        node.home = reusableAnalyzerFolder(plan, node.ip);
+        node.home = sharedAnalyzerFolderIfFree(plan, node.ip);
     for (QString NodePlan::*member : {&NodePlan::hostName, &NodePlan::managementHostName,
                                       &NodePlan::database, &NodePlan::home}) {
         if ((node.*member).isEmpty())

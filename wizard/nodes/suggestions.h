@@ -32,7 +32,7 @@ QString withNodeIdReplaced(const QString &text, const QString &fromId, const QSt
 /// Returns the existing node from which a new node with `roles` should derive its names. That is
 /// the last node with exactly these roles, or else the last node of the plan. Returns an empty
 /// NodePlan if the plan has no nodes.
-NodePlan templateNodeFor(const ClusterPlan &plan, Roles roles);
+NodePlan templateNodeForRoles(const ClusterPlan &plan, Roles roles);
 /// Returns a new node that continues the numbering of `templateNode` ("das1" gives "das2") and has
 /// the same roles. `templateNode` may be nullptr. The address is left empty for the user to enter.
 NodePlan suggestedNode(const ClusterPlan &plan, const NodePlan *templateNode);
