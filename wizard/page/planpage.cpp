@@ -37,7 +37,7 @@ PlanPage::PlanPage(PlanSession &session, QString heading, QString subtitle,
     : m_session(session),
       m_heading(std::move(heading)),
       m_subtitle(std::move(subtitle)),
-      m_editedSettingPrefixes(std::move(settingPathPrefixes))
+      m_settingPathPrefixes(std::move(settingPathPrefixes))
 {
     // Set the background role explicitly. Otherwise, labels would inherit QPalette::Base from
     // QWizard and be drawn in the text colour of input fields.
@@ -57,21 +57,21 @@ QList<Issue> PlanPage::pageIssues() const
 {
     QList<Issue> issues = m_session.allIssues();
     issues.removeIf([this](const Issue &issue) {
-        return !matchesAnySettingPrefix(issue.where, m_editedSettingPrefixes);
+        return !matchesAnySettingPrefix(issue.where, m_settingPathPrefixes);
     });
     return issues;
 }
 
 int PlanPage::blockingErrorCount() const
 {
-    return int(countIssues(m_session.issuesForSettings(m_editedSettingPrefixes)).errors);
+    return int(countIssues(m_session.issuesForSettings(m_settingPathPrefixes)).errors);
 }
 
 QList<Issue> PlanPage::missingValueIssues() const
 {
     QList<Issue> issues = m_session.missingValueIssues();
     issues.removeIf([this](const Issue &issue) {
-        return !matchesAnySettingPrefix(issue.where, m_editedSettingPrefixes);
+        return !matchesAnySettingPrefix(issue.where, m_settingPathPrefixes);
     });
     return issues;
 }
@@ -97,17 +97,18 @@ void PlanPage::focusInitialField()
 {
     // Do not focus an empty field for a jar path, such as that of the JDBC driver. The user can
     // leave it empty for now, because the Review page later offers to download the jar.
-    const QStringList jarKeys = emptyJarSettingKeys(plan());
+    const QStringList emptyJarKeys = emptyJarSettingKeys(plan());
     QList<Issue> issues = missingValueIssues();
-    issues.removeIf([&jarKeys](const Issue &issue) { return jarKeys.contains(issue.where); });
+    issues.removeIf(
+        [&emptyJarKeys](const Issue &issue) { return emptyJarKeys.contains(issue.where); });
     if (!issues.isEmpty() && focusField(issues.first().where))
         return;
     const QList<QWidget *> tabOrderWidgets = tabStops();
     const auto firstFocusableWidget =
         std::ranges::find_if(tabOrderWidgets, [](const QWidget *widget) {
-            const auto *choice = qobject_cast<const QRadioButton *>(widget);
+            const auto *radioButton = qobject_cast<const QRadioButton *>(widget);
             return widget->isVisible() && widget->isEnabled() && widget->focusProxy() == nullptr &&
-                   (choice == nullptr || choice->isChecked());
+                   (radioButton == nullptr || radioButton->isChecked());
         });
     if (firstFocusableWidget != tabOrderWidgets.end())
         (*firstFocusableWidget)->setFocus(Qt::OtherFocusReason);

@@ -66,7 +66,7 @@ public:
              QStringList settingPathPrefixes);
 
     const QString &heading() const { return m_heading; }
-    const QStringList &settingPathPrefixes() const { return m_editedSettingPrefixes; }
+    const QStringList &settingPathPrefixes() const { return m_settingPathPrefixes; }
     /// Returns the part of PlanSession::allIssues() that concerns the settings on this page.
     QList<Issue> pageIssues() const;
     /// Returns the number of validation errors on this page, which the user must fix to continue.
@@ -167,7 +167,7 @@ private:
     PlanSession &m_session;
     QString m_heading;
     QString m_subtitle;
-    QStringList m_editedSettingPrefixes;
+    QStringList m_settingPathPrefixes;
     Dialogs *m_dialogs = nullptr;
     QWidget *m_titleLabel = nullptr;
     QHBoxLayout *m_headerButtonLayout = nullptr;
