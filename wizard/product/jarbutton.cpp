@@ -68,14 +68,14 @@ void JarButton::onDownloadsFinished()
     QStringList downloadPageUrls;
     for (int i = 0; i < m_jarsBeingDownloaded.size(); ++i) {
         const Result<QString> path = m_downloadWatcher.resultAt(i);
-        const JarSource manualDownloadJar = jarForManualDownload(m_jarsBeingDownloaded[i]);
+        const JarSource jarToDownloadManually = jarForManualDownload(m_jarsBeingDownloaded[i]);
         if (path) {
             paths.append(*path);
-        } else if (!downloadPageUrls.contains(manualDownloadJar.page)) {
-            failureMessages.append(Error{path.error().message, manualDownloadJar.name}.text() +
-                                   u'\n' + manualDownloadJar.page);
-            downloadPageUrls.append(manualDownloadJar.page);
-            m_manualDownloadFileNames.append(manualDownloadJar.name);
+        } else if (!downloadPageUrls.contains(jarToDownloadManually.page)) {
+            failureMessages.append(Error{path.error().message, jarToDownloadManually.name}.text() +
+                                   u'\n' + jarToDownloadManually.page);
+            downloadPageUrls.append(jarToDownloadManually.page);
+            m_manualDownloadFileNames.append(jarToDownloadManually.name);
         }
     }
     addJarsToPlan(paths);

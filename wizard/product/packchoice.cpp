@@ -65,22 +65,22 @@ StepStatus PackChoice::status() const
         return {.summary = title, .state = StepState::Complete};
     if (m_inspectedPath.isEmpty())
         return {.summary = tr("Choose a product pack"), .state = StepState::NotVisited};
-    if (!m_inspection)
+    if (!m_packInspection)
         return {.summary = title, .state = StepState::Running};
-    if (m_inspection->profile == nullptr)
-        return m_inspection->status;
-    if (m_inspection->profile->id != plan().product)
+    if (m_packInspection->profile == nullptr)
+        return m_packInspection->status;
+    if (m_packInspection->profile->id != plan().product)
         return {.summary = tr("Wrong pack version"), .state = StepState::Error};
     return {.summary = title, .state = StepState::Complete};
 }
 
 QString PackChoice::reasonNotReady() const
 {
-    if (!m_inspection)
+    if (!m_packInspection)
         return m_inspectedPath.isEmpty() ? QString() : tr("Reading the product pack");
-    if (m_inspection->profile != nullptr && m_inspection->profile->id != plan().product)
+    if (m_packInspection->profile != nullptr && m_packInspection->profile->id != plan().product)
         return tr("Choose a pack of the planned version");
-    return m_inspection->reasonNotReady;
+    return m_packInspection->reasonNotReady;
 }
 
 void PackChoice::load(const ClusterPlan &plan)
@@ -91,7 +91,7 @@ void PackChoice::load(const ClusterPlan &plan)
     }
     if (!m_typingDelayTimer.isActive())
         inspectPackIfPathChanged();
-    showInspectionState();
+    showPackInspectionStatus();
 }
 
 QLayout *PackChoice::createPackPathRow()
@@ -184,13 +184,13 @@ void PackChoice::inspectPackIfPathChanged()
 
 void PackChoice::startPackInspection()
 {
-    m_inspection.reset();
+    m_packInspection.reset();
     m_session.setProductPackInspection(std::nullopt);
-    m_displayedPathAndProduct.clear();
+    m_shownPackPathAndProductId.clear();
     m_inspectionWatcher.setFuture({}); // Discard the result of an inspection that is still running.
     if (m_inspectedPath.isEmpty()) {
         m_busyMessageDelayTimer.stop();
-        showInspectionState();
+        showPackInspectionStatus();
     } else {
         m_busyMessageDelayTimer.start();
         m_inspectionWatcher.setFuture(QtConcurrent::run(
@@ -202,14 +202,14 @@ void PackChoice::startPackInspection()
 void PackChoice::onInspectionFinished(const PackInspection &inspection)
 {
     m_busyMessageDelayTimer.stop();
-    m_inspection = inspection;
+    m_packInspection = inspection;
     if (m_shouldUseDetectedProduct && inspection.profile != nullptr) {
         setPlanProduct(inspection.profile->id);
         m_session.endUndoMerging();
         m_shouldUseDetectedProduct = false;
     }
     m_session.setProductPackInspection(inspection.result);
-    showInspectionState();
+    showPackInspectionStatus();
     emit m_page.statusChanged();
 }
 
@@ -218,23 +218,23 @@ void PackChoice::setPlanProduct(const QString &id)
     m_session.update(
         tr("choice of the product pack"), [&id](ClusterPlan &plan) { changeProduct(plan, id); },
         kUndoMergeKeyForPackPath);
-    if (!m_inspection->candidateProductIds.isEmpty()) {
+    if (!m_packInspection->candidateProductIds.isEmpty()) {
         m_shouldUseDetectedProduct = false;
         startPackInspection();
     }
 }
 
-void PackChoice::showInspectionState()
+void PackChoice::showPackInspectionStatus()
 {
-    m_statusIconAction->setVisible(m_inspection.has_value());
-    if (m_inspection) {
-        const bool isRecognised = m_inspection->profile != nullptr;
-        const bool isPackFileMissing = !m_inspection->result;
+    m_statusIconAction->setVisible(m_packInspection.has_value());
+    if (m_packInspection) {
+        const bool isRecognised = m_packInspection->profile != nullptr;
+        const bool isPackFileMissing = !m_packInspection->result;
         m_statusIconAction->setIcon(icon(isRecognised        ? u"ok"_s
                                          : isPackFileMissing ? u"warning"_s
                                                              : u"error"_s));
         m_statusIconAction->setText(isRecognised ? tr("Detected pack")
-                                                 : m_inspection->problem.message);
+                                                 : m_packInspection->problem.message);
         m_pathEdit->setAccessibleDescription(m_statusIconAction->text());
     }
     updatePackView();
@@ -251,14 +251,14 @@ QList<Issue> PackChoice::packIssues() const
 
 void PackChoice::updatePackView()
 {
-    const QString pathAndProduct = m_inspection ? m_inspectedPath + u' ' + plan().product
-                                   : m_inspectedPath.isEmpty() ? u"-"_s
-                                                               : QString();
-    if (pathAndProduct == m_displayedPathAndProduct)
+    const QString packPathAndProductId = m_packInspection ? m_inspectedPath + u' ' + plan().product
+                                         : m_inspectedPath.isEmpty() ? u"-"_s
+                                                                     : QString();
+    if (packPathAndProductId == m_shownPackPathAndProductId)
         return;
-    m_displayedPathAndProduct = pathAndProduct;
-    if (m_inspection)
-        m_packView->showInspection(*m_inspection, plan().product, packIssues());
+    m_shownPackPathAndProductId = packPathAndProductId;
+    if (m_packInspection)
+        m_packView->showInspection(*m_packInspection, plan().product, packIssues());
     else if (m_inspectedPath.isEmpty())
         m_packView->clear();
 }

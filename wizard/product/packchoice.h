@@ -49,7 +49,7 @@ private:
     void startPackInspection();
     void onInspectionFinished(const PackInspection &inspection);
     void setPlanProduct(const QString &id);
-    void showInspectionState();
+    void showPackInspectionStatus();
     /// Returns the validation issues of the product pack, for display below the path field.
     QList<Issue> packIssues() const;
     void updatePackView();
@@ -65,12 +65,12 @@ private:
     QTimer m_busyMessageDelayTimer;
     QString m_inspectedPath; ///< The resolved path of the running or latest inspection.
     /// The result of inspecting the chosen product pack; empty while the inspection is running.
-    std::optional<PackInspection> m_inspection;
+    std::optional<PackInspection> m_packInspection;
     /// Delivers the result of the most recent background inspection of the product pack.
     QFutureWatcher<PackInspection> m_inspectionWatcher;
     /// Identifies what m_packView currently shows: the path of the product pack, a space, and the
     /// product ID. Comparing this text avoids rebuilding the view when nothing has changed.
-    QString m_displayedPathAndProduct;
+    QString m_shownPackPathAndProductId;
     /// Whether the plan switches to the product version that is detected in the pack. This is true
     /// if the user has just chosen the pack, and false if the pack came with an opened plan.
     bool m_shouldUseDetectedProduct = false;

@@ -32,7 +32,7 @@ void PackView::showInspection(const PackInspection &inspection, const QString &p
     clear();
     const ProductProfile *profile = inspection.profile;
     if (profile == nullptr) {
-        addProblemPanel(inspection);
+        addUnrecognisedPackPanel(inspection);
         setAccessibleName(inspection.problem.message);
     } else {
         if (planProductId != profile->id)
@@ -60,7 +60,7 @@ void PackView::clear()
     layout()->addWidget(m_content);
 }
 
-void PackView::addProblemPanel(const PackInspection &inspection)
+void PackView::addUnrecognisedPackPanel(const PackInspection &inspection)
 {
     m_layout->addWidget(new IssuePanel(inspection.problem));
     for (const QString &id : inspection.candidateProductIds) {
@@ -76,7 +76,7 @@ void PackView::addVersionMismatchPanel(const ProductProfile &packProfile,
                                        const QString &planProductId)
 {
     const ProductProfile *planProfile = profileById(planProductId);
-    auto *mismatchPanel = new IssuePanel(
+    auto *versionMismatchPanel = new IssuePanel(
         {.id = {},
          .message = tr("The plan is for %1, but the pack is %2")
                         .arg(planProfile != nullptr ? planProfile->title : planProductId,
@@ -84,11 +84,11 @@ void PackView::addVersionMismatchPanel(const ProductProfile &packProfile,
          .detail = tr("Choose another pack, or change the version in the plan."),
          .fix = {tr("&Use %1").arg(packProfile.title),
                  [id = packProfile.id](ClusterPlan &plan) { plan.product = id; }}});
-    mismatchPanel->fixButton()->setObjectName(u"useProductButton"_s);
+    versionMismatchPanel->fixButton()->setObjectName(u"useProductButton"_s);
     connect(
-        mismatchPanel->fixButton(), &QPushButton::clicked, this,
+        versionMismatchPanel->fixButton(), &QPushButton::clicked, this,
         [this, id = packProfile.id] { emit productChosen(id); }, Qt::QueuedConnection);
-    m_layout->addWidget(mismatchPanel);
+    m_layout->addWidget(versionMismatchPanel);
 }
 
 QLabel *PackView::addLabelWithIcon(const QString &iconName, const QString &text)

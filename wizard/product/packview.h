@@ -31,7 +31,7 @@ signals:
 private:
     /// Adds a panel that explains why the pack is not recognised, and a button for each product
     /// version that the pack could be.
-    void addProblemPanel(const PackInspection &inspection);
+    void addUnrecognisedPackPanel(const PackInspection &inspection);
     void addVersionMismatchPanel(const ProductProfile &packProfile, const QString &planProductId);
     QLabel *addLabelWithIcon(const QString &iconName, const QString &text);
 

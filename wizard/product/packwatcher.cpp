@@ -16,7 +16,7 @@ PackWatcher::PackWatcher(PlanSession &session, QObject *parent)
 {
     m_scanDelayTimer.setSingleShot(true);
     m_scanDelayTimer.setInterval(500ms);
-    connect(&m_scanDelayTimer, &QTimer::timeout, this, &PackWatcher::startScan);
+    connect(&m_scanDelayTimer, &QTimer::timeout, this, &PackWatcher::startFolderAndJarScan);
     connect(&m_scanWatcher, &QFutureWatcherBase::finished, this, [this] {
         if (!m_scanWatcher.isCanceled())
             m_session.setFolderAndJarScanResults(m_scanWatcher.result().homes,
@@ -48,7 +48,7 @@ void PackWatcher::scheduleFolderScanIfNeeded()
         m_scanDelayTimer.start();
 }
 
-void PackWatcher::startScan()
+void PackWatcher::startFolderAndJarScan()
 {
     const QString downloadsFolder =
         QStandardPaths::writableLocation(QStandardPaths::DownloadLocation);

@@ -27,7 +27,7 @@ public:
 private:
     JarSearchPaths pathsToScan() const;
     void scheduleFolderScanIfNeeded();
-    void startScan();
+    void startFolderAndJarScan();
 
     PlanSession &m_session;
     QTimer m_scanDelayTimer; ///< Delays the scan until the user pauses typing.
