@@ -23,12 +23,12 @@ NodeTask createNodeDiffTask(ClusterPreview &preview, const ChangeReview &review)
         NodePreview node{
             changes.nodeId, review.baseline(index), {}, changes.refusalReason, review.move(index)};
         for (const FileChange &file : changes.files) {
-            const FileDiff masked = maskedDiffs.cachedUnifiedDiff(changes.nodeId, file);
-            const bool diffContainsPassword = masked.unified.contains(kMaskedPassword);
-            node.files.append({file, masked,
+            const FileDiff maskedDiff = maskedDiffs.cachedUnifiedDiff(changes.nodeId, file);
+            const bool diffContainsPassword = maskedDiff.unified.contains(kMaskedPassword);
+            node.files.append({file, maskedDiff,
                                diffContainsPassword
                                    ? unmaskedDiffs.cachedUnifiedDiff(changes.nodeId, file).unified
-                                   : masked.unified});
+                                   : maskedDiff.unified});
         }
         return [&preview, node] { preview.nodes.append(node); };
     };
@@ -91,7 +91,7 @@ int ClusterPreview::changedNodeCount() const
         nodes, [](const NodePreview &node) { return !node.files.isEmpty(); }));
 }
 
-int ClusterPreview::nodeCountWithMovedFolder() const
+int ClusterPreview::relocatedNodeCount() const
 {
     return int(std::ranges::count_if(
         nodes, [](const NodePreview &node) { return node.move.has_value(); }));
@@ -102,7 +102,7 @@ int ClusterPreview::lineCount() const
     int count = 0;
     for (const NodePreview &node : nodes) {
         for (const FilePreview &file : node.files)
-            count += file.masked.addedLineCount + file.masked.removedLineCount;
+            count += file.maskedDiff.addedLineCount + file.maskedDiff.removedLineCount;
     }
     return count;
 }

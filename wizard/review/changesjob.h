@@ -19,7 +19,7 @@ DeploymentInput sessionDeploymentInput(const PlanSession &session);
 /// The change that the next deployment will make to one file, and the diff that shows it.
 struct FilePreview {
     FileChange change;
-    FileDiff masked;      ///< The diff with masked passwords.
+    FileDiff maskedDiff;  ///< The diff with masked passwords.
     QString unmaskedDiff; ///< The unified diff with visible passwords.
 };
 
@@ -49,8 +49,8 @@ struct ClusterPreview {
 
     int fileCount() const;
     int changedNodeCount() const;
-    int nodeCountWithMovedFolder() const;
-    bool hasChanges() const { return fileCount() > 0 || nodeCountWithMovedFolder() > 0; }
+    int relocatedNodeCount() const;
+    bool hasChanges() const { return fileCount() > 0 || relocatedNodeCount() > 0; }
     int lineCount() const; ///< Returns the number of added and removed lines.
 };
 

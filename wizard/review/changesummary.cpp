@@ -23,36 +23,37 @@ ChangeSummary::ChangeSummary(PlanPage &page, PlanSession &session)
       m_changes(PlannedChanges::of(session)),
       m_icon(new StateIcon),
       m_headline(newHeading({}, 1.2)),
-      m_changedValuesLabel(new QLabel),
-      m_notesLabel(new SecondaryLabel),
+      m_changedSettingsLabel(new QLabel),
+      m_deploymentNotesLabel(new SecondaryLabel),
       m_buttonLayout(newLayout<QHBoxLayout>()),
       m_goToErrorButton(newButton({}, u"goToCauseButton"_s)),
-      m_passwordButton(newButton({}, u"changePasswordButton"_s))
+      m_changePasswordButton(newButton({}, u"changePasswordButton"_s))
 {
     m_headline->setObjectName(u"reviewHeadline"_s);
-    m_changedValuesLabel->setObjectName(u"reviewValues"_s);
-    m_notesLabel->setObjectName(u"reviewNotes"_s);
-    for (QLabel *label : {m_headline, m_changedValuesLabel, m_notesLabel}) {
+    m_changedSettingsLabel->setObjectName(u"reviewValues"_s);
+    m_deploymentNotesLabel->setObjectName(u"reviewNotes"_s);
+    for (QLabel *label : {m_headline, m_changedSettingsLabel, m_deploymentNotesLabel}) {
         label->setTextFormat(Qt::PlainText);
         label->setWordWrap(true);
     }
     m_icon->setAlignedToFirstLine(false);
     m_icon->setIconSize(Grid(this).lines(1.2));
     m_buttonLayout->addWidget(m_goToErrorButton);
-    m_buttonLayout->addWidget(m_passwordButton);
-    auto *top = newLayout<QHBoxLayout>();
-    top->addWidget(m_icon);
-    top->addWidget(m_headline, 1);
-    top->addLayout(m_buttonLayout);
+    m_buttonLayout->addWidget(m_changePasswordButton);
+    auto *headlineRow = newLayout<QHBoxLayout>();
+    headlineRow->addWidget(m_icon);
+    headlineRow->addWidget(m_headline, 1);
+    headlineRow->addLayout(m_buttonLayout);
     auto *layout = newLayout<QVBoxLayout>(this, 1.0 / 6);
-    layout->addLayout(top);
-    layout->addWidget(m_changedValuesLabel);
-    layout->addWidget(m_notesLabel);
+    layout->addLayout(headlineRow);
+    layout->addWidget(m_changedSettingsLabel);
+    layout->addWidget(m_deploymentNotesLabel);
     connect(m_goToErrorButton, &QPushButton::clicked, this,
             [this] { emit m_page.stepRequested(m_changes.stepIdForFixingError()); });
-    connect(m_passwordButton, &QPushButton::clicked, this, &ChangeSummary::onPasswordButtonClicked);
+    connect(m_changePasswordButton, &QPushButton::clicked, this,
+            &ChangeSummary::onChangePasswordClicked);
     connect(&m_changes, &PlannedChanges::changed, this, &ChangeSummary::refresh);
-    m_passwordButton->hide();
+    m_changePasswordButton->hide();
     refresh();
 }
 
@@ -67,7 +68,7 @@ void ChangeSummary::refresh()
     m_goToErrorButton->setVisible(m_changes.state() == NotPossible);
     if (m_changes.state() == NotPossible) {
         m_goToErrorButton->setText(tr("Go to %1").arg(stepTitle(m_changes.stepIdForFixingError())));
-        m_passwordButton->hide();
+        m_changePasswordButton->hide();
         return showText(m_changes.error().file.isEmpty() ? u"hint"_s : u"error"_s,
                         tr("The changes cannot be computed yet"), {m_changes.error().text()}, {});
     }
@@ -77,11 +78,11 @@ void ChangeSummary::refresh()
     const bool isReplacingPasswords = !m_changes.replacedPasswords().isEmpty();
     const bool wasDeployed = std::ranges::find(preview.nodes, DiffBaseline::LastDeployment,
                                                &NodePreview::baseline) != preview.nodes.end();
-    m_passwordButton->setText(isReplacingPasswords ? tr("Keep old &password")
-                                                   : tr("Change &password..."));
-    m_passwordButton->setVisible(isReplacingPasswords || wasDeployed ||
-                                 !preview.passwords.kept.isEmpty());
-    QStringList values = changedValueLines(preview);
+    m_changePasswordButton->setText(isReplacingPasswords ? tr("Keep old &password")
+                                                         : tr("Change &password..."));
+    m_changePasswordButton->setVisible(isReplacingPasswords || wasDeployed ||
+                                       !preview.passwords.kept.isEmpty());
+    QStringList values = changedSettingSummaryLines(preview);
     const auto uncomparedNodeCount = int(m_session.plan().nodes.size() - preview.nodes.size());
     if (uncomparedNodeCount > 0)
         values.append(tr("%n nodes were not compared, because the product pack is missing.",
@@ -91,7 +92,7 @@ void ChangeSummary::refresh()
                                      : QString(),
              pendingChangesHeadline(preview), values,
              QStringList(restartRequirementText(preview)) + describePasswordChanges() +
-                 describeComparisonBaselines(preview));
+                 describeDiffBaselines(preview));
 }
 
 void ChangeSummary::showText(const QString &iconName, const QString &headline,
@@ -100,10 +101,10 @@ void ChangeSummary::showText(const QString &iconName, const QString &headline,
     m_icon->setIcon(iconName);
     m_icon->setVisible(!iconName.isEmpty());
     m_headline->setText(headline);
-    m_changedValuesLabel->setText(values.join(u'\n'));
-    m_changedValuesLabel->setVisible(!values.isEmpty());
-    m_notesLabel->setText(notes.join(u' ').simplified());
-    m_notesLabel->setVisible(!notes.isEmpty());
+    m_changedSettingsLabel->setText(values.join(u'\n'));
+    m_changedSettingsLabel->setVisible(!values.isEmpty());
+    m_deploymentNotesLabel->setText(notes.join(u' ').simplified());
+    m_deploymentNotesLabel->setVisible(!notes.isEmpty());
     if (isVisible() && m_changes.state() == PlannedChanges::State::Ready)
         announce(*m_headline, headline);
 }
@@ -129,13 +130,13 @@ QStringList ChangeSummary::describePasswordChanges() const
     return sentences;
 }
 
-void ChangeSummary::onPasswordButtonClicked()
+void ChangeSummary::onChangePasswordClicked()
 {
     if (!m_changes.replacedPasswords().isEmpty())
         return m_changes.cancelPasswordReplacements();
     if (m_passwordChangePopover == nullptr)
         m_passwordChangePopover = new PasswordChange(m_session, &m_page);
-    m_passwordChangePopover->open(m_passwordButton);
+    m_passwordChangePopover->open(m_changePasswordButton);
 }
 
 } // namespace das

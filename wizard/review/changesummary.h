@@ -29,18 +29,18 @@ private:
     void showText(const QString &iconName, const QString &headline, const QStringList &values,
                   const QStringList &notes);
     QStringList describePasswordChanges() const;
-    void onPasswordButtonClicked();
+    void onChangePasswordClicked();
 
     PlanPage &m_page;
     PlanSession &m_session;
     PlannedChanges &m_changes;
     StateIcon *m_icon;
     QLabel *m_headline;
-    QLabel *m_changedValuesLabel;
-    QLabel *m_notesLabel;
+    QLabel *m_changedSettingsLabel;
+    QLabel *m_deploymentNotesLabel;
     QHBoxLayout *m_buttonLayout;
     QPushButton *m_goToErrorButton;
-    QPushButton *m_passwordButton;
+    QPushButton *m_changePasswordButton;
     /// The popover that asks for a new password. It is null until first used.
     PasswordChange *m_passwordChangePopover = nullptr;
 };

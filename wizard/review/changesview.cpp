@@ -118,35 +118,35 @@ QWidget *ChangesView::createDiffPane()
     auto *pane = new QWidget;
     auto *layout = newLayout<QVBoxLayout>(pane, 1.0 / 3);
     auto *optionsRow = new WrappingRow(1);
-    auto *groupingRow = newLayout<QHBoxLayout>();
-    m_groupingComboBox = new QComboBox;
-    m_groupingComboBox->setObjectName(u"changesGroupingCombo"_s);
-    m_groupingComboBox->setAccessibleName(tr("Group by"));
-    setHelp(*m_groupingComboBox, tr("Groups the changes by node or by file."));
-    m_groupingComboBox->addItems({tr("Group by node"), tr("Group by file")});
-    connect(m_groupingComboBox, &QComboBox::currentIndexChanged, this,
+    auto *groupByLayout = newLayout<QHBoxLayout>();
+    m_groupByComboBox = new QComboBox;
+    m_groupByComboBox->setObjectName(u"changesGroupingCombo"_s);
+    m_groupByComboBox->setAccessibleName(tr("Group by"));
+    setHelp(*m_groupByComboBox, tr("Groups the changes by node or by file."));
+    m_groupByComboBox->addItems({tr("Group by node"), tr("Group by file")});
+    connect(m_groupByComboBox, &QComboBox::currentIndexChanged, this,
             &ChangesView::populateChangeTree);
-    m_lineCountLabel = new ElidedLabel(1, ElidedLabel::TextColour::Secondary);
-    m_lineCountLabel->setObjectName(u"changesCounts"_s);
+    m_changedLineCountLabel = new ElidedLabel(1, ElidedLabel::TextColour::Secondary);
+    m_changedLineCountLabel->setObjectName(u"changesCounts"_s);
     m_showPasswordsCheckBox = new QCheckBox(tr("Show pass&words"));
     m_showPasswordsCheckBox->setObjectName(u"showPasswordsCheck"_s);
     setHelp(*m_showPasswordsCheckBox, tr("Passwords are hidden again when you leave the page."));
     connect(m_showPasswordsCheckBox, &QCheckBox::toggled, this, &ChangesView::showSelectedFileDiff);
-    groupingRow->addWidget(m_groupingComboBox);
-    groupingRow->addStretch();
-    groupingRow->addWidget(m_lineCountLabel);
-    optionsRow->addLayout(groupingRow, 1);
+    groupByLayout->addWidget(m_groupByComboBox);
+    groupByLayout->addStretch();
+    groupByLayout->addWidget(m_changedLineCountLabel);
+    optionsRow->addLayout(groupByLayout, 1);
     optionsRow->addWidget(m_showPasswordsCheckBox);
     layout->addLayout(optionsRow);
 
-    auto *fileRow = new QHBoxLayout;
+    auto *fileHeaderLayout = new QHBoxLayout;
     m_fileLabel = new ElidedLabel(1, ElidedLabel::TextColour::Text, QFont::DemiBold);
     m_fileLabel->setObjectName(u"changesFileLabel"_s);
     m_nodeLabel = new SecondaryLabel;
     m_nodeLabel->setWordWrap(false);
-    m_changeNumberLabel = new SecondaryLabel;
-    m_changeNumberLabel->setObjectName(u"changesPositionLabel"_s);
-    m_changeNumberLabel->setWordWrap(false);
+    m_hunkPositionLabel = new SecondaryLabel;
+    m_hunkPositionLabel->setObjectName(u"changesPositionLabel"_s);
+    m_hunkPositionLabel->setWordWrap(false);
     QToolButton *previousButton =
         newToolButton(u"up"_s, tr("Previous change (Shift+F8)"), u"previousChangeButton"_s);
     QToolButton *nextButton =
@@ -156,19 +156,19 @@ QWidget *ChangesView::createDiffPane()
     connect(previousButton, &QToolButton::clicked, this, [this] { goToNextChange(false); });
     connect(nextButton, &QToolButton::clicked, this, [this] { goToNextChange(true); });
     connect(copyButton, &QToolButton::clicked, this, &ChangesView::copyDiff);
-    fileRow->addWidget(m_fileLabel);
-    fileRow->addWidget(m_nodeLabel);
-    fileRow->addStretch();
+    fileHeaderLayout->addWidget(m_fileLabel);
+    fileHeaderLayout->addWidget(m_nodeLabel);
+    fileHeaderLayout->addStretch();
     for (QWidget *widget :
-         {static_cast<QWidget *>(m_changeNumberLabel), static_cast<QWidget *>(previousButton),
+         {static_cast<QWidget *>(m_hunkPositionLabel), static_cast<QWidget *>(previousButton),
           static_cast<QWidget *>(nextButton), static_cast<QWidget *>(copyButton)})
-        fileRow->addWidget(widget);
-    layout->addLayout(fileRow);
+        fileHeaderLayout->addWidget(widget);
+    layout->addLayout(fileHeaderLayout);
 
     m_diffView = new DiffView;
     m_diffView->setObjectName(u"changesDiff"_s);
     m_diffView->setAccessibleName(tr("Changes in the file"));
-    connect(m_diffView, &DiffView::currentHunkChanged, this, &ChangesView::updateChangeNumberLabel);
+    connect(m_diffView, &DiffView::currentHunkChanged, this, &ChangesView::updateHunkPositionLabel);
     layout->addWidget(m_diffView, 1);
     return pane;
 }
@@ -176,12 +176,12 @@ QWidget *ChangesView::createDiffPane()
 void ChangesView::populateChangeTree()
 {
     const ClusterPreview &preview = m_changes.preview();
-    const bool isGroupedByNode = m_groupingComboBox->currentIndex() == 0;
+    const bool isGroupedByNode = m_groupByComboBox->currentIndex() == 0;
     m_selectedNodeIndex = -1;
     m_selectedFileIndex = -1;
     m_model->show(preview, isGroupedByNode ? ChangeTreeModel::Grouping::ByNode
                                            : ChangeTreeModel::Grouping::ByFile);
-    m_lineCountLabel->setText(tr("%n lines", nullptr, preview.lineCount()));
+    m_changedLineCountLabel->setText(tr("%n lines", nullptr, preview.lineCount()));
     m_tree->goToFirstFile();
     if (!m_tree->currentIndex().isValid())
         showSelectedFileDiff();
@@ -224,15 +224,15 @@ void ChangesView::showSelectedFileDiff()
                               : tr("This file is replaced. It is not text."));
     const int change = m_diffView->currentHunkIndex();
     m_diffView->show(
-        {m_showPasswordsCheckBox->isChecked() ? file.unmaskedDiff : file.masked.unified,
-         file.masked.addedLineCount, file.masked.removedLineCount});
+        {m_showPasswordsCheckBox->isChecked() ? file.unmaskedDiff : file.maskedDiff.unified,
+         file.maskedDiff.addedLineCount, file.maskedDiff.removedLineCount});
     if (sender() == m_showPasswordsCheckBox && change > 0)
         m_diffView->setCurrentHunkIndex(change);
 }
 
-void ChangesView::updateChangeNumberLabel()
+void ChangesView::updateHunkPositionLabel()
 {
-    m_changeNumberLabel->setText(m_diffView->changeCount() == 0
+    m_hunkPositionLabel->setText(m_diffView->changeCount() == 0
                                      ? QString()
                                      : tr("Change %1 of %2")
                                            .arg(m_diffView->currentHunkIndex() + 1)
@@ -247,7 +247,7 @@ void ChangesView::copyDiff() const
     // read the clipboard.
     const ClusterPreview &preview = m_changes.preview();
     QGuiApplication::clipboard()->setText(
-        preview.nodes[m_selectedNodeIndex].files[m_selectedFileIndex].masked.unified);
+        preview.nodes[m_selectedNodeIndex].files[m_selectedFileIndex].maskedDiff.unified);
 }
 
 } // namespace das

@@ -37,19 +37,19 @@ private:
     void populateChangeTree();
     void showDiffForTreeRow(const QModelIndex &index);
     void showSelectedFileDiff();
-    void updateChangeNumberLabel();
+    void updateHunkPositionLabel();
     void copyDiff() const;
 
     PlannedChanges &m_changes;
     ChangeTreeModel *m_model;
     ChangeTree *m_tree;
     QLineEdit *m_searchEdit = nullptr;
-    QComboBox *m_groupingComboBox = nullptr;
-    ElidedLabel *m_lineCountLabel = nullptr;
+    QComboBox *m_groupByComboBox = nullptr;
+    ElidedLabel *m_changedLineCountLabel = nullptr;
     QCheckBox *m_showPasswordsCheckBox = nullptr;
     ElidedLabel *m_fileLabel = nullptr;
     QLabel *m_nodeLabel = nullptr;
-    QLabel *m_changeNumberLabel = nullptr;
+    QLabel *m_hunkPositionLabel = nullptr;
     DiffView *m_diffView = nullptr;
     int m_selectedNodeIndex = -1;
     int m_selectedFileIndex = -1;

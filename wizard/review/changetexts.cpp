@@ -39,12 +39,12 @@ QString valueDifferenceText(const Change &edit)
     static const QRegularExpression urlDelimiterPattern(u"(?<=[/:?&;@])|(?=[/:?&;@])"_s);
     QStringList before = edit.before.split(urlDelimiterPattern, Qt::SkipEmptyParts);
     QStringList after = edit.after.split(urlDelimiterPattern, Qt::SkipEmptyParts);
-    const auto bothHaveSeveralParts = [&] { return before.size() > 1 && after.size() > 1; };
-    while (bothHaveSeveralParts() && before.first() == after.first()) {
+    const auto bothValuesHaveSeveralParts = [&] { return before.size() > 1 && after.size() > 1; };
+    while (bothValuesHaveSeveralParts() && before.first() == after.first()) {
         before.removeFirst();
         after.removeFirst();
     }
-    while (bothHaveSeveralParts() && before.last() == after.last()) {
+    while (bothValuesHaveSeveralParts() && before.last() == after.last()) {
         before.removeLast();
         after.removeLast();
     }
@@ -77,13 +77,13 @@ QStringList describeChanges(const NodePreview &node)
 /// das2: moves from /opt/a to /opt/b". Nodes with the same old and new folder share a line.
 QStringList describeInstallationFolderMoves(const ClusterPreview &preview)
 {
-    QMap<QString, QStringList> nodeIdsByMoveDescription;
+    QMap<QString, QStringList> nodeIdsByFolderMoveText;
     for (const NodePreview &node : preview.nodes) {
         if (node.move)
-            nodeIdsByMoveDescription[node.move->description()].append(node.nodeId);
+            nodeIdsByFolderMoveText[node.move->description()].append(node.nodeId);
     }
     QStringList lines;
-    for (const auto &[description, nodes] : nodeIdsByMoveDescription.asKeyValueRange())
+    for (const auto &[description, nodes] : nodeIdsByFolderMoveText.asKeyValueRange())
         lines.append(nodes.join(u", "_s) + u": "_s + description);
     if (const qsizetype hiddenCount = lines.size() - kMaxChangeSummaryLines + 1; hiddenCount > 1)
         return lines.first(kMaxChangeSummaryLines - 1)
@@ -91,7 +91,7 @@ QStringList describeInstallationFolderMoves(const ClusterPreview &preview)
     return lines;
 }
 
-QString describeComparisonBaseline(DiffBaseline baseline)
+QString describeDiffBaseline(DiffBaseline baseline)
 {
     switch (baseline) {
     case DiffBaseline::Folder:
@@ -123,9 +123,8 @@ QString changedSettingTitle(const QString &editId)
 
 QString pendingChangesHeadline(const ClusterPreview &preview)
 {
-    if (preview.fileCount() == 0 && preview.nodeCountWithMovedFolder() > 0)
-        return Text::tr("%n nodes will move to new folders", nullptr,
-                        preview.nodeCountWithMovedFolder());
+    if (preview.fileCount() == 0 && preview.relocatedNodeCount() > 0)
+        return Text::tr("%n nodes will move to new folders", nullptr, preview.relocatedNodeCount());
     if (preview.fileCount() == 0)
         return Text::tr("No pending changes");
     return Text::tr("%1 on %2 will change", "28 files, 7 nodes")
@@ -133,7 +132,7 @@ QString pendingChangesHeadline(const ClusterPreview &preview)
              Text::tr("%n nodes", nullptr, preview.changedNodeCount()));
 }
 
-QStringList changedValueLines(const ClusterPreview &preview)
+QStringList changedSettingSummaryLines(const ClusterPreview &preview)
 {
     QStringList texts;
     QHash<QString, QStringList> nodeIdsByChangeDescription;
@@ -178,18 +177,18 @@ QString restartRequirementText(const ClusterPreview &preview)
     if (effects.contains(EditEffect::SplitsCluster))
         return Text::tr("Running servers must restart, and servers with the old and the new values "
                         "do not form one cluster.");
-    if (preview.nodeCountWithMovedFolder() > 0)
+    if (preview.relocatedNodeCount() > 0)
         return Text::tr("The server of a node stops while it moves, one node at a time.");
     if (effects.contains(EditEffect::NeedsRestart))
         return Text::tr("Running servers must restart to use the new values.");
     return effects.isEmpty() ? QString() : Text::tr("Running servers need no restart.");
 }
 
-QStringList describeComparisonBaselines(const ClusterPreview &preview)
+QStringList describeDiffBaselines(const ClusterPreview &preview)
 {
     QStringList sentences;
     for (const NodePreview &node : preview.nodes)
-        sentences.append(describeComparisonBaseline(node.baseline));
+        sentences.append(describeDiffBaseline(node.baseline));
     sentences.removeDuplicates();
     return sentences;
 }

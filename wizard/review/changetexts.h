@@ -16,7 +16,7 @@ QString pendingChangesHeadline(const ClusterPreview &preview);
 /// Returns a line for each value that changes, such as "JDBC URL: db1 → db2 (7 nodes)". Nodes that
 /// are configured for the first time share one line. If there are too many values, the last line
 /// says how many were omitted.
-QStringList changedValueLines(const ClusterPreview &preview);
+QStringList changedSettingSummaryLines(const ClusterPreview &preview);
 
 /// Returns a sentence that tells the user whether running servers must restart for the pending
 /// changes to take effect. It is empty if only nodes that were never configured will change.
@@ -24,6 +24,6 @@ QString restartRequirementText(const ClusterPreview &preview);
 
 /// Returns sentences that tell the user what the plan was compared with, such as "Compared with the
 /// last deployment from this computer."
-QStringList describeComparisonBaselines(const ClusterPreview &preview);
+QStringList describeDiffBaselines(const ClusterPreview &preview);
 
 } // namespace das

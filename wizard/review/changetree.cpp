@@ -25,28 +25,28 @@ public:
     LinePainter(QPainter &painter, const QStyleOptionViewItem &option, const QRect &line)
         : m_painter(painter),
           m_option(option),
-          m_freeRect(line)
+          m_remainingRect(line)
     {
     }
 
-    void drawRight(const QString &text, const QFont &font, const QColor &colour)
+    void drawRightAlignedText(const QString &text, const QFont &font, const QColor &colour)
     {
         const int width = QFontMetrics(font).horizontalAdvance(text);
-        QRect textRect = m_freeRect;
-        textRect.setLeft(m_freeRect.right() + 1 - width);
+        QRect textRect = m_remainingRect;
+        textRect.setLeft(m_remainingRect.right() + 1 - width);
         draw(text, textRect, font, colour);
         if (!text.isEmpty())
-            m_freeRect.setRight(textRect.left() - Grid(m_option.font).lines(1.0 / 2));
+            m_remainingRect.setRight(textRect.left() - Grid(m_option.font).lines(1.0 / 2));
     }
     /// Draws `text`, elided if necessary, at the left end of the remaining free space.
-    void drawLeft(const QString &text, const QFont &font, const QColor &colour,
-                  Qt::TextElideMode elideMode = Qt::ElideMiddle)
+    void drawLeftAlignedText(const QString &text, const QFont &font, const QColor &colour,
+                             Qt::TextElideMode elideMode = Qt::ElideMiddle)
     {
         const QFontMetrics metrics(font);
-        const QString visibleText = metrics.elidedText(text, elideMode, m_freeRect.width());
-        draw(visibleText, m_freeRect, font, colour);
-        m_freeRect.setLeft(m_freeRect.left() + metrics.horizontalAdvance(visibleText) +
-                           Grid(m_option.font).lines(1.0 / 2));
+        const QString visibleText = metrics.elidedText(text, elideMode, m_remainingRect.width());
+        draw(visibleText, m_remainingRect, font, colour);
+        m_remainingRect.setLeft(m_remainingRect.left() + metrics.horizontalAdvance(visibleText) +
+                                Grid(m_option.font).lines(1.0 / 2));
     }
 
 private:
@@ -62,7 +62,7 @@ private:
 
     QPainter &m_painter;
     const QStyleOptionViewItem &m_option;
-    QRect m_freeRect;
+    QRect m_remainingRect;
 };
 
 class ChangeRowDelegate : public QStyledItemDelegate {
@@ -90,20 +90,24 @@ public:
             const int gap = grid.lines(1.0 / 8);
             QRect first(line.left(), line.top() + gap, line.width(), line.height() / 2 - gap);
             LinePainter title(*painter, item, first);
-            title.drawRight(index.data(Model::CountRole).toString(), smallFont, secondaryColour);
-            title.drawLeft(index.data().toString(), item.font, textColour, Qt::ElideRight);
+            title.drawRightAlignedText(index.data(Model::CountRole).toString(), smallFont,
+                                       secondaryColour);
+            title.drawLeftAlignedText(index.data().toString(), item.font, textColour,
+                                      Qt::ElideRight);
             LinePainter(*painter, item, first.translated(0, first.height()))
-                .drawLeft(index.data(Model::DetailRole).toString(), smallFont, secondaryColour,
-                          Qt::ElideRight);
+                .drawLeftAlignedText(index.data(Model::DetailRole).toString(), smallFont,
+                                     secondaryColour, Qt::ElideRight);
         } else {
             const int iconSize = style->pixelMetric(QStyle::PM_SmallIconSize);
             QRect textRect(line.left(), line.center().y() - iconSize / 2, iconSize, iconSize);
             rowIcon.paint(painter, QStyle::visualRect(item.direction, item.rect, textRect));
             line.setLeft(textRect.right() + grid.lines(1.0 / 3));
             LinePainter texts(*painter, item, line);
-            texts.drawRight(index.data(Model::CountRole).toString(), smallFont, secondaryColour);
-            texts.drawLeft(index.data().toString(), item.font, textColour);
-            texts.drawLeft(index.data(Model::DetailRole).toString(), smallFont, secondaryColour);
+            texts.drawRightAlignedText(index.data(Model::CountRole).toString(), smallFont,
+                                       secondaryColour);
+            texts.drawLeftAlignedText(index.data().toString(), item.font, textColour);
+            texts.drawLeftAlignedText(index.data(Model::DetailRole).toString(), smallFont,
+                                      secondaryColour);
         }
         painter->restore();
     }
@@ -169,10 +173,10 @@ bool ChangeTree::selectAdjacentFile(int node, int file, bool forward)
             expand(index);
             index = m_changes.index(m_changes.rowCount(index) - 1, 0, index);
         }
-        const int rowFileIndex = index.data(Model::FileRole).toInt();
-        const int rowNodeIndex = index.data(Model::NodeRole).toInt();
-        if (index.isValid() && rowFileIndex >= 0 &&
-            (rowFileIndex != file || rowNodeIndex != node)) {
+        const int candidateFileIndex = index.data(Model::FileRole).toInt();
+        const int candidateNodeIndex = index.data(Model::NodeRole).toInt();
+        if (index.isValid() && candidateFileIndex >= 0 &&
+            (candidateFileIndex != file || candidateNodeIndex != node)) {
             setCurrentIndex(index);
             return true;
         }

@@ -16,10 +16,10 @@ QString changedLineCountText(const FilePreview &file)
     if (file.change.isNew)
         return ChangeTreeModel::tr("new");
     QStringList parts;
-    if (file.masked.addedLineCount > 0)
-        parts.append(u"+%1"_s.arg(file.masked.addedLineCount));
-    if (file.masked.removedLineCount > 0)
-        parts.append(u"\u2212%1"_s.arg(file.masked.removedLineCount));
+    if (file.maskedDiff.addedLineCount > 0)
+        parts.append(u"+%1"_s.arg(file.maskedDiff.addedLineCount));
+    if (file.maskedDiff.removedLineCount > 0)
+        parts.append(u"\u2212%1"_s.arg(file.maskedDiff.removedLineCount));
     return parts.isEmpty() ? ChangeTreeModel::tr("replaced") : parts.join(u' ');
 }
 
@@ -203,13 +203,13 @@ QVariant ChangeTreeModel::data(const QModelIndex &index, int role) const
     case Qt::ToolTipRole:
         return toolTipText(row);
     case Qt::AccessibleTextRole:
-        return QStringList{titleText(row), detailText(row), countText(row)}.join(u", "_s);
+        return QStringList{titleText(row), detailText(row), changeCountText(row)}.join(u", "_s);
     case KindRole:
         return int(row.kind);
     case DetailRole:
         return detailText(row);
     case CountRole:
-        return countText(row);
+        return changeCountText(row);
     case NodeRole:
         return row.node;
     case FileRole:
@@ -244,7 +244,7 @@ QString ChangeTreeModel::detailText(const Row &row) const
     return folder.startsWith("repository/"_L1) ? folder.mid(11) : folder;
 }
 
-QString ChangeTreeModel::countText(const Row &row) const
+QString ChangeTreeModel::changeCountText(const Row &row) const
 {
     if (!row.nodeIds.isEmpty())
         return row.nodeIds.size() == 1 ? row.nodeIds.first()

@@ -79,7 +79,7 @@ private:
     }
     QString titleText(const Row &row) const;
     QString detailText(const Row &row) const;
-    QString countText(const Row &row) const;
+    QString changeCountText(const Row &row) const;
     QString toolTipText(const Row &row) const;
 
     ClusterPreview m_preview;

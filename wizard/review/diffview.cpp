@@ -139,11 +139,11 @@ void DiffView::addHeading(QStringView hunkHeader, Row &nextRow)
     // The heading shows line numbers of the new file, or of the old file if the file is deleted.
     const int first = nextRow.newLineNumber > 0 ? nextRow.newLineNumber : nextRow.oldLineNumber;
     const int lineCountCaptureGroup = nextRow.newLineNumber > 0 ? 4 : 2;
-    const int lastLineOffset = match.hasCaptured(lineCountCaptureGroup)
-                                   ? match.captured(lineCountCaptureGroup).toInt() - 1
-                                   : 0;
-    m_rows.append(
-        {RowKind::Heading, 0, 0, tr("Lines %1 to %2").arg(first).arg(first + lastLineOffset)});
+    const int offsetOfLastHunkLine = match.hasCaptured(lineCountCaptureGroup)
+                                         ? match.captured(lineCountCaptureGroup).toInt() - 1
+                                         : 0;
+    m_rows.append({RowKind::Heading, 0, 0,
+                   tr("Lines %1 to %2").arg(first).arg(first + offsetOfLastHunkLine)});
     m_changes.append({-1, -1});
 }
 
@@ -175,12 +175,12 @@ void DiffView::highlightChangedLines()
             m_highlightSelections.last().format.setForeground(
                 secondaryTextColour(palette(), QPalette::Base));
         }
-        if (!isChange(row.kind)) {
+        if (!isAddedOrRemoved(row.kind)) {
             ++i;
             continue;
         }
         int end = i;
-        while (end < m_rows.size() && isChange(m_rows[end].kind)) {
+        while (end < m_rows.size() && isAddedOrRemoved(m_rows[end].kind)) {
             const int first = end;
             const RowKind kind = m_rows[first].kind;
             while (end < m_rows.size() && m_rows[end].kind == kind)
@@ -294,7 +294,7 @@ void DiffView::paintGutterRow(QPainter &painter, const QRect &row, int number) c
     const bool isAdded = line.kind == RowKind::Added;
     if (line.kind == RowKind::Heading)
         painter.fillRect(row, palette().color(QPalette::AlternateBase));
-    else if (isChange(line.kind))
+    else if (isAddedOrRemoved(line.kind))
         painter.fillRect(
             row, diffColour(isAdded ? DiffColour::AddedLine : DiffColour::RemovedLine, palette()));
     if (m_currentHunkIndex >= 0 && number >= m_changes[m_currentHunkIndex].first &&
@@ -312,7 +312,7 @@ void DiffView::paintGutterRow(QPainter &painter, const QRect &row, int number) c
     if (line.newLineNumber > 0)
         painter.drawText(cell, Qt::AlignRight | Qt::AlignVCenter,
                          QString::number(line.newLineNumber));
-    if (!isChange(line.kind))
+    if (!isAddedOrRemoved(line.kind))
         return;
     painter.setPen(isAdded ? successColour(palette()) : severityColour(Severity::Error, palette()));
     const QRect plusMinusRect(kCurrentHunkBarWidth + 2 * width, row.top(), Grid(this).chars(2),

@@ -49,7 +49,7 @@ private:
         int last = 0;
     };
 
-    static bool isChange(RowKind kind)
+    static bool isAddedOrRemoved(RowKind kind)
     {
         return kind == RowKind::Removed || kind == RowKind::Added;
     }

@@ -35,15 +35,15 @@ PasswordChange::PasswordChange(PlanSession &session, QWidget *coveredWidget)
       m_session(session),
       m_serviceComboBox(new QComboBox),
       m_passwordField(new PasswordField(session, kDatabasePasswordName, u"newPasswordEdit"_s)),
-      m_stateLabel(new SecondaryLabel),
+      m_testStatusLabel(new SecondaryLabel),
       m_testButton(newButton(tr("Test and use"), u"useNewPasswordButton"_s))
 {
     setObjectName(u"passwordChange"_s);
     m_serviceComboBox->setObjectName(u"newPasswordServiceBox"_s);
     setHelp(*m_serviceComboBox, tr("The service whose password has changed."));
-    m_stateLabel->setObjectName(u"newPasswordState"_s);
-    m_stateLabel->setAlignment(Qt::AlignTop);
-    m_stateLabel->setMinimumHeight(Grid(this).lines(3));
+    m_testStatusLabel->setObjectName(u"newPasswordState"_s);
+    m_testStatusLabel->setAlignment(Qt::AlignTop);
+    m_testStatusLabel->setMinimumHeight(Grid(this).lines(3));
     auto *fields = newLayout<QFormLayout>();
     fields->addRow(tr("Service"), m_serviceComboBox);
     fields->addRow(tr("New password"), m_passwordField);
@@ -54,7 +54,7 @@ PasswordChange::PasswordChange(PlanSession &session, QWidget *coveredWidget)
     buttons->addWidget(m_testButton);
     QVBoxLayout *layout = createTitledLayout(tr("Change password"));
     layout->addLayout(fields);
-    layout->addWidget(m_stateLabel, 1);
+    layout->addWidget(m_testStatusLabel, 1);
     layout->addLayout(buttons);
     connect(m_serviceComboBox, &QComboBox::activated, this, [this] {
         m_passwordField->setPasswordName(passwordName());
@@ -89,12 +89,13 @@ void PasswordChange::accept()
     if (!m_testButton->isEnabled())
         return;
     ConnectionTests &tests = ConnectionTests::of(m_session);
-    if (const QStringList missing = tests.missingPasswordNames(probeNames()); !missing.isEmpty())
-        return showState(tr("Enter the %1 password too. The test needs it.")
-                             .arg(serviceTitlesForPasswords(m_session.plan(), missing)));
-    tests.start(probeNames());
+    if (const QStringList missing = tests.missingPasswordNames(connectionTestNames());
+        !missing.isEmpty())
+        return showTestStatus(tr("Enter the %1 password too. The test needs it.")
+                                  .arg(serviceTitlesForPasswords(m_session.plan(), missing)));
+    tests.start(connectionTestNames());
     m_isTesting = true;
-    showState(tr("Testing the password..."));
+    showTestStatus(tr("Testing the password..."));
     showTestResult();
 }
 
@@ -103,7 +104,7 @@ QString PasswordChange::passwordName() const
     return m_serviceComboBox->currentData().toString();
 }
 
-QStringList PasswordChange::probeNames() const
+QStringList PasswordChange::connectionTestNames() const
 {
     return {passwordName() == kSvnPasswordName ? u"svn"_s : QString(kDatabaseProbeName)};
 }
@@ -112,32 +113,34 @@ void PasswordChange::cancelTest()
 {
     m_isTesting = false;
     m_testButton->setEnabled(!m_passwordField->text().isEmpty());
-    m_stateLabel->setText(tr("Change the password on its server first. DAS Setup signs in with it, "
-                             "and the next deployment writes it to the nodes."));
+    m_testStatusLabel->setText(
+        tr("Change the password on its server first. DAS Setup signs in with it, "
+           "and the next deployment writes it to the nodes."));
 }
 
 void PasswordChange::showTestResult()
 {
     const ConnectionTests &tests = ConnectionTests::of(m_session);
-    if (!m_isTesting || tests.counts(probeNames()).runningCount > 0)
+    if (!m_isTesting || tests.counts(connectionTestNames()).runningCount > 0)
         return;
     m_isTesting = false;
-    const QList<ProbeReport> reports = tests.reports(probeNames());
+    const QList<ProbeReport> reports = tests.reports(connectionTestNames());
     const auto failure = std::ranges::find(reports, ProbeStatus::Failed, &ProbeReport::status);
     if (failure != reports.end())
-        return showState(
+        return showTestStatus(
             tr("The test failed, so the nodes keep their password. %1").arg(failure->summary));
     if (std::ranges::none_of(reports, isSuccessfulSignIn))
-        return showState(tr("This computer could not sign in, so the nodes keep their password."));
+        return showTestStatus(
+            tr("This computer could not sign in, so the nodes keep their password."));
     PlannedChanges::of(m_session).replacePassword(passwordName());
     closeAndReturnFocus();
 }
 
-void PasswordChange::showState(const QString &text)
+void PasswordChange::showTestStatus(const QString &text)
 {
-    m_stateLabel->setText(text);
+    m_testStatusLabel->setText(text);
     growToFitContent();
-    announce(*m_stateLabel, text);
+    announce(*m_testStatusLabel, text);
 }
 
 } // namespace das

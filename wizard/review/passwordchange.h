@@ -26,15 +26,15 @@ protected:
 
 private:
     QString passwordName() const;
-    QStringList probeNames() const;
+    QStringList connectionTestNames() const;
     void cancelTest();
     void showTestResult();
-    void showState(const QString &text);
+    void showTestStatus(const QString &text);
 
     PlanSession &m_session;
     QComboBox *m_serviceComboBox;
     PasswordField *m_passwordField;
-    QLabel *m_stateLabel;
+    QLabel *m_testStatusLabel;
     QPushButton *m_testButton;
     bool m_isTesting = false;
 };

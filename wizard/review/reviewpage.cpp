@@ -17,7 +17,7 @@ namespace das {
 ReviewPage::ReviewPage(PlanSession &session)
     : PlanPage(session, u"review"_s, tr("Check what the next deployment will change.")),
       m_changes(PlannedChanges::of(session)),
-      m_drawing(new PlanDrawing(session, *this)),
+      m_clusterDiagram(new PlanDrawing(session, *this)),
       m_changesView(new ChangesView(m_changes)),
       m_toggleDiffButton(newButton({}, u"showChangesButton"_s))
 {
@@ -25,7 +25,7 @@ ReviewPage::ReviewPage(PlanSession &session)
     auto *summary = new ChangeSummary(*this, session);
     summary->addButton(m_toggleDiffButton);
     body()->addWidget(summary);
-    body()->addWidget(m_drawing, 1);
+    body()->addWidget(m_clusterDiagram, 1);
     body()->addWidget(m_changesView, 1);
     setDiffShown(false);
     connect(m_toggleDiffButton, &QPushButton::clicked, this,
@@ -74,12 +74,12 @@ QString ReviewPage::helpText() const
 void ReviewPage::testConnections()
 {
     setDiffShown(false);
-    m_drawing->testConnections();
+    m_clusterDiagram->testConnections();
 }
 
 void ReviewPage::load(const ClusterPlan & /*plan*/)
 {
-    m_drawing->reload();
+    m_clusterDiagram->reload();
     const auto missingJarCount = int(missingJarNames(session()).size());
     m_missingDriversLabel->setText(tr("Drivers: %n files are missing.", nullptr, missingJarCount));
     m_missingDriversLabel->setVisible(missingJarCount > 0);
@@ -122,7 +122,7 @@ void ReviewPage::handlePendingChanges()
 
 void ReviewPage::setDiffShown(bool isShown)
 {
-    m_drawing->setVisible(!isShown);
+    m_clusterDiagram->setVisible(!isShown);
     m_changesView->setVisible(isShown);
     m_toggleDiffButton->setText(isShown ? tr("&Show drawing") : tr("&Show changes"));
 }

@@ -34,7 +34,7 @@ private:
     void setDiffShown(bool isShown);
 
     PlannedChanges &m_changes;
-    PlanDrawing *m_drawing;
+    PlanDrawing *m_clusterDiagram;
     ChangesView *m_changesView;
     QPushButton *m_toggleDiffButton;
     QLabel *m_missingDriversLabel = nullptr;
