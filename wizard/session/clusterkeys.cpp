@@ -61,7 +61,7 @@ void ClusterKeys::createKeyPairIfMissing()
         hasJksPassword(readRegularFile(m_createdKeystorePath).value_or(QByteArray()), password))
         // This session has already created a keystore file, but the user has since removed its path
         // from the plan, for example with Undo. Reuse that file instead of creating another.
-        storeKeystoreInPlan(m_createdKeystorePath);
+        storeKeystorePathInPlan(m_createdKeystorePath);
     else if (!m_session.filePath().isEmpty() &&
              std::ranges::none_of(issues, isNodeOrPublicNameError))
         createOrRenewKeystore(CertificateRenewal::Keep);
@@ -149,7 +149,7 @@ void ClusterKeys::finish(const Result<KeyPair> &pair)
     } else if (m_session.plan().security.keystore == m_keystorePathBeforeKeytoolRun) {
         if (m_keystorePathBeforeKeytoolRun == kNewKeystorePathPlaceholder)
             m_createdKeystorePath = pair->keystore;
-        storeKeystoreInPlan(pair->keystore);
+        storeKeystorePathInPlan(pair->keystore);
         startKeystoreInspection();
     }
     emit changed();
@@ -157,7 +157,7 @@ void ClusterKeys::finish(const Result<KeyPair> &pair)
 
 /// Stores the path `keystore` in the plan. If the plan had no unsaved changes, it is also saved at
 /// once, so that the plan file refers to the new keystore.
-void ClusterKeys::storeKeystoreInPlan(const QString &keystore)
+void ClusterKeys::storeKeystorePathInPlan(const QString &keystore)
 {
     if (keystore == planWithAbsoluteKeystorePath().security.keystore)
         return;

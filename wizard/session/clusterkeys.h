@@ -49,7 +49,7 @@ private:
     void startKeystoreInspection();
     void startKeytool(CertificateRenewal renewal);
     void finish(const Result<KeyPair> &pair);
-    void storeKeystoreInPlan(const QString &keystore);
+    void storeKeystorePathInPlan(const QString &keystore);
 
     PlanSession &m_session;
     QString m_createdKeystorePath; ///< The keystore that was created for the open plan, if any.

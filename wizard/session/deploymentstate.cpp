@@ -7,13 +7,13 @@ namespace das {
 
 namespace {
 
-QStringList sortedNodeLocations(const ClusterPlan &plan)
+QStringList sortedNodeAddressesAndFolders(const ClusterPlan &plan)
 {
-    QStringList nodeLocations;
+    QStringList addressesAndFolders;
     for (const NodePlan &node : plan.nodes)
-        nodeLocations.append(node.ip + u':' + node.home);
-    nodeLocations.sort();
-    return nodeLocations;
+        addressesAndFolders.append(node.ip + u':' + node.home);
+    addressesAndFolders.sort();
+    return addressesAndFolders;
 }
 
 } // namespace
@@ -32,8 +32,8 @@ DeploymentState::DeploymentState(PlanSession &session) : QObject(&session), m_se
 
 bool DeploymentState::isRunning() const
 {
-    return !m_runningNodeLocations.isEmpty() &&
-           m_runningNodeLocations == sortedNodeLocations(m_session.plan());
+    return !m_runningNodeAddressesAndFolders.isEmpty() &&
+           m_runningNodeAddressesAndFolders == sortedNodeAddressesAndFolders(m_session.plan());
 }
 
 SshAccess DeploymentState::access() const
@@ -48,8 +48,8 @@ void DeploymentState::reload()
 {
     const QList<DeploymentRecord> pastDeployments = deploymentRecords(m_session.plan());
     const bool isRunning = !pastDeployments.isEmpty() && pastDeployments.first().isRunning;
-    m_runningNodeLocations =
-        isRunning ? sortedNodeLocations(pastDeployments.first().plan) : QStringList();
+    m_runningNodeAddressesAndFolders =
+        isRunning ? sortedNodeAddressesAndFolders(pastDeployments.first().plan) : QStringList();
     emit changed();
 }
 

@@ -35,7 +35,7 @@ private:
     PlanSession &m_session;
     /// The address and installation folder of each running node, such as
     /// "192.0.2.1:/opt/wso2das-3.0.0". The list is sorted.
-    QStringList m_runningNodeLocations;
+    QStringList m_runningNodeAddressesAndFolders;
     QString m_sshPassword;
 };
 

@@ -128,11 +128,11 @@ void GeneratedPasswords::loadRequiredPasswords()
         m_errorText.clear();
     }
     const QStringList names = generatedPasswordNames(m_session.plan());
-    const QStringList previousNames = std::exchange(m_requiredPasswordNames, names);
-    if (previousNames.contains(kAdminPasswordName) && !names.contains(kAdminPasswordName))
+    const QStringList previousPasswordNames = std::exchange(m_requiredPasswordNames, names);
+    if (previousPasswordNames.contains(kAdminPasswordName) && !names.contains(kAdminPasswordName))
         m_session.setSecret(kAdminPasswordName, std::nullopt);
     for (const QString &name : names) {
-        if (!previousNames.contains(name))
+        if (!previousPasswordNames.contains(name))
             load(name, name == kAdminPasswordName && (!isDifferentPlanOpen || m_session.isNew()));
     }
 }

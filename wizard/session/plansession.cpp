@@ -44,8 +44,8 @@ bool matchesSettingPrefix(QStringView settingPath, QStringView prefix)
 /// Returns `secrets` with the database passwords renamed to match the edited plan `after`. The
 /// password of the plan's first database connection is always called kDatabasePasswordName.
 /// Passwords must therefore be renamed when a different connection becomes the first.
-Secrets updateDatabasePasswordKeys(Secrets secrets, const ClusterPlan &before,
-                                   const ClusterPlan &after)
+Secrets withDatabasePasswordsRenamed(Secrets secrets, const ClusterPlan &before,
+                                     const ClusterPlan &after)
 {
     const QString name = passwordName(before, after.connection());
     if (name == kDatabasePasswordName)
@@ -73,7 +73,7 @@ QString clusteringDomainForName(const QString &clusterName)
 
 /// Returns the index of the node to which `file` belongs, or -1 if there is none. The file may be
 /// in the node's folder or in the copy of its files that was imported over SSH.
-qsizetype indexOfNodeWithFile(const ClusterPlan &plan, const QString &file)
+qsizetype indexOfNodeOwningFile(const ClusterPlan &plan, const QString &file)
 {
     const auto node = std::ranges::find_if(plan.nodes, [&file](const NodePlan &candidate) {
         const QString &path = candidate.currentConfigurationPath();
@@ -208,7 +208,7 @@ QList<Issue> PlanSession::importIssues() const
             continue;
         // If the issue was found in a configuration file of one node, show it in that node's table
         // row, even if it concerns a cluster-wide setting.
-        if (const qsizetype index = indexOfNodeWithFile(m_importedPlan, issue.place.file);
+        if (const qsizetype index = indexOfNodeOwningFile(m_importedPlan, issue.place.file);
             index >= 0) {
             const NodePlan *node = m_plan.node(m_importedPlan.nodes[index].id);
             if (node == nullptr)
@@ -226,7 +226,7 @@ void PlanSession::setImportIssues(const QList<Issue> &issues)
     m_importIssues.removeIf([](const Issue &issue) { return !issue.id.startsWith("import."_L1); });
     m_importedPlan = m_plan;
     // Issues of a node that was imported over SSH name their file as "HOST:FOLDER/PATH". Record
-    // each node's "HOST:FOLDER" in this copy of the plan, so that indexOfNodeWithFile() can find
+    // each node's "HOST:FOLDER" in this copy of the plan, so that indexOfNodeOwningFile() can find
     // the node to which an issue belongs.
     for (NodePlan &node : m_importedPlan.nodes) {
         if (node.snapshot.isEmpty() || m_importIssues.isEmpty())
@@ -429,11 +429,11 @@ Result<> PlanSession::save(const QString &path)
     // Saving has copied the nodes' imported configuration files into the plan file's folder. Make
     // the plan refer to these copies, because later deployments update the copies and not the
     // originals.
-    ClusterPlan planReferringToCopiedFiles = m_plan;
-    for (qsizetype i = 0; i < planReferringToCopiedFiles.nodes.size(); ++i)
-        planReferringToCopiedFiles.nodes[i].snapshot = resolvePath(savedPlan->nodes[i].snapshot);
-    if (planReferringToCopiedFiles != m_plan)
-        setPlan(planReferringToCopiedFiles);
+    ClusterPlan planWithSavedSnapshotPaths = m_plan;
+    for (qsizetype i = 0; i < planWithSavedSnapshotPaths.nodes.size(); ++i)
+        planWithSavedSnapshotPaths.nodes[i].snapshot = resolvePath(savedPlan->nodes[i].snapshot);
+    if (planWithSavedSnapshotPaths != m_plan)
+        setPlan(planWithSavedSnapshotPaths);
     m_savedAt = QDateTime::currentDateTime();
     setCreatedInWizard(absolutePath, bytes, m_shouldRecomputeDefaults);
     endUndoMerging();
@@ -468,7 +468,7 @@ void PlanSession::markVisited(const QString &stepId)
     emit visitedStepsChanged();
 }
 
-void PlanSession::recordNonEmptySettings()
+void PlanSession::rememberFilledInSettings()
 {
     for (const PlanValue &planValue : allPlanValues(m_plan)) {
         if (planValue.isText() && !valueToText(planValue.value).isEmpty())
@@ -490,10 +490,10 @@ bool PlanSession::isMissingValueIssue(const Issue &issue) const
 
 void PlanSession::setPlan(const ClusterPlan &plan)
 {
-    const Secrets secrets = updateDatabasePasswordKeys(m_secrets, m_plan, plan);
+    const Secrets secrets = withDatabasePasswordsRenamed(m_secrets, m_plan, plan);
     m_plan = plan;
     if (!m_areAllStepsVisited)
-        recordNonEmptySettings();
+        rememberFilledInSettings();
     m_isIssueCacheValid = false;
     fillInDiscoveredJars();
     setSecrets(secrets);

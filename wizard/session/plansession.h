@@ -158,7 +158,7 @@ signals:
 private:
     friend class PlanCommand;
     void setPlan(const ClusterPlan &plan);
-    void recordNonEmptySettings();
+    void rememberFilledInSettings();
     void fillInDiscoveredJars();
     bool shouldDomainFollowClusterName() const;
     bool isMissingValueIssue(const Issue &issue) const;

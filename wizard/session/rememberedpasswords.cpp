@@ -24,20 +24,21 @@ RememberedPasswords::RememberedPasswords(PlanSession &session)
     connect(&m_lookupTimer, &QTimer::timeout, this, &RememberedPasswords::lookUpPasswords);
     connect(&session, &PlanSession::planReplaced, this,
             [this] { m_entriesByPasswordName.clear(); });
-    connect(&session, &PlanSession::planChanged, this, &RememberedPasswords::updateKeyringKeys);
+    connect(&session, &PlanSession::planChanged, this,
+            &RememberedPasswords::syncKeyringEntriesWithPlan);
     connect(&session, &PlanSession::secretsChanged, this, &RememberedPasswords::changed);
 }
 
 void RememberedPasswords::setKeyring(Keyring &keyring)
 {
     m_keyring = &keyring;
-    updateKeyringKeys();
+    syncKeyringEntriesWithPlan();
 }
 
 bool RememberedPasswords::canStoreInKeyring(const QString &name) const
 {
     return m_isKeyringAvailable && !m_entriesByPasswordName.value(name).key.isEmpty() &&
-           sessionPassword(name).has_value();
+           passwordInSession(name).has_value();
 }
 
 bool RememberedPasswords::isStoredInKeyring(const QString &name) const
@@ -45,14 +46,14 @@ bool RememberedPasswords::isStoredInKeyring(const QString &name) const
     return m_entriesByPasswordName.value(name).storedPassword.has_value();
 }
 
-bool RememberedPasswords::hasRequestFailed(const QString &name) const
+bool RememberedPasswords::hasKeyringRequestFailed(const QString &name) const
 {
-    return m_entriesByPasswordName.value(name).hasRequestFailed;
+    return m_entriesByPasswordName.value(name).hasKeyringRequestFailed;
 }
 
 void RememberedPasswords::storeInKeyring(const QString &name)
 {
-    if (const std::optional<QString> value = sessionPassword(name);
+    if (const std::optional<QString> value = passwordInSession(name);
         canStoreInKeyring(name) && value)
         m_keyring->write(m_entriesByPasswordName[name].key, *value,
                          createKeyringWriteCallback(name, value));
@@ -68,21 +69,21 @@ void RememberedPasswords::removeFromKeyring(const QString &name)
 void RememberedPasswords::updateKeyringAfterEdit(const QString &name)
 {
     if (!isStoredInKeyring(name) ||
-        m_entriesByPasswordName[name].storedPassword == sessionPassword(name))
+        m_entriesByPasswordName[name].storedPassword == passwordInSession(name))
         return;
-    if (sessionPassword(name))
+    if (passwordInSession(name))
         storeInKeyring(name);
     else
         removeFromKeyring(name);
 }
 
-std::optional<QString> RememberedPasswords::sessionPassword(const QString &name) const
+std::optional<QString> RememberedPasswords::passwordInSession(const QString &name) const
 {
     const Secrets &secrets = m_session.secrets();
     return secrets.contains(name) ? std::optional(secrets.value(name)) : std::nullopt;
 }
 
-void RememberedPasswords::updateKeyringKeys()
+void RememberedPasswords::syncKeyringEntriesWithPlan()
 {
     if (m_keyring == nullptr)
         return;
@@ -95,7 +96,7 @@ void RememberedPasswords::updateKeyringKeys()
             continue;
         // The user name or server has changed. If the password in the wizard was loaded from or
         // saved to the keyring, it belongs to the previous user or server, so clear it.
-        if (previousEntry.storedPassword && previousEntry.storedPassword == sessionPassword(name))
+        if (previousEntry.storedPassword && previousEntry.storedPassword == passwordInSession(name))
             m_session.setSecret(name, std::nullopt);
         m_entriesByPasswordName.insert(name, {key});
         m_lookupTimer.start();
@@ -111,7 +112,7 @@ void RememberedPasswords::lookUpPasswords()
         if (entry.key.isEmpty() || std::exchange(entry.wasLookedUpInKeyring, true))
             continue;
         m_keyring->read(entry.key,
-                        wrapToIgnoreOutdatedReply(name, [this, name](const KeyringReply &reply) {
+                        ignoreReplyIfOutdated(name, [this, name](const KeyringReply &reply) {
                             if (reply.kind == KeyringReply::Done)
                                 applyStoredPassword(name, reply.password);
                         }));
@@ -121,13 +122,13 @@ void RememberedPasswords::lookUpPasswords()
 void RememberedPasswords::applyStoredPassword(const QString &name, const QString &password)
 {
     m_entriesByPasswordName[name].storedPassword = password;
-    if (!sessionPassword(name)) // A password that the user entered takes precedence.
+    if (!passwordInSession(name)) // A password that the user entered takes precedence.
         m_session.setSecret(name, password);
 }
 
 Keyring::ReplyCallback
-RememberedPasswords::wrapToIgnoreOutdatedReply(const QString &name,
-                                               const Keyring::ReplyCallback &onKeyringReply)
+RememberedPasswords::ignoreReplyIfOutdated(const QString &name,
+                                           const Keyring::ReplyCallback &onKeyringReply)
 {
     return [self = QPointer(this), name, key = m_entriesByPasswordName.value(name).key,
             onKeyringReply](const KeyringReply &reply) {
@@ -144,10 +145,10 @@ Keyring::ReplyCallback
 RememberedPasswords::createKeyringWriteCallback(const QString &name,
                                                 const std::optional<QString> &storedPassword)
 {
-    return wrapToIgnoreOutdatedReply(name, [this, name, storedPassword](const KeyringReply &reply) {
+    return ignoreReplyIfOutdated(name, [this, name, storedPassword](const KeyringReply &reply) {
         KeyringEntry &entry = m_entriesByPasswordName[name];
-        entry.hasRequestFailed = reply.kind != KeyringReply::Done;
-        if (!entry.hasRequestFailed)
+        entry.hasKeyringRequestFailed = reply.kind != KeyringReply::Done;
+        if (!entry.hasKeyringRequestFailed)
             entry.storedPassword = storedPassword;
     });
 }

@@ -33,7 +33,7 @@ public:
     bool canStoreInKeyring(const QString &name) const;
     bool isStoredInKeyring(const QString &name) const;
     /// Returns whether the last request to store or delete this password failed.
-    bool hasRequestFailed(const QString &name) const;
+    bool hasKeyringRequestFailed(const QString &name) const;
 
     void storeInKeyring(const QString &name);
     void removeFromKeyring(const QString &name);
@@ -49,21 +49,21 @@ private:
         /// entered.
         QString key;
         bool wasLookedUpInKeyring = false;
-        bool hasRequestFailed = false;
+        bool hasKeyringRequestFailed = false;
         std::optional<QString> storedPassword = {}; ///< The password in the keyring, if known.
     };
 
     explicit RememberedPasswords(PlanSession &session);
-    void updateKeyringKeys();
+    void syncKeyringEntriesWithPlan();
     void lookUpPasswords();
     void applyStoredPassword(const QString &name, const QString &password);
     /// Returns a callback that passes a keyring reply on to `onKeyringReply`. The callback drops
     /// the reply if the password's user name or server has changed since the request.
-    Keyring::ReplyCallback wrapToIgnoreOutdatedReply(const QString &name,
-                                                     const Keyring::ReplyCallback &onKeyringReply);
+    Keyring::ReplyCallback ignoreReplyIfOutdated(const QString &name,
+                                                 const Keyring::ReplyCallback &onKeyringReply);
     Keyring::ReplyCallback createKeyringWriteCallback(const QString &name,
                                                       const std::optional<QString> &storedPassword);
-    std::optional<QString> sessionPassword(const QString &name) const;
+    std::optional<QString> passwordInSession(const QString &name) const;
 
     PlanSession &m_session;
     Keyring *m_keyring = nullptr;

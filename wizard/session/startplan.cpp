@@ -31,8 +31,8 @@ QList<Pattern> supportedPatterns(const QString &productId)
 
 /// Creates a fresh plan, and copies into it the name, the jar paths, the keystore and the product
 /// pack that the user chose in `previousPlan`.
-ClusterPlan createPlanKeepingNameAndPaths(const ClusterPlan &previousPlan, const QString &productId,
-                                          Pattern pattern)
+ClusterPlan newPlanKeepingUserChoices(const ClusterPlan &previousPlan, const QString &productId,
+                                      Pattern pattern)
 {
     ClusterPlan plan = createInitialPlan(pattern, productId);
     copyJarSettings(previousPlan, plan);
@@ -83,7 +83,7 @@ ClusterPlan createInitialPlan(Pattern pattern, const QString &productId)
 
 ClusterPlan recreatePlanForPattern(const ClusterPlan &previousPlan, Pattern pattern)
 {
-    return createPlanKeepingNameAndPaths(previousPlan, previousPlan.product, pattern);
+    return newPlanKeepingUserChoices(previousPlan, previousPlan.product, pattern);
 }
 
 void changeProduct(ClusterPlan &plan, const QString &productId)
@@ -95,8 +95,8 @@ void changeProduct(ClusterPlan &plan, const QString &productId)
     const QList<Pattern> patterns = supportedPatterns(productId);
     const bool isPatternUserChosen = plan.pattern != supportedPatterns(plan.product).first();
     const bool shouldKeepPattern = isPatternUserChosen && patterns.contains(plan.pattern);
-    plan = createPlanKeepingNameAndPaths(plan, productId,
-                                         shouldKeepPattern ? plan.pattern : patterns.first());
+    plan = newPlanKeepingUserChoices(plan, productId,
+                                     shouldKeepPattern ? plan.pattern : patterns.first());
 }
 
 bool isUneditedInitialPlan(const ClusterPlan &plan)
