@@ -42,9 +42,9 @@ constexpr qreal kNodeBoxCornerRadius = 1.0 / 6;
 
 QRectF nodeBoxRect(const NodeBox &box, const Grid &grid)
 {
-    const QPointF corner(box.column * grid.lines(kDistanceBetweenBoxColumns) + 0.5,
-                         grid.lines(kPictureTopMargin) + box.row * grid.lines(1.52) + 0.5);
-    return {corner, QSizeF(grid.lines(kNodeBoxWidth), grid.lines(1.1))};
+    const QPointF topLeft(box.column * grid.lines(kDistanceBetweenBoxColumns) + 0.5,
+                          grid.lines(kPictureTopMargin) + box.row * grid.lines(1.52) + 0.5);
+    return {topLeft, QSizeF(grid.lines(kNodeBoxWidth), grid.lines(1.1))};
 }
 
 /// Paints a coloured stripe on the box that represents a node. The stripe has one colour for each

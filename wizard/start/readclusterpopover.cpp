@@ -148,14 +148,14 @@ QLayout *ReadClusterPopover::buildFooter()
     connect(cancel, &QPushButton::clicked, this, &ReadClusterPopover::closeAndReturnFocus);
     m_importButton = newButton({}, u"readHomesButton"_s);
     connect(m_importButton, &QPushButton::clicked, this, &ReadClusterPopover::accept);
-    m_skipButton = newButton(tr("&Skip"), u"readSkipButton"_s);
-    connect(m_skipButton, &QPushButton::clicked, this, [this] {
+    m_skipHostButton = newButton(tr("&Skip"), u"readSkipButton"_s);
+    connect(m_skipHostButton, &QPushButton::clicked, this, [this] {
         m_remoteImport.decline();
         runImport(m_remoteImport);
     });
     auto *buttons = newLayout<QHBoxLayout>();
     buttons->addStretch();
-    for (QPushButton *button : {cancel, m_skipButton, m_importButton})
+    for (QPushButton *button : {cancel, m_skipHostButton, m_importButton})
         buttons->addWidget(button);
     auto *footer = newLayout<QVBoxLayout>();
     footer->addLayout(state, 1);
@@ -270,7 +270,7 @@ void ReadClusterPopover::refresh()
     // Hide the folder list to make room while the import waits for an answer, such as a password.
     m_foldersHintLabel->setVisible(question == None);
     m_installationFolderList->setVisible(question == None);
-    m_skipButton->setVisible(question != None);
+    m_skipHostButton->setVisible(question != None);
     m_password->setVisible(m_remoteImport.asksForPassword());
 }
 

@@ -63,7 +63,7 @@ private:
     StateIcon *m_stateIcon = nullptr;
     QLabel *m_statusLabel = nullptr;
     QPushButton *m_importButton = nullptr;
-    QPushButton *m_skipButton = nullptr;
+    QPushButton *m_skipHostButton = nullptr;
     /// The state of an import over SSH that is waiting for an answer from the user, if any.
     RemoteImport m_remoteImport;
     QFutureWatcher<ImportAttempt> m_watcher;

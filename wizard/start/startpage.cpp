@@ -289,11 +289,11 @@ void StartPage::addImportPanel()
     auto *panel = new Panel;
     layout->addWidget(panel);
     auto *row = newLayout<QHBoxLayout>(panel);
-    m_importLabel = new SecondaryLabel;
-    m_importLabel->setObjectName(u"readingText"_s);
+    m_importSummaryLabel = new SecondaryLabel;
+    m_importSummaryLabel->setObjectName(u"readingText"_s);
     m_issuesButton = newButton(tr("S&how issues"), u"showReadingButton"_s);
     connect(m_issuesButton, &QPushButton::clicked, this, &StartPage::showIssues);
-    row->addWidget(m_importLabel, 1);
+    row->addWidget(m_importSummaryLabel, 1);
     row->addWidget(m_issuesButton);
     body()->addWidget(m_importPanel);
 }
@@ -375,7 +375,7 @@ void StartPage::updateImportPanel()
     if (!m_importedCluster)
         return;
     const auto homes = static_cast<int>(m_importedCluster->plan.nodes.size());
-    m_importLabel->setText(
+    m_importSummaryLabel->setText(
         tr("This plan was imported from %n installation folders: %1.", nullptr, homes)
             .arg(importIssueCountsText(m_importedCluster->issues)));
 }
@@ -385,7 +385,7 @@ void StartPage::showIssues()
     if (m_issuesPopover == nullptr) {
         m_issuesPopover = new ImportIssues(window());
         connect(m_issuesPopover, &ImportIssues::activated, this, &StartPage::goToFieldRequested);
-        connect(m_issuesPopover, &ImportIssues::fixRequested, this, &StartPage::applyImportFix);
+        connect(m_issuesPopover, &ImportIssues::fixRequested, this, &StartPage::fixImportIssue);
         connect(m_issuesPopover, &ImportIssues::reviewRequested, this,
                 [this] { emit stepRequested(u"review"_s); });
     }
@@ -395,7 +395,7 @@ void StartPage::showIssues()
 /// Applies the automatic correction for an issue that was found while importing a cluster. The plan
 /// may have changed since the import, so the correction is applied only if validation still reports
 /// the issue.
-void StartPage::applyImportFix(const Issue &issue)
+void StartPage::fixImportIssue(const Issue &issue)
 {
     const auto isSameIssue = [&issue](const Issue &other) {
         return other.id == issue.id && other.where == issue.where;

@@ -58,7 +58,7 @@ private:
     void openImportedCluster(const ImportedCluster &cluster);
     void updateImportPanel();
     void showIssues();
-    void applyImportFix(const Issue &issue);
+    void fixImportIssue(const Issue &issue);
 
     QLineEdit *m_clusterNameEdit = nullptr;
     PackChoice *m_pack = nullptr;
@@ -75,7 +75,7 @@ private:
     /// The panel that appears after a cluster import and shows how many installation folders were
     /// read.
     QWidget *m_importPanel = nullptr;
-    SecondaryLabel *m_importLabel = nullptr;
+    SecondaryLabel *m_importSummaryLabel = nullptr;
     QPushButton *m_issuesButton = nullptr;
     RowsModel<RecentPlan> *m_recentPlansModel = nullptr;
     /// The table of recently used plans. It is null until there is a plan to list.
