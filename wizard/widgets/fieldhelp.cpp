@@ -49,7 +49,7 @@ void setHelp(QWidget &field, const QString &text)
     field.setToolTip(wrappedForToolTip(text));
 }
 
-QVariant headerDataForHelp(const QString &text, int role)
+QVariant helpTextForRole(const QString &text, int role)
 {
     switch (role) {
     case Qt::ToolTipRole:

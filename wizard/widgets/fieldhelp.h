@@ -23,7 +23,7 @@ void setHelp(QWidget &field, const QString &text);
 
 /// Returns `text` if `role` is the tool tip, What's This or accessible description role, and an
 /// invalid QVariant otherwise. Call it from a model's headerData() to give a column a help text.
-QVariant headerDataForHelp(const QString &text, int role);
+QVariant helpTextForRole(const QString &text, int role);
 
 /// Returns the help of all visible `fields`, including the columns of tables. The help of the
 /// focused field comes first.

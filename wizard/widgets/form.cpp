@@ -88,7 +88,7 @@ void Form::openAdvancedSectionForIssues()
     for (const Issue &issue : issues()) {
         for (const FormRow *row : std::as_const(m_rows)) {
             if (issue.severity != Severity::Hint &&
-                isInAdvancedSection(row->fieldForKey(toWildcardKey(issue.where))))
+                isInAdvancedSection(row->fieldForKey(withWildcardConnectionName(issue.where))))
                 m_advancedButton->setChecked(true);
         }
     }
@@ -147,7 +147,8 @@ void Form::load(const ClusterPlan &plan)
 
 bool Form::focusField(const QString &planKey)
 {
-    for (QString key = toWildcardKey(planKey); !key.isEmpty(); key = key.section(u'/', 0, -2)) {
+    for (QString key = withWildcardConnectionName(planKey); !key.isEmpty();
+         key = key.section(u'/', 0, -2)) {
         for (const FormRow *row : std::as_const(m_rows)) {
             QWidget *field = row->fieldForKey(key);
             if (isInAdvancedSection(field)) {
@@ -164,7 +165,7 @@ bool Form::focusField(const QString &planKey)
     return false;
 }
 
-QString Form::toPlanKey(const QString &fieldKey) const
+QString Form::withActualConnectionName(const QString &fieldKey) const
 {
     const QString wildcardConnectionPrefix = connectionPlanKey({});
     return m_connectionName.isEmpty() || !fieldKey.startsWith(wildcardConnectionPrefix)
@@ -173,7 +174,7 @@ QString Form::toPlanKey(const QString &fieldKey) const
                      fieldKey.sliced(wildcardConnectionPrefix.size());
 }
 
-QString Form::toWildcardKey(const QString &planKey) const
+QString Form::withWildcardConnectionName(const QString &planKey) const
 {
     if (m_connectionName.isEmpty())
         return withWildcardForFirstConnectionName(m_session.plan(), planKey);
@@ -218,7 +219,7 @@ QList<Issue> Form::issues() const
     if (m_isIssueExcluded)
         issues.removeIf(m_isIssueExcluded);
     for (Issue &issue : issues)
-        issue.where = toWildcardKey(issue.where);
+        issue.where = withWildcardConnectionName(issue.where);
     return issues;
 }
 

@@ -54,10 +54,10 @@ public:
     void setConnection(const QString &name) { m_connectionName = name; }
     /// Replaces the wildcard in `fieldKey` with the name passed to setConnection(), if any:
     /// "connections/*/host" becomes "connections/server2/host".
-    QString toPlanKey(const QString &fieldKey) const;
+    QString withActualConnectionName(const QString &fieldKey) const;
     /// Replaces the name of the edited database connection in `planKey` with a wildcard:
     /// "connections/server2/host" becomes "connections/*/host".
-    QString toWildcardKey(const QString &planKey) const;
+    QString withWildcardConnectionName(const QString &planKey) const;
     /// Scrolls `widget` fully into view, after pending layout changes have been applied.
     void scrollTo(QWidget *widget);
     PlanSession &session() const { return m_session; }

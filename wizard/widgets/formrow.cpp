@@ -90,7 +90,7 @@ QLineEdit *FormRow::addLineEdit(const LineEditSpec &field)
                     });
     // Use textChanged(), because dictation and completion change the text without textEdited().
     connect(edit, &QLineEdit::textChanged, this, [this, field](const QString &text) {
-        const QString planKey = m_form.toPlanKey(field.fieldKey);
+        const QString planKey = m_form.withActualConnectionName(field.fieldKey);
         const auto write = [&](ClusterPlan &plan) {
             if (field.write)
                 field.write(plan, text);
@@ -102,7 +102,7 @@ QLineEdit *FormRow::addLineEdit(const LineEditSpec &field)
     connect(edit, &QLineEdit::editingFinished, this, [this, field] {
         if (field.onEditingFinished)
             m_form.session().update(undoTextForSetting(field.fieldKey), field.onEditingFinished,
-                                    m_form.toPlanKey(field.fieldKey));
+                                    m_form.withActualConnectionName(field.fieldKey));
         m_form.session().endUndoMerging();
         m_form.showIssues();
     });
@@ -125,7 +125,7 @@ QSpinBox *FormRow::addSpinBox(const QString &fieldKey, const QString &objectName
                         box->setValue(value);
                     });
     connect(box, &QSpinBox::valueChanged, this, [this, fieldKey](int value) {
-        const QString planKey = m_form.toPlanKey(fieldKey);
+        const QString planKey = m_form.withActualConnectionName(fieldKey);
         m_form.session().update(
             undoTextForSetting(planKey),
             [&](ClusterPlan &plan) { setValueAt(plan, planKey, value); }, planKey);
@@ -255,13 +255,13 @@ void FormRow::addSettingField(const QString &fieldKey, const QString &objectName
 {
     field->setObjectName(objectName);
     setHelp(*field, Text::tr(settingForPlanKey(fieldKey)->help));
-    const bool showsOwnLabel = qobject_cast<QCheckBox *>(field) != nullptr;
-    addField(showsOwnLabel ? QString() : settingLabel(fieldKey), field, fieldKey, width, load);
+    const bool hasBuiltInLabel = qobject_cast<QCheckBox *>(field) != nullptr;
+    addField(hasBuiltInLabel ? QString() : settingLabel(fieldKey), field, fieldKey, width, load);
 }
 
 QVariant FormRow::settingValue(const ClusterPlan &plan, const QString &fieldKey) const
 {
-    return valueAt(plan, m_form.toPlanKey(fieldKey)).value_or(PlanValue()).value;
+    return valueAt(plan, m_form.withActualConnectionName(fieldKey)).value_or(PlanValue()).value;
 }
 
 void FormRow::addField(const QString &label, QWidget *field, const QString &fieldKey, qreal width,

@@ -15,15 +15,17 @@
 
 namespace das {
 
-IssuePanel::IssuePanel(const Issue &issue, Shape shape) : m_severity(issue.severity), m_shape(shape)
+IssuePanel::IssuePanel(const Issue &issue, Appearance appearance)
+    : m_severity(issue.severity),
+      m_appearance(appearance)
 {
     const Grid grid(this);
     auto *layout = newLayout<QHBoxLayout>(this);
-    const int verticalMargin = shape == Shape::ElidedLine ? 0 : grid.lines(1.0 / 2);
+    const int verticalMargin = appearance == Appearance::ElidedLine ? 0 : grid.lines(1.0 / 2);
     layout->setContentsMargins(marginsMirroredForRtl(grid.lines(2.0 / 3), verticalMargin,
                                                      grid.lines(1.0 / 2), verticalMargin));
     const QString detail = withFixInstructions(issue.detail, issue.fix);
-    if (shape == Shape::ElidedLine)
+    if (appearance == Appearance::ElidedLine)
         buildSingleLineContent(issue, detail);
     else
         buildMultiLineContent(issue, detail);
@@ -101,10 +103,10 @@ void IssuePanel::paintEvent(QPaintEvent * /*event*/)
     const QColor backgroundColour = m_severity == Severity::Hint
                                         ? palette().color(QPalette::Active, QPalette::Base)
                                         : severityBackgroundColour(m_severity, palette());
-    if (m_shape == Shape::Card)
+    if (m_appearance == Appearance::Card)
         return paintCard(painter, *this, rect(), backgroundColour);
     painter.fillRect(rect(), backgroundColour);
-    if (m_shape == Shape::Row)
+    if (m_appearance == Appearance::Row)
         painter.fillRect(0, 0, width(), 1, hairlineColour(palette()));
     if (hasFocus()) {
         painter.setPen(QPen(palette().color(QPalette::Highlight), 2));

@@ -18,9 +18,9 @@ class IssuePanel : public QWidget {
 public:
     /// The panel's appearance: a card with rounded corners, the first row of a list, a later row
     /// with a separator line above it, or a single line of elided text.
-    enum class Shape : quint8 { Card, FirstRow, Row, ElidedLine };
+    enum class Appearance : quint8 { Card, FirstRow, Row, ElidedLine };
 
-    explicit IssuePanel(const Issue &issue, Shape shape = Shape::Card);
+    explicit IssuePanel(const Issue &issue, Appearance appearance = Appearance::Card);
 
     /// Returns the button that applies the fix, or nullptr if the issue has no automatic fix.
     QPushButton *fixButton() const { return m_fixButton; }
@@ -37,7 +37,7 @@ private:
     void buildSingleLineContent(const Issue &issue, const QString &detail);
 
     Severity m_severity;
-    Shape m_shape;
+    Appearance m_appearance;
     QPushButton *m_fixButton = nullptr;
     std::function<void()> m_activationHandler;
 };

@@ -27,7 +27,7 @@ constexpr qreal kPopoverWidthChars = 120;
 
 /// Returns the widget that determines how much space is visible: the viewport if `strip` is inside
 /// a scroll area, otherwise the parent of `strip`.
-const QWidget *visiblePageArea(const IssueStrip &strip)
+const QWidget *enclosingViewportOrParent(const IssueStrip &strip)
 {
     const QWidget *page = strip.parentWidget();
     const QWidget *pageParent = page->parentWidget();
@@ -83,7 +83,7 @@ int IssueStrip::heightForWidth(int width) const
     const int height = expandedHeight(width);
     if (m_table == nullptr || height == 0)
         return height;
-    const QWidget *page = visiblePageArea(*this);
+    const QWidget *page = enclosingViewportOrParent(*this);
     if (m_pageSizeAtCollapse != page->size()) {
         const int pageBottom =
             page->height() - parentWidget()->layout()->contentsMargins().bottom();
@@ -99,7 +99,7 @@ int IssueStrip::heightForWidth(int width) const
 
 bool IssueStrip::isCollapsed() const
 {
-    return m_table != nullptr && m_pageSizeAtCollapse == visiblePageArea(*this)->size();
+    return m_table != nullptr && m_pageSizeAtCollapse == enclosingViewportOrParent(*this)->size();
 }
 
 int IssueStrip::collapsedHeight() const
@@ -202,8 +202,8 @@ void IssueStrip::rebuildRows()
     const qsizetype visibleIssueCount =
         m_showsAllIssues ? issues.size() : std::min(issues.size(), kMaxVisibleIssues);
     for (const Issue &issue : issues.first(visibleIssueCount))
-        rows->addWidget(newIssueRow(issue, rows->count() == 0 ? IssuePanel::Shape::FirstRow
-                                                              : IssuePanel::Shape::Row));
+        rows->addWidget(newIssueRow(issue, rows->count() == 0 ? IssuePanel::Appearance::FirstRow
+                                                              : IssuePanel::Appearance::Row));
     if (visibleIssueCount < issues.size()) {
         QPushButton *showMoreButton =
             newButton(tr("%n more", nullptr, static_cast<int>(issues.size() - visibleIssueCount)),
@@ -238,7 +238,7 @@ void IssueStrip::buildCollapsedRow(const QList<Issue> &issues)
     m_collapsedRow = nullptr;
     if (m_table == nullptr || issues.isEmpty())
         return;
-    m_collapsedRow = newIssueRow(issues.first(), IssuePanel::Shape::ElidedLine);
+    m_collapsedRow = newIssueRow(issues.first(), IssuePanel::Appearance::ElidedLine);
     m_collapsedRow->setParent(this);
     if (issues.size() < 2)
         return;
@@ -255,17 +255,17 @@ void IssueStrip::openIssuePopover()
     if (m_popover == nullptr) {
         m_popover = new Popover(parentWidget());
         m_popover->setObjectName(u"findingsPopover"_s);
-        m_fullListInPopover = new IssueStrip(m_session, m_settingPathPrefixes, m_popover);
-        m_popover->createTitledLayout(tr("Issues on this page"))->addWidget(m_fullListInPopover);
-        connect(m_fullListInPopover, &IssueStrip::issueActivated, m_popover,
+        m_issueListInPopover = new IssueStrip(m_session, m_settingPathPrefixes, m_popover);
+        m_popover->createTitledLayout(tr("Issues on this page"))->addWidget(m_issueListInPopover);
+        connect(m_issueListInPopover, &IssueStrip::issueActivated, m_popover,
                 &Popover::closeAndReturnFocus);
-        connect(m_fullListInPopover, &IssueStrip::issueActivated, this,
+        connect(m_issueListInPopover, &IssueStrip::issueActivated, this,
                 &IssueStrip::issueActivated);
-        connect(m_fullListInPopover, &IssueStrip::fixApplied, m_popover,
+        connect(m_issueListInPopover, &IssueStrip::fixApplied, m_popover,
                 &Popover::closeAndReturnFocus);
-        connect(m_fullListInPopover, &IssueStrip::fixApplied, this, &IssueStrip::fixApplied);
+        connect(m_issueListInPopover, &IssueStrip::fixApplied, this, &IssueStrip::fixApplied);
     }
-    m_fullListInPopover->m_showsAllIssues = true;
+    m_issueListInPopover->m_showsAllIssues = true;
     m_popover->openAt(this, Grid(this).chars(kPopoverWidthChars));
 }
 
@@ -293,9 +293,9 @@ void IssueStrip::announceNewIssues(const QList<Issue> &issues)
     m_announcedMessages = currentMessages;
 }
 
-IssuePanel *IssueStrip::newIssueRow(const Issue &issue, IssuePanel::Shape shape)
+IssuePanel *IssueStrip::newIssueRow(const Issue &issue, IssuePanel::Appearance appearance)
 {
-    auto *row = new IssuePanel(issue, shape);
+    auto *row = new IssuePanel(issue, appearance);
     row->setActivationHandler([this, planKey = issue.where] { emit issueActivated(planKey); });
     if (row->fixButton() == nullptr)
         return row;

@@ -50,7 +50,7 @@ private:
     int focusedRowIndex() const;
     void focusRow(int index) const;
     void rebuildRows();
-    IssuePanel *newIssueRow(const Issue &issue, IssuePanel::Shape shape);
+    IssuePanel *newIssueRow(const Issue &issue, IssuePanel::Appearance appearance);
     void buildCollapsedRow(const QList<Issue> &issues);
     void openIssuePopover();
     int expandedHeight(int width) const;
@@ -69,7 +69,7 @@ private:
     QWidget *m_collapsedRow = nullptr;
     Popover *m_popover = nullptr;
     /// The full list of issues inside m_popover.
-    IssueStrip *m_fullListInPopover = nullptr;
+    IssueStrip *m_issueListInPopover = nullptr;
     /// The size that the page had when this issue list collapsed to one line. It is invalid while
     /// the list is expanded. The list stays collapsed until the page is resized, which prevents
     /// flicker.

@@ -57,7 +57,7 @@ PasswordField::PasswordField(PlanSession &session, const QString &passwordName,
     setRevealed(false);
     setHelp(*this, helpForPassword(passwordName));
     if (passwordName == kAdminPasswordName)
-        addGenerateAction();
+        addGeneratePasswordAction();
     connect(m_revealAction, &QAction::triggered, this, [this] { setRevealed(!isRevealed()); });
     connect(this, &QLineEdit::textChanged, this, [this](const QString &text) {
         m_session.setSecret(m_passwordName, text.isEmpty() ? std::nullopt : std::optional(text));
@@ -94,7 +94,7 @@ void PasswordField::hideEvent(QHideEvent *event)
 
 /// Adds a button that generates a random password. The button is visible only while the field is
 /// empty, so that a click cannot overwrite the only copy of a password that is in use.
-void PasswordField::addGenerateAction()
+void PasswordField::addGeneratePasswordAction()
 {
     QAction *action = addAction(icon(u"add"_s), TrailingPosition);
     action->setObjectName(objectName() + u"Generate"_s);
@@ -104,11 +104,11 @@ void PasswordField::addGenerateAction()
     setPlaceholderText(tr("Enter it, or click + to generate one"));
     connect(action, &QAction::triggered, this,
             [this] { GeneratedPasswords::of(m_session).generate(m_passwordName); });
-    const auto showActionIfPasswordIsEmpty = [this, action] {
+    const auto updateGenerateActionVisibility = [this, action] {
         action->setVisible(!m_session.secrets().contains(m_passwordName));
     };
-    connect(&m_session, &PlanSession::secretsChanged, this, showActionIfPasswordIsEmpty);
-    showActionIfPasswordIsEmpty();
+    connect(&m_session, &PlanSession::secretsChanged, this, updateGenerateActionVisibility);
+    updateGenerateActionVisibility();
 }
 
 void PasswordField::load()

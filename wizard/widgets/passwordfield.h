@@ -33,7 +33,7 @@ protected:
     void hideEvent(QHideEvent *event) override;
 
 private:
-    void addGenerateAction();
+    void addGeneratePasswordAction();
     void load();
 
     PlanSession &m_session;

@@ -32,9 +32,9 @@ void distributeColumnWidths(QTableView &table, const std::function<int(int)> &pr
     for (int remainingColumnCount = count; const auto &[width, column] : std::as_const(columns)) {
         // Divide the spare width by the number of columns that have not received their share yet.
         // The last column thus gets any pixels that are left over from rounding.
-        const int spareWidthShare = spareWidth / remainingColumnCount--;
-        header->resizeSection(column, width + spareWidthShare);
-        spareWidth -= spareWidthShare;
+        const int extraColumnWidth = spareWidth / remainingColumnCount--;
+        header->resizeSection(column, width + extraColumnWidth);
+        spareWidth -= extraColumnWidth;
     }
 }
 

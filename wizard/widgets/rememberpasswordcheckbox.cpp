@@ -33,7 +33,7 @@ void RememberPasswordCheckBox::setPasswordName(const QString &name)
 
 QString RememberPasswordCheckBox::explanation() const
 {
-    if (m_rememberedPasswords.hasRequestFailed(m_passwordName))
+    if (m_rememberedPasswords.hasKeyringRequestFailed(m_passwordName))
         return tr("The keyring is locked or unavailable. The password was not saved.");
     return m_rememberedPasswords.isStoredInKeyring(m_passwordName)
                ? tr("The password is saved in the keyring, not in the plan.")

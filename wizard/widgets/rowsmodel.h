@@ -75,7 +75,7 @@ public:
             return textAlignmentForColumn(column);
         if (role == StateDelegate::IconNameRole)
             return bool(column.icon);
-        return role == Qt::DisplayRole ? column.title : headerDataForHelp(column.help, role);
+        return role == Qt::DisplayRole ? column.title : helpTextForRole(column.help, role);
     }
     Qt::ItemFlags flags(const QModelIndex &index) const override
     {

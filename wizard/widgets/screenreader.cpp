@@ -13,18 +13,19 @@ namespace {
 /// A one-pixel widget that makes screen readers speak a text, because Qt lacks an announcement
 /// event before version 6.8. It sets the text as its accessible name and then sends two events:
 /// QAccessible::ObjectShow for Linux and QAccessible::Alert for other systems.
-class Announcer : public QWidget {
+class ScreenReaderAnnouncer : public QWidget {
     Q_OBJECT
 
 public:
-    explicit Announcer(QWidget *window) : QWidget(window)
+    explicit ScreenReaderAnnouncer(QWidget *window) : QWidget(window)
     {
         setFixedSize(1, 1);
         setAttribute(Qt::WA_TransparentForMouseEvents);
         lower();
         show();
         m_announcementTimer.setSingleShot(true);
-        connect(&m_announcementTimer, &QTimer::timeout, this, &Announcer::sendAnnouncement);
+        connect(&m_announcementTimer, &QTimer::timeout, this,
+                &ScreenReaderAnnouncer::sendAnnouncement);
     }
 
     /// Queues `text`. Texts queued during one pass of the event loop form a single announcement.
@@ -54,7 +55,7 @@ QAccessibleInterface *createAccessibleInterface(const QString &className, QObjec
     auto *widget = qobject_cast<QWidget *>(object);
     if (widget == nullptr)
         return nullptr;
-    if (qobject_cast<Announcer *>(widget) != nullptr)
+    if (qobject_cast<ScreenReaderAnnouncer *>(widget) != nullptr)
         return new QAccessibleWidget(widget, QAccessible::Notification);
     // Give QScrollArea the generic QAccessibleWidget interface for screen readers. Qt's own
     // interface for scroll areas does not handle hidden scroll bars safely.
@@ -74,9 +75,10 @@ void announce(const QWidget &sourceWidget, const QString &text)
 {
     if (!sourceWidget.isVisible() || text.isEmpty())
         return;
-    auto *announcer = sourceWidget.window()->findChild<Announcer *>({}, Qt::FindDirectChildrenOnly);
+    auto *announcer =
+        sourceWidget.window()->findChild<ScreenReaderAnnouncer *>({}, Qt::FindDirectChildrenOnly);
     if (announcer == nullptr)
-        announcer = new Announcer(sourceWidget.window());
+        announcer = new ScreenReaderAnnouncer(sourceWidget.window());
     announcer->queueAnnouncement(text);
 }
 
