@@ -35,7 +35,7 @@ PlanFiles::PlanFiles(PlanSession &session, Dialogs &dialogs, QObject *parent)
     : QObject(parent),
       m_session(session),
       m_dialogs(&dialogs),
-      m_recovery(session)
+      m_crashRecovery(session)
 {
 }
 
@@ -79,12 +79,13 @@ void PlanFiles::saveAutomatically()
 {
     if (!m_session.isModified() || m_session.plan().name.isEmpty())
         return;
-    const bool hasFile = !m_session.filePath().isEmpty();
-    const QString path = hasFile ? m_session.filePath() : unusedPlanPath(m_session.defaultFolder());
+    const bool hasPlanFile = !m_session.filePath().isEmpty();
+    const QString path =
+        hasPlanFile ? m_session.filePath() : unusedPlanPath(m_session.defaultFolder());
     const QString folder = QFileInfo(path).path();
-    if (hasFile && (folder != m_session.defaultFolder() || m_session.hasFileChangedOnDisk()))
+    if (hasPlanFile && (folder != m_session.defaultFolder() || m_session.hasFileChangedOnDisk()))
         return;
-    if (!hasFile && !m_session.plan().source.isEmpty()) {
+    if (!hasPlanFile && !m_session.plan().source.isEmpty()) {
         // Store the product zip's path as an absolute path. A relative path refers to the working
         // folder now, but would refer to the plan file's folder once the plan is saved.
         const QString pack =
@@ -161,15 +162,15 @@ bool PlanFiles::eventFilter(QObject * /*watched*/, QEvent *event)
 
 void PlanFiles::offerRecovery()
 {
-    const std::optional<RecoveredPlan> abandonedPlan = m_recovery.findAbandonedPlan();
-    if (!abandonedPlan)
+    const std::optional<RecoveredPlan> planLeftByCrash = m_crashRecovery.findAbandonedPlan();
+    if (!planLeftByCrash)
         return;
-    const QString name = abandonedPlan->filePath.isEmpty()
+    const QString name = planLeftByCrash->filePath.isEmpty()
                              ? tr("A new plan")
-                             : QFileInfo(abandonedPlan->filePath).completeBaseName();
+                             : QFileInfo(planLeftByCrash->filePath).completeBaseName();
     m_dialogs->confirm(tr("%1 has unsaved changes").arg(name),
                        tr("DAS Setup closed before you saved them."), tr("&Discard"),
-                       tr("&Recover"), [this, plan = *abandonedPlan](bool shouldDiscard) {
+                       tr("&Recover"), [this, plan = *planLeftByCrash](bool shouldDiscard) {
                            if (!shouldDiscard) {
                                m_session.start(plan.plan, true, plan.filePath);
                                m_session.setShouldRecomputeDefaults(plan.shouldRecomputeDefaults);

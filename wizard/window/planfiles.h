@@ -48,7 +48,7 @@ private:
 
     PlanSession &m_session;
     Dialogs *m_dialogs;
-    PlanRecovery m_recovery;
+    PlanRecovery m_crashRecovery;
 };
 
 } // namespace das

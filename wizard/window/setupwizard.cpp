@@ -33,7 +33,7 @@ SetupWizard::SetupWizard(PlanSession &session, const QList<PageEntry> &pages)
       m_dialogs(m_defaultDialogs.get()),
       m_planFiles(new PlanFiles(session, *m_dialogs, this)),
       m_installationFolderWatcher(std::make_unique<PackWatcher>(session)),
-      m_localDeploymentUndo(new LocalUndo(this)),
+      m_localUndoController(new LocalUndo(this)),
       m_pages(new WizardPages(*this, session, pages)),
       m_stepModel(new StepModel(this))
 {
@@ -148,7 +148,7 @@ void SetupWizard::offerRecovery()
         if (m_session.filePath() == planFile)
             goToStep(u"write"_s);
     });
-    m_localDeploymentUndo->offerRestoreAfterInterruption(*m_dialogs);
+    m_localUndoController->offerRestoreAfterInterruption(*m_dialogs);
     m_planFiles->offerRecovery();
 }
 
@@ -303,10 +303,9 @@ void SetupWizard::refreshSidePanel()
 
 void SetupWizard::refreshFooter()
 {
-    m_footer->setNextButtonOpensReviewPage(m_pages->reviewPageIdIfNextCanSkipAhead(currentId()) >=
-                                           0);
+    m_footer->setNextButtonOpensReviewPage(m_pages->reviewPageIdIfSkipAllowed(currentId()) >= 0);
     if (const PlanPage *page = currentPlanPage())
-        m_footer->showPage(*page, m_pages->issuesForStep(currentId()), currentId() > 0);
+        m_footer->updateButtonsForPage(*page, m_pages->issuesForStep(currentId()), currentId() > 0);
 }
 
 void SetupWizard::refreshTitle()
@@ -340,8 +339,7 @@ void SetupWizard::goToAdjacentStep(bool forward)
 
 int SetupWizard::nextId() const
 {
-    if (const int reviewPageId = m_pages->reviewPageIdIfNextCanSkipAhead(currentId());
-        reviewPageId >= 0)
+    if (const int reviewPageId = m_pages->reviewPageIdIfSkipAllowed(currentId()); reviewPageId >= 0)
         return reviewPageId;
     for (int id = currentId() + 1; id < m_pages->entries().size(); ++id) {
         // Skip pages that do not apply to this plan. A page that does not exist yet is assumed to
@@ -357,7 +355,7 @@ bool SetupWizard::validateCurrentPage()
     // Save the plan on every click of Next, even if the page does not change. On the Deploy page,
     // Next can start a deployment, and the plan should be saved before that.
     m_planFiles->saveAutomatically();
-    for (int id = currentId() + 1; id < m_pages->reviewPageIdIfNextCanSkipAhead(currentId()); ++id)
+    for (int id = currentId() + 1; id < m_pages->reviewPageIdIfSkipAllowed(currentId()); ++id)
         m_session.markVisited(stepIds()[id]);
     if (nextId() >= 0)
         m_pages->ensurePage(nextId()); // Create the next page, which QWizard is about to show.

@@ -110,7 +110,7 @@ private:
     Dialogs *m_dialogs;
     PlanFiles *m_planFiles;
     std::unique_ptr<PackWatcher> m_installationFolderWatcher;
-    LocalUndo *m_localDeploymentUndo;
+    LocalUndo *m_localUndoController;
     WizardPages *m_pages;
     StepModel *m_stepModel;
     SidePanel *m_sidePanel = nullptr;

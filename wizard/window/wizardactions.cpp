@@ -62,12 +62,12 @@ void focusNextWindowArea(const SetupWizard &wizard, bool forward)
 void addLanguageActions(QMenu &menu, SetupWizard &wizard)
 {
     auto *actionGroup = new QActionGroup(&menu); // The group makes the actions mutually exclusive.
-    const QString savedCode = savedLanguageCode();
-    const auto addLanguageAction = [&menu, &wizard, &savedCode, actionGroup](const QString &text,
-                                                                             const QString &code) {
+    const QString chosenLanguageCode = savedLanguageCode();
+    const auto addLanguageAction = [&menu, &wizard, &chosenLanguageCode,
+                                    actionGroup](const QString &text, const QString &code) {
         QAction *action = actionGroup->addAction(menu.addAction(text));
         action->setCheckable(true);
-        action->setChecked(code == savedCode);
+        action->setChecked(code == chosenLanguageCode);
         QObject::connect(action, &QAction::triggered, &wizard,
                          [&wizard, code] { emit wizard.languageChosen(code); });
     };

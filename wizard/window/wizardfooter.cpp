@@ -56,7 +56,8 @@ void WizardFooter::setNextButtonOpensReviewPage(bool nextOpensReview)
     m_wizard.setButtonText(QWizard::NextButton, nextOpensReview ? tr("Review pla&n") : tr("&Next"));
 }
 
-void WizardFooter::showPage(const PlanPage &page, const QList<Issue> &issues, bool hasPreviousPage)
+void WizardFooter::updateButtonsForPage(const PlanPage &page, const QList<Issue> &issues,
+                                        bool hasPreviousPage)
 {
     m_backButton->setEnabled(hasPreviousPage && !page.blocksNavigation());
     for (const QWizard::WizardButton buttonId : {QWizard::NextButton, QWizard::FinishButton})

@@ -27,7 +27,8 @@ public:
     QWidget *buttonToFocus() const;
     /// Updates the footer's buttons to match the wizard's current `page` and that page's validation
     /// `issues`.
-    void showPage(const PlanPage &page, const QList<Issue> &issues, bool hasPreviousPage);
+    void updateButtonsForPage(const PlanPage &page, const QList<Issue> &issues,
+                              bool hasPreviousPage);
     /// Sets whether the Next button is labelled "Review plan".
     void setNextButtonOpensReviewPage(bool nextOpensReview);
 

@@ -12,7 +12,7 @@ WizardPages::WizardPages(QWizard &wizard, PlanSession &session, const QList<Page
     : QObject(&wizard),
       m_wizard(wizard),
       m_session(session),
-      m_entries(entries),
+      m_pageEntries(entries),
       m_pages(entries.size(), nullptr)
 {
     connect(&m_pageCreationTimer, &QTimer::timeout, this, &WizardPages::createFirstMissingPage);
@@ -20,16 +20,17 @@ WizardPages::WizardPages(QWizard &wizard, PlanSession &session, const QList<Page
 
 int WizardPages::pageIdForStep(const QString &stepId) const
 {
-    const auto found = std::ranges::find(m_entries, stepId, &PageEntry::id);
-    return found == m_entries.end() ? -1
-                                    : static_cast<int>(std::distance(m_entries.begin(), found));
+    const auto found = std::ranges::find(m_pageEntries, stepId, &PageEntry::id);
+    return found == m_pageEntries.end()
+               ? -1
+               : static_cast<int>(std::distance(m_pageEntries.begin(), found));
 }
 
 PlanPage *WizardPages::ensurePage(int id)
 {
     if (m_pages[id] == nullptr) {
-        PlanPage *page = m_entries[id].create(m_session);
-        page->setObjectName(u"page-"_s + m_entries[id].id);
+        PlanPage *page = m_pageEntries[id].create(m_session);
+        page->setObjectName(u"page-"_s + m_pageEntries[id].id);
         m_pages[id] = page;
         m_wizard.setPage(id, page);
         emit pageCreated(page);
@@ -47,8 +48,8 @@ QList<PlanPage *> WizardPages::ensureAllPages()
 QList<Step> WizardPages::steps()
 {
     QList<Step> steps;
-    for (int id = 0; id < m_entries.size(); ++id) {
-        const PageEntry &entry = m_entries[id];
+    for (int id = 0; id < m_pageEntries.size(); ++id) {
+        const PageEntry &entry = m_pageEntries[id];
         Step step{.id = entry.id,
                   .title = entry.title(),
                   .status = {.state = StepState::NotVisited},
@@ -70,8 +71,8 @@ QList<Step> WizardPages::steps()
 
 QList<Issue> WizardPages::issuesForStep(int id)
 {
-    return m_entries[id].section == StepSection::Review ? m_session.allIssues()
-                                                        : ensurePage(id)->pageIssues();
+    return m_pageEntries[id].section == StepSection::Review ? m_session.allIssues()
+                                                            : ensurePage(id)->pageIssues();
 }
 
 int WizardPages::pageIdForSetting(const QString &settingPath)
@@ -98,12 +99,12 @@ int WizardPages::adjacentPageId(int id, bool forward)
     return id < m_pages.size() ? id : -1;
 }
 
-int WizardPages::reviewPageIdIfNextCanSkipAhead(int id) const
+int WizardPages::reviewPageIdIfSkipAllowed(int id) const
 {
-    if (id < 0 || m_entries[id].section != StepSection::Plan)
+    if (id < 0 || m_pageEntries[id].section != StepSection::Plan)
         return -1;
     for (++id; id < m_pages.size() && m_pages[id] != nullptr; ++id) {
-        if (m_entries[id].section == StepSection::Review)
+        if (m_pageEntries[id].section == StepSection::Review)
             return id;
         const IssueCounts counts =
             countIssues(m_pages[id]->pageIssues() + m_pages[id]->missingValueIssues());

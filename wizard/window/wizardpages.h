@@ -21,7 +21,7 @@ public:
     /// Constructs the page collection. A page's ID in QWizard is its index in `entries`.
     WizardPages(QWizard &wizard, PlanSession &session, const QList<PageEntry> &entries);
 
-    const QList<PageEntry> &entries() const { return m_entries; }
+    const QList<PageEntry> &entries() const { return m_pageEntries; }
     /// Returns the page ID of a step, or -1 if there is no such step.
     int pageIdForStep(const QString &stepId) const;
     /// Returns the page with this ID, creating it if necessary.
@@ -50,7 +50,7 @@ public:
     int adjacentPageId(int id, bool forward);
     /// Returns the ID of the first review page if the Next button can skip straight to it from page
     /// `id`. Returns -1 if a page in between has errors or warnings, or if a password is missing.
-    int reviewPageIdIfNextCanSkipAhead(int id) const;
+    int reviewPageIdIfSkipAllowed(int id) const;
 
     /// Starts creating the remaining pages, one for each iteration of the event loop.
     void startCreatingRemainingPages() { m_pageCreationTimer.start(); }
@@ -65,7 +65,7 @@ private:
 
     QWizard &m_wizard;
     PlanSession &m_session;
-    QList<PageEntry> m_entries;
+    QList<PageEntry> m_pageEntries;
     QList<PlanPage *> m_pages; ///< The page of each entry, or nullptr if it is not created yet.
     QTimer m_pageCreationTimer;
 };
