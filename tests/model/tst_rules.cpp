@@ -38,12 +38,12 @@ ClusterPlan planWithoutIssues()
     plan.connection().driverJar = u"/srv/mysql-connector-java-5.1.49-bin.jar"_s;
     plan.deploymentSync.clientJars = {u"/srv/svnkit-all-1.8.7.wso2v1.jar"_s,
                                       u"/srv/trilead-ssh2-1.0.0-build215.jar"_s};
-    NodePlan dashboard = plan.nodes.last();
-    dashboard.id = u"dashboard2"_s;
-    dashboard.ip = u"192.0.2.27"_s;
-    dashboard.hostName = u"dashboard2.example.com"_s;
-    dashboard.database = u"dasdashboard2"_s;
-    plan.nodes.append(dashboard);
+    NodePlan secondDashboardNode = plan.nodes.last();
+    secondDashboardNode.id = u"dashboard2"_s;
+    secondDashboardNode.ip = u"192.0.2.27"_s;
+    secondDashboardNode.hostName = u"dashboard2.example.com"_s;
+    secondDashboardNode.database = u"dasdashboard2"_s;
+    plan.nodes.append(secondDashboardNode);
     return plan;
 }
 
@@ -91,14 +91,15 @@ private slots:
         QCOMPARE(plan.eventStore.zookeeperQuorum, QStringList({u"zk1"_s, u"zk1:2181"_s}));
     }
 
-    void plan_with_a_remark_is_readable_and_keeps_it()
+    void remark_field_survives_loading_and_saving_a_plan()
     {
-        const QByteArray remark = R"("remark": "The password stays in ${db.password}")";
-        const QByteArray json = '{' + remark + ',' + planToJson(planWithoutIssues()).sliced(1);
+        const QByteArray remarkJsonField = R"("remark": "The password stays in ${db.password}")";
+        const QByteArray json =
+            '{' + remarkJsonField + ',' + planToJson(planWithoutIssues()).sliced(1);
         const Result<ClusterPlan> plan = planFromJson(json, {});
         QVERIFY(plan.has_value());
         QCOMPARE(issueLines(validatePlan(*plan)), QStringList());
-        QVERIFY(planToJson(*plan).contains(remark));
+        QVERIFY(planToJson(*plan).contains(remarkJsonField));
     }
 
     void ssh_settings_are_valid_and_saved_only_if_set()
@@ -374,12 +375,12 @@ void TestRules::each_mistake_is_reported_and_its_fix_resolves_it_data()
     });
 
     addRow("error mysql.host.missing connections/own/host", [](ClusterPlan &plan) {
-        DatabaseConnection localConnection = plan.connection();
-        localConnection.name = u"own"_s;
-        localConnection.host.clear();
-        plan.connections.append(localConnection);
+        DatabaseConnection localRegistryConnection = plan.connection();
+        localRegistryConnection.name = u"own"_s;
+        localRegistryConnection.host.clear();
+        plan.connections.append(localRegistryConnection);
         plan.databases.local.isEmbedded = false;
-        plan.databases.local.connection = localConnection.name;
+        plan.databases.local.connection = localRegistryConnection.name;
     });
     addRow("error mysql.host.missing connections/main/host",
            [](ClusterPlan &plan) { plan.connection().host.clear(); });

@@ -61,16 +61,17 @@ private slots:
         // to use them all up. Translate a text now, so that UBSan has already checked the
         // translator's type when the error message is translated.
         QCOMPARE(QCoreApplication::translate("das", "a text"), u"a text"_s);
-        rlimit originalLimit{};
-        QCOMPARE(::getrlimit(RLIMIT_NOFILE, &originalLimit), 0);
+        rlimit originalOpenFileLimit{};
+        QCOMPARE(::getrlimit(RLIMIT_NOFILE, &originalOpenFileLimit), 0);
         // Leave only one file descriptor free. RunFolder uses it for its lock, and then fails to
         // create the file that marks the folder as its own.
-        const int lastDescriptor = ::dup(STDOUT_FILENO);
-        ::close(lastDescriptor);
-        const rlimit loweredLimit{rlim_t(lastDescriptor) + 1, originalLimit.rlim_max};
-        QCOMPARE(::setrlimit(RLIMIT_NOFILE, &loweredLimit), 0);
+        const int lowestFreeDescriptor = ::dup(STDOUT_FILENO);
+        ::close(lowestFreeDescriptor);
+        const rlimit loweredOpenFileLimit{rlim_t(lowestFreeDescriptor) + 1,
+                                          originalOpenFileLimit.rlim_max};
+        QCOMPARE(::setrlimit(RLIMIT_NOFILE, &loweredOpenFileLimit), 0);
         const RunFolder folder;
-        QCOMPARE(::setrlimit(RLIMIT_NOFILE, &originalLimit), 0);
+        QCOMPARE(::setrlimit(RLIMIT_NOFILE, &originalOpenFileLimit), 0);
         QVERIFY(!folder.check());
         QCOMPARE(folder.check().error().file, folder.filePath(u"of-a-run"_s));
     }

@@ -13,13 +13,13 @@ private slots:
     void default_sample_is_the_cluster_from_the_wso2_guide();
     void only_das_3_0_0_uses_hdfs();
     void minimum_ha_nodes_have_all_roles();
-    void analyzers_have_one_installation_folder();
+    void all_analyzers_use_the_same_installation_path();
     void ei_analytics_keeps_its_port_offset_and_uses_mysql();
-    void every_sample_has_all_roles_and_a_committing_node_data();
-    void every_sample_has_all_roles_and_a_committing_node();
+    void every_sample_has_all_roles_and_an_svn_commit_node_data();
+    void every_sample_has_all_roles_and_an_svn_commit_node();
     void samples_name_only_hosts_reserved_for_documentation_data()
     {
-        every_sample_has_all_roles_and_a_committing_node_data();
+        every_sample_has_all_roles_and_an_svn_commit_node_data();
     }
     void samples_name_only_hosts_reserved_for_documentation();
 };
@@ -79,7 +79,7 @@ void TestSamplePlan::minimum_ha_nodes_have_all_roles()
         QCOMPARE(plan.nodesWith(role).size(), 2);
 }
 
-void TestSamplePlan::analyzers_have_one_installation_folder()
+void TestSamplePlan::all_analyzers_use_the_same_installation_path()
 {
     for (const Pattern pattern : {Pattern::FullyDistributed, Pattern::MinimumHa, Pattern::Custom}) {
         const QList<NodePlan> analyzers =
@@ -98,7 +98,7 @@ void TestSamplePlan::ei_analytics_keeps_its_port_offset_and_uses_mysql()
     QVERIFY(plan.hosts.isEmpty());
 }
 
-void TestSamplePlan::every_sample_has_all_roles_and_a_committing_node_data()
+void TestSamplePlan::every_sample_has_all_roles_and_an_svn_commit_node_data()
 {
     QTest::addColumn<int>("pattern");
     QTest::newRow("fully-distributed") << int(Pattern::FullyDistributed);
@@ -106,7 +106,7 @@ void TestSamplePlan::every_sample_has_all_roles_and_a_committing_node_data()
     QTest::newRow("custom") << int(Pattern::Custom);
 }
 
-void TestSamplePlan::every_sample_has_all_roles_and_a_committing_node()
+void TestSamplePlan::every_sample_has_all_roles_and_an_svn_commit_node()
 {
     QFETCH(int, pattern);
     const ClusterPlan plan = samplePlan(static_cast<Pattern>(pattern), u"wso2das-3.1.0"_s);

@@ -6,8 +6,8 @@ namespace das {
 
 namespace {
 
-const QString kFirstDeployment = u"20260101T100000000Z"_s;
-const QString kSecondDeployment = u"20260202T100000000Z"_s;
+const QString kFirstDeploymentId = u"20260101T100000000Z"_s;
+const QString kSecondDeploymentId = u"20260202T100000000Z"_s;
 
 /// Returns the schedule as a text such as "lock r1 r2, restart r2". Each comma-separated item is a
 /// batch: an action and the nodes that perform it together.
@@ -52,11 +52,12 @@ class TestSchedule : public QObject {
             pending.files = {file};
     }
 
-    void addSecondBackup(qsizetype node, const QString &previousServerProcessId = u"earlier"_s)
+    void addBackupOfSecondDeployment(qsizetype node,
+                                     const QString &previousServerProcessId = u"earlier"_s)
     {
         m_state.nodes[node].history.backups.append(
             {.name = u"20260202T100005Z-101"_s,
-             .deployment = kSecondDeployment,
+             .deployment = kSecondDeploymentId,
              .previousServerProcessId = previousServerProcessId});
     }
 
@@ -98,9 +99,9 @@ private slots:
             state.isInstalled = state.isHostPrepared = true;
             state.server = u"running"_s;
             state.history = {
-                .backups = {{.name = u"20260101T100005Z-101"_s, .deployment = kFirstDeployment}},
+                .backups = {{.name = u"20260101T100005Z-101"_s, .deployment = kFirstDeploymentId}},
                 .nodes = {{state.node, m_plan.node(state.node)->ip, u"/opt/das"_s}},
-                .lastFinishedDeploymentId = kFirstDeployment};
+                .lastFinishedDeploymentId = kFirstDeploymentId};
         }
     }
 
@@ -191,7 +192,7 @@ private slots:
         addShardOwner(2, u"abc"_s);
         addNode(u"old"_s, Role::Indexer, u"192.0.2.99"_s);
         m_state.nodes[0].history.indexIdByNodeName = {{u"old"_s, u"abc"_s}};
-        m_state.nodes[0].history.removedNodes[kFirstDeployment] = {
+        m_state.nodes[0].history.removedNodes[kFirstDeploymentId] = {
             {u"old"_s, u"192.0.2.99"_s, u"/opt/das"_s}};
         QCOMPARE(inheritedIndexNodeId(), QString());
         m_state.nodes[3].indexId = u"abc"_s;
@@ -207,7 +208,7 @@ private slots:
         addShardOwner(2, u"abc"_s);
         QVERIFY(!handsOverIndexShards());
         m_state.nodes[2].history.backups.clear();
-        addSecondBackup(2, {});
+        addBackupOfSecondDeployment(2, {});
         QVERIFY(handsOverIndexShards());
     }
 
@@ -235,9 +236,9 @@ private slots:
 
     void resumed_deployment_restarts_a_server_that_still_runs_with_old_files()
     {
-        addSecondBackup(1, u"running"_s);
+        addBackupOfSecondDeployment(1, u"running"_s);
         QCOMPARE(describeBatches(currentSchedule()), u"lock r1 r2 i1, restart r2"_s);
-        QCOMPARE(currentSchedule().deployment, kSecondDeployment);
+        QCOMPARE(currentSchedule().deployment, kSecondDeploymentId);
     }
 
     void new_deployment_sorts_last_even_if_the_clock_is_behind()
@@ -248,7 +249,7 @@ private slots:
 
     void undo_restores_only_the_nodes_of_the_last_deployment()
     {
-        addSecondBackup(1);
+        addBackupOfSecondDeployment(1);
         const Schedule undo = scheduleUndo(m_plan, m_state, true);
         QCOMPARE(describeBatches(undo), u"lock r1 r2 i1, restart r2"_s);
         QCOMPARE(backupNameToRestoreTo(undo.batches[1][0].action), u"20260101T100005Z-101"_s);
@@ -263,7 +264,7 @@ private slots:
     void undo_of_a_password_change_restarts_the_nodes_together()
     {
         for (const qsizetype node : {0, 1}) {
-            addSecondBackup(node);
+            addBackupOfSecondDeployment(node);
             m_state.nodes[node].history.lastBackupChangesPassword = true;
         }
         QCOMPARE(describeBatches(scheduleUndo(m_plan, m_state, true)),

@@ -29,8 +29,8 @@ Result<NodeChanges> changesForNode(const ClusterPlan &plan, const NodePlan &node
     return computeChanges(*profileById(plan.product), plan, node, secrets, pack);
 }
 
-ClusterPlan vaultPlan(Pattern pattern, const QString &product,
-                      EventStoreKind store = EventStoreKind::Database)
+ClusterPlan planWithSecureVault(Pattern pattern, const QString &product,
+                                EventStoreKind store = EventStoreKind::Database)
 {
     ClusterPlan plan = test::samplePlanWithEventStore(pattern, product, store);
     plan.cluster.usesSecureVault = true;
@@ -44,7 +44,7 @@ QByteArray packFileContent(const PackSource &pack, const QString &path)
 }
 
 /// Parses a properties file of the pack. As in java.util.Properties, the last value of a key wins.
-QMap<QString, QString> packProperties(const PackSource &pack, const QString &path)
+QMap<QString, QString> readPropertiesFromPack(const PackSource &pack, const QString &path)
 {
     QMap<QString, QString> values;
     const Result<SourceText> source =
@@ -58,11 +58,11 @@ QMap<QString, QString> packProperties(const PackSource &pack, const QString &pat
 
 /// The file and XPath of an alias, parsed from a value "FILE//XPATH,false" in
 /// cipher-tool.properties.
-struct AliasTarget {
+struct SecretAliasLocation {
     QString file;
     QString path;
 
-    AliasTarget(const ProductProfile &profile, const QString &line)
+    SecretAliasLocation(const ProductProfile &profile, const QString &line)
         : file(line.section(u"//"_s, 0, 0)),
           path(line.mid(line.indexOf("//"_L1) + 1).section(u',', 0, 0))
     {
@@ -78,7 +78,7 @@ struct AliasTarget {
 QByteArray simulateCipherTool(const PackSource &pack, const QString &path)
 {
     QByteArray text = "#Sun Nov 22 10:00:00 UTC 2026\n";
-    const QMap<QString, QString> values = packProperties(pack, path);
+    const QMap<QString, QString> values = readPropertiesFromPack(pack, path);
     for (const auto &[key, value] : values.asKeyValueRange())
         text += key.toLatin1() + "=TUFS" + value.toUtf8().toBase64().replace('=', "\\=") + '\n';
     return text;
@@ -86,7 +86,7 @@ QByteArray simulateCipherTool(const PackSource &pack, const QString &path)
 
 /// Returns changes that append a line to files of the sample pack. `lines` maps each path to its
 /// line.
-NodeChanges appendedLines(const QMap<QString, QByteArray> &lines)
+NodeChanges changesThatAppendLines(const QMap<QString, QByteArray> &lines)
 {
     NodeChanges changes;
     for (const auto &[path, line] : lines.asKeyValueRange()) {
@@ -127,9 +127,9 @@ private slots:
         QFETCH(EventStoreKind, store);
         const auto source = test::openTestPack(pack);
         QVERIFY_OK(source);
-        const ClusterPlan plan = vaultPlan(pattern, test::productIdOfPack(pack), store);
+        const ClusterPlan plan = planWithSecureVault(pattern, test::productIdOfPack(pack), store);
         // In these versions, Spark executors can read Secure Vault (facts: vault, spark).
-        const bool executorsCanReadVault =
+        const bool canSparkExecutorsReadVault =
             QStringList{u"wso2das-3.2.0"_s,          u"wso2ei-6.2.0"_s,
                         u"wso2ei-6.3.0"_s,           u"wso2am-analytics-2.2.0"_s,
                         u"wso2is-analytics-5.4.1"_s, u"wso2is-analytics-5.5.0"_s,
@@ -143,7 +143,7 @@ private slots:
                 const bool expectsPlainPassword =
                     file.path.endsWith("/cipher-text.properties"_L1) ||
                     (file.path.endsWith("/analytics-datasources.xml"_L1) &&
-                     node.roles.testFlag(Role::Analyzer) && !executorsCanReadVault) ||
+                     node.roles.testFlag(Role::Analyzer) && !canSparkExecutorsReadVault) ||
                     (file.path.endsWith("/stats-datasources.xml"_L1) &&
                      node.roles.testFlag(Role::Analyzer) &&
                      plan.product == "wso2am-analytics-2.0.0"_L1);
@@ -155,15 +155,15 @@ private slots:
         }
     }
 
-    void every_alias_points_to_one_element_that_references_it_data() { addRowPerPack(); }
-    void every_alias_points_to_one_element_that_references_it()
+    void every_secret_alias_matches_one_xml_element_that_uses_it_data() { addRowPerPack(); }
+    void every_secret_alias_matches_one_xml_element_that_uses_it()
     {
         QFETCH(QString, pack);
         QFETCH(Pattern, pattern);
         QFETCH(EventStoreKind, store);
         const auto source = test::openTestPack(pack);
         QVERIFY_OK(source);
-        const ClusterPlan plan = vaultPlan(pattern, test::productIdOfPack(pack), store);
+        const ClusterPlan plan = planWithSecureVault(pattern, test::productIdOfPack(pack), store);
         const ProductProfile &profile = *profileById(plan.product);
         const QString security = profile.configuration + u"/security/"_s;
         for (const NodePlan &node : plan.nodes) {
@@ -171,16 +171,17 @@ private slots:
             QVERIFY_OK(changes);
             const test::OverlayPack written(**source, *changes);
             const auto cipherToolProperties =
-                packProperties(written, security + u"cipher-tool.properties"_s);
-            const auto cipherText = packProperties(written, security + u"cipher-text.properties"_s);
-            QCOMPARE(cipherText.keys(), cipherToolProperties.keys());
-            int planAliasCount = 0;
+                readPropertiesFromPack(written, security + u"cipher-tool.properties"_s);
+            const auto cipherTextProperties =
+                readPropertiesFromPack(written, security + u"cipher-text.properties"_s);
+            QCOMPARE(cipherTextProperties.keys(), cipherToolProperties.keys());
+            int planPasswordAliasCount = 0;
             for (const auto &[alias, line] : cipherToolProperties.asKeyValueRange()) {
-                if (cipherText[alias] != u'[' + kSecrets[kDatabasePasswordName] + u']' &&
-                    cipherText[alias] != u'[' + kSecrets[kSvnPasswordName] + u']')
+                if (cipherTextProperties[alias] != u'[' + kSecrets[kDatabasePasswordName] + u']' &&
+                    cipherTextProperties[alias] != u'[' + kSecrets[kSvnPasswordName] + u']')
                     continue;
-                ++planAliasCount;
-                const AliasTarget target(profile, line);
+                ++planPasswordAliasCount;
+                const SecretAliasLocation target(profile, line);
                 const QByteArray bytes = packFileContent(written, target.file);
                 const auto values = test::settingValuesInFile(target.file, bytes, target.path);
                 QVERIFY_OK(values);
@@ -192,7 +193,7 @@ private slots:
                 QVERIFY2(bytes.contains("xmlns:svns=\"http://org.wso2.securevault/configuration\""),
                          qPrintable(target.file));
             }
-            QVERIFY2(planAliasCount >= 4, qPrintable(node.id));
+            QVERIFY2(planPasswordAliasCount >= 4, qPrintable(node.id));
             QCOMPARE(cipherToolProperties.contains(u"Carbon.DeploymentSynchronizer.SvnPassword"_s),
                      plan.deploymentSync.kind == DeploymentSyncKind::Svn);
         }
@@ -206,7 +207,7 @@ private slots:
         QFETCH(EventStoreKind, store);
         const auto source = test::openTestPack(pack);
         QVERIFY_OK(source);
-        const ClusterPlan plan = vaultPlan(pattern, test::productIdOfPack(pack), store);
+        const ClusterPlan plan = planWithSecureVault(pattern, test::productIdOfPack(pack), store);
         const NodePlan &node = plan.nodes.first();
         Result<NodeChanges> changes = changesForNode(plan, node, **source);
         QVERIFY_OK(changes);
@@ -265,10 +266,12 @@ private slots:
         QFETCH(QByteArray, line);
         QFETCH(QString, message);
         const auto sample = samplePack();
-        const ClusterPlan plan = vaultPlan(Pattern::FullyDistributed, kSamplePackProductId);
-        const QString cipherTool = u"repository/conf/security/cipher-tool.properties"_s;
-        const QString cipherText = u"repository/conf/security/cipher-text.properties"_s;
-        const NodeChanges edited = appendedLines({{cipherTool, line}, {cipherText, "A=[x]"}});
+        const ClusterPlan plan =
+            planWithSecureVault(Pattern::FullyDistributed, kSamplePackProductId);
+        const QString cipherToolPath = u"repository/conf/security/cipher-tool.properties"_s;
+        const QString cipherTextPath = u"repository/conf/security/cipher-text.properties"_s;
+        const NodeChanges edited =
+            changesThatAppendLines({{cipherToolPath, line}, {cipherTextPath, "A=[x]"}});
         const Result<NodeChanges> changes =
             changesForNode(plan, plan.nodes.first(), test::OverlayPack(*sample, edited));
         QVERIFY(!changes);
@@ -278,17 +281,18 @@ private slots:
     void more_than_500_aliases_are_refused()
     {
         const auto sample = samplePack();
-        const ClusterPlan plan = vaultPlan(Pattern::FullyDistributed, kSamplePackProductId);
-        QByteArray cipherTool;
-        QByteArray cipherText;
+        const ClusterPlan plan =
+            planWithSecureVault(Pattern::FullyDistributed, kSamplePackProductId);
+        QByteArray cipherToolContent;
+        QByteArray cipherTextContent;
         for (int i = 0; i < 1000; ++i) {
             const QByteArray name = "A" + QByteArray::number(i);
-            cipherTool += name + "=repository/conf/carbon.xml//Server,false\n";
-            cipherText += name + "=[x]\n";
+            cipherToolContent += name + "=repository/conf/carbon.xml//Server,false\n";
+            cipherTextContent += name + "=[x]\n";
         }
-        const NodeChanges edited =
-            appendedLines({{u"repository/conf/security/cipher-tool.properties"_s, cipherTool},
-                           {u"repository/conf/security/cipher-text.properties"_s, cipherText}});
+        const NodeChanges edited = changesThatAppendLines(
+            {{u"repository/conf/security/cipher-tool.properties"_s, cipherToolContent},
+             {u"repository/conf/security/cipher-text.properties"_s, cipherTextContent}});
         const Result<NodeChanges> changes =
             changesForNode(plan, plan.nodes.first(), test::OverlayPack(*sample, edited));
         QVERIFY(!changes);
@@ -313,9 +317,10 @@ private slots:
         QFETCH(QByteArray, line);
         QFETCH(QString, message);
         const auto sample = samplePack();
-        const ClusterPlan plan = vaultPlan(Pattern::FullyDistributed, kSamplePackProductId);
+        const ClusterPlan plan =
+            planWithSecureVault(Pattern::FullyDistributed, kSamplePackProductId);
         const QString path = u"repository/conf/security/"_s + file;
-        const NodeChanges edited = appendedLines({{path, line}});
+        const NodeChanges edited = changesThatAppendLines({{path, line}});
         const Result<NodeChanges> changes =
             changesForNode(plan, plan.nodes.first(), test::OverlayPack(*sample, edited));
         QVERIFY(!changes);
@@ -350,7 +355,8 @@ private slots:
         for (const QString &name : test::testPackNames()) {
             const auto pack = test::openTestPack(name);
             QVERIFY_OK(pack);
-            const ClusterPlan plan = vaultPlan(Pattern::MinimumHa, test::productIdOfPack(name));
+            const ClusterPlan plan =
+                planWithSecureVault(Pattern::MinimumHa, test::productIdOfPack(name));
             const QString folder = profileById(plan.product)->configuration + u'/';
             FileChange edited;
             edited.path = folder + file;
@@ -365,9 +371,10 @@ private slots:
                 changesForNode(plan, plan.nodes.first(), customizedPack);
             QVERIFY_OK(changes);
             const test::OverlayPack written(customizedPack, *changes);
-            QCOMPARE(packProperties(written, folder + u"security/cipher-text.properties"_s)[alias],
+            QCOMPARE(readPropertiesFromPack(written,
+                                            folder + u"security/cipher-text.properties"_s)[alias],
                      u"[a&b]"_s);
-            QVERIFY(packProperties(written, folder + u"security/cipher-tool.properties"_s)
+            QVERIFY(readPropertiesFromPack(written, folder + u"security/cipher-tool.properties"_s)
                         .contains(alias));
         }
     }
@@ -375,10 +382,11 @@ private slots:
     void alias_that_matches_different_passwords_is_refused()
     {
         const auto sample = samplePack();
-        const ClusterPlan plan = vaultPlan(Pattern::FullyDistributed, kSamplePackProductId);
+        const ClusterPlan plan =
+            planWithSecureVault(Pattern::FullyDistributed, kSamplePackProductId);
         const NodeChanges edited =
-            appendedLines({{u"repository/conf/security/cipher-tool.properties"_s,
-                            "A=repository/conf/carbon.xml//Server/Ports/JMX/*,false"}});
+            changesThatAppendLines({{u"repository/conf/security/cipher-tool.properties"_s,
+                                     "A=repository/conf/carbon.xml//Server/Ports/JMX/*,false"}});
         const Result<NodeChanges> changes =
             changesForNode(plan, plan.nodes.first(), test::OverlayPack(*sample, edited));
         QVERIFY(!changes);
@@ -389,7 +397,7 @@ private slots:
     void vaulted_password_is_not_overwritten_with_the_vault_disabled()
     {
         const auto sample = samplePack();
-        ClusterPlan plan = vaultPlan(Pattern::FullyDistributed, kSamplePackProductId);
+        ClusterPlan plan = planWithSecureVault(Pattern::FullyDistributed, kSamplePackProductId);
         const NodePlan &node = plan.nodes.first();
         const Result<NodeChanges> changesWithVault = changesForNode(plan, node, *sample);
         QVERIFY_OK(changesWithVault);
@@ -401,7 +409,7 @@ private slots:
                  qPrintable(changes.error().text()));
     }
 
-    void runbook_has_the_steps_of_the_vault_data()
+    void runbook_includes_the_secure_vault_setup_steps_data()
     {
         QTest::addColumn<QString>("product");
         QTest::addColumn<QString>("folder");
@@ -410,12 +418,12 @@ private slots:
         // ciphertool.sh).
         QTest::newRow("EI") << u"wso2ei-6.1.1"_s << u"/wso2/analytics"_s;
     }
-    void runbook_has_the_steps_of_the_vault()
+    void runbook_includes_the_secure_vault_setup_steps()
     {
         QFETCH(QString, product);
         QFETCH(QString, folder);
         const test::StandInPack pack(product);
-        ClusterPlan plan = vaultPlan(Pattern::MinimumHa, product);
+        ClusterPlan plan = planWithSecureVault(Pattern::MinimumHa, product);
         const NodePlan &node = plan.nodes.first();
         const Result<NodeChanges> changes = changesForNode(plan, node, pack);
         QVERIFY_OK(changes);
@@ -436,7 +444,8 @@ private slots:
     void preview_masks_stored_passwords_and_shows_alias_targets()
     {
         const auto sample = samplePack();
-        const ClusterPlan plan = vaultPlan(Pattern::FullyDistributed, kSamplePackProductId);
+        const ClusterPlan plan =
+            planWithSecureVault(Pattern::FullyDistributed, kSamplePackProductId);
         const Result<NodeChanges> changes = changesForNode(plan, plan.nodes.first(), *sample);
         QVERIFY_OK(changes);
         QString previewText;

@@ -30,7 +30,7 @@ class TestServerAccount : public QObject {
     }
 
     /// Returns the ID of the user that ran the launcher, or an empty text if it did not run.
-    QByteArray launcherUid() const
+    QByteArray uidThatRanStartScript() const
     {
         return readFile(m_node->home + u"/started-as"_s).value_or(QByteArray()).trimmed();
     }
@@ -55,26 +55,26 @@ private slots:
         m_node->chownInstallationFolder(owner);
         const ScriptRun job = run(u"start"_s);
         QVERIFY2(job.exitCode == 0, qPrintable(job.output));
-        QCOMPARE(launcherUid(), QByteArray::number(owner));
+        QCOMPARE(uidThatRanStartScript(), QByteArray::number(owner));
         QCOMPARE(run(u"status"_s).exitCode, 0);
         QCOMPARE(run(u"stop"_s).exitCode, 0);
         QCOMPARE(run(u"status"_s).exitCode, 1);
     }
 
-    void root_starts_nothing_from_files_of_another_user_data()
+    void server_is_not_started_as_root_from_another_users_files_data()
     {
         QTest::addColumn<QString>("command");
         QTest::newRow("start") << u"start"_s;
         QTest::newRow("restart") << u"restart"_s;
     }
 
-    void root_starts_nothing_from_files_of_another_user()
+    void server_is_not_started_as_root_from_another_users_files()
     {
         QFETCH(const QString, command);
         m_node->chownInstallationFolder(kDaemonUid);
         QCOMPARE(::chown(qPrintable(m_node->home), kRootUid, kRootUid), 0);
         const ScriptRun refusedRun = run(command);
-        QCOMPARE(launcherUid(), QByteArray());
+        QCOMPARE(uidThatRanStartScript(), QByteArray());
         QCOMPARE(refusedRun.exitCode, kRefusedExitCode);
         QVERIFY2(refusedRun.output.contains("belongs to another user"_L1),
                  qPrintable(refusedRun.output));
@@ -95,7 +95,7 @@ private slots:
         const ScriptRun job = run(u"stop"_s, {u"--undo"_s});
         QVERIFY2(job.output.contains("belongs to another user"_L1), qPrintable(job.output));
         QCOMPARE(job.exitCode, 3);
-        QCOMPARE(launcherUid(), QByteArray());
+        QCOMPARE(uidThatRanStartScript(), QByteArray());
     }
 
     /// A server that runs as root leaves files that the folder's owner cannot write. A restart as

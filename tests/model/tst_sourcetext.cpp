@@ -90,7 +90,7 @@ private slots:
         QCOMPARE(source->lineAt(99), 3);
     }
 
-    void encoding_decides_what_can_be_written()
+    void characters_outside_the_file_encoding_are_refused()
     {
         const Result<SourceText> latin1Source = SourceText::decode("a", "ISO-8859-1", u"a/file"_s);
         QVERIFY(latin1Source->canEncode(u"é"));

@@ -21,7 +21,7 @@ class TestSshSettings : public QObject {
     }
 
 private slots:
-    void errors_are_explained_data()
+    void ssh_error_output_is_turned_into_an_explanation_data()
     {
         using enum SshRefusal::Kind;
         QTest::addColumn<QString>("output");
@@ -52,7 +52,7 @@ private slots:
         addRow("Failed to connect to the host via ssh: odd.", Other, "odd");
     }
 
-    void errors_are_explained()
+    void ssh_error_output_is_turned_into_an_explanation()
     {
         QFETCH(QString, output);
         QFETCH(int, kind);
@@ -62,7 +62,7 @@ private slots:
         QVERIFY2(refusal.text().contains(expectedText), qPrintable(refusal.text()));
     }
 
-    void unknown_error_is_one_short_line()
+    void unknown_ssh_error_is_shortened_to_one_line()
     {
         const QString cause = explainSshError(u"first\n\x1b"_s + QString(9000, u'x'), {}).cause;
         QVERIFY(cause.startsWith(u'x'));
@@ -96,7 +96,7 @@ private slots:
             QVERIFY2(!withAnsibleSettings({}, createFile(u"settings.yml"_s, yaml)), yaml);
     }
 
-    void only_an_unambiguous_alias_is_used()
+    void only_unambiguous_ssh_config_host_aliases_are_used()
     {
         createFile(u"das.conf"_s, "Host das1\n  hostname = 192.0.2.1 # The first node.\n");
         createFile(u"config"_s, "Include *.conf\n"

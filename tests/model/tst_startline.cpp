@@ -142,7 +142,7 @@ private slots:
                  u"sh bin/wso2server.sh -receiverNode start"_s);
     }
 
-    void flags_in_the_launcher_are_omitted_from_the_command()
+    void start_command_omits_flags_already_in_the_start_script()
     {
         QCOMPARE(
             startCommandLine(*profileById(u"wso2das-3.0.0"_s), makeNode(u"d"_s, kDashboard), true),
@@ -185,19 +185,19 @@ private slots:
                      count);
     }
 
-    void committing_node_starts_first_and_nodes_are_grouped_by_role()
+    void svn_commit_node_starts_first_and_nodes_are_grouped_by_role()
     {
         ClusterPlan plan;
         plan.nodes = {makeNode(u"d"_s, kDashboard), makeNode(u"i"_s, kIndexer),
                       makeNode(u"r1"_s, kReceiver), makeNode(u"a"_s, kAnalyzer),
                       makeNode(u"r2"_s, kReceiver), makeNode(u"m"_s, kAnalyzer | kIndexer)};
         plan.deploymentSync.autoCommitNodeId = u"r2"_s;
-        const QList<QList<NodePlan>> order = startOrder(plan);
-        QCOMPARE(order.size(), 4);
-        QCOMPARE(nodeIds(order[0]), QStringList({u"r2"_s, u"r1"_s}));
-        QCOMPARE(nodeIds(order[1]), QStringList({u"a"_s, u"m"_s}));
-        QCOMPARE(nodeIds(order[2]), QStringList({u"i"_s}));
-        QCOMPARE(nodeIds(order[3]), QStringList({u"d"_s}));
+        const QList<QList<NodePlan>> nodeGroupsInStartOrder = startOrder(plan);
+        QCOMPARE(nodeGroupsInStartOrder.size(), 4);
+        QCOMPARE(nodeIds(nodeGroupsInStartOrder[0]), QStringList({u"r2"_s, u"r1"_s}));
+        QCOMPARE(nodeIds(nodeGroupsInStartOrder[1]), QStringList({u"a"_s, u"m"_s}));
+        QCOMPARE(nodeIds(nodeGroupsInStartOrder[2]), QStringList({u"i"_s}));
+        QCOMPARE(nodeIds(nodeGroupsInStartOrder[3]), QStringList({u"d"_s}));
     }
 };
 

@@ -49,8 +49,8 @@ QString firstStepThatDidNotPass(const TestEventResult &result)
 }
 
 /// Two receivers, an indexer and a dashboard, whose servers are stand-ins on loopback addresses.
-struct EventCluster {
-    explicit EventCluster(const QSslConfiguration &tls)
+struct FakeClusterFixture {
+    explicit FakeClusterFixture(const QSslConfiguration &tls)
     {
         const QStringList ids{u"receiver1"_s, u"receiver2"_s, u"indexer1"_s, u"dashboard"_s};
         plan.nodes.removeIf([&](const NodePlan &node) { return !ids.contains(node.id); });
@@ -59,13 +59,14 @@ struct EventCluster {
         for (NodePlan &node : plan.nodes) {
             node.ip = addressPrefix + QString::number(servers.size() + 1);
             node.portOffset = 12000 + int(servers.size());
-            servers[node.id] = std::make_unique<test::StandInReceiver>(node, tls, backend);
+            servers[node.id] =
+                std::make_unique<test::StandInReceiver>(node, tls, sharedServerState);
         }
         options.confirmDeployment = [](const QString &) { return true; };
         // sendTestEvent() polls this callback before each attempt. The fake servers deploy their
         // artifacts in it, so the test never has to wait for them.
         options.isCancelled = [this] {
-            runDeployers();
+            simulateArtifactDeployment();
             return isCancelled;
         };
         options.deploymentTimeout = options.eventArrivalTimeout = 0s;
@@ -73,11 +74,11 @@ struct EventCluster {
 
     QString home(const QString &node) const { return plan.node(node)->home; }
 
-    void runDeployers()
+    void simulateArtifactDeployment()
     {
         const bool usesSvn = plan.deploymentSync.kind == DeploymentSyncKind::Svn;
         for (const auto &[node, server] : servers) {
-            if (node != nodeWithoutDeployer)
+            if (node != nodeThatIgnoresArtifacts)
                 server->deployArtifactsFrom(
                     home(usesSvn ? plan.deploymentSync.autoCommitNodeId : node));
         }
@@ -94,20 +95,20 @@ struct EventCluster {
         return sendTestEvent(monitor, options);
     }
 
-    QStringList remainingFiles() const
+    QStringList remainingArtifactFiles() const
     {
         QStringList files;
         for (const NodePlan &node : plan.nodes)
-            files += test::deployedFiles(node.home);
+            files += test::deployedArtifactFiles(node.home);
         return files;
     }
 
     QTemporaryDir folder;
     ClusterPlan plan = test::samplePlanWithHomes(folder.path());
-    test::FakeClusterState backend;
+    test::FakeClusterState sharedServerState;
     std::map<QString, std::unique_ptr<test::StandInReceiver>> servers;
     TestEventOptions options;
-    QString nodeWithoutDeployer;
+    QString nodeThatIgnoresArtifacts;
     bool isCancelled = false;
 };
 
@@ -122,8 +123,8 @@ class TestTestEvent : public QObject {
 private slots:
     void event_of_each_receiver_is_stored_and_found()
     {
-        EventCluster cluster(m_localhostTls);
-        cluster.backend.password = kPassword.toUtf8();
+        FakeClusterFixture cluster(m_localhostTls);
+        cluster.sharedServerState.password = kPassword.toUtf8();
         cluster.options.password = kPassword;
         const TestEventResult result = cluster.send();
         QCOMPARE(stepSummaries(result).join(u", "_s),
@@ -133,14 +134,14 @@ private slots:
                  "send receiver2 passed, store dashboard passed, index dashboard passed, "
                  "clean-up receiver1 passed"_s);
         QVERIFY(result.hasPassed);
-        QCOMPARE(cluster.remainingFiles(), QStringList());
-        QCOMPARE(cluster.backend.openSessionCount, 0);
-        QVERIFY(!cluster.backend.unencryptedBytes.contains(kPassword.toUtf8()));
+        QCOMPARE(cluster.remainingArtifactFiles(), QStringList());
+        QCOMPARE(cluster.sharedServerState.openSessionCount, 0);
+        QVERIFY(!cluster.sharedServerState.unencryptedBytes.contains(kPassword.toUtf8()));
     }
 
     void without_subversion_the_test_artifacts_are_copied_to_each_receiver()
     {
-        EventCluster cluster(m_localhostTls);
+        FakeClusterFixture cluster(m_localhostTls);
         cluster.plan.deploymentSync.kind = DeploymentSyncKind::None;
         QString question;
         cluster.options.confirmDeployment = [&](const QString &text) {
@@ -149,12 +150,12 @@ private slots:
         };
         QVERIFY(cluster.send().hasPassed);
         QVERIFY2(question.contains(u"receiver1, receiver2"_s), qPrintable(question));
-        QCOMPARE(cluster.remainingFiles(), QStringList());
+        QCOMPARE(cluster.remainingArtifactFiles(), QStringList());
     }
 
     void nothing_is_written_without_confirmation()
     {
-        EventCluster cluster(m_localhostTls);
+        FakeClusterFixture cluster(m_localhostTls);
         cluster.options.confirmDeployment = [](const QString &) { return false; };
         const TestEventResult result = cluster.send();
         QCOMPARE(stepSummaries(result).last(), u"deploy-stream receiver1 skipped"_s);
@@ -164,44 +165,44 @@ private slots:
 
     void wrong_password_is_tried_once_and_fails_the_sign_in_step()
     {
-        EventCluster cluster(m_localhostTls);
+        FakeClusterFixture cluster(m_localhostTls);
         cluster.options.password = kPassword;
         cluster.options.askPassword = [](const QString &) { return u"admin"_s; };
         const TestEventResult result = cluster.send();
         QCOMPARE(stepSummaries(result), QStringList{u"sign-in receiver1 failed"_s});
         QVERIFY(result.summary.contains(eventStepTitle(TestEventStepKind::SignIn)));
-        QCOMPARE(cluster.backend.signInCount, 1);
+        QCOMPARE(cluster.sharedServerState.signInCount, 1);
     }
 
     void admin_password_is_requested_if_the_default_password_is_refused()
     {
-        EventCluster cluster(m_localhostTls);
+        FakeClusterFixture cluster(m_localhostTls);
         const QString file = cluster.home(u"receiver1"_s) + u"/repository/conf/user-mgt.xml"_s;
         QVERIFY(writeFile(file, readFile(file)->replace("<UserName>admin", "<UserName>ops"),
                           kPublicFileMode));
-        cluster.backend.user = "ops";
-        cluster.backend.password = kPassword.toUtf8();
-        QStringList askedUsers;
+        cluster.sharedServerState.user = "ops";
+        cluster.sharedServerState.password = kPassword.toUtf8();
+        QStringList usersAskedForPassword;
         cluster.options.askPassword = [&](const QString &user) {
-            askedUsers.append(user);
+            usersAskedForPassword.append(user);
             return kPassword;
         };
         QVERIFY(cluster.send().hasPassed);
-        QCOMPARE(askedUsers, QStringList{u"ops"_s});
+        QCOMPARE(usersAskedForPassword, QStringList{u"ops"_s});
     }
 
     void password_in_a_response_is_not_shown()
     {
-        EventCluster cluster(m_localhostTls);
+        FakeClusterFixture cluster(m_localhostTls);
         cluster.options.password = kPassword;
-        cluster.backend.signInErrorMessage = "LDAP has refused " + kPassword.toUtf8();
+        cluster.sharedServerState.signInErrorMessage = "LDAP has refused " + kPassword.toUtf8();
         const QString message = firstStepThatDidNotPass(cluster.send()).message;
         QVERIFY2(message.endsWith(u"LDAP has refused ***"_s), qPrintable(message));
     }
 
     void password_is_not_sent_to_a_server_with_an_unexpected_certificate()
     {
-        EventCluster cluster(m_localhostTls);
+        FakeClusterFixture cluster(m_localhostTls);
         cluster.options.password = kPassword;
         cluster.servers[u"receiver1"_s]->signInServer.setSslConfiguration(m_exampleComTls);
         QVERIFY(QFile::remove(cluster.home(u"receiver2"_s) +
@@ -211,7 +212,7 @@ private slots:
                  QStringList({u"sign-in receiver1 failed"_s, u"sign-in receiver2 failed"_s}));
         QVERIFY(result.eventSteps[0].message.contains(u"is not the one in the node's keystore"_s));
         QVERIFY(result.eventSteps[1].message.contains(u"keystore could not be read"_s));
-        QCOMPARE(cluster.backend.receivedBytes, QByteArray());
+        QCOMPARE(cluster.sharedServerState.receivedBytes, QByteArray());
     }
 
     void trusted_certificate_must_have_the_name_of_the_node()
@@ -222,17 +223,17 @@ private slots:
         QSslConfiguration tlsWithTrustedCertificate = original;
         tlsWithTrustedCertificate.setCaCertificates({m_exampleComTls.localCertificate()});
         QSslConfiguration::setDefaultConfiguration(tlsWithTrustedCertificate);
-        EventCluster cluster(m_localhostTls);
+        FakeClusterFixture cluster(m_localhostTls);
         cluster.servers[u"dashboard"_s]->httpsServer.setSslConfiguration(m_exampleComTls);
         QCOMPARE(firstStepThatDidNotPass(cluster.send()), u"store dashboard not-read-back"_s);
-        QVERIFY(!cluster.backend.receivedBytes.contains("Authorization"));
+        QVERIFY(!cluster.sharedServerState.receivedBytes.contains("Authorization"));
         cluster.plan.nodes.last().hostName = u"das.example.com"_s;
         QVERIFY(cluster.send().hasPassed);
     }
 
     void closed_event_port_fails_the_send_step_and_the_other_receiver_is_tested()
     {
-        EventCluster cluster(m_localhostTls);
+        FakeClusterFixture cluster(m_localhostTls);
         cluster.servers[u"receiver1"_s]->eventServer.close();
         const TestEventResult result = cluster.send();
         QCOMPARE(firstStepThatDidNotPass(result), u"send receiver1 failed"_s);
@@ -243,7 +244,7 @@ private slots:
 
     void test_artifacts_are_not_written_to_a_stopped_svn_commit_node()
     {
-        EventCluster cluster(m_localhostTls);
+        FakeClusterFixture cluster(m_localhostTls);
         cluster.servers.erase(u"receiver1"_s);
         QCOMPARE(stepSummaries(cluster.send()),
                  QStringList({u"sign-in receiver1 failed"_s, u"sign-in receiver2 passed"_s,
@@ -252,18 +253,18 @@ private slots:
 
     void no_event_is_sent_unless_all_receivers_have_the_stream()
     {
-        EventCluster cluster(m_localhostTls);
-        cluster.nodeWithoutDeployer = u"receiver2"_s;
+        FakeClusterFixture cluster(m_localhostTls);
+        cluster.nodeThatIgnoresArtifacts = u"receiver2"_s;
         const TestEventResult result = cluster.send();
         QCOMPARE(firstStepThatDidNotPass(result), u"deploy-stream receiver2 failed"_s);
         QVERIFY(firstStepThatDidNotPass(result).remedy.contains(u"Subversion"_s));
-        QCOMPARE(cluster.backend.unencryptedBytes, QByteArray());
-        QCOMPARE(cluster.remainingFiles(), QStringList());
+        QCOMPARE(cluster.sharedServerState.unencryptedBytes, QByteArray());
+        QCOMPARE(cluster.remainingArtifactFiles(), QStringList());
     }
 
     void test_stream_is_not_deployed_if_a_receiver_cannot_be_inspected()
     {
-        EventCluster cluster(m_localhostTls);
+        FakeClusterFixture cluster(m_localhostTls);
         QVERIFY(QFile::remove(cluster.home(u"receiver2"_s) + u"/bin/version.txt"_s));
         QCOMPARE(stepSummaries(cluster.send()),
                  QStringList({u"sign-in receiver1 passed"_s, u"sign-in receiver2 skipped"_s,
@@ -272,29 +273,29 @@ private slots:
 
     void repeated_test_passes_and_causes_no_errors()
     {
-        EventCluster cluster(m_localhostTls);
+        FakeClusterFixture cluster(m_localhostTls);
         QVERIFY(cluster.send().hasPassed);
         QVERIFY(cluster.send().hasPassed);
         const QString log = cluster.home(u"dashboard"_s) + u"/repository/logs/wso2carbon.log"_s;
         QVERIFY(!readFile(log)->contains("ERROR"));
     }
 
-    void acknowledged_event_is_not_confused_with_an_earlier_one()
+    void event_from_an_earlier_run_does_not_count_as_stored()
     {
-        EventCluster cluster(m_localhostTls);
+        FakeClusterFixture cluster(m_localhostTls);
         QVERIFY(cluster.send().hasPassed);
-        cluster.backend.storesEvents = false;
+        cluster.sharedServerState.storesEvents = false;
         const TestEventResult result = cluster.send();
         QCOMPARE(firstStepThatDidNotPass(result), u"store dashboard failed"_s);
         QVERIFY(!stepSummaries(result).join(u' ').contains(u"index"_s));
-        QCOMPARE(cluster.remainingFiles(), QStringList());
+        QCOMPARE(cluster.remainingArtifactFiles(), QStringList());
     }
 
     void stopped_indexers_fail_the_index_step()
     {
-        EventCluster cluster(m_localhostTls);
+        FakeClusterFixture cluster(m_localhostTls);
         cluster.servers.erase(u"indexer1"_s);
-        cluster.backend.indexesEvents = false;
+        cluster.sharedServerState.indexesEvents = false;
         // With the indexer stopped, sending must fail at once. If it waited for the event to
         // arrive, this long timeout would make the test hang.
         cluster.options.eventArrivalTimeout = 1h;
@@ -328,8 +329,8 @@ private slots:
         QFETCH(QByteArray, request);
         QFETCH(QByteArray, response);
         QFETCH(QString, step);
-        EventCluster cluster(m_localhostTls);
-        cluster.backend.httpResponses.insert(request, response);
+        FakeClusterFixture cluster(m_localhostTls);
+        cluster.sharedServerState.httpResponses.insert(request, response);
         const TestEventResult result = cluster.send();
         QCOMPARE(firstStepThatDidNotPass(result), step);
         QVERIFY(result.summary.contains(u"could not be read back"_s));
@@ -337,36 +338,36 @@ private slots:
 
     void cancelling_removes_the_test_artifacts()
     {
-        EventCluster cluster(m_localhostTls);
+        FakeClusterFixture cluster(m_localhostTls);
         qsizetype fileCount = 0;
         cluster.options.reportStep = [&](const TestEventStep &eventStep) {
             if (eventStep.kind == TestEventStepKind::Store &&
                 !std::exchange(cluster.isCancelled, true))
-                fileCount = cluster.remainingFiles().size();
+                fileCount = cluster.remainingArtifactFiles().size();
         };
         const TestEventResult result = cluster.send();
         QCOMPARE(fileCount, 3);
         QCOMPARE(stepSummaries(result).last(2),
                  QStringList({u"store dashboard skipped"_s, u"clean-up receiver1 passed"_s}));
         QVERIFY(!result.hasPassed);
-        QCOMPARE(cluster.remainingFiles(), QStringList());
+        QCOMPARE(cluster.remainingArtifactFiles(), QStringList());
     }
 
     void file_that_cannot_be_written_is_reported_and_the_others_are_removed()
     {
-        EventCluster cluster(m_localhostTls);
-        const QString blockingFilePath =
+        FakeClusterFixture cluster(m_localhostTls);
+        const QString fileInPlaceOfFolder =
             cluster.home(u"receiver1"_s) + u"/repository/deployment/server/eventsink"_s;
-        QVERIFY(writeFile(blockingFilePath, {}, kPublicFileMode));
+        QVERIFY(writeFile(fileInPlaceOfFolder, {}, kPublicFileMode));
         const TestEventResult result = cluster.send();
         QCOMPARE(firstStepThatDidNotPass(result), u"deploy-stream receiver1 failed"_s);
-        QVERIFY(firstStepThatDidNotPass(result).message.contains(blockingFilePath));
-        QCOMPARE(cluster.remainingFiles(), QStringList{blockingFilePath});
+        QVERIFY(firstStepThatDidNotPass(result).message.contains(fileInPlaceOfFolder));
+        QCOMPARE(cluster.remainingArtifactFiles(), QStringList{fileInPlaceOfFolder});
     }
 
     void event_stream_left_by_an_interrupted_run_is_undeployed_first()
     {
-        EventCluster cluster(m_localhostTls);
+        FakeClusterFixture cluster(m_localhostTls);
         const QString repository = cluster.home(u"receiver1"_s) + u"/repository/"_s;
         for (const QString &name :
              {u"eventstreams/DAS_SETUP_TEST_1.0.0.json"_s, u"eventsink/DAS_SETUP_TEST.xml"_s,
@@ -374,7 +375,7 @@ private slots:
             const QString path = repository + u"deployment/server/"_s + name;
             QVERIFY(QDir().mkpath(QFileInfo(path).path()) && writeFile(path, {}, kPublicFileMode));
         }
-        cluster.runDeployers();
+        cluster.simulateArtifactDeployment();
         QVERIFY(cluster.send().hasPassed);
         QCOMPARE(readFile(repository + u"logs/wso2carbon.log"_s)->count("Deployed successfully"),
                  2);
@@ -384,11 +385,11 @@ private slots:
     {
         if (::geteuid() != 0)
             QSKIP("only root switches to the owner of a folder");
-        EventCluster cluster(m_localhostTls);
+        FakeClusterFixture cluster(m_localhostTls);
         QCOMPARE(QProcess::execute(u"chown"_s, {u"-R"_s, u"nobody"_s, cluster.folder.path()}), 0);
         QStringList owners;
         cluster.options.reportStep = [&](const TestEventStep &) {
-            for (const QString &file : cluster.remainingFiles())
+            for (const QString &file : cluster.remainingArtifactFiles())
                 owners.append(QFileInfo(file).owner());
         };
         QVERIFY(cluster.send().hasPassed);
@@ -398,10 +399,10 @@ private slots:
 
     void status_command_reports_the_steps_as_json()
     {
-        EventCluster cluster(m_localhostTls);
+        FakeClusterFixture cluster(m_localhostTls);
         const QString planFile = test::samplePlanPath(cluster.folder.path());
         QVERIFY(writeFile(planFile, planToJson(cluster.plan), kPublicFileMode));
-        cluster.backend.password = kPassword.toUtf8();
+        cluster.sharedServerState.password = kPassword.toUtf8();
         qputenv(kAdminPasswordVariable, kPassword.toUtf8());
         const auto unsetPasswordGuard = qScopeGuard([] { qunsetenv(kAdminPasswordVariable); });
         const test::CliRun run =

@@ -13,7 +13,7 @@ namespace das {
 
 namespace {
 
-constexpr qreal kTolerance = 0.01;
+constexpr qreal kPixelTolerance = 0.01;
 
 ClusterPlan sevenNodePlan()
 {
@@ -25,12 +25,12 @@ ClusterPlan planWithNodeCount(int count)
 {
     ClusterPlan plan = sevenNodePlan();
     plan.nodes.clear();
-    constexpr std::array kRoleCycle{Role::Receiver, Role::Receiver, Role::Analyzer,
-                                    Role::Indexer,  Role::Indexer,  Role::Dashboard,
-                                    Role::Receiver, Role::Analyzer};
+    constexpr std::array kRepeatingRoleSequence{Role::Receiver, Role::Receiver, Role::Analyzer,
+                                                Role::Indexer,  Role::Indexer,  Role::Dashboard,
+                                                Role::Receiver, Role::Analyzer};
     for (int i = 0; i < count; ++i) {
         NodePlan node;
-        node.roles = kRoleCycle[static_cast<size_t>(i) % kRoleCycle.size()];
+        node.roles = kRepeatingRoleSequence[static_cast<size_t>(i) % kRepeatingRoleSequence.size()];
         node.id = u"node"_s + QString::number(i + 1);
         node.ip = u"10.20.%1.%2"_s.arg(i / 250).arg(i % 250 + 1);
         node.database = "db"_L1 + node.id;
@@ -58,7 +58,7 @@ QList<DiagramBox> boxesOfKind(const TopologyDiagram &diagram, BoxKind kind)
     return found;
 }
 
-const DiagramBox *boxNamed(const TopologyDiagram &diagram, const QString &id)
+const DiagramBox *findBoxById(const TopologyDiagram &diagram, const QString &id)
 {
     const auto found = std::ranges::find(diagram.boxes, id, &DiagramBox::id);
     return found == diagram.boxes.end() ? nullptr : &*found;
@@ -75,7 +75,8 @@ QRectF textRect(const DiagramText &text)
 
 bool containsRect(const QRectF &outer, const QRectF &inner)
 {
-    return outer.adjusted(-kTolerance, -kTolerance, kTolerance, kTolerance).contains(inner);
+    return outer.adjusted(-kPixelTolerance, -kPixelTolerance, kPixelTolerance, kPixelTolerance)
+        .contains(inner);
 }
 
 QString iconNamesInBox(const TopologyDiagram &diagram, const QString &boxId)
@@ -105,15 +106,15 @@ QString boxNameAt(const TopologyDiagram &diagram, QPointF point)
 }
 
 /// Returns the flows of events in a form such as "publishers > receivers".
-QStringList eventFlows(const TopologyDiagram &diagram)
+QStringList describeEventArrows(const TopologyDiagram &diagram)
 {
-    QStringList flows;
+    QStringList arrowDescriptions;
     for (const DiagramArrow &arrow : diagram.arrows) {
         if (arrow.id.startsWith("flow:"_L1))
-            flows.append(boxNameAt(diagram, arrow.start) + u" > "_s +
-                         boxNameAt(diagram, arrow.head[0]));
+            arrowDescriptions.append(boxNameAt(diagram, arrow.start) + u" > "_s +
+                                     boxNameAt(diagram, arrow.head[0]));
     }
-    return flows;
+    return arrowDescriptions;
 }
 
 /// Checks the rules that hold for every plan. Returns the first violation, or an empty string.
@@ -145,7 +146,7 @@ QString firstLayoutViolation(const TopologyDiagram &diagram, const ClusterPlan &
             }))
             return card.id + u" is in no group"_s;
     for (const DiagramText &text : diagram.texts) {
-        const DiagramBox *box = boxNamed(diagram, text.boxId);
+        const DiagramBox *box = findBoxById(diagram, text.boxId);
         if (!containsRect(box == nullptr ? diagram.bounds : box->rect, textRect(text)))
             return u"\"%1\" does not fit in \"%2\""_s.arg(text.text, text.boxId);
     }
@@ -239,7 +240,7 @@ private slots:
 
     void arrows_show_the_flow_of_events()
     {
-        QCOMPARE(eventFlows(layoutPlan(sevenNodePlan())),
+        QCOMPARE(describeEventArrows(layoutPlan(sevenNodePlan())),
                  (QStringList{u"publishers > receivers"_s, u"receivers > event-store"_s,
                               u"event-store > analyzers"_s, u"analyzers > event-store"_s,
                               u"event-store > indexers"_s, u"event-store > dashboards"_s,
@@ -254,7 +255,7 @@ private slots:
             const TopologyDiagram diagram = layoutPlan(plan);
             QCOMPARE(firstLayoutViolation(diagram, plan), QString());
             QVERIFY(hasText(diagram, kLoadBalancerCardId, plan.cluster.loadBalancerHostName));
-            QCOMPARE(eventFlows(diagram).last(), u"load-balancer > users"_s);
+            QCOMPARE(describeEventArrows(diagram).last(), u"load-balancer > users"_s);
             plan.cluster.loadBalancerHostName = QString(200, u'w');
             QCOMPARE(firstLayoutViolation(layoutPlan(plan), plan), QString());
         }
@@ -266,7 +267,7 @@ private slots:
         const TopologyDiagram diagram = layoutPlan(plan);
         QCOMPARE(firstLayoutViolation(diagram, plan), QString());
         QVERIFY(hasText(diagram, u"group:receivers"_s, u"High-availability pair"_s));
-        QCOMPARE(eventFlows(diagram),
+        QCOMPARE(describeEventArrows(diagram),
                  (QStringList{u"publishers > receivers"_s, u"receivers > event-store"_s,
                               u"event-store > receivers"_s, u"receivers > users"_s}));
     }
@@ -282,7 +283,7 @@ private slots:
         QCOMPARE(firstLayoutViolation(diagram, sevenNodePlan()), QString());
         for (const QString &text : {u"receiver1"_s, u"192.0.2.205"_s, u"Running"_s})
             QVERIFY2(hasText(diagram, u"node:receiver1"_s, text), qPrintable(text));
-        QCOMPARE(boxNamed(diagram, u"node:receiver1"_s)->label, u"receiver1, Running, Active"_s);
+        QCOMPARE(findBoxById(diagram, u"node:receiver1"_s)->label, u"receiver1, Running, Active"_s);
         QCOMPARE(iconNamesInBox(diagram, u"node:receiver1"_s), u"ok"_s);
         QCOMPARE(iconNamesInBox(diagram, u"node:receiver2"_s), u"server"_s);
         QVERIFY(hasText(diagram, kDatabaseCardId, u"MariaDB 10.11.19"_s));
@@ -296,8 +297,8 @@ private slots:
                                               .status = u"x"_s.repeated(80)};
         const ProductProfile *profile = profileById(sevenNodePlan().product);
         QCOMPARE(
-            boxNamed(layoutTopology(sevenNodePlan(), profile, state), u"node:indexer2"_s)->rect,
-            boxNamed(layoutTopology(sevenNodePlan(), profile, {}), u"node:indexer2"_s)->rect);
+            findBoxById(layoutTopology(sevenNodePlan(), profile, state), u"node:indexer2"_s)->rect,
+            findBoxById(layoutTopology(sevenNodePlan(), profile, {}), u"node:indexer2"_s)->rect);
     }
 
     void ports_are_shown_per_node_if_the_port_offsets_differ()
@@ -357,10 +358,10 @@ private slots:
         plan.product = product;
         plan.eventStore.kind = store;
         plan.deploymentSync.url = url;
-        QStringList actualLinks;
+        QStringList actualServiceLinks;
         for (const TopologyService &service : topologyServices(plan, profileById(product), {}))
-            actualLinks.append(service.link);
-        QCOMPARE(actualLinks, links);
+            actualServiceLinks.append(service.link);
+        QCOMPARE(actualServiceLinks, links);
     }
 
     void issues_are_shown_on_the_affected_diagram_box_data()
@@ -387,7 +388,7 @@ private slots:
         const TopologyDiagram diagram =
             layoutTopology(sevenNodePlan(), profileById(u"wso2das-3.0.0"), state);
         QVERIFY(iconNamesInBox(diagram, box).contains(u"error"_s));
-        QCOMPARE(boxNamed(diagram, box)->fill, ColourRole::ErrorTint);
+        QCOMPARE(findBoxById(diagram, box)->fill, ColourRole::ErrorTint);
     }
 
     void ids_are_stable_and_unique()

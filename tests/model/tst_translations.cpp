@@ -16,7 +16,7 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-struct Message {
+struct TranslationEntry {
     QString context;
     QString source;
     bool hasPluralForms = false;
@@ -29,22 +29,22 @@ QString translationFilePath(const QString &code)
     return test::projectRootFolder() + u"/translations/das-setup_%1.ts"_s.arg(code);
 }
 
-QList<Message> readMessages(const QString &code)
+QList<TranslationEntry> readMessages(const QString &code)
 {
     QFile file(translationFilePath(code));
     QDomDocument document;
     if (!file.open(QIODevice::ReadOnly) || !document.setContent(&file))
         return {};
-    QList<Message> messages;
+    QList<TranslationEntry> messages;
     const QDomNodeList elements = document.elementsByTagName(u"message"_s);
     for (int i = 0; i < elements.size(); ++i) {
         const QDomElement element = elements.at(i).toElement();
         const QDomElement translation = element.firstChildElement(u"translation"_s);
-        Message message{element.parentNode().firstChildElement(u"name"_s).text(),
-                        element.firstChildElement(u"source"_s).text(),
-                        element.attribute(u"numerus"_s) == "yes"_L1,
-                        translation.attribute(u"type"_s).isEmpty(),
-                        {}};
+        TranslationEntry message{element.parentNode().firstChildElement(u"name"_s).text(),
+                                 element.firstChildElement(u"source"_s).text(),
+                                 element.attribute(u"numerus"_s) == "yes"_L1,
+                                 translation.attribute(u"type"_s).isEmpty(),
+                                 {}};
         if (message.hasPluralForms) {
             for (QDomElement form = translation.firstChildElement(); !form.isNull();
                  form = form.nextSiblingElement())
@@ -68,27 +68,28 @@ QStringList placeholdersIn(const QString &text)
     return found;
 }
 
-int countShortcuts(QString text)
+int countMnemonics(QString text)
 {
-    static const QRegularExpression shortcut(u"&[\\p{L}\\p{N}]"_s);
-    return int(text.remove(u"&&"_s).count(shortcut));
+    static const QRegularExpression mnemonicPattern(u"&[\\p{L}\\p{N}]"_s);
+    return int(text.remove(u"&&"_s).count(mnemonicPattern));
 }
 
 /// Describes how the translation `text` is inconsistent with its source, or returns an empty
 /// string.
-QString findInconsistency(const Message &message, const QString &text, bool mayOmitCount)
+QString describeMismatchWithSource(const TranslationEntry &message, const QString &text,
+                                   bool mayOmitCountPlaceholder)
 {
     if (text.trimmed().isEmpty())
         return u"is empty"_s;
     QStringList expected = placeholdersIn(message.source);
     QStringList found = placeholdersIn(text);
-    if (mayOmitCount) { // Some plural forms spell the number out, as in "two nodes".
+    if (mayOmitCountPlaceholder) { // Some plural forms spell the number out, as in "two nodes".
         expected.removeAll(u"%n"_s);
         found.removeAll(u"%n"_s);
     }
     if (expected != found)
         return u"has other placeholders"_s;
-    if (countShortcuts(message.source) != countShortcuts(text))
+    if (countMnemonics(message.source) != countMnemonics(text))
         return u"has another number of shortcuts"_s;
     if (message.source.front().isSpace() != text.front().isSpace() ||
         message.source.back().isSpace() != text.back().isSpace())
@@ -110,19 +111,21 @@ private slots:
     void translations_are_consistent_with_their_source_texts()
     {
         QFETCH(QString, code);
-        const QList<Message> messages = readMessages(code);
+        const QList<TranslationEntry> messages = readMessages(code);
         QVERIFY(messages.size() > (code == "en"_L1 ? 20 : 2000));
         QStringList inconsistencies;
-        for (const Message &message : messages) {
+        for (const TranslationEntry &message : messages) {
             if (!message.isFinished)
                 continue; // An unfinished text is shown in English.
             for (qsizetype form = 0; form < message.translations.size(); ++form) {
                 // The Arabic forms for zero, one and two, and the English singular, may omit %n.
-                const bool mayOmitCount = message.hasPluralForms && form < (code == "ar"_L1   ? 3
-                                                                            : code == "en"_L1 ? 1
-                                                                                              : 0);
+                const bool mayOmitCountPlaceholder =
+                    message.hasPluralForms && form < (code == "ar"_L1   ? 3
+                                                      : code == "en"_L1 ? 1
+                                                                        : 0);
                 const QString &text = message.translations[form];
-                if (const QString inconsistency = findInconsistency(message, text, mayOmitCount);
+                if (const QString inconsistency =
+                        describeMismatchWithSource(message, text, mayOmitCountPlaceholder);
                     !inconsistency.isEmpty())
                     inconsistencies.append(text + u' ' + inconsistency + u": "_s + message.source);
             }
@@ -147,7 +150,7 @@ private slots:
         QFETCH(QString, code);
         QFETCH(int, forms);
         int pluralMessageCount = 0;
-        for (const Message &message : readMessages(code)) {
+        for (const TranslationEntry &message : readMessages(code)) {
             if (!message.hasPluralForms)
                 continue;
             QVERIFY2(message.translations.size() == forms, qPrintable(message.source));
@@ -215,16 +218,16 @@ private slots:
     {
         const char *source = "%1 and %2 have the same host name, %3";
         useLanguage(u"ar"_s, BidiIsolation::On);
-        const QString arabicWithIsolation = QCoreApplication::translate("das", source);
+        const QString arabicWithBidiIsolates = QCoreApplication::translate("das", source);
         useLanguage(u"ar"_s);
-        const QString arabicWithoutIsolation = QCoreApplication::translate("das", source);
+        const QString arabicWithoutBidiIsolates = QCoreApplication::translate("das", source);
         useLanguage(u"de"_s, BidiIsolation::On);
         const QString germanText = QCoreApplication::translate("das", source);
         useLanguage(u"en"_s);
-        QVERIFY(arabicWithIsolation.contains(u"\u2068%1\u2069"_s) &&
-                arabicWithIsolation.contains(u"\u2068%3\u2069"_s));
-        QVERIFY(!arabicWithoutIsolation.contains(u'\u2068'));
-        QVERIFY(arabicWithoutIsolation != QString::fromLatin1(source));
+        QVERIFY(arabicWithBidiIsolates.contains(u"\u2068%1\u2069"_s) &&
+                arabicWithBidiIsolates.contains(u"\u2068%3\u2069"_s));
+        QVERIFY(!arabicWithoutBidiIsolates.contains(u'\u2068'));
+        QVERIFY(arabicWithoutBidiIsolates != QString::fromLatin1(source));
         QVERIFY(!germanText.contains(u'\u2068'));
         QCOMPARE(QCoreApplication::translate("das", source), QString::fromLatin1(source));
     }
@@ -239,25 +242,27 @@ private slots:
         useLanguage(u"de"_s);
         const QList<BundleFile> germanBundleFiles = clusterFolderFiles(*profile, plan, {});
         const QString germanSql = createDatabasesSql(*profile, plan);
-        const QString germanAfterExport = QCoreApplication::translate("profile", "Thrift events");
+        const QString textTranslatedAfterExport =
+            QCoreApplication::translate("profile", "Thrift events");
         useLanguage(u"en"_s);
         QCOMPARE(germanBundleFiles.size(), english.size());
         for (qsizetype i = 0; i < english.size(); ++i)
             QVERIFY2(germanBundleFiles[i].bytes == english[i].bytes, qPrintable(english[i].path));
         QCOMPARE(germanSql, sql);
-        QVERIFY(germanAfterExport != "Thrift events"_L1);
+        QVERIFY(textTranslatedAfterExport != "Thrift events"_L1);
     }
 
     void unfinished_texts_are_shown_in_english_data() { addLanguageRows(); }
     void unfinished_texts_are_shown_in_english()
     {
         QFETCH(QString, code);
-        QList<Message> unfinishedMessages = readMessages(code);
-        unfinishedMessages.removeIf([](const Message &message) { return message.isFinished; });
+        QList<TranslationEntry> unfinishedMessages = readMessages(code);
+        unfinishedMessages.removeIf(
+            [](const TranslationEntry &message) { return message.isFinished; });
         const auto translateUnfinishedTexts = [&unfinishedMessages](const QString &language) {
             useLanguage(language);
             QStringList texts;
-            for (const Message &message : std::as_const(unfinishedMessages))
+            for (const TranslationEntry &message : std::as_const(unfinishedMessages))
                 texts.append(QCoreApplication::translate(qUtf8Printable(message.context),
                                                          qUtf8Printable(message.source), nullptr,
                                                          message.hasPluralForms ? 1 : -1));
@@ -269,7 +274,7 @@ private slots:
 
     void english_has_all_plural_forms()
     {
-        for (const Message &message : readMessages(u"en"_s))
+        for (const TranslationEntry &message : readMessages(u"en"_s))
             QVERIFY2(message.isFinished, qPrintable(message.source));
     }
 

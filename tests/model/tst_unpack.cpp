@@ -58,9 +58,10 @@ private slots:
     {
         const QTemporaryDir folder;
         const QString zip = writePackZip(folder, {{u"das/second"_s, "2"}});
-        int checkCount = 0;
-        QVERIFY_ERROR(unpackPack(zip, folder.filePath(u"home"_s), [&] { return ++checkCount > 1; }),
-                      u"cancelled"_s);
+        int cancelCheckCount = 0;
+        QVERIFY_ERROR(
+            unpackPack(zip, folder.filePath(u"home"_s), [&] { return ++cancelCheckCount > 1; }),
+            u"cancelled"_s);
         QCOMPARE(folderEntries(folder), QStringList{u"pack.zip"_s});
     }
 };

@@ -20,7 +20,7 @@ namespace {
 
 /// A way in which an administrator may have configured a two-node cluster by hand. `customize`
 /// edits both installation folders.
-struct ManualSetup {
+struct HandEditedConfiguration {
     const char *name;
     void (*customize)(InMemoryHomes &homes, const QString &conf);
     /// The ID of the error with which `import` announces that a deployment would change files.
@@ -60,7 +60,7 @@ void addDatasource(InMemoryHomes &homes, const QString &conf, const QString &dat
 
 /// Moves the database passwords, except that of the metrics, into an encrypted Secure Vault with a
 /// custom alias.
-void addCustomVault(InMemoryHomes &homes, const QString &conf)
+void addVaultWithCustomAlias(InMemoryHomes &homes, const QString &conf)
 {
     if (!homes.opened.profile->traits.hasCipherTool)
         return;
@@ -71,9 +71,9 @@ void addCustomVault(InMemoryHomes &homes, const QString &conf)
         home->files.insert(conf + u"security/cipher-text.properties"_s, "Own=Y2lwaGVy\n");
 }
 
-const QList<ManualSetup> &manualSetups()
+const QList<HandEditedConfiguration> &handEditedConfigurations()
 {
-    static const QList<ManualSetup> setups{
+    static const QList<HandEditedConfiguration> configurations{
         {"as applied", [](InMemoryHomes &, const QString &) {}},
         {"two registry databases",
          [](InMemoryHomes &homes, const QString &conf) {
@@ -145,7 +145,7 @@ const QList<ManualSetup> &manualSetups()
              replaceInAllUrls(homes, conf, u"jdbc:mysql://[^<]*/(\\w+)"_s,
                               u"jdbc:h2:/shared/\\1;AUTO_SERVER=TRUE"_s);
          }},
-        {"an encrypted vault with own aliases, and not for all", addCustomVault},
+        {"an encrypted vault with own aliases, and not for all", addVaultWithCustomAlias},
         {"Oracle, an account for each purpose",
          [](InMemoryHomes &homes, const QString &conf) {
              const QString url = u"jdbc:oracle:thin:@ora.example:1521/das"_s;
@@ -283,12 +283,13 @@ const QList<ManualSetup> &manualSetups()
         {"as the makers' own containers have it",
          [](InMemoryHomes &homes, const QString &conf) {
              const QString options = u"?autoReconnect=true"_s;
-             const QString sharedUrlEnd = u"/statdb"_s + options + u"&amp;relaxAutoCommit=true<"_s;
+             const QString statisticsDatabaseUrlSuffix =
+                 u"/statdb"_s + options + u"&amp;relaxAutoCommit=true<"_s;
              homes.replaceOnAllNodes(conf + kAnalyticsDatasources, u"(?<=3306)/\\w+<"_s,
-                                     sharedUrlEnd);
+                                     statisticsDatabaseUrlSuffix);
              if (homes.opened.profile->id.startsWith("wso2am-"_L1))
                  homes.replaceOnAllNodes(conf + u"datasources/stats-datasources.xml"_s,
-                                         u"(?<=3306)/\\w+<"_s, sharedUrlEnd);
+                                         u"(?<=3306)/\\w+<"_s, statisticsDatabaseUrlSuffix);
              homes.replaceOnAllNodes(conf + kMasterDatasources, u"/(userdb|regdb)<"_s,
                                      u"/\\1"_s + options + u'<');
              homes.replaceOnAllNodes(conf + u"registry.xml"_s, u"/regdb<"_s,
@@ -356,7 +357,7 @@ const QList<ManualSetup> &manualSetups()
          },
          "import.clustering.scheme"_L1},
     };
-    return setups;
+    return configurations;
 }
 
 QStringList issueTexts(const ImportedCluster &imported, Severity minimumSeverity)
@@ -381,8 +382,9 @@ private slots:
         QTest::addColumn<QString>("product");
         QTest::addColumn<int>("setupIndex");
         for (const ProductProfile &profile : builtInProfiles())
-            for (int setupIndex = 0; setupIndex < manualSetups().size(); ++setupIndex)
-                QTest::addRow("%s, %s", qPrintable(profile.id), manualSetups()[setupIndex].name)
+            for (int setupIndex = 0; setupIndex < handEditedConfigurations().size(); ++setupIndex)
+                QTest::addRow("%s, %s", qPrintable(profile.id),
+                              handEditedConfigurations()[setupIndex].name)
                     << profile.id << setupIndex;
     }
 
@@ -390,19 +392,20 @@ private slots:
     {
         QFETCH(const QString, product);
         QFETCH(const int, setupIndex);
-        const ManualSetup &setup = manualSetups()[setupIndex];
+        const HandEditedConfiguration &handEditedConfiguration =
+            handEditedConfigurations()[setupIndex];
         ClusterPlan sample = test::samplePlanWithGuidePaths(Pattern::MinimumHa, product);
         // Start without JDBC URL parameters, because each test case adds its own.
         sample.connection().urlOptions.clear();
         InMemoryHomes homes(sample);
-        setup.customize(homes, homes.opened.profile->configuration + u'/');
+        handEditedConfiguration.customize(homes, homes.opened.profile->configuration + u'/');
         const Result<ImportedCluster> imported = importHomes(homes.opened);
         QVERIFY_OK(imported);
         const QStringList errors = issueTexts(*imported, Severity::Error);
-        if (setup.expectedErrorId.isEmpty())
+        if (handEditedConfiguration.expectedErrorId.isEmpty())
             QCOMPARE(errors.join(u'\n'), QString());
         else
-            QVERIFY2(!errors.filter(setup.expectedErrorId).isEmpty(),
+            QVERIFY2(!errors.filter(handEditedConfiguration.expectedErrorId).isEmpty(),
                      qPrintable(errors.join(u'\n')));
 
         // The imported plan survives saving and loading.
@@ -419,7 +422,7 @@ private slots:
                 for (const Change &change : file.changes)
                     changed.append(file.path + u": "_s + change.editId + u" "_s + change.after);
         }
-        QVERIFY2(changed.isEmpty() == setup.expectedErrorId.isEmpty(),
+        QVERIFY2(changed.isEmpty() == handEditedConfiguration.expectedErrorId.isEmpty(),
                  qPrintable(changed.join(u'\n')));
     }
 
@@ -471,7 +474,7 @@ private slots:
         QCOMPARE(imported->plan.nodes[node].ip, isCertain ? plannedNode.ip : u"192.0.2.99"_s);
     }
 
-    void loopback_or_copied_address_is_corrected_with_one_error()
+    void import_corrects_a_loopback_or_duplicate_member_address()
     {
         for (const bool isCopied : {false, true}) {
             InMemoryHomes homes(
@@ -550,7 +553,7 @@ private slots:
         QCOMPARE(first.where, u"nodes/1/portOffset"_s);
     }
 
-    void renamed_server_is_recognised()
+    void product_is_recognised_despite_a_custom_server_name()
     {
         InMemoryHomes homes(
             test::samplePlanWithGuidePaths(Pattern::MinimumHa, u"wso2is-analytics-5.4.0"_s));

@@ -29,7 +29,8 @@ ClusterPlan planWithoutHBase(Pattern pattern, const QString &product)
     return plan;
 }
 
-Result<QStringList> readValues(const PackSource &home, const QString &file, const QString &location)
+Result<QStringList> readSettingValues(const PackSource &home, const QString &file,
+                                      const QString &location)
 {
     const Result<std::optional<PackFile>> read = home.read(file);
     if (!read)
@@ -135,33 +136,33 @@ void TestWithoutHBase::every_record_store_uses_mysql()
                          qPrintable(change.editId));
 
         const OverlayPack home(**pack, *changes);
-        const auto urls =
-            readValues(home, datasourcesFile, datasourceXPath + u"/definition/configuration/url"_s);
+        const auto urls = readSettingValues(home, datasourcesFile,
+                                            datasourceXPath + u"/definition/configuration/url"_s);
         QVERIFY_OK(urls);
         QCOMPARE_EQ(urls->size(), profile.traits.hasAnalyticsFileSystem ? 3 : 2);
         for (const QString &url : *urls)
             QVERIFY2(url.startsWith(u"jdbc:mysql://192.0.2.53:3306/analytics_"_s), qPrintable(url));
         const auto datasourceTypes =
-            readValues(home, datasourcesFile, datasourceXPath + u"/definition/@type"_s);
+            readSettingValues(home, datasourcesFile, datasourceXPath + u"/definition/@type"_s);
         QVERIFY_OK(datasourceTypes);
         QCOMPARE(QSet<QString>(datasourceTypes->begin(), datasourceTypes->end()),
                  QSet<QString>{u"RDBMS"_s});
 
-        const auto names = readValues(home, datasourcesFile, datasourceXPath + u"/name"_s);
+        const auto names = readSettingValues(home, datasourcesFile, datasourceXPath + u"/name"_s);
         QVERIFY_OK(names);
         const QString store = u"/analytics-dataservice-configuration/analytics-record-store"_s;
         const auto storeClassNames =
-            readValues(home, analyticsConfigFile, store + u"/implementation"_s);
+            readSettingValues(home, analyticsConfigFile, store + u"/implementation"_s);
         QVERIFY_OK(storeClassNames);
         QCOMPARE_GE(storeClassNames->size(), 2);
         for (const QString &name : *storeClassNames)
             QCOMPARE(name,
                      u"org.wso2.carbon.analytics.datasource.rdbms.RDBMSAnalyticsRecordStore"_s);
-        const auto usedDatasources = readValues(
+        const auto recordStoreDatasourceNames = readSettingValues(
             home, analyticsConfigFile, store + u"/properties/property[@name='datasource']"_s);
-        QVERIFY_OK(usedDatasources);
-        QCOMPARE_EQ(usedDatasources->size(), storeClassNames->size());
-        for (const QString &name : *usedDatasources)
+        QVERIFY_OK(recordStoreDatasourceNames);
+        QCOMPARE_EQ(recordStoreDatasourceNames->size(), storeClassNames->size());
+        for (const QString &name : *recordStoreDatasourceNames)
             QVERIFY2(names->contains(name), qPrintable(name));
     }
 }

@@ -63,7 +63,7 @@ QString fileText(const QString &path)
 }
 
 /// Returns the user-visible texts of all sources and XML resources below `folder`.
-QStringList userTextsBelow(const QString &folder)
+QStringList userVisibleTextsInFolder(const QString &folder)
 {
     static const QRegularExpression gapBetweenLiterals(u"\"\\s*\\n\\s*u?\""_s);
     static const QRegularExpression text(u"(?:\\btr\\(|(?:translate|NOOP)\\(\\s*\"[^\"]*\",)\\s*"
@@ -98,7 +98,7 @@ private slots:
     void texts_use_the_standard_terms()
     {
         QFETCH(QString, folder);
-        const QStringList texts = userTextsBelow(folder);
+        const QStringList texts = userVisibleTextsInFolder(folder);
         QVERIFY(texts.size() > 100);
         QStringList violations;
         for (const ObsoleteTerm &term : kObsoletePhrases) {
@@ -134,16 +134,17 @@ private slots:
 
     void test_functions_are_snake_case()
     {
-        static const QRegularExpression slotSection(u"(?ms)^private slots:$.*?^(?:\\};|\\w+:$)"_s);
-        static const QRegularExpression function(u"(?m)^    void\\s+(\\w+)\\(\\)"_s);
+        static const QRegularExpression privateSlotsPattern(
+            u"(?ms)^private slots:$.*?^(?:\\};|\\w+:$)"_s);
+        static const QRegularExpression testFunctionPattern(u"(?m)^    void\\s+(\\w+)\\(\\)"_s);
         static const QRegularExpression allowedNamePattern(
             u"^(?:[a-z0-9_]+|initTestCase(?:_data)?|cleanupTestCase)$"_s);
         QStringList names;
         QDirIterator files(test::projectRootFolder() + u"/tests"_s, {u"*.cpp"_s}, QDir::Files,
                            QDirIterator::Subdirectories);
         while (files.hasNext()) {
-            const QString section = slotSection.match(fileText(files.next())).captured();
-            for (const QRegularExpressionMatch &match : function.globalMatch(section))
+            const QString section = privateSlotsPattern.match(fileText(files.next())).captured();
+            for (const QRegularExpressionMatch &match : testFunctionPattern.globalMatch(section))
                 names.append(match.captured(1));
         }
         QVERIFY(names.size() > 1000);

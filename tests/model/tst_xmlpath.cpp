@@ -75,7 +75,7 @@ private slots:
         QVERIFY(parseXmlPath(u"/a")->parent(2).steps.isEmpty());
     }
 
-    void elements_are_found_data()
+    void path_matches_the_expected_number_of_elements_data()
     {
         QTest::addColumn<QString>("path");
         QTest::addColumn<int>("count");
@@ -90,7 +90,7 @@ private slots:
         QTest::newRow("case counts") << u"/r/P"_s << 0;
         QTest::newRow("attribute step is ignored") << u"/r/p/@missing"_s << 3;
     }
-    void elements_are_found()
+    void path_matches_the_expected_number_of_elements()
     {
         QFETCH(const QString, path);
         QFETCH(const int, count);
