@@ -13,7 +13,7 @@ namespace das {
 
 namespace {
 
-constexpr int kEnteredValueCount = 5;
+constexpr int kExpectedTypedValueCount = 5;
 constexpr int kDeploymentTimeoutMs = 600'000; ///< Long enough for a busy computer.
 
 } // namespace
@@ -59,10 +59,10 @@ private slots:
         QTRY_VERIFY_WITH_TIMEOUT(!driver().session().plan().connection().driverJar.isEmpty(),
                                  kDeploymentTimeoutMs);
         m_keyboardUser.advanceToPage(u"write"_s);
-        QCOMPARE(m_keyboardUser.enteredValueCount(), kEnteredValueCount);
+        QCOMPARE(m_keyboardUser.enteredValueCount(), kExpectedTypedValueCount);
     }
 
-    void empty_hosts_are_ready()
+    void fresh_hosts_are_ready_once_their_keys_are_trusted()
     {
         m_keyboardUser.simulatedUser().click(u"writeRemedyButton"_s);
         QTRY_COMPARE_WITH_TIMEOUT(headline(), u"2 unknown host keys"_s,
@@ -104,7 +104,7 @@ private slots:
         QTRY_VERIFY_WITH_TIMEOUT(title->text().startsWith("Test event at"_L1),
                                  kDeploymentTimeoutMs);
         QVERIFY2(title->text().endsWith("was stored and indexed"_L1), qPrintable(title->text()));
-        QCOMPARE(m_keyboardUser.enteredValueCount(), kEnteredValueCount);
+        QCOMPARE(m_keyboardUser.enteredValueCount(), kExpectedTypedValueCount);
     }
 };
 
