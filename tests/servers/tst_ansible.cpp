@@ -27,12 +27,12 @@ namespace {
 const QString kMySqlPassword = u"mysql-&<\"{{ ö€ ]]>'-secret"_s;
 const QString kSvnPassword = u"svn-$x €{% \\ &amp;-secret"_s;
 
-const QString kThreeHostLimitArgument = u"receiver1,receiver2,analyzer1"_s;
+const QString kThreeSelectedHosts = u"receiver1,receiver2,analyzer1"_s;
 
 struct PlaybookRun {
     int exitCode = -1;
     QByteArray output;
-    QMap<QString, int> changedTasksByHost;
+    QMap<QString, int> changedTaskCountByHost;
 };
 
 } // namespace
@@ -98,7 +98,7 @@ class TestAnsible : public QObject {
         static const QRegularExpression playRecapPattern(u"^(\\S+) +: ok=\\d+ +changed=(\\d+) "_s,
                                                          QRegularExpression::MultilineOption);
         for (const auto &match : playRecapPattern.globalMatch(QString::fromUtf8(result.output)))
-            result.changedTasksByHost.insert(match.captured(1), match.captured(2).toInt());
+            result.changedTaskCountByHost.insert(match.captured(1), match.captured(2).toInt());
         return result;
     }
 
@@ -145,7 +145,7 @@ private slots:
         QCOMPARE(m_cluster.changesSinceSnapshot(), QString());
     }
 
-    void refused_pack_leaves_every_host_unchanged()
+    void hand_edited_file_on_one_host_leaves_every_host_unchanged()
     {
         const QString editedFile = m_plan.nodes[1].home + u"/repository/conf/carbon.xml"_s;
         const QByteArray originalContent = readFile(editedFile).value();
@@ -173,7 +173,7 @@ private slots:
         const QString immutableFile = m_plan.nodes[1].home + u"/repository/conf/carbon.xml"_s;
         QCOMPARE(QProcess::execute(u"chattr"_s, {u"+i"_s, immutableFile}), 0);
         const PlaybookRun refusedRun = runAnsibleProgram(
-            u"ansible-playbook"_s, {u"--limit"_s, kThreeHostLimitArgument, u"site.yml"_s});
+            u"ansible-playbook"_s, {u"--limit"_s, kThreeSelectedHosts, u"site.yml"_s});
         QCOMPARE(QProcess::execute(u"chattr"_s, {u"-i"_s, immutableFile}), 0);
         QVERIFY(refusedRun.exitCode != 0);
         QVERIFY2(refusedRun.output.contains("Nothing was changed on the others"),
@@ -198,7 +198,7 @@ private slots:
         QCOMPARE(::chmod(qPrintable(path(u"shell"_s)), 0755), 0);
         writeHostVariables(u"receiver2"_s, *failingServer, path(u"shell"_s));
         const PlaybookRun interruptedRun = runAnsibleProgram(
-            u"ansible-playbook"_s, {u"--limit"_s, kThreeHostLimitArgument, u"site.yml"_s});
+            u"ansible-playbook"_s, {u"--limit"_s, kThreeSelectedHosts, u"site.yml"_s});
         QVERIFY(interruptedRun.exitCode != 0);
         QVERIFY2(interruptedRun.output.contains(
                      "receiver2 cannot be reached: its files are all old or all new"),
@@ -226,7 +226,7 @@ private slots:
         QVERIFY2(firstRun.exitCode == 0,
                  firstRun.output.mid(firstRun.output.indexOf("fatal:")).constData());
         QVERIFY(showsNoPassword(firstRun.output));
-        QCOMPARE(firstRun.changedTasksByHost.size(), m_plan.nodes.size());
+        QCOMPARE(firstRun.changedTaskCountByHost.size(), m_plan.nodes.size());
         QVERIFY(!QFileInfo::exists(path(u"out/unfinished-run.json"_s)));
         const ProductProfile &profile = *profileById(m_plan.product);
         const auto pack = samplePack();
@@ -257,8 +257,9 @@ private slots:
     {
         const PlaybookRun secondRun = runAnsibleProgram(u"ansible-playbook"_s, {u"site.yml"_s});
         QVERIFY2(secondRun.exitCode == 0, secondRun.output.constData());
-        QCOMPARE(secondRun.changedTasksByHost.size(), m_plan.nodes.size());
-        for (const auto &[host, changedTaskCount] : secondRun.changedTasksByHost.asKeyValueRange())
+        QCOMPARE(secondRun.changedTaskCountByHost.size(), m_plan.nodes.size());
+        for (const auto &[host, changedTaskCount] :
+             secondRun.changedTaskCountByHost.asKeyValueRange())
             QVERIFY2(changedTaskCount == 0, secondRun.output.constData());
     }
 
@@ -274,16 +275,16 @@ private slots:
                      refusedRun.output.contains("ann@laptop has not finished"),
                  refusedRun.output.constData());
         arguments += {u"-e"_s, u"das_take_over=true"_s};
-        const PlaybookRun takeOverRun = runAnsibleProgram(u"ansible-playbook"_s, arguments);
-        QVERIFY2(takeOverRun.exitCode == 0, takeOverRun.output.right(900).constData());
+        const PlaybookRun lockTakeoverRun = runAnsibleProgram(u"ansible-playbook"_s, arguments);
+        QVERIFY2(lockTakeoverRun.exitCode == 0, lockTakeoverRun.output.right(900).constData());
         QVERIFY(!QFileInfo::exists(lockFolder));
     }
 
     void edited_file_blocks_the_rollback_on_every_host()
     {
         const QString editedFile = m_plan.nodes[1].home + u"/repository/conf/registry.xml"_s;
-        const QByteArray configuredContent = readFile(editedFile).value();
-        QVERIFY_OK(writeFile(editedFile, configuredContent + "\n", kPublicFileMode));
+        const QByteArray deployedFileContent = readFile(editedFile).value();
+        QVERIFY_OK(writeFile(editedFile, deployedFileContent + "\n", kPublicFileMode));
         const PlaybookRun refusedRun = runAnsibleProgram(
             u"ansible-playbook"_s, {u"--limit"_s, u"receiver1,receiver2"_s, u"rollback.yml"_s});
         QVERIFY(refusedRun.exitCode != 0);
@@ -292,7 +293,7 @@ private slots:
         QVERIFY(m_cluster.snapshotHome(m_plan.nodes[0]) !=
                 m_cluster.homeSnapshots[m_plan.nodes[0].id]);
         QCOMPARE(m_cluster.java.runningServerCount(), m_plan.nodes.size());
-        QVERIFY_OK(writeFile(editedFile, configuredContent, kPublicFileMode));
+        QVERIFY_OK(writeFile(editedFile, deployedFileContent, kPublicFileMode));
     }
 
     void rollback_restores_every_byte()

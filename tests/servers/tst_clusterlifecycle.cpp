@@ -33,8 +33,8 @@ class TestClusterLifecycle : public QObject {
     ClusterPlan &m_plan = m_cluster.plan;
     /// The roles of every node that was ever deployed, by installation folder.
     QHash<QString, Roles> m_rolesByHome;
-    /// The number of server starts and stops that takeStartsAndStops() has already returned.
-    qsizetype m_consumedHistoryEntryCount = 0;
+    /// The number of server starts and stops that takeServerStartsAndStops() has already returned.
+    qsizetype m_seenStartAndStopCount = 0;
 
     test::CliRun runDeployment(const QStringList &extraArguments = {})
     {
@@ -55,10 +55,10 @@ class TestClusterLifecycle : public QObject {
     }
 
     /// Returns the server stops and starts since the last call, such as "-receiver2 +receiver2".
-    QString takeStartsAndStops()
+    QString takeServerStartsAndStops()
     {
         const QStringList lines = m_cluster.java.startStopHistory().mid(
-            std::exchange(m_consumedHistoryEntryCount, m_cluster.java.startStopHistory().size()));
+            std::exchange(m_seenStartAndStopCount, m_cluster.java.startStopHistory().size()));
         QStringList events;
         for (const QString &line : lines)
             events.append(line.first(1) + line.section(u'/', -1));
@@ -84,7 +84,7 @@ class TestClusterLifecycle : public QObject {
     }
 
     /// Creates the installation folder `home` with the original files, as on a new host.
-    void unpackHome(const QString &home) const
+    void createFreshInstallation(const QString &home) const
     {
         const QTemporaryDir temporaryFolder;
         test::samplePlanWithHomes(temporaryFolder.path());
@@ -112,7 +112,7 @@ private slots:
         const test::CliRun firstRun = runDeployment();
         QVERIFY2(firstRun.exitCode == ExitDone, (firstRun.out + firstRun.err).constData());
         verifyAllNodesRunWithCurrentFiles();
-        takeStartsAndStops();
+        takeServerStartsAndStops();
     }
 
     /// Root has deployed the cluster, and the plan specifies no user. The servers must still run as
@@ -135,7 +135,7 @@ private slots:
         QVERIFY2(deployRun.err.contains("dashboard  restarts: password (master-datasources.xml"),
                  deployRun.err.constData());
         verifyAllNodesRunWithCurrentFiles();
-        QCOMPARE(takeStartsAndStops(),
+        QCOMPARE(takeServerStartsAndStops(),
                  u"-dashboard +dashboard -indexer2 +indexer2 -indexer1 +indexer1 "
                  "-analyzer1 +analyzer1 -receiver2 +receiver2 -receiver1 +receiver1"_s);
     }
@@ -150,7 +150,7 @@ private slots:
             node->hostName = name;
             const test::CliRun deployRun = runDeployment();
             QVERIFY2(deployRun.exitCode == ExitDone, (deployRun.out + deployRun.err).constData());
-            QCOMPARE(takeStartsAndStops(), u"-dashboard +dashboard"_s);
+            QCOMPARE(takeServerStartsAndStops(), u"-dashboard +dashboard"_s);
             QVERIFY(readFile(file).value().contains(name.toUtf8()));
             QVERIFY(readFile(file).value().endsWith(manualEdit));
         }
@@ -167,13 +167,13 @@ private slots:
         node.managementHostName = u"mgt.indexer3.example.com"_s;
         node.database = u"dasindexer3"_s;
         node.home = m_cluster.path(u"homes/indexer3"_s);
-        unpackHome(node.home);
+        createFreshInstallation(node.home);
         m_cluster.addHost(node);
         m_plan.nodes.append(node);
         const test::CliRun deployRun = runDeployment();
         QVERIFY2(deployRun.exitCode == ExitDone, (deployRun.out + deployRun.err).constData());
         verifyAllNodesRunWithCurrentFiles();
-        QCOMPARE(takeStartsAndStops(), u"+indexer3"_s);
+        QCOMPARE(takeServerStartsAndStops(), u"+indexer3"_s);
     }
 
     void one_node_is_replaced_and_one_removed()
@@ -183,21 +183,21 @@ private slots:
         const NodePlan removedNode = *m_plan.node(u"indexer2"_s);
         node->ip = u"192.0.2.32"_s;
         node->home = m_cluster.path(u"homes/receiver2-new"_s);
-        unpackHome(node->home);
+        createFreshInstallation(node->home);
         m_cluster.addHost(*node);
         m_plan.nodes.removeIf(
             [&removedNode](const NodePlan &candidate) { return candidate.id == removedNode.id; });
-        const test::CliRun unconfirmedRun = runDeployment();
-        QCOMPARE(unconfirmedRun.exitCode, int(ExitUsage));
-        QVERIFY2(unconfirmedRun.err.contains("indexer2 (192.0.2.25)"),
-                 unconfirmedRun.err.constData());
-        QCOMPARE(takeStartsAndStops(), QString());
+        const test::CliRun unconfirmedRemovalRun = runDeployment();
+        QCOMPARE(unconfirmedRemovalRun.exitCode, int(ExitUsage));
+        QVERIFY2(unconfirmedRemovalRun.err.contains("indexer2 (192.0.2.25)"),
+                 unconfirmedRemovalRun.err.constData());
+        QCOMPARE(takeServerStartsAndStops(), QString());
         const test::CliRun deployRun = runDeployment({u"--yes"_s});
         QVERIFY2(deployRun.exitCode == ExitDone, (deployRun.out + deployRun.err).constData());
         QVERIFY2(deployRun.out.contains("removed     receiver2 (192.0.2.21)"),
                  deployRun.out.constData());
         verifyAllNodesRunWithCurrentFiles();
-        QCOMPARE(takeStartsAndStops(), u"-receiver2 +receiver2-new -indexer2"_s);
+        QCOMPARE(takeServerStartsAndStops(), u"-receiver2 +receiver2-new -indexer2"_s);
         const QByteArray history =
             *readFile(m_plan.nodes.first().home + u"/das-setup-backup/history"_s);
         QCOMPARE(history.count("\nremoved="), 2);
@@ -214,17 +214,17 @@ private slots:
         const int pid = test::StandInJava::serverProcessId(node.home);
         QCOMPARE(::kill(pid, SIGKILL), 0);
         QVERIFY(QFile::remove(m_cluster.java.home() + u"/members/%1"_s.arg(pid)));
-        QProcess bootProcess;
-        bootProcess.setWorkingDirectory(node.home);
+        QProcess startAtBootProcess;
+        startAtBootProcess.setWorkingDirectory(node.home);
         QProcessEnvironment environment = QProcessEnvironment::systemEnvironment();
         environment.insert(u"JAVA_HOME"_s, m_cluster.java.home());
-        bootProcess.setProcessEnvironment(environment);
-        bootProcess.start(u"su"_s,
-                          {QString::fromLatin1(test::kServerUserName), u"-s"_s, u"/bin/sh"_s,
-                           u"-c"_s, u"sh bin/wso2server.sh -indexerNode start"_s});
-        QVERIFY(bootProcess.waitForFinished());
+        startAtBootProcess.setProcessEnvironment(environment);
+        startAtBootProcess.start(u"su"_s,
+                                 {QString::fromLatin1(test::kServerUserName), u"-s"_s, u"/bin/sh"_s,
+                                  u"-c"_s, u"sh bin/wso2server.sh -indexerNode start"_s});
+        QVERIFY(startAtBootProcess.waitForFinished());
         QTRY_COMPARE_WITH_TIMEOUT(m_cluster.java.runningServerCount(), m_plan.nodes.size(), 60'000);
-        QCOMPARE(takeStartsAndStops(), u"+indexer1"_s);
+        QCOMPARE(takeServerStartsAndStops(), u"+indexer1"_s);
     }
 
     void change_that_fails_half_way_can_be_undone()
@@ -239,13 +239,13 @@ private slots:
         const QStringList updatedNodeIds{u"dashboard"_s, u"indexer3"_s, u"indexer1"_s};
         for (const NodePlan &node : std::as_const(m_plan.nodes))
             QCOMPARE(outdatedFileCount(node) == 0, updatedNodeIds.contains(node.id));
-        takeStartsAndStops();
+        takeServerStartsAndStops();
 
         const test::CliRun undoRun = runDeployment({u"--back"_s, u"--yes"_s});
         QVERIFY2(undoRun.exitCode == ExitDone, (undoRun.out + undoRun.err).constData());
         setPassword(previousPassword);
         verifyAllNodesRunWithCurrentFiles();
-        QCOMPARE(takeStartsAndStops(),
+        QCOMPARE(takeServerStartsAndStops(),
                  u"-dashboard +dashboard -indexer3 +indexer3 -indexer1 +indexer1"_s);
     }
 
@@ -274,7 +274,7 @@ private slots:
         m_plan = plan;
         QVERIFY2(undoRun.out.contains("copy  does not change"), undoRun.out.constData());
         QVERIFY2(deployRun.exitCode == ExitDone, (deployRun.out + deployRun.err).constData());
-        QCOMPARE(takeStartsAndStops(), u"+copy"_s);
+        QCOMPARE(takeServerStartsAndStops(), u"+copy"_s);
         QCOMPARE(::kill(test::StandInJava::serverProcessId(copiedNode.home), SIGTERM), 0);
         QTRY_COMPARE(m_cluster.java.runningServerCount(), m_plan.nodes.size());
     }
@@ -283,18 +283,18 @@ private slots:
     /// receiver and one indexer were always running once the cluster was up.
     void receiver_and_indexer_roles_were_available_at_all_times()
     {
-        QMap<QString, Roles> rolesByRunningHome;
+        QMap<QString, Roles> rolesOfRunningServers;
         bool hasClusterStarted = false;
         const QStringList history = m_cluster.java.startStopHistory();
         for (const QString &line : history) {
             if (line.startsWith(u'+'))
-                rolesByRunningHome.insert(line.mid(1), m_rolesByHome[line.mid(1)]);
+                rolesOfRunningServers.insert(line.mid(1), m_rolesByHome[line.mid(1)]);
             else
-                rolesByRunningHome.remove(line.mid(1));
-            hasClusterStarted = hasClusterStarted || rolesByRunningHome.size() == 6;
+                rolesOfRunningServers.remove(line.mid(1));
+            hasClusterStarted = hasClusterStarted || rolesOfRunningServers.size() == 6;
             for (const Role role : {Role::Receiver, Role::Indexer}) {
                 const bool isRoleAvailable = std::ranges::any_of(
-                    rolesByRunningHome, [role](Roles roles) { return roles.testFlag(role); });
+                    rolesOfRunningServers, [role](Roles roles) { return roles.testFlag(role); });
                 QVERIFY2(isRoleAvailable || !hasClusterStarted,
                          qPrintable(roleName(role) + u" after "_s + line));
             }

@@ -51,7 +51,7 @@ struct ClusterPageFixture {
     QString label(const QString &node) const { return view->card(u"node:"_s + node).label; }
     QString headline() { return driver.find<QLabel>(u"clusterHeadline"_s)->text(); }
     StepStatus status() { return driver.wizard().page(u"cluster"_s)->status(); }
-    QString firstDetailTitle()
+    QString firstIssueTitle()
     {
         return driver.find<IssuesView>(u"clusterDetails"_s)->rows().value(0).title;
     }
@@ -78,7 +78,7 @@ struct ClusterPageFixture {
         findPasswordDialog()->accept();
         return label;
     }
-    bool waitForLabel(const QString &node, const QString &state) const
+    bool waitForNodeState(const QString &node, const QString &state) const
     {
         return QTest::qWaitFor([&] { return label(node).section(u", "_s, 1, 1) == state; },
                                kCheckTimeoutMs);
@@ -88,7 +88,7 @@ struct ClusterPageFixture {
     DiagramView *view = nullptr;
 };
 
-ClusterPlan remotePairPlan()
+ClusterPlan remoteHaPairPlan()
 {
     return samplePlan(Pattern::MinimumHa, u"wso2das-3.1.0"_s);
 }
@@ -134,7 +134,7 @@ private slots:
         const test::CliRun run =
             test::runCliCommand({u"deploy"_s, test::samplePlanPath(m_folder.path()), u"--local"_s});
         QVERIFY2(run.exitCode == 0, run.err.constData());
-        m_java.setPorts({4000, 9443, 7611, 7711, 9611, 9711});
+        m_java.setListeningPorts({4000, 9443, 7611, 7711, 9611, 9711});
         for (const NodePlan &node : std::as_const(m_plan.nodes))
             QVERIFY(test::NetworkSandbox::addLoopbackAddress(node.ip.toLatin1()));
     }
@@ -142,7 +142,7 @@ private slots:
     void no_host_is_contacted_until_the_user_asks()
     {
         const test::FakeNodes nodes;
-        ClusterPageFixture page(remotePairPlan());
+        ClusterPageFixture page(remoteHaPairPlan());
         QCOMPARE(page.headline(), u"Nodes not checked yet"_s);
         QCOMPARE(page.label(u"node1"_s), u"node1, Unknown"_s);
         QVERIFY(!page.hasGreenIcon());
@@ -150,11 +150,11 @@ private slots:
         QVERIFY(!nodes.wasContactedSinceLastCall());
         page.driver.saveScreenshot(u"cluster-not-checked"_s);
         page.driver.click(u"checkClusterButton"_s);
-        QVERIFY(page.waitForLabel(u"node1"_s, u"Stopped"_s));
+        QVERIFY(page.waitForNodeState(u"node1"_s, u"Stopped"_s));
         QVERIFY(nodes.wasContactedSinceLastCall());
     }
 
-    void local_copies_of_remote_nodes_are_not_taken_for_the_nodes()
+    void local_folder_is_not_mistaken_for_a_remote_node()
     {
         ClusterPlan plan = m_plan;
         plan.nodes[0].ip = u"203.0.113.9"_s;
@@ -165,18 +165,18 @@ private slots:
     void declined_host_key_leaves_the_node_unreachable()
     {
         const test::FakeNodes nodes;
-        nodes.setUnknownKey(remotePairPlan().nodes[1].ip, "SHA256:abc");
-        ClusterPageFixture page(remotePairPlan());
+        nodes.setUnknownKey(remoteHaPairPlan().nodes[1].ip, "SHA256:abc");
+        ClusterPageFixture page(remoteHaPairPlan());
         page.driver.dialogs().shouldAcceptQuestions = false;
         page.driver.click(u"checkClusterButton"_s);
-        QVERIFY(page.waitForLabel(u"node2"_s, u"Unreachable"_s));
+        QVERIFY(page.waitForNodeState(u"node2"_s, u"Unreachable"_s));
         QCOMPARE(page.driver.dialogs().confirmations.size(), 1);
         page.view->selectCard(u"node:node2"_s);
         QVERIFY(!page.driver.find(u"controlServerButton"_s)->isEnabled());
 
         page.driver.dialogs().shouldAcceptQuestions = true;
         page.driver.click(u"checkClusterButton"_s);
-        QVERIFY(page.waitForLabel(u"node2"_s, u"Stopped"_s));
+        QVERIFY(page.waitForNodeState(u"node2"_s, u"Stopped"_s));
     }
 
     void mistyped_password_is_asked_again_and_the_right_one_is_kept_data()
@@ -191,7 +191,7 @@ private slots:
         QFETCH(const QString, program);
         QFETCH(const QString, denial);
         const test::FakeNodes nodes;
-        ClusterPlan plan = remotePairPlan();
+        ClusterPlan plan = remoteHaPairPlan();
         plan.ssh.owner = u"wso2"_s;
         if (program == "SSH"_L1)
             nodes.setSshPassword(plan.nodes[1].ip, "right");
@@ -201,31 +201,31 @@ private slots:
         ClusterPageFixture page(plan);
         page.driver.click(u"checkClusterButton"_s);
         QCOMPARE(ClusterPageFixture::enterPassword(u"wrong"_s), question);
-        QVERIFY(page.waitForLabel(u"node2"_s, u"Unreachable"_s));
+        QVERIFY(page.waitForNodeState(u"node2"_s, u"Unreachable"_s));
         page.view->selectCard(u"node:node2"_s);
-        QVERIFY2(page.firstDetailTitle().contains(denial), qPrintable(page.firstDetailTitle()));
+        QVERIFY2(page.firstIssueTitle().contains(denial), qPrintable(page.firstIssueTitle()));
 
         page.driver.click(u"checkClusterButton"_s);
         QCOMPARE(ClusterPageFixture::enterPassword(u"right"_s), question);
-        QVERIFY(page.waitForLabel(u"node2"_s, u"Stopped"_s));
+        QVERIFY(page.waitForNodeState(u"node2"_s, u"Stopped"_s));
 
         page.driver.click(u"checkClusterButton"_s);
         QCOMPARE(page.label(u"node2"_s), u"node2, Unknown"_s);
-        QVERIFY(page.waitForLabel(u"node2"_s, u"Stopped"_s));
+        QVERIFY(page.waitForNodeState(u"node2"_s, u"Stopped"_s));
     }
 
-    void deployed_plan_opens_on_this_page_and_is_checked()
+    void opening_a_deployed_plan_shows_and_checks_the_cluster()
     {
         const test::FakeNodes nodes;
         test::WizardDriver driver;
         const QString file = driver.files().path(u"pair.dasplan"_s);
-        QVERIFY(writeFile(file, planToJson(remotePairPlan()), kPublicFileMode));
-        QList<NodeProgress> progress = initialProgress(remotePairPlan());
+        QVERIFY(writeFile(file, planToJson(remoteHaPairPlan()), kPublicFileMode));
+        QList<NodeProgress> progress = initialProgress(remoteHaPairPlan());
         for (NodeProgress &node : progress) {
             node.step = DeploymentStep::Joined;
             node.hasChangedFiles = true;
         }
-        recordDeployment(remotePairPlan(), DeploymentKind::Deploy, progress);
+        recordDeployment(remoteHaPairPlan(), DeploymentKind::Deploy, progress);
         QVERIFY(driver.session().open(file));
         driver.wizard().showOpenedPlan();
         QCOMPARE(driver.step(), u"cluster"_s);
@@ -245,7 +245,7 @@ private slots:
         QVERIFY(
             writeFile(log, readFile(log)->replace("Started Spark CLIENT", "-"), kPublicFileMode));
         ClusterPageFixture page(m_plan);
-        QVERIFY(page.waitForLabel(u"receiver1"_s, u"Running"_s));
+        QVERIFY(page.waitForNodeState(u"receiver1"_s, u"Running"_s));
         page.driver.saveScreenshot(u"cluster"_s);
         // Save a screenshot of the Cluster page for use in the user guide.
         QVERIFY(page.driver.wizard().currentPage()->grab().save(u"screenshots/cluster-page.png"_s));
@@ -255,7 +255,7 @@ private slots:
         QCOMPARE(page.status().summary, u"7 of 7 running"_s);
         QVERIFY(page.status().state == StepState::Complete);
         QVERIFY(page.driver.find<ElidedLabel>(u"clusterObservation"_s)->text().contains(u':'));
-        QVERIFY(page.firstDetailTitle().contains("https://"_L1));
+        QVERIFY(page.firstIssueTitle().contains("https://"_L1));
 
         page.driver.wizard().goToStep(u"nodes"_s);
         QTRY_VERIFY(page.status().state == StepState::NotVisited);
@@ -267,9 +267,9 @@ private slots:
     void killed_node_turns_red_shows_its_log_and_can_be_started()
     {
         ClusterPageFixture page(m_plan);
-        QVERIFY(page.waitForLabel(u"indexer2"_s, u"Running"_s));
+        QVERIFY(page.waitForNodeState(u"indexer2"_s, u"Running"_s));
         QVERIFY(killServer(u"indexer2"_s));
-        QVERIFY(page.waitForLabel(u"indexer2"_s, u"Stopped"_s));
+        QVERIFY(page.waitForNodeState(u"indexer2"_s, u"Stopped"_s));
         QCOMPARE(page.view->selectedCard().id, u"node:indexer2"_s);
         QCOMPARE(page.view->selectedCard().fill, ColourRole::ErrorTint);
         QVERIFY(page.status().state == StepState::Error);
@@ -285,14 +285,14 @@ private slots:
 
         page.driver.click(u"controlServerButton"_s);
         QCOMPARE(page.label(u"indexer2"_s), u"indexer2, Starting"_s);
-        QVERIFY(page.waitForLabel(u"indexer2"_s, u"Running"_s));
+        QVERIFY(page.waitForNodeState(u"indexer2"_s, u"Running"_s));
         QCOMPARE(page.driver.dialogs().shownTexts, QStringList());
     }
 
     void restart_asks_for_confirmation()
     {
         ClusterPageFixture page(m_plan);
-        QVERIFY(page.waitForLabel(u"dashboard"_s, u"Running"_s));
+        QVERIFY(page.waitForNodeState(u"dashboard"_s, u"Running"_s));
         const int oldProcessId = serverProcessIdForNode(u"dashboard"_s);
         page.view->selectCard(u"node:dashboard"_s);
         page.driver.dialogs().shouldAcceptQuestions = false;
@@ -302,7 +302,7 @@ private slots:
 
         page.driver.dialogs().shouldAcceptQuestions = true;
         page.driver.click(u"controlServerButton"_s);
-        QVERIFY(page.waitForLabel(u"dashboard"_s, u"Running"_s));
+        QVERIFY(page.waitForNodeState(u"dashboard"_s, u"Running"_s));
         QVERIFY(serverProcessIdForNode(u"dashboard"_s) != oldProcessId);
     }
 
@@ -319,7 +319,7 @@ private slots:
     void no_status_is_green_when_all_servers_are_down()
     {
         ClusterPageFixture page(m_plan);
-        QVERIFY(page.waitForLabel(u"receiver1"_s, u"Running"_s));
+        QVERIFY(page.waitForNodeState(u"receiver1"_s, u"Running"_s));
         for (const NodePlan &node : std::as_const(m_plan.nodes))
             QVERIFY(killServer(node.id));
         QTRY_COMPARE_WITH_TIMEOUT(page.status().summary, u"0 of 7 running"_s, kCheckTimeoutMs);
@@ -364,8 +364,8 @@ private slots:
         QTRY_VERIFY_WITH_TIMEOUT(title->text().startsWith("Test event at"_L1), kCheckTimeoutMs);
         page.driver.saveScreenshot(isPasswordRight ? u"cluster-event"_s
                                                    : u"cluster-event-denied"_s);
-        QVERIFY2(page.firstDetailTitle().startsWith(isPasswordRight ? "Index"_L1 : "Sign in"_L1),
-                 qPrintable(page.firstDetailTitle()));
+        QVERIFY2(page.firstIssueTitle().startsWith(isPasswordRight ? "Index"_L1 : "Sign in"_L1),
+                 qPrintable(page.firstIssueTitle()));
         QCOMPARE(page.arrowColour(kPublisherToReceiverArrowId),
                  isPasswordRight ? ColourRole::Passed : ColourRole::Error);
         QCOMPARE(page.arrowColour(kStoreToIndexerArrowId),

@@ -88,7 +88,7 @@ private slots:
                              u"GRANT ALL PRIVILEGES ON *.* TO 'das'@'127.0.0.1'"_s}));
     }
 
-    void mysql_databases_get_the_tables_of_their_version_once_data()
+    void mysql_tables_for_the_product_version_are_created_only_once_data()
     {
         QTest::addColumn<QString>("product");
         QTest::addColumn<TableScriptsByPath>("scripts");
@@ -102,7 +102,7 @@ private slots:
                                   {u"dbscripts/mysql5.7.sql"_s, kMySql57Script},
                                   {u"dbscripts/metrics/mysql.sql"_s, kMetricsScript}};
     }
-    void mysql_databases_get_the_tables_of_their_version_once()
+    void mysql_tables_for_the_product_version_are_created_only_once()
     {
         QFETCH(const QString, product);
         QFETCH(const TableScriptsByPath, scripts);
@@ -112,10 +112,10 @@ private slots:
         QVERIFY_OK(createMissingDatabases(input));
         QVERIFY(m_mysql.execute({u"CREATE TABLE regdb.SOMEBODYS (ID INTEGER)"_s}));
 
-        const Result<QStringList> filledDatabases = createMissingTables(input, scripts);
-        QVERIFY_OK(filledDatabases);
+        const Result<QStringList> databasesWithNewTables = createMissingTables(input, scripts);
+        QVERIFY_OK(databasesWithNewTables);
         // Each node's local registry gets tables, and so do the user and metrics databases.
-        QCOMPARE(filledDatabases->size(), input.plan.nodes.size() + 2);
+        QCOMPARE(databasesWithNewTables->size(), input.plan.nodes.size() + 2);
         QCOMPARE(tableNamesIn(u"regdb"_s), u"SOMEBODYS"_s);
         QCOMPARE(tableNamesIn(u"userdb"_s), u"REG_PATH UM_USER"_s);
         QCOMPARE(tableNamesIn(input.plan.nodes.last().database), u"REG_PATH UM_USER"_s);
@@ -213,9 +213,9 @@ private slots:
         QVERIFY_ERROR(createMissingTables(input, scripts), u"NONSENSE"_s);
         QVERIFY(m_postgres.run({countQuery}, input.plan.nodes.first().database).contains("\n0"));
         scripts.insert(u"dbscripts/postgresql.sql"_s, kPostgresScript);
-        const Result<QStringList> filledDatabases = createMissingTables(input, scripts);
-        QVERIFY_OK(filledDatabases);
-        QCOMPARE(filledDatabases->size(), input.plan.nodes.size() + 3);
+        const Result<QStringList> databasesWithNewTables = createMissingTables(input, scripts);
+        QVERIFY_OK(databasesWithNewTables);
+        QCOMPARE(databasesWithNewTables->size(), input.plan.nodes.size() + 3);
         QVERIFY(m_postgres.run({countQuery}, u"regdb"_s).contains("\n2"));
         // The column reg_user_id must be widened from 20 to 31 characters, or users with longer
         // names could not write to the registry (facts: databases, postgresql).

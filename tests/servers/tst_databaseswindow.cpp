@@ -96,7 +96,7 @@ private slots:
                  QList<QStringList>{{u"METRIC_GAUGE"_s}});
     }
 
-    void offered_fixes_make_a_restrictive_server_pass()
+    void connection_test_passes_after_the_offered_fixes_are_applied()
     {
         QVERIFY(m_server.execute(
             {u"SET GLOBAL innodb_force_primary_key = ON, enforce_storage_engine = InnoDB"_s}));

@@ -43,10 +43,10 @@ QVersionNumber pgBouncerVersion()
 
 #define VERIFY_CHECK(checkId, expectedStatus, expectedText)                                        \
     do {                                                                                           \
-        m_report = test::reportForCheck(runProbe(), checkId);                                      \
-        QVERIFY2(m_report.status == ProbeStatus::expectedStatus &&                                 \
-                     (m_report.summary + m_report.hint).contains(expectedText),                    \
-                 qPrintable(test::formatReports({m_report})));                                     \
+        m_lastCheckReport = test::reportForCheck(runProbe(), checkId);                             \
+        QVERIFY2(m_lastCheckReport.status == ProbeStatus::expectedStatus &&                        \
+                     (m_lastCheckReport.summary + m_lastCheckReport.hint).contains(expectedText),  \
+                 qPrintable(test::formatReports({m_lastCheckReport})));                            \
     } while (false)
 #define VERIFY_SETTINGS(expectedStatus, expectedText)                                              \
     VERIFY_CHECK(u"settings"_s, expectedStatus, expectedText)
@@ -60,7 +60,7 @@ class TestDatabaseWrites : public QObject {
     test::PostgresProcess m_postgres;
     std::unique_ptr<test::ServerProcess> m_pgBouncer;
     ClusterPlan m_plan;
-    ProbeReport m_report;
+    ProbeReport m_lastCheckReport;
 
     ProbeInput probeInput() const
     {
@@ -74,8 +74,9 @@ class TestDatabaseWrites : public QObject {
 
     void applyOfferedFix()
     {
-        const Fix fix = planFixForDatabaseTest(
-            m_report.facts.value(kSuggestedFixJsonKey).toString(), m_report.target);
+        const Fix fix =
+            planFixForDatabaseTest(m_lastCheckReport.facts.value(kSuggestedFixJsonKey).toString(),
+                                   m_lastCheckReport.target);
         QVERIFY(fix.apply);
         fix.apply(m_plan);
     }
@@ -189,7 +190,7 @@ private slots:
         VERIFY_SETTINGS(Passed, u"a test write succeeded"_s);
     }
 
-    void statement_based_binary_log_fails_until_it_is_mixed()
+    void check_fails_for_binlog_format_statement_and_passes_for_mixed()
     {
         useMariaDb();
         QVERIFY(m_mariaDb.execute({u"SET GLOBAL binlog_format = STATEMENT"_s}));
@@ -200,7 +201,7 @@ private slots:
         VERIFY_SETTINGS(Passed, u"a test write succeeded"_s);
     }
 
-    void trial_write_finds_a_refusal_that_server_variables_do_not_show()
+    void trial_write_detects_a_read_only_session()
     {
         useMariaDb();
         QVERIFY_OK(createMissingTables(probeInput(), kTableScriptsByPath));
@@ -216,7 +217,8 @@ private slots:
         m_plan.connection().user = u"least"_s;
         QVERIFY(m_mariaDb.execute({u"SET GLOBAL innodb_force_primary_key = ON"_s}));
         VERIFY_SETTINGS(Failed, u"--create --tables"_s);
-        QCOMPARE(m_report.facts.value(kSuggestedFixJsonKey).toString(), kCreateTablesFixId);
+        QCOMPARE(m_lastCheckReport.facts.value(kSuggestedFixJsonKey).toString(),
+                 kCreateTablesFixId);
         QVERIFY_OK(createMissingTables(probeInput(), kTableScriptsByPath));
         VERIFY_SETTINGS(Passed, u"a test write succeeded"_s);
         QVERIFY(m_mariaDb.execute({u"INSERT INTO regdb.REG_RESOURCE_TAG VALUES (7), (7)"_s}));

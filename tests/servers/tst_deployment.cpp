@@ -47,7 +47,7 @@ class TestDeployment : public QObject {
     }
 
     /// Verifies that the output of `run` contains no password, and that no temporary file remains.
-    void verifyNoPasswordOrFileRemains(const test::CliRun &run) const
+    void verifyNoLeakedPasswordOrTempFile(const test::CliRun &run) const
     {
         QVERIFY2(!(run.out + run.err).contains("-Passw0rd"), run.err.constData());
         QCOMPARE(QDir(m_temporaryFolder.path()).entryList(QDir::AllEntries | QDir::NoDotAndDotDot),
@@ -97,7 +97,7 @@ private slots:
         QVERIFY2(refusedRun.out.contains("reached     receiver1"), refusedRun.out.constData());
         QCOMPARE(m_cluster.changesSinceSnapshot(), QString());
         QCOMPARE(m_cluster.java.runningServerCount(), 0);
-        verifyNoPasswordOrFileRemains(refusedRun);
+        verifyNoLeakedPasswordOrTempFile(refusedRun);
         test::SshServer &restartedServer = *std::next(m_cluster.servers.begin());
         QVERIFY2(restartedServer.start(m_cluster.path(u"key.pub"_s)),
                  restartedServer.output().constData());
@@ -113,7 +113,7 @@ private slots:
         QVERIFY2(refusedRun.out.contains("Access denied for das"), refusedRun.out.constData());
         QCOMPARE(m_cluster.changesSinceSnapshot(), QString());
         QCOMPARE(m_cluster.java.startedServerFolders(), QStringList());
-        verifyNoPasswordOrFileRemains(refusedRun);
+        verifyNoLeakedPasswordOrTempFile(refusedRun);
         QVERIFY(m_mysql.execute({u"CREATE USER 'das'@'127.0.0.1' IDENTIFIED BY "
                                  "'mysql-{{ &<\"\\'\\\\ -Passw0rd'"_s,
                                  u"GRANT ALL PRIVILEGES ON *.* TO 'das'@'127.0.0.1'"_s}));
@@ -146,17 +146,18 @@ private slots:
         const DeploymentInput work{m_cluster.plan, secretsFromEnvironment(),
                                    m_cluster.path(u"sample/wso2das-3.0.0-sample.zip"_s),
                                    profileById(m_cluster.plan.product)};
-        bool hasStarted = false;
-        const Result<DeploymentResult> result =
-            deploy(work, {.settingsFile = m_cluster.path(u"settings.yml"_s),
-                          .reportProgress =
-                              [&hasStarted](const QList<NodeProgress> &nodes) {
-                                  hasStarted = hasStarted || nodes.first().activity == "starts"_L1;
-                              },
-                          .stopRequest =
-                              [&hasStarted] {
-                                  return hasStarted ? StopRequest::AfterStep : StopRequest::None;
-                              }});
+        bool hasServerStartBegun = false;
+        const Result<DeploymentResult> result = deploy(
+            work, {.settingsFile = m_cluster.path(u"settings.yml"_s),
+                   .reportProgress =
+                       [&hasServerStartBegun](const QList<NodeProgress> &nodes) {
+                           hasServerStartBegun =
+                               hasServerStartBegun || nodes.first().activity == "starts"_L1;
+                       },
+                   .stopRequest =
+                       [&hasServerStartBegun] {
+                           return hasServerStartBegun ? StopRequest::AfterStep : StopRequest::None;
+                       }});
         QVERIFY_OK(result);
         QCOMPARE(result->outcome, DeploymentResult::Outcome::Stopped);
         QVERIFY(std::ranges::none_of(result->nodes, &NodeProgress::isBusy));
@@ -172,11 +173,11 @@ private slots:
         // Deploy twice. The node that has not joined must be reported both when the deployment
         // starts its server and when that server is already running.
         for (int i = 0; i < 2; ++i) {
-            const test::CliRun splitClusterRun = runCommand();
-            QCOMPARE(splitClusterRun.exitCode, int(ExitIssuesFound));
-            QVERIFY2(splitClusterRun.out.contains(
+            const test::CliRun splitBrainRun = runCommand();
+            QCOMPARE(splitBrainRun.exitCode, int(ExitIssuesFound));
+            QVERIFY2(splitBrainRun.out.contains(
                          "failed      receiver2  It runs, but is not in one cluster"),
-                     splitClusterRun.out.constData());
+                     splitBrainRun.out.constData());
             QCOMPARE(m_cluster.java.runningServerCount(), 2);
         }
         m_cluster.java.injectServerFailure(u"alone"_s, {});
@@ -196,7 +197,7 @@ private slots:
                  failedRun.out.constData());
         QVERIFY2(failedRun.out.contains("configured  dashboard"), failedRun.out.constData());
         QCOMPARE(m_cluster.java.runningServerCount(), 2);
-        verifyNoPasswordOrFileRemains(failedRun);
+        verifyNoLeakedPasswordOrTempFile(failedRun);
         m_cluster.java.injectServerFailure(u"port-taken"_s, {});
     }
 
@@ -223,7 +224,7 @@ private slots:
         QCOMPARE(m_cluster.java.startedServerFolders().size(), m_cluster.plan.nodes.size() + 2);
         QCOMPARE(m_cluster.java.startedServerFolders().last(),
                  m_cluster.plan.node(u"dashboard"_s)->home);
-        verifyNoPasswordOrFileRemains(deployRun);
+        verifyNoLeakedPasswordOrTempFile(deployRun);
     }
 
     void undo_restores_every_byte()
@@ -246,7 +247,7 @@ private slots:
         QVERIFY(home.dir().exists(renamedFolders.first() + u"/repository/logs/wso2carbon.log"_s));
         QCOMPARE(m_cluster.changesSinceSnapshot(), QString());
         QCOMPARE(m_cluster.java.runningServerCount(), 0);
-        verifyNoPasswordOrFileRemains(undoRun);
+        verifyNoLeakedPasswordOrTempFile(undoRun);
     }
 };
 

@@ -45,7 +45,7 @@ class TestEventPorts : public QObject {
         QVERIFY(file.open(QIODevice::Append) && file.write(line + '\n') > 0);
     }
 
-    qsizetype startCount() const
+    qsizetype serverStartCount() const
     {
         return readFile(m_fixture->home + u"/repository/logs/wso2carbon.log"_s)
             .value_or(QByteArray())
@@ -86,11 +86,11 @@ class TestEventPorts : public QObject {
     void beginRestart(const QStringList &options = {})
     {
         startNodeCommand(u"restart"_s, options + QStringList{u"--close-event-ports"_s});
-        QTRY_COMPARE_WITH_TIMEOUT(startCount(), 1, kTimeoutMs);
+        QTRY_COMPARE_WITH_TIMEOUT(serverStartCount(), 1, kTimeoutMs);
         QVERIFY(!isPortOpen());
     }
 
-    void logEventStoreDeployment() const
+    void appendEventStoreLogLines() const
     {
         appendToServerLog("Deploying analytics event store: ORDERS.xml");
         appendToServerLog("Deployed successfully analytics event store: ORDERS.xml");
@@ -109,7 +109,7 @@ class TestEventPorts : public QObject {
 
     /// Returns the process ID of node.sh's background job, which is also the ID of its process
     /// group.
-    pid_t jobProcessId() const
+    pid_t backgroundJobProcessId() const
     {
         return readFile(m_fixture->home + u"/das-setup-backup/job/process"_s)
             .value()
@@ -151,7 +151,7 @@ private slots:
     void ports_open_when_the_receiver_stores_events()
     {
         beginRestart();
-        logEventStoreDeployment();
+        appendEventStoreLogLines();
         verifyExitWithOpenPorts(0);
     }
 
@@ -161,7 +161,7 @@ private slots:
         m_nodeScriptProcess.kill();
         QVERIFY(m_nodeScriptProcess.waitForFinished());
         QVERIFY(!isPortOpen());
-        logEventStoreDeployment();
+        appendEventStoreLogLines();
         QTRY_COMPARE_WITH_TIMEOUT(firewallRules(), QByteArray(), kTimeoutMs);
     }
 
@@ -199,7 +199,7 @@ private slots:
         // watchdog process that it started must survive and remove the firewall rule.
         runShellCommand(
             uR"(kill -9 $(grep -l -s -x 'PPid:.%1' /proc/[0-9]*/status | cut -d / -f 3))"_s.arg(
-                jobProcessId()));
+                backgroundJobProcessId()));
         QTRY_COMPARE_WITH_TIMEOUT(firewallRules(), QByteArray(), kTimeoutMs);
         verifyExitWithOpenPorts(3);
     }
@@ -210,7 +210,7 @@ private slots:
         BundleScriptFixture::createFile(m_fixture->script(),
                                         script.replace("rule_seconds=60", "rule_seconds=20"));
         beginRestart();
-        QVERIFY(jobProcessId() > 1 && ::kill(-jobProcessId(), SIGKILL) == 0);
+        QVERIFY(backgroundJobProcessId() > 1 && ::kill(-backgroundJobProcessId(), SIGKILL) == 0);
         QVERIFY(m_nodeScriptProcess.waitForFinished(kTimeoutMs));
         QTRY_VERIFY_WITH_TIMEOUT(isPortOpen(), kTimeoutMs);
         QVERIFY(QFile::remove(m_fixture->home +
@@ -235,7 +235,7 @@ private slots:
                                             "#!/bin/sh\nexit 1\n", 0755);
         startNodeCommand(u"restart"_s, {u"--close-event-ports"_s});
         verifyExitWithOpenPorts(2);
-        QCOMPARE(startCount(), 0);
+        QCOMPARE(serverStartCount(), 0);
     }
 };
 

@@ -48,7 +48,7 @@ private slots:
     void init()
     {
         QVERIFY(writeTestZnode(m_parentZnode + u"/master"_s,
-                               test::masterZnodeData("hbase-master", m_master.port())));
+                               test::masterZnodeData("hbase-master", m_fakeHBaseMaster.port())));
         QVERIFY(writeTestZnode(m_parentZnode + u"/backup-masters/hbase-spare,16000,1450000000000"_s,
                                "PBUF"));
         QVERIFY(writeTestZnode(regionServerZnodePath(m_firstRegionServer.port()),
@@ -62,13 +62,13 @@ private slots:
 
     void healthy_hbase_passes()
     {
-        const QList<ProbeReport> reports = test::runProbeTask(hbaseTask());
+        const QList<ProbeReport> reports = test::runProbeTask(hbaseProbeTask());
         QVERIFY2(describeChecksThatDidNotPass(reports).isEmpty(),
                  qPrintable(test::formatReports(reports)));
         const ProbeReport master = test::reportForCheck(reports, u"master"_s);
-        QCOMPARE(master.facts.value(u"activeMaster"_s), masterAddress(m_master.port()));
+        QCOMPARE(master.facts.value(u"activeMaster"_s), masterAddress(m_fakeHBaseMaster.port()));
         QCOMPARE(master.facts.value(u"waitingMasters"_s), u"hbase-spare:16000"_s);
-        QCOMPARE(master.target, masterAddress(m_master.port()));
+        QCOMPARE(master.target, masterAddress(m_fakeHBaseMaster.port()));
         QCOMPARE(test::reportForCheck(reports, u"region-servers"_s).facts.value(u"regionServers"_s),
                  2);
         QCOMPARE(test::reportForCheck(reports, u"version"_s).facts.value(u"version"_s), u"1.1.2"_s);
@@ -77,7 +77,7 @@ private slots:
     void one_responding_quorum_member_is_enough()
     {
         const QList<ProbeReport> reports =
-            test::runProbeTask(hbaseTask({u"127.0.0.2"_s, u"127.0.0.3"_s, u"127.0.0.1"_s}));
+            test::runProbeTask(hbaseProbeTask({u"127.0.0.2"_s, u"127.0.0.3"_s, u"127.0.0.1"_s}));
         QVERIFY2(describeChecksThatDidNotPass(reports).isEmpty(),
                  qPrintable(test::formatReports(reports)));
     }
@@ -85,13 +85,13 @@ private slots:
     void missing_hbase_is_distinguished_from_another_parent_znode()
     {
         cleanup();
-        QList<ProbeReport> reports = test::runProbeTask(hbaseTask());
+        QList<ProbeReport> reports = test::runProbeTask(hbaseProbeTask());
         QCOMPARE(describeChecksThatDidNotPass(reports),
                  u"znodes:failed version:skipped names:skipped master:skipped "
                  "region-servers:skipped"_s);
         QVERIFY(reports.first().summary.contains(u"/hbase is missing in ZooKeeper"_s));
         QVERIFY(writeTestZnode(u"/hbase-unsecure/master"_s, "PBUF"));
-        reports = test::runProbeTask(hbaseTask());
+        reports = test::runProbeTask(hbaseProbeTask());
         test::removeZnode(m_zooKeeperPort, u"/hbase-unsecure"_s);
         QVERIFY2(reports.first().summary.contains(
                      u"HBase uses /hbase-unsecure in ZooKeeper, but DAS expects /hbase"_s),
@@ -104,7 +104,7 @@ private slots:
         cleanup();
         m_parentZnode = u"/hbase-unsecure"_s;
         init();
-        const QList<ProbeReport> reports = test::runProbeTask(hbaseTask());
+        const QList<ProbeReport> reports = test::runProbeTask(hbaseProbeTask());
         cleanup();
         m_parentZnode = kDefaultZnodeParent;
         QVERIFY2(describeChecksThatDidNotPass(reports).isEmpty(),
@@ -127,7 +127,7 @@ private slots:
             QVERIFY(writeTestZnode(path,
                                    test::masterZnodeData("hbase-slave", m_secondRegionServer.port(),
                                                          test::kServerStartTimeMs - 1)));
-        const QList<ProbeReport> reports = test::runProbeTask(hbaseTask());
+        const QList<ProbeReport> reports = test::runProbeTask(hbaseProbeTask());
         QCOMPARE(describeChecksThatDidNotPass(reports), u"region-servers:failed"_s);
         const ProbeReport report = test::reportForCheck(reports, u"region-servers"_s);
         QVERIFY2(report.summary.contains(u"its catalog is not available"_s),
@@ -158,33 +158,33 @@ private slots:
         const FaultServer server(fault, answer);
         QVERIFY(writeTestZnode(u"/hbase/master"_s,
                                test::masterZnodeData("hbase-master", server.port())));
-        QList<ProbeReport> reports = test::runProbeTask(hbaseTask(), 2s);
+        QList<ProbeReport> reports = test::runProbeTask(hbaseProbeTask(), 2s);
         QCOMPARE(describeChecksThatDidNotPass(reports), u"master:failed"_s);
         QVERIFY2(test::reportForCheck(reports, u"master"_s).summary.contains(words),
                  qPrintable(test::formatReports(reports)));
         QVERIFY(writeTestZnode(u"/hbase/master"_s,
-                               test::masterZnodeData("hbase-master", m_master.port())));
+                               test::masterZnodeData("hbase-master", m_fakeHBaseMaster.port())));
         QVERIFY(writeTestZnode(regionServerZnodePath(server.port()),
                                test::regionServerZnodeData("1.1.2")));
-        reports = test::runProbeTask(hbaseTask(), 2s);
+        reports = test::runProbeTask(hbaseProbeTask(), 2s);
         QCOMPARE(describeChecksThatDidNotPass(reports), u"region-servers:failed"_s);
         QVERIFY2(test::reportForCheck(reports, u"region-servers"_s).summary.contains(words),
                  qPrintable(test::formatReports(reports)));
     }
 
-    void no_active_master_is_the_only_failure()
+    void missing_active_master_fails_only_one_check()
     {
         QVERIFY(test::removeZnode(m_zooKeeperPort, u"/hbase/master"_s));
-        const QList<ProbeReport> reports = test::runProbeTask(hbaseTask());
+        const QList<ProbeReport> reports = test::runProbeTask(hbaseProbeTask());
         QCOMPARE(describeChecksThatDidNotPass(reports), u"master:failed"_s);
         QVERIFY(test::reportForCheck(reports, u"master"_s).summary.contains(u"no active master"_s));
     }
 
-    void refusing_master_is_the_only_failure()
+    void refused_master_connection_fails_only_the_master_check()
     {
         QVERIFY(writeTestZnode(u"/hbase/master"_s,
                                test::masterZnodeData("hbase-master", test::findFreePort())));
-        const QList<ProbeReport> reports = test::runProbeTask(hbaseTask());
+        const QList<ProbeReport> reports = test::runProbeTask(hbaseProbeTask());
         QCOMPARE(describeChecksThatDidNotPass(reports), u"master:failed"_s);
         QVERIFY(test::reportForCheck(reports, u"master"_s).summary.contains(u"refuses"_s));
     }
@@ -193,35 +193,35 @@ private slots:
     {
         QVERIFY(writeTestZnode(u"/hbase/master"_s,
                                test::masterZnodeData("hbase-master", m_firstRegionServer.port())));
-        const QList<ProbeReport> reports = test::runProbeTask(hbaseTask());
+        const QList<ProbeReport> reports = test::runProbeTask(hbaseProbeTask());
         QCOMPARE(describeChecksThatDidNotPass(reports), QString());
         QVERIFY(test::reportForCheck(reports, u"master"_s)
-                    .hint.contains(u"The plan has "_s + masterAddress(m_master.port())));
+                    .hint.contains(u"The plan has "_s + masterAddress(m_fakeHBaseMaster.port())));
     }
 
-    void refusing_region_server_is_the_only_failure()
+    void refused_region_server_connection_fails_only_one_check()
     {
         const int port = test::findFreePort();
         QVERIFY(writeTestZnode(regionServerZnodePath(port), test::regionServerZnodeData("1.1.2")));
-        const QList<ProbeReport> reports = test::runProbeTask(hbaseTask());
+        const QList<ProbeReport> reports = test::runProbeTask(hbaseProbeTask());
         QCOMPARE(describeChecksThatDidNotPass(reports), u"region-servers:failed"_s);
         QVERIFY(test::reportForCheck(reports, u"region-servers"_s)
                     .summary.contains(u"hbase-slave:%1 refuses"_s.arg(port)));
     }
 
-    void no_region_server_is_the_only_failure()
+    void missing_region_servers_fail_only_one_check()
     {
         QVERIFY(test::removeZnode(m_zooKeeperPort, u"/hbase/rs"_s));
-        const QList<ProbeReport> reports = test::runProbeTask(hbaseTask());
+        const QList<ProbeReport> reports = test::runProbeTask(hbaseProbeTask());
         QCOMPARE(describeChecksThatDidNotPass(reports), u"version:skipped region-servers:failed"_s);
         QVERIFY(test::reportForCheck(reports, u"region-servers"_s).hint.contains(u"safe mode"_s));
     }
 
-    void unresolvable_name_is_the_only_failure()
+    void unresolvable_host_name_fails_only_one_check()
     {
         QVERIFY(writeTestZnode(u"/hbase/rs/hbase-new.invalid,16020,1450000000000"_s,
                                test::regionServerZnodeData("1.1.2")));
-        const QList<ProbeReport> reports = test::runProbeTask(hbaseTask());
+        const QList<ProbeReport> reports = test::runProbeTask(hbaseProbeTask());
         QCOMPARE(describeChecksThatDidNotPass(reports),
                  u"names:failed master:skipped region-servers:skipped"_s);
         QVERIFY(test::reportForCheck(reports, u"names"_s).summary.endsWith(u"hbase-new.invalid"_s));
@@ -233,7 +233,7 @@ private slots:
             u"/hbase/rs/localhost,%1,1450000000000"_s.arg(m_firstRegionServer.port()),
             test::regionServerZnodeData("1.1.2")));
         const QList<ProbeReport> reports = test::runProbeTask(
-            hbaseTask({u"127.0.0.1"_s}, {{u"localhost"_s, u"127.0.0.77"_s}}), 5s);
+            hbaseProbeTask({u"127.0.0.1"_s}, {{u"localhost"_s, u"127.0.0.77"_s}}), 5s);
         QVERIFY2(
             test::reportForCheck(reports, u"names"_s).summary.contains(u"127.0.0.77 in the plan"_s),
             qPrintable(test::formatReports(reports)));
@@ -255,15 +255,15 @@ private slots:
         for (const int port : {m_firstRegionServer.port(), m_secondRegionServer.port()})
             QVERIFY(
                 writeTestZnode(regionServerZnodePath(port), test::regionServerZnodeData(version)));
-        QTEST(describeChecksThatDidNotPass(test::runProbeTask(hbaseTask())), "expected");
+        QTEST(describeChecksThatDidNotPass(test::runProbeTask(hbaseProbeTask())), "expected");
     }
 
-    void znodes_from_before_protobuf_are_too_old()
+    void hbase_with_pre_protobuf_znodes_is_reported_as_too_old()
     {
         QVERIFY(writeTestZnode(
             u"/hbase/master"_s,
             test::znodeData(QByteArray("\0\0", 2) + "hbase-master,60000,1450000000")));
-        const QList<ProbeReport> reports = test::runProbeTask(hbaseTask());
+        const QList<ProbeReport> reports = test::runProbeTask(hbaseProbeTask());
         QVERIFY(
             describeChecksThatDidNotPass(reports).startsWith(u"znodes:failed version:skipped"_s));
         QVERIFY(reports.first().summary.contains(u"older than 0.96"_s));
@@ -272,7 +272,7 @@ private slots:
     void corrupt_master_znode_is_reported()
     {
         QVERIFY(writeTestZnode(u"/hbase/master"_s, QByteArray(500'000, '\xfe')));
-        const QList<ProbeReport> reports = test::runProbeTask(hbaseTask());
+        const QList<ProbeReport> reports = test::runProbeTask(hbaseProbeTask());
         QVERIFY(
             describeChecksThatDidNotPass(reports).startsWith(u"znodes:failed version:skipped"_s));
         QVERIFY(reports.first().summary.contains(u"/hbase/master"_s));
@@ -290,7 +290,7 @@ private slots:
         QElapsedTimer timer;
         timer.start();
         const QList<ProbeReport> reports =
-            test::runProbeTask(hbaseTaskForPort(server.port()), 600ms);
+            test::runProbeTask(hbaseProbeTaskForPort(server.port()), 600ms);
         QCOMPARE_LT(timer.elapsed(), 600 + 1000);
         QVERIFY(
             describeChecksThatDidNotPass(reports).startsWith(u"znodes:skipped version:skipped"_s));
@@ -301,7 +301,7 @@ private slots:
     {
         const FaultServer server(Fault::Silent);
         ProbeRunner runner;
-        QFuture<ProbeReport> future = runner.start(hbaseTaskForPort(server.port()), 60s);
+        QFuture<ProbeReport> future = runner.start(hbaseProbeTaskForPort(server.port()), 60s);
         QTRY_COMPARE(server.acceptedConnectionCount(), 1);
         QElapsedTimer timer;
         timer.start();
@@ -329,13 +329,13 @@ private:
     }
     static QString masterAddress(int port) { return u"hbase-master:%1"_s.arg(port); }
 
-    ProbeTask hbaseTask(const QStringList &quorum = {u"127.0.0.1"_s},
-                        const QList<HostEntry> &hosts = {}) const
+    ProbeTask hbaseProbeTask(const QStringList &quorum = {u"127.0.0.1"_s},
+                             const QList<HostEntry> &hosts = {}) const
     {
-        return hbaseTaskForPort(m_zooKeeperPort, quorum, hosts);
+        return hbaseProbeTaskForPort(m_zooKeeperPort, quorum, hosts);
     }
-    ProbeTask hbaseTaskForPort(int port, const QStringList &quorum = {u"127.0.0.1"_s},
-                               const QList<HostEntry> &hosts = {}) const
+    ProbeTask hbaseProbeTaskForPort(int port, const QStringList &quorum = {u"127.0.0.1"_s},
+                                    const QList<HostEntry> &hosts = {}) const
     {
         ProbeInput input;
         input.plan.hosts = hosts;
@@ -346,14 +346,14 @@ private:
         store.zookeeperQuorum = quorum;
         store.zookeeperPort = port;
         store.znodeParent = m_parentZnode;
-        store.hbaseMaster = masterAddress(m_master.port());
+        store.hbaseMaster = masterAddress(m_fakeHBaseMaster.port());
         return probeTasks(input, {u"hbase"_s}).last();
     }
 
     int m_zooKeeperPort = 0;
     QString m_parentZnode = kDefaultZnodeParent;
     test::ZooKeeperServer m_zooKeeper;
-    FaultServer m_master{Fault::None, test::hbaseRpcResponse()};
+    FaultServer m_fakeHBaseMaster{Fault::None, test::hbaseRpcResponse()};
     FaultServer m_firstRegionServer{Fault::None, test::hbaseRpcResponse()};
     FaultServer m_secondRegionServer{Fault::None, test::hbaseRpcResponse()};
 };

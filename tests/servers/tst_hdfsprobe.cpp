@@ -106,7 +106,7 @@ private slots:
                               {u"replication"_s, 3},
                               {u"blockSize"_s, 134'217'728}}));
         // The connection test makes only these calls, and none of them changes anything.
-        QCOMPARE(server.calls(),
+        QCOMPARE(server.calledMethodNames(),
                  (QList<QByteArray>{"getFsStats", "versionRequest", "getServiceStatus",
                                     "setSafeMode", "getServerDefaults", "getFileInfo"}));
     }

@@ -53,10 +53,10 @@ void TestKeyringPasswords::initTestCase()
     DAS_NEEDS_PROGRAM("gnome-keyring-daemon");
     QVERIFY(m_session.start());
     m_session.applyToCurrentProcess();
-    QProcess sampleProcess;
-    sampleProcess.start(QStringLiteral(DAS_SETUP_PROGRAM),
-                        {u"sample"_s, u"--out"_s, m_session.path(u"cluster"_s)});
-    QVERIFY(sampleProcess.waitForFinished() && sampleProcess.exitCode() == 0);
+    QProcess sampleCommandProcess;
+    sampleCommandProcess.start(QStringLiteral(DAS_SETUP_PROGRAM),
+                               {u"sample"_s, u"--out"_s, m_session.path(u"cluster"_s)});
+    QVERIFY(sampleCommandProcess.waitForFinished() && sampleCommandProcess.exitCode() == 0);
 }
 
 ProcessResult TestKeyringPasswords::runDiff(const QProcessEnvironment &environment,

@@ -71,7 +71,7 @@ private slots:
         DAS_NEEDS_PROGRAM("openssl");
         QVERIFY2(startServer(m_server.tlsOptions()), m_server.output().constData());
         QVERIFY(m_server.execute(createUserStatements(u"das"_s, u"ALL PRIVILEGES ON *.*"_s)));
-        m_isRunning = true;
+        m_isServerRunning = true;
     }
 
     void init()
@@ -80,7 +80,7 @@ private slots:
         m_server.configurePlan(m_plan, u"das"_s);
         m_plan.connection().urlOptions = u"useSSL=false"_s;
         m_password = kPassword;
-        if (m_isRunning)
+        if (m_isServerRunning)
             QVERIFY(m_server.execute({u"SET GLOBAL max_connections = 10000"_s,
                                       u"SET GLOBAL read_only = OFF"_s,
                                       u"SET GLOBAL sql_mode = 'STRICT_TRANS_TABLES'"_s}));
@@ -211,10 +211,10 @@ private slots:
         QTest::addColumn<QString>("password");
         QTest::addColumn<QString>("words");
         QTest::addColumn<QString>("options");
-        const QString unencryptedOptions = u"useSSL=false"_s;
+        const QString urlOptionsWithoutTls = u"useSSL=false"_s;
         QTest::newRow("wrong") << u"hunter2 is not it"_s << u"wrong user or password"_s
-                               << unencryptedOptions;
-        QTest::newRow("none") << QString() << u"needs a password"_s << unencryptedOptions;
+                               << urlOptionsWithoutTls;
+        QTest::newRow("none") << QString() << u"needs a password"_s << urlOptionsWithoutTls;
         QTest::newRow("wrong, encrypted")
             << u"hunter2 is not it"_s << u"wrong user or password"_s << QString();
     }
@@ -267,7 +267,7 @@ private slots:
                     .hint.contains(u"ALTER DATABASE `regdb` CHARACTER SET latin1"_s));
     }
 
-    void existing_tables_need_no_script()
+    void no_zero_date_mode_is_accepted_if_the_tables_exist()
     {
         m_plan.nodes = {m_plan.nodes.first()};
         QVERIFY(m_server.execute({u"SET GLOBAL sql_mode = 'NO_ZERO_DATE'"_s}));
@@ -320,18 +320,20 @@ private slots:
 
     void names_with_special_characters_are_quoted()
     {
-        const QString specialName = u"a`b'c\"d\\e ß%_;--"_s;
-        m_plan.nodes.first().database = specialName;
-        QVERIFY(m_server.execute({u"DROP DATABASE IF EXISTS "_s + quoteSqlName(specialName)}));
+        const QString nameWithSpecialCharacters = u"a`b'c\"d\\e ß%_;--"_s;
+        m_plan.nodes.first().database = nameWithSpecialCharacters;
+        QVERIFY(m_server.execute(
+            {u"DROP DATABASE IF EXISTS "_s + quoteSqlName(nameWithSpecialCharacters)}));
         const Result<QStringList> createdDatabases = createMissingDatabases(probeInput());
         QVERIFY_OK(createdDatabases);
-        QCOMPARE(*createdDatabases, QStringList{specialName});
-        QVERIFY(m_server.rows(u"SHOW DATABASES"_s).contains(QStringList{specialName}));
+        QCOMPARE(*createdDatabases, QStringList{nameWithSpecialCharacters});
+        QVERIFY(
+            m_server.rows(u"SHOW DATABASES"_s).contains(QStringList{nameWithSpecialCharacters}));
         const QList<ProbeReport> reports = runProbe();
         QVERIFY2(checksWithStatus(reports, ProbeStatus::Failed).isEmpty(),
                  qPrintable(test::formatReports(reports)));
         QCOMPARE(reportForCheck(reports, u"databases"_s).status, ProbeStatus::Passed);
-        QVERIFY(m_server.execute({u"DROP DATABASE "_s + quoteSqlName(specialName)}));
+        QVERIFY(m_server.execute({u"DROP DATABASE "_s + quoteSqlName(nameWithSpecialCharacters)}));
     }
 
     void refused_creation_reports_the_reason_data()
@@ -387,9 +389,9 @@ private slots:
 
         const QStringList arguments{u"test"_s, file.fileName(), u"--only"_s, u"mysql"_s,
                                     u"--json"_s};
-        const test::CliRun healthyRun = test::runCliCommand(arguments);
-        QVERIFY2(healthyRun.exitCode == 0, healthyRun.out.constData());
-        const QJsonArray reports = QJsonDocument::fromJson(healthyRun.out).array();
+        const test::CliRun passingTestRun = test::runCliCommand(arguments);
+        QVERIFY2(passingTestRun.exitCode == 0, passingTestRun.out.constData());
+        const QJsonArray reports = QJsonDocument::fromJson(passingTestRun.out).array();
         QCOMPARE(reports.size(), 9);
         for (const QJsonValue &report : reports)
             QCOMPARE(report[u"status"_s].toString(), u"passed"_s);
@@ -491,7 +493,7 @@ private:
     QTemporaryDir m_folder;
     ClusterPlan m_plan;
     QString m_password;
-    bool m_isRunning = false;
+    bool m_isServerRunning = false;
 };
 
 } // namespace das

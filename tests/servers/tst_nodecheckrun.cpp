@@ -24,7 +24,7 @@ class TestNodeCheckRun : public QObject {
 
     test::NetworkSandbox m_network;
     test::SshCluster m_cluster;
-    QTcpServer m_database;
+    QTcpServer m_fakeDatabaseListener;
 
     test::CliRun runNodeCheck(const QStringList &extraArguments = {}) const
     {
@@ -35,7 +35,7 @@ class TestNodeCheckRun : public QObject {
     }
 
     /// Writes settings with SSH's default behaviour, which asks before it trusts a new host key.
-    void writeSettings() const
+    void writeSshSettings() const
     {
         m_cluster.createFile(u"ssh_config"_s,
                              "UserKnownHostsFile " + m_cluster.path(u"known"_s).toUtf8() +
@@ -69,7 +69,7 @@ private slots:
         plan.connection().host = u"127.0.0.1"_s;
         plan.connection().port = test::findFreePort();
         m_cluster.createFile(u"cluster.dasplan"_s, planToJson(plan));
-        writeSettings();
+        writeSshSettings();
     }
 
     void new_host_key_is_shown_and_trusted_only_on_request()
@@ -93,10 +93,11 @@ private slots:
         QVERIFY2(missingDatabaseRun.out.contains("failed      receiver1  127.0.0.1:" + port +
                                                  " refuses connections (MySQL)"),
                  (missingDatabaseRun.out + missingDatabaseRun.err).constData());
-        QVERIFY(m_database.listen(QHostAddress::LocalHost, quint16(port.toInt())));
-        const test::CliRun readyRun = runNodeCheck();
-        QVERIFY2(readyRun.exitCode == ExitDone, (readyRun.out + readyRun.err).constData());
-        QVERIFY2(readyRun.out.contains("Java 1.8."), readyRun.out.constData());
+        QVERIFY(m_fakeDatabaseListener.listen(QHostAddress::LocalHost, quint16(port.toInt())));
+        const test::CliRun passingCheckRun = runNodeCheck();
+        QVERIFY2(passingCheckRun.exitCode == ExitDone,
+                 (passingCheckRun.out + passingCheckRun.err).constData());
+        QVERIFY2(passingCheckRun.out.contains("Java 1.8."), passingCheckRun.out.constData());
         QCOMPARE(m_cluster.changesSinceSnapshot(), QString());
     }
 
@@ -109,7 +110,7 @@ private slots:
         knownHosts.replace(0, knownHosts.indexOf(' '),
                            "[127.0.0.1]:" + QByteArray::number(serverWithNewKey.port()));
         m_cluster.createFile(u"known"_s, knownHosts);
-        writeSettings();
+        writeSshSettings();
         const test::CliRun refusedRun = runNodeCheck({u"--new-keys"_s});
         QCOMPARE(refusedRun.exitCode, int(ExitIssuesFound));
         QVERIFY2(refusedRun.out.contains("The host key has changed"), refusedRun.out.constData());

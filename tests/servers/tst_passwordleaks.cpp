@@ -72,7 +72,7 @@ private:
         return m_leakChecker.run(arguments, source, passwords, faultInjectionSpec);
     }
     QString planFile() const { return test::samplePlanPath(path(u"cluster"_s)); }
-    QString realServersPlanFile() const { return path(u"servers.dasplan"_s); }
+    QString localServersPlanFile() const { return path(u"servers.dasplan"_s); }
 
     PasswordLeakChecker m_leakChecker{QStringLiteral(DAS_SETUP_PROGRAM)};
     test::MariaDbServer m_mariaDb;
@@ -105,11 +105,12 @@ void TestPasswordLeaks::initTestCase()
     storeInKeyring(u"svn das http://svn.example.com/svn/das300rc_repo"_s,
                    PasswordLeakChecker::kOldPasswords.svnPassword());
 
-    ClusterPlan realServersPlan = m_plan;
-    m_mariaDb.configurePlan(realServersPlan, u"das"_s);
-    realServersPlan.deploymentSync.url = m_svn->svnUrl(u"repo/das"_s);
-    realServersPlan.deploymentSync.user = u"writer"_s;
-    QVERIFY_OK(writeFile(realServersPlanFile(), planToJson(realServersPlan), kPublicFileMode));
+    ClusterPlan planWithLocalServers = m_plan;
+    m_mariaDb.configurePlan(planWithLocalServers, u"das"_s);
+    planWithLocalServers.deploymentSync.url = m_svn->svnUrl(u"repo/das"_s);
+    planWithLocalServers.deploymentSync.user = u"writer"_s;
+    QVERIFY_OK(
+        writeFile(localServersPlanFile(), planToJson(planWithLocalServers), kPublicFileMode));
 }
 
 void TestPasswordLeaks::storeInKeyring(const QString &key, const QString &password)
@@ -135,10 +136,10 @@ void TestPasswordLeaks::commands_that_need_no_password_leak_none()
 void TestPasswordLeaks::deploy_leaks_no_password()
 {
     // Replace ansible-playbook and ssh with scripts that always fail, so that no host is contacted.
-    const QString programsFolder = m_leakChecker.inputPath(u"programs"_s);
-    QVERIFY(QDir().mkpath(programsFolder));
+    const QString fakeProgramsFolder = m_leakChecker.inputPath(u"programs"_s);
+    QVERIFY(QDir().mkpath(fakeProgramsFolder));
     for (const QString &program :
-         {programsFolder + u"/ansible-playbook"_s, programsFolder + u"/ssh"_s}) {
+         {fakeProgramsFolder + u"/ansible-playbook"_s, fakeProgramsFolder + u"/ssh"_s}) {
         QVERIFY_OK(writeFile(program, "#!/bin/sh\nexit 255\n", kPublicFileMode));
         QVERIFY(QFile::setPermissions(program, QFile::ReadOwner | QFile::ExeOwner));
     }
@@ -148,19 +149,20 @@ void TestPasswordLeaks::deploy_leaks_no_password()
 
 void TestPasswordLeaks::connection_test_leaks_no_password()
 {
-    const QStringList testArguments{u"test"_s, realServersPlanFile(), u"--only"_s, u"mysql,svn"_s};
-    const TracedRun passedRun = run(testArguments, File);
-    QVERIFY2(passedRun.out.contains("passed"), passedRun.err.constData());
+    const QStringList testArguments{u"test"_s, localServersPlanFile(), u"--only"_s, u"mysql,svn"_s};
+    const TracedRun passingTestRun = run(testArguments, File);
+    QVERIFY2(passingTestRun.out.contains("passed"), passingTestRun.err.constData());
     run(testArguments + QStringList{u"--json"_s}, Environment);
     const TracedRun wrongPasswordRun = run(testArguments, File, PasswordLeakChecker::kNewPasswords);
     QCOMPARE(wrongPasswordRun.exitCode, 1);
     QVERIFY2(wrongPasswordRun.out.contains("failed"), wrongPasswordRun.out.constData());
     // No server listens on port 1, so all connections fail.
-    ClusterPlan unreachablePlan = m_plan;
-    unreachablePlan.connection().host = u"127.0.0.1"_s;
-    unreachablePlan.connection().port = 1;
-    unreachablePlan.deploymentSync.url = u"svn://127.0.0.1:1/repo"_s;
-    QVERIFY_OK(writeFile(path(u"nobody.dasplan"_s), planToJson(unreachablePlan), kPublicFileMode));
+    ClusterPlan planWithUnreachableServers = m_plan;
+    planWithUnreachableServers.connection().host = u"127.0.0.1"_s;
+    planWithUnreachableServers.connection().port = 1;
+    planWithUnreachableServers.deploymentSync.url = u"svn://127.0.0.1:1/repo"_s;
+    QVERIFY_OK(writeFile(path(u"nobody.dasplan"_s), planToJson(planWithUnreachableServers),
+                         kPublicFileMode));
     QCOMPARE(run({u"test"_s, path(u"nobody.dasplan"_s), u"--only"_s, u"mysql,svn"_s}, Environment)
                  .exitCode,
              1);
@@ -168,10 +170,10 @@ void TestPasswordLeaks::connection_test_leaks_no_password()
 
 void TestPasswordLeaks::databases_command_leaks_no_password()
 {
-    QCOMPARE(run({u"databases"_s, realServersPlanFile()}).exitCode, 0);
-    const TracedRun createRun = run({u"databases"_s, realServersPlanFile(), u"--create"_s}, File);
+    QCOMPARE(run({u"databases"_s, localServersPlanFile()}).exitCode, 0);
+    const TracedRun createRun = run({u"databases"_s, localServersPlanFile(), u"--create"_s}, File);
     QVERIFY2(createRun.exitCode == 0, createRun.err.constData());
-    QCOMPARE(run({u"databases"_s, realServersPlanFile(), u"--create"_s}, Environment,
+    QCOMPARE(run({u"databases"_s, localServersPlanFile(), u"--create"_s}, Environment,
                  PasswordLeakChecker::kNewPasswords)
                  .exitCode,
              3);
@@ -346,7 +348,8 @@ void TestPasswordLeaks::refused_passwords_are_not_leaked()
 /// Tests malformed configuration files and plan files that already contain a password.
 void TestPasswordLeaks::broken_input_files_do_not_leak_their_passwords()
 {
-    const ClusterPlan brokenPlan = test::samplePlanWithHomes(m_leakChecker.inputPath(u"broken"_s));
+    const ClusterPlan planWithCorruptFiles =
+        test::samplePlanWithHomes(m_leakChecker.inputPath(u"broken"_s));
     const QByteArray secret = PasswordLeakChecker::kOldPasswords.mysqlPasswordMarker;
     const QStringList names{u"carbon.xml"_s, u"datasources/master-datasources.xml"_s,
                             u"datasources/metrics-datasources.xml"_s};
@@ -354,7 +357,8 @@ void TestPasswordLeaks::broken_input_files_do_not_leak_their_passwords()
                                    "<password>" + secret + "&" + secret + ";</password>",
                                    "<" + secret + " a=\"" + secret + "\" a='" + secret + "'>"}) {
         for (qsizetype i = 0; i < names.size(); ++i) {
-            const QString file = brokenPlan.nodes[i].home + u"/repository/conf/"_s + names[i];
+            const QString file =
+                planWithCorruptFiles.nodes[i].home + u"/repository/conf/"_s + names[i];
             QByteArray bytes = *readFile(file);
             QVERIFY_OK(
                 writeFile(file, bytes.insert(bytes.lastIndexOf("</"), text), kPublicFileMode));
@@ -363,7 +367,7 @@ void TestPasswordLeaks::broken_input_files_do_not_leak_their_passwords()
         run({u"diff"_s, file}, File);
         QCOMPARE(run({u"apply"_s, file}, File).exitCode, 3);
         QStringList homes;
-        for (const NodePlan &node : brokenPlan.nodes)
+        for (const NodePlan &node : planWithCorruptFiles.nodes)
             homes.append(node.home);
         run(QStringList{u"import"_s} + homes);
         run({u"check"_s, file});

@@ -83,11 +83,11 @@ private slots:
 
     void missing_databases_are_created_once()
     {
-        const QList<ProbeReport> reportsBefore = runProbe();
-        QCOMPARE(reportForCheck(reportsBefore, u"databases"_s).status, ProbeStatus::Warned);
-        QVERIFY2(reportForCheck(reportsBefore, u"databases"_s)
+        const QList<ProbeReport> reportsBeforeCreation = runProbe();
+        QCOMPARE(reportForCheck(reportsBeforeCreation, u"databases"_s).status, ProbeStatus::Warned);
+        QVERIFY2(reportForCheck(reportsBeforeCreation, u"databases"_s)
                      .summary.startsWith(u"11 of 11 databases are missing: "_s),
-                 qPrintable(test::formatReports(reportsBefore)));
+                 qPrintable(test::formatReports(reportsBeforeCreation)));
         QVERIFY(!m_server.run({u"CREATE DATABASE regdb OWNER das"_s}).isEmpty());
 
         const Result<QStringList> createdDatabases = createMissingDatabases(probeInput());
@@ -274,14 +274,14 @@ private slots:
         QVERIFY2(driver.status == ProbeStatus::Passed, qPrintable(test::formatReports(reports)));
         QCOMPARE(driver.facts[u"product"_s].toString(), u"PostgreSQL"_s);
         m_plan.connection().urlOptions = u"sslmode=disable"_s;
-        const QList<ProbeReport> unencryptedReports = runProbe();
-        QVERIFY2(checksWithStatus(unencryptedReports, ProbeStatus::Passed).contains(u"driver"_s),
-                 qPrintable(test::formatReports(unencryptedReports)));
+        const QList<ProbeReport> reportsWithoutTls = runProbe();
+        QVERIFY2(checksWithStatus(reportsWithoutTls, ProbeStatus::Passed).contains(u"driver"_s),
+                 qPrintable(test::formatReports(reportsWithoutTls)));
 
         m_plan.connection().driverClass = u"org.postgresql.Nowhere"_s;
-        const QString wrongClassSummary = reportForCheck(runProbe(), u"driver"_s).summary;
-        QVERIFY2(wrongClassSummary.contains(u"org.postgresql.Nowhere"_s),
-                 qPrintable(wrongClassSummary));
+        const QString unknownDriverClassMessage = reportForCheck(runProbe(), u"driver"_s).summary;
+        QVERIFY2(unknownDriverClassMessage.contains(u"org.postgresql.Nowhere"_s),
+                 qPrintable(unknownDriverClassMessage));
     }
 
     /// DAS Setup tests Oracle only through the JDBC driver jar. This test uses PostgreSQL's driver
@@ -362,7 +362,7 @@ private slots:
                            u"GRANT ALL ON SCHEMA public TO reg"_s})
                      .isEmpty());
         QVERIFY(!m_server.run({u"GRANT ALL ON SCHEMA public TO reg"_s}, u"regdb"_s).isEmpty());
-        const QList<ProbeReport> unrestrictedReports = runProbe();
+        const QList<ProbeReport> reportsAfterGrant = runProbe();
         m_secrets.insert(u"databases.registry.password"_s, u"wrong"_s);
         const QList<ProbeReport> wrongPasswordReports = runProbe();
         QVERIFY(!m_server.run({u"REVOKE ALL ON SCHEMA public FROM reg"_s}, u"regdb"_s).isEmpty());
@@ -373,8 +373,8 @@ private slots:
         QVERIFY2(reportForCheck(missingPrivilegeReports, u"rights"_s)
                      .summary.contains(u"reg cannot create tables"_s),
                  qPrintable(test::formatReports(missingPrivilegeReports)));
-        QVERIFY2(checksWithStatus(unrestrictedReports, ProbeStatus::Failed).isEmpty(),
-                 qPrintable(test::formatReports(unrestrictedReports)));
+        QVERIFY2(checksWithStatus(reportsAfterGrant, ProbeStatus::Failed).isEmpty(),
+                 qPrintable(test::formatReports(reportsAfterGrant)));
         QCOMPARE(checksWithStatus(wrongPasswordReports, ProbeStatus::Failed),
                  QStringList{u"sign-in"_s});
         QVERIFY(reportForCheck(wrongPasswordReports, u"sign-in"_s)
@@ -384,15 +384,16 @@ private slots:
 
     void names_with_special_characters_are_quoted()
     {
-        const QString specialName = u"a`b'c\"d\\e ß%_;--"_s;
-        m_plan.nodes.first().database = specialName;
+        const QString nameWithSpecialCharacters = u"a`b'c\"d\\e ß%_;--"_s;
+        m_plan.nodes.first().database = nameWithSpecialCharacters;
         const Result<QStringList> createdDatabases = createMissingDatabases(probeInput());
         QVERIFY_OK(createdDatabases);
-        QVERIFY(createdDatabases->contains(specialName));
+        QVERIFY(createdDatabases->contains(nameWithSpecialCharacters));
         const QList<ProbeReport> reports = runProbe();
         QVERIFY2(checksWithStatus(reports, ProbeStatus::Failed).isEmpty(),
                  qPrintable(test::formatReports(reports)));
-        QVERIFY(!m_server.run({u"DROP DATABASE "_s + quoteSqlName(specialName)}).isEmpty());
+        QVERIFY(!m_server.run({u"DROP DATABASE "_s + quoteSqlName(nameWithSpecialCharacters)})
+                     .isEmpty());
     }
 
     void command_line_creates_and_tests_the_databases()
@@ -403,15 +404,15 @@ private slots:
         file.write(planToJson(m_plan));
         file.close();
         qputenv("DAS_SETUP_MYSQL_PASSWORD", kPassword.toUtf8());
-        const test::CliRun creationRun =
+        const test::CliRun createDatabasesRun =
             test::runCliCommand({u"databases"_s, file.fileName(), u"--create"_s});
-        QVERIFY2(creationRun.exitCode == 0, creationRun.err.constData());
-        QVERIFY(creationRun.out.contains("created  metrics\n"));
-        const test::CliRun healthyRun =
+        QVERIFY2(createDatabasesRun.exitCode == 0, createDatabasesRun.err.constData());
+        QVERIFY(createDatabasesRun.out.contains("created  metrics\n"));
+        const test::CliRun passingTestRun =
             test::runCliCommand({u"test"_s, file.fileName(), u"--only"_s, u"mysql"_s, u"--json"_s});
         qunsetenv("DAS_SETUP_MYSQL_PASSWORD");
-        QVERIFY2(healthyRun.exitCode == 0, healthyRun.out.constData());
-        QCOMPARE(QJsonDocument::fromJson(healthyRun.out).array().size(), 9);
+        QVERIFY2(passingTestRun.exitCode == 0, passingTestRun.out.constData());
+        QCOMPARE(QJsonDocument::fromJson(passingTestRun.out).array().size(), 9);
     }
 
     void each_fault_is_reported_within_the_timeout_data()

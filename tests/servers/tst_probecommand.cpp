@@ -86,13 +86,13 @@ private slots:
         if (!m_isRunning)
             return;
         QVERIFY(test::writeZnode(m_zooKeeperPort, u"/hbase/master"_s,
-                                 test::masterZnodeData("hbase", m_master.port())));
+                                 test::masterZnodeData("hbase", m_fakeHBaseMaster.port())));
         m_plan = samplePlan(Pattern::FullyDistributed, u"wso2das-3.0.0"_s);
         m_mariaDb.configurePlan(m_plan, u"das"_s);
         m_plan.connection().urlOptions = u"useSSL=false"_s;
         m_plan.eventStore.zookeeperQuorum = {u"hbase"_s};
         m_plan.eventStore.zookeeperPort = m_zooKeeperPort;
-        m_plan.eventStore.hbaseMaster = u"hbase:%1"_s.arg(m_master.port());
+        m_plan.eventStore.hbaseMaster = u"hbase:%1"_s.arg(m_fakeHBaseMaster.port());
         m_plan.eventStore.hdfs = u"hdfs://hbase:%1"_s.arg(m_nameNode.port());
         m_plan.hosts = {{u"hbase"_s, u"127.0.0.1"_s}, {u"svn.test"_s, u"127.0.0.1"_s}};
         m_plan.deploymentSync.url = m_svn->svnUrl(u"repo/das"_s);
@@ -127,7 +127,7 @@ private slots:
             QVERIFY2(firstReport.contains(key), qPrintable(key));
     }
 
-    void each_broken_service_is_the_only_failure_data()
+    void broken_service_fails_only_its_own_connection_test_data()
     {
         QTest::addColumn<QString>("broken");
         QTest::addColumn<QString>("failure");
@@ -144,7 +144,7 @@ private slots:
         QTest::newRow("zookeeper port") << u"zookeeper-port"_s << u"zookeeper/server"_s;
         QTest::newRow("port taken") << u"port-taken"_s << u"hosts/ports"_s;
     }
-    void each_broken_service_is_the_only_failure()
+    void broken_service_fails_only_its_own_connection_test()
     {
         QFETCH(const QString, broken);
         const test::FakeNameNode standbyNameNode(
@@ -173,7 +173,7 @@ private slots:
         else if (broken == u"zookeeper-port"_s)
             m_plan.eventStore.zookeeperPort = test::findFreePort();
         else if (broken == u"port-taken"_s)
-            m_plan.nodes[2].port = m_master.port();
+            m_plan.nodes[2].port = m_fakeHBaseMaster.port();
         else
             QFAIL("nothing is broken");
         const CliRun run = runTestCommand({u"--json"_s});
@@ -188,7 +188,7 @@ private slots:
 
     /// Oracle databases must be created by an administrator, so "databases --create" only prints a
     /// script for them. That needs no Oracle password, so the test provides none.
-    void create_skips_databases_that_need_an_administrator()
+    void create_option_skips_databases_that_only_an_administrator_can_create()
     {
         DatabaseConnection oracle;
         changeDatabaseType(oracle, *databaseTypeOfUrl(u"jdbc:oracle:"_s));
@@ -213,9 +213,9 @@ private slots:
         const Result<QString> pack = writeSamplePack(m_folder.path());
         QVERIFY_OK(pack);
         changeDatabaseType(m_plan.connection(), *databaseTypeOfUrl(u"jdbc:sqlserver:"_s));
-        const DatabasePreparation runPreparation =
+        const DatabasePreparation prepareDatabases =
             databasePreparationStep({m_plan, {}, *pack, profileById(m_plan.product)});
-        QVERIFY_ERROR(runPreparation([] { return false; }),
+        QVERIFY_ERROR(prepareDatabases([] { return false; }),
                       u"An administrator must create the databases of SQL Server"_s);
     }
 
@@ -230,7 +230,7 @@ private slots:
         QCOMPARE(runTestCommand({u"--timeout"_s, u"soon"_s}).exitCode, int(ExitUsage));
     }
 
-    void passed_checks_share_one_line_and_the_run_ends_with_its_result()
+    void output_groups_passed_checks_and_ends_with_a_summary()
     {
         const CliRun run = runTestCommand({u"--only"_s, u"databases,svn"_s});
         QVERIFY2(run.out.count("passed  ") == 2, run.out.constData());
@@ -283,7 +283,7 @@ private:
     test::ZooKeeperServer m_zooKeeper;
     std::optional<test::SvnServers> m_svn;
     test::FakeNameNode m_nameNode{{}};
-    test::FaultServer m_master{test::Fault::None, test::hbaseRpcResponse()};
+    test::FaultServer m_fakeHBaseMaster{test::Fault::None, test::hbaseRpcResponse()};
     test::FaultServer m_regionServer{test::Fault::None, test::hbaseRpcResponse()};
     QTemporaryDir m_folder;
     ClusterPlan m_plan;

@@ -48,7 +48,7 @@ ProbeInput probeInputFor(int port, const QString &svnScheme)
 }
 
 /// Returns texts of which at least one must appear in the report of `fault`, for any protocol.
-QStringList expectedTextsFor(Fault fault)
+QStringList acceptableErrorTexts(Fault fault)
 {
     switch (fault) {
     case Fault::Refused:
@@ -131,7 +131,7 @@ private slots:
             QCOMPARE(reports.size(), tasks[i].checks.size());
             QVERIFY2(std::ranges::count(reports, ProbeStatus::Failed, &ProbeReport::status) == 1,
                      qPrintable(text));
-            QVERIFY2(std::ranges::any_of(expectedTextsFor(fault),
+            QVERIFY2(std::ranges::any_of(acceptableErrorTexts(fault),
                                          [&](const QString &expectedText) {
                                              return text.contains(expectedText,
                                                                   Qt::CaseInsensitive);

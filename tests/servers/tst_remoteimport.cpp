@@ -30,7 +30,7 @@ class TestRemoteImport : public QObject {
 
     test::NetworkSandbox m_network;
     test::SshCluster m_cluster;
-    std::list<test::StandInServer> m_servers;
+    std::list<test::StandInServer> m_fakeDasServers;
 
     QString firstNodeAddress() const
     {
@@ -92,7 +92,7 @@ private slots:
             if (node.roles.testFlag(Role::Receiver))
                 options += {u"-DdisableEventSink=false"_s, u"-DdisableAnalyticsEngine=true"_s,
                             u"-DdisableIndexing=true"_s};
-            m_servers.emplace_back(node.home, -1, options);
+            m_fakeDasServers.emplace_back(node.home, -1, options);
         }
         m_cluster.snapshotHomes();
         m_cluster.writeAnsibleAndSshSettings();

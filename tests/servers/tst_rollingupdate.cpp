@@ -24,7 +24,7 @@ class TestRollingUpdate : public QObject {
     test::NetworkSandbox m_network;
     test::SshCluster m_cluster;
     ClusterPlan &m_plan = m_cluster.plan;
-    qsizetype m_consumedHistoryEntryCount = 0;
+    qsizetype m_seenStartAndStopCount = 0;
     QByteArray m_lastOutput;
 
     int runCommand(const QString &command, const QStringList &options = {u"--no-databases"_s})
@@ -39,29 +39,29 @@ class TestRollingUpdate : public QObject {
     }
 
     /// Returns the stops and starts since the last call, such as "-homes/dashboard +new/dashboard".
-    QString takeStartsAndStops()
+    QString takeServerStartsAndStops()
     {
         const QStringList history = m_cluster.java.startStopHistory();
         QStringList events;
         for (const QString &line :
-             history.mid(std::exchange(m_consumedHistoryEntryCount, history.size())))
+             history.mid(std::exchange(m_seenStartAndStopCount, history.size())))
             events.append(line.first(1) + line.section(u'/', -2));
         return events.join(u' ');
     }
 
-    void setParentFolder(const QString &parent)
+    void setParentFolderOfInstallations(const QString &parent)
     {
         for (NodePlan &node : m_plan.nodes)
             node.home = m_cluster.path(parent + u'/' + node.id);
     }
 
-    void writeIndex(const QString &parent, const QByteArray &content) const
+    void writeAnalyzerIndexFile(const QString &parent, const QByteArray &content) const
     {
         m_cluster.createFile(parent + u"/analyzer1/repository/data/index"_s, content);
         test::SshCluster::chownToServerUser(m_cluster.path(parent + u"/analyzer1"_s));
     }
 
-    void verifyAnalyzerIsIn(const QString &parent, const QByteArray &index) const
+    void verifyAnalyzerFolderAndIndex(const QString &parent, const QByteArray &index) const
     {
         const QString home = m_cluster.path(parent + u"/analyzer1"_s);
         QCOMPARE(readFile(home + u"/repository/data/index"_s).value_or("missing"), index);
@@ -90,9 +90,9 @@ private slots:
         qputenv(kDatabasePasswordVariable, "mysql-Passw0rd");
         qputenv(kSvnPasswordVariable, "svn-Passw0rd");
         QVERIFY2(runCommand(u"deploy"_s) == ExitDone, m_lastOutput.constData());
-        writeIndex(u"homes"_s, "first");
-        takeStartsAndStops();
-        setParentFolder(u"new"_s);
+        writeAnalyzerIndexFile(u"homes"_s, "first");
+        takeServerStartsAndStops();
+        setParentFolderOfInstallations(u"new"_s);
     }
 
     void dry_run_announces_the_move_to_new_installation_folders()
@@ -111,28 +111,28 @@ private slots:
         m_cluster.java.injectServerFailure(u"port-taken"_s, {});
         QVERIFY2(m_lastOutput.contains("running again with its previous files"),
                  m_lastOutput.constData());
-        QVERIFY(takeStartsAndStops().endsWith(u"+homes/analyzer1"_s));
-        verifyAnalyzerIsIn(u"homes"_s, "first");
+        QVERIFY(takeServerStartsAndStops().endsWith(u"+homes/analyzer1"_s));
+        verifyAnalyzerFolderAndIndex(u"homes"_s, "first");
     }
 
     void nodes_move_to_their_new_folders_one_at_a_time()
     {
-        writeIndex(u"homes"_s, "second");
+        writeAnalyzerIndexFile(u"homes"_s, "second");
         QVERIFY2(runCommand(u"deploy"_s) == ExitDone, m_lastOutput.constData());
-        QCOMPARE(takeStartsAndStops(),
+        QCOMPARE(takeServerStartsAndStops(),
                  u"-homes/analyzer1 +new/analyzer1 -homes/receiver1 +new/receiver1"_s);
-        verifyAnalyzerIsIn(u"new"_s, "second");
+        verifyAnalyzerFolderAndIndex(u"new"_s, "second");
         QVERIFY2(runCommand(u"deploy"_s) == ExitDone, m_lastOutput.constData());
-        QCOMPARE(takeStartsAndStops(), QString());
+        QCOMPARE(takeServerStartsAndStops(), QString());
     }
 
     void undo_returns_to_the_old_folders()
     {
-        writeIndex(u"new"_s, "third");
+        writeAnalyzerIndexFile(u"new"_s, "third");
         QVERIFY2(runCommand(u"undo"_s, {u"--yes"_s}) == ExitDone, m_lastOutput.constData());
-        QCOMPARE(takeStartsAndStops(),
+        QCOMPARE(takeServerStartsAndStops(),
                  u"-new/analyzer1 +homes/analyzer1 -new/receiver1 +homes/receiver1"_s);
-        verifyAnalyzerIsIn(u"homes"_s, "third");
+        verifyAnalyzerFolderAndIndex(u"homes"_s, "third");
         runCommand(u"status"_s, {u"--user"_s, u"root"_s});
         QVERIFY2(m_lastOutput.contains("The node is in " +
                                        m_cluster.path(u"homes/analyzer1"_s).toUtf8()),
@@ -142,13 +142,13 @@ private slots:
     void deploying_the_earlier_plan_returns_to_the_old_folders()
     {
         QVERIFY2(runCommand(u"deploy"_s) == ExitDone, m_lastOutput.constData());
-        writeIndex(u"new"_s, "fourth");
-        takeStartsAndStops();
-        setParentFolder(u"homes"_s);
+        writeAnalyzerIndexFile(u"new"_s, "fourth");
+        takeServerStartsAndStops();
+        setParentFolderOfInstallations(u"homes"_s);
         QVERIFY2(runCommand(u"deploy"_s) == ExitDone, m_lastOutput.constData());
-        QCOMPARE(takeStartsAndStops(),
+        QCOMPARE(takeServerStartsAndStops(),
                  u"-new/analyzer1 +homes/analyzer1 -new/receiver1 +homes/receiver1"_s);
-        verifyAnalyzerIsIn(u"homes"_s, "fourth");
+        verifyAnalyzerFolderAndIndex(u"homes"_s, "fourth");
     }
 };
 

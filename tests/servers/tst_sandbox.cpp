@@ -20,7 +20,7 @@ namespace das {
 
 namespace {
 
-constexpr int kHangTimeoutMs = 240'000;
+constexpr int kSandboxProcessTimeoutMs = 240'000;
 
 QByteArray readFileContent(const QString &path)
 {
@@ -28,7 +28,7 @@ QByteArray readFileContent(const QString &path)
 }
 
 /// Returns the command lines of all processes that mention `text`.
-QList<QByteArray> commandLinesWith(const QString &text)
+QList<QByteArray> processCommandLinesContaining(const QString &text)
 {
     QList<QByteArray> commandLines;
     for (const QString &process : QDir(u"/proc"_s).entryList({u"[0-9]*"_s}, QDir::Dirs)) {
@@ -47,7 +47,7 @@ public:
     {
         setProcessChannelMode(MergedChannels);
         start(QStringLiteral(DAS_SETUP_PROGRAM), {u"sandbox"_s, folder});
-        while (!output.contains("Ctrl-C") && waitForReadyRead(kHangTimeoutMs))
+        while (!output.contains("Ctrl-C") && waitForReadyRead(kSandboxProcessTimeoutMs))
             output += readAll();
         return output.contains("Ctrl-C");
     }
@@ -77,20 +77,20 @@ private slots:
         DAS_NEEDS_PROGRAM("svnserve");
     }
 
-    void connections_pass_and_folders_are_deployed()
+    void sandbox_plan_passes_the_connection_tests_and_deploys()
     {
         SandboxProcess sandbox;
         QVERIFY2(sandbox.startAndWait(m_folder), sandbox.output.constData());
         QVERIFY(sandbox.output.contains("contains no server"));
 
-        const test::CliRun testRun =
+        const test::CliRun connectionTestRun =
             test::runCliCommand({u"test"_s, m_planFile, u"--secrets"_s, m_secretsFile, u"--json"_s,
                                  u"--timeout=60"_s, u"--only=databases,svn"_s});
-        const QJsonArray reports = QJsonDocument::fromJson(testRun.out).array();
-        QVERIFY2(reports.size() > 8, testRun.err.constData());
+        const QJsonArray reports = QJsonDocument::fromJson(connectionTestRun.out).array();
+        QVERIFY2(reports.size() > 8, connectionTestRun.err.constData());
         for (const QJsonValue report : reports)
             QVERIFY2(report[u"status"_s] == "passed"_L1 || report[u"status"_s] == "skipped"_L1,
-                     testRun.out.constData());
+                     connectionTestRun.out.constData());
         const test::CliRun checkRun = test::runCliCommand({u"check"_s, m_planFile});
         QVERIFY2(checkRun.exitCode == 0 && !checkRun.out.contains("warning  "),
                  checkRun.out.constData());
@@ -103,7 +103,7 @@ private slots:
         QCOMPARE(secrets.size(), 3);
         for (const QJsonValue password : secrets) {
             QVERIFY(password.toString().size() > 15);
-            QVERIFY(commandLinesWith(password.toString()).isEmpty());
+            QVERIFY(processCommandLinesContaining(password.toString()).isEmpty());
             QVERIFY(!(sandbox.output + readFileContent(m_planFile))
                          .contains(password.toString().toUtf8()));
         }
@@ -114,19 +114,20 @@ private slots:
                  secondSandboxRun.err.constData());
 
         ::kill(pid_t(sandbox.processId()), SIGINT);
-        QVERIFY(sandbox.waitForFinished(kHangTimeoutMs));
+        QVERIFY(sandbox.waitForFinished(kSandboxProcessTimeoutMs));
         QCOMPARE(sandbox.exitCode(), 0);
-        QCOMPARE(commandLinesWith(m_folder), QList<QByteArray>());
+        QCOMPARE(processCommandLinesContaining(m_folder), QList<QByteArray>());
     }
 
     void servers_end_when_the_program_is_killed()
     {
         SandboxProcess sandbox;
         QVERIFY2(sandbox.startAndWait(m_folder), sandbox.output.constData());
-        QCOMPARE(commandLinesWith(m_folder + u"/servers"_s).size(), 2);
+        QCOMPARE(processCommandLinesContaining(m_folder + u"/servers"_s).size(), 2);
         sandbox.kill();
         QVERIFY(sandbox.waitForFinished());
-        QTRY_COMPARE_WITH_TIMEOUT(commandLinesWith(m_folder), QList<QByteArray>(), kHangTimeoutMs);
+        QTRY_COMPARE_WITH_TIMEOUT(processCommandLinesContaining(m_folder), QList<QByteArray>(),
+                                  kSandboxProcessTimeoutMs);
     }
 
     void restart_keeps_passwords_and_edits_and_avoids_a_taken_port()
@@ -138,9 +139,9 @@ private slots:
         editedPlan.cluster.domain = u"edited.domain"_s;
         QVERIFY_OK(writeFile(m_planFile, planToJson(editedPlan), kPublicFileMode));
         const QByteArray secrets = readFileContent(m_secretsFile);
-        QTcpServer otherProgram;
-        QVERIFY(
-            otherProgram.listen(QHostAddress::LocalHost, quint16(editedPlan.connection().port)));
+        QTcpServer portBlockingServer;
+        QVERIFY(portBlockingServer.listen(QHostAddress::LocalHost,
+                                          quint16(editedPlan.connection().port)));
 
         const test::CliRun run = test::runCliCommand(command);
         QVERIFY2(run.exitCode == 0, run.err.constData());

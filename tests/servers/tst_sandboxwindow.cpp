@@ -20,15 +20,16 @@ namespace {
 constexpr int kSandboxTimeoutMs = 4 * test::kBackgroundWorkTimeoutMs;
 
 /// Simulates a first-time user who has just opened the wizard, and counts the user's clicks.
-class NewUser : public test::SimulatedUser {
+class FirstTimeUser : public test::SimulatedUser {
 public:
-    NewUser() : SimulatedUser(createInitialPlan(Pattern::FullyDistributed, defaultProductId()))
+    FirstTimeUser()
+        : SimulatedUser(createInitialPlan(Pattern::FullyDistributed, defaultProductId()))
     {
         connectionTests().setTaskFactory([](const ProbeInput &input) { return probeTasks(input); });
         driver().wizard().resize(1024, 700);
     }
 
-    void countedClick(const QString &name)
+    void clickAndCount(const QString &name)
     {
         QVERIFY(driver().find(name) != nullptr);
         QTRY_VERIFY_WITH_TIMEOUT(driver().find(name)->isVisible() &&
@@ -59,16 +60,16 @@ private slots:
 
     void new_user_reaches_passed_tests_and_written_folders_within_eight_clicks()
     {
-        NewUser user;
+        FirstTimeUser user;
         test::WizardDriver &driver = user.driver();
         driver.saveScreenshot(u"sandbox-start"_s);
-        user.countedClick(u"sandboxButton"_s);
+        user.clickAndCount(u"sandboxButton"_s);
         QTRY_VERIFY_WITH_TIMEOUT(user.sandbox().state() != SandboxRun::State::Starting,
                                  kSandboxTimeoutMs);
         QVERIFY2(user.sandbox().state() == SandboxRun::State::Open, qPrintable(user.bannerText()));
         QCOMPARE(driver.step(), u"review"_s);
 
-        user.countedClick(u"testAllButton"_s);
+        user.clickAndCount(u"testAllButton"_s);
         const QStringList probeNames{u"databases"_s, u"svn"_s};
         QTRY_COMPARE_WITH_TIMEOUT(user.connectionTests().counts().runningCount, 0,
                                   kSandboxTimeoutMs);
@@ -82,9 +83,9 @@ private slots:
         QCOMPARE(countIssues(issues).warnings, 0);
         driver.saveScreenshot(u"sandbox-tested"_s);
 
-        user.countedClick(u"nextButton"_s);
+        user.clickAndCount(u"nextButton"_s);
         QCOMPARE(driver.step(), u"write"_s);
-        user.countedClick(u"nextButton"_s);
+        user.clickAndCount(u"nextButton"_s);
         for (const NodePlan &node : user.plan().nodes) {
             QVERIFY(node.home.startsWith(QDir::homePath()));
             QTRY_VERIFY_WITH_TIMEOUT(test::readFilesBelow(node.home)
@@ -106,7 +107,7 @@ private slots:
 
     void missing_program_is_shown_in_the_banner_and_the_plan_stays()
     {
-        NewUser user;
+        FirstTimeUser user;
         const auto restorePath = qScopeGuard([path = qgetenv("PATH")] { qputenv("PATH", path); });
         qputenv("PATH", user.path(u"nothing"_s).toUtf8());
         user.click(u"sandboxButton"_s);

@@ -146,9 +146,9 @@ private slots:
         QVERIFY(runServiceCommand({}, 0).contains("systemctl start das-receiver_1_"_L1));
         QVERIFY(runServiceCommand({}, 0).contains("nothing to do"_L1));
         int exitCode = -1;
-        const QString verifyOutput = m_container.run(
+        const QString systemdAnalyzeOutput = m_container.run(
             {u"systemd-analyze"_s, u"verify"_s, serviceName(m_node) + u".service"_s}, &exitCode);
-        QCOMPARE(verifyOutput, QString());
+        QCOMPARE(systemdAnalyzeOutput, QString());
         QCOMPARE(exitCode, 0);
         QVERIFY(unitProperty(u"Description"_s).startsWith("receiver 1% ("_L1));
     }
@@ -235,7 +235,7 @@ private slots:
         QCOMPARE(readFile(unitFile).value(), originalUnit);
     }
 
-    void remove_leaves_nothing()
+    void remove_option_deletes_all_unit_files()
     {
         runServiceCommand({u"--check"_s, u"--remove"_s}, 1);
         runServiceCommand({u"--remove"_s}, 0);

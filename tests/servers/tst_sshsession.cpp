@@ -13,7 +13,7 @@ class TestSshSession : public QObject {
 
     QTemporaryDir m_folder;
     test::SshServer m_server;
-    QList<HostKey> m_offeredKeys;
+    QList<HostKey> m_promptedHostKeys;
 
     SshAccess sshAccess() const
     {
@@ -26,7 +26,7 @@ class TestSshSession : public QObject {
     SignInCallbacks hostKeyPromptHandlers(bool isTrusted)
     {
         return {.trustHostKeys = [this, isTrusted](const QList<HostKey> &keys) {
-            m_offeredKeys += keys;
+            m_promptedHostKeys += keys;
             return isTrusted;
         }};
     }
@@ -52,7 +52,7 @@ private slots:
 
     void init()
     {
-        m_offeredKeys.clear();
+        m_promptedHostKeys.clear();
         QFile::remove(m_folder.filePath(u"known"_s));
     }
 
@@ -63,25 +63,25 @@ private slots:
             session.run({remoteCommand("true"), remoteCommand("true")}, {}).first();
         QVERIFY(!result);
         QCOMPARE(result.error().kind, SshRefusal::Kind::UnknownHostKey);
-        QCOMPARE(m_offeredKeys.size(), 1);
-        QCOMPARE(m_offeredKeys.first().fingerprint.size(), 50);
+        QCOMPARE(m_promptedHostKeys.size(), 1);
+        QCOMPARE(m_promptedHostKeys.first().fingerprint.size(), 50);
         QCOMPARE(signInCount(), 0);
     }
 
     void denied_sign_in_is_not_repeated()
     {
-        SshAccess wrongKeyAccess = sshAccess();
-        wrongKeyAccess.keyFile = m_folder.filePath(u"other key"_s);
-        test::SshServer::makeKey(wrongKeyAccess.keyFile);
-        SshSession session(wrongKeyAccess, hostKeyPromptHandlers(true));
+        SshAccess accessWithUnauthorizedKey = sshAccess();
+        accessWithUnauthorizedKey.keyFile = m_folder.filePath(u"other key"_s);
+        test::SshServer::makeKey(accessWithUnauthorizedKey.keyFile);
+        SshSession session(accessWithUnauthorizedKey, hostKeyPromptHandlers(true));
         QVERIFY(!session.run({remoteCommand("true")}, {}).first());
 
         // The key file now contains the correct key, so a second attempt to sign in would succeed.
-        QVERIFY(QFile::remove(wrongKeyAccess.keyFile) &&
-                QFile::remove(wrongKeyAccess.keyFile + u".pub"_s));
-        QVERIFY(QFile::copy(sshAccess().keyFile, wrongKeyAccess.keyFile));
+        QVERIFY(QFile::remove(accessWithUnauthorizedKey.keyFile) &&
+                QFile::remove(accessWithUnauthorizedKey.keyFile + u".pub"_s));
+        QVERIFY(QFile::copy(sshAccess().keyFile, accessWithUnauthorizedKey.keyFile));
         QVERIFY(!session.run({remoteCommand("true")}, {}).first());
-        QVERIFY(SshSession(wrongKeyAccess, {}).run({remoteCommand("true")}, {}).first());
+        QVERIFY(SshSession(accessWithUnauthorizedKey, {}).run({remoteCommand("true")}, {}).first());
     }
 
     void script_gets_its_arguments_and_returns_only_its_own_output()
@@ -138,7 +138,7 @@ private slots:
         QCOMPARE(result.error().kind, SshRefusal::Kind::Cancelled);
     }
 
-    void changed_host_key_is_never_offered()
+    void user_is_never_asked_to_trust_a_changed_host_key()
     {
         test::SshServer::makeKey(m_folder.filePath(u"old"_s));
         const QByteArray entry = "[127.0.0.1]:" + QByteArray::number(m_server.port()) + ' ' +
@@ -148,7 +148,7 @@ private slots:
         const RemoteResult result = session.run({remoteCommand("true")}, {}).first();
         QVERIFY(!result);
         QCOMPARE(result.error().cause, u"The host key has changed"_s);
-        QVERIFY(m_offeredKeys.isEmpty());
+        QVERIFY(m_promptedHostKeys.isEmpty());
     }
 };
 

@@ -58,7 +58,7 @@ QString summarizeChecks(const QList<ProbeReport> &reports)
     return checkOutcomes.join(", "_L1);
 }
 
-QString failedSummary(const QList<ProbeReport> &reports)
+QString summaryOfFailedCheck(const QList<ProbeReport> &reports)
 {
     for (const ProbeReport &report : reports) {
         if (report.status == ProbeStatus::Failed)
@@ -168,17 +168,17 @@ private slots:
             const auto row = [scheme = scheme](const char *name) -> QTestData & {
                 return QTest::addRow("%s, %s", scheme, name);
             };
-            const QString dasFolderUrl = baseUrl + u"repo/das"_s;
-            row("wrong password") << dasFolderUrl << u"writer"_s << u"wr0ng-one"_s << u"sign-in"_s
+            const QString svnFolderUrl = baseUrl + u"repo/das"_s;
+            row("wrong password") << svnFolderUrl << u"writer"_s << u"wr0ng-one"_s << u"sign-in"_s
                                   << u"Access denied for writer"_s;
-            row("unknown user") << dasFolderUrl << u"ghost"_s << kPassword << u"sign-in"_s
+            row("unknown user") << svnFolderUrl << u"ghost"_s << kPassword << u"sign-in"_s
                                 << u"Access denied for ghost"_s;
-            row("no user") << dasFolderUrl << QString() << QString() << u"sign-in"_s
+            row("no user") << svnFolderUrl << QString() << QString() << u"sign-in"_s
                            << u"Reading requires a user"_s;
-            row("may only read") << dasFolderUrl << u"reader"_s << kPassword << u"commit"_s
+            row("may only read") << svnFolderUrl << u"reader"_s << kPassword << u"commit"_s
                                  << u"reader can sign in, but not commit"_s;
             row("may write elsewhere only")
-                << dasFolderUrl << u"elsewhere"_s << kPassword << u"commit"_s
+                << svnFolderUrl << u"elsewhere"_s << kPassword << u"commit"_s
                 << u"elsewhere can sign in, but not commit"_s;
             row("may not even read") << baseUrl + u"repo/secret"_s << u"reader"_s << kPassword
                                      << u"read"_s << u"reader can sign in, but not read"_s;
@@ -210,7 +210,7 @@ private slots:
         QVERIFY2(countWithStatus(reports, ProbeStatus::Failed) == 1, text.constData());
         QVERIFY2(test::reportForCheck(reports, check).status == ProbeStatus::Failed,
                  text.constData());
-        QVERIFY2(failedSummary(reports).contains(words), text.constData());
+        QVERIFY2(summaryOfFailedCheck(reports).contains(words), text.constData());
         QVERIFY(!test::reportForCheck(reports, check).hint.isEmpty());
         QVERIFY(!text.contains("s3cret"));
         QVERIFY(!text.contains("wr0ng"));
@@ -280,15 +280,17 @@ private slots:
         QFETCH(const QString, scheme);
         QFETCH(const Fault, fault);
         QFETCH(const QString, words);
-        const QByteArray slowResponse = scheme == "svn"_L1    ? "( success ( 2 2 ( ) ( edit"_ba
-                                        : scheme == "http"_L1 ? "HTTP/1.1 200 OK\r\nServer: "_ba
-                                                              : "\x16\x03\x03\x40\x00\x02"_ba;
-        const test::FaultServer server(fault, slowResponse);
+        const QByteArray incompleteResponse = scheme == "svn"_L1 ? "( success ( 2 2 ( ) ( edit"_ba
+                                              : scheme == "http"_L1
+                                                  ? "HTTP/1.1 200 OK\r\nServer: "_ba
+                                                  : "\x16\x03\x03\x40\x00\x02"_ba;
+        const test::FaultServer server(fault, incompleteResponse);
         const QString url = u"%1://127.0.0.1:%2/repo"_s.arg(scheme).arg(server.port());
         QElapsedTimer timer;
         timer.start();
         const QList<ProbeReport> reports = test::runProbeTask(svnTaskFor(url), 600ms);
-        QVERIFY2(failedSummary(reports).contains(words), qPrintable(test::formatReports(reports)));
+        QVERIFY2(summaryOfFailedCheck(reports).contains(words),
+                 qPrintable(test::formatReports(reports)));
         QCOMPARE(countWithStatus(reports, ProbeStatus::Failed), 1);
         QCOMPARE_LT(timer.elapsed(), 600 + 700);
     }
@@ -389,7 +391,7 @@ private slots:
             [&timer] { return timer.elapsed() > 400; });
         task.run(run);
         QCOMPARE_LT(timer.elapsed(), 400 + 1000);
-        QVERIFY2(failedSummary(reports).contains(u"Stopped"_s),
+        QVERIFY2(summaryOfFailedCheck(reports).contains(u"Stopped"_s),
                  qPrintable(test::formatReports(reports)));
     }
 
@@ -415,7 +417,8 @@ private slots:
         QFETCH(const QString, words);
         const QList<ProbeReport> reports = test::runProbeTask(svnTaskFor(url));
         QCOMPARE(summarizeChecks(reports), u"server failed"_s);
-        QVERIFY2(failedSummary(reports).contains(words), qPrintable(test::formatReports(reports)));
+        QVERIFY2(summaryOfFailedCheck(reports).contains(words),
+                 qPrintable(test::formatReports(reports)));
         QVERIFY(!test::formatReports(reports).contains(kPassword));
     }
 

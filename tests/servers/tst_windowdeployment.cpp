@@ -36,11 +36,11 @@ constexpr int kMaxEnteredValueCount = 10;
 constexpr int kDeploymentTimeoutMs = 300'000; ///< Long enough for a busy computer.
 
 /// The hosts file of the simulated hosts. It replaces DNS for the Subversion and HBase servers.
-const QByteArray kServiceHostsFile = "127.0.0.1 localhost\n"
-                                     "192.0.2.10 svn.example.com\n"
-                                     "192.0.2.167 hbase1.example.com\n"
-                                     "192.0.2.168 hbase2.example.com\n"
-                                     "192.0.2.172 hbase3.example.com\n";
+const QByteArray kEtcHostsContent = "127.0.0.1 localhost\n"
+                                    "192.0.2.10 svn.example.com\n"
+                                    "192.0.2.167 hbase1.example.com\n"
+                                    "192.0.2.168 hbase2.example.com\n"
+                                    "192.0.2.172 hbase3.example.com\n";
 /// The ports of Subversion, ZooKeeper, HDFS and HBase, in that order.
 constexpr std::array<quint16, 4> kServicePorts{80, 2181, 9000, 60000};
 
@@ -73,7 +73,7 @@ class TestWindowDeployment : public QObject {
     }
 
     /// Returns a snapshot of /opt on all simulated hosts, without the servers' logs and PID files.
-    test::FolderSnapshot snapshotHosts() const
+    test::FolderSnapshot snapshotFilesOnAllHosts() const
     {
         test::FolderSnapshot tree = test::snapshotTree(path(u"computers"_s));
         tree.removeIf([](const test::FolderSnapshot::iterator &entry) {
@@ -84,7 +84,7 @@ class TestWindowDeployment : public QObject {
     }
 
     /// Returns the files that the Review page has shown, as "HOST/PATH".
-    QStringList reviewedFiles()
+    QStringList filesShownOnReviewPage()
     {
         QStringList files;
         for (const NodePreview &node : PlannedChanges::of(driver().session()).preview().nodes) {
@@ -101,7 +101,7 @@ class TestWindowDeployment : public QObject {
     QStringList filesWrittenSince(const test::FolderSnapshot &before) const
     {
         QStringList files;
-        const test::FolderSnapshot currentSnapshot = snapshotHosts();
+        const test::FolderSnapshot currentSnapshot = snapshotFilesOnAllHosts();
         for (const auto &[name, entry] : currentSnapshot.asKeyValueRange()) {
             if (entry.content != before.value(name).content && !name.contains("/das-setup/"_L1))
                 files.append(name.section(u'/', 0, 0) + u'/' + name.section(u'/', 2));
@@ -146,9 +146,9 @@ class TestWindowDeployment : public QObject {
     /// /opt.
     void startHosts()
     {
-        QByteArray hostsFile = kServiceHostsFile;
+        QByteArray hostsFile = kEtcHostsContent;
         // Each simulated host starts with a copy of this hosts file.
-        m_network.writeHostsFile(kServiceHostsFile);
+        m_network.writeHostsFile(kEtcHostsContent);
         const QString key = QDir::homePath() + u"/.ssh/id_ed25519"_s;
         QVERIFY(QDir().mkpath(QFileInfo(key).path()));
         test::SshServer::makeKey(key);
@@ -172,7 +172,7 @@ class TestWindowDeployment : public QObject {
             m_hostNameByAddress.insert(node.ip, node.id);
         }
         m_network.writeHostsFile(hostsFile);
-        m_initialSnapshot = snapshotHosts();
+        m_initialSnapshot = snapshotFilesOnAllHosts();
     }
 
     void startServices()
@@ -218,7 +218,7 @@ private slots:
             driver().saveScreenshot(u"windowrollout"_s);
     }
 
-    void cluster_is_planned()
+    void cluster_can_be_planned_with_the_keyboard()
     {
         m_keyboardUser->planCluster(m_inputValues);
         // Wait until the wizard has generated the keystore. That changes the plan, and would
@@ -232,18 +232,18 @@ private slots:
         QTRY_COMPARE_WITH_TIMEOUT(headline(), u"7 unknown host keys"_s, kDeploymentTimeoutMs);
         press(Qt::Key_U, Qt::AltModifier);
         QTRY_COMPARE_WITH_TIMEOUT(headline(), u"7 nodes are ready"_s, kDeploymentTimeoutMs);
-        QCOMPARE(snapshotHosts(), m_initialSnapshot);
+        QCOMPARE(snapshotFilesOnAllHosts(), m_initialSnapshot);
     }
 
     void cluster_is_deployed()
     {
         QTRY_VERIFY_WITH_TIMEOUT(driver().isNextEnabled(), kDeploymentTimeoutMs);
-        const QStringList reviewedPaths = reviewedFiles();
+        const QStringList pathsShownOnReviewPage = filesShownOnReviewPage();
         press(Qt::Key_D, Qt::AltModifier);
         QTRY_COMPARE_WITH_TIMEOUT(headline(), u"7 nodes have joined the cluster"_s,
                                   kDeploymentTimeoutMs);
         QCOMPARE(m_java.runningServerCount(), 7);
-        QCOMPARE(filesWrittenSince(m_initialSnapshot), reviewedPaths);
+        QCOMPARE(filesWrittenSince(m_initialSnapshot), pathsShownOnReviewPage);
         QVERIFY2(m_keyboardUser->enteredValueCount() <= kMaxEnteredValueCount,
                  qPrintable(QString::number(m_keyboardUser->enteredValueCount())));
     }
@@ -271,7 +271,7 @@ private slots:
         }
         QTRY_COMPARE_WITH_TIMEOUT(headline(), u"7 nodes restored"_s, kDeploymentTimeoutMs);
         QCOMPARE(m_java.runningServerCount(), 0);
-        QCOMPARE(test::firstDifference(snapshotHosts(), m_initialSnapshot), QString());
+        QCOMPARE(test::firstDifference(snapshotFilesOnAllHosts(), m_initialSnapshot), QString());
     }
 
     void second_deployment_writes_only_the_reviewed_files()
@@ -282,24 +282,24 @@ private slots:
         driver().click(u"writeRemedyButton"_s);
         deployAll();
         QCOMPARE(headline(), u"7 nodes have joined the cluster"_s);
-        const test::FolderSnapshot snapshotAfterFirstDeployment = snapshotHosts();
+        const test::FolderSnapshot snapshotAfterFirstDeployment = snapshotFilesOnAllHosts();
 
         driver().session().update({},
                                   [](ClusterPlan &plan) { plan.nodes[2].heapSize = u"600m"_s; });
-        QTRY_VERIFY_WITH_TIMEOUT(!reviewedFiles().isEmpty(), kDeploymentTimeoutMs);
-        const QStringList reviewedPaths = reviewedFiles();
-        QCOMPARE(reviewedPaths, QStringList(u"analyzer1/bin/wso2server.sh"_s));
+        QTRY_VERIFY_WITH_TIMEOUT(!filesShownOnReviewPage().isEmpty(), kDeploymentTimeoutMs);
+        const QStringList pathsShownOnReviewPage = filesShownOnReviewPage();
+        QCOMPARE(pathsShownOnReviewPage, QStringList(u"analyzer1/bin/wso2server.sh"_s));
         driver().click(u"writeRemedyButton"_s);
         deployAll(); // The first click only shows a warning that nodes will restart.
         QCOMPARE(headline(), u"1 node will change, one after another"_s);
         driver().saveScreenshot(u"windowrollout-risks"_s);
         deployAll();
-        QCOMPARE(filesWrittenSince(snapshotAfterFirstDeployment), reviewedPaths);
+        QCOMPARE(filesWrittenSince(snapshotAfterFirstDeployment), pathsShownOnReviewPage);
     }
 
     void deployment_after_an_import_writes_only_the_reviewed_files()
     {
-        const test::FolderSnapshot snapshotBeforeImport = snapshotHosts();
+        const test::FolderSnapshot snapshotBeforeImport = snapshotFilesOnAllHosts();
         importCluster();
         QVERIFY(!QTest::currentTestFailed());
         driver().session().update({},
@@ -309,16 +309,16 @@ private slots:
         const PlannedChanges &changes = PlannedChanges::of(driver().session());
         QTRY_VERIFY2_WITH_TIMEOUT(changes.state() == PlannedChanges::State::Ready,
                                   qPrintable(changes.error().text()), kDeploymentTimeoutMs);
-        const QStringList reviewedPaths = reviewedFiles();
-        QVERIFY2(reviewedPaths.contains(u"indexer2/bin/wso2server.sh"_s),
-                 qPrintable(reviewedPaths.join(u' ')));
+        const QStringList pathsShownOnReviewPage = filesShownOnReviewPage();
+        QVERIFY2(pathsShownOnReviewPage.contains(u"indexer2/bin/wso2server.sh"_s),
+                 qPrintable(pathsShownOnReviewPage.join(u' ')));
         QVERIFY(driver().wizard().goToStep(u"write"_s));
         driver().click(u"sshDeployTargetRadio"_s);
         driver().click(u"writeRemedyButton"_s);
         deployAll(); // The first click only shows a warning that nodes will restart.
         QCOMPARE(filesWrittenSince(snapshotBeforeImport), QStringList());
         deployAll();
-        QCOMPARE(filesWrittenSince(snapshotBeforeImport), reviewedPaths);
+        QCOMPARE(filesWrittenSince(snapshotBeforeImport), pathsShownOnReviewPage);
     }
 };
 

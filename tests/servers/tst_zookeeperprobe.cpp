@@ -66,17 +66,17 @@ private slots:
             ZooKeeperServer &member = m_members[size_t(id - 1)];
             QVERIFY2(member.start({id, m_port, serverLines, electionPorts.at(id - 1)}),
                      member.output().constData());
-            m_quorum.append(member.host());
+            m_quorumHosts.append(member.host());
         }
-        for (const QString &host : std::as_const(m_quorum))
+        for (const QString &host : std::as_const(m_quorumHosts))
             QVERIFY2(waitForStatus(host, ProbeStatus::Passed), qPrintable(host));
     }
 
     void each_member_of_a_healthy_quorum_passes()
     {
-        const QList<ProbeTask> tasks = zooKeeperTasksFor(m_quorum, m_port);
+        const QList<ProbeTask> tasks = zooKeeperTasksFor(m_quorumHosts, m_port);
         QCOMPARE(tasks.size(), kMemberCount);
-        QStringList modes;
+        QStringList zooKeeperModes;
         for (const ProbeTask &task : tasks) {
             const QList<ProbeReport> reports = test::runProbeTask(task);
             QVERIFY2(summarizeStatuses(reports) == u"passed passed passed"_s,
@@ -86,10 +86,10 @@ private slots:
             const ProbeReport roleReport = test::reportForCheck(reports, u"role"_s);
             QCOMPARE(roleReport.where, u"eventStore/zookeeperQuorum"_s);
             QVERIFY(roleReport.facts.value(u"version"_s).toString().startsWith(u"3."_s));
-            modes.append(roleReport.facts.value(u"mode"_s).toString());
+            zooKeeperModes.append(roleReport.facts.value(u"mode"_s).toString());
         }
-        modes.sort();
-        QCOMPARE(modes, (QStringList{u"follower"_s, u"follower"_s, u"leader"_s}));
+        zooKeeperModes.sort();
+        QCOMPARE(zooKeeperModes, (QStringList{u"follower"_s, u"follower"_s, u"leader"_s}));
     }
 
     void libzookeeper_writes_nothing_to_standard_error()
@@ -99,7 +99,7 @@ private slots:
         const int originalStderr = ::dup(STDERR_FILENO);
         ::dup2(file.handle(), STDERR_FILENO);
         const QList<ProbeReport> reports =
-            test::runProbeTask(zooKeeperTasksFor(m_quorum, m_port).first());
+            test::runProbeTask(zooKeeperTasksFor(m_quorumHosts, m_port).first());
         ::dup2(originalStderr, STDERR_FILENO);
         ::close(originalStderr);
         file.seek(0);
@@ -107,13 +107,14 @@ private slots:
         QCOMPARE(reports.first().status, ProbeStatus::Passed);
     }
 
-    void hanging_member_is_the_only_failure()
+    void only_the_hanging_quorum_member_fails_its_test()
     {
         m_members.front().freeze();
-        const QList<ProbeTask> tasks = zooKeeperTasksFor(m_quorum, m_port);
+        const QList<ProbeTask> tasks = zooKeeperTasksFor(m_quorumHosts, m_port);
         const QList<ProbeReport> hangingMemberReports = test::runProbeTask(tasks.first(), 800ms);
-        const bool areOtherMembersHealthy = waitForStatus(m_quorum.at(1), ProbeStatus::Passed) &&
-                                            waitForStatus(m_quorum.at(2), ProbeStatus::Passed);
+        const bool areOtherMembersHealthy =
+            waitForStatus(m_quorumHosts.at(1), ProbeStatus::Passed) &&
+            waitForStatus(m_quorumHosts.at(2), ProbeStatus::Passed);
         m_members.front().thaw();
         QCOMPARE(summarizeStatuses(hangingMemberReports), u"failed skipped skipped"_s);
         QVERIFY2(hangingMemberReports.first().summary.contains(u"does not respond within 0.8 s"_s),
@@ -121,7 +122,7 @@ private slots:
         QVERIFY2(hangingMemberReports.first().hint.contains(u"2 of its 3 servers"_s),
                  qPrintable(hangingMemberReports.first().hint));
         QVERIFY(areOtherMembersHealthy);
-        QVERIFY(waitForStatus(m_quorum.first(), ProbeStatus::Passed));
+        QVERIFY(waitForStatus(m_quorumHosts.first(), ProbeStatus::Passed));
     }
 
     void session_times_out_when_its_server_hangs()
@@ -130,7 +131,7 @@ private slots:
         QElapsedTimer timer;
         {
             ZooKeeperSession session(run);
-            QVERIFY_OK(session.open(m_quorum.first(), m_port));
+            QVERIFY_OK(session.open(m_quorumHosts.first(), m_port));
             m_members.front().freeze();
             QVERIFY_ERROR(session.data(u"/"_s), u"did not respond for / within 1 s"_s);
             QCOMPARE(run.remainingMs(), 0);
@@ -139,27 +140,27 @@ private slots:
         const qint64 closeDurationMs = timer.elapsed();
         m_members.front().thaw();
         QCOMPARE_LT(closeDurationMs, 500);
-        QVERIFY(waitForStatus(m_quorum.first(), ProbeStatus::Passed));
+        QVERIFY(waitForStatus(m_quorumHosts.first(), ProbeStatus::Passed));
     }
 
-    void stopped_member_is_the_only_failure()
+    void only_the_stopped_quorum_member_fails_its_test()
     {
         m_members.front().kill();
         const QList<ProbeReport> stoppedMemberReports =
-            test::runProbeTask(zooKeeperTasksFor(m_quorum, m_port).first());
+            test::runProbeTask(zooKeeperTasksFor(m_quorumHosts, m_port).first());
         QCOMPARE(summarizeStatuses(stoppedMemberReports), u"failed skipped skipped"_s);
         QVERIFY(stoppedMemberReports.first().summary.contains(u"refuses the connection"_s));
-        QVERIFY(waitForStatus(m_quorum.at(1), ProbeStatus::Passed));
-        QVERIFY(waitForStatus(m_quorum.at(2), ProbeStatus::Passed));
+        QVERIFY(waitForStatus(m_quorumHosts.at(1), ProbeStatus::Passed));
+        QVERIFY(waitForStatus(m_quorumHosts.at(2), ProbeStatus::Passed));
     }
 
     void last_remaining_member_reports_no_quorum()
     {
         m_members.front().kill();
         m_members.back().kill();
-        QVERIFY(waitForStatus(m_quorum.at(1), ProbeStatus::Failed));
+        QVERIFY(waitForStatus(m_quorumHosts.at(1), ProbeStatus::Failed));
         const QList<ProbeReport> lastMemberReports =
-            test::runProbeTask(zooKeeperTasksFor(m_quorum, m_port).at(1));
+            test::runProbeTask(zooKeeperTasksFor(m_quorumHosts, m_port).at(1));
         QCOMPARE(summarizeStatuses(lastMemberReports), u"failed skipped skipped"_s);
         QVERIFY2(lastMemberReports.first().summary.contains(u"has no quorum"_s),
                  qPrintable(lastMemberReports.first().summary));
@@ -227,7 +228,7 @@ private:
     }
 
     int m_port = 0;
-    QStringList m_quorum;
+    QStringList m_quorumHosts;
     std::array<ZooKeeperServer, kMemberCount> m_members;
 };
 
