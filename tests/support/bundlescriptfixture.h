@@ -127,11 +127,11 @@ struct BundleScriptFixture {
         // in PATH, so that the restarted script also runs in the shell under test.
         const qsizetype shellProgramIndex =
             shell.indexOf(QRegularExpression(QStringLiteral(".*/|dash|bash|busybox")));
-        const QString wrapperPath = folder.filePath(QStringLiteral("shell/sh"));
-        const QByteArray wrapper =
+        const QString shWrapperPath = folder.filePath(QStringLiteral("shell/sh"));
+        const QByteArray shWrapperScript =
             "#!/bin/dash\nexec " + shell.mid(shellProgramIndex).join(u' ').toUtf8() + " \"$@\"\n";
-        if (readFile(wrapperPath) != wrapper) // Some tests have filled the disk by now.
-            createFile(wrapperPath, wrapper, 0755);
+        if (readFile(shWrapperPath) != shWrapperScript) // Some tests have filled the disk by now.
+            createFile(shWrapperPath, shWrapperScript, 0755);
         environment.insert(QStringLiteral("PATH"),
                            searchPath.isEmpty() ? folder.filePath(QStringLiteral("shell:")) +
                                                       environment.value(QStringLiteral("PATH"))

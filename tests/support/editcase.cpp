@@ -61,14 +61,15 @@ struct EditCaseReader {
     {
         const QString verb = text.section(u' ', 0, 0);
         const QString operands = text.section(u' ', 1);
-        const qsizetype equalsOffset = operands.indexOf(" = "_L1);
+        const qsizetype equalsSignIndex = operands.indexOf(" = "_L1);
         EditOp op;
         op.id = u"case"_s;
         op.verb = kEditVerbByName.value(verb);
-        op.location =
-            expandCharacterEscapes(equalsOffset < 0 ? operands : operands.first(equalsOffset));
-        op.value = equalsOffset < 0 ? QString()
-                                    : expandCharacterEscapes(operands.sliced(equalsOffset + 3));
+        op.location = expandCharacterEscapes(equalsSignIndex < 0 ? operands
+                                                                 : operands.first(equalsSignIndex));
+        op.value = equalsSignIndex < 0
+                       ? QString()
+                       : expandCharacterEscapes(operands.sliced(equalsSignIndex + 3));
         if (!kEditVerbByName.contains(verb))
             parseError = u"unknown verb "_s + verb;
         testCase.ops.append(op);

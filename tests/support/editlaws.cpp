@@ -48,7 +48,7 @@ bool areUneditedBytesUnchanged(const SourceText &source, const SourceText &edite
 }
 
 /// Returns all "key=value" entries of a properties file except the entry that `op` edits.
-QStringList propertiesExceptTarget(const SourceText &source, const EditOp &op)
+QStringList uneditedProperties(const SourceText &source, const EditOp &op)
 {
     QStringList values;
     for (const Property &property : parseProperties(source)) {
@@ -59,7 +59,7 @@ QStringList propertiesExceptTarget(const SourceText &source, const EditOp &op)
 }
 
 /// Returns all names, values and comments of an XML file except the value that `op` sets.
-QStringList xmlValuesExceptTarget(const SourceText &source, const EditOp &op)
+QStringList uneditedXmlValues(const SourceText &source, const EditOp &op)
 {
     const Result<XmlPath> path = parseXmlPath(op.location);
     const Result<XmlIndex> index = XmlIndex::build(source);
@@ -87,12 +87,12 @@ QStringList xmlValuesExceptTarget(const SourceText &source, const EditOp &op)
 
 /// Returns all values in the file except the value that `op` edits. Returns an empty list if the
 /// file format or the operation is not supported.
-QStringList valuesExceptTarget(DocumentKind kind, const SourceText &source, const EditOp &op)
+QStringList uneditedValues(DocumentKind kind, const SourceText &source, const EditOp &op)
 {
     if (kind == DocumentKind::Properties)
-        return propertiesExceptTarget(source, op);
+        return uneditedProperties(source, op);
     if (kind == DocumentKind::Xml && op.verb == EditVerb::Set)
-        return xmlValuesExceptTarget(source, op);
+        return uneditedXmlValues(source, op);
     return {};
 }
 
@@ -110,24 +110,24 @@ bool matchesElement(const IndexedXmlElement &actual, const IndexedXmlElement &ex
 {
     const XmlElement &element = expected.value();
     const bool isTextOnlyElement = element.children.isEmpty() && !element.text.trimmed().isEmpty();
-    const auto actualHasAttribute = [&actual](const XmlAttribute &expectedAttribute) {
+    const auto hasMatchingAttribute = [&actual](const XmlAttribute &expectedAttribute) {
         const XmlAttribute *actualAttribute = actual.value().attribute(expectedAttribute.name);
         return actualAttribute != nullptr && actualAttribute->value == expectedAttribute.value;
     };
-    const auto actualHasChild = [&](int id) {
+    const auto hasMatchingChild = [&](int id) {
         return std::ranges::any_of(actual.value().children, [&](int child) {
             return matchesElement({actual.index, child}, {expected.index, id});
         });
     };
     return actual.value().name == element.name &&
            (!isTextOnlyElement || actual.value().text == element.text) &&
-           std::ranges::all_of(element.attributes, actualHasAttribute) &&
-           std::ranges::all_of(element.children, actualHasChild);
+           std::ranges::all_of(element.attributes, hasMatchingAttribute) &&
+           std::ranges::all_of(element.children, hasMatchingChild);
 }
 
 /// Returns whether the edited document contains the XML elements that the operation `op` should
 /// have written.
-bool containsWrittenElements(const SourceText &edited, const EditOp &op)
+bool containsExpectedXmlElements(const SourceText &edited, const EditOp &op)
 {
     const Result<XmlPath> path = parseXmlPath(op.location);
     const Result<XmlIndex> index = XmlIndex::build(edited);
@@ -137,11 +137,13 @@ bool containsWrittenElements(const SourceText &edited, const EditOp &op)
     const bool insertsSingleElement = op.verb == EditVerb::Ensure;
     const QList<int> elements =
         insertsSingleElement ? QList<int>{target} : index->element(target).children;
-    const QStringList fragments = insertsSingleElement ? QStringList{op.value} : op.items;
-    return std::ranges::equal(elements, fragments, [&](int element, const QString &fragment) {
-        const Result<XmlFile> expected = parseFragment(fragment, edited.file());
-        return expected && matchesElement({*index, element}, {expected->index, 0});
-    });
+    const QStringList expectedXmlFragments =
+        insertsSingleElement ? QStringList{op.value} : op.items;
+    return std::ranges::equal(
+        elements, expectedXmlFragments, [&](int element, const QString &fragment) {
+            const Result<XmlFile> expected = parseFragment(fragment, edited.file());
+            return expected && matchesElement({*index, element}, {expected->index, 0});
+        });
 }
 
 bool canReadValueBack(DocumentKind kind, const SourceText &edited, const EditOp &op)
@@ -158,7 +160,7 @@ bool isIdempotent(DocumentKind kind, const SourceText &edited, const EditOp &op)
 
 /// Returns whether `edited` and `decoded` have the same XML elements and comments. `decoded` is
 /// `edited` after it was converted to bytes and read again.
-bool isIndexConsistent(const SourceText &edited, const SourceText &decoded)
+bool haveSameXmlIndex(const SourceText &edited, const SourceText &decoded)
 {
     const Result<XmlIndex> updatedIndex = XmlIndex::build(edited);
     const Result<XmlIndex> freshIndex = XmlIndex::build(decoded);
@@ -174,14 +176,14 @@ QString violatedInvariant(DocumentKind kind, const SourceText &source, const Sou
         return u"the result cannot be read: "_s + decoded.error().message;
     if (decoded->text() != edited.text())
         return u"the result is read as another text"_s;
-    if (kind == DocumentKind::Xml && !isIndexConsistent(edited, *decoded))
+    if (kind == DocumentKind::Xml && !haveSameXmlIndex(edited, *decoded))
         return u"the elements of the result are not where they are thought to be"_s;
     if (!(isSingleValueEdit(op.verb) ? canReadValueBack(kind, edited, op)
-                                     : containsWrittenElements(edited, op)))
+                                     : containsExpectedXmlElements(edited, op)))
         return u"what was set is not read back"_s;
     if (!isIdempotent(kind, edited, op))
         return u"a second time changes again"_s;
-    if (valuesExceptTarget(kind, source, op) != valuesExceptTarget(kind, edited, op))
+    if (uneditedValues(kind, source, op) != uneditedValues(kind, edited, op))
         return u"another value is changed"_s;
     return {};
 }
@@ -203,7 +205,7 @@ EditVerification applyAndVerifyEdit(DocumentKind kind, const SourceText &source,
 
 XmlPath xmlPathToElement(const XmlIndex &index, int id)
 {
-    const auto fitsInXPathQuotes = [](const QString &value) {
+    const auto canBeQuotedInXPath = [](const QString &value) {
         return !value.contains(u'\'') || !value.contains(u'"');
     };
     XmlPath path;
@@ -211,14 +213,14 @@ XmlPath xmlPathToElement(const XmlIndex &index, int id)
         const XmlElement &element = index.element(ancestor);
         XmlStep step{element.name, {}};
         for (const XmlAttribute &attribute : element.attributes) {
-            if (fitsInXPathQuotes(attribute.value) && ancestor != id)
+            if (canBeQuotedInXPath(attribute.value) && ancestor != id)
                 step.predicates.append(
                     {XmlPredicate::TestedPart::Attribute, attribute.name, attribute.value});
         }
         for (const int child : element.children) {
             const XmlElement &childElement = index.element(child);
             if (child != id && childElement.children.isEmpty() &&
-                fitsInXPathQuotes(childElement.text))
+                canBeQuotedInXPath(childElement.text))
                 step.predicates.append(
                     {XmlPredicate::TestedPart::Child, childElement.name, childElement.text});
         }

@@ -121,9 +121,9 @@ QByteArray serializedListingReply(const QByteArray &request)
 {
     wire::PathRequest path;
     wire::ListingReply reply;
-    const bool isFirstPage =
+    const bool isFirstListingRequest =
         path.ParseFromString(request.toStdString()) && path.start_after().empty();
-    if (isFirstPage) {
+    if (isFirstListingRequest) {
         fillFileStatus(*reply.mutable_listing()->add_files(), "index", true);
         fillFileStatus(*reply.mutable_listing()->add_files(), "readme.txt", false);
     }
@@ -170,7 +170,7 @@ FakeNameNode::~FakeNameNode()
     ::close(m_listeningSocket);
 }
 
-QList<QByteArray> FakeNameNode::calls() const
+QList<QByteArray> FakeNameNode::calledMethodNames() const
 {
     const std::lock_guard lock(m_mutex);
     return m_calledMethodNames;
@@ -269,10 +269,11 @@ bool FakeNameNode::handleCall(int connection, const QByteArray &frame)
         return false;
     if (header.call_id() == kConnectionContextCallId) {
         das::wire::RpcConnectionContext context;
-        const bool isContextValid = context.ParseFromString(bytes) && !context.protocol().empty();
+        const bool isConnectionContextValid =
+            context.ParseFromString(bytes) && !context.protocol().empty();
         const std::lock_guard lock(m_mutex);
         m_lastClientUser = QByteArray::fromStdString(context.user().effective_user());
-        return isContextValid;
+        return isConnectionContextValid;
     }
     das::wire::RpcMethod method;
     std::string request;
@@ -300,7 +301,7 @@ bool FakeNameNode::handleCall(int connection, const QByteArray &frame)
     return sendFrame(connection, withLengthPrefix(serialize(reply)) + withLengthPrefix(result));
 }
 
-QByteArray FakeNameNode::statsReply() const
+QByteArray FakeNameNode::fileSystemStatsReply() const
 {
     das::wire::FsStats stats;
     stats.set_capacity(m_configuration.capacityBytes);
@@ -344,7 +345,7 @@ QByteArray FakeNameNode::executeMethod(const QByteArray &method, const QByteArra
     if (m_configuration.state == ServerMode::Standby)
         exception = "org.apache.hadoop.ipc.StandbyException";
     if (method == "getFsStats")
-        return statsReply();
+        return fileSystemStatsReply();
     if (method == "getServerDefaults") {
         das::wire::ServerDefaultsReply reply;
         reply.mutable_defaults()->set_block_size(134'217'728);

@@ -43,7 +43,7 @@ public:
 
     int port() const { return m_port; }
     /// Returns the names of the RPC methods that clients called, such as "setSafeMode".
-    QList<QByteArray> calls() const;
+    QList<QByteArray> calledMethodNames() const;
     /// Returns the user name that the most recent client sent.
     QByteArray user() const;
 
@@ -54,7 +54,7 @@ private:
     bool handleCall(int connection, const QByteArray &frame);
     QByteArray executeMethod(const QByteArray &method, const QByteArray &request,
                              QByteArray &exception);
-    QByteArray statsReply() const;
+    QByteArray fileSystemStatsReply() const;
 
     Configuration m_configuration;
     int m_listeningSocket = -1;

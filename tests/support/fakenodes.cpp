@@ -94,14 +94,14 @@ for i, address in enumerate(re.findall(r'ansible_host: .*"(.*)"', open('batch/in
     print(json.dumps(dict(host=f'step{i}', rc=run.returncode, output=run.stdout)))
 )py";
 
-QByteArray identityRecord(const ClusterPlan &plan, const QString &address, const QString &home)
+QByteArray nodeIdentityLine(const ClusterPlan &plan, const QString &address, const QString &home)
 {
     return u"own=%1\t%2\t%3\n"_s.arg(plan.cluster.domain, address, home).toUtf8();
 }
 
 } // namespace
 
-FakeNodes::FakeNodes() : m_originalPath(qgetenv("PATH"))
+FakeNodes::FakeNodes() : m_originalPathVariable(qgetenv("PATH"))
 {
     const auto install = [this](const QString &name, const QByteArray &script) {
         if (!writeFile(m_folder.filePath(name), script, kPrivateFileMode | QFile::ExeOwner))
@@ -111,12 +111,12 @@ FakeNodes::FakeNodes() : m_originalPath(qgetenv("PATH"))
     install(u"ssh"_s, kFakeNodeSsh);
     install(u"fake-sudo"_s, kFakeNodeSudo);
     install(u"ansible-playbook"_s, kFakeNodeAnsible);
-    qputenv("PATH", m_folder.path().toUtf8() + ':' + m_originalPath);
+    qputenv("PATH", m_folder.path().toUtf8() + ':' + m_originalPathVariable);
 }
 
 FakeNodes::~FakeNodes()
 {
-    qputenv("PATH", m_originalPath);
+    qputenv("PATH", m_originalPathVariable);
 }
 
 void FakeNodes::expectDeployment(const DeploymentInput &work) const
@@ -127,19 +127,19 @@ void FakeNodes::expectDeployment(const DeploymentInput &work) const
         QByteArray lines;
         for (const FileChange &file : bundle.files)
             lines += u"file=%1  %2\n"_s.arg(sha256HexDigest(file.after), file.path).toUtf8();
-        lines += "backup=1\nbackup_record=" + identityRecord(work.plan, node.ip, node.home) +
+        lines += "backup=1\nbackup_record=" + nodeIdentityLine(work.plan, node.ip, node.home) +
                  "backup_record=id=1";
-        setState(node.ip, u"deployed"_s, lines);
-        setState(node.ip, u"endpoint"_s, "member=" + node.endpoint().toUtf8());
+        writeStateFile(node.ip, u"deployed"_s, lines);
+        writeStateFile(node.ip, u"endpoint"_s, "member=" + node.endpoint().toUtf8());
     }
 }
 
 void FakeNodes::simulateServersNeedingRestart(const ClusterPlan &plan) const
 {
     for (const NodePlan &node : plan.nodes) {
-        setState(node.ip, u"installed"_s, "yes");
-        setState(node.ip, u"server"_s, "server=old");
-        setState(node.ip, u"member"_s, "member=" + node.endpoint().toUtf8());
+        writeStateFile(node.ip, u"installed"_s, "yes");
+        writeStateFile(node.ip, u"server"_s, "server=old");
+        writeStateFile(node.ip, u"member"_s, "member=" + node.endpoint().toUtf8());
         addStatus(node.ip, "backup_record=server=old");
     }
 }
@@ -147,47 +147,48 @@ void FakeNodes::simulateServersNeedingRestart(const ClusterPlan &plan) const
 void FakeNodes::addFormerNode(const ClusterPlan &plan, const KnownNode &node) const
 {
     const NodePlan &firstNode = plan.nodes.first();
-    addStatus(firstNode.ip, "history=" + identityRecord(plan, firstNode.ip, firstNode.home) +
+    addStatus(firstNode.ip, "history=" + nodeIdentityLine(plan, firstNode.ip, firstNode.home) +
                                 "history=node=" + node.toHistoryRecord().toUtf8());
-    addStatus(node.address, "history=" + identityRecord(plan, node.address, node.home));
+    addStatus(node.address, "history=" + nodeIdentityLine(plan, node.address, node.home));
 }
 
 void FakeNodes::addStatus(const QString &address, const QByteArray &lines) const
 {
-    const Result<QByteArray> earlierStatus = readFile(m_folder.filePath(address + u".status"_s));
-    setState(address, u"status"_s, earlierStatus.value_or(QByteArray()) + lines);
+    const Result<QByteArray> existingStatusOutput =
+        readFile(m_folder.filePath(address + u".status"_s));
+    writeStateFile(address, u"status"_s, existingStatusOutput.value_or(QByteArray()) + lines);
 }
 
 void FakeNodes::setFailure(const QString &address, const QString &command,
                            const QByteArray &output) const
 {
-    setState(address, command + u"-failure"_s, output);
+    writeStateFile(address, command + u"-failure"_s, output);
 }
 
 void FakeNodes::setSshError(const QString &address, const QByteArray &message) const
 {
-    setState(address, u"ssh-error"_s, message);
+    writeStateFile(address, u"ssh-error"_s, message);
 }
 
 void FakeNodes::setUnknownKey(const QString &address, const QByteArray &fingerprint) const
 {
-    setState(address, u"key"_s, fingerprint);
+    writeStateFile(address, u"key"_s, fingerprint);
 }
 
 void FakeNodes::setSshPassword(const QString &address, const QByteArray &password) const
 {
-    setState(address, u"ssh-password"_s, password);
+    writeStateFile(address, u"ssh-password"_s, password);
 }
 
 void FakeNodes::setSudoPassword(const QString &address, const QByteArray &password) const
 {
-    setState(address, u"sudo-password"_s, password);
+    writeStateFile(address, u"sudo-password"_s, password);
 }
 
 void FakeNodes::setCommandBlocked(const QString &address, const QString &command,
                                   bool isBlocked) const
 {
-    setState(address, command + u"-held"_s, isBlocked ? "yes" : "");
+    writeStateFile(address, command + u"-held"_s, isBlocked ? "yes" : "");
 }
 
 QStringList FakeNodes::lastArguments(const QString &address, const QString &command) const
@@ -201,8 +202,8 @@ bool FakeNodes::wasContactedSinceLastCall() const
     return QFile::remove(m_folder.filePath(u"contacted"_s));
 }
 
-void FakeNodes::setState(const QString &address, const QString &name,
-                         const QByteArray &content) const
+void FakeNodes::writeStateFile(const QString &address, const QString &name,
+                               const QByteArray &content) const
 {
     const QString path = m_folder.filePath(address + u'.' + name);
     if (content.isEmpty())

@@ -46,10 +46,11 @@ public:
 
 private:
     /// Writes the state file "ADDRESS.NAME", or removes it if `content` is empty.
-    void setState(const QString &address, const QString &name, const QByteArray &content) const;
+    void writeStateFile(const QString &address, const QString &name,
+                        const QByteArray &content) const;
 
     QTemporaryDir m_folder;
-    QByteArray m_originalPath;
+    QByteArray m_originalPathVariable;
 };
 
 } // namespace das::test

@@ -12,21 +12,21 @@
 namespace {
 
 das::test::InjectedFault injectedFault = das::test::InjectedFault::None;
-int faultAtCallNumber = 0;
+int firstFailingCallNumber = 0;
 int callCount = 0;
 bool hasUnsyncedWrite = false; ///< Whether a file was written since the last syncfs().
 bool hasUnsyncedRename = false;
-int countOfRenamesAfterUnsyncedWrite = 0;
+int renameBeforeSyncCount = 0;
 
-enum class ResourceNeededByCall { DiskSpace, Nothing };
+enum class RequiredResource { DiskSpace, Nothing };
 
 /// Counts an intercepted file system call. Returns false and sets errno if the call must fail
 /// because of the injected fault.
-bool countAndPermitCall(ResourceNeededByCall requirement)
+bool countCallAndCheckAllowed(RequiredResource requirement)
 {
     using das::test::InjectedFault;
     ++callCount;
-    if (injectedFault == InjectedFault::None || callCount < faultAtCallNumber)
+    if (injectedFault == InjectedFault::None || callCount < firstFailingCallNumber)
         return true;
     switch (injectedFault) {
     case InjectedFault::None:
@@ -36,12 +36,12 @@ bool countAndPermitCall(ResourceNeededByCall requirement)
         return false;
     case InjectedFault::NoSpace:
         errno = ENOSPC;
-        return requirement == ResourceNeededByCall::Nothing;
+        return requirement == RequiredResource::Nothing;
     case InjectedFault::Fail:
         break;
     }
     errno = EIO;
-    return callCount > faultAtCallNumber;
+    return callCount > firstFailingCallNumber;
 }
 
 template <typename Function>
@@ -57,8 +57,8 @@ namespace das::test {
 void injectFaultAtCall(InjectedFault fault, int callNumber)
 {
     injectedFault = fault;
-    faultAtCallNumber = callNumber;
-    callCount = countOfRenamesAfterUnsyncedWrite = 0;
+    firstFailingCallNumber = callNumber;
+    callCount = renameBeforeSyncCount = 0;
     hasUnsyncedWrite = hasUnsyncedRename = false;
 }
 
@@ -69,7 +69,7 @@ int fileSystemCallCount()
 
 int crashUnsafeRenameCount()
 {
-    return countOfRenamesAfterUnsyncedWrite + int(hasUnsyncedRename);
+    return renameBeforeSyncCount + int(hasUnsyncedRename);
 }
 
 } // namespace das::test
@@ -81,7 +81,7 @@ ssize_t write(int fileDescriptor, const void *bytes, size_t size)
     static const auto libcFunction = findLibcFunction("write", &write);
     hasUnsyncedWrite = hasUnsyncedWrite || fileDescriptor > STDERR_FILENO;
     // Writes to standard output and standard error do not count as file system changes.
-    return fileDescriptor <= STDERR_FILENO || countAndPermitCall(ResourceNeededByCall::DiskSpace)
+    return fileDescriptor <= STDERR_FILENO || countCallAndCheckAllowed(RequiredResource::DiskSpace)
                ? libcFunction(fileDescriptor, bytes, size)
                : -1;
 }
@@ -89,47 +89,47 @@ ssize_t write(int fileDescriptor, const void *bytes, size_t size)
 int rename(const char *from, const char *to) noexcept
 {
     static const auto libcFunction = findLibcFunction("rename", &rename);
-    countOfRenamesAfterUnsyncedWrite += int(hasUnsyncedWrite);
+    renameBeforeSyncCount += int(hasUnsyncedWrite);
     hasUnsyncedRename = true;
-    return countAndPermitCall(ResourceNeededByCall::Nothing) ? libcFunction(from, to) : -1;
+    return countCallAndCheckAllowed(RequiredResource::Nothing) ? libcFunction(from, to) : -1;
 }
 
 int unlink(const char *path) noexcept
 {
     static const auto libcFunction = findLibcFunction("unlink", &unlink);
-    return countAndPermitCall(ResourceNeededByCall::Nothing) ? libcFunction(path) : -1;
+    return countCallAndCheckAllowed(RequiredResource::Nothing) ? libcFunction(path) : -1;
 }
 
 int rmdir(const char *path) noexcept
 {
     static const auto libcFunction = findLibcFunction("rmdir", &rmdir);
-    return countAndPermitCall(ResourceNeededByCall::Nothing) ? libcFunction(path) : -1;
+    return countCallAndCheckAllowed(RequiredResource::Nothing) ? libcFunction(path) : -1;
 }
 
 int mkdir(const char *path, mode_t mode) noexcept
 {
     static const auto libcFunction = findLibcFunction("mkdir", &mkdir);
-    return countAndPermitCall(ResourceNeededByCall::DiskSpace) ? libcFunction(path, mode) : -1;
+    return countCallAndCheckAllowed(RequiredResource::DiskSpace) ? libcFunction(path, mode) : -1;
 }
 
 int syncfs(int fileDescriptor) noexcept
 {
     static const auto libcFunction = findLibcFunction("syncfs", &syncfs);
     hasUnsyncedWrite = hasUnsyncedRename = false;
-    return countAndPermitCall(ResourceNeededByCall::Nothing) ? libcFunction(fileDescriptor) : -1;
+    return countCallAndCheckAllowed(RequiredResource::Nothing) ? libcFunction(fileDescriptor) : -1;
 }
 
 int fchmod(int fileDescriptor, mode_t mode) noexcept
 {
     static const auto libcFunction = findLibcFunction("fchmod", &fchmod);
-    return countAndPermitCall(ResourceNeededByCall::Nothing) ? libcFunction(fileDescriptor, mode)
-                                                             : -1;
+    return countCallAndCheckAllowed(RequiredResource::Nothing) ? libcFunction(fileDescriptor, mode)
+                                                               : -1;
 }
 
 int fchown(int fileDescriptor, uid_t owner, gid_t group) noexcept
 {
     static const auto libcFunction = findLibcFunction("fchown", &fchown);
-    return countAndPermitCall(ResourceNeededByCall::Nothing)
+    return countCallAndCheckAllowed(RequiredResource::Nothing)
                ? libcFunction(fileDescriptor, owner, group)
                : -1;
 }
@@ -137,8 +137,8 @@ int fchown(int fileDescriptor, uid_t owner, gid_t group) noexcept
 int futimens(int fileDescriptor, const struct timespec times[2]) noexcept
 {
     static const auto libcFunction = findLibcFunction("futimens", &futimens);
-    return countAndPermitCall(ResourceNeededByCall::Nothing) ? libcFunction(fileDescriptor, times)
-                                                             : -1;
+    return countCallAndCheckAllowed(RequiredResource::Nothing) ? libcFunction(fileDescriptor, times)
+                                                               : -1;
 }
 
 int open(const char *path, int flags, ...)
@@ -149,7 +149,7 @@ int open(const char *path, int flags, ...)
     va_end(arguments);
     static const auto libcFunction = findLibcFunction("open", &open);
     const bool createsFile = (flags & O_CREAT) != 0;
-    return !createsFile || countAndPermitCall(ResourceNeededByCall::DiskSpace)
+    return !createsFile || countCallAndCheckAllowed(RequiredResource::DiskSpace)
                ? libcFunction(path, flags, mode)
                : -1;
 }

@@ -8,9 +8,9 @@ namespace das::test {
 
 /// The protocol-specific parts of the error messages that addServerFaultRows() expects.
 struct ExpectedFaultTexts {
-    QString protocol;            ///< The protocol name in the handshake error, such as "ZooKeeper".
-    QString garbageErrorMessage; ///< The expected message when the server sends random bytes.
-    QString timeoutText;         ///< The timeout as it appears in the error message.
+    QString protocol; ///< The protocol name in the handshake error, such as "ZooKeeper".
+    QString messageForRandomBytes; ///< The expected message when the server sends random bytes.
+    QString timeoutText;           ///< The timeout as it appears in the error message.
 };
 
 /// Adds a Qt Test data row for each way in which a FaultServer can misbehave. Each row holds the
@@ -30,7 +30,7 @@ inline void addServerFaultRows(const ExpectedFaultTexts &expectedTexts)
     addRow("slow", Fault::Slow, QStringLiteral("too slow"));
     addRow("closing at once", Fault::ClosesAtOnce,
            u"before the %1 handshake"_s.arg(expectedTexts.protocol));
-    addRow("garbage", Fault::Garbage, expectedTexts.garbageErrorMessage);
+    addRow("garbage", Fault::Garbage, expectedTexts.messageForRandomBytes);
     addRow("wrong protocol", Fault::WrongProtocol, QStringLiteral("it responds with HTTP"));
 }
 

@@ -84,7 +84,7 @@ FaultServer::~FaultServer()
     m_isStopping = true;
     if (m_thread.joinable())
         m_thread.join();
-    for (const int connection : std::as_const(m_queueFillingSockets))
+    for (const int connection : std::as_const(m_backlogFillerSockets))
         ::close(connection);
     if (m_listeningSocket >= 0)
         ::close(m_listeningSocket);
@@ -97,7 +97,7 @@ void FaultServer::fillBacklog()
         const int connection = ::socket(AF_INET, SOCK_STREAM | SOCK_NONBLOCK | SOCK_CLOEXEC, 0);
         sockaddr_in address = loopbackAddress(m_port);
         ::connect(connection, reinterpret_cast<sockaddr *>(&address), sizeof address);
-        m_queueFillingSockets.append(connection);
+        m_backlogFillerSockets.append(connection);
     }
 }
 

@@ -45,7 +45,7 @@ private:
     int m_port = 0;
     std::atomic<int> m_acceptedConnectionCount = 0;
     std::atomic<bool> m_isStopping = false;
-    QList<int> m_queueFillingSockets;
+    QList<int> m_backlogFillerSockets;
     std::thread m_thread;
 };
 

@@ -10,13 +10,13 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-void setClientJar(ClusterPlan &plan, const QString &jarPath)
+void setSvnClientJar(ClusterPlan &plan, const QString &jarPath)
 {
     plan.deploymentSync.clientJars.first() = jarPath;
 }
 
 template <QString NodePlan::*key>
-void setNodeFieldPerRole(ClusterPlan &plan, const QString &value)
+void setFieldOfOneNodePerRole(ClusterPlan &plan, const QString &value)
 {
     const QString autoCommitNodeId = plan.deploymentSync.autoCommitNodeId;
     for (const Role role : allRoles()) {
@@ -168,7 +168,7 @@ const QList<PlanTextField> &planTextFields()
          },
          {},
          {}},
-        {"deploymentSync/clientJars", setClientJar, u"svnkit-"_s, u".jar"_s},
+        {"deploymentSync/clientJars", setSvnClientJar, u"svnkit-"_s, u".jar"_s},
         {"cluster/domain",
          [](ClusterPlan &plan, const QString &value) { plan.cluster.domain = value; },
          {},
@@ -177,12 +177,15 @@ const QList<PlanTextField> &planTextFields()
          [](ClusterPlan &plan, const QString &value) { plan.spark.symbolicLink = value; },
          u"/home/"_s,
          {}},
-        {"nodes/0/id", setNodeFieldPerRole<&NodePlan::id>, {}, {}},
-        {"nodes/0/ip", setNodeFieldPerRole<&NodePlan::ip>, {}, {}},
-        {"nodes/0/hostName", setNodeFieldPerRole<&NodePlan::hostName>, {}, {}},
-        {"nodes/0/managementHostName", setNodeFieldPerRole<&NodePlan::managementHostName>, {}, {}},
-        {"nodes/0/database", setNodeFieldPerRole<&NodePlan::database>, {}, {}},
-        {"nodes/0/home", setNodeFieldPerRole<&NodePlan::home>, u"/home/"_s, {}},
+        {"nodes/0/id", setFieldOfOneNodePerRole<&NodePlan::id>, {}, {}},
+        {"nodes/0/ip", setFieldOfOneNodePerRole<&NodePlan::ip>, {}, {}},
+        {"nodes/0/hostName", setFieldOfOneNodePerRole<&NodePlan::hostName>, {}, {}},
+        {"nodes/0/managementHostName",
+         setFieldOfOneNodePerRole<&NodePlan::managementHostName>,
+         {},
+         {}},
+        {"nodes/0/database", setFieldOfOneNodePerRole<&NodePlan::database>, {}, {}},
+        {"nodes/0/home", setFieldOfOneNodePerRole<&NodePlan::home>, u"/home/"_s, {}},
     };
     return fields;
 }
@@ -194,16 +197,16 @@ ClusterPlan samplePlanWithValue(const PlanTextField &field, const QString &value
     plan.connection().driverJar = u"mysql-connector-java-5.1.49.jar"_s;
     plan.deploymentSync.clientJars = {u"svnkit.jar"_s, u"trilead.jar"_s};
     field.set(plan, field.requiredPrefix + value + field.requiredSuffix);
-    const auto makeAbsoluteAndCreate = [&folder](QString &jar) {
+    const auto createJarInFolder = [&folder](QString &jar) {
         jar = folder + u'/' + jar;
         // Create the file only if it is directly in `folder`, so that a test value such as
         // "../../x" cannot write elsewhere.
         if (jar.count(u'/') == folder.count(u'/') + 1)
             static_cast<void>(writeFile(jar, "PK", kPublicFileMode));
     };
-    makeAbsoluteAndCreate(plan.connection().driverJar);
+    createJarInFolder(plan.connection().driverJar);
     for (QString &jar : plan.deploymentSync.clientJars)
-        makeAbsoluteAndCreate(jar);
+        createJarInFolder(jar);
     return plan;
 }
 

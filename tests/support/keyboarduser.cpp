@@ -32,7 +32,7 @@ void KeyboardUser::planCluster(const WizardInputValues &inputValues)
         [&] { replaceFocusedText(inputValues.databasePassword); },
         [&] { advanceToPage(u"event-store"_s); }, [&] { paste(inputValues.hbaseHostsEntries); },
         [&] { advanceToPage(u"deployment-synchronizer"_s); },
-        [&] { replaceFocusedText(inputValues.repository); }, [&] { tabTo(u"svnUserEdit"_s); },
+        [&] { replaceFocusedText(inputValues.svnRepositoryUrl); }, [&] { tabTo(u"svnUserEdit"_s); },
         [&] { replaceFocusedText(inputValues.svnUser); }, [&] { tabTo(u"svnPasswordEdit"_s); },
         [&] { replaceFocusedText(inputValues.svnPassword); }, [&] { advanceToPage(u"review"_s); },
         [&] { advanceToPage(u"write"_s); }};

@@ -104,18 +104,18 @@ bool KeyringSession::startKeyring(bool shouldUnlock)
         return false;
     m_keyringDaemon.write("the ring's own");
     m_keyringDaemon.closeWriteChannel();
-    QProcess lockQueryProcess;
-    lockQueryProcess.setProcessEnvironment(m_environment);
+    QProcess dbusSendProcess;
+    dbusSendProcess.setProcessEnvironment(m_environment);
     for (int i = 0; i < 100; ++i) {
-        lockQueryProcess.start(u"dbus-send"_s,
-                               {u"--session"_s, u"--print-reply"_s, u"--reply-timeout=2000"_s,
-                                u"--dest=org.freedesktop.secrets"_s,
-                                u"/org/freedesktop/secrets/aliases/default"_s,
-                                u"org.freedesktop.DBus.Properties.Get"_s,
-                                u"string:org.freedesktop.Secret.Collection"_s, u"string:Locked"_s});
-        if (lockQueryProcess.waitForFinished() && lockQueryProcess.exitCode() == 0)
-            return lockQueryProcess.readAllStandardOutput().contains(shouldUnlock ? "false"
-                                                                                  : "true");
+        dbusSendProcess.start(u"dbus-send"_s,
+                              {u"--session"_s, u"--print-reply"_s, u"--reply-timeout=2000"_s,
+                               u"--dest=org.freedesktop.secrets"_s,
+                               u"/org/freedesktop/secrets/aliases/default"_s,
+                               u"org.freedesktop.DBus.Properties.Get"_s,
+                               u"string:org.freedesktop.Secret.Collection"_s, u"string:Locked"_s});
+        if (dbusSendProcess.waitForFinished() && dbusSendProcess.exitCode() == 0)
+            return dbusSendProcess.readAllStandardOutput().contains(shouldUnlock ? "false"
+                                                                                 : "true");
         QTest::qWait(100);
     }
     return false;

@@ -13,7 +13,7 @@ namespace {
 
 /// Test pack names with this prefix select a generated imitation of a WSO2 product (StandInPack)
 /// instead of the real product files.
-const QString kStandInNamePrefix = u"stand-in "_s;
+const QString kFakePackNamePrefix = u"stand-in "_s;
 
 } // namespace
 
@@ -21,15 +21,15 @@ Result<std::unique_ptr<PackSource>> openTestPack(const QString &name)
 {
     if (name == kSamplePackName)
         return samplePack();
-    if (name.startsWith(kStandInNamePrefix))
-        return std::make_unique<StandInPack>(name.mid(kStandInNamePrefix.size()));
+    if (name.startsWith(kFakePackNamePrefix))
+        return std::make_unique<StandInPack>(name.mid(kFakePackNamePrefix.size()));
     return openPack(unpackedPacksFolder() + u'/' + name);
 }
 
 QString productIdOfPack(const QString &packName)
 {
-    if (packName.startsWith(kStandInNamePrefix))
-        return packName.mid(kStandInNamePrefix.size());
+    if (packName.startsWith(kFakePackNamePrefix))
+        return packName.mid(kFakePackNamePrefix.size());
     return packName == kSamplePackName ? u"wso2das-3.0.0"_s : packName;
 }
 
@@ -61,7 +61,7 @@ QStringList testPackNames()
     }
     for (const ProductProfile &profile : builtInProfiles()) {
         if (profile.id != productIdOfPack(kSamplePackName))
-            packs.append(kStandInNamePrefix + profile.id);
+            packs.append(kFakePackNamePrefix + profile.id);
     }
     return packs;
 }

@@ -27,11 +27,11 @@ QList<QByteArray> base64Encodings(const QByteArray &passwordMarker)
 {
     QList<QByteArray> encodedPasswords;
     for (int padding = 0; padding < 3; ++padding) {
-        const QByteArray base64WithLeadingPadding =
+        const QByteArray base64OfShiftedMarker =
             (QByteArray(padding, ' ') + passwordMarker).toBase64();
         const qsizetype begin = (padding * 8 + 5) / 6;
         const qsizetype end = (padding + passwordMarker.size()) * 8 / 6;
-        encodedPasswords.append(base64WithLeadingPadding.mid(begin, end - begin));
+        encodedPasswords.append(base64OfShiftedMarker.mid(begin, end - begin));
     }
     return encodedPasswords;
 }

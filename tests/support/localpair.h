@@ -32,11 +32,12 @@ struct LocalPair {
     QString unpack(const QString &name) const
     {
         const QString original = unpackedPacksFolder() + u'/' + plan.product;
-        const bool isWritten = QFileInfo(original).isDir()
-                                   ? QProcess::execute(u"cp"_s, {u"-r"_s, u"--no-preserve=mode"_s,
-                                                                 original, path(name)}) == 0
-                                   : StandInPack(plan.product).writeTo(path(name)).has_value();
-        if (!isWritten)
+        const bool isInstallationCreated =
+            QFileInfo(original).isDir()
+                ? QProcess::execute(u"cp"_s,
+                                    {u"-r"_s, u"--no-preserve=mode"_s, original, path(name)}) == 0
+                : StandInPack(plan.product).writeTo(path(name)).has_value();
+        if (!isInstallationCreated)
             qFatal("The product pack cannot be unpacked.");
         return path(name);
     }
@@ -84,11 +85,11 @@ struct LocalPair {
         for (const QString &source : sources)
             arguments.append(path(source));
         const CliRun result = runCliCommand(arguments);
-        const Result<ClusterPlan> imported =
+        const Result<ClusterPlan> importedPlan =
             planFromJson(readFile(planFile).value_or(QByteArray()), planFile);
-        if (!imported)
+        if (!importedPlan)
             qFatal("%s", result.err.constData());
-        plan = *imported;
+        plan = *importedPlan;
         return result;
     }
 

@@ -16,7 +16,7 @@ const QString kMembershipLoggerName =
     QStringLiteral("org.wso2.carbon.core.clustering.hazelcast.wka.WKABasedMembershipScheme");
 const QString kClusterManagerLoggerName = QStringLiteral(
     "org.wso2.carbon.analytics.dataservice.core.clustering.AnalyticsClusterManagerImpl");
-const QString kIndexLoggerName =
+const QString kIndexCoordinatorLoggerName =
     QStringLiteral("org.wso2.carbon.analytics.dataservice.core.indexing.IndexNodeCoordinator");
 const QString kSparkLoggerName =
     QStringLiteral("org.wso2.carbon.analytics.spark.core.internal.SparkAnalyticsExecutor");
@@ -141,17 +141,17 @@ void LogCluster::logShardMapping(const QStringList &droppedIndexers)
 {
     QStringList owners;
     for (const NodePlan &indexer : m_plan.nodesWith(Role::Indexer)) {
-        const bool isMember =
+        const bool isClusterMember =
             m_runningNodes.contains(indexer.id) && !droppedIndexers.contains(indexer.id);
         owners.append(u"index-%1=%2"_s.arg(
-            indexer.id, isMember
+            indexer.id, isClusterMember
                             ? u"Member "_s + withHostInBrackets(clusterAddressOfNode(indexer.id))
                             : u"null"_s));
     }
     const QString time = nextTimestamp();
     for (const QString &node : std::as_const(m_runningNodes))
         m_logByNodeId[node] +=
-            logLine(time, u"INFO"_s, kIndexLoggerName,
+            logLine(time, u"INFO"_s, kIndexCoordinatorLoggerName,
                     u"Indexing node left, current shard mapping: {0={%1}, 1={%1}}"_s.arg(
                         owners.join(u", "_s)));
 }
@@ -203,8 +203,9 @@ void LogCluster::electCoordinator(const QString &node)
 void LogCluster::logStartupOfNodeRoles(const NodePlan &node)
 {
     const bool isIndexer = node.roles.testFlag(Role::Indexer);
-    add(node.id, u"INFO"_s, kIndexLoggerName, u"My Analytics Node ID: index-"_s + node.id);
-    add(node.id, u"INFO"_s, kIndexLoggerName,
+    add(node.id, u"INFO"_s, kIndexCoordinatorLoggerName,
+        u"My Analytics Node ID: index-"_s + node.id);
+    add(node.id, u"INFO"_s, kIndexCoordinatorLoggerName,
         u"Indexing Initialized: CLUSTERED {} | Current Node Indexing: "_s +
             (isIndexer ? u"Yes"_s : u"No"_s));
     if (node.roles.testFlag(Role::Analyzer)) {

@@ -73,9 +73,10 @@ bool NetworkSandbox::enter()
 /// Bind-mounts the private file `name` over the file with the same name in /etc.
 bool NetworkSandbox::overrideEtcFile(const QString &name) const
 {
-    const QByteArray privateFile = m_folder.filePath(name).toLocal8Bit();
-    const QByteArray systemFile = "/etc/" + name.toLocal8Bit();
-    return ::mount(privateFile.constData(), systemFile.constData(), nullptr, MS_BIND, nullptr) == 0;
+    const QByteArray replacementFilePath = m_folder.filePath(name).toLocal8Bit();
+    const QByteArray etcFilePath = "/etc/" + name.toLocal8Bit();
+    return ::mount(replacementFilePath.constData(), etcFilePath.constData(), nullptr, MS_BIND,
+                   nullptr) == 0;
 }
 
 bool NetworkSandbox::setUserHomeFolder(const QString &folder) const
@@ -84,13 +85,13 @@ bool NetworkSandbox::setUserHomeFolder(const QString &folder) const
     QFile passwdFile(u"/etc/passwd"_s);
     if (currentUser == nullptr || !passwdFile.open(QIODevice::ReadOnly))
         return false;
-    const QByteArray homeField = ':' + QByteArray(currentUser->pw_dir) + ':';
+    const QByteArray passwdHomeField = ':' + QByteArray(currentUser->pw_dir) + ':';
     QByteArray text = passwdFile.readAll();
     const qsizetype userLineOffset =
         ('\n' + text).indexOf('\n' + QByteArray(currentUser->pw_name) + ':');
-    const qsizetype homeFieldOffset = text.indexOf(homeField, userLineOffset);
+    const qsizetype homeFieldOffset = text.indexOf(passwdHomeField, userLineOffset);
     write(m_folder.filePath(u"passwd"_s),
-          text.replace(homeFieldOffset, homeField.size(), ':' + folder.toLocal8Bit() + ':'));
+          text.replace(homeFieldOffset, passwdHomeField.size(), ':' + folder.toLocal8Bit() + ':'));
     return overrideEtcFile(u"passwd"_s);
 }
 

@@ -15,12 +15,12 @@ namespace {
 /// /usr/lib/postgresql, which is not in PATH.
 QString postgresProgramPath(const QString &name)
 {
-    const QDir versionsFolder(u"/usr/lib/postgresql"_s);
-    const QStringList versionNames =
-        versionsFolder.entryList(QDir::Dirs | QDir::NoDotAndDotDot, QDir::Name | QDir::Reversed);
+    const QDir postgresVersionsFolder(u"/usr/lib/postgresql"_s);
+    const QStringList versionNames = postgresVersionsFolder.entryList(
+        QDir::Dirs | QDir::NoDotAndDotDot, QDir::Name | QDir::Reversed);
     return versionNames.isEmpty()
                ? findProgram(name)
-               : versionsFolder.filePath(versionNames.first() + u"/bin/"_s + name);
+               : postgresVersionsFolder.filePath(versionNames.first() + u"/bin/"_s + name);
 }
 
 /// Returns the command line that starts a PostgreSQL program. If the test runs as root, the command

@@ -16,7 +16,7 @@ QString generatedDocPath(const QString &name)
 }
 
 /// Runs a shell and returns its output lines. On an error, returns the error text as the only item.
-QStringList runShellForLines(const QString &shell, const QStringList &arguments,
+QStringList shellOutputLines(const QString &shell, const QStringList &arguments,
                              const QString &folder = {})
 {
     QProcess process;
@@ -85,7 +85,7 @@ QStringList bashCompletions(const QStringList &typedWords, const QString &folder
         function=${function#*-F }
         ${function% *} "$1" "${COMP_WORDS[COMP_CWORD]}" "${COMP_WORDS[COMP_CWORD - 1]}"
         printf '%s\n' "${COMPREPLY[@]}")"_s;
-    return runShellForLines(
+    return shellOutputLines(
         u"bash"_s,
         QStringList{u"--norc"_s, u"-c"_s, script, generatedDocPath(typedWords.first())} +
             typedWords,
@@ -96,7 +96,7 @@ QStringList fishCompletions(const QStringList &typedWords, const QString &folder
 {
     const QString file = generatedDocPath(typedWords.first() + u".fish"_s);
     QStringList completions =
-        runShellForLines(u"fish"_s,
+        shellOutputLines(u"fish"_s,
                          {u"--no-config"_s, u"-c"_s, u"source $argv[1]; complete -C $argv[2]"_s,
                           file, typedWords.join(u' ')},
                          folder);
@@ -133,7 +133,7 @@ QStringList zshCompletions(const QStringList &typedWords, const QString &folder)
         zpty -r shell output '*DONE*'
         zpty -d shell
         print -rl -- ${(ou)${(M)${(f)output//$'\r'}:#OFFER *}#OFFER })"_s;
-    return runShellForLines(
+    return shellOutputLines(
         u"zsh"_s, {u"-f"_s, u"-c"_s, script, generatedDocPath({}), typedWords.join(u' ')}, folder);
 }
 

@@ -196,9 +196,9 @@ void randomizeNodeHosts(ClusterPlan &plan, RandomChooser &chooser)
             areAllNodesOnOneHost ? int(i) * 10 : (chooser.isTrueOneTimeIn(4) ? 5 : 0);
         // Never give dashboard nodes a shared host name. Importing such a cluster would mistake
         // that name for the name of a load balancer.
-        const bool sharesHostName =
+        const bool usesSharedHostName =
             chooser.isTrueOneTimeIn(4) && !node.roles.testFlag(Role::Dashboard);
-        node.hostName = sharesHostName ? u"das.example.com"_s : node.id + u".example.com"_s;
+        node.hostName = usesSharedHostName ? u"das.example.com"_s : node.id + u".example.com"_s;
         node.managementHostName = u"mgt."_s + node.hostName;
     }
 }

@@ -15,7 +15,7 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-void unpackSample(const QString &home)
+void unpackSamplePack(const QString &home)
 {
     const std::unique_ptr<PackSource> pack = samplePack();
     for (const QString &name : samplePackFiles()) {
@@ -37,7 +37,7 @@ ClusterPlan samplePlanWithHomes(const QString &folder)
     ClusterPlan plan = samplePlan(Pattern::FullyDistributed, kSamplePackProductId);
     for (NodePlan &node : plan.nodes) {
         node.home = folder + u"/homes/"_s + node.id;
-        unpackSample(node.home);
+        unpackSamplePack(node.home);
     }
     if (!writeFile(samplePlanPath(folder), planToJson(plan), kPublicFileMode))
         qFatal("cannot write the plan");

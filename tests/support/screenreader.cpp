@@ -65,15 +65,15 @@ QJsonDocument ScreenReader::read(const QString &page, const QStringList &argumen
     wizard.setProcessEnvironment(m_environment);
     wizard.setProcessChannelMode(QProcess::ForwardedChannels);
     wizard.start(m_wizardProgram, {m_session.path(u"plan/sample.dasplan"_s), u"--page"_s, page});
-    QProcess readerScriptProcess;
-    readerScriptProcess.setProcessEnvironment(m_environment);
-    readerScriptProcess.setProcessChannelMode(QProcess::ForwardedErrorChannel);
-    readerScriptProcess.start(kSystemPythonPath,
+    QProcess screenReaderProcess;
+    screenReaderProcess.setProcessEnvironment(m_environment);
+    screenReaderProcess.setProcessChannelMode(QProcess::ForwardedErrorChannel);
+    screenReaderProcess.start(kSystemPythonPath,
                               QStringList{testSourcesFolder() + u"/support/screenreader.py"_s} +
                                   arguments);
-    readerScriptProcess.waitForFinished(kScreenReaderTimeoutMs);
+    screenReaderProcess.waitForFinished(kScreenReaderTimeoutMs);
     stopProcess(wizard);
-    return QJsonDocument::fromJson(readerScriptProcess.readAllStandardOutput());
+    return QJsonDocument::fromJson(screenReaderProcess.readAllStandardOutput());
 }
 
 bool ScreenReader::startDisplay()

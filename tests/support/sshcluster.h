@@ -37,7 +37,7 @@ public:
 
     /// Enables the host checks that run before a deployment. Listens on the ports of the plan's
     /// external services, such as databases, so that the checks can connect to them. Call
-    /// NetworkSandbox::enter() first.
+    /// NetworkSandbox::enterNamespaces() first.
     void enablePreDeploymentChecks();
 
     /// Returns the contents of settings.yml, the file of Ansible variables for the simulated hosts.

@@ -60,7 +60,7 @@ int StandInJava::runningServerCount() const
     return int(QDir(m_folder.filePath(u"members"_s)).entryList(QDir::Files).size());
 }
 
-void StandInJava::setPorts(const QList<int> &ports) const
+void StandInJava::setListeningPorts(const QList<int> &ports) const
 {
     QByteArray lines;
     for (const int port : ports)

@@ -27,7 +27,7 @@ public:
     int runningServerCount() const;
     /// Makes each fake server listen on `ports` when it next starts. A server binds to the IP
     /// address of its node, so all nodes must have different addresses.
-    void setPorts(const QList<int> &ports) const;
+    void setListeningPorts(const QList<int> &ports) const;
     /// Makes the server in the installation folder `home` misbehave from its next start on. To turn
     /// the fault off for all servers, pass an empty `home`. The values of `faultName` are:
     /// - "port-taken": The server exits.

@@ -55,7 +55,7 @@ def address(configuration):
 
 
 def listen(own_address):
-    """Returns listening sockets for the ports that StandInJava::setPorts() has named."""
+    """Returns listening sockets for the ports that StandInJava::setListeningPorts() has named."""
     path = os.path.join(MEMBERS, '..', 'ports')
     if not own_address or not os.path.exists(path):
         return []

@@ -38,7 +38,7 @@ QByteArray productDisplayName(const QString &productId)
 
 /// Returns whether the product's event-processor.xml has the format of DAS 3.2.0, which names the
 /// single-node mode "Single" (facts: event processing, modes).
-bool usesEventProcessorXmlOfDas320(const QString &productId)
+bool hasDas320EventProcessorFormat(const QString &productId)
 {
     return QStringList{u"wso2das-3.2.0"_s,          u"wso2ei-6.2.0"_s,
                        u"wso2ei-6.3.0"_s,           u"wso2am-analytics-2.2.0"_s,
@@ -102,7 +102,7 @@ StandInPack::StandInPack(const QString &productId)
       m_isEnterpriseIntegrator(productId.startsWith("wso2ei-"_L1))
 {
     copySamplePack();
-    adaptRecordStores();
+    adaptRecordStoresToProduct();
     adaptEventProcessorXml();
     addStartScript();
     if (m_isEnterpriseIntegrator)
@@ -161,10 +161,10 @@ void StandInPack::add(const QString &path, const QByteArray &bytes, int mode)
 
 void StandInPack::copySamplePack()
 {
-    const auto sampleSource = samplePack();
+    const auto samplePackSource = samplePack();
     const QString folder = u"repository/conf/"_s;
     for (const QString &path : samplePackFiles()) {
-        const PackFile bytes = sampleSource->read(path)->value();
+        const PackFile bytes = samplePackSource->read(path)->value();
         if (path.startsWith(folder))
             m_files.insert(configurationFolder() + u'/' + path.mid(folder.size()), bytes);
     }
@@ -205,7 +205,7 @@ void StandInPack::copySamplePack()
 /// Edits the analytics storage configuration, which was copied from DAS 3.0.0, to match the
 /// imitated product version. DAS 3.0.1 and later have no storage for search indexes. DAS 3.1.0 and
 /// later have an additional record store, EVENT_STORE_WO.
-void StandInPack::adaptRecordStores()
+void StandInPack::adaptRecordStoresToProduct()
 {
     if (m_productId == u"wso2das-3.0.0"_s)
         return;
@@ -249,7 +249,7 @@ void StandInPack::adaptEventProcessorXml()
             "            <persistenceIntervalInMinutes>15</persistenceIntervalInMinutes>\n"
             "        </persistence>\n"
             "        <checkMemberUpdateInterval>");
-    if (usesEventProcessorXmlOfDas320(m_productId))
+    if (hasDas320EventProcessorFormat(m_productId))
         replace(eventProcessorXml, "name=\"SingleNode\"", "name=\"Single\"");
     else
         removeEnclosingBlock(eventProcessorXml, "    <!-- The first mode", "name=\"SingleNode\"",
@@ -272,7 +272,7 @@ void StandInPack::addStartScript()
                 "| stop");
     if (m_isEnterpriseIntegrator)
         replace(launcher, "/repository/conf\"", "/conf\"");
-    if (m_isEnterpriseIntegrator && usesEventProcessorXmlOfDas320(m_productId)) {
+    if (m_isEnterpriseIntegrator && hasDas320EventProcessorFormat(m_productId)) {
         const QByteArray sparkEnvScript = "export CARBON_CONFIG_DIR_PATH=$CARBON_HOME/conf\n";
         const QByteArray exportStatements =
             "[ ! -e \"$CARBON_HOME/bin/load-spark-env-vars.sh\" ] ||\n"

@@ -29,7 +29,7 @@ private:
     QByteArray &file(const QString &path);
     void add(const QString &path, const QByteArray &bytes, int mode = 0644);
     void copySamplePack();
-    void adaptRecordStores();
+    void adaptRecordStoresToProduct();
     void adaptEventProcessorXml();
     void addStartScript();
     void addEnterpriseIntegratorFiles();

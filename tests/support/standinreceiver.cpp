@@ -37,13 +37,13 @@ QByteArray keystoreWithCertificate(const QByteArray &certificate)
 void installKeystore(const QString &home, const QSslCertificate &certificate)
 {
     const QString path = home + u"/repository/resources/security/wso2carbon.jks"_s;
-    const QString settingsPath = home + u"/repository/conf/carbon.xml"_s;
-    QByteArray settings = readFile(settingsPath).value();
+    const QString carbonXmlPath = home + u"/repository/conf/carbon.xml"_s;
+    QByteArray settings = readFile(carbonXmlPath).value();
     settings.replace("</Server>", "<Security><KeyStore><Location>" + path.toUtf8() +
                                       "</Location><KeyAlias>wso2carbon</KeyAlias></KeyStore>"
                                       "</Security></Server>");
     if (!writeFile(path, keystoreWithCertificate(certificate.toDer()), kPublicFileMode) ||
-        !writeFile(settingsPath, settings, kPublicFileMode))
+        !writeFile(carbonXmlPath, settings, kPublicFileMode))
         qFatal("cannot write the keystore of %s", qPrintable(home));
 }
 
@@ -84,13 +84,13 @@ QSslConfiguration selfSignedConfiguration(const QString &commonName)
 
 StandInReceiver::StandInReceiver(const NodePlan &node, const QSslConfiguration &tls,
                                  FakeClusterState &backend)
-    : m_home(node.home),
-      m_backend(backend),
+    : m_installationFolder(node.home),
+      m_clusterState(backend),
       m_process(node.home)
 {
     for (const QString &folder : {u"logs"_s, u"deployment/server"_s, u"resources/security"_s})
-        QDir().mkpath(m_home + u"/repository/"_s + folder);
-    installKeystore(m_home, tls.localCertificate());
+        QDir().mkpath(m_installationFolder + u"/repository/"_s + folder);
+    installKeystore(m_installationFolder, tls.localCertificate());
     log("INFO", "core.internal.CarbonCoreActivator", "Starting WSO2 Carbon...");
     log("INFO", "core.internal.StartupFinalizerServiceComponent", "WSO2 Carbon started in 12 sec");
     signInServer.setSslConfiguration(tls);
@@ -105,9 +105,9 @@ void StandInReceiver::deployArtifactsFrom(const QString &home)
     const QByteArray streamLoggerName = "event.stream.core.EventStreamDeployer";
     const QByteArray receiverLoggerName = "event.receiver.core.EventReceiverDeployer";
     const QByteArray eventSinkLoggerName = "analytics.eventsink.AnalyticsEventStoreDeployer";
-    const Result<QByteArray> receiverFile =
+    const Result<QByteArray> eventReceiverXml =
         readFile(home + u"/repository/deployment/server/eventreceivers/DAS_SETUP_TEST.xml"_s);
-    const qsizetype fileCount = deployedFiles(home).size();
+    const qsizetype fileCount = deployedArtifactFiles(home).size();
     if (m_hasEventStream && fileCount == 0) {
         log("INFO", eventSinkLoggerName,
             "Undeploying analytics event store: eventsink/DAS_SETUP_TEST.xml");
@@ -117,13 +117,13 @@ void StandInReceiver::deployArtifactsFrom(const QString &home)
             log("ERROR", receiverLoggerName, "DAS_SETUP_TEST.xml cannot be found");
         m_hasEventStream = false;
     }
-    if (!receiverFile && std::exchange(m_hasEventReceiver, false))
+    if (!eventReceiverXml && std::exchange(m_hasEventReceiver, false))
         log("INFO", receiverLoggerName,
             "Event Receiver undeployed successfully: DAS_SETUP_TEST.xml");
     if (m_hasEventStream || fileCount != 3)
         return;
     m_hasEventStream = m_hasEventReceiver = true;
-    m_loadedReceiverDefinitions.append(*receiverFile);
+    m_loadedReceiverDefinitions.append(*eventReceiverXml);
     log("INFO", eventSinkLoggerName,
         "Deployed successfully analytics event store: DAS_SETUP_TEST.xml");
     log("INFO", receiverLoggerName,
@@ -139,9 +139,9 @@ void StandInReceiver::deployArtifactsFrom(const QString &home)
 void StandInReceiver::log(const QByteArray &level, const QByteArray &source,
                           const QByteArray &message) const
 {
-    QFile file(m_home + u"/repository/logs/wso2carbon.log"_s);
+    QFile file(m_installationFolder + u"/repository/logs/wso2carbon.log"_s);
     if (!file.open(QIODevice::Append))
-        qFatal("cannot write the log of %s", qPrintable(m_home));
+        qFatal("cannot write the log of %s", qPrintable(m_installationFolder));
     const QString time = QDateTime::currentDateTime().toString(u"yyyy-MM-dd HH:mm:ss,zzz"_s);
     file.write("TID: [-1234] [] [" + time.toLatin1() + "] " + level.rightJustified(5) +
                " {org.wso2.carbon." + source + "} - " + message + '\n');
@@ -156,9 +156,9 @@ void StandInReceiver::serve(QTcpServer &server, const NodePlan &node, int port, 
         const auto read = [this, &server, socket, respond, request = QByteArray()]() mutable {
             const QByteArray bytes = socket->readAll();
             request += bytes;
-            m_backend.receivedBytes += bytes;
+            m_clusterState.receivedBytes += bytes;
             if (&server == &eventServer)
-                m_backend.unencryptedBytes += bytes;
+                m_clusterState.unencryptedBytes += bytes;
             const QByteArray response = (this->*respond)(request);
             if (response.isEmpty())
                 return;
@@ -185,13 +185,13 @@ QByteArray StandInReceiver::respondToBinaryProtocol(const QByteArray &request)
         qint32 userLength = 0;
         qint32 passwordLength = 0;
         fields >> userLength >> passwordLength;
-        ++m_backend.signInCount;
-        if (!m_backend.signInErrorMessage.isEmpty())
-            return exceptionReply(m_backend.signInErrorMessage);
-        if (body.mid(8, userLength) != m_backend.user ||
-            body.mid(8 + userLength, passwordLength) != m_backend.password)
+        ++m_clusterState.signInCount;
+        if (!m_clusterState.signInErrorMessage.isEmpty())
+            return exceptionReply(m_clusterState.signInErrorMessage);
+        if (body.mid(8, userLength) != m_clusterState.user ||
+            body.mid(8 + userLength, passwordLength) != m_clusterState.password)
             return exceptionReply("wrong userName or password");
-        ++m_backend.openSessionCount;
+        ++m_clusterState.openSessionCount;
         return QByteArray("\2\0\0\0", 4) + char(kSessionId.size()) + kSessionId;
     }
     QByteArray session;
@@ -199,7 +199,7 @@ QByteArray StandInReceiver::respondToBinaryProtocol(const QByteArray &request)
     if (session != kSessionId)
         return exceptionReply(session + " expired");
     if (kind == 1) {
-        --m_backend.openSessionCount;
+        --m_clusterState.openSessionCount;
         return {1, '\0'};
     }
     qint32 count = 0;
@@ -213,10 +213,11 @@ QByteArray StandInReceiver::respondToBinaryProtocol(const QByteArray &request)
     // A real server loses events if an event receiver reuses the name of a removed one. Imitate
     // this by dropping the events if the same definition file was loaded before (facts: clients,
     // test stream in a pair).
-    const bool isReceiving = m_hasEventReceiver && m_loadedReceiverDefinitions.count(
-                                                       m_loadedReceiverDefinitions.last()) == 1;
-    if (isReceiving && m_backend.storesEvents && count == 1 && stream == "DAS_SETUP_TEST:1.0.0")
-        m_backend.eventTokenByReceiverName.insert(receiver, token);
+    const bool acceptsEvents = m_hasEventReceiver && m_loadedReceiverDefinitions.count(
+                                                         m_loadedReceiverDefinitions.last()) == 1;
+    if (acceptsEvents && m_clusterState.storesEvents && count == 1 &&
+        stream == "DAS_SETUP_TEST:1.0.0")
+        m_clusterState.eventTokenByReceiverName.insert(receiver, token);
     return {1, '\0'};
 }
 
@@ -224,30 +225,31 @@ QByteArray StandInReceiver::respondToHttp(const QByteArray &request)
 {
     if (!request.endsWith(request.startsWith("POST") ? "}" : "\r\n\r\n"))
         return {};
-    for (const auto &[start, response] : m_backend.httpResponses.asKeyValueRange()) {
+    for (const auto &[start, response] : m_clusterState.httpResponses.asKeyValueRange()) {
         if (request.startsWith(start))
             return response;
     }
-    const QByteArray credentials = m_backend.user + ':' + m_backend.password;
+    const QByteArray credentials = m_clusterState.user + ':' + m_clusterState.password;
     if (!request.contains("\r\nAuthorization: Basic " + credentials.toBase64() + "\r\n"))
         return httpResponse("500", {});
     QJsonArray records;
-    int matchCount = 0;
-    for (const auto &[receiver, token] : m_backend.eventTokenByReceiverName.asKeyValueRange()) {
+    int matchingEventCount = 0;
+    for (const auto &[receiver, token] :
+         m_clusterState.eventTokenByReceiverName.asKeyValueRange()) {
         const QJsonObject values{{u"receiver"_s, QString::fromUtf8(receiver)},
                                  {u"token"_s, QString::fromUtf8(token)}};
         records.append(QJsonObject{{u"tableName"_s, u"DAS_SETUP_TEST"_s}, {u"values"_s, values}});
-        if (m_backend.indexesEvents && request.contains(R"("query":"token:)" + token + '"'))
-            ++matchCount;
+        if (m_clusterState.indexesEvents && request.contains(R"("query":"token:)" + token + '"'))
+            ++matchingEventCount;
     }
     if (request.startsWith("GET /analytics/tables/DAS_SETUP_TEST "))
         return httpResponse("200", QJsonDocument(records).toJson(QJsonDocument::Compact));
     if (request.startsWith("POST /analytics/search_count "))
-        return httpResponse("200", QByteArray::number(matchCount));
+        return httpResponse("200", QByteArray::number(matchingEventCount));
     return httpResponse("404", {});
 }
 
-QStringList deployedFiles(const QString &home)
+QStringList deployedArtifactFiles(const QString &home)
 {
     QStringList paths;
     QDirIterator files(home + u"/repository/deployment"_s, QDir::Files | QDir::Hidden,

@@ -58,8 +58,8 @@ private:
     QByteArray respondToBinaryProtocol(const QByteArray &request);
     QByteArray respondToHttp(const QByteArray &request);
 
-    QString m_home;
-    FakeClusterState &m_backend;
+    QString m_installationFolder;
+    FakeClusterState &m_clusterState;
     StandInServer m_process;
     bool m_hasEventStream = false;
     bool m_hasEventReceiver = false;
@@ -69,6 +69,6 @@ private:
 };
 
 /// Returns the paths of all files below repository/deployment of an installation folder.
-QStringList deployedFiles(const QString &home);
+QStringList deployedArtifactFiles(const QString &home);
 
 } // namespace das::test

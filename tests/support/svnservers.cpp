@@ -47,7 +47,7 @@ bool SvnServers::start()
 {
     QDir(m_apache.folder()).mkdir(u"home"_s);
     makeRepositories();
-    writeAccessFiles();
+    writeAccessControlFiles();
     makeCertificates();
     m_apache.writeFile(u"httpd.conf"_s, apacheConfiguration());
     return m_svnserve.start(u"svnserve"_s,
@@ -83,7 +83,7 @@ void SvnServers::makeRepositories()
                           url + u"used/-1234"_s, url + u"secret"_s, url + u"elsewhere"_s});
 }
 
-void SvnServers::writeAccessFiles()
+void SvnServers::writeAccessControlFiles()
 {
     QByteArray passwords = "[users]\n";
     for (const QString &user : {u"writer"_s, u"reader"_s, u"elsewhere"_s}) {

@@ -53,7 +53,7 @@ public:
 private:
     QString repository(const QString &name) const;
     void makeRepositories();
-    void writeAccessFiles();
+    void writeAccessControlFiles();
     void makeCertificates();
     QByteArray apacheConfiguration() const;
 

@@ -26,7 +26,7 @@ sockaddr_in loopbackAddress(int port)
 } // namespace
 
 TruncatingProxy::TruncatingProxy(int serverPort, int byteLimit, bool closesAtLimit)
-    : m_bytesUntilLimit(byteLimit),
+    : m_bytesLeftToForward(byteLimit),
       m_shouldCloseAtByteLimit(closesAtLimit)
 {
     sockaddr_in address = loopbackAddress(0);
@@ -74,7 +74,7 @@ void TruncatingProxy::forward(int client, int server)
     char buffer[4096];
     while (!m_isStopping) {
         pollfd pollRequest[2] = {{client, POLLIN, 0},
-                                 {server, short(m_bytesUntilLimit > 0 ? POLLIN : 0), 0}};
+                                 {server, short(m_bytesLeftToForward > 0 ? POLLIN : 0), 0}};
         if (::poll(pollRequest, 2, 20) <= 0)
             continue;
         if (pollRequest[0].revents != 0) {
@@ -84,14 +84,15 @@ void TruncatingProxy::forward(int client, int server)
             ::send(server, buffer, size_t(count), MSG_NOSIGNAL);
         }
         if ((pollRequest[1].revents & POLLIN) != 0) {
-            const int maxBytes = std::min<int>(sizeof buffer, std::max<int>(1, m_bytesUntilLimit));
+            const int maxBytes =
+                std::min<int>(sizeof buffer, std::max<int>(1, m_bytesLeftToForward));
             const ssize_t count = ::recv(server, buffer, size_t(maxBytes), 0);
             if (count <= 0)
                 return;
             ::send(client, buffer, size_t(count), MSG_NOSIGNAL);
-            m_bytesUntilLimit -= int(count);
+            m_bytesLeftToForward -= int(count);
         }
-        if (m_shouldCloseAtByteLimit && m_bytesUntilLimit <= 0)
+        if (m_shouldCloseAtByteLimit && m_bytesLeftToForward <= 0)
             return;
     }
 }

@@ -22,7 +22,7 @@ private:
     void serve(int serverPort);
     void forward(int client, int server);
 
-    std::atomic<int> m_bytesUntilLimit;
+    std::atomic<int> m_bytesLeftToForward;
     bool m_shouldCloseAtByteLimit;
     int m_listeningSocket = -1;
     int m_port = 0;

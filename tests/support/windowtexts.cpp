@@ -65,7 +65,7 @@ private:
 };
 
 /// Returns whether `widget` is an action button inside a line edit, which shows only its icon.
-bool isLineEditAction(const QWidget &widget)
+bool isButtonInsideLineEdit(const QWidget &widget)
 {
     return qobject_cast<const QLineEdit *>(widget.parentWidget()) != nullptr;
 }
@@ -127,7 +127,7 @@ QList<WindowText> truncatedTexts(QWidget &window)
         if (hasWordWrap(*widget) && widget->heightForWidth(widget->width()) > widget->height())
             truncatedWidgetTexts.append({text, u"the last line is cut off"_s});
         if ((text.isEmpty() && tabs == nullptr) || isElided || hasWordWrap(*widget) ||
-            isLineEditAction(*widget))
+            isButtonInsideLineEdit(*widget))
             continue;
         if (widget->sizeHint().width() > widget->width())
             truncatedWidgetTexts.append(
