@@ -86,12 +86,11 @@ int writeScreenshots(das::SetupWizard &wizard, const QString &folder)
     qputenv("PATH", {});
     // Move the mouse pointer off the window, so that the screenshots show no hover effects.
     QCursor::setPos(kScreenshotSize.width() * 4, 0);
-    QEventLoop windowOpeningEventLoop;
-    QObject::connect(&wizard, &das::SetupWizard::opened, &windowOpeningEventLoop,
-                     &QEventLoop::quit);
-    QTimer::singleShot(kScreenshotWaitTimeoutMs, &windowOpeningEventLoop, &QEventLoop::quit);
+    QEventLoop waitForWindowLoop;
+    QObject::connect(&wizard, &das::SetupWizard::opened, &waitForWindowLoop, &QEventLoop::quit);
+    QTimer::singleShot(kScreenshotWaitTimeoutMs, &waitForWindowLoop, &QEventLoop::quit);
     wizard.show();
-    windowOpeningEventLoop.exec();
+    waitForWindowLoop.exec();
     int screenshotNumber = 0;
     for (const QString &id : wizard.stepIds()) {
         wizard.goToStep(id);
