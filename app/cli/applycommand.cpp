@@ -59,18 +59,18 @@ bool recoverInterruptedFolders(const QList<NodeSource> &sources, CommandContext 
     QStringList homes;
     for (const NodeSource &source : sources)
         homes.append(source.node.folderOnThisComputer());
-    const Result<QStringList> recovered = recoverInterruptedDeployments(homes);
-    if (!recovered) {
-        context.reportError(ExitFailure, recovered.error());
+    const Result<QStringList> recoveredFolders = recoverInterruptedDeployments(homes);
+    if (!recoveredFolders) {
+        context.reportError(ExitFailure, recoveredFolders.error());
         return false;
     }
-    for (const QString &home : *recovered)
+    for (const QString &home : *recoveredFolders)
         context.printMessage(Text::tr("%1: restored after an interrupted deployment").arg(home));
     return true;
 }
 
-LocalFolderChanges toLocalFolder(const NodeSource &source, const NodeChanges &changes,
-                                 const DeploymentInput &work)
+LocalFolderChanges toLocalFolderChanges(const NodeSource &source, const NodeChanges &changes,
+                                        const DeploymentInput &work)
 {
     const std::optional<FolderMove> move = localFolderMove(source, work.plan);
     const QString home = move ? move->to : source.node.folderOnThisComputer();
@@ -85,24 +85,24 @@ Result<QList<LocalFolderChanges>> computeFolderChanges(const QList<NodeSource> &
                                                        const CommandContext &context)
 {
     QList<LocalFolderChanges> homes;
-    const auto newTask = [&]() -> NodeTask {
+    const auto createNodeTask = [&]() -> NodeTask {
         return [&](int index, const NodeChanges &node,
                    const CancelCheck & /*isCancelled*/) -> Result<JobCompletionCallback> {
             return [&homes, &context, notes = node.notes,
-                    home = toLocalFolder(sources[index], node, work)] {
+                    home = toLocalFolderChanges(sources[index], node, work)] {
                 for (const QString &note : notes)
                     context.printMessage(home.changes.nodeId + u": "_s + note);
                 homes.append(home);
             };
         };
     };
-    return forEachNode(work, sources, newTask).map([&homes] { return homes; });
+    return forEachNode(work, sources, createNodeTask).map([&homes] { return homes; });
 }
 
 /// Returns true if no server runs in the installation folders, or if the user agrees to deploy
 /// anyway.
-bool confirmRunningServers(const PackInspectionResults &packs, bool hasYesOption,
-                           CommandContext &context)
+bool confirmDeployingToRunningServers(const PackInspectionResults &packs, bool hasYesOption,
+                                      CommandContext &context)
 {
     const bool isRunning = std::ranges::any_of(packs.homes, &PackInspectionResult::isRunning);
     if (!isRunning || hasYesOption || context.askYesNo(Text::tr("Deploy anyway?")))
@@ -112,10 +112,10 @@ bool confirmRunningServers(const PackInspectionResults &packs, bool hasYesOption
     return false;
 }
 
-void printLocalResult(const QList<LocalFolderChanges> &folders, const LocalDeploymentResult &result,
-                      const CommandContext &context)
+void printLocalDeploymentResult(const QList<LocalFolderChanges> &folders,
+                                const LocalDeploymentResult &result, const CommandContext &context)
 {
-    bool hasChanged = !result.homes.isEmpty();
+    bool wasAnyFolderChanged = !result.homes.isEmpty();
     for (const auto &[changes, needsUnpacking, previousHome] : folders) {
         if (needsUnpacking)
             context.printMessage(Text::tr("%1: the product pack was unpacked in %2")
@@ -124,7 +124,7 @@ void printLocalResult(const QList<LocalFolderChanges> &folders, const LocalDeplo
             context.print(Text::tr("%1: has moved to %2 with its settings, node ID, index and "
                                    "applications. %3 remains for undo; do not start its server")
                               .arg(changes.nodeId, changes.home, previousHome));
-        hasChanged = hasChanged || !previousHome.isEmpty();
+        wasAnyFolderChanged = wasAnyFolderChanged || !previousHome.isEmpty();
     }
     for (const DeployedFolder &home : result.homes) {
         for (const QString &path : home.files)
@@ -133,7 +133,7 @@ void printLocalResult(const QList<LocalFolderChanges> &folders, const LocalDeplo
     }
     for (const QString &note : result.notes)
         context.printMessage(note);
-    if (!hasChanged)
+    if (!wasAnyFolderChanged)
         context.printMessage(Text::tr("All nodes on this computer are up to date"));
 }
 
@@ -166,12 +166,12 @@ void runApply(CommandContext &context)
         packs->homes.remove(home.previousHome);
     }
     printPackWarnings(*work, *packs, context);
-    if (!confirmRunningServers(*packs, context.hasFlag(u"--yes"_s), context))
+    if (!confirmDeployingToRunningServers(*packs, context.hasFlag(u"--yes"_s), context))
         return;
     const Result<LocalDeploymentResult> result = deployLocally(*work, *homes);
     if (!result)
         return context.reportError(result.error());
-    printLocalResult(*homes, *result, context);
+    printLocalDeploymentResult(*homes, *result, context);
 }
 
 } // namespace

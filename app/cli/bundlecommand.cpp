@@ -31,13 +31,13 @@ void runBundle(CommandContext &context)
         inspectNodeSources(nodeSources, *work, context);
     if (!packs || !fetchMissingJars(*work, context))
         return;
-    const Interruption stopSignals;
+    const Interruption interruption;
     printPackWarnings(*work, *packs, context);
-    const auto shouldContinue = [&](int /*doneCount*/) { return !stopSignals.isStopRequested(); };
+    const auto shouldContinue = [&](int /*doneCount*/) { return !interruption.isStopRequested(); };
     const Result<ExportResult> exportResult =
         writeBundles(*work, context.text(u"--out"_s), shouldContinue,
                      wantsFullBundles ? BundleKind::WholePack : BundleKind::ChangedFiles);
-    if (!exportResult && stopSignals.isStopRequested())
+    if (!exportResult && interruption.isStopRequested())
         return context.reportError(ExitFailure, exportResult.error());
     if (!exportResult)
         return context.reportError(exportResult.error());

@@ -62,7 +62,7 @@ void runCheck(CommandContext &context)
     if (errorCount > 0)
         context.exitCode = ExitIssuesFound;
     else if (!isPackMissing)
-        context.printNextCommand(u"test"_s, context.planFile());
+        context.suggestNextCommand(u"test"_s, context.planFile());
 }
 
 } // namespace

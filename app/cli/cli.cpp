@@ -77,21 +77,23 @@ QString closestOption(const CLI::App &parser, const QString &typed)
 
 QString describeUnknownArgument(const CLI::App &rootParser, const QString &word)
 {
-    const auto withSuggestion = [](const QString &message, const QString &suggestion) {
+    const auto appendSuggestion = [](const QString &message, const QString &suggestion) {
         return suggestion.isEmpty()
                    ? message
                    : message + u'\n' + Text::tr("Did you mean \"%1\"?").arg(suggestion);
     };
-    const std::vector<CLI::App *> parsers = rootParser.get_subcommands();
+    const std::vector<CLI::App *> subcommandParsers = rootParser.get_subcommands();
     if (word.startsWith(u'-'))
-        return withSuggestion(Text::tr("unknown option: %1").arg(word),
-                              closestOption(parsers.empty() ? rootParser : *parsers.front(), word));
-    if (!parsers.empty())
+        return appendSuggestion(
+            Text::tr("unknown option: %1").arg(word),
+            closestOption(subcommandParsers.empty() ? rootParser : *subcommandParsers.front(),
+                          word));
+    if (!subcommandParsers.empty())
         return Text::tr("unknown argument: %1").arg(word);
     QStringList names;
     for (const Command &command : visibleCommands())
         names.append(command.name);
-    return withSuggestion(Text::tr("unknown command: %1").arg(word), closestWord(word, names));
+    return appendSuggestion(Text::tr("unknown command: %1").arg(word), closestWord(word, names));
 }
 
 /// Returns a description of a parse error. Common errors get a translated text instead of CLI11's.
@@ -118,9 +120,9 @@ QString describeParseError(const CLI::App &rootParser, const CLI::Error &error)
 QString usageErrorMessage(const CLI::App *rootParser, const CLI::Error &error)
 {
     QString helpCommandLine = u"das-setup --help"_s;
-    if (const auto parsers = rootParser->get_subcommands(); !parsers.empty())
-        helpCommandLine =
-            u"das-setup %1 --help"_s.arg(QString::fromStdString(parsers.front()->get_name()));
+    if (const auto subcommandParsers = rootParser->get_subcommands(); !subcommandParsers.empty())
+        helpCommandLine = u"das-setup %1 --help"_s.arg(
+            QString::fromStdString(subcommandParsers.front()->get_name()));
     const QString helpHint = Text::tr("See `%1`.").arg(helpCommandLine);
     return describeParseError(*rootParser, error) + u'\n' + helpHint + u'\n';
 }
@@ -139,9 +141,9 @@ QList<Command> commands()
 
 QList<Command> visibleCommands()
 {
-    QList<Command> visible = commands();
-    visible.removeIf([](const Command &command) { return command.isHidden; });
-    return visible;
+    QList<Command> listedCommands = commands();
+    listedCommands.removeIf([](const Command &command) { return command.isHidden; });
+    return listedCommands;
 }
 
 CommandOption planOption()
@@ -170,7 +172,7 @@ namespace {
 
 /// Returns the arguments after the program's name, with "help COMMAND" turned into
 /// "COMMAND --help".
-QStringList withHelpAsOption(const QStringList &arguments)
+QStringList convertHelpCommandToOption(const QStringList &arguments)
 {
     if (arguments.value(1) != "help"_L1)
         return arguments.mid(1);
@@ -197,7 +199,7 @@ void parseAndRunCommand(const QStringList &arguments, CommandContext &context)
         addSubcommand(rootParser, command);
 
     std::vector<std::string> parserArguments;
-    for (const QString &argument : withHelpAsOption(arguments))
+    for (const QString &argument : convertHelpCommandToOption(arguments))
         parserArguments.insert(parserArguments.begin(), argument.toStdString());
     try {
         rootParser.parse(parserArguments);

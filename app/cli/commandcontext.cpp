@@ -71,7 +71,7 @@ void CommandContext::printWrittenPaths(const QStringList &paths,
     }
 }
 
-void CommandContext::printNextCommand(const QString &command, const QString &plan) const
+void CommandContext::suggestNextCommand(const QString &command, const QString &plan) const
 {
     QString line = u"das-setup %1 %2"_s.arg(command, shellQuoted(plan));
     if (const QString secrets = text(u"--secrets"_s); !secrets.isEmpty())
@@ -90,14 +90,14 @@ bool CommandContext::write(const QString &path, const QByteArray &bytes)
     return wasBackupCopyMade.has_value();
 }
 
-bool CommandContext::isAtTerminal() const
+bool CommandContext::isInteractive() const
 {
     return &streams.in == &std::cin && isatty(STDIN_FILENO) != 0;
 }
 
 bool CommandContext::askYesNo(const QString &question) const
 {
-    if (!isAtTerminal())
+    if (!isInteractive())
         return false;
     streams.err << question.toStdString() << " [y/N] " << std::flush;
     std::string answer;
@@ -202,7 +202,7 @@ std::optional<PackInspectionResults> inspectNodeSources(const QList<NodeSource> 
                                                         CommandContext &context)
 {
     PackInspectionResults packs;
-    CachingPack packReadCache;
+    CachingPack cachingPackReader;
     PackInspectionResult packInspectionResult;
     for (const auto &[node, path] : nodeSources) {
         const bool startsFromProductPack =
@@ -212,10 +212,10 @@ std::optional<PackInspectionResults> inspectNodeSources(const QList<NodeSource> 
         const std::unique_ptr<PackSource> pack = openProductPack(work, path, context);
         if (!pack)
             return std::nullopt;
-        if (packReadCache.setPack(*pack))
+        if (cachingPackReader.setPack(*pack))
             packInspectionResult.isRunning = serverProcessId(*pack, *work.profile) != 0;
         else
-            packInspectionResult = inspectPackFiles(packReadCache, *work.profile);
+            packInspectionResult = inspectPackFiles(cachingPackReader, *work.profile);
         if (startsFromProductPack)
             packs.source = packInspectionResult;
         else

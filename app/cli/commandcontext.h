@@ -52,12 +52,12 @@ struct CommandContext {
     /// Prints a hint to standard error that suggests which subcommand to run next, such as "test".
     /// The suggested command line includes the plan file `plan` and any --secrets option. Does
     /// nothing if --json was given.
-    void printNextCommand(const QString &command, const QString &plan) const;
+    void suggestNextCommand(const QString &command, const QString &plan) const;
     /// Writes `bytes` to the file `path`. If the file exists with different content, it is first
     /// saved as "PATH~". On failure, prints the error, sets the exit code and returns false.
     bool write(const QString &path, const QByteArray &bytes);
     /// Returns whether the input stream is a terminal, so that the user can be prompted.
-    bool isAtTerminal() const;
+    bool isInteractive() const;
     /// Asks a yes/no question on the terminal. Returns false unless the user answers "y" or "Y".
     bool askYesNo(const QString &question) const;
     /// Prints `error` to standard error and sets the exit code. This function does not end the

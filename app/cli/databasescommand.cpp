@@ -75,7 +75,7 @@ void createDatabases(DeploymentInput &work, CommandContext &context)
         return context.reportError(ExitFailure, preparedDatabases.error());
     printDatabaseCreationResults(work.plan, *preparedDatabases, context);
     printSqlForAdministrators(work, context);
-    context.printNextCommand(u"test"_s, context.planFile());
+    context.suggestNextCommand(u"test"_s, context.planFile());
 }
 
 void runDatabases(CommandContext &context)

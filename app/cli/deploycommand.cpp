@@ -25,7 +25,7 @@ constexpr int kStateColumnWidth = 12;
 
 /// Returns true for a node that was removed from the plan and that this deployment leaves alone,
 /// for example because its host cannot be reached.
-bool isUntouchedFormerNode(const NodeProgress &node)
+bool isRemovedNodeSkipped(const NodeProgress &node)
 {
     return node.step == DeploymentStep::Waiting && node.group == 0 && !node.plannedAction.isEmpty();
 }
@@ -37,7 +37,7 @@ QString progressKeyword(const NodeProgress &node)
                                    u"started"_s, u"joined"_s,  u"restored"_s,   u"removed"_s};
     if (node.hasFailed)
         return u"failed"_s;
-    return isUntouchedFormerNode(node) ? u"skipped"_s : words[qsizetype(node.step)];
+    return isRemovedNodeSkipped(node) ? u"skipped"_s : words[qsizetype(node.step)];
 }
 
 QString formatProgressLine(const NodeProgress &node)
@@ -58,8 +58,9 @@ std::function<void(const QList<NodeProgress> &)> progressPrinter(const CommandCo
             lastLineByNode = QHash<QString, QString>()](const QList<NodeProgress> &nodes) mutable {
         for (const NodeProgress &node : nodes) {
             const QString line = formatProgressLine(node);
-            const bool hasProgress = node.step != DeploymentStep::Waiting && !node.hasFailed;
-            if (hasProgress && std::exchange(lastLineByNode[node.node], line) != line)
+            const bool shouldPrintProgress =
+                node.step != DeploymentStep::Waiting && !node.hasFailed;
+            if (shouldPrintProgress && std::exchange(lastLineByNode[node.node], line) != line)
                 context.printMessage(line);
         }
     };
@@ -106,11 +107,12 @@ bool confirmClosingEventPorts(DeploymentKind kind, const CommandContext &context
 
 /// Asks the user to confirm that nodes move to new installation folders. Returns false if the user
 /// declines. With --yes or without a terminal, it returns true without asking.
-bool confirmMoves(const DeploymentReview &review, CommandContext &context)
+bool confirmFolderMoves(const DeploymentReview &review, CommandContext &context)
 {
-    if (review.movingNodes.isEmpty() || context.hasFlag(u"--yes"_s) || !context.isAtTerminal() ||
+    if (review.nodesMovingToNewFolder.isEmpty() || context.hasFlag(u"--yes"_s) ||
+        !context.isInteractive() ||
         context.askYesNo(Text::tr("Move these nodes to their new installation folders: %1?")
-                             .arg(review.movingNodes.join(u", "_s))))
+                             .arg(review.nodesMovingToNewFolder.join(u", "_s))))
         return true;
     context.reportError(ExitUsage, {Text::tr("nothing was changed; use --yes to confirm")});
     return false;
@@ -214,12 +216,13 @@ void runDeployment(DeploymentKind kind, CommandContext &context)
          .settingsFile = context.text(u"--settings"_s),
          .prepareDatabases = context.hasFlag(u"--no-databases"_s) ? DatabasePreparation()
                                                                   : databasePreparationStep(*work),
-         .signIn = terminalSignInQuestions(context),
+         .signIn = terminalSignInCallbacks(context),
          .confirmTakeOver = [&](const QString &holder) { return confirmTakeOver(holder, context); },
          .confirmClosingEventPorts = [&] { return confirmClosingEventPorts(kind, context); },
          .confirmChanges =
              [&](const DeploymentReview &review) {
-                 return confirmMoves(review, context) && confirmChanges(review, kind, context);
+                 return confirmFolderMoves(review, context) &&
+                        confirmChanges(review, kind, context);
              },
          .reportProgress = progressPrinter(context),
          .stopRequest = createStopRequestCallback(interruption, context)});

@@ -28,7 +28,7 @@ QJsonObject toJson(const QString &nodeId, const FileChange &file, const FileDiff
 
 /// Prints two diffs for each deployed file: original against deployed, and deployed against
 /// current. Sets the exit code to ExitIssuesFound if a file has changed since the deployment.
-void printDeployedDiffs(const QList<NodePlan> &nodes, CommandContext &context)
+void printDiffsOfDeployedFiles(const QList<NodePlan> &nodes, CommandContext &context)
 {
     const auto printDiffs = [&](const QString &nodeId, const FileChange &file,
                                 const DiffPathPrefixes &diffHeaderPrefixes) {
@@ -88,13 +88,13 @@ void printDiffResult(const ClusterPlan &plan, qsizetype changedFileCount,
         return QFileInfo(node.folderOnThisComputer()).isDir();
     });
     if (changedFileCount > 0)
-        context.printNextCommand(areFoldersLocal ? u"deploy --local"_s : u"deploy"_s,
-                                 context.planFile());
+        context.suggestNextCommand(areFoldersLocal ? u"deploy --local"_s : u"deploy"_s,
+                                   context.planFile());
 }
 
 /// Prints each node that the plan moves to another installation folder. A move counts as a
 /// difference, so it sets the exit code to ExitIssuesFound.
-void printMoves(const ChangeReview &review, CommandContext &context)
+void printFolderMoves(const ChangeReview &review, CommandContext &context)
 {
     for (qsizetype i = 0; i < review.sources().size(); ++i) {
         if (const std::optional<FolderMove> move = review.move(i)) {
@@ -115,12 +115,12 @@ void runDiff(CommandContext &context)
         return context.reportError(ExitUsage, {text.arg(selectedNodeId), work->planFile});
     }
     if (context.hasFlag(u"--sides"_s))
-        return printDeployedDiffs(selectedNodes(*work, selectedNodeId), context);
+        return printDiffsOfDeployedFiles(selectedNodes(*work, selectedNodeId), context);
     const auto createReview = [&] {
-        ChangeReview selection(*work);
+        ChangeReview reviewOfSelectedNodes(*work);
         if (!selectedNodeId.isEmpty())
-            selection.selectNode(selectedNodeId);
-        return selection;
+            reviewOfSelectedNodes.selectNode(selectedNodeId);
+        return reviewOfSelectedNodes;
     };
     const QList<NodeSource> nodeSources = createReview().sources();
     const std::optional<PackInspectionResults> packs =
@@ -156,7 +156,7 @@ void runDiff(CommandContext &context)
     const ChangeReview review = createReview();
     if (const Result<> diffResult = review.run(createDiffTask); !diffResult)
         return context.reportError(diffResult.error());
-    printMoves(review, context);
+    printFolderMoves(review, context);
     printPackWarnings(*work, *packs, context);
     context.printJsonItems();
     if (!context.wantsJson())

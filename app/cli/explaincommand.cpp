@@ -18,14 +18,15 @@ void runExplain(CommandContext &context)
                             .arg(requestedRuleId)});
     for (const QString &ruleId :
          requestedRuleId.isEmpty() ? ruleIds() : QStringList{requestedRuleId}) {
-        const ProductFact *productFact = documentationForRule(ruleId);
+        const ProductFact *ruleDocumentation = documentationForRule(ruleId);
         if (requestedRuleId.isEmpty() || context.wantsJson())
-            context.printListItem(ruleId + u'\t' + productFact->name,
+            context.printListItem(ruleId + u'\t' + ruleDocumentation->name,
                                   {{u"rule"_s, ruleId},
-                                   {u"fact"_s, productFact->name},
-                                   {u"text"_s, productFact->text}});
+                                   {u"fact"_s, ruleDocumentation->name},
+                                   {u"text"_s, ruleDocumentation->text}});
         else
-            context.printMultilineText(productFact->title + u"\n\n"_s + productFact->text + u'\n');
+            context.printMultilineText(ruleDocumentation->title + u"\n\n"_s +
+                                       ruleDocumentation->text + u'\n');
     }
     context.printJsonItems();
 }

@@ -36,17 +36,18 @@ void reportIssues(const QList<Issue> &issues, CommandContext &context)
 /// Asks for the SSH password or the sudo password. Returns false if the user enters none.
 bool askForImportPassword(RemoteImport &remoteImport, const CommandContext &context)
 {
-    const bool isForSsh = remoteImport.question() == RemoteImport::Question::SshPassword;
+    const bool asksForSshPassword = remoteImport.question() == RemoteImport::Question::SshPassword;
     const QString host = remoteImport.hostsAwaitingAnswer().value(0);
-    const QString question =
-        isForSsh ? Text::tr("Password for SSH on %1") : Text::tr("Password for sudo on %1");
+    const QString question = asksForSshPassword ? Text::tr("Password for SSH on %1")
+                                                : Text::tr("Password for sudo on %1");
     const QString password = promptForPassword(question.arg(host), context).value_or(QString());
     remoteImport.setPassword(password);
     if (password.isEmpty()) {
         const QString message =
-            isForSsh ? Text::tr("Skipped: %1 needs an SSH password, or a key that you have copied "
-                                "to it with ssh-copy-id")
-                     : Text::tr("Skipped: %1 needs a password for sudo, or another SSH user");
+            asksForSshPassword
+                ? Text::tr("Skipped: %1 needs an SSH password, or a key that you have copied "
+                           "to it with ssh-copy-id")
+                : Text::tr("Skipped: %1 needs a password for sudo, or another SSH user");
         context.printMessage(message.arg(host));
     }
     return !password.isEmpty();
@@ -62,7 +63,7 @@ bool askUserToContinueImport(RemoteImport &remoteImport, const CommandContext &c
         for (const QString &hostDescription : remoteImport.hostsAwaitingAnswer())
             context.printMessage(linePrefix.leftJustified(12) + hostDescription);
         const bool isAnsweredYes = context.hasFlag(autoConfirmFlag) || context.askYesNo(question);
-        if (!isAnsweredYes && !context.isAtTerminal())
+        if (!isAnsweredYes && !context.isInteractive())
             context.printMessage(
                 Text::tr("Skipped; %1 answers the question: %2").arg(autoConfirmFlag, question));
         return isAnsweredYes;
@@ -159,7 +160,7 @@ void runImport(CommandContext &context)
                                  .arg(imported->plan.nodes.size())
                                  .arg(imported->issues.size()));
     if (!planPath.isEmpty())
-        context.printNextCommand(u"diff"_s, planPath);
+        context.suggestNextCommand(u"diff"_s, planPath);
 }
 
 } // namespace

@@ -18,11 +18,11 @@ namespace {
 /// the certificate is issued for those addresses and names.
 Result<> checkCertificateHostNamesAreValid(const DeploymentInput &work)
 {
-    static const QStringList hostNameAndAddressKeys{u"nodes"_s, u"ip"_s, u"hostName"_s,
-                                                    u"managementHostName"_s, u"publicName"_s};
+    static const QStringList planKeysForHostAddresses{u"nodes"_s, u"ip"_s, u"hostName"_s,
+                                                      u"managementHostName"_s, u"publicName"_s};
     for (const Issue &issue : validate(work.plan, work.profile)) {
         if (issue.severity == Severity::Error &&
-            hostNameAndAddressKeys.contains(issue.where.section(u'/', -1)))
+            planKeysForHostAddresses.contains(issue.where.section(u'/', -1)))
             return fail(u"%1: %2. %3"_s.arg(issue.where, issue.message, issue.fix.label),
                         work.planFile);
     }
@@ -44,7 +44,7 @@ Result<> saveKeystorePathInPlanFile(const QString &planFile, const QString &keys
 
 /// Checks that the key pair can be created or renewed. Checks that need the keystore password are
 /// not made here.
-Result<> checkKeysRequirements(const DeploymentInput &work, CertificateRenewal renewal)
+Result<> checkKeyPairPrerequisites(const DeploymentInput &work, CertificateRenewal renewal)
 {
     const QString &keystore = work.plan.security.keystore;
     if (!hasKeystoreFile(work.plan) && renewal == CertificateRenewal::Renew)
@@ -62,12 +62,12 @@ Result<> checkKeysRequirements(const DeploymentInput &work, CertificateRenewal r
 Result<QString> keystorePassword(ClusterPlan plan, const CommandContext &context)
 {
     const QStringList name{kKeystorePasswordName};
-    const QStringList requiredNames = hasKeystoreFile(plan) ? name : QStringList();
-    if (requiredNames.isEmpty())
+    const QStringList requiredPasswordNames = hasKeystoreFile(plan) ? name : QStringList();
+    if (requiredPasswordNames.isEmpty())
         // The keystore does not exist yet. Set a placeholder path, so that readSecrets() still
         // looks for a keystore password that was saved earlier.
         plan.security.keystore = kNewKeystorePathPlaceholder;
-    return readSecrets(context.text(u"--secrets"_s), requiredNames, plan, context, name)
+    return readSecrets(context.text(u"--secrets"_s), requiredPasswordNames, plan, context, name)
         .and_then([&context](const Secrets &secrets) -> Result<QString> {
             if (secrets.contains(kKeystorePasswordName))
                 return secrets.value(kKeystorePasswordName);
@@ -75,13 +75,13 @@ Result<QString> keystorePassword(ClusterPlan plan, const CommandContext &context
         });
 }
 
-void printKeystoreOutcome(const ClusterPlan &planBefore, const KeyPair &pair,
+void printKeystoreOutcome(const ClusterPlan &planBefore, const KeyPair &keyPair,
                           CertificateRenewal renewal, const CommandContext &context)
 {
     if (!hasKeystoreFile(planBefore))
         context.printMessage(Text::tr("Created a key pair, and entered its keystore in the plan. "
                                       "Keep the keystore private, and back it up."));
-    else if (pair.keystore != planBefore.security.keystore)
+    else if (keyPair.keystore != planBefore.security.keystore)
         context.printMessage(
             Text::tr("Copied the keystore into the JKS format, and entered the copy in the plan."));
     else if (renewal == CertificateRenewal::Keep)
@@ -89,23 +89,23 @@ void printKeystoreOutcome(const ClusterPlan &planBefore, const KeyPair &pair,
                                       "renew its certificate, use --renew."));
 }
 
-void printRenewalResult(const std::optional<ServerCertificate> &previous, const KeyPair &pair,
-                        const CommandContext &context)
+void printRenewalResult(const std::optional<ServerCertificate> &previousCertificate,
+                        const KeyPair &keyPair, const CommandContext &context)
 {
     context.printMessage(
         Text::tr("Renewed the certificate. The key is the same, so Secure Vault keeps working."));
     context.printMessage(
-        isTrustedBy(pair.certificate, {KeystoreEntry{{}, false, previous}})
+        isTrustedBy(keyPair.certificate, {KeystoreEntry{{}, false, previousCertificate}})
             ? Text::tr(
                   "WSO2's publishers that trust the previous certificate also accept this one.")
             : Text::tr("Publishers must import the new certificate before you deploy it."));
 }
 
-void printKeyPair(const ClusterPlan &plan, const KeyPair &pair, const CommandContext &context)
+void printKeyPair(const ClusterPlan &plan, const KeyPair &keyPair, const CommandContext &context)
 {
-    const ServerCertificate &certificate = pair.certificate;
-    const QString certificateFile = certificatePathForKeystore(pair.keystore);
-    context.print(Text::tr("Keystore: %1").arg(pair.keystore));
+    const ServerCertificate &certificate = keyPair.certificate;
+    const QString certificateFile = certificatePathForKeystore(keyPair.keystore);
+    context.print(Text::tr("Keystore: %1").arg(keyPair.keystore));
     context.print(Text::tr("Certificate: %1").arg(certificateFile));
     context.print(Text::tr("Names: %1").arg(certificate.names.join(u", "_s)));
     context.print(
@@ -118,7 +118,7 @@ void printKeyPair(const ClusterPlan &plan, const KeyPair &pair, const CommandCon
                                           "may only have letters, digits, hyphens and dots.")
                                      .arg(name));
     }
-    context.printNextCommand(u"deploy"_s, context.planFile());
+    context.suggestNextCommand(u"deploy"_s, context.planFile());
 }
 
 void runKeys(CommandContext &context)
@@ -128,31 +128,31 @@ void runKeys(CommandContext &context)
         return;
     const CertificateRenewal renewal =
         context.hasFlag(u"--renew"_s) ? CertificateRenewal::Renew : CertificateRenewal::Keep;
-    const Result<QString> password = checkKeysRequirements(*work, renewal).and_then([&] {
+    const Result<QString> password = checkKeyPairPrerequisites(*work, renewal).and_then([&] {
         return keystorePassword(work->plan, context);
     });
     if (!password)
         return context.reportError(ExitUsage, password.error());
-    const std::optional<ServerCertificate> previous =
+    const std::optional<ServerCertificate> previousCertificate =
         renewal == CertificateRenewal::Renew
             ? inspectKeystoreFile(work->plan.security.keystore, *password).certificate
             : std::nullopt;
-    const Result<KeyPair> pair =
+    const Result<KeyPair> keyPair =
         ensureKeyPairExists(work->plan, work->planFile, *password, renewal);
-    if (!pair)
-        return context.reportError(ExitFailure, pair.error());
-    if (pair->keystore != work->plan.security.keystore) {
-        if (const Result<> entered = saveKeystorePathInPlanFile(work->planFile, pair->keystore);
+    if (!keyPair)
+        return context.reportError(ExitFailure, keyPair.error());
+    if (keyPair->keystore != work->plan.security.keystore) {
+        if (const Result<> entered = saveKeystorePathInPlanFile(work->planFile, keyPair->keystore);
             !entered) {
-            QFile::remove(pair->keystore);
-            QFile::remove(certificatePathForKeystore(pair->keystore));
+            QFile::remove(keyPair->keystore);
+            QFile::remove(certificatePathForKeystore(keyPair->keystore));
             return context.reportError(ExitFailure, entered.error());
         }
     }
-    printKeystoreOutcome(work->plan, *pair, renewal, context);
+    printKeystoreOutcome(work->plan, *keyPair, renewal, context);
     if (renewal == CertificateRenewal::Renew)
-        printRenewalResult(previous, *pair, context);
-    printKeyPair(work->plan, *pair, context);
+        printRenewalResult(previousCertificate, *keyPair, context);
+    printKeyPair(work->plan, *keyPair, context);
 }
 
 } // namespace

@@ -94,12 +94,12 @@ QStringList requiredPasswordNames(const ClusterPlan &plan, const QStringList &se
 
 /// Summarizes all passed connection tests of one service, such as the database, in a single line of
 /// output.
-QString formatPassedChecks(const QList<ProbeReport> &passed)
+QString formatPassedChecks(const QList<ProbeReport> &passedReports)
 {
     constexpr qsizetype kMaxListedTargets = 3;
     QStringList targets;
     QStringList titles;
-    for (const ProbeReport &report : passed) {
+    for (const ProbeReport &report : passedReports) {
         targets.append(report.target);
         titles.append(report.title);
     }
@@ -108,8 +108,8 @@ QString formatPassedChecks(const QList<ProbeReport> &passed)
     const QString targetText = targets.size() > kMaxListedTargets
                                    ? Text::tr("%n targets", nullptr, int(targets.size()))
                                    : targets.join(u',');
-    return u"%1  %2  %3  %4"_s.arg(probeStatusName(ProbeStatus::Passed), passed.first().probe,
-                                   targetText, titles.join(u", "_s));
+    return u"%1  %2  %3  %4"_s.arg(probeStatusName(ProbeStatus::Passed),
+                                   passedReports.first().probe, targetText, titles.join(u", "_s));
 }
 
 /// Prints the results of the connection tests for one service, such as the database. To keep the
@@ -117,21 +117,21 @@ QString formatPassedChecks(const QList<ProbeReport> &passed)
 /// reason and target also share a line.
 void printServiceReports(const QList<ProbeReport> &reports, const CommandContext &context)
 {
-    QList<ProbeReport> passed;
-    QList<ProbeReport> reportsListedSeparately;
+    QList<ProbeReport> passedReports;
+    QList<ProbeReport> reportsToPrintIndividually;
     for (const ProbeReport &report : reports) {
         if (report.status == ProbeStatus::Passed)
-            passed.append(report);
-        else if (report.status == ProbeStatus::Skipped && !reportsListedSeparately.isEmpty() &&
-                 reportsListedSeparately.last().target == report.target &&
-                 reportsListedSeparately.last().summary == report.summary)
-            reportsListedSeparately.last().title += u", "_s + report.title;
+            passedReports.append(report);
+        else if (report.status == ProbeStatus::Skipped && !reportsToPrintIndividually.isEmpty() &&
+                 reportsToPrintIndividually.last().target == report.target &&
+                 reportsToPrintIndividually.last().summary == report.summary)
+            reportsToPrintIndividually.last().title += u", "_s + report.title;
         else
-            reportsListedSeparately.append(report);
+            reportsToPrintIndividually.append(report);
     }
-    if (!passed.isEmpty())
-        context.print(formatPassedChecks(passed));
-    for (const ProbeReport &report : std::as_const(reportsListedSeparately))
+    if (!passedReports.isEmpty())
+        context.print(formatPassedChecks(passedReports));
+    for (const ProbeReport &report : std::as_const(reportsToPrintIndividually))
         context.print(formatProbeReport(report));
 }
 
@@ -173,7 +173,7 @@ void runProbeTasks(const QList<ProbeTask> &tasks, std::chrono::milliseconds time
     if (std::ranges::count(reports, ProbeStatus::Failed, &ProbeReport::status) > 0)
         context.exitCode = ExitIssuesFound;
     else
-        context.printNextCommand(u"diff"_s, context.planFile());
+        context.suggestNextCommand(u"diff"_s, context.planFile());
 }
 
 void runProbe(CommandContext &context)

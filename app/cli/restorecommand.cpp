@@ -51,7 +51,7 @@ void printBackupList(const QStringList &homes, CommandContext &context)
 }
 
 /// Refuses to restore edited files, and prints a diff of what restoring each of them would change.
-void refuseEditedFiles(const QList<EditedFile> &edited, CommandContext &context)
+void refuseToRestoreEditedFiles(const QList<EditedFile> &edited, CommandContext &context)
 {
     for (const EditedFile &file : edited) {
         const FileChange change{
@@ -68,10 +68,10 @@ void refuseEditedFiles(const QList<EditedFile> &edited, CommandContext &context)
 
 void deleteRestoredBackups(const QStringList &homes, CommandContext &context)
 {
-    const Result<QStringList> removed = removeRestoredBackups(homes);
-    if (!removed)
-        return context.reportError(ExitFailure, removed.error());
-    for (const QString &folder : *removed)
+    const Result<QStringList> removedBackupPaths = removeRestoredBackups(homes);
+    if (!removedBackupPaths)
+        return context.reportError(ExitFailure, removedBackupPaths.error());
+    for (const QString &folder : *removedBackupPaths)
         context.print(folder);
 }
 
@@ -94,14 +94,14 @@ void runRestore(CommandContext &context)
     if (!outcome)
         return context.reportError(ExitFailure, outcome.error());
     if (!outcome->edited.isEmpty())
-        return refuseEditedFiles(outcome->edited, context);
+        return refuseToRestoreEditedFiles(outcome->edited, context);
     for (const RestoredHome &home : outcome->homes) {
         for (const QString &path : home.files)
             context.print(home.home + u'/' + path);
-        if (!home.vacatedInstallationFolder.isEmpty())
+        if (!home.folderMovedBackFrom.isEmpty())
             context.print(
                 Text::tr("The node has returned from %1 to %2. Enter that folder in the plan")
-                    .arg(home.vacatedInstallationFolder, home.home));
+                    .arg(home.folderMovedBackFrom, home.home));
         else if (home.files.isEmpty())
             context.printMessage(Text::tr("%1: only its symbolic link changed").arg(home.home));
         if (home.wasInterrupted)

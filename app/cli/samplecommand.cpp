@@ -16,7 +16,7 @@ namespace {
 
 /// Writes a sample plan and a small imitation of the product zip to `folder`, so that the user can
 /// try das-setup without downloading the product.
-void writeSample(ClusterPlan plan, const QString &folder, CommandContext &context)
+void writeSamplePlanAndPack(ClusterPlan plan, const QString &folder, CommandContext &context)
 {
     const Result<QString> zipPath = writeSamplePack(folder);
     if (!zipPath)
@@ -32,7 +32,7 @@ void writeSample(ClusterPlan plan, const QString &folder, CommandContext &contex
             return context.reportError(ExitFailure, saved.error());
     }
     context.printWrittenPaths({*zipPath, planPath, secretsFilePathForPlan(planPath)});
-    context.printNextCommand(u"check"_s, planPath);
+    context.suggestNextCommand(u"check"_s, planPath);
 }
 
 void runSample(CommandContext &context)
@@ -68,10 +68,10 @@ void runSample(CommandContext &context)
         return context.reportError(
             ExitUsage, {Text::tr("--out: the sample pack is always %1; remove --product")
                             .arg(kSamplePackProductId)});
-    writeSample(plan, context.text(u"--out"_s), context);
+    writeSamplePlanAndPack(plan, context.text(u"--out"_s), context);
 }
 
-QStringList patternNames()
+QStringList deploymentPatternNames()
 {
     QStringList names;
     for (const Keyword<Pattern> &pattern : kPatternKeywords)
@@ -90,7 +90,7 @@ Command sampleCommand()
              u"das-setup sample --pattern minimum-ha --product wso2das-3.1.0 > pair.dasplan"_s},
             {{u"--pattern"_s, OptionKind::Text,
               Text::tr("fully-distributed, minimum-ha or custom. Default: depends on the product"),
-              u"NAME"_s, Completion::oneOf(patternNames)},
+              u"NAME"_s, Completion::oneOf(deploymentPatternNames)},
              {u"--product"_s, OptionKind::Text, Text::tr("A product id. See `das-setup products`"),
               u"ID"_s, Completion::oneOf(productIds), u"wso2das-3.0.0"_s},
              {u"--out"_s, OptionKind::Text,

@@ -24,13 +24,13 @@ QString shortSandboxPath(const QString &path)
 
 /// Runs a das-setup subcommand on the plan file of the sandbox (a trial cluster on this computer).
 /// Prints the subcommand's output only if it fails.
-Result<> runOnSandboxPlan(const Sandbox &sandbox, const QStringList &command,
-                          const CommandContext &context)
+Result<> runSubcommandForSandbox(const Sandbox &sandbox, const QStringList &command,
+                                 const CommandContext &context)
 {
     const QStringList files{sandbox.work().planFile, u"--secrets"_s, sandbox.secretsFile()};
-    std::istringstream noInput;
+    std::istringstream emptyInputStream;
     std::ostringstream output;
-    if (runCli(QStringList{u"das-setup"_s} + command + files, {noInput, output, output}) ==
+    if (runCli(QStringList{u"das-setup"_s} + command + files, {emptyInputStream, output, output}) ==
         ExitDone)
         return {};
     context.streams.err << output.str();
@@ -87,10 +87,10 @@ void runSandbox(CommandContext &context)
         sandbox.start()
             .and_then([&] {
                 reportStep(Text::tr("Testing the connections..."));
-                return runOnSandboxPlan(sandbox, {u"test"_s, u"--timeout=60"_s}, context);
+                return runSubcommandForSandbox(sandbox, {u"test"_s, u"--timeout=60"_s}, context);
             })
             .and_then([&] {
-                return runOnSandboxPlan(sandbox, {u"deploy"_s, u"--local"_s}, context);
+                return runSubcommandForSandbox(sandbox, {u"deploy"_s, u"--local"_s}, context);
             })
             .and_then(
                 [&] { return sandbox.packContainsServer() ? sandbox.startNodes() : Result<>(); })

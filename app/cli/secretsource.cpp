@@ -83,7 +83,7 @@ void readFromKeyring(const QStringList &names, const ClusterPlan &plan,
         });
     }
     QTimer::singleShot(1s, &loop, [&context] {
-        if (context.isAtTerminal())
+        if (context.isInteractive())
             context.printMessage(Text::tr("Waiting for the keyring. You may have to unlock it."));
     });
     if (pendingKeyringReadCount > 0)
@@ -94,7 +94,7 @@ void readFromKeyring(const QStringList &names, const ClusterPlan &plan,
 
 std::optional<QString> promptForPassword(const QString &name, const CommandContext &context)
 {
-    if (!context.isAtTerminal())
+    if (!context.isInteractive())
         return std::nullopt;
     context.streams.err << name.toStdString() << ": " << std::flush;
     std::string line;
@@ -108,7 +108,7 @@ namespace {
 
 /// Returns whether to prompt the user for an optional password. Returns false for the password of
 /// an Oracle schema, because a schema usually shares the password of its database connection.
-bool shouldPromptFor(const QString &name, const ClusterPlan &plan)
+bool shouldPromptForPassword(const QString &name, const ClusterPlan &plan)
 {
     if (isPasswordLoadedOnDemand(name))
         return false;
@@ -139,19 +139,21 @@ Result<Secrets> readStoredSecrets(const QString &secretsFile, const QStringList 
     secrets->removeIf([&names](Secrets::iterator secret) {
         return isPasswordLoadedOnDemand(secret.key()) && !names.contains(secret.key());
     });
-    const QString databasePasswordAlias = u"connections.%1.password"_s.arg(plan.connection().name);
-    if (secrets->contains(databasePasswordAlias) && !secrets->contains(kDatabasePasswordName))
-        secrets->insert(kDatabasePasswordName, secrets->take(databasePasswordAlias));
+    const QString alternativeDatabasePasswordKey =
+        u"connections.%1.password"_s.arg(plan.connection().name);
+    if (secrets->contains(alternativeDatabasePasswordKey) &&
+        !secrets->contains(kDatabasePasswordName))
+        secrets->insert(kDatabasePasswordName, secrets->take(alternativeDatabasePasswordKey));
     for (const QString &name : names) {
         if (!secrets->contains(name) && context.streams.environment.contains(name))
             secrets->insert(name, context.streams.environment.value(name));
         if (secrets->contains(name) || !isGeneratedPassword(plan, name))
             continue;
-        Result<Secrets> saved = readSecretsFileOfPlan(context.planFile());
-        if (!saved)
-            return saved;
-        if (saved->contains(name))
-            secrets->insert(name, saved->value(name));
+        Result<Secrets> savedSecrets = readSecretsFileOfPlan(context.planFile());
+        if (!savedSecrets)
+            return savedSecrets;
+        if (savedSecrets->contains(name))
+            secrets->insert(name, savedSecrets->value(name));
     }
     if (context.streams.keyring != nullptr)
         readFromKeyring(names, plan, context, *secrets);
@@ -178,7 +180,7 @@ Result<Secrets> readSecrets(const QString &secretsFile, const QStringList &requi
         secrets.insert(name, *value);
     }
     for (const QString &name : optionalPasswordNames) {
-        if (secrets.contains(name) || !shouldPromptFor(name, plan))
+        if (secrets.contains(name) || !shouldPromptForPassword(name, plan))
             continue;
         const QString question = Text::tr("%1 (press Enter to keep the current one)").arg(name);
         if (const QString value = promptForPassword(question, context).value_or(QString());
@@ -225,9 +227,9 @@ namespace {
 Result<QString> obtainAdminPassword(const DeploymentInput &work, const CommandContext &context)
 {
     if (!hasAdminPasswordAlready(work.plan, *work.profile)) {
-        const bool writesNothing = work.isPreview || context.hasFlag(u"--dry-run"_s);
-        return writesNothing ? generatePassword()
-                             : generateAndSavePassword(kAdminPasswordName, context);
+        const bool isPreviewOrDryRun = work.isPreview || context.hasFlag(u"--dry-run"_s);
+        return isPreviewOrDryRun ? generatePassword()
+                                 : generateAndSavePassword(kAdminPasswordName, context);
     }
     if (const std::optional<QString> password = promptForPassword(kAdminPasswordName, context))
         return *password;

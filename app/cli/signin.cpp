@@ -50,7 +50,7 @@ Result<SshAccess> plannedSshAccess(const ClusterPlan &plan, const CommandContext
         });
 }
 
-SignInCallbacks terminalSignInQuestions(const CommandContext &context)
+SignInCallbacks terminalSignInCallbacks(const CommandContext &context)
 {
     const auto trustHostKeys = [&context](const QList<HostKey> &keys) {
         for (const auto &[host, fingerprint] : keys)

@@ -18,6 +18,6 @@ Result<SshAccess> plannedSshAccess(const ClusterPlan &plan, const CommandContext
 
 /// Returns the callbacks that ask on the terminal for passwords and whether to trust SSH host keys.
 /// The callbacks keep a reference to `context`, which must outlive them.
-SignInCallbacks terminalSignInQuestions(const CommandContext &context);
+SignInCallbacks terminalSignInCallbacks(const CommandContext &context);
 
 } // namespace das

@@ -64,7 +64,7 @@ ClusterDiagnosis diagnoseLogFiles(const DeploymentInput &work, const FilesByNode
     return diagnose(*work.profile, work.plan, state);
 }
 
-std::optional<DeploymentInput> loadPlanWithNodes(CommandContext &context)
+std::optional<DeploymentInput> loadNonEmptyPlan(CommandContext &context)
 {
     std::optional<DeploymentInput> work = loadSupportedPlan(context.planFile(), context);
     if (!work || !work->plan.nodes.isEmpty())
@@ -86,7 +86,7 @@ Result<MonitorOptions> readMonitorOptions(const ClusterPlan &plan, const Command
     if (!access || !settings)
         return tl::unexpected(access ? settings.error() : access.error());
     settings->areOnThisComputer = areNodesOnThisComputer(plan, *access);
-    return MonitorOptions{*access, *settings, terminalSignInQuestions(context)};
+    return MonitorOptions{*access, *settings, terminalSignInCallbacks(context)};
 }
 
 QStringList formatClusterStatus(const ClusterDiagnosis &diagnosis)
@@ -149,8 +149,8 @@ void printStatusFromLogFiles(const DeploymentInput &work, CommandContext &contex
 
 /// Implements `das-setup status --event`: prints the status of the cluster, and then sends a test
 /// event through the cluster to check that events are stored.
-void printStatusWithEvent(const ClusterDiagnosis &diagnosis, ClusterMonitor &monitor,
-                          const CancelCheck &isCancelled, CommandContext &context)
+void printStatusAndSendTestEvent(const ClusterDiagnosis &diagnosis, ClusterMonitor &monitor,
+                                 const CancelCheck &isCancelled, CommandContext &context)
 {
     if (!context.wantsJson()) {
         printStatus(diagnosis, context);
@@ -178,7 +178,7 @@ void runStatus(CommandContext &context)
         return context.reportError(
             ExitUsage, {Text::tr("%1 cannot be used with %2")
                             .arg(mutuallyExclusiveOptions[0], mutuallyExclusiveOptions[1])});
-    const std::optional<DeploymentInput> work = loadPlanWithNodes(context);
+    const std::optional<DeploymentInput> work = loadNonEmptyPlan(context);
     if (!work)
         return;
     if (!context.optionValues(u"--logs"_s).isEmpty())
@@ -192,13 +192,13 @@ void runStatus(CommandContext &context)
     const bool isWatching = context.hasFlag(u"--watch"_s);
     const ClusterDiagnosis diagnosis =
         isWatching ? watchCluster(monitor, interruption, context) : monitor.refresh();
-    const bool sendsEvent = context.hasFlag(u"--event"_s);
-    if (!diagnosis.isWorking() || (sendsEvent && interruption.isStopRequested()))
+    const bool shouldSendTestEvent = context.hasFlag(u"--event"_s);
+    if (!diagnosis.isWorking() || (shouldSendTestEvent && interruption.isStopRequested()))
         context.exitCode = ExitIssuesFound;
     if (isWatching || interruption.isStopRequested())
         return;
-    if (sendsEvent)
-        printStatusWithEvent(diagnosis, monitor, options->isCancelled, context);
+    if (shouldSendTestEvent)
+        printStatusAndSendTestEvent(diagnosis, monitor, options->isCancelled, context);
     else
         printStatus(diagnosis, context);
 }
@@ -216,7 +216,7 @@ bool canInspectNodes(const DeploymentInput &work, const MonitorOptions &options)
 
 /// Returns `files` with additional log files: a node without an entry gets the log from its
 /// installation folder on this computer.
-FilesByNode withLogsOnThisComputer(FilesByNode files, const DeploymentInput &work)
+FilesByNode withLocalLogFilesAdded(FilesByNode files, const DeploymentInput &work)
 {
     for (const NodePlan &node : work.plan.nodes) {
         const QStringList logs = findLogFiles(localLogPath(*work.profile, node));
@@ -228,7 +228,7 @@ FilesByNode withLogsOnThisComputer(FilesByNode files, const DeploymentInput &wor
 
 void runVerify(CommandContext &context)
 {
-    const std::optional<DeploymentInput> work = loadPlanWithNodes(context);
+    const std::optional<DeploymentInput> work = loadNonEmptyPlan(context);
     if (!work)
         return;
     const Result<FilesByNode> logFiles = parseLogsOption(context.optionValues(u"--logs"_s), *work);
@@ -239,20 +239,19 @@ void runVerify(CommandContext &context)
     if (logFiles->isEmpty() && canInspectNodes(*work, *options)) {
         diagnosis = ClusterMonitor(*work, *options).refresh();
     } else {
-        const FilesByNode files = withLogsOnThisComputer(*logFiles, *work);
+        const FilesByNode files = withLocalLogFilesAdded(*logFiles, *work);
         diagnosis = diagnoseLogFiles(*work, files, context);
         if (files.isEmpty())
             context.exitCode = ExitFailure;
     }
     for (const NodeDiagnosis &node : std::as_const(diagnosis.nodes)) {
-        context.printListItem(formatVerifyLine(node, diagnosis),
+        context.printListItem(formatVerificationLine(node, diagnosis),
                               verifyResultToJson(node, diagnosis));
         for (const Issue &issue : context.wantsJson() ? QList<Issue>() : node.issues)
-            context.printMessage(formatVerifyLine(issue, node.node));
+            context.printMessage(formatVerificationLine(issue, node.node));
     }
     context.printJsonItems();
-    if (context.exitCode == ExitDone &&
-        std::ranges::any_of(diagnosis.nodes, isFailedInVerifyCommand))
+    if (context.exitCode == ExitDone && std::ranges::any_of(diagnosis.nodes, failsVerification))
         context.exitCode = ExitIssuesFound;
 }
 

@@ -44,7 +44,7 @@ bool confirmDeployingTestStream(const QString &question, const CommandContext &c
         context.printMessage(Text::tr("No event was sent. Use --yes to deploy the test stream"));
         return false;
     }
-    if (context.isAtTerminal())
+    if (context.isInteractive())
         context.printMessage(Text::tr("Waiting for the servers to deploy the test stream, and "
                                       "later to remove it. Each can take a minute"));
     return true;

@@ -96,16 +96,16 @@ QJsonObject nodeStatusToJson(const NodeDiagnosis &node)
             {u"issues"_s, issues}};
 }
 
-bool isFailedInVerifyCommand(const NodeDiagnosis &node)
+bool failsVerification(const NodeDiagnosis &node)
 {
     return node.hasError() || node.hasIssue("log.missing"_L1) || node.hasIssue("log.empty"_L1) ||
            node.hasIssue("start.unfinished"_L1);
 }
 
-QString formatVerifyLine(const NodeDiagnosis &node, const ClusterDiagnosis &cluster)
+QString formatVerificationLine(const NodeDiagnosis &node, const ClusterDiagnosis &cluster)
 {
     QString result = node.hasIssue("log.cut"_L1) ? u"unknown"_s : u"ok"_s;
-    if (isFailedInVerifyCommand(node))
+    if (failsVerification(node))
         result = u"failed"_s;
     QString peerCountText =
         Text::tr("%1 of %2 others").arg(node.members.size()).arg(cluster.nodes.size() - 1);
@@ -115,7 +115,7 @@ QString formatVerifyLine(const NodeDiagnosis &node, const ClusterDiagnosis &clus
                                    detailsWithLogTime(node).join(u", "_s));
 }
 
-QString formatVerifyLine(const Issue &issue, const QString &node)
+QString formatVerificationLine(const Issue &issue, const QString &node)
 {
     QString line = u"%1  %2  %3  "_s.arg(severityName(issue.severity), issue.id, node);
     if (issue.place.line > 0)

@@ -17,11 +17,11 @@ QJsonObject nodeStatusToJson(const NodeDiagnosis &node);
 
 /// Returns true if `das-setup verify` reports the node as failed: the node has an error, its log is
 /// missing or empty, or its server has not finished starting.
-bool isFailedInVerifyCommand(const NodeDiagnosis &node);
+bool failsVerification(const NodeDiagnosis &node);
 /// Returns the line of `das-setup verify`, such as "ok  receiver1  6 of 6 others  started in 40 s".
-QString formatVerifyLine(const NodeDiagnosis &node, const ClusterDiagnosis &cluster);
+QString formatVerificationLine(const NodeDiagnosis &node, const ClusterDiagnosis &cluster);
 /// Returns the line of `das-setup verify` for one issue of `node`.
-QString formatVerifyLine(const Issue &issue, const QString &node);
+QString formatVerificationLine(const Issue &issue, const QString &node);
 /// Returns the JSON object for one node in the output of `das-setup verify --json`.
 QJsonObject verifyResultToJson(const NodeDiagnosis &node, const ClusterDiagnosis &cluster);
 
