@@ -55,7 +55,7 @@ QString bashCaseBranches(const Program &program, const QString &subcommandName,
                          const Command &command,
                          const QList<PrintAndExitOption> &printAndExitOptions)
 {
-    const QString branchFormat = u"    %1:%2) %3 ;;\n"_s;
+    const QString caseBranchFormat = u"    %1:%2) %3 ;;\n"_s;
     QString caseBranches;
     QStringList names;
     for (const CommandOption &option : command.options) {
@@ -63,14 +63,15 @@ QString bashCaseBranches(const Program &program, const QString &subcommandName,
         if (!option.isPositional())
             names.append(name);
         if (option.kind != OptionKind::Flag)
-            caseBranches += branchFormat.arg(subcommandName, name,
-                                             valueCompletionCode(program, option.completion));
+            caseBranches += caseBranchFormat.arg(subcommandName, name,
+                                                 valueCompletionCode(program, option.completion));
     }
     for (const PrintAndExitOption &option : printAndExitOptions)
         names.append(option.name);
     const QString optionNameCompletionCode =
         shellFunctionPrefix(program) + u"_words "_s + joinShellQuoted(names);
-    return caseBranches + branchFormat.arg(subcommandName, u"options"_s, optionNameCompletionCode);
+    return caseBranches +
+           caseBranchFormat.arg(subcommandName, u"options"_s, optionNameCompletionCode);
 }
 
 QString zshDescription(const QString &help)
@@ -120,30 +121,30 @@ QString zshOptionSpecLines(const Program &program, const Command &command,
 
 /// Returns one fish `complete` command for each option of `command`. Each of these lines starts
 /// with `linePrefix`.
-QString fishCompleteCommands(const Program &program, const QString &linePrefix,
-                             const Command &command,
-                             const QList<PrintAndExitOption> &printAndExitOptions)
+QString fishOptionCompletions(const Program &program, const QString &linePrefix,
+                              const Command &command,
+                              const QList<PrintAndExitOption> &printAndExitOptions)
 {
-    QString completeCommandLines;
+    QString fishScriptLines;
     for (const PrintAndExitOption &option : printAndExitOptions) {
-        completeCommandLines += linePrefix + u" -l "_s + option.name.sliced(2);
+        fishScriptLines += linePrefix + u" -l "_s + option.name.sliced(2);
         if (!option.shortName.isEmpty())
-            completeCommandLines += u" -s "_s + option.shortName.sliced(1);
-        completeCommandLines += u" -d "_s + shellQuoted(firstSentence(option.help)) + u'\n';
+            fishScriptLines += u" -s "_s + option.shortName.sliced(1);
+        fishScriptLines += u" -d "_s + shellQuoted(firstSentence(option.help)) + u'\n';
     }
     for (const CommandOption &option : command.options) {
-        completeCommandLines += linePrefix;
+        fishScriptLines += linePrefix;
         if (!option.isPositional()) {
-            completeCommandLines += u" -l "_s + option.name.sliced(2);
-            completeCommandLines += option.kind == OptionKind::Flag ? u""_s : u" -x"_s;
-            completeCommandLines += u" -d "_s + shellQuoted(firstSentence(option.help));
+            fishScriptLines += u" -l "_s + option.name.sliced(2);
+            fishScriptLines += option.kind == OptionKind::Flag ? u""_s : u" -x"_s;
+            fishScriptLines += u" -d "_s + shellQuoted(firstSentence(option.help));
         }
         if (const QString completionCode = valueCompletionCode(program, option.completion);
             !completionCode.isEmpty())
-            completeCommandLines += u" -k -a "_s + shellQuoted(u'(' + completionCode + u')');
-        completeCommandLines += u'\n';
+            fishScriptLines += u" -k -a "_s + shellQuoted(u'(' + completionCode + u')');
+        fishScriptLines += u'\n';
     }
-    return completeCommandLines;
+    return fishScriptLines;
 }
 
 } // namespace
@@ -195,22 +196,21 @@ QString fishCompletionCode(const Program &program)
 {
     const QString fishCommandPrefix = u"complete -c "_s + program.command.name;
     if (program.subcommands.isEmpty())
-        return fishCompleteCommands(program, fishCommandPrefix, program.command,
-                                    program.printAndExitOptions);
+        return fishOptionCompletions(program, fishCommandPrefix, program.command,
+                                     program.printAndExitOptions);
     const auto linePrefixForSubcommand = [&](const QString &subcommandName) {
         return fishCommandPrefix +
                u" -n \"%1_verb_is '%2'\""_s.arg(shellFunctionPrefix(program), subcommandName);
     };
-    QString completeCommandLines = fishCompleteCommands(
-        program, linePrefixForSubcommand({}), program.command, program.printAndExitOptions);
+    QString fishScriptLines = fishOptionCompletions(program, linePrefixForSubcommand({}),
+                                                    program.command, program.printAndExitOptions);
     for (const Command &subcommand : program.subcommands) {
-        completeCommandLines += u"\n%1 -a %2 -d %3\n"_s.arg(
-            linePrefixForSubcommand({}), subcommand.name, shellQuoted(subcommand.description));
-        completeCommandLines +=
-            fishCompleteCommands(program, linePrefixForSubcommand(subcommand.name), subcommand,
-                                 program.subcommandPrintAndExitOptions);
+        fishScriptLines += u"\n%1 -a %2 -d %3\n"_s.arg(linePrefixForSubcommand({}), subcommand.name,
+                                                       shellQuoted(subcommand.description));
+        fishScriptLines += fishOptionCompletions(program, linePrefixForSubcommand(subcommand.name),
+                                                 subcommand, program.subcommandPrintAndExitOptions);
     }
-    return completeCommandLines;
+    return fishScriptLines;
 }
 
 QString shellFunctionPrefix(const Program &program)
