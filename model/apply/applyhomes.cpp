@@ -15,7 +15,7 @@ namespace das {
 namespace {
 
 /// Returns the installation folder with symbolic links resolved. Fails if it does not exist.
-Result<QString> resolveHome(const HomeChanges &changes)
+Result<QString> canonicalInstallationPath(const HomeChanges &changes)
 {
     if (changes.home.isEmpty() || !QFileInfo(changes.home).isDir())
         return fail(
@@ -26,12 +26,12 @@ Result<QString> resolveHome(const HomeChanges &changes)
 }
 
 /// Fails if two nodes share an installation folder, or share a file through symbolic links.
-Result<> checkNoSharedPaths(const QList<HomeChanges> &homes)
+Result<> checkNodesShareNoPaths(const QList<HomeChanges> &homes)
 {
     QMap<QString, QString> nodeIdByPath;
     for (const HomeChanges &home : homes) {
         QStringList paths{home.home};
-        for (const PendingFile &file : home.files) {
+        for (const FileToDeploy &file : home.files) {
             const Result<QString> targetPath = resolveTargetPath(home.home, file.backupRecord.path);
             if (!targetPath)
                 return tl::unexpected(targetPath.error());
@@ -52,9 +52,9 @@ Result<> checkNoSharedPaths(const QList<HomeChanges> &homes)
 
 /// Fails if the path of a changed file passes through a symbolic link that points outside the
 /// installation folder.
-Result<> checkFilesStayInHome(const HomeChanges &home)
+Result<> checkNoSymlinkLeavesFolder(const HomeChanges &home)
 {
-    for (const PendingFile &file : home.files) {
+    for (const FileToDeploy &file : home.files) {
         const QString link = findSymlinkLeavingFolder(home.home, file.backupRecord.path);
         if (!link.isEmpty())
             return fail(Text::tr("is a symbolic link that leads out of the installation folder; "
@@ -66,18 +66,18 @@ Result<> checkFilesStayInHome(const HomeChanges &home)
 
 /// Returns the entries of `homes` that have changes, with their paths resolved. Fails if a folder
 /// is missing or shared by two nodes, or if a file is outside its folder.
-Result<QList<HomeChanges>> resolveChangedHomes(QList<HomeChanges> homes)
+Result<QList<HomeChanges>> resolveFoldersWithChanges(QList<HomeChanges> homes)
 {
     homes.removeIf([](const HomeChanges &home) { return home.files.isEmpty(); });
     for (HomeChanges &home : homes) {
-        const Result<QString> resolvedHome = resolveHome(home);
-        if (!resolvedHome)
-            return tl::unexpected(resolvedHome.error());
-        home.home = *resolvedHome;
-        if (const Result<> insideResult = checkFilesStayInHome(home); !insideResult)
+        const Result<QString> canonicalFolderPath = canonicalInstallationPath(home);
+        if (!canonicalFolderPath)
+            return tl::unexpected(canonicalFolderPath.error());
+        home.home = *canonicalFolderPath;
+        if (const Result<> insideResult = checkNoSymlinkLeavesFolder(home); !insideResult)
             return tl::unexpected(insideResult.error());
     }
-    if (const Result<> uniquePathsResult = checkNoSharedPaths(homes); !uniquePathsResult)
+    if (const Result<> uniquePathsResult = checkNodesShareNoPaths(homes); !uniquePathsResult)
         return tl::unexpected(uniquePathsResult.error());
     return homes;
 }
@@ -97,7 +97,7 @@ int modeWithGroupReadIfNeeded(const QString &targetPath, int mode)
 
 /// Stores the current and the new version of `file` in the backup. Fails if the file was edited
 /// after the change was computed.
-Result<> storeFileInBackup(BackupSet &backup, const PendingFile &file)
+Result<> storeFileInBackup(BackupSet &backup, const FileToDeploy &file)
 {
     const BackupFileRecord &fileRecord = file.backupRecord;
     const bool isNewFile = fileRecord.before.isEmpty();
@@ -142,37 +142,37 @@ Result<QList<DeployedFolder>> deployToInstallationFolders(const QList<HomeChange
                                                           const QByteArray &planJson,
                                                           const ProgressCallback &progress)
 {
-    const Result<QList<HomeChanges>> changedHomes = resolveChangedHomes(homes);
-    if (!changedHomes)
-        return tl::unexpected(changedHomes.error());
-    QStringList homePaths;
-    for (const HomeChanges &home : *changedHomes)
-        homePaths.append(home.home);
-    const FolderOwnerScope actAsFolderOwner(homePaths);
+    const Result<QList<HomeChanges>> foldersWithChanges = resolveFoldersWithChanges(homes);
+    if (!foldersWithChanges)
+        return tl::unexpected(foldersWithChanges.error());
+    QStringList installationPaths;
+    for (const HomeChanges &home : *foldersWithChanges)
+        installationPaths.append(home.home);
+    const FolderOwnerScope actAsFolderOwner(installationPaths);
     const auto fillBackup = [&](BackupSet &backup, qsizetype homeIndex) -> Result<> {
-        const HomeChanges &home = changedHomes->at(homeIndex);
+        const HomeChanges &home = foldersWithChanges->at(homeIndex);
         if (progress && !progress(int(homeIndex)))
             return fail(Text::tr("stopped; nothing was changed"));
-        for (const PendingFile &file : home.files) {
+        for (const FileToDeploy &file : home.files) {
             if (const Result<> storeResult = storeFileInBackup(backup, file); !storeResult)
                 return storeResult;
         }
         return {};
     };
     const Result<QList<BackupSet>> backups =
-        deployWithBackups(homePaths, {{kBackupPlanFileName, planJson}}, fillBackup);
+        deployWithBackups(installationPaths, {{kBackupPlanFileName, planJson}}, fillBackup);
     if (!backups)
         return tl::unexpected(backups.error());
 
-    QList<DeployedFolder> appliedHomes;
+    QList<DeployedFolder> deployedFolders;
     for (qsizetype i = 0; i < backups->size(); ++i) {
         QStringList changedPaths;
-        for (const PendingFile &file : changedHomes->at(i).files)
+        for (const FileToDeploy &file : foldersWithChanges->at(i).files)
             changedPaths.append(file.backupRecord.path);
-        appliedHomes.append(
-            {changedHomes->at(i).nodeId, homePaths[i], changedPaths, backups->at(i).folder()});
+        deployedFolders.append({foldersWithChanges->at(i).nodeId, installationPaths[i],
+                                changedPaths, backups->at(i).folder()});
     }
-    return appliedHomes;
+    return deployedFolders;
 }
 
 } // namespace das

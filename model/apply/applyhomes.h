@@ -17,7 +17,7 @@ namespace das {
 
 /// A file change that waits to be deployed. Its content is compressed, because the changes of all
 /// nodes are in memory at the same time.
-struct PendingFile {
+struct FileToDeploy {
     BackupFileRecord backupRecord;
     int mode = 0;
     QByteArray compressedContent; ///< The new content of the file, compressed with qCompress().
@@ -30,7 +30,7 @@ struct HomeChanges {
 
     QString nodeId;
     QString home;
-    QList<PendingFile> files;
+    QList<FileToDeploy> files;
 };
 
 /// The result of a deployment to one installation folder.

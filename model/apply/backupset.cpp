@@ -16,7 +16,7 @@ namespace das {
 
 namespace {
 
-constexpr QLatin1StringView kRestoredSuffix{".restored"};
+constexpr QLatin1StringView kRestoredBackupSuffix{".restored"};
 constexpr int kOwnerOnlyFileMode = 0600;
 
 QString parseHashField(const QString &field)
@@ -59,7 +59,7 @@ QString symlinkListFileName(bool isRemovedByDeployment)
     return isRemovedByDeployment ? u"unlink"_s : u"link"_s;
 }
 
-QStringList readDeploymentHomePaths(const QString &path)
+QStringList readDeployedFolderPaths(const QString &path)
 {
     const Result<QByteArray> bytes = readRegularFile(path);
     if (!bytes)
@@ -79,11 +79,11 @@ Result<BackupSet> readBackup(const QString &home, const QString &name)
         return tl::unexpected(files.error());
     backup.files = *files;
     const Result<QByteArray> inProgressMarker = readRegularFile(folder.filePath(u"open"_s));
-    backup.state = name.endsWith(kRestoredSuffix) ? BackupState::Restored
-                   : inProgressMarker             ? BackupState::Interrupted
-                                                  : BackupState::Applied;
+    backup.state = name.endsWith(kRestoredBackupSuffix) ? BackupState::Restored
+                   : inProgressMarker                   ? BackupState::Interrupted
+                                                        : BackupState::Applied;
     backup.isBeingRestored = inProgressMarker && !inProgressMarker->isEmpty();
-    backup.homes = readDeploymentHomePaths(folder.filePath(u"run.json"_s));
+    backup.homes = readDeployedFolderPaths(folder.filePath(u"run.json"_s));
     if (const Result<QByteArray> folders = readRegularFile(folder.filePath(u"folders"_s)))
         backup.folders = QString::fromUtf8(*folders).split(u'\n', Qt::SkipEmptyParts);
     backup.folders.sort();
@@ -193,7 +193,7 @@ Result<> flushBackupsToDisk(const QList<BackupSet> &backups)
     return syncFileSystems(folders);
 }
 
-Result<> markBackupsApplied(const QList<BackupSet> &backups)
+Result<> markDeploymentFinished(const QList<BackupSet> &backups)
 {
     for (const BackupSet &backup : backups) {
         if (const Result<> removeResult = removeFile(backup.folder() + u"/open"_s); !removeResult)
@@ -220,14 +220,14 @@ Result<> replaceMetadataFile(const BackupSet &backup, const QString &name, const
 
 Result<QByteArray> formatBackupFileList(const QList<BackupFileRecord> &files)
 {
-    QByteArray listContent;
+    QByteArray fileListContent;
     for (const BackupFileRecord &file : files) {
         if (file.path.contains(u'\n'))
             return fail(Text::tr("the file name contains a line break; rename it"), file.path);
-        listContent += formatHashField(file.before) + ' ' + formatHashField(file.after) + ' ' +
-                       file.path.toUtf8() + '\n';
+        fileListContent += formatHashField(file.before) + ' ' + formatHashField(file.after) + ' ' +
+                           file.path.toUtf8() + '\n';
     }
-    return listContent;
+    return fileListContent;
 }
 
 } // namespace das

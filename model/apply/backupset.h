@@ -27,13 +27,13 @@ struct BackupFileRecord {
 
 /// A symbolic link to an installation folder, created or removed by a deployment. Apache Spark
 /// needs the same installation path on every node, and such a link provides that path.
-struct BackupLinkRecord {
+struct BackupSymlinkRecord {
     QString path;
     QString target;
     /// True if the deployment removed the link. Only DAS Setup 1.0.0 removed links.
     bool isRemovedByDeployment = false;
 
-    bool operator==(const BackupLinkRecord &) const = default;
+    bool operator==(const BackupSymlinkRecord &) const = default;
 };
 
 enum class BackupState : quint8 {
@@ -58,7 +58,7 @@ struct BackupSet {
     /// The folders that the deployment created and that a restore must remove, parents first. A
     /// relative path starts at the installation folder; absolute paths are allowed too.
     QStringList folders;
-    QList<BackupLinkRecord> changedSymlinks;
+    QList<BackupSymlinkRecord> changedSymlinks;
 
     /// Returns the path of the backup's folder.
     QString folder() const;
@@ -95,7 +95,7 @@ Result<> flushBackupsToDisk(const QList<BackupSet> &backups);
 
 /// Records on disk that the deployment has finished, by deleting the in-progress marker file of
 /// each backup. Fails if a marker cannot be deleted or the file system cannot be synced.
-Result<> markBackupsApplied(const QList<BackupSet> &backups);
+Result<> markDeploymentFinished(const QList<BackupSet> &backups);
 
 /// Creates the metadata file `name` in a backup, readable only by its owner. Fails if the file
 /// exists or cannot be written.

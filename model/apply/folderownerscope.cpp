@@ -28,7 +28,7 @@ std::optional<struct stat> statFirstFolderNotOwnedByRoot(const QStringList &home
     return std::nullopt;
 }
 
-QList<gid_t> threadGroups()
+QList<gid_t> currentThreadGroupIds()
 {
     QList<gid_t> groups(::getgroups(0, nullptr));
     groups.resize(::getgroups(int(groups.size()), groups.data()));
@@ -36,7 +36,7 @@ QList<gid_t> threadGroups()
 }
 
 /// Sets the supplementary groups of this thread only. glibc's setgroups() affects all threads.
-void setThreadGroups(const QList<gid_t> &groups)
+void setCurrentThreadGroupIds(const QList<gid_t> &groups)
 {
 #ifdef SYS_setgroups32
     constexpr long kSetgroupsSyscall = SYS_setgroups32;
@@ -48,15 +48,15 @@ void setThreadGroups(const QList<gid_t> &groups)
 
 /// Returns the groups of the folder's owner, primary group first. If the owner is not in the user
 /// database, returns the group of the folder.
-QList<gid_t> homeOwnerGroups(const struct stat &homeStatus)
+QList<gid_t> groupsOfFolderOwner(const struct stat &folderStat)
 {
     struct passwd userRecord {};
     struct passwd *matchedUser = nullptr;
     std::array<char, 16384> userRecordBuffer{};
-    if (::getpwuid_r(homeStatus.st_uid, &userRecord, userRecordBuffer.data(),
+    if (::getpwuid_r(folderStat.st_uid, &userRecord, userRecordBuffer.data(),
                      userRecordBuffer.size(), &matchedUser) != 0 ||
         !matchedUser)
-        return {homeStatus.st_gid};
+        return {folderStat.st_gid};
     int groupListSize = 1024;
     QList<gid_t> groups(groupListSize);
     ::getgrouplist(userRecord.pw_name, userRecord.pw_gid, groups.data(), &groupListSize);
@@ -68,18 +68,18 @@ QList<gid_t> homeOwnerGroups(const struct stat &homeStatus)
 
 FolderOwnerScope::FolderOwnerScope(const QStringList &homes)
 {
-    const std::optional<struct stat> homeStatus = statFirstFolderNotOwnedByRoot(homes);
-    if (!homeStatus || ::setfsuid(uid_t(-1)) != 0)
+    const std::optional<struct stat> folderStat = statFirstFolderNotOwnedByRoot(homes);
+    if (!folderStat || ::setfsuid(uid_t(-1)) != 0)
         return;
     m_hasSwitchedUser = true;
-    m_previousSupplementaryGroups = threadGroups();
-    const QList<gid_t> ownerGroups = homeOwnerGroups(*homeStatus);
-    setThreadGroups(ownerGroups);
+    m_previousSupplementaryGroups = currentThreadGroupIds();
+    const QList<gid_t> ownerGroups = groupsOfFolderOwner(*folderStat);
+    setCurrentThreadGroupIds(ownerGroups);
     m_previousPrimaryGroup = gid_t(::setfsgid(ownerGroups.first()));
     // setfsuid() and setfsgid() do not report errors, so read the IDs back (by passing -1) to check
     // that the switch to the owner succeeded.
-    std::ignore = ::setfsuid(homeStatus->st_uid);
-    m_hasUserSwitchFailed = uid_t(::setfsuid(uid_t(-1))) != homeStatus->st_uid ||
+    std::ignore = ::setfsuid(folderStat->st_uid);
+    m_hasUserSwitchFailed = uid_t(::setfsuid(uid_t(-1))) != folderStat->st_uid ||
                             gid_t(::setfsgid(gid_t(-1))) != ownerGroups.first();
 }
 
@@ -90,7 +90,7 @@ FolderOwnerScope::~FolderOwnerScope()
     // The results are ignored, because a process that runs as root can always switch back to root.
     std::ignore = ::setfsuid(0);
     std::ignore = ::setfsgid(m_previousPrimaryGroup);
-    setThreadGroups(m_previousSupplementaryGroups);
+    setCurrentThreadGroupIds(m_previousSupplementaryGroups);
 }
 
 } // namespace das

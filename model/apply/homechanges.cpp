@@ -122,13 +122,13 @@ Result<NodeChanges> computeInstallationFolderChanges(NodeChangeCalculator &chang
     // Some changes do nothing but reorder lines, such as the list of cluster members. Drop such a
     // change if the file on disk already satisfies the plan, to avoid a needless rewrite.
     changeCalculator.setPack(home);
-    const Result<NodeChanges> stillNeededChanges = changeCalculator.changesFor(node);
-    if (!stillNeededChanges)
+    const Result<NodeChanges> changesAgainstCurrentFiles = changeCalculator.changesFor(node);
+    if (!changesAgainstCurrentFiles)
         return changes;
-    changes->files.removeIf([&stillNeededChanges](const FileChange &change) {
+    changes->files.removeIf([&changesAgainstCurrentFiles](const FileChange &change) {
         return onlyReordersLines(change) &&
-               std::ranges::find(stillNeededChanges->files, change.path, &FileChange::path) ==
-                   stillNeededChanges->files.cend();
+               std::ranges::find(changesAgainstCurrentFiles->files, change.path,
+                                 &FileChange::path) == changesAgainstCurrentFiles->files.cend();
     });
     return changes;
 }

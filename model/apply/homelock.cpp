@@ -68,7 +68,7 @@ Result<> checkNoSymlinks(const QString &backupFolderPath)
 
 /// Fails unless the newly created file `createdFilePath` has the same owner as the installation
 /// folder.
-Result<> checkFileOwnerMatchesHome(const QString &home, const QString &createdFilePath)
+Result<> checkFileOwnerMatchesFolder(const QString &home, const QString &createdFilePath)
 {
     const Result<std::optional<struct stat>> homeStatus = readFileStatus(home);
     const Result<std::optional<struct stat>> createdFileStatus = readFileStatus(createdFilePath);
@@ -107,7 +107,7 @@ Result<HomeLock> HomeLock::acquire(const QString &home)
         lockResult = createFileWithOwnerOf(ownerReferenceFilePath(home), 0600,
                                            lockFolder + u'/' + ownLockFileName, {});
     if (lockResult)
-        lockResult = checkFileOwnerMatchesHome(home, lockFolder + u'/' + ownLockFileName);
+        lockResult = checkFileOwnerMatchesFolder(home, lockFolder + u'/' + ownLockFileName);
     if (!lockResult) {
         // A failure is harmless: the next das-setup process removes the stale lock file.
         std::ignore = removeFile(lockFolder + u'/' + ownLockFileName);
@@ -130,28 +130,28 @@ Result<HomeLock> HomeLock::acquire(const QString &home)
 }
 
 HomeLock::HomeLock(HomeLock &&other) noexcept
-    : m_lockedHomePath(std::exchange(other.m_lockedHomePath, {}))
+    : m_lockedFolderPath(std::exchange(other.m_lockedFolderPath, {}))
 {
 }
 
 HomeLock &HomeLock::operator=(HomeLock &&other) noexcept
 {
-    std::swap(m_lockedHomePath, other.m_lockedHomePath);
+    std::swap(m_lockedFolderPath, other.m_lockedFolderPath);
     return *this;
 }
 
 HomeLock::~HomeLock()
 {
-    if (m_lockedHomePath.isEmpty())
+    if (m_lockedFolderPath.isEmpty())
         return;
     BackupSet unfinishedBackup;
-    unfinishedBackup.home = m_lockedHomePath;
+    unfinishedBackup.home = m_lockedFolderPath;
     QDir(unfinishedBackup.folder()).removeRecursively();
-    QDir lockFolder(backupFolder(m_lockedHomePath) + kLockSubfolderPath);
+    QDir lockFolder(backupFolder(m_lockedFolderPath) + kLockSubfolderPath);
     // Try the removal twice, because a leftover lock would block other deployments.
     if (!lockFolder.removeRecursively())
         lockFolder.removeRecursively();
-    QDir().rmdir(backupFolder(m_lockedHomePath));
+    QDir().rmdir(backupFolder(m_lockedFolderPath));
 }
 
 } // namespace das

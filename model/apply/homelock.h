@@ -17,8 +17,8 @@ public:
     ~HomeLock();
 
 private:
-    explicit HomeLock(QString home) : m_lockedHomePath(std::move(home)) {}
-    QString m_lockedHomePath; ///< The locked folder. Empty after the object was moved from.
+    explicit HomeLock(QString home) : m_lockedFolderPath(std::move(home)) {}
+    QString m_lockedFolderPath; ///< The locked folder. Empty after the object was moved from.
 };
 
 } // namespace das

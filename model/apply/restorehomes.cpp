@@ -65,10 +65,10 @@ Result<> copyCurrentFilesIntoBackup(BackupSet &backup)
             continue;
         const QString backupCopyPath = backup.contentAfterDeploymentPath(file);
         const QString temporaryPath = backupCopyPath + u".tmp"_s;
-        const Result<> makeFoldersResult = createFoldersWithOwner(QFileInfo(backupCopyPath).path(),
-                                                                  backup.home, kPrivateFolderMode);
+        const Result<> createFoldersResult = createFoldersWithOwner(
+            QFileInfo(backupCopyPath).path(), backup.home, kPrivateFolderMode);
         const Result<> removeResult =
-            makeFoldersResult ? removeFile(temporaryPath) : makeFoldersResult;
+            createFoldersResult ? removeFile(temporaryPath) : createFoldersResult;
         const Result<> copyResult =
             removeResult ? copyFile(*targetPath, temporaryPath) : removeResult;
         if (const Result<> renameResult =
@@ -94,14 +94,14 @@ Result<> restoreFiles(QList<BackupSet> &backups)
             !markRestoringResult)
             return markRestoringResult;
     }
-    return installFileVersion(backups, FileVersion::BeforeDeployment);
+    return switchFilesToVersion(backups, FileVersion::BeforeDeployment);
 }
 
 /// Rolls back a failed restore by reinstalling the files that were in place before it started.
 Result<> revertFailedRestore(const QList<BackupSet> &backups)
 {
-    return installFileVersion(backups, FileVersion::AfterDeployment).and_then([&backups] {
-        return markBackupsApplied(backups);
+    return switchFilesToVersion(backups, FileVersion::AfterDeployment).and_then([&backups] {
+        return markDeploymentFinished(backups);
     });
 }
 
@@ -159,9 +159,9 @@ bool wasFullyDeployed(const BackupSet &backup)
 {
     return !backup.isBeingRestored &&
            std::ranges::any_of(backup.homes, [&backup](const QString &home) {
-               const std::optional<BackupSet> otherHomeBackup =
+               const std::optional<BackupSet> backupInOtherFolder =
                    newestBackupMatchingName(home, backup.name);
-               return otherHomeBackup && otherHomeBackup->state == BackupState::Applied;
+               return backupInOtherFolder && backupInOtherFolder->state == BackupState::Applied;
            });
 }
 
@@ -173,16 +173,16 @@ Result<QList<BackupSet>> lockAndFindBackupsToRestore(const QStringList &homes,
                                                      std::vector<HomeLock> &locks)
 {
     QList<BackupSet> backups;
-    QSet<QString> visitedHomes;
+    QSet<QString> visitedFolders;
     QSet<QString> interruptedBackupNames;
-    QStringList homesToVisit = homes;
-    while (!homesToVisit.isEmpty()) {
-        const Result<QString> home = resolveRealPath(homesToVisit.takeFirst());
+    QStringList foldersToVisit = homes;
+    while (!foldersToVisit.isEmpty()) {
+        const Result<QString> home = resolveRealPath(foldersToVisit.takeFirst());
         if (!home)
             return tl::unexpected(home.error());
-        if (visitedHomes.contains(*home))
+        if (visitedFolders.contains(*home))
             continue;
-        visitedHomes.insert(*home);
+        visitedFolders.insert(*home);
         // Skip folders without a backup before locking, because locking writes into the folder.
         if (const Result<std::optional<BackupSet>> existingBackup = newestBackup(*home);
             !existingBackup)
@@ -205,10 +205,10 @@ Result<QList<BackupSet>> lockAndFindBackupsToRestore(const QStringList &homes,
         interruptedBackupNames.insert(backup.name);
         for (const QString &otherDeployedHome :
              wasFullyDeployed(backup) ? QStringList() : backup.homes) {
-            const std::optional<BackupSet> otherHomeBackup =
+            const std::optional<BackupSet> backupInOtherFolder =
                 newestBackupMatchingName(otherDeployedHome, backup.name);
-            if (otherHomeBackup && isInterrupted(*otherHomeBackup))
-                homesToVisit.append(otherDeployedHome);
+            if (backupInOtherFolder && isInterrupted(*backupInOtherFolder))
+                foldersToVisit.append(otherDeployedHome);
         }
     }
     if (!interruptedBackupNames.isEmpty())
@@ -230,10 +230,10 @@ Result<RestoreOutcome> restoreHomes(const QStringList &homes, EditedFilePolicy e
         return tl::unexpected(backups.error());
     RestoreOutcome outcome;
     for (const BackupSet &backup : *backups) {
-        const Result<QList<EditedFile>> editedFilesInHome = editedFiles(backup);
-        if (!editedFilesInHome)
-            return tl::unexpected(editedFilesInHome.error());
-        outcome.edited.append(*editedFilesInHome);
+        const Result<QList<EditedFile>> editedFilesInFolder = editedFiles(backup);
+        if (!editedFilesInFolder)
+            return tl::unexpected(editedFilesInFolder.error());
+        outcome.edited.append(*editedFilesInFolder);
     }
     if (!outcome.edited.isEmpty() && editedFilePolicy == EditedFilePolicy::Refuse)
         return outcome;
@@ -266,11 +266,11 @@ Result<QStringList> removeRestoredBackups(const QStringList &homes)
 Result<QStringList> recoverInterruptedDeployments(const QStringList &homes)
 {
     const FolderOwnerScope actAsFolderOwner(homes);
-    const Result<QStringList> interruptedHomePaths = interruptedHomes(homes);
-    if (!interruptedHomePaths)
-        return interruptedHomePaths;
-    QStringList partlyDeployedHomes;
-    for (const QString &home : *interruptedHomePaths) {
+    const Result<QStringList> interruptedFolderPaths = interruptedHomes(homes);
+    if (!interruptedFolderPaths)
+        return interruptedFolderPaths;
+    QStringList partlyDeployedFolders;
+    for (const QString &home : *interruptedFolderPaths) {
         const Result<QList<BackupSet>> backups = listBackups(home);
         if (!backups)
             return tl::unexpected(backups.error());
@@ -278,14 +278,14 @@ Result<QStringList> recoverInterruptedDeployments(const QStringList &homes)
             if (backup.state != BackupState::Interrupted)
                 continue;
             if (!wasFullyDeployed(backup))
-                partlyDeployedHomes.append(home);
-            else if (const Result<> markAppliedResult = markBackupsApplied({backup});
+                partlyDeployedFolders.append(home);
+            else if (const Result<> markAppliedResult = markDeploymentFinished({backup});
                      !markAppliedResult)
                 return tl::unexpected(markAppliedResult.error());
         }
     }
     const Result<RestoreOutcome> outcome =
-        restoreHomes(partlyDeployedHomes, EditedFilePolicy::Refuse);
+        restoreHomes(partlyDeployedFolders, EditedFilePolicy::Refuse);
     if (!outcome)
         return tl::unexpected(outcome.error());
     if (!outcome->edited.isEmpty()) {
@@ -294,24 +294,24 @@ Result<QStringList> recoverInterruptedDeployments(const QStringList &homes)
                              "here to see the differences"),
                     file.home + u'/' + file.path);
     }
-    QStringList recoveredHomes;
+    QStringList recoveredFolders;
     for (const RestoredHome &home : outcome->homes)
-        recoveredHomes.append(home.home);
-    return recoveredHomes;
+        recoveredFolders.append(home.home);
+    return recoveredFolders;
 }
 
 Result<QStringList> interruptedHomes(const QStringList &homes)
 {
-    QStringList interruptedHomePaths;
+    QStringList interruptedFolderPaths;
     for (const QString &home : homes) {
         const Result<QList<BackupSet>> backups = listBackups(home);
         if (!backups)
             return tl::unexpected(backups.error());
         if (std::ranges::find(*backups, BackupState::Interrupted, &BackupSet::state) !=
             backups->cend())
-            interruptedHomePaths.append(home);
+            interruptedFolderPaths.append(home);
     }
-    return interruptedHomePaths;
+    return interruptedFolderPaths;
 }
 
 } // namespace das

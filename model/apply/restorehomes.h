@@ -24,7 +24,7 @@ struct RestoredHome {
     bool wasInterrupted = false;
     /// Set if the undone deployment had moved the node to another installation folder. It is the
     /// path of that other folder.
-    QString vacatedInstallationFolder = {};
+    QString folderMovedBackFrom = {};
 };
 
 struct RestoreOutcome {

@@ -59,10 +59,10 @@ Result<> stageFile(const BackupSet &backup, const BackupFileRecord &file, FileVe
         const QString backupCopyPath = isDeploying ? backup.contentAfterDeploymentPath(file)
                                                    : backup.contentBeforeDeploymentPath(file);
         stagedChange.stagedCopyPath = temporaryPathFor(*target);
-        const Result<> folderResult =
+        const Result<> createFoldersResult =
             createFoldersWithOwner(QFileInfo(*target).path(), backup.home, kNewFolderPermissions);
-        if (!folderResult)
-            return folderResult;
+        if (!createFoldersResult)
+            return createFoldersResult;
         if (const Result<> copyResult = copyFile(backupCopyPath, stagedChange.stagedCopyPath);
             !copyResult)
             return copyResult;
@@ -137,7 +137,7 @@ bool isSymlinkInto(const QString &link, const QString &home)
 /// the deployment. A link that now points outside the installation folder is never removed.
 Result<> updateSymlinks(const BackupSet &backup, FileVersion version)
 {
-    for (const BackupLinkRecord &link : backup.changedSymlinks) {
+    for (const BackupSymlinkRecord &link : backup.changedSymlinks) {
         const bool shouldLinkExist =
             link.isRemovedByDeployment == (version == FileVersion::BeforeDeployment);
         if (shouldLinkExist == isSymlinkInto(link.path, backup.home))
@@ -154,7 +154,7 @@ Result<> updateSymlinks(const BackupSet &backup, FileVersion version)
 
 } // namespace
 
-Result<> installFileVersion(const QList<BackupSet> &backups, FileVersion version)
+Result<> switchFilesToVersion(const QList<BackupSet> &backups, FileVersion version)
 {
     // Sync the backups to disk before writing any temporary file, because crash recovery finds the
     // temporary files through the backups' file lists. Then remove any temporary files that an

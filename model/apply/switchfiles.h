@@ -14,7 +14,7 @@ enum class FileVersion : quint8 { BeforeDeployment, AfterDeployment };
 /// Each file is first written under a temporary name, verified by SHA-256 and synced to disk. Only
 /// then are the files renamed into place. If that fails halfway, install the other version to roll
 /// back. A file that a user has edited makes a deployment fail, and is skipped by a restore.
-Result<> installFileVersion(const QList<BackupSet> &backups, FileVersion version);
+Result<> switchFilesToVersion(const QList<BackupSet> &backups, FileVersion version);
 
 /// Returns the full path of the file `path` in the installation folder `home`. If the file's parent
 /// folder exists, symbolic links are resolved. Fails if a link cannot be resolved.

@@ -19,7 +19,7 @@ namespace das {
 
 namespace {
 
-Result<std::vector<HomeLock>> lockAllHomes(const QStringList &homes)
+Result<std::vector<HomeLock>> lockInstallationFolders(const QStringList &homes)
 {
     std::vector<HomeLock> locks;
     for (const QString &home : homes) {
@@ -37,7 +37,7 @@ Result<std::vector<HomeLock>> lockAllHomes(const QStringList &homes)
     return locks;
 }
 
-QByteArray homeListJson(const QStringList &homes)
+QByteArray installationPathsToJson(const QStringList &homes)
 {
     return QJsonDocument(QJsonObject{{u"format"_s, u"das-setup-run"_s},
                                      {u"version"_s, 1},
@@ -65,10 +65,10 @@ Result<> createBackup(BackupSet &backup, qsizetype homeIndex,
 {
     // Remove the unfinished backup that a crashed das-setup process may have left.
     QDir(backup.folder()).removeRecursively();
-    const Result<> createResult =
+    const Result<> createBackupFolderResult =
         createFoldersWithOwner(backup.folder(), backup.home, kPrivateFolderMode);
     if (const Result<> storeFilesResult =
-            createResult ? fillBackup(backup, homeIndex) : createResult;
+            createBackupFolderResult ? fillBackup(backup, homeIndex) : createBackupFolderResult;
         !storeFilesResult)
         return storeFilesResult;
     backup.folders = foldersToCreate(backup);
@@ -92,9 +92,10 @@ Result<> backUpAndDeploy(QList<BackupSet> &backups, const QStringList &homes,
                          const BackupContentWriter &fillBackup)
 {
     for (qsizetype i = 0; i < backups.size(); ++i) {
-        if (const Result<> createResult = createBackup(backups[i], i, metadataFiles, fillBackup);
-            !createResult)
-            return createResult;
+        if (const Result<> createBackupFolderResult =
+                createBackup(backups[i], i, metadataFiles, fillBackup);
+            !createBackupFolderResult)
+            return createBackupFolderResult;
     }
     if (const Result<> syncResult = flushBackupsToDisk(backups); !syncResult)
         return syncResult;
@@ -105,8 +106,8 @@ Result<> backUpAndDeploy(QList<BackupSet> &backups, const QStringList &homes,
     }
     // Mark the backups as applied only after all files are in place, because crash recovery
     // assumes that the deployment finished if any of its backups is marked.
-    return installFileVersion(backups, FileVersion::AfterDeployment).and_then([&backups] {
-        return markBackupsApplied(backups);
+    return switchFilesToVersion(backups, FileVersion::AfterDeployment).and_then([&backups] {
+        return markDeploymentFinished(backups);
     });
 }
 
@@ -114,7 +115,7 @@ Result<> backUpAndDeploy(QList<BackupSet> &backups, const QStringList &homes,
 /// recovery instructions appended if restoring fails too.
 Error rollBackDeployment(QList<BackupSet> &backups, Error error)
 {
-    if (const Result<> restoreResult = installFileVersion(backups, FileVersion::BeforeDeployment);
+    if (const Result<> restoreResult = switchFilesToVersion(backups, FileVersion::BeforeDeployment);
         !restoreResult) {
         error.message +=
             Text::tr("; not all files were restored (%1): fix the cause, then run das-setup undo")
@@ -136,7 +137,7 @@ Result<QList<BackupSet>> deployWithBackups(const QStringList &homes,
                                            const QList<MetadataFile> &metadataFiles,
                                            const BackupContentWriter &fillBackup)
 {
-    const Result<std::vector<HomeLock>> locks = lockAllHomes(homes);
+    const Result<std::vector<HomeLock>> locks = lockInstallationFolders(homes);
     if (!locks)
         return tl::unexpected(locks.error());
     QList<BackupSet> backups(homes.size());
@@ -144,7 +145,8 @@ Result<QList<BackupSet>> deployWithBackups(const QStringList &homes,
         backups[i].home = homes[i];
     if (const Result<> writeResult = backUpAndDeploy(
             backups, homes,
-            QList<MetadataFile>{{u"run.json"_s, homeListJson(homes)}} + metadataFiles, fillBackup);
+            QList<MetadataFile>{{u"run.json"_s, installationPathsToJson(homes)}} + metadataFiles,
+            fillBackup);
         !writeResult)
         return tl::unexpected(rollBackDeployment(backups, writeResult.error()));
     return backups;

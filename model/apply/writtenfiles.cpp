@@ -15,14 +15,14 @@ namespace das {
 namespace {
 
 /// One deployment's change to a file.
-struct DeployedFileChange {
+struct DeployedFileRevision {
     const BackupSet *backup = nullptr;
     BackupFileRecord file;
 };
 
 /// Reads the original, the last deployed and the current content of one file. `revisions` lists the
 /// deployments that changed the file, oldest first.
-Result<DeployedFile> readDeployedFile(const QList<DeployedFileChange> &revisions)
+Result<DeployedFile> readDeployedFile(const QList<DeployedFileRevision> &revisions)
 {
     const auto &[oldestBackup, oldestRecord] = revisions.first();
     const auto &[newestBackup, newestRecord] = revisions.last();
@@ -35,7 +35,7 @@ Result<DeployedFile> readDeployedFile(const QList<DeployedFileChange> &revisions
         return tl::unexpected(currentHash.error());
     file.exists = !currentHash->isEmpty();
     file.isEdited =
-        std::ranges::none_of(revisions, [&currentHash](const DeployedFileChange &revision) {
+        std::ranges::none_of(revisions, [&currentHash](const DeployedFileRevision &revision) {
             return revision.file.after == *currentHash;
         });
     const QString deployedContentPath =
@@ -69,12 +69,12 @@ Result<QList<DeployedFile>> readDeployedFiles(const QString &home)
     const Result<QList<BackupSet>> backups = listBackups(home);
     if (!backups)
         return tl::unexpected(backups.error());
-    QMap<QString, QList<DeployedFileChange>> revisionsByPath;
+    QMap<QString, QList<DeployedFileRevision>> revisionsByPath;
     for (const BackupSet &backup : *backups) {
         if (backup.state != BackupState::Applied)
             continue;
         for (const BackupFileRecord &file : backup.files) {
-            QList<DeployedFileChange> &revisions = revisionsByPath[file.path];
+            QList<DeployedFileRevision> &revisions = revisionsByPath[file.path];
             // If the file was edited by hand between two deployments, treat the edited content as
             // the original and forget the earlier deployments.
             if (!revisions.isEmpty() && revisions.last().file.after != file.before)
