@@ -43,7 +43,7 @@ std::optional<QString> customAdminPassword(PackFiles &files)
                                                            : std::optional(password.text);
 }
 
-Result<> checkAdminPasswordRule(const QString &password)
+Result<> checkAdminPasswordFormat(const QString &password)
 {
     // This pattern is the PasswordJavaRegEx setting of every product pack
     // (facts: registry, administrator).

@@ -20,7 +20,7 @@ std::optional<QString> customAdminPassword(PackFiles &files);
 
 /// Fails if `password` breaks the rule of the product's default user store, which requires 5 to 30
 /// characters without spaces.
-Result<> checkAdminPasswordRule(const QString &password);
+Result<> checkAdminPasswordFormat(const QString &password);
 
 /// Returns true if the edits of `file` write the administrator's password into user-mgt.xml.
 bool setsAdminPassword(const FileChange &file);

@@ -241,8 +241,8 @@ Result<QStringList> extractPasswordForAlias(const CipherAlias &alias, const QStr
 }
 
 /// Fails unless cipher-tool.properties and cipher-text.properties contain the same aliases.
-Result<> requireSameAliases(const PropertiesFile &cipherToolFile,
-                            const PropertiesFile &cipherTextFile)
+Result<> checkFilesHaveSameAliases(const PropertiesFile &cipherToolFile,
+                                   const PropertiesFile &cipherTextFile)
 {
     for (const Property &property : cipherToolFile.properties) {
         if (!cipherTextFile.keys.contains(property.key))
@@ -264,7 +264,7 @@ Result<> requireSameAliases(const PropertiesFile &cipherToolFile,
 /// Returns the edits that copy each aliased password into cipher-text.properties. ciphertool.sh
 /// reads passwords only from that file and ignores the values in the XML files
 /// (facts: vault, ciphertool.sh).
-Result<QList<EditOp>> planPasswordStorageEdits(const PropertiesFile &cipherToolFile,
+Result<QList<EditOp>> planEditsToCopyPasswords(const PropertiesFile &cipherToolFile,
                                                const PropertiesFile &cipherTextFile,
                                                XmlDocumentCache &xmlDocuments)
 {
@@ -413,18 +413,18 @@ Result<> addPasswordsToVault(const ProductProfile &profile, const PackSource &pa
     const Result<PropertiesFile> cipherTextFile = readPropertiesFile(pack, changes, cipherTextPath);
     if (!cipherTextFile)
         return tl::unexpected(cipherTextFile.error());
-    const Result<> storeResult =
-        planPasswordStorageEdits(*cipherToolFile, *cipherTextFile, xmlDocuments)
+    const Result<> copyPasswordsResult =
+        planEditsToCopyPasswords(*cipherToolFile, *cipherTextFile, xmlDocuments)
             .and_then([&](const QList<EditOp> &editOps) {
                 return applyAndRecordEdits(DocumentKind::CipherText, cipherTextPath,
                                            *cipherTextFile, editOps, pack, changes);
             });
-    if (!storeResult)
-        return storeResult;
+    if (!copyPasswordsResult)
+        return copyPasswordsResult;
     noteUnencryptedSecrets(profile, pack, xmlDocuments, changes);
     return readPropertiesFile(pack, changes, cipherTextPath)
         .and_then([&cipherToolFile](const PropertiesFile &propertiesFile) {
-            return requireSameAliases(*cipherToolFile, propertiesFile);
+            return checkFilesHaveSameAliases(*cipherToolFile, propertiesFile);
         });
 }
 

@@ -10,7 +10,7 @@ namespace das {
 
 namespace {
 
-const QString kKeystorePlanKey = u"security/keystore"_s;
+const QString kKeystoreSettingPath = u"security/keystore"_s;
 
 FileChange binaryFileChange(const QString &path, const std::optional<PackFile> &before,
                             const QByteArray &after, int mode, const QString &reason)
@@ -38,8 +38,9 @@ QString knownTruststorePassword(const QByteArray &truststore, PackFiles &files)
 
 /// Adds the certificate to the node's truststore, which keeps its other certificates and its
 /// password (facts: vault, truststore). If that is not possible, adds a note for the user.
-Result<> addTruststore(const ProductProfile &profile, const PackSource &pack, PackFiles &files,
-                       const ServerCertificate &certificate, NodeChanges &changes)
+Result<> addCertificateToTruststore(const ProductProfile &profile, const PackSource &pack,
+                                    PackFiles &files, const ServerCertificate &certificate,
+                                    NodeChanges &changes)
 {
     const QString location = files.value(u"truststore.location"_s).text;
     const QString path = pathOfKeystoreLocation(profile, location);
@@ -92,7 +93,7 @@ Result<> checkVaultKeyIsUnchanged(const ProductProfile &profile, const PackSourc
     if (installed && installed->publicKey == certificate.publicKey)
         return {};
     return failAtPlanSetting(
-        kKeystorePlanKey,
+        kKeystoreSettingPath,
         {Text::tr("Secure Vault has encrypted these passwords with the node's current key, and a "
                   "different key cannot decrypt them. Enter them here as plain text in square "
                   "brackets, with the new keystore password. Then deploy, and encrypt them again"),
@@ -106,16 +107,17 @@ Result<ClusterKey> readClusterKey(const ClusterPlan &plan, const Secrets &secret
     const QString &path = plan.security.keystore;
     const Result<QByteArray> bytes = readRegularFile(path);
     if (!bytes)
-        return failAtPlanSetting(kKeystorePlanKey, bytes.error());
+        return failAtPlanSetting(kKeystoreSettingPath, bytes.error());
     const QString password = secrets.value(kKeystorePasswordName);
     const KeystoreInspectionResult inspection = inspectKeystoreCached(
         *bytes, password.startsWith(kPasswordPlaceholderPrefix) ? QString() : password);
-    QList<KeystoreProblem> defects = findKeystoreProblems(inspection);
-    if (const std::optional<KeystoreProblem> defect = findSecureVaultKeyProblem(inspection);
-        defect && plan.cluster.usesSecureVault)
-        defects.append(*defect);
-    if (!defects.isEmpty())
-        return failAtPlanSetting(kKeystorePlanKey, {defects.first().text(), path});
+    QList<KeystoreProblem> keystoreProblems = findKeystoreProblems(inspection);
+    if (const std::optional<KeystoreProblem> vaultKeyProblem =
+            findSecureVaultKeyProblem(inspection);
+        vaultKeyProblem && plan.cluster.usesSecureVault)
+        keystoreProblems.append(*vaultKeyProblem);
+    if (!keystoreProblems.isEmpty())
+        return failAtPlanSetting(kKeystoreSettingPath, {keystoreProblems.first().text(), path});
     return ClusterKey{*bytes, inspection};
 }
 
@@ -134,8 +136,8 @@ bool isKeystoreEditApplicable(const EditOp &op, const QString &path, DocumentKin
     if (kind != DocumentKind::Xml)
         return !currentValue(kind, document.source, op).value_or(QString()).isEmpty();
     const ConfigElement root{&document};
-    const QString aliasPath = op.location.section("/@"_L1, 0, 0) + u"/@svns:secretAlias"_s;
-    return root.value(op.location).exists && !(op.secret && root.value(aliasPath).exists);
+    const QString secretAliasXPath = op.location.section("/@"_L1, 0, 0) + u"/@svns:secretAlias"_s;
+    return root.value(op.location).exists && !(op.secret && root.value(secretAliasXPath).exists);
 }
 
 Result<> addKeystoreFiles(const ProductProfile &profile, const PackSource &pack,
@@ -168,7 +170,7 @@ Result<> addKeystoreFiles(const ProductProfile &profile, const PackSource &pack,
         changes.files.append(binaryFileChange(path, *installed, key.bytes, kPrivateKeyMode,
                                               Text::tr("The cluster's key pair")));
     }
-    return addTruststore(profile, pack, files, *key.inspection.certificate, changes);
+    return addCertificateToTruststore(profile, pack, files, *key.inspection.certificate, changes);
 }
 
 } // namespace das

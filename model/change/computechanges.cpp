@@ -47,13 +47,13 @@ QList<FileEdits> collectEditsPerFile(const ProductProfile &profile,
     return files;
 }
 
-/// Returns true if the edits write one of `roleProperties` (the system properties that select the
-/// node's roles) into the file as a Java option.
-bool writesRoleProperties(const FileEdits &file, const QStringList &roleProperties)
+/// Returns true if the edits write one of `roleSystemProperties` (the system properties that select
+/// the node's roles) into the file as a Java option.
+bool setsRoleSystemProperties(const FileEdits &file, const QStringList &roleSystemProperties)
 {
-    return std::ranges::any_of(file.ops, [&roleProperties](const EditOp &op) {
+    return std::ranges::any_of(file.ops, [&roleSystemProperties](const EditOp &op) {
         // `op.location` has the form "-Dname", so skip the "-D" to get the property name.
-        return op.verb == EditVerb::JavaOption && roleProperties.contains(op.location.mid(2));
+        return op.verb == EditVerb::JavaOption && roleSystemProperties.contains(op.location.mid(2));
     });
 }
 
@@ -162,7 +162,7 @@ Result<> checkAdminPassword(const TemplateVariables &templateVariables,
     const QString password = templateVariables.texts.value(kAdminPasswordName);
     Result<> result = checkPasswordCharacters(password, kAdminPasswordName);
     if (result && (password.isEmpty() || !installedSettings.administrator.belongsToExistingCluster))
-        result = checkAdminPasswordRule(password);
+        result = checkAdminPasswordFormat(password);
     if (!result)
         return failAtPlanSetting(planKeyForPassword(kAdminPasswordName), result.error());
     return {};
@@ -194,8 +194,8 @@ Result<> checkDatabasePasswords(const TemplateVariables &templateVariables,
 
 /// Fails if two databases share one datasource on the node, but have different URLs, users or
 /// passwords in the plan. A datasource has only one URL, one user and one password.
-Result<> checkSharedDatasourcesAgree(const TemplateVariables &templateVariables,
-                                     const InstalledSettings &installedSettings)
+Result<> checkNoDatasourceConflicts(const TemplateVariables &templateVariables,
+                                    const InstalledSettings &installedSettings)
 {
     QMap<QString, QString> databaseKeyByDatasourceName;
     for (const auto &[databaseKey, datasource] :
@@ -205,11 +205,11 @@ Result<> checkSharedDatasourcesAgree(const TemplateVariables &templateVariables,
         const QString previousDatabaseKey =
             databaseKeyByDatasourceName.value(datasource.name, databaseKey);
         databaseKeyByDatasourceName.insert(datasource.name, databaseKey);
-        QStringList comparedFieldSuffixes{u".url"_s, u".user"_s};
+        QStringList variableSuffixesToCompare{u".url"_s, u".user"_s};
         if (templateVariables.satisfies(
                 u"%1.hasPassword %2.hasPassword"_s.arg(databaseKey, previousDatabaseKey)))
-            comparedFieldSuffixes.append(u".plainPassword"_s);
-        for (const QString &suffix : std::as_const(comparedFieldSuffixes)) {
+            variableSuffixesToCompare.append(u".plainPassword"_s);
+        for (const QString &suffix : std::as_const(variableSuffixesToCompare)) {
             if (templateVariables.texts.value(databaseKey + suffix) !=
                 templateVariables.texts.value(previousDatabaseKey + suffix))
                 return failAtPlanSetting(
@@ -328,20 +328,20 @@ Result<NodeChanges> NodeChangeCalculator::applyEdits(const NodePlan &node)
     if (const Result<> validationResult =
             checkDatabasePasswords(templateVariables, *m_installedSettings)
                 .and_then([&] {
-                    return checkSharedDatasourcesAgree(templateVariables, *m_installedSettings);
+                    return checkNoDatasourceConflicts(templateVariables, *m_installedSettings);
                 })
                 .and_then(
                     [&] { return checkAdminPassword(templateVariables, *m_installedSettings); })
                 .and_then([&] { return prepareKeystoreEdits(templateVariables); });
         !validationResult)
         return tl::unexpected(validationResult.error());
-    const QStringList roleProperties = roleRestrictionProperties(m_profile, node.roles);
+    const QStringList roleSystemProperties = roleRestrictionProperties(m_profile, node.roles);
     NodeChanges changes;
     changes.nodeId = node.id;
     if (dynamic_cast<const Snapshot *>(&m_packReader.pack()) != nullptr)
         changes.unchangedFiles.emplace();
     for (const FileEdits &file : applicableEdits(templateVariables)) {
-        if (const Result<> applyResult = applyEditsToFile(file, roleProperties, changes);
+        if (const Result<> applyResult = applyEditsToFile(file, roleSystemProperties, changes);
             !applyResult)
             return tl::unexpected(applyResult.error());
     }
@@ -399,7 +399,7 @@ QList<FileEdits> NodeChangeCalculator::applicableEdits(const TemplateVariables &
     PackFiles installedFiles(m_packReader, m_profile);
     QList<FileEdits> applicableFileEdits;
     for (FileEdits &file : collectEditsPerFile(m_profile, templateVariables)) {
-        const qsizetype removedCount = file.ops.removeIf([&](const EditOp &op) {
+        const qsizetype removedEditCount = file.ops.removeIf([&](const EditOp &op) {
             if (!op.id.startsWith("keys."_L1))
                 return false;
             if (!m_isKeystoreEditApplicableById.contains(op.id))
@@ -407,7 +407,7 @@ QList<FileEdits> NodeChangeCalculator::applicableEdits(const TemplateVariables &
                     op.id, isKeystoreEditApplicable(op, file.path, file.kind, installedFiles));
             return !m_isKeystoreEditApplicableById.value(op.id);
         });
-        if (removedCount == 0 || !file.ops.isEmpty())
+        if (removedEditCount == 0 || !file.ops.isEmpty())
             applicableFileEdits.append(std::move(file));
     }
     return applicableFileEdits;
@@ -437,20 +437,19 @@ Result<> NodeChangeCalculator::addKeystoreChanges(NodeChanges &changes)
 /// Applies the edits to one configuration file, and records the new contents and any notes for the
 /// user in `nodeChanges`.
 Result<> NodeChangeCalculator::applyEditsToFile(const FileEdits &file,
-                                                const QStringList &roleProperties,
+                                                const QStringList &roleSystemProperties,
                                                 NodeChanges &nodeChanges)
 {
     const Result<CachedConfigFile *> loadResult = loadFile(file);
     if (!loadResult)
         return tl::unexpected(loadResult.error());
-    const bool hasRoleProperties = writesRoleProperties(file, roleProperties);
+    const bool setsNodeRoles = setsRoleSystemProperties(file, roleSystemProperties);
     CachedConfigFile &cachedFile = **loadResult;
     if (!cachedFile.editor) {
-        nodeChanges.notes.append(missingFileNote(file, hasRoleProperties));
+        nodeChanges.notes.append(missingFileNote(file, setsNodeRoles));
         return {};
     }
-    nodeChanges.areRolesSetInStartScript =
-        nodeChanges.areRolesSetInStartScript || hasRoleProperties;
+    nodeChanges.areRolesSetInStartScript = nodeChanges.areRolesSetInStartScript || setsNodeRoles;
     const Result<FileEditResult> editResult = cachedFile.editor->apply(file.ops);
     if (!editResult) {
         Error error = editResult.error();
@@ -485,8 +484,8 @@ NodeChangeCalculator::loadFile(const FileEdits &file)
     if (!readResult)
         return tl::unexpected(readResult.error());
     const QString name = m_packReader.describe(file.path);
-    const bool isMissing = !readResult->has_value();
-    if (isMissing && !file.isCreatedIfMissing) {
+    const bool isFileMissing = !readResult->has_value();
+    if (isFileMissing && !file.isCreatedIfMissing) {
         if (!file.optional)
             return fail(Text::tr("is missing; copy it from the original product pack"), name);
         return &*m_fileCacheByPath.insert(file.path, {});
@@ -497,8 +496,8 @@ NodeChangeCalculator::loadFile(const FileEdits &file)
         return tl::unexpected(source.error());
     if (!secretNamesIn(originalFile.bytes).isEmpty())
         originalFile.mode &= kOwnerOnlyMode;
-    return &*m_fileCacheByPath.insert(file.path,
-                                      {originalFile, FileEditor(file.kind, *source), isMissing});
+    return &*m_fileCacheByPath.insert(
+        file.path, {originalFile, FileEditor(file.kind, *source), isFileMissing});
 }
 
 Result<NodeChanges> computeChanges(const ProductProfile &profile, const ClusterPlan &plan,
@@ -514,16 +513,16 @@ QList<NodeChanges> predictStartScriptChanges(const ProductProfile &profile, cons
 {
     QList<NodeChanges> changesPerNode;
     for (const NodePlan &node : plan.nodes) {
-        const QStringList roleProperties = roleRestrictionProperties(profile, node.roles);
+        const QStringList roleSystemProperties = roleRestrictionProperties(profile, node.roles);
         NodeChanges &changes = changesPerNode.emplaceBack();
         changes.nodeId = node.id;
-        if (roleProperties.isEmpty())
+        if (roleSystemProperties.isEmpty())
             continue;
         const QList<FileEdits> files =
             collectEditsPerFile(profile, templateVariablesFor(profile, plan, node));
         changes.areRolesSetInStartScript =
-            std::ranges::any_of(files, [&roleProperties](const FileEdits &file) {
-                return writesRoleProperties(file, roleProperties);
+            std::ranges::any_of(files, [&roleSystemProperties](const FileEdits &file) {
+                return setsRoleSystemProperties(file, roleSystemProperties);
             });
     }
     return changesPerNode;

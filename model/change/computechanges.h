@@ -58,7 +58,7 @@ private:
     Result<> prepareKeystoreEdits(TemplateVariables &templateVariables);
     QList<FileEdits> applicableEdits(const TemplateVariables &templateVariables);
     Result<> addKeystoreChanges(NodeChanges &changes);
-    Result<> applyEditsToFile(const FileEdits &file, const QStringList &roleProperties,
+    Result<> applyEditsToFile(const FileEdits &file, const QStringList &roleSystemProperties,
                               NodeChanges &nodeChanges);
     Result<CachedConfigFile *> loadFile(const FileEdits &file);
 

@@ -59,7 +59,7 @@ qsizetype offsetAfterEdits(qsizetype offset, const QList<TextEdit> &edits)
 } // namespace
 
 FileEditor::FileEditor(DocumentKind kind, const SourceText &originalText)
-    : m_kind(kind),
+    : m_documentKind(kind),
       m_fileAfterEachEdit{{originalText, {}, 0}}
 {
 }
@@ -80,11 +80,12 @@ Result<FileEditResult> FileEditor::apply(const QList<EditOp> &ops)
         m_appliedEdits.append(op);
         m_fileAfterEachEdit.push_back(std::move(*state));
     }
-    const PartlyEditedFile &finalState = m_fileAfterEachEdit.back();
-    QList<ChangeWithFileOffset> changes = finalState.changes;
+    const PartlyEditedFile &fileAfterLastEdit = m_fileAfterEachEdit.back();
+    QList<ChangeWithFileOffset> changes = fileAfterLastEdit.changes;
     std::ranges::stable_sort(changes, {}, &ChangeWithFileOffset::offset);
-    FileEditResult result{finalState.source.bytes(), {}, finalState.skippedEncryptedPasswordCount};
-    const QStringView text = finalState.source.text();
+    FileEditResult result{
+        fileAfterLastEdit.source.bytes(), {}, fileAfterLastEdit.skippedEncryptedPasswordCount};
+    const QStringView text = fileAfterLastEdit.source.text();
     int line = 1;
     qsizetype previousOffset = 0;
     for (ChangeWithFileOffset &positionedChange : changes) {
@@ -104,19 +105,19 @@ Result<FileEditor::PartlyEditedFile> FileEditor::applyEdit(PartlyEditedFile stat
     if (const Result<> vaultCheckResult = checkPasswordNotOverriddenByVault(state.source, op);
         !vaultCheckResult)
         return tl::unexpected(vaultCheckResult.error());
-    const Result<QList<TextEdit>> edits = planEdit(m_kind, state.source, op);
+    const Result<QList<TextEdit>> edits = planEdit(m_documentKind, state.source, op);
     if (!edits)
         return tl::unexpected(edits.error());
     if (edits->isEmpty()) {
         const bool keepsEncryptedPassword =
-            m_kind == DocumentKind::CipherText && isEncrypted(state.source, op.location);
+            m_documentKind == DocumentKind::CipherText && isEncrypted(state.source, op.location);
         state.skippedEncryptedPasswordCount += keepsEncryptedPassword ? 1 : 0;
         return state;
     }
     Change change{
         op.id,     0,        {}, displayedNewValue(op, *edits), translateProfileText(op.reason),
         op.secret, op.effect};
-    if (const Result<QString> oldValue = currentValue(m_kind, state.source, op);
+    if (const Result<QString> oldValue = currentValue(m_documentKind, state.source, op);
         oldValue && !oldValue->isEmpty())
         change.before = op.secret ? kMaskedPassword : withPasswordsMasked(*oldValue);
     Result<SourceText> editedText = state.source.withEdits(*edits);
@@ -134,12 +135,12 @@ Result<FileEditor::PartlyEditedFile> FileEditor::applyEdit(PartlyEditedFile stat
 Result<> FileEditor::checkPasswordNotOverriddenByVault(const SourceText &source,
                                                        const EditOp &op) const
 {
-    if (!op.secret || m_kind != DocumentKind::Xml || op.verb != EditVerb::Set ||
+    if (!op.secret || m_documentKind != DocumentKind::Xml || op.verb != EditVerb::Set ||
         op.value == kVaultPasswordPlaceholder)
         return {};
-    EditOp vaultAliasLookup = op;
-    vaultAliasLookup.location += u"/@svns:secretAlias"_s;
-    const Result<QString> vaultAlias = currentValue(m_kind, source, vaultAliasLookup);
+    EditOp opForReadingVaultAlias = op;
+    opForReadingVaultAlias.location += u"/@svns:secretAlias"_s;
+    const Result<QString> vaultAlias = currentValue(m_documentKind, source, opForReadingVaultAlias);
     if (!vaultAlias || vaultAlias->isEmpty())
         return {};
     return fail(Text::tr("%1 is in Secure Vault as %2. Turn Secure Vault on, run `das-setup "

@@ -45,7 +45,7 @@ private:
     Result<PartlyEditedFile> applyEdit(PartlyEditedFile state, const EditOp &op) const;
     Result<> checkPasswordNotOverriddenByVault(const SourceText &source, const EditOp &op) const;
 
-    DocumentKind m_kind;
+    DocumentKind m_documentKind;
     /// The edits that the previous call of apply() applied successfully.
     QList<EditOp> m_appliedEdits;
     /// The cached versions of the file. Element i is the file after the first i edits.

@@ -75,9 +75,9 @@ QStringList filesStillContainingAddress(const QString &address, QStringList path
 
 /// Returns the user store configuration files that contain the database host of any of
 /// `datasources`. Such a file may have its own JDBC URL and password, which the user must update.
-QStringList userStoresSharingHost(const QList<DatasourceInfo> &datasources,
-                                  const ProductProfile &profile, const PackSource &pack,
-                                  const NodeChanges &changes)
+QStringList userStoreFilesWithDatabaseHost(const QList<DatasourceInfo> &datasources,
+                                           const ProductProfile &profile, const PackSource &pack,
+                                           const NodeChanges &changes)
 {
     if (datasources.isEmpty())
         return {};
@@ -95,9 +95,9 @@ QStringList userStoresSharingHost(const QList<DatasourceInfo> &datasources,
 
 /// Returns notes that tell the user which existing load balancer or purging settings stay in effect
 /// although the plan does not contain them.
-QStringList unchangedFeatureNotes(const ProductProfile &profile,
-                                  const TemplateVariables &templateVariables,
-                                  const InstalledSettings &installedSettings)
+QStringList notesAboutKeptSettings(const ProductProfile &profile,
+                                   const TemplateVariables &templateVariables,
+                                   const InstalledSettings &installedSettings)
 {
     QStringList notes;
     if (!installedSettings.proxyPort.isEmpty() &&
@@ -106,13 +106,14 @@ QStringList unchangedFeatureNotes(const ProductProfile &profile,
         notes.append(Text::tr("proxyPort in catalina-server.xml and the host in the portal's "
                               "designer.json are not changed; reset them if the node is no longer "
                               "behind a load balancer"));
-    const bool purgesPlannedTables = installedSettings.purgedTables == plannedPurgedTables(profile);
+    const bool purgedTablesMatchPlan =
+        installedSettings.purgedTables == plannedPurgedTables(profile);
     if (templateVariables.satisfies(u"eventStore.keepDays purging.hasOwnTables"_s) &&
-        !purgesPlannedTables)
+        !purgedTablesMatchPlan)
         notes.append(Text::tr("analytics-config.xml has its own list of tables to purge, which is "
                               "not changed"));
     if (templateVariables.satisfies(u"!eventStore.keepDays"_s) && installedSettings.isPurgingOn &&
-        purgesPlannedTables)
+        purgedTablesMatchPlan)
         notes.append(Text::tr("Purging stays on and deletes old events; to stop it, set "
                               "purging-enable to false in analytics-config.xml of all nodes"));
     return notes;
@@ -139,7 +140,7 @@ QStringList staleSettingNotes(const ProductProfile &profile, const PackSource &p
         return file.path.endsWith("-datasources.xml"_L1) &&
                std::ranges::any_of(file.changes, &Change::secret);
     });
-    QStringList notes = unchangedFeatureNotes(profile, templateVariables, installedSettings);
+    QStringList notes = notesAboutKeptSettings(profile, templateVariables, installedSettings);
     for (const DatasourceInfo &datasource :
          datasourcesToUpdateManually(templateVariables, installedSettings, isPasswordChanged))
         notes.append(
@@ -147,7 +148,7 @@ QStringList staleSettingNotes(const ProductProfile &profile, const PackSource &p
                 "The datasource %1 in %2 is not changed; enter a new address or password there too")
                 .arg(datasource.name,
                      pack.describe(profile.configuration + u"/datasources/"_s + datasource.file)));
-    for (const QString &path : userStoresSharingHost(
+    for (const QString &path : userStoreFilesWithDatabaseHost(
              datasourcesChangedByPlan(templateVariables, installedSettings, isPasswordChanged),
              profile, pack, changes))
         notes.append(

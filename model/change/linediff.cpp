@@ -35,8 +35,8 @@ struct DecodedFile {
     explicit DecodedFile(const QByteArray &bytes) : text(decodeForDiff(bytes))
     {
         for (qsizetype lineStart = 0; lineStart < text.size();) {
-            const qsizetype lineBreak = text.indexOf(u'\n', lineStart);
-            const qsizetype end = lineBreak < 0 ? text.size() : lineBreak + 1;
+            const qsizetype newlineIndex = text.indexOf(u'\n', lineStart);
+            const qsizetype end = newlineIndex < 0 ? text.size() : newlineIndex + 1;
             lines.push_back(QStringView(text).sliced(lineStart, end - lineStart));
             lineStart = end;
         }
@@ -176,16 +176,16 @@ std::vector<ComparedLine> comparedLines(const DecodedFile &before, const Decoded
         diff.compose();
         // The diff library dtl reports wrong line positions for long diffs, so this loop counts the
         // positions itself.
-        size_t oldPosition = 0;
-        size_t newPosition = 0;
+        size_t oldCommonLineIndex = 0;
+        size_t newCommonLineIndex = 0;
         for (const auto &[lineContentId, diffStep] : diff.getSes().getSequence()) {
             if (diffStep.type == dtl::SES_DELETE) {
-                ++oldPosition;
+                ++oldCommonLineIndex;
             } else if (diffStep.type == dtl::SES_ADD) {
-                ++newPosition;
+                ++newCommonLineIndex;
             } else {
-                appendChangedLinesUpTo(oldCommonLines.linePositions[oldPosition++],
-                                       newCommonLines.linePositions[newPosition++]);
+                appendChangedLinesUpTo(oldCommonLines.linePositions[oldCommonLineIndex++],
+                                       newCommonLines.linePositions[newCommonLineIndex++]);
                 appendDiffLine(LineKind::Context, leadingIdenticalLineCount + i++,
                                leadingIdenticalLineCount + j++);
             }
@@ -246,9 +246,9 @@ public:
     /// Returns the next line without its line break.
     QStringView readLine()
     {
-        const qsizetype lineBreak = m_text.indexOf(u'\n', m_position);
+        const qsizetype newlineIndex = m_text.indexOf(u'\n', m_position);
         const qsizetype begin = m_position;
-        m_position = lineBreak < 0 ? m_text.size() + 1 : lineBreak + 1;
+        m_position = newlineIndex < 0 ? m_text.size() + 1 : newlineIndex + 1;
         return QStringView(m_text).sliced(begin, m_position - 1 - begin);
     }
 

@@ -258,18 +258,18 @@ Result<> recordCopiedFile(const QString &path, const QByteArray &bytes,
 
 bool isFileWithNodeAddress(const QString &path)
 {
-    static const QStringList filesStoringOwnAddress{u"axis2.xml"_s,
-                                                    u"carbon.xml"_s,
-                                                    u"catalina-server.xml"_s,
-                                                    u"data-bridge-config.xml"_s,
-                                                    u"designer.json"_s,
-                                                    u"event-processor.xml"_s,
-                                                    u"hazelcast.properties"_s,
-                                                    u"jmx.xml"_s,
-                                                    u"metrics.xml"_s,
-                                                    u"spark-defaults.conf"_s,
-                                                    u"wso2server.sh"_s};
-    return filesStoringOwnAddress.contains(path.section(u'/', -1));
+    static const QStringList filesWithNodeAddress{u"axis2.xml"_s,
+                                                  u"carbon.xml"_s,
+                                                  u"catalina-server.xml"_s,
+                                                  u"data-bridge-config.xml"_s,
+                                                  u"designer.json"_s,
+                                                  u"event-processor.xml"_s,
+                                                  u"hazelcast.properties"_s,
+                                                  u"jmx.xml"_s,
+                                                  u"metrics.xml"_s,
+                                                  u"spark-defaults.conf"_s,
+                                                  u"wso2server.sh"_s};
+    return filesWithNodeAddress.contains(path.section(u'/', -1));
 }
 
 QString addressPattern(const QString &address)
