@@ -72,10 +72,10 @@ ClusterInspector::ClusterInspector(const DeploymentInput &work, const HostSettin
       m_isCancelled(std::move(isCancelled)),
       m_scripts(*work.profile, work.plan)
 {
-    const QStringList inventoryNames = ansibleHosts(work.plan);
-    for (qsizetype i = 0; i < inventoryNames.size(); ++i) {
+    const QStringList ansibleHostNames = ansibleHosts(work.plan);
+    for (qsizetype i = 0; i < ansibleHostNames.size(); ++i) {
         m_nodes.insert(work.plan.nodes[i].id, work.plan.nodes[i]);
-        m_ansibleHostNameByNode.insert(work.plan.nodes[i].id, inventoryNames[i]);
+        m_ansibleHostNameByNode.insert(work.plan.nodes[i].id, ansibleHostNames[i]);
     }
     for (const NodeChanges &changes : predictStartScriptChanges(*work.profile, work.plan))
         m_predictedStartScriptChangesByNode.insert(changes.nodeId, changes);
@@ -83,52 +83,53 @@ ClusterInspector::ClusterInspector(const DeploymentInput &work, const HostSettin
 
 void ClusterInspector::addFormerNode(const KnownNode &node)
 {
-    NodePlan &added = m_nodes[node.displayName()];
-    added.id = node.id;
-    added.ip = node.address;
-    added.home = node.home;
+    NodePlan &formerNodePlan = m_nodes[node.displayName()];
+    formerNodePlan.id = node.id;
+    formerNodePlan.ip = node.address;
+    formerNodePlan.home = node.home;
     m_ansibleHostNameByNode.insert(node.displayName(), node.id);
 }
 
 QList<NodeState> ClusterInspector::observe(const QStringList &nodes)
 {
-    return runStatus(nodes, {});
+    return queryNodeStates(nodes, {});
 }
 
 QList<NodeState> ClusterInspector::inspect(const QStringList &nodes)
 {
-    return runStatus(nodes, {u"--members"_s});
+    return queryNodeStates(nodes, {u"--members"_s});
 }
 
-QList<NodeState> ClusterInspector::runStatus(const QStringList &nodes, const QStringList &options)
+QList<NodeState> ClusterInspector::queryNodeStates(const QStringList &nodes,
+                                                   const QStringList &options)
 {
     QList<NodeCommandLine> commands;
     for (const QString &name : nodes)
-        commands.append(
-            {name, QStringList{u"status"_s} + options + m_logs[name].argumentsForNextRead()});
-    const QList<NodeOutput> results = run(commands);
-    QList<NodeState> states;
+        commands.append({name, QStringList{u"status"_s} + options +
+                                   m_serverLogByNode[name].argumentsForNextRead()});
+    const QList<NodeOutput> commandOutputs = run(commands);
+    QList<NodeState> nodeStates;
     for (qsizetype i = 0; i < nodes.size(); ++i)
-        states.append(parseStatusOutput(nodes[i], results[i]));
-    return states;
+        nodeStates.append(parseStatusOutput(nodes[i], commandOutputs[i]));
+    return nodeStates;
 }
 
-NodeState ClusterInspector::waitUntilJoined(const QString &witness, const QStringList &nodes)
+NodeState ClusterInspector::waitUntilJoined(const QString &observerNode, const QStringList &nodes)
 {
     QStringList endpoints;
     for (const QString &name : nodes)
         endpoints.append(node(name).endpoint());
-    return runStatus({witness}, {u"--wait-for"_s, endpoints.join(u' ')}).first();
+    return queryNodeStates({observerNode}, {u"--wait-for"_s, endpoints.join(u' ')}).first();
 }
 
 QList<NodeOutput> ClusterInspector::takeSnapshots(const QStringList &nodes, const QByteArray &salt,
-                                                  bool withSecrets)
+                                                  bool includeSecrets)
 {
     const QByteArray text = "digest_salt=" + salt + '\n' + snapshotScript({*m_work.profile});
     QList<RemoteCommand> commands;
     for (const QString &name : nodes) {
         QStringList arguments{m_currentFolderByNode.value(name, node(name).home)};
-        if (withSecrets)
+        if (includeSecrets)
             arguments.prepend(u"--with-secrets"_s);
         commands.append(remoteCommand(name, text, arguments));
     }
@@ -146,7 +147,7 @@ QList<NodeOutput> ClusterInspector::run(const QList<NodeCommandLine> &commands)
 
 QList<NodeOutput> ClusterInspector::runUncancellable(const QList<NodeCommandLine> &commands)
 {
-    const QScopedValueRollback<CancelCheck> cancellationBlocker(m_isCancelled,
+    const QScopedValueRollback<CancelCheck> disableCancellation(m_isCancelled,
                                                                 [] { return false; });
     return run(commands);
 }
@@ -161,9 +162,9 @@ QStringList ClusterInspector::commonArguments(const QString &name) const
             arguments += {option, value};
     };
     addIfSet(u"--owner"_s, m_ssh.access().owner);
-    addIfSet(u"--from"_s, m_earlierFolderByNode.value(name));
+    addIfSet(u"--from"_s, m_previousFolderByNode.value(name));
     addIfSet(u"--java-home"_s, m_settings.javaHome);
-    addIfSet(u"--java-versions"_s, m_settings.javaVersions.join(u' '));
+    addIfSet(u"--java-versions"_s, m_settings.acceptedJavaVersions.join(u' '));
     // --hosts-file lets node.sh edit the hosts file, such as /etc/hosts. Omit it for a node that
     // was removed from the plan, because another node on the same host may still need the entries.
     if (m_work.plan.node(name) != nullptr)
@@ -224,15 +225,15 @@ NodeState ClusterInspector::parseStatusOutput(const QString &name, const NodeOut
     if (result.failure)
         return {
             .node = name, .observedAt = QDateTime::currentDateTimeUtc(), .failure = result.failure};
-    const NodePlan planned = node(name);
+    const NodePlan nodePlan = node(name);
     const QList<KeyValueLine> lines = parseKeyValueOutput(result.output);
     NodeState state =
-        readNodeState(name, lines, {m_work.plan.cluster.domain, planned.ip, planned.home});
+        readNodeState(name, lines, {m_work.plan.cluster.domain, nodePlan.ip, nodePlan.home});
     if (!state.failure) {
         m_currentFolderByNode[name] =
-            state.currentHome.isEmpty() ? planned.home : state.currentHome;
-        m_logs[name].read(lines);
-        state.log = m_logs[name].facts();
+            state.currentHome.isEmpty() ? nodePlan.home : state.currentHome;
+        m_serverLogByNode[name].read(lines);
+        state.log = m_serverLogByNode[name].facts();
     }
     return state;
 }

@@ -48,7 +48,7 @@ public:
     /// looks in that folder if it cannot find the node's installation otherwise.
     void setPreviousInstallationFolder(const QString &node, const QString &home)
     {
-        m_earlierFolderByNode[node] = home;
+        m_previousFolderByNode[node] = home;
     }
     /// Returns the node with that ID or display name, which must exist.
     NodePlan node(const QString &name) const { return m_nodes.value(name); }
@@ -60,13 +60,13 @@ public:
     /// restarted, the function first waits for the restart to finish.
     QList<NodeState> inspect(const QStringList &nodes);
     /// Waits until all of `nodes` have joined the cluster, or until the timeout expires. The joins
-    /// are read from the server log of the running node `witness`, whose state is returned.
-    NodeState waitUntilJoined(const QString &witness, const QStringList &nodes);
+    /// are read from the server log of the running node `observerNode`, whose state is returned.
+    NodeState waitUntilJoined(const QString &observerNode, const QStringList &nodes);
     /// Downloads a copy of the configuration files from each node. Passwords are masked unless
-    /// `withSecrets` is true. If `salt` is not empty, the copy includes salted hashes of the
+    /// `includeSecrets` is true. If `salt` is not empty, the copy includes salted hashes of the
     /// passwords, so that changed passwords can be detected.
     QList<NodeOutput> takeSnapshots(const QStringList &nodes, const QByteArray &salt,
-                                    bool withSecrets = false);
+                                    bool includeSecrets = false);
     /// Runs each command of the helper script node.sh on its node, in parallel, and returns the
     /// results in the same order. commonArguments() is added to each command.
     QList<NodeOutput> run(const QList<NodeCommandLine> &commands);
@@ -87,7 +87,7 @@ private:
     RemoteCommand remoteCommand(const QString &name, const QByteArray &text,
                                 const QStringList &arguments) const;
     QList<NodeOutput> runScripts(const QList<RemoteCommand> &commands);
-    QList<NodeState> runStatus(const QStringList &nodes, const QStringList &options);
+    QList<NodeState> queryNodeStates(const QStringList &nodes, const QStringList &options);
     NodeState parseStatusOutput(const QString &name, const NodeOutput &result);
 
     const DeploymentInput &m_work;
@@ -98,12 +98,12 @@ private:
     FileHashCache m_fileHashCache;
     QHash<QString, NodePlan> m_nodes;
     QHash<QString, QString> m_ansibleHostNameByNode;
-    QHash<QString, QString> m_earlierFolderByNode;
+    QHash<QString, QString> m_previousFolderByNode;
     /// The installation folder that the last inspection found, by node ID.
     QHash<QString, QString> m_currentFolderByNode;
     QHash<QString, NodeChanges> m_predictedStartScriptChangesByNode;
     QHash<QString, QByteArray> m_scriptCache;
-    QHash<QString, RemoteLog> m_logs;
+    QHash<QString, RemoteLog> m_serverLogByNode;
 };
 
 } // namespace das

@@ -42,9 +42,9 @@ bool hasValidIdAddressAndFolder(const KnownNode &known)
 void readFileHashes(const QList<KeyValueLine> &lines, NodeState &state)
 {
     constexpr qsizetype kHashLength = 64;
-    constexpr qsizetype kPathOffset = kHashLength + 2;
+    constexpr qsizetype kPathOffsetInHashLine = kHashLength + 2;
     for (const QString &line : valuesForKey(lines, "file"_L1))
-        state.fileHashes.insert(line.mid(kPathOffset), line.left(kHashLength));
+        state.fileHashes.insert(line.mid(kPathOffsetInHashLine), line.left(kHashLength));
     for (const QString &path : valuesForKey(lines, "missing_file"_L1))
         state.fileHashes.insert(path, {});
 }
@@ -52,19 +52,19 @@ void readFileHashes(const QList<KeyValueLine> &lines, NodeState &state)
 /// Copies the additional values that `node.sh status --observe` prints into `state`.
 void parseMonitoringValues(const QList<KeyValueLine> &lines, NodeState &state)
 {
-    constexpr int kHexadecimal = 16;
+    constexpr int kHexadecimalBase = 16;
     const auto value = [&lines](QLatin1StringView key) {
         return valuesForKey(lines, key).value(0);
     };
     state.logAgeSeconds = std::max<qint64>(value("log_age"_L1).toLongLong(), 0);
     state.serverUptimeSeconds = value("server_age"_L1).toLongLong();
-    state.isSuspended = value("suspended"_L1) == "yes"_L1;
+    state.isServerSuspended = value("suspended"_L1) == "yes"_L1;
     if (const QString freeSpace = value("free_megabytes"_L1); !freeSpace.isEmpty())
         state.freeMegabytes = freeSpace.toLongLong();
     for (const QString &ports : valuesForKey(lines, "ports"_L1)) {
         state.openPorts.emplace();
         for (const QString &port : ports.split(u' ', Qt::SkipEmptyParts))
-            state.openPorts->append(port.toInt(nullptr, kHexadecimal));
+            state.openPorts->append(port.toInt(nullptr, kHexadecimalBase));
     }
     state.certificate = serverCertificate(QByteArray::fromHex(value("certificates"_L1).toLatin1()),
                                           value("key_alias"_L1));
@@ -104,7 +104,7 @@ NodeState readNodeState(const QString &node, const QList<KeyValueLine> &lines,
     }
     state.isInstalled = value("installed"_L1) == "yes"_L1;
     state.currentHome = value("current_home"_L1);
-    state.needsPack = !state.isInstalled || value("planned_installed"_L1) == "no"_L1;
+    state.needsProductUnpacked = !state.isInstalled || value("planned_installed"_L1) == "no"_L1;
     state.server = value("server"_L1);
     state.isHostPrepared = value("prepared"_L1) == "yes"_L1;
     if (const QString lock = value("lock"_L1); !lock.isEmpty())

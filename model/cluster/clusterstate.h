@@ -55,7 +55,7 @@ struct NodeState {
     QString currentHome = {};
     /// True if the product zip must still be unpacked into the installation folder that the plan
     /// names.
-    bool needsPack = false;
+    bool needsProductUnpacked = false;
     /// An ID of the running server process, or empty if the server is stopped.
     QString server = {};
     /// True if the hosts file, the symbolic links and the service are as the plan needs them.
@@ -80,7 +80,7 @@ struct NodeState {
     qint64 logAgeSeconds = 0;       ///< The seconds since the log was last written.
     qint64 serverUptimeSeconds = 0; ///< The seconds since the running process has started.
     /// True if the server process has been paused by a signal such as SIGSTOP.
-    bool isSuspended = false;
+    bool isServerSuspended = false;
     /// The ports on which the server process listens, or std::nullopt if they could not be
     /// determined on the host.
     std::optional<QList<int>> openPorts = {};

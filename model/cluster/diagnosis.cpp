@@ -12,9 +12,9 @@ namespace {
 
 /// The tolerance for comparing the age of a log with the uptime of the server process. It is needed
 /// because the timestamps are rounded to seconds.
-constexpr qint64 kAgeToleranceSeconds = 5;
+constexpr qint64 kLogAgeToleranceSeconds = 5;
 /// A starting server writes its first log line within this time (facts: logs, start).
-constexpr qint64 kMaxFirstLogLineSeconds = 600;
+constexpr qint64 kMaxSecondsUntilFirstLog = 600;
 
 bool wasInspectedSuccessfully(const NodeState &state)
 {
@@ -25,7 +25,7 @@ bool wasInspectedSuccessfully(const NodeState &state)
 /// process started recently and has not opened a port yet.
 bool mayNotHaveLoggedYet(const NodeState &state)
 {
-    return state.serverUptimeSeconds < kMaxFirstLogLineSeconds &&
+    return state.serverUptimeSeconds < kMaxSecondsUntilFirstLog &&
            state.openPorts.value_or(QList<int>()).isEmpty();
 }
 
@@ -33,7 +33,7 @@ bool mayNotHaveLoggedYet(const NodeState &state)
 /// one.
 bool isLogOfEarlierRun(const NodeState &state, const LogFacts &log)
 {
-    const qint64 maxSecondsSinceProcessStart = state.serverUptimeSeconds + kAgeToleranceSeconds;
+    const qint64 maxSecondsSinceProcessStart = state.serverUptimeSeconds + kLogAgeToleranceSeconds;
     if (!log.first.isKnown() || state.logAgeSeconds > maxSecondsSinceProcessStart)
         return true;
     // Compute how long ago the last server start in the log happened, to compare it with the uptime
@@ -82,10 +82,11 @@ void addFailoverDetails(const LogFacts &log, NodeDiagnosis &node)
     if (log.electedAsCoordinatorLine.isKnown())
         node.details.append(Text::tr("coordinator"));
     if (log.haRole.isKnown()) {
-        const bool isActive = storesEvents(log);
-        node.receiverFailoverState = isActive ? FailoverState::Active : FailoverState::Standby;
-        addDetail(log.haRole, isActive ? Text::tr("active receiver since %1")
-                                       : Text::tr("standby receiver since %1"));
+        const bool isActiveReceiver = storesEvents(log);
+        node.receiverFailoverState =
+            isActiveReceiver ? FailoverState::Active : FailoverState::Standby;
+        addDetail(log.haRole, isActiveReceiver ? Text::tr("active receiver since %1")
+                                               : Text::tr("standby receiver since %1"));
     }
     if (log.sparkClientStartedLine.isKnown() && !log.clusteringDisabledLine.isKnown()) {
         node.sparkFailoverState = FailoverState::Active;
@@ -224,10 +225,11 @@ ClusterDiagnosis diagnose(const ProductProfile &profile, const ClusterPlan &plan
         if (wasInspectedSuccessfully(nodeState))
             processes.last() = {nodeState.isRunning(), nodeState.logAgeSeconds, nodeState.indexId};
     }
-    const QList<NodeLogAssessment> verdicts = evaluateClusterLogs(profile, plan, logs, processes);
+    const QList<NodeLogAssessment> logAssessments =
+        evaluateClusterLogs(profile, plan, logs, processes);
     ClusterDiagnosis diagnosis;
     for (qsizetype i = 0; i < states.size(); ++i)
-        diagnosis.nodes.append(diagnoseNode(profile, plan, states[i], logs[i], verdicts[i]));
+        diagnosis.nodes.append(diagnoseNode(profile, plan, states[i], logs[i], logAssessments[i]));
     return diagnosis;
 }
 

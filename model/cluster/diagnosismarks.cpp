@@ -55,10 +55,10 @@ StatusMark statusMarkForEventStep(const QList<TestEventStep> &eventSteps, TestEv
         // The diagram has no arrow for the sign-in, so a running or failed sign-in is shown on the
         // arrow for sending. A passed sign-in is not shown, because it does not mean that an event
         // was sent.
-        const bool isUnfinishedSignIn = eventStep.kind == TestEventStepKind::SignIn &&
-                                        kind == TestEventStepKind::Send &&
-                                        eventStep.outcome != TestEventStepOutcome::Passed;
-        if (eventStep.kind == kind || isUnfinishedSignIn)
+        const bool isRunningOrFailedSignIn = eventStep.kind == TestEventStepKind::SignIn &&
+                                             kind == TestEventStepKind::Send &&
+                                             eventStep.outcome != TestEventStepOutcome::Passed;
+        if (eventStep.kind == kind || isRunningOrFailedSignIn)
             marks.append(markForEventStepOutcome(eventStep.outcome));
     }
     return mostImportantStatusMark(marks);
@@ -119,10 +119,10 @@ TopologyState observedTopologyState(const ClusterPlan &plan, const ClusterDiagno
                                     const QList<TestEventStep> &eventSteps)
 {
     TopologyState state;
-    const QStringList boxIds = nodeBoxIds(plan);
+    const QStringList diagramBoxIds = nodeBoxIds(plan);
     for (qsizetype i = 0; i < plan.nodes.size(); ++i) {
         const NodeDiagnosis *node = diagnosis.find(plan.nodes[i].id);
-        state.elements[boxIds[i]] =
+        state.elements[diagramBoxIds[i]] =
             diagramStateForDiagnosis(node == nullptr ? NodeDiagnosis() : *node);
     }
     state.elements[kPublisherToReceiverArrowId].mark =

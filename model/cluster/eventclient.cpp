@@ -14,9 +14,9 @@ namespace das {
 
 namespace {
 
-constexpr qsizetype kMaxServerTextLength = 300;
+constexpr qsizetype kMaxServerMessageLength = 300;
 
-enum class BinaryRequest : char { SignIn = 0, SignOut = 1, Publish = 2 };
+enum class BinaryRequestType : char { SignIn = 0, SignOut = 1, Publish = 2 };
 
 struct BinaryReply {
     enum Kind : char { Acknowledgement = 0, Exception = 1, Session = 2 };
@@ -57,13 +57,13 @@ NodeResult<BinaryReply> readSessionIdReply(ServerConnection &connection)
 
 NodeResult<BinaryReply> readExceptionReply(ServerConnection &connection)
 {
-    const NodeResult<QByteArray> lengths = connection.read(8);
-    if (!lengths)
-        return tl::unexpected(lengths.error());
+    const NodeResult<QByteArray> lengthHeaderBytes = connection.read(8);
+    if (!lengthHeaderBytes)
+        return tl::unexpected(lengthHeaderBytes.error());
     return connection
-        .read(qFromBigEndian<qint32>(lengths->data())) // Skips the class name.
+        .read(qFromBigEndian<qint32>(lengthHeaderBytes->data())) // Skips the class name.
         .and_then([&](const QByteArray &) {
-            return connection.read(qFromBigEndian<qint32>(lengths->data() + 4));
+            return connection.read(qFromBigEndian<qint32>(lengthHeaderBytes->data() + 4));
         })
         .map([](const QByteArray &text) {
             return BinaryReply{BinaryReply::Exception, text};
@@ -72,8 +72,9 @@ NodeResult<BinaryReply> readExceptionReply(ServerConnection &connection)
 
 /// Sends one request of WSO2's binary event protocol and returns the server's reply. Fails if the
 /// reply is neither of the kind `expected` nor a server exception.
-NodeResult<BinaryReply> sendRequestAndReadReply(ServerConnection &connection, BinaryRequest request,
-                                                const QByteArray &body, BinaryReply::Kind expected)
+NodeResult<BinaryReply> sendRequestAndReadReply(ServerConnection &connection,
+                                                BinaryRequestType request, const QByteArray &body,
+                                                BinaryReply::Kind expected)
 {
     connection.write(char(request) + lengthPrefixed(body));
     const NodeResult<QByteArray> kind = connection.read(1);
@@ -82,14 +83,14 @@ NodeResult<BinaryReply> sendRequestAndReadReply(ServerConnection &connection, Bi
     if (kind->front() == BinaryReply::Exception)
         return readExceptionReply(connection);
     if (kind->front() != expected)
-        return tl::unexpected(connection.unexpectedResponse());
+        return tl::unexpected(connection.unexpectedResponseFailure());
     return expected == BinaryReply::Session ? readSessionIdReply(connection) : BinaryReply{};
 }
 
 void signOut(ServerConnection &connection, const QByteArray &session)
 {
     // A failure does not matter, because the server discards an unused session after a while.
-    std::ignore = sendRequestAndReadReply(connection, BinaryRequest::SignOut,
+    std::ignore = sendRequestAndReadReply(connection, BinaryRequestType::SignOut,
                                           lengthPrefixed(session), BinaryReply::Acknowledgement);
 }
 
@@ -138,7 +139,7 @@ NodeResult<> EventClient::send(const QString &receiver, const QString &token) co
                                           Text::tr("Send the test event again")});
     ServerConnection connection = connectionTo("binary"_L1);
     const NodeResult<BinaryReply> reply = connection.open().and_then([&] {
-        return sendRequestAndReadReply(connection, BinaryRequest::Publish,
+        return sendRequestAndReadReply(connection, BinaryRequestType::Publish,
                                        lengthPrefixed(*session) + bigEndianBytes(qint32(1)) +
                                            lengthPrefixed(encodeEvent(receiver, token)),
                                        BinaryReply::Acknowledgement);
@@ -154,23 +155,23 @@ NodeResult<> EventClient::send(const QString &receiver, const QString &token) co
     return {};
 }
 
-NodeResult<bool> EventClient::isStored(const QString &token) const
+NodeResult<bool> EventClient::isEventStored(const QString &token) const
 {
     return request("GET /analytics/tables/" + QByteArray(kTestStreamName.data()), {},
                    QJsonValue::Array)
         .and_then([&](const QJsonValue &records) -> NodeResult<bool> {
             for (const QJsonValueConstRef record : records.toArray()) {
-                const QJsonValue storedToken = record["values"_L1]["token"_L1];
-                if (!storedToken.isString())
-                    return tl::unexpected(connectionTo("https"_L1).unexpectedResponse());
-                if (storedToken == token)
+                const QJsonValue storedEventToken = record["values"_L1]["token"_L1];
+                if (!storedEventToken.isString())
+                    return tl::unexpected(connectionTo("https"_L1).unexpectedResponseFailure());
+                if (storedEventToken == token)
                     return true;
             }
             return false;
         });
 }
 
-NodeResult<bool> EventClient::isIndexed(const QString &token) const
+NodeResult<bool> EventClient::isEventIndexed(const QString &token) const
 {
     const QJsonObject query{{u"tableName"_s, kTestStreamName},
                             {u"query"_s, u"token:%1"_s.arg(token)}};
@@ -191,7 +192,7 @@ NodeResult<QByteArray> EventClient::signIn(ServerConnection &connection) const
     const QByteArray password = m_credentials.password.toUtf8();
     const NodeResult<BinaryReply> reply = connection.openEncrypted().and_then([&] {
         return sendRequestAndReadReply(
-            connection, BinaryRequest::SignIn,
+            connection, BinaryRequestType::SignIn,
             encodedLength(user) + encodedLength(password) + user + password, BinaryReply::Session);
     });
     if (!reply)
@@ -227,7 +228,7 @@ NodeResult<QJsonValue> EventClient::request(const QByteArray &methodAndPath, con
                                                     QRegularExpression::DotMatchesEverythingOption);
     const QRegularExpressionMatch match = responsePattern.match(QString::fromUtf8(*response));
     if (!match.hasMatch())
-        return tl::unexpected(connection.unexpectedResponse());
+        return tl::unexpected(connection.unexpectedResponseFailure());
     const QString status = match.captured(1);
     const QJsonValue value = parseJsonValue(match.captured(2).toUtf8());
     if (status == "200"_L1 && value.type() == type)
@@ -249,7 +250,7 @@ QString EventClient::redacted(QString text) const
 {
     if (m_credentials.password != kDefaultAdminPassword)
         text.replace(m_credentials.password, u"***"_s);
-    return oneLine(text.left(kMaxServerTextLength));
+    return oneLine(text.left(kMaxServerMessageLength));
 }
 
 } // namespace das

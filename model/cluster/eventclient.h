@@ -39,10 +39,10 @@ public:
     NodeResult<> send(const QString &receiver, const QString &token) const;
     /// Returns whether the event store contains the event. Fails if the request fails or its
     /// response is not understood.
-    NodeResult<bool> isStored(const QString &token) const;
+    NodeResult<bool> isEventStored(const QString &token) const;
     /// Returns whether the search index contains the test event that was sent with `token`. Fails
     /// if the request fails or its response is not understood.
-    NodeResult<bool> isIndexed(const QString &token) const;
+    NodeResult<bool> isEventIndexed(const QString &token) const;
 
 private:
     ServerConnection connectionTo(QLatin1StringView portId) const;

@@ -10,8 +10,8 @@ namespace das {
 
 namespace {
 
-constexpr qint64 kFullDiskMegabytes = 100;
-constexpr qint64 kLowDiskMegabytes = 2048;
+constexpr qint64 kFreeSpaceErrorMegabytes = 100;
+constexpr qint64 kFreeSpaceWarningMegabytes = 2048;
 
 /// Returns true for the ports without which users, publishers or other nodes cannot reach a node.
 bool isEssentialPort(const EffectivePort &port, const ClusterPlan &plan)
@@ -51,30 +51,30 @@ void checkSparkExecutors(const QList<ExitedSparkExecutor> &executors, QList<Issu
     constexpr qsizetype kMinExecutorExitsToReport = 2;
     if (executors.size() < kMinExecutorExitsToReport)
         return;
-    const auto executorWithCause =
+    const auto executorToReport =
         std::ranges::max_element(executors, {}, [](const ExitedSparkExecutor &executor) {
             return !executor.cause.isEmpty();
         });
     const bool lacksTruststore =
-        executorWithCause->cause.contains("Password verification failed"_L1) ||
-        executorWithCause->cause.contains("Keystore was tampered with"_L1);
+        executorToReport->cause.contains("Password verification failed"_L1) ||
+        executorToReport->cause.contains("Keystore was tampered with"_L1);
     issues.append({.id = u"spark.executors"_s,
                    .message = Text::tr("Spark's executors keep ending, so scripts fail or hang"),
-                   .detail = quoteLogText(executorWithCause->cause),
+                   .detail = quoteLogText(executorToReport->cause),
                    .fix = {lacksTruststore
                                ? Text::tr("Deploy the plan again, which links the other analyzers' "
                                           "installation folders to this one")
                                : Text::tr("Read the executor's log")},
-                   .place = {executorWithCause->logFile, 1},
+                   .place = {executorToReport->logFile, 1},
                    .count = int(executors.size())});
 }
 
 void checkFreeSpace(qint64 megabytes, QList<Issue> &issues)
 {
-    if (megabytes < kLowDiskMegabytes)
+    if (megabytes < kFreeSpaceWarningMegabytes)
         issues.append(
             {.id = u"host.disk"_s,
-             .severity = megabytes < kFullDiskMegabytes ? Severity::Error : Severity::Warning,
+             .severity = megabytes < kFreeSpaceErrorMegabytes ? Severity::Error : Severity::Warning,
              .message = Text::tr("The disk has only %1 MB free").arg(megabytes),
              .fix = {Text::tr("Free at least 2 GB for logs, indexes and Spark")}});
 }
@@ -93,7 +93,7 @@ void checkCertificate(const ServerCertificate &certificate, const QDateTime &now
                    .fix = {renewalInstruction(certificate)}});
 }
 
-void checkEditedFiles(const NodeState &state, QList<Issue> &issues)
+void checkForManuallyEditedFiles(const NodeState &state, QList<Issue> &issues)
 {
     QMap<QString, QString> deployedHashes;
     for (const AppliedBackup &backup : state.history.backups) {
@@ -120,7 +120,7 @@ QList<Issue> findHostIssues(const ProductProfile &profile, const ClusterPlan &pl
                             const NodeState &state, ServerState serverState, const LogFacts &log)
 {
     QList<Issue> issues;
-    if (state.isSuspended)
+    if (state.isServerSuspended)
         issues.append({.id = u"start.suspended"_s,
                        .message = Text::tr("The server's process is suspended"),
                        .fix = {Text::tr("Resume it with kill -CONT, or restart the server")}});
@@ -134,7 +134,7 @@ QList<Issue> findHostIssues(const ProductProfile &profile, const ClusterPlan &pl
         checkFreeSpace(*state.freeMegabytes, issues);
     if (state.certificate)
         checkCertificate(*state.certificate, state.observedAt, issues);
-    checkEditedFiles(state, issues);
+    checkForManuallyEditedFiles(state, issues);
     if (!state.currentHome.isEmpty())
         issues.append({.id = u"host.folder"_s,
                        .severity = Severity::Warning,

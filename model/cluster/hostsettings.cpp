@@ -29,7 +29,7 @@ HostSettings parseHostSettings(const YAML::Node &values)
         QString::fromStdString(settingOrDefault(values, "das_java_home", std::string()));
     for (const std::string &version :
          settingOrDefault(values, "das_java_versions", std::vector<std::string>()))
-        settings.javaVersions.append(QString::fromStdString(version));
+        settings.acceptedJavaVersions.append(QString::fromStdString(version));
     settings.isHostCheckEnabled =
         settingOrDefault(values, "das_check_hosts", settings.isHostCheckEnabled);
     settings.installsService = settingOrDefault(values, "das_service", settings.installsService);

@@ -14,7 +14,7 @@ struct HostSettings {
     QString javaHome = {};
     /// The accepted Java versions. If the list is empty, those that the product supports are
     /// accepted.
-    QStringList javaVersions = {};
+    QStringList acceptedJavaVersions = {};
     bool isHostCheckEnabled = true;
     bool installsService = true;
     /// True if the nodes are installed on this computer and are inspected without SSH. The caller

@@ -39,7 +39,7 @@ KnownNode parseKnownNode(const QString &text)
 ///
 /// A node's address, folder or cluster domain can change between deployments. The entries are
 /// therefore read from newest to oldest, and each is compared with the next newer one.
-QList<Record> entriesOfThisNode(const QList<Record> &entries, NodeIdentity identity)
+QList<Record> historyEntriesOfNode(const QList<Record> &entries, NodeIdentity identity)
 {
     QList<Record> matchingEntries;
     for (qsizetype i = entries.size() - 1; i >= 0; --i) {
@@ -110,11 +110,11 @@ Record historyEntryFromLegacyJson(const QJsonObject &legacyClusterJson)
 /// made the backup.
 Record legacyBackupRecord(const QJsonObject &legacyClusterJson, const QString &backupName)
 {
-    QJsonArray deployments = legacyClusterJson["earlier"_L1].toArray();
-    deployments.append(legacyClusterJson);
+    QJsonArray legacyDeployments = legacyClusterJson["earlier"_L1].toArray();
+    legacyDeployments.append(legacyClusterJson);
     QString startCommand = legacyClusterJson["start"_L1].toString();
-    for (qsizetype i = deployments.size() - 1; i >= 0; --i) {
-        const QJsonValue deployment = deployments.at(i);
+    for (qsizetype i = legacyDeployments.size() - 1; i >= 0; --i) {
+        const QJsonValue deployment = legacyDeployments.at(i);
         const QJsonValue before = deployment["was"_L1];
         if (deployment["before"_L1].isString() && backupName > deployment["before"_L1].toString())
             return {{u"own"_s, nodeIdentityFromLegacyJson(legacyClusterJson)},
@@ -127,22 +127,25 @@ Record legacyBackupRecord(const QJsonObject &legacyClusterJson, const QString &b
 }
 
 /// A backup as listed in the output of `node.sh status`, with the raw lines of the file that
-/// describes its deployment. `hasRecord` is true if that file exists, even if it is empty.
-struct ReportedBackup {
+/// describes its deployment. `hasDeploymentRecord` is true if that file exists, even if it is
+/// empty.
+struct BackupFromStatusOutput {
     AppliedBackup backup;
-    bool hasRecord = false;
+    bool hasDeploymentRecord = false;
     Record record = {};
 };
 
 BackupFileRecord parseBackupFileRecord(const QString &line)
 {
-    const auto hash = [&line](int field) { return line.section(u' ', field, field).remove(u'-'); };
-    return {hash(0), hash(1), line.section(u' ', 2)};
+    const auto hashInField = [&line](int field) {
+        return line.section(u' ', field, field).remove(u'-');
+    };
+    return {hashInField(0), hashInField(1), line.section(u' ', 2)};
 }
 
-QList<ReportedBackup> parseReportedBackups(const QList<KeyValueLine> &lines)
+QList<BackupFromStatusOutput> parseBackupsFromStatusOutput(const QList<KeyValueLine> &lines)
 {
-    QList<ReportedBackup> backups;
+    QList<BackupFromStatusOutput> backups;
     for (const auto &[key, value] : lines) {
         if (key == "backup"_L1) {
             backups.append({.backup = {.name = value}});
@@ -151,7 +154,7 @@ QList<ReportedBackup> parseReportedBackups(const QList<KeyValueLine> &lines)
         } else if (key == "backup_file"_L1 && !value.isEmpty()) {
             backups.last().backup.files.append(parseBackupFileRecord(value));
         } else if (key == "backup_record"_L1) {
-            backups.last().hasRecord = true;
+            backups.last().hasDeploymentRecord = true;
             backups.last().record.append(splitKeyValue(value));
         } else if (key == "backup_is_interrupted"_L1) {
             backups.last().backup.isInterrupted = true;
@@ -160,8 +163,8 @@ QList<ReportedBackup> parseReportedBackups(const QList<KeyValueLine> &lines)
     return backups;
 }
 
-void addBackup(const ReportedBackup &reported, const Record &record, const NodeIdentity &identity,
-               NodeHistory &history)
+void addBackup(const BackupFromStatusOutput &reported, const Record &record,
+               const NodeIdentity &identity, NodeHistory &history)
 {
     AppliedBackup backup = reported.backup;
     backup.deployment = recordValue(record, "id"_L1);
@@ -173,7 +176,8 @@ void addBackup(const ReportedBackup &reported, const Record &record, const NodeI
     backup.belongsToOtherCluster = hasNodeIdentityField &&
                                    !parseNodeIdentity(record).isSameNodeAs(identity) &&
                                    !history.identities.contains(parseNodeIdentity(record));
-    history.isDamaged = history.isDamaged || (reported.hasRecord && !hasNodeIdentityField);
+    history.isDamaged =
+        history.isDamaged || (reported.hasDeploymentRecord && !hasNodeIdentityField);
     history.backups.append(backup);
 }
 
@@ -232,14 +236,16 @@ NodeHistory readNodeHistory(const QList<KeyValueLine> &lines, const NodeIdentity
             entries.last().append(line);
     }
     NodeHistory history;
-    for (const Record &entry : entriesOfThisNode(entries, identity))
+    for (const Record &entry : historyEntriesOfNode(entries, identity))
         addHistoryEntry(entry, history);
-    for (const ReportedBackup &reported : parseReportedBackups(lines)) {
+    for (const BackupFromStatusOutput &reported : parseBackupsFromStatusOutput(lines)) {
         addBackup(reported,
-                  reported.hasRecord ? reported.record
-                                     : legacyBackupRecord(legacyClusterJson, reported.backup.name),
+                  reported.hasDeploymentRecord
+                      ? reported.record
+                      : legacyBackupRecord(legacyClusterJson, reported.backup.name),
                   identity, history);
-        if (!reported.hasRecord && !legacyHistoryJsonLines.isEmpty() && legacyClusterJson.isEmpty())
+        if (!reported.hasDeploymentRecord && !legacyHistoryJsonLines.isEmpty() &&
+            legacyClusterJson.isEmpty())
             history.isDamaged = true;
     }
     history.lastBackupChangesPassword =

@@ -13,7 +13,7 @@ QStringList RemoteLog::argumentsForNextRead() const
 /// Passes one line to the log parser. The node filters its server log with grep, so `text` has the
 /// form "NUMBER:LINE" for a match or "NUMBER-LINE" for a context line. grep's "--" separators are
 /// ignored.
-void RemoteLog::feedNumberedLine(const QString &text, qint64 linesBefore)
+void RemoteLog::parseNumberedLogLine(const QString &text, qint64 linesBefore)
 {
     static const QRegularExpression prefix(uR"(^(\d+)[:-])"_s);
     const QRegularExpressionMatch match = prefix.match(text);
@@ -37,7 +37,7 @@ void RemoteLog::read(const QList<KeyValueLine> &lines)
             // writing the last line of the log.
             m_log.feed((isLineBreakPending ? "\n" : "") + value.toUtf8());
         } else if (key == "log_fact"_L1) {
-            feedNumberedLine(value, lineNumberOffset);
+            parseNumberedLogLine(value, lineNumberOffset);
         } else if (key == "log_skipped"_L1) {
             m_log.skipToLine(lineNumberOffset + value.toLongLong() + 1);
         } else if (key == "log_file"_L1) {

@@ -20,7 +20,7 @@ public:
     LogFacts facts() const { return m_log.facts(); }
 
 private:
-    void feedNumberedLine(const QString &text, qint64 linesBefore);
+    void parseNumberedLogLine(const QString &text, qint64 linesBefore);
 
     NodeLog m_log;
     QString m_logReadPosition = u"-"_s;

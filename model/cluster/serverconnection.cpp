@@ -77,16 +77,16 @@ NodeResult<> ServerConnection::openEncrypted()
 
 NodeResult<> ServerConnection::checkCertificate() const
 {
-    const QSslCertificate presented = m_socket.peerCertificate();
-    const auto isTrustedFor = [this](const QString &name) {
+    const QSslCertificate serverCertificate = m_socket.peerCertificate();
+    const auto isTrustedForHostName = [this](const QString &name) {
         return !name.isEmpty() &&
                QSslCertificate::verify(m_socket.peerCertificateChain(), name).isEmpty();
     };
-    if (!presented.isNull() && (presented.toDer() == m_server.certificate ||
-                                std::ranges::any_of(m_server.names, isTrustedFor)))
+    if (!serverCertificate.isNull() && (serverCertificate.toDer() == m_server.certificate ||
+                                        std::ranges::any_of(m_server.names, isTrustedForHostName)))
         return {};
-    const QString fingerprint =
-        QString::fromLatin1(presented.digest(QCryptographicHash::Sha256).toHex(':').toUpper());
+    const QString fingerprint = QString::fromLatin1(
+        serverCertificate.digest(QCryptographicHash::Sha256).toHex(':').toUpper());
     if (m_server.certificate.isEmpty())
         return tl::unexpected(NodeFailure{
             Text::tr("The password was not sent to %1, because this computer does not trust its "
@@ -110,7 +110,7 @@ void ServerConnection::write(const QByteArray &bytes)
 NodeResult<QByteArray> ServerConnection::read(qint64 size)
 {
     if (size < 0 || size > kMaxResponseBytes)
-        return tl::unexpected(unexpectedResponse());
+        return tl::unexpected(unexpectedResponseFailure());
     if (!waitUntil([&] { return m_socket.bytesAvailable() >= size; }))
         return tl::unexpected(noResponseFailure());
     return m_socket.read(size);
@@ -119,7 +119,7 @@ NodeResult<QByteArray> ServerConnection::read(qint64 size)
 NodeResult<QByteArray> ServerConnection::readToEnd()
 {
     if (waitUntil([this] { return m_socket.bytesAvailable() >= kMaxResponseBytes; }))
-        return tl::unexpected(unexpectedResponse());
+        return tl::unexpected(unexpectedResponseFailure());
     if (m_socket.state() != QAbstractSocket::UnconnectedState || m_socket.bytesAvailable() == 0)
         return tl::unexpected(noResponseFailure());
     return m_socket.readAll();
@@ -130,7 +130,7 @@ QString ServerConnection::endpoint() const
     return u"%1:%2"_s.arg(m_server.address, QString::number(m_port));
 }
 
-NodeFailure ServerConnection::unexpectedResponse() const
+NodeFailure ServerConnection::unexpectedResponseFailure() const
 {
     return {Text::tr("%1 does not respond in the expected protocol").arg(endpoint()),
             Text::tr("Check the node's port offset, and which program listens on this port")};

@@ -52,7 +52,7 @@ public:
     /// Returns "ADDRESS:PORT".
     QString endpoint() const;
     /// Returns the failure for a response that does not follow the protocol.
-    NodeFailure unexpectedResponse() const;
+    NodeFailure unexpectedResponseFailure() const;
 
 private:
     /// Waits until `isDone` returns true. Returns false if the connection ends, the time limit

@@ -35,12 +35,12 @@ private:
     NodeFailure accessDeniedFailure() const;
 
     void sendAndTraceEvent(const QString &receiver);
-    bool waitForStore(const TestEventStep &eventStep, const QString &token);
-    void waitForIndex(const TestEventStep &eventStep, const QString &token);
-    NodeResult<bool> waitForArrival(std::chrono::seconds timeout,
-                                    const std::function<NodeResult<bool>()> &hasArrived) const;
+    bool waitUntilEventIsStored(const TestEventStep &eventStep, const QString &eventToken);
+    void waitUntilEventIsIndexed(const TestEventStep &eventStep, const QString &eventToken);
+    NodeResult<bool> pollForEvent(std::chrono::seconds timeout,
+                                  const std::function<NodeResult<bool>()> &hasArrived) const;
 
-    QStringList runningNodesWith(Role role) const;
+    QStringList runningNodesWithRole(Role role) const;
     EventClient clientFor(const QString &node) const;
 
     ClusterMonitor &m_monitor;
@@ -48,55 +48,57 @@ private:
     const TestEventOptions &m_options;
     AdminCredentials m_credentials;
     bool m_usesDefaultPassword;
-    TestEventRecorder m_log{m_options};
+    TestEventRecorder m_recorder{m_options};
 };
 
 TestEventResult TestEventRun::run()
 {
     const QStringList signedInReceivers = signInAtReceivers();
-    TestStream stream(m_monitor, runningNodesWith(Role::Receiver), m_options, m_log);
-    if (!signedInReceivers.isEmpty() && !m_log.isCancelled() &&
+    TestStream stream(m_monitor, runningNodesWithRole(Role::Receiver), m_options, m_recorder);
+    if (!signedInReceivers.isEmpty() && !m_recorder.isCancelled() &&
         stream.checkAndConfirmDeployment()) {
         const bool isDeployed = stream.deploy();
         for (const QString &receiver : signedInReceivers) {
-            if (isDeployed && !m_log.isCancelled())
+            if (isDeployed && !m_recorder.isCancelled())
                 sendAndTraceEvent(receiver);
         }
         stream.cleanUp();
     }
-    return m_log.result();
+    return m_recorder.result();
 }
 
 /// Signs in to the receiver nodes as the administrator, and returns the IDs of those that accept
 /// the password.
 QStringList TestEventRun::signInAtReceivers()
 {
-    const QStringList running = runningNodesWith(Role::Receiver);
+    const QStringList running = runningNodesWithRole(Role::Receiver);
     if (!running.isEmpty())
         readAdministratorName(running.first());
     QStringList signedInReceivers;
     for (const NodePlan &receiver : m_plan.nodesWith(Role::Receiver)) {
         const TestEventStep eventStep{TestEventStepKind::SignIn, receiver.id, receiver.id};
         const NodeState *state = m_monitor.state().find(receiver.id);
-        m_log.restartClock();
+        m_recorder.restartStepTimer();
         if (state == nullptr || state->failure) {
-            m_log.end(eventStep, TestEventStepOutcome::Skipped,
-                      {Text::tr("The node could not be inspected, so its certificate is unknown"),
-                       state == nullptr ? QString() : state->failure->remedy});
+            m_recorder.end(
+                eventStep, TestEventStepOutcome::Skipped,
+                {Text::tr("The node could not be inspected, so its certificate is unknown"),
+                 state == nullptr ? QString() : state->failure->remedy});
         } else if (!state->isRunning()) {
-            m_log.end(eventStep, TestEventStepOutcome::Failed,
-                      {Text::tr("The server is stopped"), Text::tr("Start it")});
+            m_recorder.end(eventStep, TestEventStepOutcome::Failed,
+                           {Text::tr("The server is stopped"), Text::tr("Start it")});
         } else if (const NodeResult<bool> isPasswordAccepted = signIn(receiver.id);
                    !isPasswordAccepted) {
-            m_log.end(eventStep, TestEventStepOutcome::Failed, isPasswordAccepted.error());
+            m_recorder.end(eventStep, TestEventStepOutcome::Failed, isPasswordAccepted.error());
         } else if (*isPasswordAccepted) {
-            m_log.pass(eventStep, Text::tr("Signed in as %1").arg(m_credentials.user));
+            m_recorder.recordPassedStep(eventStep,
+                                        Text::tr("Signed in as %1").arg(m_credentials.user));
             signedInReceivers.append(receiver.id);
         } else {
-            m_log.end(eventStep, TestEventStepOutcome::Failed, accessDeniedFailure());
+            m_recorder.end(eventStep, TestEventStepOutcome::Failed, accessDeniedFailure());
             break; // More attempts with a wrong password could lock the administrator's account.
         }
-        if (m_log.isCancelled())
+        if (m_recorder.isCancelled())
             break;
     }
     return signedInReceivers;
@@ -117,8 +119,8 @@ void TestEventRun::readAdministratorName(const QString &node)
 
 NodeResult<bool> TestEventRun::signIn(const QString &receiver)
 {
-    m_log.begin({TestEventStepKind::SignIn, receiver, receiver},
-                Text::tr("Signing in as %1").arg(m_credentials.user));
+    m_recorder.begin({TestEventStepKind::SignIn, receiver, receiver},
+                     Text::tr("Signing in as %1").arg(m_credentials.user));
     NodeResult<bool> isPasswordAccepted = clientFor(receiver).canSignIn();
     if (!isPasswordAccepted || *isPasswordAccepted || !m_usesDefaultPassword ||
         !m_options.askPassword)
@@ -128,7 +130,7 @@ NodeResult<bool> TestEventRun::signIn(const QString &receiver)
         return false;
     m_credentials.password = password;
     m_usesDefaultPassword = false;
-    m_log.restartClock();
+    m_recorder.restartStepTimer();
     return clientFor(receiver).canSignIn();
 }
 
@@ -146,35 +148,36 @@ NodeFailure TestEventRun::accessDeniedFailure() const
 
 void TestEventRun::sendAndTraceEvent(const QString &receiver)
 {
-    const QString token = QUuid::createUuid().toString(QUuid::Id128);
+    const QString eventToken = QUuid::createUuid().toString(QUuid::Id128);
     const TestEventStep eventStep{TestEventStepKind::Send, receiver, receiver};
-    m_log.restartClock();
-    m_log.begin(eventStep, Text::tr("Sending the event"));
-    if (const NodeResult<> sent = clientFor(receiver).send(receiver, token); !sent) {
-        m_log.end(eventStep, TestEventStepOutcome::Failed, sent.error());
+    m_recorder.restartStepTimer();
+    m_recorder.begin(eventStep, Text::tr("Sending the event"));
+    if (const NodeResult<> sent = clientFor(receiver).send(receiver, eventToken); !sent) {
+        m_recorder.end(eventStep, TestEventStepOutcome::Failed, sent.error());
         return;
     }
-    m_log.pass(eventStep, Text::tr("The server has acknowledged the event"));
-    const QString reader = runningNodesWith(Role::Dashboard).value(0, receiver);
-    if (waitForStore({TestEventStepKind::Store, reader, receiver}, token) &&
+    m_recorder.recordPassedStep(eventStep, Text::tr("The server has acknowledged the event"));
+    const QString reader = runningNodesWithRole(Role::Dashboard).value(0, receiver);
+    if (waitUntilEventIsStored({TestEventStepKind::Store, reader, receiver}, eventToken) &&
         !m_plan.nodesWith(Role::Indexer).isEmpty())
-        waitForIndex({TestEventStepKind::Index, reader, receiver}, token);
+        waitUntilEventIsIndexed({TestEventStepKind::Index, reader, receiver}, eventToken);
 }
 
-bool TestEventRun::waitForStore(const TestEventStep &eventStep, const QString &token)
+bool TestEventRun::waitUntilEventIsStored(const TestEventStep &eventStep, const QString &eventToken)
 {
-    m_log.begin(eventStep,
-                Text::tr("Reading the event of %1 from the event store").arg(eventStep.receiver));
+    m_recorder.begin(
+        eventStep,
+        Text::tr("Reading the event of %1 from the event store").arg(eventStep.receiver));
     const EventClient client = clientFor(eventStep.node);
-    const NodeResult<bool> isStored =
-        waitForArrival(m_options.eventArrivalTimeout, [&] { return client.isStored(token); });
-    if (!isStored)
-        m_log.end(eventStep, TestEventStepOutcome::NotReadBack, isStored.error());
-    else if (*isStored)
-        m_log.pass(eventStep,
-                   Text::tr("The event store has the event of %1").arg(eventStep.receiver));
+    const NodeResult<bool> isEventStored = pollForEvent(
+        m_options.eventArrivalTimeout, [&] { return client.isEventStored(eventToken); });
+    if (!isEventStored)
+        m_recorder.end(eventStep, TestEventStepOutcome::NotReadBack, isEventStored.error());
+    else if (*isEventStored)
+        m_recorder.recordPassedStep(
+            eventStep, Text::tr("The event store has the event of %1").arg(eventStep.receiver));
     else
-        m_log.end(
+        m_recorder.end(
             eventStep, TestEventStepOutcome::Failed,
             {Text::tr("%1 has acknowledged the event, but the event store does not have it after "
                       "%2 s")
@@ -182,53 +185,55 @@ bool TestEventRun::waitForStore(const TestEventStep &eventStep, const QString &t
              Text::tr("Read the logs of the receivers, test their connection to the event store, "
                       "and check that %1 uses the same event store")
                  .arg(eventStep.node)});
-    return isStored.value_or(false);
+    return isEventStored.value_or(false);
 }
 
-void TestEventRun::waitForIndex(const TestEventStep &eventStep, const QString &token)
+void TestEventRun::waitUntilEventIsIndexed(const TestEventStep &eventStep,
+                                           const QString &eventToken)
 {
-    m_log.begin(eventStep, Text::tr("Searching for the event of %1").arg(eventStep.receiver));
+    m_recorder.begin(eventStep, Text::tr("Searching for the event of %1").arg(eventStep.receiver));
     const bool areAllIndexersStopped =
         std::ranges::all_of(m_plan.nodesWith(Role::Indexer), [this](const NodePlan &node) {
             const NodeState *state = m_monitor.state().find(node.id);
             return state != nullptr && !state->failure && !state->isRunning();
         });
     const EventClient client = clientFor(eventStep.node);
-    const NodeResult<bool> isEventFound = waitForArrival(
+    const NodeResult<bool> isEventFound = pollForEvent(
         areAllIndexersStopped ? std::chrono::seconds(0) : m_options.eventArrivalTimeout,
-        [&] { return client.isIndexed(token); });
+        [&] { return client.isEventIndexed(eventToken); });
     const QString startIndexersAdvice = Text::tr("Start the indexers. All of them are stopped");
     if (!isEventFound)
-        m_log.end(eventStep, TestEventStepOutcome::NotReadBack,
-                  {isEventFound.error().cause,
-                   areAllIndexersStopped ? startIndexersAdvice : isEventFound.error().remedy});
+        m_recorder.end(eventStep, TestEventStepOutcome::NotReadBack,
+                       {isEventFound.error().cause,
+                        areAllIndexersStopped ? startIndexersAdvice : isEventFound.error().remedy});
     else if (*isEventFound)
-        m_log.pass(eventStep, Text::tr("A search finds the event of %1").arg(eventStep.receiver));
+        m_recorder.recordPassedStep(
+            eventStep, Text::tr("A search finds the event of %1").arg(eventStep.receiver));
     else
-        m_log.end(eventStep, TestEventStepOutcome::Failed,
-                  {Text::tr("The event of %1 is stored, but a search does not find it")
-                       .arg(eventStep.receiver),
-                   areAllIndexersStopped
-                       ? startIndexersAdvice
-                       : Text::tr("Restart an indexer that has dropped out of its group. If "
-                                  "the indexers have a backlog, test again later")});
+        m_recorder.end(eventStep, TestEventStepOutcome::Failed,
+                       {Text::tr("The event of %1 is stored, but a search does not find it")
+                            .arg(eventStep.receiver),
+                        areAllIndexersStopped
+                            ? startIndexersAdvice
+                            : Text::tr("Restart an indexer that has dropped out of its group. If "
+                                       "the indexers have a backlog, test again later")});
 }
 
 /// Polls `hasArrived` until it returns true or `timeout` passes. A failure ends the wait at once,
 /// because the server logs an error for each failed request.
 NodeResult<bool>
-TestEventRun::waitForArrival(std::chrono::seconds timeout,
-                             const std::function<NodeResult<bool>()> &hasArrived) const
+TestEventRun::pollForEvent(std::chrono::seconds timeout,
+                           const std::function<NodeResult<bool>()> &hasArrived) const
 {
     NodeResult<bool> result = false;
-    m_log.poll(timeout, [&] {
+    m_recorder.pollUntil(timeout, [&] {
         result = hasArrived();
         return result.value_or(true);
     });
     return result;
 }
 
-QStringList TestEventRun::runningNodesWith(Role role) const
+QStringList TestEventRun::runningNodesWithRole(Role role) const
 {
     QStringList nodes;
     for (const NodePlan &node : m_plan.nodesWith(role)) {
@@ -249,7 +254,7 @@ EventClient TestEventRun::clientFor(const QString &node) const
          .names = {planned.ip, planned.hostName, planned.managementHostName}},
         effectivePorts(*m_monitor.work().profile, m_plan, planned),
         m_credentials,
-        [this] { return m_log.isCancelled(); }};
+        [this] { return m_recorder.isCancelled(); }};
 }
 
 } // namespace

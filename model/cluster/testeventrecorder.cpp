@@ -22,14 +22,14 @@ void TestEventRecorder::end(TestEventStep eventStep, TestEventStepOutcome outcom
     eventStep.outcome = wasInterrupted ? TestEventStepOutcome::Skipped : outcome;
     eventStep.message = wasInterrupted ? Text::tr("The test was cancelled") : texts.cause;
     eventStep.remedy = wasInterrupted ? QString() : texts.remedy;
-    eventStep.milliseconds = m_clock.elapsed();
+    eventStep.milliseconds = m_stepTimer.elapsed();
     m_eventSteps.append(eventStep);
     if (m_options.reportStep)
         m_options.reportStep(eventStep);
 }
 
-void TestEventRecorder::poll(std::chrono::seconds timeout,
-                             const std::function<bool()> &isDone) const
+void TestEventRecorder::pollUntil(std::chrono::seconds timeout,
+                                  const std::function<bool()> &isDone) const
 {
     constexpr unsigned long kIntervalMs = 500;
     const QDeadlineTimer deadline(timeout);

@@ -13,11 +13,11 @@ public:
     explicit TestEventRecorder(const TestEventOptions &options) : m_options(options) {}
 
     /// Sets the moment from which the times of the next steps are measured.
-    void restartClock() { m_clock.start(); }
+    void restartStepTimer() { m_stepTimer.start(); }
     void begin(TestEventStep eventStep, const QString &activity) const;
     /// Records the end of a step. A step that fails after the user has cancelled counts as skipped.
     void end(TestEventStep eventStep, TestEventStepOutcome outcome, const NodeFailure &texts);
-    void pass(const TestEventStep &eventStep, const QString &text)
+    void recordPassedStep(const TestEventStep &eventStep, const QString &text)
     {
         end(eventStep, TestEventStepOutcome::Passed, {text});
     }
@@ -26,11 +26,11 @@ public:
     bool isCancelled() const { return m_options.isCancelled && m_options.isCancelled(); }
     /// Calls `isDone` repeatedly until it returns true, `timeout` expires or the user cancels. If
     /// `timeout` is zero, `isDone` is called once.
-    void poll(std::chrono::seconds timeout, const std::function<bool()> &isDone) const;
+    void pollUntil(std::chrono::seconds timeout, const std::function<bool()> &isDone) const;
 
 private:
     const TestEventOptions &m_options;
-    QElapsedTimer m_clock;
+    QElapsedTimer m_stepTimer;
     QList<TestEventStep> m_eventSteps;
 };
 

@@ -25,26 +25,26 @@ public:
 
 private:
     /// The files of the test stream that a server has deployed, according to its log.
-    struct State {
+    struct StreamState {
         std::optional<NodeFailure> failure = {}; ///< Set if the node could not be asked.
-        QStringList deployed = {};               ///< The folders of the deployed files.
+        QStringList deployedFileFolders = {};    ///< The folders of the deployed files.
         QString lastError = {}; ///< The last error in the log that names the stream.
     };
 
-    QList<State> inspect(const QStringList &nodes);
+    QList<StreamState> inspect(const QStringList &nodes);
     QList<NodeOutput> runStreamCommandOnNodes(const QStringList &options);
     QList<NodeOutput> removeFiles();
-    void removeEarlierStream();
+    void removeLeftoverStream();
     bool waitForStream();
-    NodeFailure streamNotDeployedFailure(const QString &receiver, const State &state) const;
+    NodeFailure streamNotDeployedFailure(const QString &receiver, const StreamState &state) const;
 
     ClusterMonitor &m_monitor;
     const TestEventOptions &m_options;
-    TestEventRecorder &m_log;
+    TestEventRecorder &m_recorder;
     QStringList m_receivers;
     /// The nodes to which the files of the test stream are written. A node that is only queried for
     /// the stored event does not need these files (facts: clients, test stream).
-    QStringList m_targetNodes;
+    QStringList m_nodesToDeployTo;
 };
 
 } // namespace das
