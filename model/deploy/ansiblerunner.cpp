@@ -119,8 +119,9 @@ NodeOutput ansibleEventToOutput(const QJsonObject &event, const SshAccess &acces
 {
     if (event.contains("rc"_L1))
         return parseNodeOutput(event["rc"_L1].toInt(), event["output"_L1].toString().toUtf8());
-    const SshRefusal refusal = explainSshError(event["error"_L1].toString(), access.user);
-    return {.failure = NodeFailure{refusal.cause, refusal.remedy, true}};
+    const SshRefusal sshErrorExplanation =
+        explainSshError(event["error"_L1].toString(), access.user);
+    return {.failure = NodeFailure{sshErrorExplanation.cause, sshErrorExplanation.remedy, true}};
 }
 
 QString readAnsibleError(QProcess &process)

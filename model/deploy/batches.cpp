@@ -11,7 +11,7 @@ namespace {
 
 /// Describes how a deployment action, such as a restart, is run: the arguments for node.sh, and the
 /// progress that is shown for the node during and after the action.
-struct ActionDetails {
+struct NodeActionDetails {
     QStringList arguments;
     QString activity;
     DeploymentStep progressAfterAction = DeploymentStep::Reached;
@@ -19,19 +19,19 @@ struct ActionDetails {
     bool startsServer = false;
 };
 
-struct ActionDetailsVisitor {
-    ActionDetails operator()(const LockNode & /*action*/) const
+struct NodeActionDetailsVisitor {
+    NodeActionDetails operator()(const LockNode & /*action*/) const
     {
         return {{u"lock"_s}, Text::tr("Checking...")};
     }
-    ActionDetails operator()(const InstallFiles &action) const
+    NodeActionDetails operator()(const InstallFiles &action) const
     {
         QStringList arguments{u"install"_s};
         if (!action.needsRestart)
             arguments.append(u"--no-restart"_s);
         return {arguments, Text::tr("its files change"), DeploymentStep::Configured, true};
     }
-    ActionDetails operator()(const StartServer &action) const
+    NodeActionDetails operator()(const StartServer &action) const
     {
         QStringList arguments{u"start"_s};
         if (action.isFirstClusterMember)
@@ -42,11 +42,11 @@ struct ActionDetailsVisitor {
                 action.isFirstClusterMember ? DeploymentStep::Starting : DeploymentStep::Started,
                 false, !action.isFirstClusterMember};
     }
-    ActionDetails operator()(const StopServer & /*action*/) const
+    NodeActionDetails operator()(const StopServer & /*action*/) const
     {
         return {{u"stop"_s}, Text::tr("stops")};
     }
-    ActionDetails operator()(const RestartServer &action) const
+    NodeActionDetails operator()(const RestartServer &action) const
     {
         if (action.restoreTo.isEmpty())
             return {{u"restart"_s, u"--install"_s},
@@ -60,7 +60,7 @@ struct ActionDetailsVisitor {
                 false,
                 true};
     }
-    ActionDetails operator()(const RejoinIndexer & /*action*/) const
+    NodeActionDetails operator()(const RejoinIndexer & /*action*/) const
     {
         return {{u"restart"_s},
                 Text::tr("restarts to join the other indexers"),
@@ -68,13 +68,13 @@ struct ActionDetailsVisitor {
                 false,
                 true};
     }
-    ActionDetails operator()(const RestoreFiles &action) const
+    NodeActionDetails operator()(const RestoreFiles &action) const
     {
         return {{u"undo"_s, u"--to"_s, action.restoreTo},
                 Text::tr("its previous files are restored"),
                 DeploymentStep::Restored};
     }
-    ActionDetails operator()(const RemoveNode &action) const
+    NodeActionDetails operator()(const RemoveNode &action) const
     {
         QStringList arguments{u"stop"_s, u"--undo"_s, u"--to"_s, action.restoreTo};
         if (action.keepsInstallationFolder)
@@ -85,15 +85,15 @@ struct ActionDetailsVisitor {
                 action.keepsInstallationFolder ? DeploymentStep::Removed
                                                : DeploymentStep::Restored};
     }
-    ActionDetails operator()(const HoldClientsUntilActive & /*action*/) const
+    NodeActionDetails operator()(const HoldClientsUntilActive & /*action*/) const
     {
         return {{u"standby"_s}, {}};
     }
 };
 
-ActionDetails actionDetails(const NodeStep &step)
+NodeActionDetails actionDetails(const NodeStep &step)
 {
-    return std::visit(ActionDetailsVisitor(), step.action);
+    return std::visit(NodeActionDetailsVisitor(), step.action);
 }
 
 QStringList nodesOfBatch(const StepBatch &batch)
@@ -110,15 +110,15 @@ QStringList lockArguments(DeploymentRun &run, const QString &node)
 {
     if (run.work.plan.node(node) == nullptr)
         return {};
-    const NodeState &stateAtReview = *run.clusterStateAtReview.find(node);
+    const NodeState &stateWhenScheduled = *run.clusterStateWhenScheduled.find(node);
     QStringList arguments{u"--run"_s, run.identity.id(), u"--seen-backup"_s,
-                          stateAtReview.newestBackup};
+                          stateWhenScheduled.newestBackup};
     // Acquire the lock with the first step on a node. Also acquire it while the installation folder
     // is missing, because the node can only be locked once that folder exists.
     if (!run.lockedNodes.contains(node) || !run.state.find(node)->isInstalled) {
         arguments += {u"--acquire"_s, u"--by"_s, run.identity.holder()};
-        if (stateAtReview.lock)
-            arguments += {u"--take-over"_s, stateAtReview.lock->runId};
+        if (stateWhenScheduled.lock)
+            arguments += {u"--take-over"_s, stateWhenScheduled.lock->runId};
     }
     if (!run.lockedNodes.contains(node)) {
         run.lockedNodes.append(node);
@@ -138,9 +138,10 @@ QString previousStartCommand(const NodeState &state, const QStringList &argument
     return backup == state.history.backups.end() ? QString() : backup->startCommand;
 }
 
-AnsibleStep createAnsibleStep(DeploymentRun &run, const QString &node, const ActionDetails &details)
+AnsibleStep createAnsibleStep(DeploymentRun &run, const QString &node,
+                              const NodeActionDetails &details)
 {
-    const NodeState &stateAtReview = *run.clusterStateAtReview.find(node);
+    const NodeState &stateWhenScheduled = *run.clusterStateWhenScheduled.find(node);
     AnsibleStep step{run.inspector.node(node).ip, {}, details.arguments};
     step.arguments += lockArguments(run, node);
     step.arguments += {u"--job"_s,
@@ -148,7 +149,7 @@ AnsibleStep createAnsibleStep(DeploymentRun &run, const QString &node, const Act
                        u"--deployment"_s,
                        run.schedule.deployment,
                        u"--previous-start"_s,
-                       previousStartCommand(stateAtReview, details.arguments)};
+                       previousStartCommand(stateWhenScheduled, details.arguments)};
     step.arguments += run.inspector.commonArguments(node);
     if (!details.installsFiles) {
         step.bundle = {{kNodeScriptPath, run.inspector.script(node)}};
@@ -157,12 +158,12 @@ AnsibleStep createAnsibleStep(DeploymentRun &run, const QString &node, const Act
     const NodeChanges &changes = run.pending[node].bundle;
     step.bundle = bundleFilesToInstall(changes);
     step.bundle.append({kNodeScriptPath, run.inspector.script(node, changes)});
-    if (stateAtReview.needsPack)
+    if (stateWhenScheduled.needsProductUnpacked)
         step.pack = run.work.source;
     return step;
 }
 
-Result<QList<NodeOutput>> performSteps(DeploymentRun &run, const QList<AnsibleStep> &steps)
+Result<QList<NodeOutput>> runAnsibleSteps(DeploymentRun &run, const QList<AnsibleStep> &steps)
 {
     ++run.batchCount;
     return run.ansible.run(steps, [&run] { return run.stopRequest() == StopRequest::Now; });
@@ -201,7 +202,7 @@ Result<QList<NodeOutput>> runStepsInParallel(DeploymentRun &run, const StepBatch
             steps.append(createAnsibleStep(run, partner,
                                            actionDetails({partner, HoldClientsUntilActive{}})));
     }
-    return performSteps(run, steps);
+    return runAnsibleSteps(run, steps);
 }
 
 void appendSentence(QString &text, const QString &sentence)
@@ -211,7 +212,7 @@ void appendSentence(QString &text, const QString &sentence)
 
 /// Inspects the node after a failed step, and adds the state of its server to the advice that the
 /// user sees with the error.
-void explainServerState(DeploymentRun &run, const QString &node, const NodeOutput &output)
+void appendServerStateToRemedy(DeploymentRun &run, const QString &node, const NodeOutput &output)
 {
     if (output.exitCode < 0) {
         appendSentence(run.progressForNode(node).remedy,
@@ -220,7 +221,7 @@ void explainServerState(DeploymentRun &run, const QString &node, const NodeOutpu
         return;
     }
     const NodeState now = run.inspector.inspect({node}).first();
-    const NodeState &before = *run.clusterStateAtReview.find(node);
+    const NodeState &before = *run.clusterStateWhenScheduled.find(node);
     if (now.failure)
         return;
     run.state.update(now);
@@ -235,7 +236,7 @@ void explainServerState(DeploymentRun &run, const QString &node, const NodeOutpu
 
 void recordStepResult(DeploymentRun &run, const NodeStep &step, const NodeOutput &output)
 {
-    const ActionDetails details = actionDetails(step);
+    const NodeActionDetails details = actionDetails(step);
     const QList<KeyValueLine> lines = parseKeyValueOutput(output.output);
     NodeProgress &progress = run.progressForNode(step.node);
     if (output.failure) {
@@ -243,7 +244,7 @@ void recordStepResult(DeploymentRun &run, const NodeStep &step, const NodeOutput
         run.fail(step.node, *output.failure);
         if (!std::holds_alternative<LockNode>(step.action) &&
             (output.exitCode < 0 || !std::holds_alternative<InstallFiles>(step.action)))
-            explainServerState(run, step.node, output);
+            appendServerStateToRemedy(run, step.node, output);
         return;
     }
     if (details.progressAfterAction > progress.step) {
@@ -284,7 +285,7 @@ Result<> revertInstallation(DeploymentRun &run, const StepBatch &batch,
     StepBatch rollbackSteps;
     for (qsizetype i = 0; i < batch.size(); ++i) {
         const QString &node = batch[i].node;
-        const NodeState &before = *run.clusterStateAtReview.find(node);
+        const NodeState &before = *run.clusterStateWhenScheduled.find(node);
         const QString restoreTo = before.history.lastBackupName();
         if (!valuesForKey(parseKeyValueOutput(outputs[i].output), "changed"_L1).isEmpty())
             rollbackSteps.append({node, before.isRunning() ? NodeAction(RestoreFiles{restoreTo})
@@ -304,13 +305,13 @@ Result<> revertInstallation(DeploymentRun &run, const StepBatch &batch,
 /// If `step` restarts a node, checks that the nodes which take over its work in the meantime are
 /// running. Marks the step's node as failed if one is stopped. Returns whether the deployment can
 /// continue.
-bool areTakeoverNodesRunning(DeploymentRun &run, const NodeStep &step)
+bool areFailoverNodesRunning(DeploymentRun &run, const NodeStep &step)
 {
-    const auto *restart = std::get_if<RestartServer>(&step.action);
-    if (restart == nullptr)
+    const auto *restartAction = std::get_if<RestartServer>(&step.action);
+    if (restartAction == nullptr)
         return true;
-    run.inspect(restart->takeoverNodeIds);
-    for (const QString &takeoverNode : restart->takeoverNodeIds) {
+    run.inspect(restartAction->takeoverNodeIds);
+    for (const QString &takeoverNode : restartAction->takeoverNodeIds) {
         if (const NodeState &state = *run.state.find(takeoverNode);
             !state.failure && !state.isRunning())
             run.fail(step.node,
@@ -324,7 +325,7 @@ bool areTakeoverNodesRunning(DeploymentRun &run, const NodeStep &step)
 
 /// Returns the node whose log is read to confirm that the nodes in `started` have joined the
 /// cluster. A node that was already running is preferred.
-QString chooseNodeThatLogsJoins(const DeploymentRun &run, const QStringList &started)
+QString chooseNodeToObserveJoins(const DeploymentRun &run, const QStringList &started)
 {
     for (const NodeProgress &node : initialProgress(run.work.plan)) {
         const NodeState *state = run.state.find(node.node);
@@ -344,18 +345,18 @@ QStringList waitUntilJoined(DeploymentRun &run, const QStringList &started,
     if (nodesToWaitFor.isEmpty())
         return {};
     run.showActivity(nodesToWaitFor, Text::tr("joins the cluster"));
-    const NodeState observed = run.inspector.waitUntilJoined(observerNode, nodesToWaitFor);
-    if (observed.failure) {
-        run.fail(observerNode, *observed.failure);
+    const NodeState observerState = run.inspector.waitUntilJoined(observerNode, nodesToWaitFor);
+    if (observerState.failure) {
+        run.fail(observerNode, *observerState.failure);
         return {};
     }
-    run.state.update(observed);
-    if (!observed.isRunning()) {
+    run.state.update(observerState);
+    if (!observerState.isRunning()) {
         run.fail(observerNode, {Text::tr("Its server has ended while other nodes were joining")});
         return {};
     }
     nodesToWaitFor.removeIf([&](const QString &node) {
-        return observed.members.contains(run.inspector.node(node).endpoint());
+        return observerState.members.contains(run.inspector.node(node).endpoint());
     });
     // A server logs only the members that join after it. If a node joined before `observerNode`,
     // only that node's own log shows the connection, so read those logs too.
@@ -370,7 +371,7 @@ QStringList waitUntilJoined(DeploymentRun &run, const QStringList &started,
 Result<> checkNodesJoinedCluster(DeploymentRun &run, const StepBatch &batch)
 {
     const QStringList started = nodesOfBatch(batch);
-    const QString observerNode = chooseNodeThatLogsJoins(run, started);
+    const QString observerNode = chooseNodeToObserveJoins(run, started);
     const QStringList unjoinedNodes = waitUntilJoined(run, started, observerNode);
     const bool wasJoinCheckCompleted = run.result.outcome != DeploymentResult::Outcome::Failed;
     for (const QString &node : started) {
@@ -384,17 +385,17 @@ Result<> checkNodesJoinedCluster(DeploymentRun &run, const StepBatch &batch)
         !std::holds_alternative<RestartServer>(batch.first().action))
         return {};
     const QString &node = batch.first().node;
-    const RestartServer restore{.restoreTo =
-                                    run.clusterStateAtReview.find(node)->history.lastBackupName()};
+    const RestartServer restore{
+        .restoreTo = run.clusterStateWhenScheduled.find(node)->history.lastBackupName()};
     return runStepsInParallel(run, {{node, restore}}).map([&](const QList<NodeOutput> &outputs) {
         run.progressForNode(node).hasChangedFiles = outputs.first().failure.has_value();
-        explainServerState(run, node, outputs.first());
+        appendServerStateToRemedy(run, node, outputs.first());
     });
 }
 
 Result<> runBatch(DeploymentRun &run, const StepBatch &batch)
 {
-    if (!areTakeoverNodesRunning(run, batch.first()))
+    if (!areFailoverNodesRunning(run, batch.first()))
         return {};
     const Result<QList<NodeOutput>> outputs = runStepsInParallel(run, batch);
     if (!outputs)
@@ -410,13 +411,13 @@ Result<> runBatch(DeploymentRun &run, const StepBatch &batch)
 }
 
 /// Returns the ID of a running indexer node that has dropped out of the cluster's group of
-/// indexers, or an empty string. Reads the logs of all indexers and of the nodes `witnesses`. Pass
-/// recently started nodes there, because their logs have the newest member list.
-QString findIndexerMissingFromCluster(DeploymentRun &run, const QStringList &witnesses)
+/// indexers, or an empty string. Reads the logs of all indexers and of the nodes `observerNodes`.
+/// Pass recently started nodes there, because their logs have the newest member list.
+QString findIndexerMissingFromCluster(DeploymentRun &run, const QStringList &observerNodes)
 {
     QStringList nodes = run.nodeIds();
     nodes.removeIf([&](const QString &node) {
-        return !witnesses.contains(node) &&
+        return !observerNodes.contains(node) &&
                !run.work.plan.node(node)->roles.testFlag(Role::Indexer);
     });
     const ClusterState state{run.inspector.observe(nodes)};
@@ -451,12 +452,12 @@ NodeFailure notInClusterFailure(const QString &member)
                      "started with older files")};
 }
 
-Result<> rejoinDroppedIndexers(DeploymentRun &run, const QStringList &witnesses)
+Result<> rejoinDroppedIndexers(DeploymentRun &run, const QStringList &observerNodes)
 {
     constexpr int kMaxIndexerRestarts = 2;
     QHash<QString, int> restartCounts;
     while (run.canContinue()) {
-        const QString indexer = findIndexerMissingFromCluster(run, witnesses);
+        const QString indexer = findIndexerMissingFromCluster(run, observerNodes);
         if (indexer.isEmpty())
             break;
         if (++restartCounts[indexer] > kMaxIndexerRestarts) {
@@ -499,13 +500,13 @@ Result<> unlockNodes(DeploymentRun &run, bool isFinished)
     nodes.removeIf([&run](const QString &node) { return run.unreachableNodes.contains(node); });
     if (nodes.isEmpty() || run.stopRequest() == StopRequest::Now)
         return {};
-    const ActionDetails unlock{QStringList{u"unlock"_s} +
-                                   (isFinished ? deploymentHistoryArguments(run) : QStringList()),
-                               {}};
+    const NodeActionDetails unlockAction{
+        QStringList{u"unlock"_s} + (isFinished ? deploymentHistoryArguments(run) : QStringList()),
+        {}};
     QList<AnsibleStep> steps;
     for (const QString &node : std::as_const(nodes))
-        steps.append(createAnsibleStep(run, node, unlock));
-    return performSteps(run, steps).map([&](const QList<NodeOutput> &outputs) {
+        steps.append(createAnsibleStep(run, node, unlockAction));
+    return runAnsibleSteps(run, steps).map([&](const QList<NodeOutput> &outputs) {
         bool areNodesStillLocked = nodes.size() != run.lockedNodes.size();
         for (qsizetype i = 0; i < nodes.size(); ++i) {
             const std::optional<NodeFailure> &failure = outputs[i].failure;

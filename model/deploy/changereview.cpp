@@ -58,17 +58,20 @@ QList<FileChange> fileChangesSinceDeployment(const QList<FileChange> &deployed,
 /// Recomputes the list of changed settings that is displayed for each file, so that its old values
 /// come from the node's current installation instead of the product's original files. The file
 /// contents to deploy stay the same.
-void recomputeSettingChangesAgainstFolder(NodeChanges &changes, const NodeSource &source,
-                                          const DeploymentInput &work)
+void takeOldValuesFromFolder(NodeChanges &changes, const NodeSource &source,
+                             const DeploymentInput &work)
 {
-    const Result<NodeChanges> current = openPack(source.path).and_then([&](const auto &folder) {
-        return computeChanges(*work.profile, work.plan, source.node, work.secrets, *folder);
-    });
-    if (!current)
+    const Result<NodeChanges> changesAgainstFolder =
+        openPack(source.path).and_then([&](const auto &folder) {
+            return computeChanges(*work.profile, work.plan, source.node, work.secrets, *folder);
+        });
+    if (!changesAgainstFolder)
         return;
     for (FileChange &file : changes.files) {
-        const auto edited = std::ranges::find(current->files, file.path, &FileChange::path);
-        file.changes = edited == current->files.end() ? QList<Change>() : edited->changes;
+        const auto edited =
+            std::ranges::find(changesAgainstFolder->files, file.path, &FileChange::path);
+        file.changes =
+            edited == changesAgainstFolder->files.end() ? QList<Change>() : edited->changes;
     }
 }
 
@@ -95,8 +98,8 @@ DeploymentInput inputForPreviousDeployment(const ClusterPlan &plan, DeploymentIn
 ChangeReview::ChangeReview(DeploymentInput work, const QStringList &replacedPasswords)
     : m_work(std::move(work)),
       m_previousSecrets(m_work.secrets),
-      m_sources(currentNodeSources(m_work)),
-      m_records(deploymentRecords(m_work.plan))
+      m_nodeSources(currentNodeSources(m_work)),
+      m_deploymentRecords(deploymentRecords(m_work.plan))
 {
     m_work.isPreview = true;
     for (const QString &name : replacedPasswords)
@@ -105,7 +108,8 @@ ChangeReview::ChangeReview(DeploymentInput work, const QStringList &replacedPass
 
 void ChangeReview::selectNode(const QString &nodeId)
 {
-    m_sources.removeIf([&nodeId](const NodeSource &source) { return source.node.id != nodeId; });
+    m_nodeSources.removeIf(
+        [&nodeId](const NodeSource &source) { return source.node.id != nodeId; });
 }
 
 void ChangeReview::selectNodesWithLocalFiles()
@@ -113,13 +117,13 @@ void ChangeReview::selectNodesWithLocalFiles()
     const auto needsPack = [this](const NodeSource &source) {
         return source.path == m_work.source;
     };
-    if (!std::ranges::all_of(m_sources, needsPack))
-        m_sources.removeIf(needsPack);
+    if (!std::ranges::all_of(m_nodeSources, needsPack))
+        m_nodeSources.removeIf(needsPack);
 }
 
 DiffBaseline ChangeReview::baseline(qsizetype index) const
 {
-    const auto &[node, path] = m_sources[index];
+    const auto &[node, path] = m_nodeSources[index];
     if (path == node.folderOnThisComputer())
         return DiffBaseline::Folder;
     if (path == node.snapshot)
@@ -131,10 +135,10 @@ DiffBaseline ChangeReview::baseline(qsizetype index) const
 
 std::optional<FolderMove> ChangeReview::move(qsizetype index) const
 {
-    const NodePlan &node = m_sources[index].node;
+    const NodePlan &node = m_nodeSources[index].node;
     switch (baseline(index)) {
     case DiffBaseline::Folder:
-        return localFolderMove(m_sources[index], m_work.plan);
+        return localFolderMove(m_nodeSources[index], m_work.plan);
     case DiffBaseline::Snapshot:
         return plannedFolderMove(node);
     case DiffBaseline::LastDeployment:
@@ -151,30 +155,31 @@ std::optional<FolderMove> ChangeReview::move(qsizetype index) const
 Result<> ChangeReview::run(const std::function<NodeTask()> &newTask,
                            const ProgressCallback &progress) const
 {
-    const auto newReviewTask = [&]() -> NodeTask {
+    const auto createReviewTask = [&]() -> NodeTask {
         return [this, task = newTask()](int index, const NodeChanges &changes,
                                         const CancelCheck &isCancelled) {
             return task(index, changesNotYetDeployed(changes, index), isCancelled);
         };
     };
-    return forEachNode(m_work, m_sources, newReviewTask, progress);
+    return forEachNode(m_work, m_nodeSources, createReviewTask, progress);
 }
 
 /// Returns the newest record of a deployment that has changed `node`, or nullptr if there is none.
 const DeploymentRecord *ChangeReview::lastDeploymentOf(const NodePlan &node) const
 {
-    const auto found = std::ranges::find_if(m_records, [&](const DeploymentRecord &record) {
-        const NodePlan *deployed = record.plan.node(node.id);
-        return record.plan.product == m_work.plan.product && record.nodes.contains(node.id) &&
-               deployed != nullptr && deployed->ip == node.ip &&
-               (deployed->home == node.home || deployed->port == node.port);
-    });
-    return found == m_records.end() ? nullptr : &*found;
+    const auto found =
+        std::ranges::find_if(m_deploymentRecords, [&](const DeploymentRecord &record) {
+            const NodePlan *deployed = record.plan.node(node.id);
+            return record.plan.product == m_work.plan.product && record.nodes.contains(node.id) &&
+                   deployed != nullptr && deployed->ip == node.ip &&
+                   (deployed->home == node.home || deployed->port == node.port);
+        });
+    return found == m_deploymentRecords.end() ? nullptr : &*found;
 }
 
 NodeChanges ChangeReview::changesNotYetDeployed(const NodeChanges &changes, qsizetype index) const
 {
-    const NodeSource &source = m_sources[index];
+    const NodeSource &source = m_nodeSources[index];
     NodeChanges pending = changes;
     if (baseline(index) == DiffBaseline::LastDeployment) {
         const DeploymentRecord &record = *lastDeploymentOf(source.node);
@@ -189,7 +194,7 @@ NodeChanges ChangeReview::changesNotYetDeployed(const NodeChanges &changes, qsiz
             pending.files = fileChangesSinceDeployment(deployed->files, changes.files);
     } else if (baseline(index) == DiffBaseline::Folder && !changes.files.isEmpty() &&
                QFileInfo::exists(backupFolder(source.path))) {
-        recomputeSettingChangesAgainstFolder(pending, source, m_work);
+        takeOldValuesFromFolder(pending, source, m_work);
     }
     return pending;
 }

@@ -35,7 +35,7 @@ public:
     /// Returns the reviewed nodes in plan order. Each entry has the path from which the node's
     /// files are read: the product zip, an installation folder or a downloaded copy of its
     /// configuration.
-    const QList<NodeSource> &sources() const { return m_sources; }
+    const QList<NodeSource> &sources() const { return m_nodeSources; }
     /// Returns which files the plan is compared with for the node at `index` in sources().
     DiffBaseline baseline(qsizetype index) const;
     /// Returns the old and the new installation folder of the node at `index`, or std::nullopt if
@@ -54,8 +54,8 @@ private:
 
     DeploymentInput m_work;
     Secrets m_previousSecrets;
-    QList<NodeSource> m_sources;
-    QList<DeploymentRecord> m_records;
+    QList<NodeSource> m_nodeSources;
+    QList<DeploymentRecord> m_deploymentRecords;
 };
 
 } // namespace das

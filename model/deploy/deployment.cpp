@@ -26,7 +26,7 @@ constexpr qint64 kBytesPerMegabyte = qint64(1024) * 1024;
 /// installation folder for a node, the node is also searched for in that folder.
 void inspectCurrentAndPreviousFolders(DeploymentRun &run)
 {
-    const auto registerEarlierFolder = [&run](const KnownNode &known) {
+    const auto registerPreviousFolder = [&run](const KnownNode &known) {
         const NodePlan *node = run.work.plan.node(known.id);
         const bool hasOtherInstallationFolder =
             node != nullptr && node->ip == known.address && node->home != known.home;
@@ -34,15 +34,15 @@ void inspectCurrentAndPreviousFolders(DeploymentRun &run)
             run.inspector.setPreviousInstallationFolder(known.id, known.home);
         return hasOtherInstallationFolder;
     };
-    const QList<DeploymentRecord> records = deploymentRecords(run.work.plan);
-    for (auto record = records.crbegin(); record != records.crend(); ++record) {
+    const QList<DeploymentRecord> pastDeployments = deploymentRecords(run.work.plan);
+    for (auto record = pastDeployments.crbegin(); record != pastDeployments.crend(); ++record) {
         for (const NodePlan &node : record->plan.nodes)
-            registerEarlierFolder({node.id, node.ip, node.home});
+            registerPreviousFolder({node.id, node.ip, node.home});
     }
     run.inspect(run.nodeIds());
     QStringList nodesNotFound;
     for (const KnownNode &known : nodesMissingFromPlan(run.work.plan, run.state)) {
-        if (run.state.find(known.id) != nullptr && registerEarlierFolder(known))
+        if (run.state.find(known.id) != nullptr && registerPreviousFolder(known))
             nodesNotFound.append(known.id);
     }
     if (!nodesNotFound.isEmpty() && run.canContinue())
@@ -113,22 +113,22 @@ Result<QStringList> findNodesToCopySecretsFrom(const DeploymentRun &run, const C
     return nodesToCopyFrom;
 }
 
-Result<DeploymentInput> determineBaseFilesForNodes(DeploymentRun &run)
+Result<DeploymentInput> chooseSourceFilesForNodes(DeploymentRun &run)
 {
-    const auto currentSources = [&run] {
+    const auto inputWithSourceFiles = [&run] {
         return run.canContinue()
-                   ? withBaseFilesForNodes(run.work, run.state, run.ssh.folder().path())
+                   ? withSourceFilesForNodes(run.work, run.state, run.ssh.folder().path())
                    : run.work;
     };
     return nodesNeedingSnapshots(run.work, run.state)
         .and_then([&run](const QStringList &nodes) { return takeSnapshots(run, nodes); })
-        .and_then(currentSources)
+        .and_then(inputWithSourceFiles)
         .and_then([&](const DeploymentInput &sources) {
             return findNodesToCopySecretsFrom(run, sources.plan)
                 .and_then([&](const QStringList &nodes) {
                     return nodes.isEmpty() || !run.canContinue()
                                ? Result<DeploymentInput>(sources)
-                               : takeSnapshots(run, nodes, true).and_then(currentSources);
+                               : takeSnapshots(run, nodes, true).and_then(inputWithSourceFiles);
                 });
         });
 }
@@ -142,7 +142,7 @@ Result<> scheduleChanges(DeploymentRun &run)
         run.schedule = scheduleUndo(run.work.plan, run.state, areDatabasePasswordsTested);
         return {};
     }
-    const Result<DeploymentInput> sources = determineBaseFilesForNodes(run);
+    const Result<DeploymentInput> sources = chooseSourceFilesForNodes(run);
     if (!sources || !run.canContinue())
         return sources.map([](const DeploymentInput &) {});
     return pendingChanges(*sources, run.state)
@@ -161,7 +161,7 @@ void checkPrerequisites(DeploymentRun &run, const NodePlan &node,
                         const QStringList &productPackJarNames)
 {
     const NodeState &state = *run.state.find(node.id);
-    if (state.needsPack && !QFileInfo(run.work.source).isFile())
+    if (state.needsProductUnpacked && !QFileInfo(run.work.source).isFile())
         return run.fail(node.id, {Text::tr("%1 does not contain the product").arg(node.home),
                                   Text::tr("Unpack the product pack there, or choose its zip")});
     if (state.isRunning() || !node.templateNodeId.isEmpty())
@@ -186,7 +186,8 @@ NodeCommandLine hostCheckCommand(const DeploymentRun &run, const QString &node)
 {
     const NodeState &state = *run.state.find(node);
     qint64 requiredFreeMegabytes = run.settings.freeMegabytes;
-    if (state.needsPack) // During unpacking, the host briefly holds the product pack twice.
+    if (state.needsProductUnpacked) // During unpacking, the host briefly holds the product pack
+                                    // twice.
         requiredFreeMegabytes += 2 * QFileInfo(run.work.source).size() / kBytesPerMegabyte;
     QStringList arguments{u"check"_s, u"--free-megabytes"_s,
                           QString::number(requiredFreeMegabytes)};
@@ -304,7 +305,7 @@ QStringList receiversWithAction(const DeploymentRun &run)
 
 /// If a receiver will restart, asks the user whether a firewall rule may block its event ports
 /// during the restart, which reduces event loss. If so, checks that the hosts support the rule.
-Result<> offerClosingEventPorts(DeploymentRun &run)
+Result<> offerToCloseEventPorts(DeploymentRun &run)
 {
     const std::function<bool()> &confirm = run.options.confirmClosingEventPorts;
     run.closesEventPorts =
@@ -330,26 +331,30 @@ QString eventLossWarning(const DeploymentRun &run)
 {
     if (!run.schedule.stopsServers)
         return {};
-    QStringList risks;
+    QStringList warningSentences;
     if (run.closesEventPorts)
-        risks.append(Text::tr("A temporary firewall rule keeps Thrift and binary clients away from "
-                              "each restarting receiver. Events can still be lost if a client's "
-                              "queue fills up, or if they arrive in another way."));
+        warningSentences.append(
+            Text::tr("A temporary firewall rule keeps Thrift and binary clients away from "
+                     "each restarting receiver. Events can still be lost if a client's "
+                     "queue fills up, or if they arrive in another way."));
     else if (!receiversWithAction<RestartServer>(run).isEmpty())
-        risks.append(Text::tr("While a receiver restarts, the events of up to a minute can be lost "
-                              "without an error. Closing the event ports prevents most of that."));
+        warningSentences.append(
+            Text::tr("While a receiver restarts, the events of up to a minute can be lost "
+                     "without an error. Closing the event ports prevents most of that."));
     else if (!receiversWithAction<StopServer>(run).isEmpty())
-        risks.append(Text::tr("Events can be lost until the receivers run again. Stop the clients "
-                              "first if every event counts."));
-    risks.append(Text::tr("Searches can miss events for a while, and a running Spark script can "
-                          "fail."));
-    return risks.join(u' ');
+        warningSentences.append(
+            Text::tr("Events can be lost until the receivers run again. Stop the clients "
+                     "first if every event counts."));
+    warningSentences.append(
+        Text::tr("Searches can miss events for a while, and a running Spark script can "
+                 "fail."));
+    return warningSentences.join(u' ');
 }
 
 Result<> reviewChanges(DeploymentRun &run)
 {
     applyPlannedActions(run.result.nodes, run.schedule.announcements);
-    run.clusterStateAtReview = run.state;
+    run.clusterStateWhenScheduled = run.state;
     run.showActivity({}, {});
     if (run.work.isPreview && !run.isUndo()) {
         run.result.warning = eventLossWarning(run);
@@ -367,7 +372,7 @@ Result<> reviewChanges(DeploymentRun &run)
         for (const PendingFileChange &file : pending.files)
             review.files[pending.bundle.nodeId].append(file.path);
         if (pending.move)
-            review.movingNodes.append(pending.bundle.nodeId);
+            review.nodesMovingToNewFolder.append(pending.bundle.nodeId);
     }
     for (const StepBatch &batch : std::as_const(run.schedule.batches))
         review.removedNodeCount += int(std::ranges::count_if(
@@ -427,11 +432,11 @@ Result<> diagnoseCluster(DeploymentRun &run)
         run.result.diagnosis = diagnose(*run.work.profile, run.work.plan, run.state);
     };
     inspectAndDiagnose();
-    const auto isDroppedIndexer = [](const NodeDiagnosis &node) {
+    const auto hasIndexerLeftCluster = [](const NodeDiagnosis &node) {
         return node.hasIssue(kDroppedIndexerIssueId);
     };
     if (run.schedule.batches.isEmpty() ||
-        std::ranges::none_of(run.result.diagnosis.nodes, isDroppedIndexer))
+        std::ranges::none_of(run.result.diagnosis.nodes, hasIndexerLeftCluster))
         return {};
     return rejoinDroppedIndexers(run, run.nodeIds()).map(inspectAndDiagnose);
 }
@@ -439,7 +444,7 @@ Result<> diagnoseCluster(DeploymentRun &run)
 /// Performs the final check of a deployment. Marks a node as joined if the server logs show that it
 /// is a cluster member. Marks it as failed if its server is stopped or its search index shards are
 /// unavailable.
-Result<> checkCluster(DeploymentRun &run)
+Result<> checkClusterAfterDeployment(DeploymentRun &run)
 {
     if (run.isUndo())
         return {};
@@ -469,7 +474,7 @@ Result<> checkCluster(DeploymentRun &run)
     return {};
 }
 
-Result<> recordHistory(DeploymentRun &run)
+Result<> recordDeploymentAndUnlockNodes(DeploymentRun &run)
 {
     run.hasReleasedLocks = true;
     return unlockNodes(run, true);
@@ -514,7 +519,7 @@ constexpr Phase kReviewPhases[]{
     {QT_TRANSLATE_NOOP("das", "Inspecting the nodes"), inspectNodes},
     {QT_TRANSLATE_NOOP("das", "Comparing the files"), scheduleChanges},
     {QT_TRANSLATE_NOOP("das", "Checking the hosts"), checkHosts},
-    {QT_TRANSLATE_NOOP("das", "Checking the hosts"), offerClosingEventPorts},
+    {QT_TRANSLATE_NOOP("das", "Checking the hosts"), offerToCloseEventPorts},
     {QT_TRANSLATE_NOOP("das", "Reviewing the changes"), reviewChanges},
 };
 constexpr Phase kChangePhases[]{
@@ -522,8 +527,8 @@ constexpr Phase kChangePhases[]{
     {QT_TRANSLATE_NOOP("das", "Preparing the databases"), createDatabases},
     {QT_TRANSLATE_NOOP("das", "Configuring the nodes"), runBatches},
     {QT_TRANSLATE_NOOP("das", "Checking the cluster"), diagnoseCluster},
-    {QT_TRANSLATE_NOOP("das", "Checking the cluster"), checkCluster},
-    {QT_TRANSLATE_NOOP("das", "Recording the deployment"), recordHistory},
+    {QT_TRANSLATE_NOOP("das", "Checking the cluster"), checkClusterAfterDeployment},
+    {QT_TRANSLATE_NOOP("das", "Recording the deployment"), recordDeploymentAndUnlockNodes},
     {QT_TRANSLATE_NOOP("das", "Updating the snapshots"), updateSnapshotFiles},
 };
 
@@ -544,9 +549,9 @@ Result<> runPhases(DeploymentRun &run, std::span<const Phase> phases)
 
 Result<DeploymentResult> deploy(const DeploymentInput &work, const DeploymentOptions &options)
 {
-    const bool changesNodes =
+    const bool isDeployOrUndo =
         options.kind == DeploymentKind::Deploy || options.kind == DeploymentKind::Undo;
-    if (const Result<QString> ansible = findAnsible(); !ansible && changesNodes)
+    if (const Result<QString> ansible = findAnsible(); !ansible && isDeployOrUndo)
         return tl::unexpected(ansible.error());
     const Result<SshAccess> access = withAnsibleSettings(options.access, options.settingsFile);
     Result<HostSettings> settings = readHostSettings(options.settingsFile);
@@ -557,7 +562,7 @@ Result<DeploymentResult> deploy(const DeploymentInput &work, const DeploymentOpt
     run.work.isPreview = options.kind != DeploymentKind::Deploy;
     Result<> finished =
         run.ssh.folder().check().and_then([&run] { return runPhases(run, kReviewPhases); });
-    if (finished && changesNodes && run.canContinue()) {
+    if (finished && isDeployOrUndo && run.canContinue()) {
         finished = runPhases(run, kChangePhases);
         // Release the nodes' deployment locks. A failure can be ignored, because the next
         // deployment from this computer takes over any lock that remains.

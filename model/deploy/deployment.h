@@ -38,7 +38,8 @@ struct DeploymentReview {
     /// A warning for the user about the events that may be lost while servers are stopped. It is
     /// empty if no server stops.
     QString risks = {};
-    QStringList movingNodes = {}; ///< The nodes that move to another installation folder.
+    QStringList nodesMovingToNewFolder =
+        {}; ///< The nodes that move to another installation folder.
 };
 
 /// Creates the databases from this computer, and returns a summary for the user. It must return

@@ -69,7 +69,7 @@ bool haveCommonNode(const ClusterPlan &a, const ClusterPlan &b)
     });
 }
 
-bool hasJoined(const NodeProgress &node)
+bool hasJoinedCluster(const NodeProgress &node)
 {
     return node.step == DeploymentStep::Joined;
 }
@@ -117,7 +117,7 @@ void recordDeployment(const ClusterPlan &plan, DeploymentKind kind,
 {
     const bool isUndo = kind == DeploymentKind::Undo;
     const auto isAffectedByRun = [](const NodeProgress &node) {
-        return node.hasChangedFiles || hasJoined(node);
+        return node.hasChangedFiles || hasJoinedCluster(node);
     };
     if (!isUndo && std::ranges::none_of(nodes, isAffectedByRun))
         return; // Nothing has changed.
@@ -145,7 +145,7 @@ void recordDeployment(const ClusterPlan &plan, DeploymentKind kind,
     }
     // Store in the newest deployment record whether the cluster is now running. If this deployment
     // changed no files, it has added no record, so the previous deployment's record is updated.
-    const bool isRunning = !isUndo && std::ranges::all_of(nodes, hasJoined);
+    const bool isRunning = !isUndo && std::ranges::all_of(nodes, hasJoinedCluster);
     for (DeploymentRecord &record : records) {
         record.isRunning = isRunning && &record == &records.first();
         if (record.nodes.isEmpty())

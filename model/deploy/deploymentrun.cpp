@@ -9,7 +9,7 @@ DeploymentRun::DeploymentRun(DeploymentInput clusterWork, const DeploymentOption
     : work(std::move(clusterWork)),
       options(runOptions),
       settings(std::move(hostSettings)),
-      ssh(std::move(access), signInQuestions()),
+      ssh(std::move(access), signInCallbacks()),
       // The callback tells the inspector when to cancel. Before the first node is locked, nothing
       // has been changed, so any stop request cancels at once. Later, only StopRequest::Now does.
       inspector(work, settings, ssh,
@@ -84,7 +84,7 @@ void DeploymentRun::inspect(const QStringList &nodes)
     }
 }
 
-SignInCallbacks DeploymentRun::signInQuestions()
+SignInCallbacks DeploymentRun::signInCallbacks()
 {
     const auto trustHostKeys = [this](const QList<HostKey> &keys) {
         if (options.signIn.trustHostKeys && options.signIn.trustHostKeys(keys))

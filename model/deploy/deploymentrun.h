@@ -25,7 +25,7 @@ struct DeploymentRun {
     RunIdentity identity;
 
     /// The state of the nodes at the time when the deployment's steps were planned.
-    ClusterState clusterStateAtReview;
+    ClusterState clusterStateWhenScheduled;
     ClusterState state; ///< The latest state of each node.
     QList<KnownNode> formerNodes;
     QHash<QString, PendingChanges> pending; ///< The pending changes, by node ID.
@@ -59,7 +59,7 @@ struct DeploymentRun {
     void inspect(const QStringList &nodes);
 
 private:
-    SignInCallbacks signInQuestions();
+    SignInCallbacks signInCallbacks();
 };
 
 /// Returns the error for a running node that is not in the same cluster as the node `member`.
@@ -67,11 +67,11 @@ NodeFailure notInClusterFailure(const QString &member);
 
 /// Restarts each running indexer that has dropped out of the cluster's group of indexers, one at a
 /// time (facts: clustering, analytics groups). Such indexers are found in the logs of the indexers
-/// and of the nodes `witnesses`.
+/// and of the nodes `observerNodes`.
 ///
 /// If two restarts do not help, the node is marked as failed, but its files are not rolled back.
 /// The function itself fails only if Ansible cannot be run.
-Result<> rejoinDroppedIndexers(DeploymentRun &run, const QStringList &witnesses);
+Result<> rejoinDroppedIndexers(DeploymentRun &run, const QStringList &observerNodes);
 
 /// Runs the scheduled batches of parallel steps, and checks the cluster between them. Stops
 /// at the first batch in which a node fails. The function itself fails only if Ansible cannot be

@@ -103,8 +103,8 @@ QList<BackupSet> listAppliedBackups(const QString &home)
 
 /// Moves a node to its new installation folder. Saves the plan in the resulting backup, because
 /// undoing the move needs the plan.
-Result<> moveLocalNode(const DeploymentInput &work, const LocalFolderChanges &folder,
-                       QStringList &notes)
+Result<> moveNodeToNewFolder(const DeploymentInput &work, const LocalFolderChanges &folder,
+                             QStringList &notes)
 {
     const NodePlan &node = *work.plan.node(folder.changes.nodeId);
     const Result<QList<KeyValueLine>> output = runLocalCommand(
@@ -157,8 +157,8 @@ std::optional<FolderMoveUndoInfo> findLastMoveIntoFolder(const QString &home)
 ///
 /// The folder's owner could have tampered with the saved plan. This is harmless, because node.sh
 /// changes only the links and systemd units that already point to this folder.
-Result<> undoLocalMove(const QString &home, const FolderMoveUndoInfo &move,
-                       const QStringList &options)
+Result<> undoLocalFolderMove(const QString &home, const FolderMoveUndoInfo &move,
+                             const QStringList &options)
 {
     const QStringList arguments = QStringList{u"undo"_s, u"--to"_s, move.restoreTo} + options;
     const ProductProfile *profile = move.plan ? profileById(move.plan->product) : nullptr;
@@ -179,10 +179,10 @@ Result<> undoLocalMove(const QString &home, const FolderMoveUndoInfo &move,
 
 Result<> checkNodeHasNotMoved(const QString &home)
 {
-    const Result<RecognisedPack> recognised =
+    const Result<RecognisedPack> recognisedPack =
         openPack(home).and_then([](const auto &pack) { return recognisePack(*pack, {}); });
-    const QString folderMovedTo = recognised && recognised->profile != nullptr
-                                      ? findFolderMovedTo(*recognised->profile, home)
+    const QString folderMovedTo = recognisedPack && recognisedPack->profile != nullptr
+                                      ? findFolderMovedTo(*recognisedPack->profile, home)
                                       : QString();
     if (folderMovedTo.isEmpty())
         return {};
@@ -217,8 +217,9 @@ Result<LocalDeploymentResult> deployLocally(const DeploymentInput &work,
     }
     QStringList notes;
     for (const LocalFolderChanges &folder : folders) {
-        if (const Result<> moved =
-                folder.previousHome.isEmpty() ? Result<>() : moveLocalNode(work, folder, notes);
+        if (const Result<> moved = folder.previousHome.isEmpty()
+                                       ? Result<>()
+                                       : moveNodeToNewFolder(work, folder, notes);
             !moved)
             return tl::unexpected(moved.error());
     }
@@ -230,37 +231,35 @@ Result<LocalDeploymentResult> deployLocally(const DeploymentInput &work,
 
 Result<RestoreOutcome> undoLocally(const QStringList &homes, EditedFilePolicy editedFilePolicy)
 {
-    QMap<QString, FolderMoveUndoInfo> moves;
-    QStringList homesWithoutFolderMove;
+    QMap<QString, FolderMoveUndoInfo> undoInfoByMovedFolder;
+    QStringList unmovedFolders;
     for (const QString &home : homes) {
         if (const Result<> checked = checkNodeHasNotMoved(home); !checked)
             return tl::unexpected(checked.error());
         if (const std::optional<FolderMoveUndoInfo> move = findLastMoveIntoFolder(home))
-            moves.insert(home, *move);
+            undoInfoByMovedFolder.insert(home, *move);
         else
-            homesWithoutFolderMove.append(home);
+            unmovedFolders.append(home);
     }
     QStringList options;
     if (editedFilePolicy == EditedFilePolicy::Replace)
         options.append(u"--force"_s);
     // First check that every moved node can move back, so that a failure is detected before any
     // folder is restored.
-    for (const auto &[home, move] : moves.asKeyValueRange()) {
+    for (const auto &[home, move] : undoInfoByMovedFolder.asKeyValueRange()) {
         if (const Result<> checked =
-                undoLocalMove(home, move, options + QStringList(kCheckOnlyOption));
+                undoLocalFolderMove(home, move, options + QStringList(kCheckOnlyOption));
             !checked)
             return tl::unexpected(checked.error());
     }
-    Result<RestoreOutcome> outcome = restoreHomes(homesWithoutFolderMove, editedFilePolicy);
+    Result<RestoreOutcome> outcome = restoreHomes(unmovedFolders, editedFilePolicy);
     if (!outcome || !outcome->edited.isEmpty())
         return outcome;
-    for (const auto &[home, move] : moves.asKeyValueRange()) {
-        if (const Result<> undone = undoLocalMove(home, move, options); !undone)
+    for (const auto &[home, move] : undoInfoByMovedFolder.asKeyValueRange()) {
+        if (const Result<> undone = undoLocalFolderMove(home, move, options); !undone)
             return tl::unexpected(undone.error());
-        outcome->homes.append({.home = move.previousHome,
-                               .backup = {},
-                               .files = {},
-                               .vacatedInstallationFolder = home});
+        outcome->homes.append(
+            {.home = move.previousHome, .backup = {}, .files = {}, .folderMovedBackFrom = home});
     }
     return outcome;
 }

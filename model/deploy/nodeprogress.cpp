@@ -52,7 +52,8 @@ QList<NodeProgress> initialProgress(const ClusterPlan &plan)
     return nodes;
 }
 
-void applyPlannedActions(QList<NodeProgress> &nodes, const QList<Announcement> &announcements)
+void applyPlannedActions(QList<NodeProgress> &nodes,
+                         const QList<PlannedActionMessage> &announcements)
 {
     QList<NodeProgress> nodesInDeploymentOrder;
     for (const auto &[name, turn, text] : announcements) {

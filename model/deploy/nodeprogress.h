@@ -4,7 +4,7 @@
 
 namespace das {
 
-struct Announcement;
+struct PlannedActionMessage;
 
 /// The last step that a node has completed. A deployment goes from Waiting to Joined. An undo ends
 /// with Restored, and a node that the plan no longer has ends with Removed.
@@ -51,6 +51,7 @@ QList<NodeProgress> initialProgress(const ClusterPlan &plan);
 
 /// Sorts `nodes` into the deployment order given by `announcements`, the planned action of each
 /// node. Adds an entry for each announced node that `nodes` lacks.
-void applyPlannedActions(QList<NodeProgress> &nodes, const QList<Announcement> &announcements);
+void applyPlannedActions(QList<NodeProgress> &nodes,
+                         const QList<PlannedActionMessage> &announcements);
 
 } // namespace das

@@ -49,8 +49,8 @@ FileHashComparison compareHashes(const NodeChanges &bundle, const NodeState &sta
 {
     FileHashComparison result;
     QHash<QString, FileHashHistory> revisions = revisionsByPath(state.history);
-    const auto compare = [&](const QString &path, const QString &before, const QString &after,
-                             const FileHashHistory &hashHistory) {
+    const auto compareFileHash = [&](const QString &path, const QString &before,
+                                     const QString &after, const FileHashHistory &hashHistory) {
         const QString current = state.fileHashes.value(path, before);
         if (current == after)
             return;
@@ -60,12 +60,12 @@ FileHashComparison compareHashes(const NodeChanges &bundle, const NodeState &sta
             result.hasEditedFiles = true;
     };
     for (const FileChange &file : bundle.files)
-        compare(file.path, file.isNew ? QString() : sha256HexDigest(file.before),
-                sha256HexDigest(file.after), revisions.take(file.path));
+        compareFileHash(file.path, file.isNew ? QString() : sha256HexDigest(file.before),
+                        sha256HexDigest(file.after), revisions.take(file.path));
     // A file that the plan no longer changes gets its original content back. Added jars stay.
     for (const auto &[path, hashHistory] : revisions.asKeyValueRange()) {
         if (!hashHistory.original.isEmpty() || !path.endsWith(".jar"_L1))
-            compare(path, hashHistory.original, hashHistory.original, hashHistory);
+            compareFileHash(path, hashHistory.original, hashHistory.original, hashHistory);
     }
     return result;
 }
@@ -225,9 +225,9 @@ Result<QStringList> nodesNeedingSnapshots(const DeploymentInput &work, const Clu
             const Result<NodeChanges> bundle = packChangeCalculator.changesFor({node, work.source});
             if (!bundle)
                 return tl::unexpected(bundle.error());
-            const FileHashComparison comparison = compareHashes(*bundle, *nodeState);
-            if (!comparison.hasEditedFiles &&
-                (comparison.differingFilePaths.isEmpty() || !nodeState->isRunning()))
+            const FileHashComparison hashComparison = compareHashes(*bundle, *nodeState);
+            if (!hashComparison.hasEditedFiles &&
+                (hashComparison.differingFilePaths.isEmpty() || !nodeState->isRunning()))
                 continue;
         }
         ids.append(node.id);
@@ -235,8 +235,8 @@ Result<QStringList> nodesNeedingSnapshots(const DeploymentInput &work, const Clu
     return ids;
 }
 
-Result<DeploymentInput> withBaseFilesForNodes(DeploymentInput work, const ClusterState &state,
-                                              const QString &folder)
+Result<DeploymentInput> withSourceFilesForNodes(DeploymentInput work, const ClusterState &state,
+                                                const QString &folder)
 {
     const DeploymentInput planned = work;
     DeploymentChangeCalculator packChangeCalculator(planned);

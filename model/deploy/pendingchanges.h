@@ -36,11 +36,11 @@ Result<QStringList> nodesNeedingSnapshots(const DeploymentInput &work, const Clu
 /// A node that was imported or edited by hand starts from a copy of its own files, which is saved
 /// in `folder`. Other nodes start from the product zip. Fails if a node has lost its configuration,
 /// or needs a product zip that the plan does not name.
-Result<DeploymentInput> withBaseFilesForNodes(DeploymentInput work, const ClusterState &state,
-                                              const QString &folder);
+Result<DeploymentInput> withSourceFilesForNodes(DeploymentInput work, const ClusterState &state,
+                                                const QString &folder);
 
 /// Returns the pending changes of each plan node that `state` contains, in the order of the plan.
-/// `work` is the result of withBaseFilesForNodes(). Fails if the changes cannot be computed.
+/// `work` is the result of withSourceFilesForNodes(). Fails if the changes cannot be computed.
 Result<QList<PendingChanges>> pendingChanges(const DeploymentInput &work,
                                              const ClusterState &state);
 

@@ -14,7 +14,7 @@ namespace das {
 
 namespace {
 
-QString runMarkerPath(const QString &id)
+QString markerFilePathForRun(const QString &id)
 {
     return QStandardPaths::writableLocation(QStandardPaths::GenericDataLocation) +
            u"/das-setup/runs/"_s + id;
@@ -29,12 +29,12 @@ bool tryToLock(const QFile &file)
 
 RunIdentity::RunIdentity()
     : m_id(QUuid::createUuid().toString(QUuid::WithoutBraces)),
-      m_markerFile(runMarkerPath(m_id))
+      m_markerFile(markerFilePathForRun(m_id))
 {
     // Create a marker file named after this run's ID. If this run crashes, the file tells the next
     // run that the locks left on the nodes are stale. If the file cannot be created, the next run
     // asks the user before it takes over the locks.
-    QDir().mkpath(runMarkerPath({}));
+    QDir().mkpath(markerFilePathForRun({}));
     if (m_markerFile.open(QIODevice::WriteOnly, kPrivateFileMode) && !tryToLock(m_markerFile))
         m_markerFile.remove();
     m_lockHolderDescription =
@@ -50,7 +50,7 @@ RunIdentity::~RunIdentity()
 
 bool RunIdentity::isFinishedLocalRun(const QString &id)
 {
-    QFile marker(runMarkerPath(QUuid::fromString(id).toString(QUuid::WithoutBraces)));
+    QFile marker(markerFilePathForRun(QUuid::fromString(id).toString(QUuid::WithoutBraces)));
     return marker.open(QIODevice::ReadOnly) && tryToLock(marker);
 }
 

@@ -11,7 +11,7 @@ namespace das {
 
 namespace {
 
-constexpr qsizetype kMaxParallelStarts = 20;
+constexpr qsizetype kMaxParallelServerStarts = 20;
 
 /// Builds the schedule of a deployment step by step, together with the messages that describe it to
 /// the user. Tracks which servers will be running after the steps added so far.
@@ -51,23 +51,24 @@ public:
         return nodes;
     }
 
-    void addMessageForNextStep(const QStringList &nodes, const QString &text)
+    void describeNextStep(const QStringList &nodes, const QString &text)
     {
-        m_lastAnnouncedPosition += nodes.isEmpty() ? 0 : 1;
+        m_lastDeploymentPosition += nodes.isEmpty() ? 0 : 1;
         for (const QString &node : nodes)
-            m_schedule.announcements.append({node, m_lastAnnouncedPosition, text});
+            m_schedule.announcements.append({node, m_lastDeploymentPosition, text});
     }
 
-    void addMessageForUntouchedServer(const QString &node, const QString &text)
+    void describeUntouchedServer(const QString &node, const QString &text)
     {
         m_schedule.announcements.append({node, 0, text});
     }
 
-    void replaceAnnouncement(const QString &node, const QString &text)
+    void replaceActionDescription(const QString &node, const QString &text)
     {
-        const auto found = std::ranges::find(m_schedule.announcements, node, &Announcement::node);
+        const auto found =
+            std::ranges::find(m_schedule.announcements, node, &PlannedActionMessage::node);
         if (found == m_schedule.announcements.end())
-            addMessageForNextStep({node}, text);
+            describeNextStep({node}, text);
         else
             found->text = text;
     }
@@ -97,8 +98,8 @@ public:
                 m_schedule.batches.append(
                     {{nodesToStart.first(), StartServer{true, m_indexOwners.inheritedIndexNodeId(
                                                                   nodesToStart.first())}}});
-            for (qsizetype i = 0; i < nodesToStart.size(); i += kMaxParallelStarts)
-                addBatch(nodesToStart.mid(i, kMaxParallelStarts), startServer);
+            for (qsizetype i = 0; i < nodesToStart.size(); i += kMaxParallelServerStarts)
+                addBatch(nodesToStart.mid(i, kMaxParallelServerStarts), startServer);
             m_runningNodes += nodesToStart;
         }
     }
@@ -124,10 +125,10 @@ public:
             else if (!nodesTakingOverRoles.contains(*nodeWithSameRole))
                 nodesTakingOverRoles.append(*nodeWithSameRole);
         }
-        addMessageForNextStep({node},
-                              isOnlyNodeWithRole
-                                  ? Text::tr("%1; no other node takes over meanwhile").arg(reason)
-                                  : reason);
+        describeNextStep({node},
+                         isOnlyNodeWithRole
+                             ? Text::tr("%1; no other node takes over meanwhile").arg(reason)
+                             : reason);
         m_schedule.batches.append({{node, RestartServer{nodesTakingOverRoles, restoreTo}}});
         m_schedule.stopsServers = true;
     }
@@ -143,13 +144,13 @@ public:
                 names.append(name);
                 continue;
             }
-            addMessageForNextStep(
-                {name}, Text::tr("%1: it hands its index shards to the other indexers and "
-                                 "stops, and its original files are restored")
-                            .arg(reason));
+            describeNextStep({name},
+                             Text::tr("%1: it hands its index shards to the other indexers and "
+                                      "stops, and its original files are restored")
+                                 .arg(reason));
             m_schedule.batches.append({{name, RemoveNode{u"-"_s, true, true}}});
         }
-        addMessageForNextStep(
+        describeNextStep(
             names,
             Text::tr("%1: its server stops, and its original files are restored").arg(reason));
         addBatch(names, [](const QString &) { return RemoveNode{u"-"_s, true}; });
@@ -159,7 +160,7 @@ public:
     /// Returns the finished schedule. Inserts a first step that locks all nodes against other
     /// deployments, unless the schedule begins by installing files on all nodes, which locks them
     /// too. An empty schedule gets that step only if `shouldLockIfEmpty` is true.
-    Schedule take(bool shouldLockIfEmpty = false)
+    Schedule takeSchedule(bool shouldLockIfEmpty = false)
     {
         const auto isPlannedNode = [this](const NodeStep &step) {
             return m_nodesInStartOrder.contains(step.node);
@@ -173,7 +174,8 @@ public:
             addBatch(m_nodesInStartOrder, [](const QString &) { return LockNode{}; });
             m_schedule.batches += changes;
         }
-        std::ranges::stable_sort(m_schedule.announcements, {}, &Announcement::deploymentPosition);
+        std::ranges::stable_sort(m_schedule.announcements, {},
+                                 &PlannedActionMessage::positionInDeploymentOrder);
         return std::move(m_schedule);
     }
 
@@ -185,7 +187,7 @@ private:
     QStringList m_nodesInStartOrder;
     QStringList m_runningNodes;
     Schedule m_schedule;
-    int m_lastAnnouncedPosition = 0;
+    int m_lastDeploymentPosition = 0;
 };
 
 /// Returns the ID of the last deployment whose files are still installed on any node.
@@ -229,7 +231,7 @@ bool isRestartOverdue(const NodeState &state)
 
 /// Lists, for display, the names of the changed files that have the given `effect` on the server.
 /// Files with a new password are grouped, as in "password (master-datasources.xml), carbon.xml".
-QString describeFiles(const PendingChanges &pending, EditEffect effect)
+QString describeFilesWithEffect(const PendingChanges &pending, EditEffect effect)
 {
     QStringList filesWithNewPassword;
     QStringList names;
@@ -247,11 +249,13 @@ QString restartReason(const PendingChanges &pending)
 {
     if (pending.move && pending.hasEffect(EditEffect::NeedsRestart))
         return Text::tr("%1; these files also change: %2")
-            .arg(pending.move->description(), describeFiles(pending, EditEffect::NeedsRestart));
+            .arg(pending.move->description(),
+                 describeFilesWithEffect(pending, EditEffect::NeedsRestart));
     if (pending.move)
         return pending.move->description();
     if (pending.hasEffect(EditEffect::NeedsRestart))
-        return Text::tr("restarts: %1").arg(describeFiles(pending, EditEffect::NeedsRestart));
+        return Text::tr("restarts: %1")
+            .arg(describeFilesWithEffect(pending, EditEffect::NeedsRestart));
     return pending.changesStartCommand
                ? Text::tr("restarts, because its start command changes")
                : Text::tr("restarts, because its files have changed since it started");
@@ -310,15 +314,15 @@ void scheduleFullRestart(ScheduleBuilder &builder, const NodesByAction &nodes,
 {
     QStringList running = builder.nodesInStartOrder();
     running.removeIf([&nodes](const QString &node) { return nodes.nodesToStart.contains(node); });
-    builder.addMessageForNextStep(
-        running, Text::tr("restarts together with all others, because the database "
-                          "password changes"));
+    builder.describeNextStep(running,
+                             Text::tr("restarts together with all others, because the database "
+                                      "password changes"));
     scheduleInstallation(builder, builder.nodesInStartOrder(), nodes);
     // Do not start the removed nodes again to hand over their part of the search index. They still
     // have the old database password, so they could not connect.
     builder.remove(nodesToRemove, Text::tr("is no longer in the plan"), false);
     builder.stop(running);
-    builder.addMessageForNextStep(nodes.nodesToStart, Text::tr("starts"));
+    builder.describeNextStep(nodes.nodesToStart, Text::tr("starts"));
     builder.start(builder.nodesInStartOrder());
 }
 
@@ -350,7 +354,7 @@ void scheduleRollingChange(ScheduleBuilder &builder, const NodesByAction &nodes,
             nodesToStartLast.append(node);
             continue;
         }
-        builder.addMessageForNextStep(
+        builder.describeNextStep(
             {node}, indexId.isEmpty() || !plan.node(node)->roles.testFlag(Role::Indexer)
                         ? Text::tr("starts")
                         : Text::tr("starts, and rebuilds the index shards of its "
@@ -362,18 +366,18 @@ void scheduleRollingChange(ScheduleBuilder &builder, const NodesByAction &nodes,
     for (const QString &node : builder.restartOrder(nodes.nodesToRestart))
         builder.restart(node, restartReason(nodes.pending[node]));
     if (stopsAnyNode || builder.isAnyServerRunning())
-        builder.addMessageForNextStep(nodesToStartLast, Text::tr("starts"));
+        builder.describeNextStep(nodesToStartLast, Text::tr("starts"));
     scheduleInstallation(builder, nodes.nodesToUpdateWithoutRestart + nodesToStartLast, nodes);
     builder.start(nodesToStartLast);
 }
 
-void announceNodesThatKeepRunning(ScheduleBuilder &builder, const NodesByAction &nodes)
+void describeNodesThatKeepRunning(ScheduleBuilder &builder, const NodesByAction &nodes)
 {
     for (const QString &node : builder.nodesInStartOrder()) {
         if (nodes.nodesToStart.contains(node) || nodes.nodesToRestart.contains(node))
             continue;
-        const QString files = describeFiles(nodes.pending[node], EditEffect::NextStart);
-        builder.addMessageForUntouchedServer(
+        const QString files = describeFilesWithEffect(nodes.pending[node], EditEffect::NextStart);
+        builder.describeUntouchedServer(
             node, files.isEmpty()
                       ? Text::tr("keeps running unchanged")
                       : Text::tr("keeps running, and reads %1 at its next start").arg(files));
@@ -383,13 +387,13 @@ void announceNodesThatKeepRunning(ScheduleBuilder &builder, const NodesByAction 
 /// Adds a message for each stopped node that gets a new installation folder. Fails if a running
 /// node needs a new folder and the database password changes too, because the two changes must be
 /// deployed separately.
-Result<> announceInstallationFolderMoves(ScheduleBuilder &builder, const NodesByAction &nodes,
-                                         bool restartsAllServersAtOnce)
+Result<> describePlannedFolderMoves(ScheduleBuilder &builder, const NodesByAction &nodes,
+                                    bool restartsAllServersAtOnce)
 {
     for (const QString &node : builder.nodesInStartOrder()) {
         const std::optional<FolderMove> move = nodes.pending[node].move;
         if (move && nodes.nodesToStart.contains(node))
-            builder.replaceAnnouncement(node, move->description());
+            builder.replaceActionDescription(node, move->description());
         else if (move && restartsAllServersAtOnce)
             return fail(Text::tr("%1 cannot move to %2 while the database password changes. Deploy "
                                  "the new password first, with the previous installation folders")
@@ -400,36 +404,36 @@ Result<> announceInstallationFolderMoves(ScheduleBuilder &builder, const NodesBy
 
 /// Adds advice about the new admin password to the user's message for each node on which that
 /// password changes.
-void announceAdminPasswordChange(Schedule &schedule,
+void describeAdminPasswordChange(Schedule &schedule,
                                  const QList<PendingChanges> &pendingChangesPerNode)
 {
     for (const PendingChanges &pending : pendingChangesPerNode) {
         if (!pending.replacesAdminPassword)
             continue;
-        const auto announcement =
-            std::ranges::find(schedule.announcements, pending.bundle.nodeId, &Announcement::node);
-        if (announcement == schedule.announcements.end())
+        const auto existingMessage = std::ranges::find(
+            schedule.announcements, pending.bundle.nodeId, &PlannedActionMessage::node);
+        if (existingMessage == schedule.announcements.end())
             schedule.announcements.append({pending.bundle.nodeId, 0, adminPasswordChangeAdvice()});
         else
-            announcement->text += u". "_s + adminPasswordChangeAdvice();
+            existingMessage->text += u". "_s + adminPasswordChangeAdvice();
     }
 }
 
 /// Returns the nodes that were removed from the plan and must now be stopped. Adds an explanation
 /// for the user for each removed node that is skipped, such as an unreachable one.
-QList<KnownNode> findLeavingNodes(ScheduleBuilder &builder, const QList<KnownNode> &formerNodes,
-                                  const ClusterState &state)
+QList<KnownNode> findNodesToRemove(ScheduleBuilder &builder, const QList<KnownNode> &formerNodes,
+                                   const ClusterState &state)
 {
     QList<KnownNode> nodesToRemove;
     for (const KnownNode &node : formerNodes) {
         const NodeState *nodeState = state.find(node.displayName());
         if (nodeState == nullptr || nodeState->failure)
-            builder.addMessageForUntouchedServer(
+            builder.describeUntouchedServer(
                 node.displayName(),
                 Text::tr("is no longer in the plan, but cannot be reached. If its server still "
                          "runs, stop it there"));
         else if (nodeState->history.identities.isEmpty())
-            builder.addMessageForUntouchedServer(
+            builder.describeUntouchedServer(
                 node.displayName(), Text::tr("is not part of this cluster, and stays as it is"));
         else
             nodesToRemove.append(node);
@@ -472,7 +476,7 @@ QHash<QString, QList<AppliedBackup>> backupsToRestore(const ClusterState &state)
     return manualBackupsByNode.isEmpty() ? deploymentBackups : manualBackupsByNode;
 }
 
-void announceRemovedNodes(ScheduleBuilder &builder, const ClusterState &state)
+void describeRemovedNodes(ScheduleBuilder &builder, const ClusterState &state)
 {
     const QString deployment = lastAppliedDeployment(state);
     QStringList names;
@@ -482,7 +486,7 @@ void announceRemovedNodes(ScheduleBuilder &builder, const ClusterState &state)
     }
     names.removeDuplicates();
     for (const QString &name : deployment.isEmpty() ? QStringList() : names)
-        builder.addMessageForUntouchedServer(
+        builder.describeUntouchedServer(
             name, Text::tr("was removed by the last deployment and stays stopped: deploy a plan "
                            "that contains it to add it again"));
 }
@@ -503,12 +507,12 @@ struct NodesByUndoAction {
 
 NodesByUndoAction groupNodesForUndo(ScheduleBuilder &builder, const ClusterState &state)
 {
-    const QHash<QString, QList<AppliedBackup>> restored = backupsToRestore(state);
+    const QHash<QString, QList<AppliedBackup>> backupsToRestoreByNode = backupsToRestore(state);
     NodesByUndoAction nodes;
     for (const QString &node : builder.nodesInStartOrder()) {
-        const QList<AppliedBackup> backups = restored.value(node);
+        const QList<AppliedBackup> backups = backupsToRestoreByNode.value(node);
         if (backups.isEmpty()) {
-            builder.addMessageForUntouchedServer(node, Text::tr("does not change"));
+            builder.describeUntouchedServer(node, Text::tr("does not change"));
             continue;
         }
         const NodeState &nodeState = builder.nodeStateByName(node);
@@ -532,8 +536,8 @@ NodesByUndoAction groupNodesForUndo(ScheduleBuilder &builder, const ClusterState
                 nodes.restoresDatabasePassword || nodeState.history.lastBackupChangesPassword;
         } else {
             nodes.nodesToRestoreWithoutRestart.append(node);
-            builder.addMessageForUntouchedServer(node,
-                                                 Text::tr("keeps running with its previous files"));
+            builder.describeUntouchedServer(node,
+                                            Text::tr("keeps running with its previous files"));
         }
     }
     if (nodes.nodesToStop.size() == builder.nodesInStartOrder().size())
@@ -562,7 +566,7 @@ Result<Schedule> schedule(const ClusterPlan &plan, const ClusterState &state,
     const Result<NodesByAction> nodes = groupNodesByAction(builder, input.pending);
     if (!nodes)
         return tl::unexpected(nodes.error());
-    const QList<KnownNode> nodesToRemove = findLeavingNodes(builder, input.formerNodes, state);
+    const QList<KnownNode> nodesToRemove = findNodesToRemove(builder, input.formerNodes, state);
     if (const Result<> assigned =
             builder.indexOwners().assignIndexNodeIds(nodes->nodesToStart, nodesToRemove);
         !assigned)
@@ -570,18 +574,19 @@ Result<Schedule> schedule(const ClusterPlan &plan, const ClusterState &state,
     if (input.areDatabasePasswordsTested && nodes->replacesPassword) {
         scheduleFullRestart(builder, *nodes, nodesToRemove);
     } else {
-        announceNodesThatKeepRunning(builder, *nodes);
+        describeNodesThatKeepRunning(builder, *nodes);
         scheduleRollingChange(builder, *nodes, nodesToRemove, plan);
     }
-    if (const Result<> announced = announceInstallationFolderMoves(
+    if (const Result<> announced = describePlannedFolderMoves(
             builder, *nodes, input.areDatabasePasswordsTested && nodes->replacesPassword);
         !announced)
         return tl::unexpected(announced.error());
     Schedule scheduleWithDeploymentId;
     assignDeploymentId(scheduleWithDeploymentId, state);
-    Schedule result = builder.take(scheduleWithDeploymentId.resumesDeployment ||
-                                   !input.formerNodes.isEmpty() || needsHistoryUpdate(plan, state));
-    announceAdminPasswordChange(result, input.pending);
+    Schedule result =
+        builder.takeSchedule(scheduleWithDeploymentId.resumesDeployment ||
+                             !input.formerNodes.isEmpty() || needsHistoryUpdate(plan, state));
+    describeAdminPasswordChange(result, input.pending);
     result.deployment = scheduleWithDeploymentId.deployment;
     result.resumesDeployment = scheduleWithDeploymentId.resumesDeployment;
     result.removedNodes = input.formerNodes;
@@ -592,13 +597,13 @@ Schedule scheduleUndo(const ClusterPlan &plan, const ClusterState &state, bool m
 {
     ScheduleBuilder builder(plan, state);
     const NodesByUndoAction nodes = groupNodesForUndo(builder, state);
-    announceRemovedNodes(builder, state);
+    describeRemovedNodes(builder, state);
     const auto restoreFiles = [&nodes](const QString &node) {
         return RestoreFiles{nodes.restoreTo[node]};
     };
     const bool restartsAllServersAtOnce = mayRestartTogether && nodes.restoresDatabasePassword;
     if (restartsAllServersAtOnce) {
-        builder.addMessageForNextStep(
+        builder.describeNextStep(
             nodes.nodesToRestart,
             Text::tr("restarts together with all others; the database must accept the "
                      "previous password"));
@@ -609,8 +614,8 @@ Schedule scheduleUndo(const ClusterPlan &plan, const ClusterState &state, bool m
          restartsAllServersAtOnce ? QStringList() : builder.restartOrder(nodes.nodesToRestart))
         builder.restart(node, Text::tr("restarts with its previous files"), nodes.restoreTo[node]);
     builder.addBatch(nodes.nodesToRestoreWithoutRestart, restoreFiles);
-    builder.addMessageForNextStep(nodes.nodesToStop,
-                                  Text::tr("stops, and its previous files are restored"));
+    builder.describeNextStep(nodes.nodesToStop,
+                             Text::tr("stops, and its previous files are restored"));
     builder.addBatch(nodes.nodesToStop, [&](const QString &node) {
         return RemoveNode{.restoreTo = nodes.restoreTo[node],
                           .handsOverIndexShards =
@@ -619,11 +624,11 @@ Schedule scheduleUndo(const ClusterPlan &plan, const ClusterState &state, bool m
     if (restartsAllServersAtOnce)
         builder.start(nodes.nodesToRestart);
     for (const auto &[node, home] : nodes.previousHomes.asKeyValueRange())
-        builder.replaceAnnouncement(
+        builder.replaceActionDescription(
             node, Text::tr("returns to %1 with its previous settings and its current index and "
                            "applications; enter that folder in the plan afterwards")
                       .arg(home));
-    Schedule result = builder.take();
+    Schedule result = builder.takeSchedule();
     for (const QString &id : nodes.nodesToStop) {
         if (nodes.restoreTo[id] == "-"_L1 && !nodes.previousHomes.contains(id))
             result.removedNodes.append({id, plan.node(id)->ip, plan.node(id)->home});

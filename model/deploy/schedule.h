@@ -71,11 +71,11 @@ struct NodeStep {
 using StepBatch = QList<NodeStep>;
 
 /// A message that tells the user what a deployment will do with a node.
-struct Announcement {
+struct PlannedActionMessage {
     QString node;
     /// The node's position in the deployment order, starting at 1. The value is 0 if the deployment
     /// neither starts nor stops the node's server.
-    int deploymentPosition = 0;
+    int positionInDeploymentOrder = 0;
     QString text;
 };
 
@@ -84,7 +84,7 @@ struct Schedule {
         {}; ///< The batches in order. The list is empty if there is nothing to do.
     /// The planned action of each node for display, in deployment order. Empty for a first
     /// deployment, in which all nodes simply start in order.
-    QList<Announcement> announcements = {};
+    QList<PlannedActionMessage> announcements = {};
     QList<KnownNode> removedNodes = {}; ///< The nodes that this deployment removes.
     QString deployment = {};            ///< The ID of the deployment. Empty for an undo.
     bool resumesDeployment = false; ///< True if the schedule continues an unfinished deployment.
