@@ -11,14 +11,14 @@ namespace das {
 namespace {
 
 /// An object or array that has been opened but not yet closed.
-struct OpenJsonContainer {
+struct UnclosedJsonContainer {
     QString path;
     bool isArray = false;
-    QString key = {};    ///< The key whose value comes next in an object.
-    bool hasKey = false; ///< False while the next token of an object is a key.
-    int index = 0;       ///< The index of the current element of an array.
+    QString key = {};        ///< The key whose value comes next in an object.
+    bool hasReadKey = false; ///< False while the next token of an object is a key.
+    int index = 0;           ///< The index of the current element of an array.
 
-    QString childPath() const { return path + u'/' + (hasKey ? key : QString::number(index)); }
+    QString childPath() const { return path + u'/' + (hasReadKey ? key : QString::number(index)); }
 };
 
 QString textOfJsonToken(const QString &token)
@@ -55,26 +55,27 @@ QList<JsonLeaf> parseJsonLeaves(const SourceText &source)
     static const QRegularExpression tokenPattern(
         uR"("(?:[^"\\]++|\\.)*+"|[{}\[\],]|[^\s"{}\[\],:]+)"_s);
     QList<JsonLeaf> leaves;
-    QList<OpenJsonContainer> containers;
+    QList<UnclosedJsonContainer> unclosedContainers;
     for (const QRegularExpressionMatch &match :
          tokenPattern.globalMatch(source.text().toString())) {
         const QString token = match.captured();
         if (token == u'{' || token == u'[') {
-            containers.append(
-                {containers.isEmpty() ? QString() : containers.last().childPath(), token == u'['});
+            unclosedContainers.append(
+                {unclosedContainers.isEmpty() ? QString() : unclosedContainers.last().childPath(),
+                 token == u'['});
             continue;
         }
-        if (containers.isEmpty())
+        if (unclosedContainers.isEmpty())
             break;
-        OpenJsonContainer &container = containers.last();
+        UnclosedJsonContainer &container = unclosedContainers.last();
         if (token == u'}' || token == u']') {
-            containers.removeLast();
+            unclosedContainers.removeLast();
         } else if (token == u',') {
-            container.hasKey = false;
+            container.hasReadKey = false;
             ++container.index;
-        } else if (!container.isArray && !container.hasKey) {
+        } else if (!container.isArray && !container.hasReadKey) {
             container.key = textOfJsonToken(token);
-            container.hasKey = true;
+            container.hasReadKey = true;
         } else {
             leaves.append({container.childPath(),
                            textOfJsonToken(token),

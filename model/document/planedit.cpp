@@ -13,25 +13,25 @@ namespace das {
 
 namespace {
 
-/// The functions that implement one file format. kFormatEditors lists them in the order of
+/// The functions that implement one file format. kFileFormatHandlers lists them in the order of
 /// DocumentKind.
-struct FormatEditor {
+struct FileFormatHandler {
     Result<SourceText> (*decode)(const QByteArray &bytes, const QString &file);
     Result<QList<TextEdit>> (*planEdit)(const SourceText &source, const EditOp &op);
     Result<QString> (*readValue)(const SourceText &source, const EditOp &op);
 };
 
-constexpr std::array kFormatEditors{
-    FormatEditor{decodeXml, planXmlEdit, currentXmlValue},
-    FormatEditor{decodeProperties, planPropertiesEdit, currentPropertiesValue},
-    FormatEditor{decodeShell, planShellEdit, currentShellValue},
-    FormatEditor{decodeProperties, planCipherTextEdit, currentCipherText},
-    FormatEditor{decodeJsonDocument, planJsonEdit, currentJsonValue},
+constexpr std::array kFileFormatHandlers{
+    FileFormatHandler{decodeXml, planXmlEdit, currentXmlValue},
+    FileFormatHandler{decodeProperties, planPropertiesEdit, currentPropertiesValue},
+    FileFormatHandler{decodeShell, planShellEdit, currentShellValue},
+    FileFormatHandler{decodeProperties, planCipherTextEdit, currentCipherText},
+    FileFormatHandler{decodeJsonDocument, planJsonEdit, currentJsonValue},
 };
 
-const FormatEditor &editorFor(DocumentKind kind)
+const FileFormatHandler &handlerForFormat(DocumentKind kind)
 {
-    return kFormatEditors.at(static_cast<std::size_t>(kind));
+    return kFileFormatHandlers.at(static_cast<std::size_t>(kind));
 }
 
 } // namespace
@@ -42,7 +42,7 @@ Result<SourceText> decodeDocument(DocumentKind kind, const QByteArray &bytes, co
         return fail(
             Text::tr("is too long; the limit is %1 MB").arg(kMaxEditableFileBytes / (1024 * 1024)),
             file);
-    Result<SourceText> source = editorFor(kind).decode(bytes, file);
+    Result<SourceText> source = handlerForFormat(kind).decode(bytes, file);
     if (!source)
         return source;
     if (const qsizetype nulOffset = source->text().indexOf(QChar()); nulOffset >= 0)
@@ -58,12 +58,12 @@ Result<QList<TextEdit>> planEdit(DocumentKind kind, const SourceText &source, co
         if (existingValue && existingValue->isEmpty())
             return QList<TextEdit>();
     }
-    return editorFor(kind).planEdit(source, op);
+    return handlerForFormat(kind).planEdit(source, op);
 }
 
 Result<QString> currentValue(DocumentKind kind, const SourceText &source, const EditOp &op)
 {
-    return editorFor(kind).readValue(source, op);
+    return handlerForFormat(kind).readValue(source, op);
 }
 
 } // namespace das

@@ -12,7 +12,7 @@ namespace {
 /// A line of a properties file after its continuation lines have been joined.
 struct LogicalLine {
     QString text;
-    QList<qsizetype> offsets; ///< The file offset of each character of `text`.
+    QList<qsizetype> characterFileOffsets; ///< The file offset of each character of `text`.
     qsizetype end = 0; ///< The file offset of the line break that ends the last physical line.
 };
 
@@ -47,7 +47,7 @@ public:
                 m_commentSpans.append({begin, physicalLineEnd()});
             const bool continuesOnNextLine =
                 consumePhysicalLine(isComment ? nullptr : &line) && !isComment;
-            if (!continuesOnNextLine && !line.offsets.isEmpty())
+            if (!continuesOnNextLine && !line.characterFileOffsets.isEmpty())
                 break;
             isContinuationLine = continuesOnNextLine;
         }
@@ -55,7 +55,7 @@ public:
     }
 
     /// Returns the spans of the comment lines read so far, without their line breaks.
-    const QList<TextSpan> &comments() const { return m_commentSpans; }
+    const QList<TextSpan> &commentSpans() const { return m_commentSpans; }
 
 private:
     void skipSpace()
@@ -80,14 +80,14 @@ private:
             isEscaped = !isEscaped && m_text[m_position] == u'\\';
             if (line) {
                 line->text += m_text[m_position];
-                line->offsets.append(m_position);
+                line->characterFileOffsets.append(m_position);
             }
         }
         if (line) {
             line->end = m_position;
             if (isEscaped) {
                 line->text.chop(1);
-                line->offsets.removeLast();
+                line->characterFileOffsets.removeLast();
             }
         }
         if (!atEnd())
@@ -139,12 +139,12 @@ QString unescapedPropertyText(QStringView text)
 Property parseProperty(const LogicalLine &line)
 {
     const QStringView text = line.text;
-    qsizetype keyEnd = 0;
-    while (keyEnd < text.size() && !isSpace(text[keyEnd]) && text[keyEnd] != u'=' &&
-           text[keyEnd] != u':')
-        keyEnd += text[keyEnd] == u'\\' ? 2 : 1;
-    keyEnd = std::min(keyEnd, text.size());
-    qsizetype valueBegin = keyEnd;
+    qsizetype keyEndIndex = 0;
+    while (keyEndIndex < text.size() && !isSpace(text[keyEndIndex]) && text[keyEndIndex] != u'=' &&
+           text[keyEndIndex] != u':')
+        keyEndIndex += text[keyEndIndex] == u'\\' ? 2 : 1;
+    keyEndIndex = std::min(keyEndIndex, text.size());
+    qsizetype valueBegin = keyEndIndex;
     bool hasDelimiter = false;
     while (valueBegin < text.size()) {
         const bool isDelimiter =
@@ -155,13 +155,13 @@ Property parseProperty(const LogicalLine &line)
         ++valueBegin;
     }
     Property property;
-    property.key = unescapedPropertyText(text.first(keyEnd));
+    property.key = unescapedPropertyText(text.first(keyEndIndex));
     property.value = unescapedPropertyText(text.sliced(valueBegin));
-    property.separator = text.sliced(keyEnd, valueBegin - keyEnd).toString();
-    property.begin = line.offsets.first();
-    const qsizetype lineEndOffset = line.offsets.last() + 1;
-    property.valueSpan = {valueBegin < text.size() ? line.offsets[valueBegin] : lineEndOffset,
-                          line.end};
+    property.separator = text.sliced(keyEndIndex, valueBegin - keyEndIndex).toString();
+    property.begin = line.characterFileOffsets.first();
+    const qsizetype lineEndOffset = line.characterFileOffsets.last() + 1;
+    property.valueSpan = {
+        valueBegin < text.size() ? line.characterFileOffsets[valueBegin] : lineEndOffset, line.end};
     return property;
 }
 
@@ -263,11 +263,11 @@ QList<Property> commentedOutProperties(QStringView text, const QString &key)
     LogicalLineReader reader(text);
     while (!reader.atEnd())
         reader.next();
-    for (const TextSpan &span : reader.comments()) {
+    for (const TextSpan &span : reader.commentSpans()) {
         const QStringView comment = text.sliced(span.begin, span.end - span.begin).trimmed();
         const QStringView content = comment.sliced(1).trimmed();
         const LogicalLine line = LogicalLineReader(content).next();
-        if (line.offsets.isEmpty())
+        if (line.characterFileOffsets.isEmpty())
             continue;
         const Property property = parseProperty(line);
         const QStringView value = content.sliced(property.valueSpan.begin);
@@ -290,7 +290,7 @@ bool endsWithContinuation(QStringView text)
     return backslashCount % 2 == 1;
 }
 
-TextEdit appendLineEdit(const SourceText &source, const QString &line)
+TextEdit editToAppendLine(const SourceText &source, const QString &line)
 {
     const QStringView text = source.text();
     const QString newline = source.newline();
@@ -310,7 +310,7 @@ Result<QList<TextEdit>> uncommentProperty(const SourceText &source,
                                                             : commentedProperties.first().separator;
     const QString line = escapedKey(op.location) + separator + escapedValue(op.value, separator);
     if (commentedProperties.isEmpty())
-        return QList<TextEdit>{appendLineEdit(source, line)};
+        return QList<TextEdit>{editToAppendLine(source, line)};
     return QList<TextEdit>{
         {{commentedProperties.first().begin, commentedProperties.first().valueSpan.end}, line}};
 }
@@ -349,7 +349,7 @@ QList<Property> parseProperties(const SourceText &source)
     LogicalLineReader reader(source.text());
     while (!reader.atEnd()) {
         const LogicalLine line = reader.next();
-        if (!line.offsets.isEmpty())
+        if (!line.characterFileOffsets.isEmpty())
             properties.append(parseProperty(line));
     }
     return properties;
