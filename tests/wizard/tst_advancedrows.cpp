@@ -17,7 +17,7 @@ class TestAdvancedRows : public QObject {
     Q_OBJECT
 
 private slots:
-    void fields_show_the_plan()
+    void advanced_fields_show_the_values_of_the_plan()
     {
         test::WizardDriver driver(samplePlan(Pattern::FullyDistributed, u"wso2das-3.0.0"_s));
         showAdvancedRows(driver);
@@ -29,7 +29,7 @@ private slots:
         driver.saveScreenshot(u"cluster"_s);
     }
 
-    void fields_change_the_plan()
+    void editing_an_advanced_field_changes_the_plan()
     {
         test::WizardDriver driver(samplePlan(Pattern::FullyDistributed, u"wso2das-3.0.0"_s));
         showAdvancedRows(driver);
@@ -43,11 +43,12 @@ private slots:
         QCOMPARE(driver.session().undoStack().count(), 3);
     }
 
-    void persistence_checkbox_is_shown_only_where_supported()
+    void persistence_checkbox_is_shown_only_for_products_that_support_it()
     {
-        test::WizardDriver olderProductDriver(samplePlan(Pattern::MinimumHa, u"wso2das-3.0.0"_s));
-        showAdvancedRows(olderProductDriver);
-        QVERIFY(!olderProductDriver.find<QCheckBox>(u"persistenceCheck"_s)->isVisible());
+        test::WizardDriver wizardForOlderProduct(
+            samplePlan(Pattern::MinimumHa, u"wso2das-3.0.0"_s));
+        showAdvancedRows(wizardForOlderProduct);
+        QVERIFY(!wizardForOlderProduct.find<QCheckBox>(u"persistenceCheck"_s)->isVisible());
         test::WizardDriver driver(samplePlan(Pattern::MinimumHa, u"wso2ei-6.1.1"_s));
         showAdvancedRows(driver);
         auto *box = driver.find<QCheckBox>(u"persistenceCheck"_s);

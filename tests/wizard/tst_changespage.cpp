@@ -34,7 +34,7 @@ public:
         QVERIFY_OK(driver.session().open(m_folder.filePath(u"sample.dasplan"_s)));
         driver.wizard().resize(1180, 800);
     }
-    void openChanges()
+    void openFileChangesView()
     {
         QVERIFY(driver.wizard().goToStep(u"review"_s));
         QTRY_COMPARE(changes().state(), PlannedChanges::State::Ready);
@@ -59,7 +59,7 @@ private slots:
         QCOMPARE(view.toPlainText(), u"Lines 1 to 2\na\nb"_s);
     }
 
-    void changed_words_are_marked_data()
+    void diff_highlights_the_changed_words_data()
     {
         QTest::addColumn<QString>("before");
         QTest::addColumn<QString>("after");
@@ -75,7 +75,7 @@ private slots:
         QTest::newRow("added attribute")
             << u"<a b=\"1\">"_s << u"<a b=\"1\" c=\"2\">"_s << u""_s << u" c=\"2\""_s;
     }
-    void changed_words_are_marked()
+    void diff_highlights_the_changed_words()
     {
         QFETCH(QString, before);
         QFETCH(QString, after);
@@ -87,7 +87,7 @@ private slots:
     void tree_groups_changes_by_node_or_by_file()
     {
         SampleWizardFixture fixture;
-        fixture.openChanges();
+        fixture.openFileChangesView();
         ChangeTreeModel model;
         const QAbstractItemModelTester tester(&model);
         model.show(fixture.changes().preview(), ChangeTreeModel::Grouping::ByNode);
@@ -104,7 +104,7 @@ private slots:
     void search_keeps_parents_and_children_of_matches()
     {
         SampleWizardFixture fixture;
-        fixture.openChanges();
+        fixture.openFileChangesView();
         ChangeTreeModel model;
         const QAbstractItemModelTester tester(&model);
         model.show(fixture.changes().preview(), ChangeTreeModel::Grouping::ByNode);
@@ -125,7 +125,7 @@ private slots:
     void shown_file_stays_selected_while_it_matches_the_search()
     {
         SampleWizardFixture fixture;
-        fixture.openChanges();
+        fixture.openFileChangesView();
         auto *tree = fixture.driver.find<QTreeView>(u"changesTree"_s);
         const auto *fileLabel = fixture.driver.find<ElidedLabel>(u"changesFileLabel"_s);
         const QModelIndex node = tree->model()->index(2, 0);
@@ -144,7 +144,7 @@ private slots:
         SampleWizardFixture fixture;
         fixture.driver.session().setSecrets({{kDatabasePasswordName, u"s3cret-of-mysql"_s},
                                              {kSvnPasswordName, u"s3cret-of-svn"_s}});
-        fixture.openChanges();
+        fixture.openFileChangesView();
         fixture.driver.fill(u"changesSearchEdit"_s, u"master-datasources"_s);
         auto *tree = fixture.driver.find<QTreeView>(u"changesTree"_s);
         tree->setCurrentIndex(tree->model()->index(0, 0, tree->model()->index(0, 0)));
@@ -162,30 +162,30 @@ private slots:
         QVERIFY(!diff->toPlainText().contains(u"s3cret"_s));
     }
 
-    void next_change_moves_from_file_to_file()
+    void next_change_button_continues_in_the_next_file()
     {
         SampleWizardFixture fixture;
-        fixture.openChanges();
+        fixture.openFileChangesView();
         auto *diff = fixture.driver.find<DiffView>(u"changesDiff"_s);
         auto *fileLabel = fixture.driver.find<ElidedLabel>(u"changesFileLabel"_s);
-        const QString firstPath = fileLabel->text();
+        const QString firstShownFilePath = fileLabel->text();
         QCOMPARE(diff->currentHunkIndex(), 0);
         const int changeCount = diff->changeCount();
         for (int i = 1; i < changeCount; ++i)
             fixture.driver.click(u"nextChangeButton"_s);
         QCOMPARE(diff->currentHunkIndex(), changeCount - 1);
-        QCOMPARE(fileLabel->text(), firstPath);
+        QCOMPARE(fileLabel->text(), firstShownFilePath);
         fixture.driver.wizard().goToAdjacentIssue(true);
-        QVERIFY(fileLabel->text() != firstPath);
+        QVERIFY(fileLabel->text() != firstShownFilePath);
         fixture.driver.wizard().goToAdjacentIssue(false);
-        QCOMPARE(fileLabel->text(), firstPath);
+        QCOMPARE(fileLabel->text(), firstShownFilePath);
         QCOMPARE(diff->currentHunkIndex(), changeCount - 1);
     }
 
-    void preview_follows_a_plan_change()
+    void preview_is_updated_when_the_plan_changes()
     {
         SampleWizardFixture fixture;
-        fixture.openChanges();
+        fixture.openFileChangesView();
         fixture.driver.session().update(
             u"domain"_s, [](ClusterPlan &plan) { plan.cluster.domain = u"brand.new.domain"_s; });
         QTRY_COMPARE(fixture.changes().state(), PlannedChanges::State::Ready);
@@ -196,10 +196,10 @@ private slots:
         QCOMPARE(tree->model()->rowCount(), 0);
     }
 
-    void missing_passwords_do_not_block_next()
+    void missing_passwords_do_not_disable_the_next_button()
     {
         SampleWizardFixture fixture;
-        fixture.openChanges();
+        fixture.openFileChangesView();
         const auto *notes = fixture.driver.find<QLabel>(u"reviewNotes"_s);
         QVERIFY(notes->text().contains(u"Deploy asks for 2 passwords"_s));
         QVERIFY(fixture.driver.isNextEnabled());
@@ -224,10 +224,10 @@ private slots:
                  u"Go to Product"_s);
     }
 
-    void page_renders_for_screenshots()
+    void changes_page_can_be_captured_in_screenshots()
     {
         SampleWizardFixture fixture;
-        fixture.openChanges();
+        fixture.openFileChangesView();
         auto *tree = fixture.driver.find<QTreeView>(u"changesTree"_s);
         const QModelIndex node = tree->model()->index(0, 0);
         for (int row = 0; row < tree->model()->rowCount(node); ++row) {

@@ -112,7 +112,7 @@ struct ConnectionPanelFixture {
         QTRY_VERIFY(ConnectionTests::of(driver.session()).counts().runningCount == 0);
         QTRY_COMPARE(buttonText(), u"Test again"_s);
     }
-    QString stepSummary(const QString &id)
+    QString sidePanelStepSummary(const QString &id)
     {
         const QAbstractItemModel *steps =
             driver.wizard().findChild<SidePanel *>()->stepList()->model();
@@ -152,9 +152,9 @@ private slots:
 
         resultSemaphore->release(2);
         QTRY_COMPARE(fixture.buttonText(), u"Test again"_s);
-        static const QRegularExpression testedStatusPattern(
+        static const QRegularExpression testedAtMessagePattern(
             u"^Tested at \\d\\d:\\d\\d\\. The test changes nothing\\.$"_s);
-        QVERIFY2(testedStatusPattern.match(fixture.status()).hasMatch(),
+        QVERIFY2(testedAtMessagePattern.match(fixture.status()).hasMatch(),
                  qPrintable(fixture.status()));
         QVERIFY(fixture.resultTexts().contains(
             u"The server allows 151, this cluster may open 2,100"_s));
@@ -163,9 +163,9 @@ private slots:
 
         fixture.driver.fill(u"mysqlHostEdit"_s, u"192.0.2.54"_s);
         QCOMPARE(fixture.buttonText(), u"Test again"_s);
-        static const QRegularExpression outdatedStatusPattern(
+        static const QRegularExpression outdatedMessagePattern(
             u"^Changed since the test at \\d\\d:\\d\\d$"_s);
-        QVERIFY2(outdatedStatusPattern.match(fixture.status()).hasMatch(),
+        QVERIFY2(outdatedMessagePattern.match(fixture.status()).hasMatch(),
                  qPrintable(fixture.status()));
         QVERIFY(fixture.hasResults());
         QVERIFY(fixture.driver.isNextEnabled());
@@ -182,7 +182,7 @@ private slots:
         QCOMPARE(fixture.status(), status);
     }
 
-    void stop_ends_the_test_immediately()
+    void stop_button_ends_the_connection_test_immediately()
     {
         ConnectionPanelFixture fixture(
             u"databases"_s,
@@ -255,17 +255,17 @@ private slots:
             tasks.append(fakeConnectionTest(probe, u"x:1"_s, {}, {{u"Server"_s}}));
         ConnectionPanelFixture fixture(step, tasks);
         QTest::keyClick(&fixture.driver.wizard(), Qt::Key_T, Qt::ControlModifier);
-        QStringList startedTestKinds;
-        const auto collectStartedTestKinds = [&fixture, &startedTestKinds] {
-            startedTestKinds.clear();
+        QStringList passedTestKinds;
+        const auto collectPassedTestKinds = [&fixture, &passedTestKinds] {
+            passedTestKinds.clear();
             for (const ConnectionTest &test : ConnectionTests::of(fixture.driver.session()).tests())
                 if (test.hasPassed())
-                    startedTestKinds.append(test.task.probe);
-            return !startedTestKinds.isEmpty() &&
+                    passedTestKinds.append(test.task.probe);
+            return !passedTestKinds.isEmpty() &&
                    ConnectionTests::of(fixture.driver.session()).counts().runningCount == 0;
         };
-        QTRY_VERIFY(collectStartedTestKinds());
-        QTEST(startedTestKinds, "probes");
+        QTRY_VERIFY(collectPassedTestKinds());
+        QTEST(passedTestKinds, "probes");
         if (step == "databases"_L1)
             QVERIFY(fixture.driver.find(kTestButtonName)->isVisible());
     }
@@ -273,10 +273,10 @@ private slots:
     void missing_databases_are_created_on_request()
     {
         ConnectionPanelFixture fixture(u"databases"_s, {fakeMysqlTest(sampleMysqlResults())});
-        int creationCount = 0;
+        int databaseCreatorCallCount = 0;
         fixture.page()->findChild<DatabaseCreation *>()->setDatabaseCreator(
-            [&creationCount](const ProbeInput &input, const std::function<bool()> &) {
-                creationCount +=
+            [&databaseCreatorCallCount](const ProbeInput &input, const std::function<bool()> &) {
+                databaseCreatorCallCount +=
                     input.secrets.value(kDatabasePasswordName) == u"s3cret"_s ? 1 : 100;
                 return Result<QStringList>(QStringList{u"metrics"_s});
             });
@@ -294,7 +294,7 @@ private slots:
         QCOMPARE(fixture.status(), u"Creating the databases. You can keep working."_s);
         // After the databases are created, the connection test runs again.
         QTRY_VERIFY(fixture.status().startsWith("Tested at"_L1));
-        QCOMPARE(creationCount, 1);
+        QCOMPARE(databaseCreatorCallCount, 1);
     }
 
     void failed_database_creation_shows_the_error()
@@ -341,9 +341,9 @@ private slots:
         fixture.driver.session().markVisited(u"review"_s);
         const QWidget *issuesButton =
             fixture.driver.wizard().findChild<SidePanel *>()->issuesButton();
-        QCOMPARE(fixture.stepSummary(u"event-store"_s), u"Not tested"_s);
+        QCOMPARE(fixture.sidePanelStepSummary(u"event-store"_s), u"Not tested"_s);
         fixture.runConnectionTest();
-        QCOMPARE(fixture.stepSummary(u"event-store"_s), u"1 error"_s);
+        QCOMPARE(fixture.sidePanelStepSummary(u"event-store"_s), u"1 error"_s);
         QCOMPARE(fixture.driver.reason(), u"1 error (you can continue)"_s);
         QVERIFY(issuesButton->accessibleDescription().startsWith(u"errors: 1,"_s));
         QVERIFY(fixture.driver.isNextEnabled());
@@ -352,11 +352,11 @@ private slots:
 
         fixture.driver.session().update(
             {}, [](ClusterPlan &plan) { plan.eventStore.zookeeperPort = 2182; });
-        QTRY_COMPARE(fixture.stepSummary(u"event-store"_s), u"Test outdated"_s);
+        QTRY_COMPARE(fixture.sidePanelStepSummary(u"event-store"_s), u"Test outdated"_s);
         QTRY_VERIFY(issuesButton->accessibleDescription().startsWith(u"errors: 0,"_s));
     }
 
-    void enter_in_the_password_field_tests_again()
+    void enter_in_the_password_field_repeats_the_connection_test()
     {
         ConnectionPanelFixture fixture(u"databases"_s, {fakeMysqlTest(sampleMysqlResults())});
         fixture.runConnectionTest();
@@ -375,7 +375,7 @@ private slots:
             u"user"_s, [](ClusterPlan &plan) { plan.connection().user = u"root"_s; });
         const qsizetype warningCountBefore = countIssues(fixture.page()->pageIssues()).warnings;
         fixture.runConnectionTest();
-        QCOMPARE(fixture.stepSummary(u"databases"_s),
+        QCOMPARE(fixture.sidePanelStepSummary(u"databases"_s),
                  warningCountBefore == 0 ? u"1 warning"_s
                                          : u"%1 warnings"_s.arg(warningCountBefore + 1));
     }

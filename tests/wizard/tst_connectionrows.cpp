@@ -31,7 +31,7 @@ ProbeTask fakeZooKeeperTest(const QString &host, const QList<FakeCheckResult> &c
                               checkResults);
 }
 
-ConnectionTest createConnectionTest(const ProbeTask &task, TestState state,
+ConnectionTest createConnectionTest(const ProbeTask &task, ConnectionTestState state,
                                     const QList<ProbeStatus> &statuses)
 {
     ConnectionTest test{task, state, false, {}};
@@ -48,7 +48,7 @@ ConnectionTest createConnectionTest(const ProbeTask &task, TestState state,
     return test;
 }
 
-QString formatRow(const ConnectionRow &row)
+QString formatRow(const ConnectionResultRow &row)
 {
     return QStringList{row.icon, row.statusText, row.title, row.text}.join(u'|');
 }
@@ -61,30 +61,30 @@ class TestConnectionRows : public QObject {
 private slots:
     void each_connection_test_step_has_a_row_with_its_state_data()
     {
-        QTest::addColumn<TestState>("state");
+        QTest::addColumn<ConnectionTestState>("state");
         QTest::addColumn<QList<ProbeStatus>>("statuses");
         QTest::addColumn<QStringList>("rows");
         QTest::newRow("untested server has no rows")
-            << TestState::Untested << QList<ProbeStatus>() << QStringList();
+            << ConnectionTestState::Untested << QList<ProbeStatus>() << QStringList();
         QTest::newRow("running test has passed, running and waiting steps")
-            << TestState::Running << QList{Passed}
+            << ConnectionTestState::Running << QList{Passed}
             << QStringList{u"ok|passed|A|found 0"_s, u"running|testing|B|testing"_s,
                            u"todo|waiting|C|waiting"_s};
         QTest::newRow("stopped test marks the remaining steps as not tested")
-            << TestState::Stopped << QList{Passed}
+            << ConnectionTestState::Stopped << QList{Passed}
             << QStringList{u"ok|passed|A|found 0"_s, u"skipped|skipped|B|not tested: stopped"_s,
                            u"skipped|skipped|C|not tested: stopped"_s};
         QTest::newRow("finished test has warned, failed and skipped steps")
-            << TestState::Done << QList{Warned, Failed, Skipped}
+            << ConnectionTestState::Done << QList{Warned, Failed, Skipped}
             << QStringList{u"warning|warning|A|found 0"_s, u"error|failed|B|found 1"_s,
                            u"skipped|skipped|C|found 2"_s};
     }
     void each_connection_test_step_has_a_row_with_its_state()
     {
-        QFETCH(const TestState, state);
+        QFETCH(const ConnectionTestState, state);
         QFETCH(const QList<ProbeStatus>, statuses);
         QStringList lines;
-        for (const ConnectionRow &row : rowsPerCheck({createConnectionTest(
+        for (const ConnectionResultRow &row : resultRowPerTestStep({createConnectionTest(
                  fakeMysqlTest({{u"A"_s}, {u"B"_s}, {u"C"_s}}), state, statuses)}))
             lines.append(formatRow(row));
         QTEST(lines, "rows");
@@ -93,34 +93,36 @@ private slots:
     void rows_of_a_stale_test_are_marked_outdated()
     {
         ConnectionTest test = createConnectionTest(fakeMysqlTest({{u"A"_s}, {u"Connections"_s}}),
-                                                   TestState::Done, {Passed, Failed});
+                                                   ConnectionTestState::Done, {Passed, Failed});
         test.reports[1].facts = {{u"advised"_s, 2200}};
-        QCOMPARE(rowsPerCheck({test})[1].fixLabel, u"Copy setting"_s);
+        QCOMPARE(resultRowPerTestStep({test})[1].fixButtonText, u"Copy setting"_s);
         test.isStale = true;
-        for (const ConnectionRow &row : rowsPerCheck({test}) + rowsGroupedByServer({test}, 5)) {
+        for (const ConnectionResultRow &row :
+             resultRowPerTestStep({test}) + rowsGroupedByServer({test}, 5)) {
             QCOMPARE(row.icon, u"todo"_s);
             QCOMPARE(row.statusText, u"test outdated"_s);
             QVERIFY(row.isOutdated);
-            QVERIFY(row.fixLabel.isEmpty());
+            QVERIFY(row.fixButtonText.isEmpty());
         }
     }
 
     void tested_server_gets_a_row_for_each_warning_and_failure()
     {
         const ProbeTask task = fakeZooKeeperTest(u"zk1"_s, {{u"A"_s}, {u"B"_s}, {u"C"_s}});
-        const auto rowsForState = [&task](TestState state, const QList<ProbeStatus> &statuses) {
+        const auto formattedRowsForTestState = [&task](ConnectionTestState state,
+                                                       const QList<ProbeStatus> &statuses) {
             QStringList formattedRows;
-            for (const ConnectionRow &row :
+            for (const ConnectionResultRow &row :
                  rowsGroupedByServer({createConnectionTest(task, state, statuses)}, 9))
                 formattedRows.append(formatRow(row));
             return formattedRows;
         };
-        QCOMPARE(rowsForState(TestState::Done, {Passed, Passed, Skipped}),
+        QCOMPARE(formattedRowsForTestState(ConnectionTestState::Done, {Passed, Passed, Skipped}),
                  QStringList{u"ok|passed|ZooKeeper|zk1:2181: found 0; found 1"_s});
-        QCOMPARE(rowsForState(TestState::Done, {Passed, Warned, Failed}),
+        QCOMPARE(formattedRowsForTestState(ConnectionTestState::Done, {Passed, Warned, Failed}),
                  (QStringList{u"warning|warning|ZooKeeper|zk1:2181: found 1"_s,
                               u"error|failed|ZooKeeper|zk1:2181: found 2"_s}));
-        QCOMPARE(rowsForState(TestState::Running, {Passed}),
+        QCOMPARE(formattedRowsForTestState(ConnectionTestState::Running, {Passed}),
                  QStringList{u"running|testing|ZooKeeper|zk1:2181, testing"_s});
     }
 
@@ -146,22 +148,23 @@ private slots:
         QList<ConnectionTest> tests;
         for (int i = 0; i < 20; ++i)
             tests.append(createConnectionTest(fakeZooKeeperTest(u"h%1"_s.arg(i), {{u"A"_s}}),
-                                              TestState::Done, {i < failing ? Failed : Passed}));
+                                              ConnectionTestState::Done,
+                                              {i < failing ? Failed : Passed}));
         QStringList texts;
-        for (const ConnectionRow &row : rowsGroupedByServer(tests, 4))
+        for (const ConnectionResultRow &row : rowsGroupedByServer(tests, 4))
             texts.append(row.text);
         QTEST(texts, "texts");
     }
 
     void creating_a_database_is_not_offered_without_the_privilege()
     {
-        ConnectionTest test =
-            createConnectionTest(fakeMysqlTest({{u"Databases"_s}}), TestState::Done, {Failed});
+        ConnectionTest test = createConnectionTest(fakeMysqlTest({{u"Databases"_s}}),
+                                                   ConnectionTestState::Done, {Failed});
         test.reports[0].facts = {{u"missing"_s, QJsonArray{u"a"_s, u"b"_s}},
                                  {u"notCreatable"_s, QJsonArray{u"b"_s}}};
-        QCOMPARE(rowsPerCheck({test})[0].databases, QStringList{u"a"_s});
+        QCOMPARE(resultRowPerTestStep({test})[0].databases, QStringList{u"a"_s});
         test.reports[0].facts[u"notCreatable"_s] = QJsonArray{u"a"_s, u"b"_s};
-        QVERIFY(rowsPerCheck({test})[0].fixLabel.isEmpty());
+        QVERIFY(resultRowPerTestStep({test})[0].fixButtonText.isEmpty());
     }
 };
 

@@ -30,7 +30,7 @@ struct ConnectionTestsFixture {
 
     /// Makes the fake MySQL connection test pause after it has reported `permits` results. Release
     /// resultSemaphore to let it continue.
-    void pauseAfterChecks(int permits)
+    void pauseFakeTestsAfterChecks(int permits)
     {
         resultSemaphore = std::make_shared<QSemaphore>(permits);
         installFakeConnectionTests();
@@ -97,7 +97,7 @@ private slots:
     void results_arrive_while_the_test_runs()
     {
         ConnectionTestsFixture fixture;
-        fixture.pauseAfterChecks(1);
+        fixture.pauseFakeTestsAfterChecks(1);
         QSignalSpy changedSpy(&fixture.tests(), &ConnectionTests::changed);
         fixture.tests().start({u"databases"_s});
         QTRY_COMPARE(fixture.tests().tests({u"databases"_s}).first().reports.size(), 1);
@@ -118,7 +118,7 @@ private slots:
         QCOMPARE(fixture.counts({u"databases"_s}).notPassedCount, 1);
     }
 
-    void test_counts_depend_on_the_report_status_data()
+    void failure_and_warning_counts_follow_the_test_results_data()
     {
         QTest::addColumn<ProbeStatus>("status");
         QTest::addColumn<int>("notProved");
@@ -128,7 +128,7 @@ private slots:
         QTest::newRow("warning counts as passed") << ProbeStatus::Warned << 0 << 0 << 1;
         QTest::newRow("failure counts as not passed") << ProbeStatus::Failed << 1 << 1 << 0;
     }
-    void test_counts_depend_on_the_report_status()
+    void failure_and_warning_counts_follow_the_test_results()
     {
         QFETCH(const ProbeStatus, status);
         ConnectionTestsFixture fixture;
@@ -254,16 +254,16 @@ private slots:
         QCOMPARE(fixture.counts({u"zookeeper"_s}).notPassedCount, 0);
     }
 
-    void stop_keeps_the_reports_so_far()
+    void stopping_a_test_keeps_the_results_received_so_far()
     {
         ConnectionTestsFixture fixture;
-        fixture.pauseAfterChecks(1);
+        fixture.pauseFakeTestsAfterChecks(1);
         fixture.tests().start({u"databases"_s});
         QTRY_COMPARE(fixture.tests().tests({u"databases"_s}).first().reports.size(), 1);
         fixture.tests().stop();
         QCOMPARE(fixture.counts().runningCount, 0);
         const ConnectionTest test = fixture.tests().tests({u"databases"_s}).first();
-        QVERIFY(test.state == TestState::Stopped);
+        QVERIFY(test.state == ConnectionTestState::Stopped);
         QCOMPARE(test.reports.size(), 1);
         QVERIFY(!test.hasPassed());
     }
@@ -271,7 +271,7 @@ private slots:
     void start_restarts_a_running_test_only_if_its_input_changed()
     {
         ConnectionTestsFixture fixture;
-        fixture.pauseAfterChecks(1);
+        fixture.pauseFakeTestsAfterChecks(1);
         fixture.tests().start({u"databases"_s});
         const auto reportCount = [&fixture] {
             return fixture.tests().tests({u"databases"_s}).first().reports.size();

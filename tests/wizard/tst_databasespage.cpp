@@ -85,13 +85,13 @@ private slots:
     void port_field_changes_the_plan();
     void changing_the_database_type_sets_its_defaults();
     void oracle_accepts_a_service_or_a_sid();
-    void password_is_stored_only_in_the_secrets();
+    void password_is_stored_in_the_secrets_not_in_the_plan();
     void password_is_revealed_only_by_the_eye_button();
     void chosen_jar_sets_driver_jar_and_class();
     void cancelled_jar_dialog_changes_nothing();
     void entered_url_is_split_into_fields_data();
     void entered_url_is_split_into_fields();
-    void leaving_url_mode_restores_the_fields();
+    void leaving_url_mode_restores_the_host_and_port_fields();
     void table_shows_name_and_server_of_each_database();
     void table_model_stays_consistent_when_the_plan_changes();
     void editing_the_table_changes_the_plan();
@@ -191,7 +191,7 @@ void TestDatabasesPage::oracle_accepts_a_service_or_a_sid()
              u"jdbc:oracle:thin:@192.0.2.53:1521:ORCL"_s);
 }
 
-void TestDatabasesPage::password_is_stored_only_in_the_secrets()
+void TestDatabasesPage::password_is_stored_in_the_secrets_not_in_the_plan()
 {
     const PageFixture fixture;
     fixture.fill("mysqlPasswordEdit", u"s3cret-pw"_s);
@@ -278,7 +278,7 @@ void TestDatabasesPage::entered_url_is_split_into_fields()
     QVERIFY(fixture.session.plan() == planBefore);
 }
 
-void TestDatabasesPage::leaving_url_mode_restores_the_fields()
+void TestDatabasesPage::leaving_url_mode_restores_the_host_and_port_fields()
 {
     const PageFixture fixture;
     fixture.click("editUrlButton");
@@ -427,15 +427,15 @@ void TestDatabasesPage::databases_of_a_removed_connection_move_to_the_first()
 void TestDatabasesPage::removing_the_first_connection_removes_its_password()
 {
     PageFixture fixture(planWithTwoServers());
-    const Secrets bothPasswords{{kDatabasePasswordName, u"first"_s},
-                                {u"connections.reports.password"_s, u"second"_s}};
-    fixture.session.setSecrets(bothPasswords);
+    const Secrets passwordsOfBothConnections{{kDatabasePasswordName, u"first"_s},
+                                             {u"connections.reports.password"_s, u"second"_s}};
+    fixture.session.setSecrets(passwordsOfBothConnections);
     fixture.click("removeConnectionButton");
     QCOMPARE(fixture.session.plan().connection().name, u"reports"_s);
     QCOMPARE(fixture.find<QLineEdit>("mysqlPasswordEdit")->text(), u"second"_s);
     QCOMPARE(fixture.session.secrets().value(kDatabasePasswordName), u"second"_s);
     fixture.session.undoStack().undo();
-    QCOMPARE(fixture.session.secrets(), bothPasswords);
+    QCOMPARE(fixture.session.secrets(), passwordsOfBothConnections);
 }
 
 void TestDatabasesPage::navigating_to_a_setting_selects_its_tab_and_field_data()

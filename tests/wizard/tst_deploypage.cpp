@@ -104,9 +104,10 @@ private slots:
             test::runCliCommand({u"bundle"_s, fixture.plan, u"--out"_s, fixture.path(u"cli"_s),
                                  u"--secrets"_s, secrets.fileName()});
         QVERIFY2(run.exitCode == 0, run.err.constData());
-        const QMap<QString, QByteArray> wizardFiles = readFilesBelow(fixture.path(u"wizard"_s));
-        QCOMPARE_GT(wizardFiles.size(), 7);
-        QCOMPARE(wizardFiles, readFilesBelow(fixture.path(u"cli"_s)));
+        const QMap<QString, QByteArray> filesCreatedByWizard =
+            readFilesBelow(fixture.path(u"wizard"_s));
+        QCOMPARE_GT(filesCreatedByWizard.size(), 7);
+        QCOMPARE(filesCreatedByWizard, readFilesBelow(fixture.path(u"cli"_s)));
     }
 
     void bundles_that_include_the_product_equal_those_from_the_command_line()
@@ -159,28 +160,28 @@ private slots:
             QTRY_VERIFY_WITH_TIMEOUT(!fixture.page()->blocksNavigation(),
                                      test::kBackgroundWorkTimeoutMs);
         };
-        const QStringList &questions = fixture.driver.dialogs().confirmations;
+        const QStringList &confirmationPrompts = fixture.driver.dialogs().confirmations;
 
         fixture.driver.session().start(plan, true);
         createBundles(u"first"_s);
         createBundles(u"corrected"_s);
-        QCOMPARE(questions.size(), 0);
+        QCOMPARE(confirmationPrompts.size(), 0);
         QFile file(outputFolder + u'/' + privateFile);
         QVERIFY(file.open(QIODevice::Append) && file.write("# first\n") > 0);
         file.close();
-        const QMap<QString, QByteArray> firstFiles = readFilesBelow(outputFolder);
+        const QMap<QString, QByteArray> filesOfFirstPlan = readFilesBelow(outputFolder);
 
         fixture.driver.session().start(plan, true); // Start another new plan for the same hosts.
         fixture.driver.dialogs().shouldAcceptQuestions = false;
         createBundles(u"second"_s);
-        QCOMPARE(questions.size(), 1);
-        QCOMPARE(readFilesBelow(outputFolder), firstFiles);
+        QCOMPARE(confirmationPrompts.size(), 1);
+        QCOMPARE(readFilesBelow(outputFolder), filesOfFirstPlan);
 
         fixture.driver.dialogs().shouldAcceptQuestions = true;
         createBundles(u"second"_s);
-        const QMap<QString, QByteArray> secondFiles = readFilesBelow(outputFolder);
-        QVERIFY(secondFiles[privateFile] != firstFiles[privateFile]);
-        QCOMPARE(secondFiles[privateFile + u'~'], firstFiles[privateFile]);
+        const QMap<QString, QByteArray> filesOfSecondPlan = readFilesBelow(outputFolder);
+        QVERIFY(filesOfSecondPlan[privateFile] != filesOfFirstPlan[privateFile]);
+        QCOMPARE(filesOfSecondPlan[privateFile + u'~'], filesOfFirstPlan[privateFile]);
     }
 
     void bundle_of_unknown_origin_is_replaced_only_after_confirmation()
@@ -243,9 +244,9 @@ private slots:
         table.show();
         model.setRowInProgress(1);
         QVERIFY(QTest::qWaitForWindowExposed(&table));
-        PaintCounter counter;
-        table.viewport()->installEventFilter(&counter);
-        QTRY_VERIFY(counter.paintCount >= 3);
+        PaintCounter paintCounter;
+        table.viewport()->installEventFilter(&paintCounter);
+        QTRY_VERIFY(paintCounter.paintCount >= 3);
     }
 
     void stopping_leaves_no_output_folder()

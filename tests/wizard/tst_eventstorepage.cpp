@@ -35,8 +35,8 @@ private slots:
     void button_adds_the_missing_host_names();
     void missing_host_names_exclude_ip_addresses();
     void paste_adds_and_updates_hosts();
-    void hosts_text_is_parsed_data();
-    void hosts_text_is_parsed();
+    void text_is_parsed_into_host_names_and_addresses_data();
+    void text_is_parsed_into_host_names_and_addresses();
     void hosts_model_stays_consistent();
     void tab_visits_the_fields_from_top_to_bottom();
     void navigating_to_a_host_setting_selects_its_row();
@@ -250,7 +250,7 @@ void TestEventStorePage::paste_adds_and_updates_hosts()
     QCOMPARE(fixture.session.undoStack().count(), 1);
 }
 
-void TestEventStorePage::hosts_text_is_parsed_data()
+void TestEventStorePage::text_is_parsed_into_host_names_and_addresses_data()
 {
     QTest::addColumn<QString>("text");
     QTest::addColumn<QStringList>("hosts");
@@ -270,7 +270,7 @@ void TestEventStorePage::hosts_text_is_parsed_data()
     QTest::newRow("no name") << u"10.0.0.1"_s << QStringList{};
 }
 
-void TestEventStorePage::hosts_text_is_parsed()
+void TestEventStorePage::text_is_parsed_into_host_names_and_addresses()
 {
     QFETCH(const QString, text);
     QFETCH(const QStringList, hosts);

@@ -18,14 +18,15 @@ namespace das {
 
 namespace {
 
-struct AllPagesDriver : test::WizardDriver {
-    AllPagesDriver() : test::WizardDriver(samplePlan(Pattern::FullyDistributed, u"wso2das-3.0.0"_s))
+struct WizardWithAllPagesVisited : test::WizardDriver {
+    WizardWithAllPagesVisited()
+        : test::WizardDriver(samplePlan(Pattern::FullyDistributed, u"wso2das-3.0.0"_s))
     {
         for (const QString &id : wizard().stepIds())
             session().markVisited(id);
     }
 
-    QString requestHelp()
+    QString pressF1AndReadHelp()
     {
         dialogs().shownTexts.clear();
         QTest::keyClick(&wizard(), Qt::Key_F1);
@@ -33,7 +34,7 @@ struct AllPagesDriver : test::WizardDriver {
     }
 };
 
-bool isInput(const QWidget &widget)
+bool isInputWidget(const QWidget &widget)
 {
     // The line edit inside a spin box does not count as a separate input.
     return (qobject_cast<const QLineEdit *>(&widget) != nullptr &&
@@ -69,11 +70,11 @@ class TestFieldHelp : public QObject {
 private slots:
     void every_input_has_help()
     {
-        AllPagesDriver driver;
+        WizardWithAllPagesVisited driver;
         int inputCount = 0;
         for (const QString &id : driver.wizard().stepIds()) {
             for (const QWidget *widget : driver.wizard().page(id)->findChildren<QWidget *>()) {
-                if (!isInput(*widget))
+                if (!isInputWidget(*widget))
                     continue;
                 ++inputCount;
                 QVERIFY2(!widget->whatsThis().isEmpty(),
@@ -98,7 +99,7 @@ private slots:
 
     void every_editable_column_has_help()
     {
-        AllPagesDriver driver;
+        WizardWithAllPagesVisited driver;
         int tableCount = 0;
         for (const QString &id : driver.wizard().stepIds()) {
             for (const QTableView *table : driver.wizard().page(id)->findChildren<QTableView *>()) {
@@ -111,22 +112,22 @@ private slots:
 
     void f1_explains_the_page_and_the_fields_on_screen()
     {
-        AllPagesDriver driver;
+        WizardWithAllPagesVisited driver;
         for (const QString &id : driver.wizard().stepIds()) {
             QVERIFY(driver.wizard().goToStep(id));
             const PlanPage *page = driver.wizard().page(id);
             QVERIFY(page->helpText() != page->PlanPage::helpText());
-            const QString help = driver.requestHelp();
+            const QString help = driver.pressF1AndReadHelp();
             QVERIFY2(help.startsWith(page->heading() + u": "_s + page->helpText()),
                      qPrintable(help));
         }
         driver.wizard().goToStep(u"databases"_s);
-        QVERIFY(driver.requestHelp().contains(u"\nHost: The host of the database server"_s));
-        QVERIFY(driver.requestHelp().contains(u"\nDatabase: The name of the database"_s));
-        QVERIFY(!driver.requestHelp().contains(u"\nURL: "_s));
+        QVERIFY(driver.pressF1AndReadHelp().contains(u"\nHost: The host of the database server"_s));
+        QVERIFY(driver.pressF1AndReadHelp().contains(u"\nDatabase: The name of the database"_s));
+        QVERIFY(!driver.pressF1AndReadHelp().contains(u"\nURL: "_s));
         driver.click(u"editUrlButton"_s);
-        QVERIFY(driver.requestHelp().contains(u"\nURL: The JDBC URL"_s));
-        QVERIFY(!driver.requestHelp().contains(u"\nHost: "_s));
+        QVERIFY(driver.pressF1AndReadHelp().contains(u"\nURL: The JDBC URL"_s));
+        QVERIFY(!driver.pressF1AndReadHelp().contains(u"\nHost: "_s));
     }
 
     void help_text_is_shown_verbatim()
@@ -173,15 +174,16 @@ private slots:
 
     void focused_field_comes_first_in_the_help()
     {
-        AllPagesDriver driver;
+        WizardWithAllPagesVisited driver;
         driver.wizard().goToField(u"cluster/domain"_s);
         driver.find(u"sparkSymbolicLinkEdit"_s)->setFocus();
-        QCOMPARE(driver.requestHelp().section(u'\n', 1, 1).section(u':', 0, 0), u"Symbolic link"_s);
+        QCOMPARE(driver.pressF1AndReadHelp().section(u'\n', 1, 1).section(u':', 0, 0),
+                 u"Symbolic link"_s);
     }
 
     void accessible_description_changes_while_the_field_has_an_error()
     {
-        AllPagesDriver driver;
+        WizardWithAllPagesVisited driver;
         driver.wizard().goToField(u"cluster/domain"_s);
         const auto *domain = driver.find<QLineEdit>(u"clusterDomainEdit"_s);
         const QString help = domain->accessibleDescription();

@@ -134,7 +134,7 @@ private slots:
         QVERIFY(text->toPlainText().contains("Read: "_L1));
     }
 
-    void setting_path_focuses_the_closest_matching_field_data()
+    void navigating_to_a_setting_focuses_the_closest_matching_field_data()
     {
         QTest::addColumn<QString>("where");
         QTest::addColumn<bool>("isFound");
@@ -142,7 +142,7 @@ private slots:
         QTest::newRow("path below that of a field") << u"connections/*/host/x"_s << true;
         QTest::newRow("path without a matching field") << u"nodes/1/port"_s << false;
     }
-    void setting_path_focuses_the_closest_matching_field()
+    void navigating_to_a_setting_focuses_the_closest_matching_field()
     {
         QFETCH(const QString, where);
         QFETCH(const bool, isFound);
@@ -152,7 +152,7 @@ private slots:
         QCOMPARE(fixture.hostEdit->hasFocus(), isFound);
     }
 
-    void every_kind_of_field_reads_and_writes()
+    void every_kind_of_field_shows_and_edits_its_plan_value()
     {
         PlanSession session;
         session.start(samplePlan(Pattern::FullyDistributed, u"wso2das-3.0.0"_s));

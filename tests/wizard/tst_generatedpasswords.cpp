@@ -38,7 +38,7 @@ struct SecurityTabFixture {
         return folder.filePath(name + u".dasplan"_s);
     }
     /// Waits until the passwords are saved, as a deployment does, and returns the result.
-    Result<> finishSaving()
+    Result<> savePasswordsAndWait()
     {
         std::optional<Result<>> result;
         passwords().saveThenCall([&result](const Result<> &saved) { result = saved; });
@@ -76,7 +76,7 @@ private slots:
         const QString password = fixture.password();
         PlanSession &session = fixture.screen.session;
         QVERIFY_OK(session.save(fixture.planFile()));
-        QVERIFY_OK(fixture.finishSaving());
+        QVERIFY_OK(fixture.savePasswordsAndWait());
         session.update({}, [](ClusterPlan &plan) { plan.nodes[0].ip = u"192.0.2.99"_s; });
         QVERIFY_OK(session.save(fixture.planFile()));
         QVERIFY_OK(session.open(fixture.planFile()));
@@ -100,7 +100,7 @@ private slots:
         SecurityTabFixture fixture{KeyringReply::Kind(status)};
         fixture.screen.fill("adminPasswordEdit", u"Typed-Passw0rd"_s);
         QVERIFY_OK(fixture.screen.session.save(fixture.planFile()));
-        QVERIFY_OK(fixture.finishSaving());
+        QVERIFY_OK(fixture.savePasswordsAndWait());
         const QString file = fixture.folder.filePath(u"orders.secrets.json"_s);
         // This also proves that the file is private, because readSecretsFile() fails for a file
         // that other users can access.
@@ -117,7 +117,7 @@ private slots:
         const QString password = fixture.password();
         for (const QString &name : {u"orders"_s, u"copy"_s}) {
             QVERIFY_OK(fixture.screen.session.save(fixture.planFile(name)));
-            QVERIFY_OK(fixture.finishSaving());
+            QVERIFY_OK(fixture.savePasswordsAndWait());
         }
         QCOMPARE(fixture.keyring.entries.values(), (QStringList{password, password}));
     }
@@ -126,7 +126,7 @@ private slots:
     {
         SecurityTabFixture fixture(KeyringReply::NoKeyring);
         QVERIFY_OK(fixture.screen.session.save(fixture.planFile()));
-        QVERIFY_OK(fixture.finishSaving());
+        QVERIFY_OK(fixture.savePasswordsAndWait());
         auto *generateAction = fixture.screen.find<QAction>("adminPasswordEditGenerate");
         QVERIFY(!generateAction->isVisible());
         QVERIFY(QFile::copy(fixture.planFile(), fixture.planFile(u"colleague"_s)));
@@ -143,7 +143,7 @@ private slots:
         SecurityTabFixture fixture;
         const QString password = fixture.password();
         QVERIFY_OK(fixture.screen.session.save(fixture.planFile()));
-        QVERIFY_OK(fixture.finishSaving());
+        QVERIFY_OK(fixture.savePasswordsAndWait());
         fixture.screen.find<QAbstractButton>("ownAdminPasswordCheck")->click();
         QCOMPARE(fixture.password(), QString());
         QVERIFY(!fixture.screen.find<QLineEdit>("adminPasswordEdit")->isVisible());
@@ -154,10 +154,10 @@ private slots:
     void saving_the_password_fails_without_a_keyring_or_a_writable_file()
     {
         SecurityTabFixture fixture(KeyringReply::NoKeyring);
-        QVERIFY_ERROR(fixture.finishSaving(), u"Save the plan first"_s);
+        QVERIFY_ERROR(fixture.savePasswordsAndWait(), u"Save the plan first"_s);
         QVERIFY(QDir(fixture.folder.path()).mkdir(u"orders.secrets.json"_s));
         QVERIFY_OK(fixture.screen.session.save(fixture.planFile()));
-        QVERIFY_ERROR(fixture.finishSaving(), u"orders.secrets.json"_s);
+        QVERIFY_ERROR(fixture.savePasswordsAndWait(), u"orders.secrets.json"_s);
     }
 };
 

@@ -24,7 +24,7 @@ namespace {
 
 /// The number of pixels that must change when a widget gets the focus. A text cursor alone changes
 /// fewer.
-constexpr int kMinimumChangedPixels = 24;
+constexpr int kMinFocusIndicatorPixels = 24;
 constexpr int kBackgroundWorkTimeoutMs = 60000;
 /// The focus frame may extend this many pixels beyond its widget.
 constexpr int kFocusFrameMargin = 3;
@@ -92,24 +92,26 @@ bool isTabStop(const QWidget &widget)
 }
 
 /// Returns true if `widget` responds to the mouse and is not an internal part of another widget.
-bool isMouseTarget(const QWidget &widget)
+bool isClickableWidget(const QWidget &widget)
 {
     const QWidget *parent = widget.parentWidget();
     const auto *toolButton = qobject_cast<const QToolButton *>(&widget);
     if (toolButton != nullptr && qobject_cast<const QLineEdit *>(parent) != nullptr &&
         toolButton->defaultAction()->objectName().isEmpty())
         return false; // This button is only a status icon inside a line edit.
-    const bool isInternalPart = qobject_cast<const QAbstractSpinBox *>(parent) != nullptr ||
-                                qobject_cast<const QTabBar *>(parent) != nullptr ||
-                                qobject_cast<const QTableView *>(parent) != nullptr ||
-                                qobject_cast<const QHeaderView *>(&widget) != nullptr;
-    return !isInternalPart && (qobject_cast<const QAbstractButton *>(&widget) != nullptr ||
-                               qobject_cast<const QLineEdit *>(&widget) != nullptr ||
-                               qobject_cast<const QAbstractSpinBox *>(&widget) != nullptr ||
-                               qobject_cast<const QComboBox *>(&widget) != nullptr ||
-                               qobject_cast<const QAbstractItemView *>(&widget) != nullptr ||
-                               qobject_cast<const QPlainTextEdit *>(&widget) != nullptr ||
-                               qobject_cast<const QTabBar *>(&widget) != nullptr);
+    const bool isPartOfCompositeWidget =
+        qobject_cast<const QAbstractSpinBox *>(parent) != nullptr ||
+        qobject_cast<const QTabBar *>(parent) != nullptr ||
+        qobject_cast<const QTableView *>(parent) != nullptr ||
+        qobject_cast<const QHeaderView *>(&widget) != nullptr;
+    return !isPartOfCompositeWidget &&
+           (qobject_cast<const QAbstractButton *>(&widget) != nullptr ||
+            qobject_cast<const QLineEdit *>(&widget) != nullptr ||
+            qobject_cast<const QAbstractSpinBox *>(&widget) != nullptr ||
+            qobject_cast<const QComboBox *>(&widget) != nullptr ||
+            qobject_cast<const QAbstractItemView *>(&widget) != nullptr ||
+            qobject_cast<const QPlainTextEdit *>(&widget) != nullptr ||
+            qobject_cast<const QTabBar *>(&widget) != nullptr);
 }
 
 bool hasShortcut(const QWidget &widget)
@@ -162,7 +164,7 @@ void TestKeyboard::tab_reaches_every_clickable_widget()
         for (const QWidget *widget : driver.wizard().findChildren<QWidget *>()) {
             const auto *radio = qobject_cast<const QRadioButton *>(widget);
             const bool isReachedByArrowKeys = radio != nullptr && !radio->isChecked();
-            if (widget->isVisible() && widget->isEnabled() && isMouseTarget(*widget) &&
+            if (widget->isVisible() && widget->isEnabled() && isClickableWidget(*widget) &&
                 !isReachedByArrowKeys && !hasShortcut(*widget) && !tabStops.contains(widget))
                 unreachableWidgets.append(pageName + u": "_s + describeWidget(*widget));
         }
@@ -183,29 +185,30 @@ void TestKeyboard::focus_is_visible()
     QFETCH(const QPalette, palette);
     QApplication::setPalette(palette);
     AllPagesDriver driver;
-    QStringList widgetsWithoutFocusMark;
-    int checkedWidgetCount = 0;
+    QStringList widgetsWithoutFocusIndicator;
+    int inspectedWidgetCount = 0;
     driver.visitPagesAndTabs([&](const QString &pageName) {
         for (QWidget *widget : driver.wizard().findChildren<QWidget *>()) {
             if (!isTabStop(*widget) || widget->visibleRegion().isEmpty())
                 continue;
-            QWidget *otherWidget = driver.find(u"stepList"_s);
-            if (otherWidget == widget)
-                otherWidget = driver.find(u"planButton"_s);
+            QWidget *widgetToTakeFocusAway = driver.find(u"stepList"_s);
+            if (widgetToTakeFocusAway == widget)
+                widgetToTakeFocusAway = driver.find(u"planButton"_s);
             widget->setFocus(Qt::ShortcutFocusReason);
             const QImage focusedImage = driver.grabWidget(*widget);
-            otherWidget->setFocus(Qt::ShortcutFocusReason);
+            widgetToTakeFocusAway->setFocus(Qt::ShortcutFocusReason);
             const int changedPixelCount =
                 countDifferentPixels(focusedImage, driver.grabWidget(*widget));
-            ++checkedWidgetCount;
-            if (changedPixelCount < kMinimumChangedPixels)
-                widgetsWithoutFocusMark.append(
+            ++inspectedWidgetCount;
+            if (changedPixelCount < kMinFocusIndicatorPixels)
+                widgetsWithoutFocusIndicator.append(
                     u"%1: %2 %3"_s.arg(pageName, describeWidget(*widget)).arg(changedPixelCount));
         }
     });
-    widgetsWithoutFocusMark.removeDuplicates();
-    QVERIFY2(widgetsWithoutFocusMark.isEmpty(), qPrintable(widgetsWithoutFocusMark.join(u'\n')));
-    QVERIFY2(checkedWidgetCount > 120, qPrintable(QString::number(checkedWidgetCount)));
+    widgetsWithoutFocusIndicator.removeDuplicates();
+    QVERIFY2(widgetsWithoutFocusIndicator.isEmpty(),
+             qPrintable(widgetsWithoutFocusIndicator.join(u'\n')));
+    QVERIFY2(inspectedWidgetCount > 120, qPrintable(QString::number(inspectedWidgetCount)));
 }
 
 } // namespace das

@@ -43,7 +43,7 @@ struct KeyPairFixture {
     }
     /// Starts computing the planned file changes, as opening the Review page does. Waits until the
     /// button that renews the keystore's certificate appears, and returns false on timeout.
-    bool requestReview()
+    bool requestPreviewAndAwaitKeystore()
     {
         PlannedChanges::of(screen.session).request();
         return QTest::qWaitFor(
@@ -68,7 +68,7 @@ private slots:
         QVERIFY(fixture.screen.find<QCheckBox>("ownKeyPairCheck")->isChecked());
         QVERIFY(!fixture.hasIssue(u"keystore.pending"_s));
         QVERIFY(!ClusterKeys::of(session).reasonNotReady().isEmpty());
-        QVERIFY(fixture.requestReview());
+        QVERIFY(fixture.requestPreviewAndAwaitKeystore());
         QCOMPARE(ClusterKeys::of(session).reasonNotReady(), u""_s);
         QCOMPARE(planFromJson(readFile(session.filePath()).value(), {}).value().security.keystore,
                  u"orders.jks"_s);
@@ -88,10 +88,10 @@ private slots:
     void key_pair_is_reused_after_undo_or_toggling_its_option()
     {
         KeyPairFixture fixture(kNewKeystorePathPlaceholder);
-        QVERIFY(fixture.requestReview());
+        QVERIFY(fixture.requestPreviewAndAwaitKeystore());
         fixture.screen.session.undoStack().undo();
         QCOMPARE(fixture.keystore(), kNewKeystorePathPlaceholder);
-        QVERIFY(fixture.requestReview());
+        QVERIFY(fixture.requestPreviewAndAwaitKeystore());
         auto *box = fixture.screen.find<QCheckBox>("ownKeyPairCheck");
         box->click();
         QCOMPARE(fixture.keystore(), u""_s);
@@ -103,7 +103,7 @@ private slots:
     void renewed_certificate_includes_a_changed_host_name()
     {
         KeyPairFixture fixture(kNewKeystorePathPlaceholder);
-        QVERIFY(fixture.requestReview());
+        QVERIFY(fixture.requestPreviewAndAwaitKeystore());
         fixture.screen.session.update(
             {}, [](ClusterPlan &plan) { plan.nodes[0].hostName = u"new.example.com"_s; });
         QVERIFY(fixture.hasIssue(u"keystore.names"_s));
@@ -114,17 +114,17 @@ private slots:
     void user_supplied_keystore_is_checked_with_its_password()
     {
         KeyPairFixture fixture({});
-        const Result<KeyPair> ownKeyPair =
+        const Result<KeyPair> userSuppliedKeyPair =
             ensureKeyPairExists(fixture.screen.session.plan(), fixture.path(u"own"_s),
                                 u"Own-Secret"_s, CertificateRenewal::Keep);
-        QVERIFY_OK(ownKeyPair);
-        fixture.screen.dialogs.path = ownKeyPair->keystore;
+        QVERIFY_OK(userSuppliedKeyPair);
+        fixture.screen.dialogs.path = userSuppliedKeyPair->keystore;
         fixture.screen.click("chooseKeystoreButton");
         fixture.screen.fill("keystorePasswordEdit", u"wrong"_s);
         QTRY_VERIFY_WITH_TIMEOUT(fixture.hasIssue(u"keystore.unusable"_s), kKeytoolTimeoutMs);
         QVERIFY(readSecretsFileOfPlan(fixture.screen.session.filePath()).value().isEmpty());
         fixture.screen.fill("keystorePasswordEdit", u"Own-Secret"_s);
-        QVERIFY(fixture.requestReview());
+        QVERIFY(fixture.requestPreviewAndAwaitKeystore());
         QVERIFY(!fixture.hasIssue(u"keystore.unusable"_s));
         QCOMPARE(fixture.keystoreFiles(), QStringList{u"own.jks"_s});
     }

@@ -82,17 +82,18 @@ void failIfNotEmpty(const QString &lines)
 /// user or host.
 bool isLanguageNeutral(const QString &text, const QString &plan)
 {
-    static const QRegularExpression prosePattern(u"[A-Za-z]{2,} [a-z]{2,}|^[A-Z]?[a-z]{3,}$"_s);
+    static const QRegularExpression englishWordsPattern(
+        u"[A-Za-z]{2,} [a-z]{2,}|^[A-Z]?[a-z]{3,}$"_s);
     static const QStringList productNames{u"Subversion"_s,   u"Ansible"_s,   u"Spark"_s,
                                           u"HBase master"_s, u"Hazelcast"_s, u"sample"_s,
                                           u"Oracle"_s};
-    return !prosePattern.match(text).hasMatch() || productNames.contains(text) ||
+    return !englishWordsPattern.match(text).hasMatch() || productNames.contains(text) ||
            plan.contains(text);
 }
 
 /// A translator that removes the keyboard mnemonic (&) from untranslated texts. This keeps the test
 /// from reporting clashes between English and translated mnemonics.
-class UntranslatedShortcutRemover : public QTranslator {
+class UntranslatedMnemonicRemover : public QTranslator {
 public:
     QString translate(const char *context, const char *source, const char *disambiguation,
                       int count) const override
@@ -120,22 +121,23 @@ private slots:
     {
         test::PseudoTranslator pseudoTranslator;
         QVERIFY(QCoreApplication::installTranslator(&pseudoTranslator));
-        PageWalker walker;
-        const QString plan = QString::fromUtf8(planToJson(walker.session.plan()));
-        QString untranslatedReport;
-        int translatedCount = 0;
-        walker.visitPages([&](SetupWizard &wizard, const QString &page) {
+        PageWalker pageWalker;
+        const QString plan = QString::fromUtf8(planToJson(pageWalker.session.plan()));
+        QString untranslatedTextsReport;
+        int translatedTextCount = 0;
+        pageWalker.visitPages([&](SetupWizard &wizard, const QString &page) {
             QList<test::WindowText> untranslatedTexts;
             for (const test::WindowText &windowText : test::visibleTextsInWindow(wizard)) {
-                translatedCount += windowText.text.contains(test::kPseudoOpeningBracket) ? 1 : 0;
+                translatedTextCount +=
+                    windowText.text.contains(test::kPseudoOpeningBracket) ? 1 : 0;
                 if (!windowText.text.contains(test::kPseudoOpeningBracket) &&
                     !isLanguageNeutral(windowText.text, plan))
                     untranslatedTexts.append(windowText);
             }
-            untranslatedReport += describeTexts(page, untranslatedTexts);
+            untranslatedTextsReport += describeTexts(page, untranslatedTexts);
         });
-        failIfNotEmpty(untranslatedReport);
-        QVERIFY(translatedCount > 500);
+        failIfNotEmpty(untranslatedTextsReport);
+        QVERIFY(translatedTextCount > 500);
     }
 
     void translated_texts_are_not_clipped_data() { addLanguageRows(); }
@@ -145,58 +147,60 @@ private slots:
         test::PseudoTranslator pseudoTranslator;
         if (code.isEmpty())
             QVERIFY(QCoreApplication::installTranslator(&pseudoTranslator));
-        PageWalker walker;
+        PageWalker pageWalker;
         QSettings().setValue(u"window/language"_s, code.isEmpty() ? u"en"_s : code);
         applySavedLanguage();
-        QString clippedReport;
-        walker.visitPages([&clippedReport](SetupWizard &wizard, const QString &page) {
+        QString clippedTextsReport;
+        pageWalker.visitPages([&clippedTextsReport](SetupWizard &wizard, const QString &page) {
             for (const QSize &size : {kDefaultWindowSize, kSmallWindowSize, wizard.minimumSize()}) {
                 wizard.resize(size);
                 QTest::qWait(0); // Let the layouts settle.
-                clippedReport += describeTexts(page, test::truncatedTexts(wizard));
+                clippedTextsReport += describeTexts(page, test::truncatedTexts(wizard));
             }
         });
-        failIfNotEmpty(clippedReport);
+        failIfNotEmpty(clippedTextsReport);
     }
 
     void shortcuts_are_unique_on_each_page_data() { addLanguageRows(); }
     void shortcuts_are_unique_on_each_page()
     {
         QFETCH(QString, code);
-        PageWalker walker;
+        PageWalker pageWalker;
         QSettings().setValue(u"window/language"_s, code);
         applySavedLanguage();
-        UntranslatedShortcutRemover remover;
+        UntranslatedMnemonicRemover mnemonicRemover;
         if (code != "en"_L1) {
-            QVERIFY(remover.load(u":/das/das-setup_%1.qm"_s.arg(code)));
-            QVERIFY(QCoreApplication::installTranslator(&remover));
+            QVERIFY(mnemonicRemover.load(u":/das/das-setup_%1.qm"_s.arg(code)));
+            QVERIFY(QCoreApplication::installTranslator(&mnemonicRemover));
         }
-        QString duplicatesReport;
-        walker.visitPages([&duplicatesReport](SetupWizard &wizard, const QString &page) {
-            duplicatesReport += describeTexts(page, test::duplicateMnemonics(wizard));
-        });
-        failIfNotEmpty(duplicatesReport);
+        QString duplicateMnemonicsReport;
+        pageWalker.visitPages(
+            [&duplicateMnemonicsReport](SetupWizard &wizard, const QString &page) {
+                duplicateMnemonicsReport += describeTexts(page, test::duplicateMnemonics(wizard));
+            });
+        failIfNotEmpty(duplicateMnemonicsReport);
     }
 
     void language_can_be_changed_while_the_window_is_open()
     {
-        PageWalker walker;
-        WizardWindow window(walker.session);
+        PageWalker pageWalker;
+        WizardWindow window(pageWalker.session);
         window.wizard().show();
-        walker.session.markVisited(u"nodes"_s);
+        pageWalker.session.markVisited(u"nodes"_s);
         QVERIFY(window.wizard().goToStep(u"nodes"_s));
-        walker.session.update(u"change"_s, [](ClusterPlan &plan) { plan.cluster.domain.clear(); });
-        const ClusterPlan planBefore = walker.session.plan();
-        const QString englishMessage = walker.session.issues().first().message;
+        pageWalker.session.update(u"change"_s,
+                                  [](ClusterPlan &plan) { plan.cluster.domain.clear(); });
+        const ClusterPlan planBefore = pageWalker.session.plan();
+        const QString englishMessage = pageWalker.session.issues().first().message;
         const QString heading = window.wizard().page(u"databases"_s)->heading();
 
         emit window.wizard().languageChosen(u"de"_s);
         QTRY_VERIFY(window.wizard().page(u"databases"_s)->heading() != heading);
         QCOMPARE(window.wizard().currentStepId(), u"nodes"_s);
         QVERIFY(window.wizard().isVisible());
-        QVERIFY(walker.session.plan() == planBefore);
-        QVERIFY(walker.session.undoStack().canUndo());
-        QVERIFY(walker.session.issues().first().message != englishMessage);
+        QVERIFY(pageWalker.session.plan() == planBefore);
+        QVERIFY(pageWalker.session.undoStack().canUndo());
+        QVERIFY(pageWalker.session.issues().first().message != englishMessage);
         QCOMPARE(savedLanguageCode(), u"de"_s);
 
         window.setLanguage(u"ar"_s);
@@ -216,11 +220,11 @@ private slots:
 
     void diff_stays_left_to_right_in_a_right_to_left_language()
     {
-        PageWalker walker;
+        PageWalker pageWalker;
         QSettings().setValue(u"window/language"_s, u"ar"_s);
         applySavedLanguage();
         const DiffView *diff = nullptr;
-        walker.visitPages([&diff](SetupWizard &wizard, const QString &page) {
+        pageWalker.visitPages([&diff](SetupWizard &wizard, const QString &page) {
             if (page != "review"_L1)
                 return;
             diff = wizard.findChild<DiffView *>();

@@ -75,14 +75,14 @@ public:
     }
     /// Describes the first difference between the installation folders and their initial snapshot.
     /// Returns an empty string if there is none.
-    QString differenceFromSnapshot() const
+    QString firstChangeSinceSnapshot() const
     {
         return test::firstDifference(test::snapshotTree(homesFolder()), initialSnapshot);
     }
 
     /// Simulates a program that was killed during a deployment. Creates the marker file "open" in
     /// each node's backup folder, which means that the deployment has not finished.
-    void simulateInterruption()
+    void simulateInterruptedDeployment()
     {
         for (const NodePlan &node : plan.nodes) {
             QDir folder(node.home + u"/das-setup-backup"_s);
@@ -111,7 +111,7 @@ private slots:
         fixture.enterPasswords();
         QCOMPARE(fixture.headline(), u"7 nodes will be changed"_s);
         fixture.driver.saveScreenshot(u"write-homes-ready"_s);
-        QCOMPARE(fixture.differenceFromSnapshot(), QString());
+        QCOMPARE(fixture.firstChangeSinceSnapshot(), QString());
         fixture.deployAndWait();
         fixture.driver.saveScreenshot(u"write-homes-done"_s);
         QVERIFY(fixture.page()->validatePage());
@@ -168,16 +168,18 @@ private slots:
         fixture.enterPasswords();
         fixture.deployAndWait();
         const QString logPath = u"/repository/logs/wso2carbon.log"_s;
-        const QString indexPath = u"/repository/data"_s;
-        const QString updatedHome = fixture.home(u"updated"_s);
-        QCOMPARE(QProcess::execute(u"cp"_s, {u"-a"_s, fixture.home(u"indexer2"_s), updatedHome}),
+        const QString indexDataPath = u"/repository/data"_s;
+        const QString newInstallationFolder = fixture.home(u"updated"_s);
+        QCOMPARE(QProcess::execute(u"cp"_s,
+                                   {u"-a"_s, fixture.home(u"indexer2"_s), newInstallationFolder}),
                  0);
-        QCOMPARE(test::runCliCommand({u"undo"_s, updatedHome}).exitCode, 0);
+        QCOMPARE(test::runCliCommand({u"undo"_s, newInstallationFolder}).exitCode, 0);
         QVERIFY(QDir().mkpath(QFileInfo(fixture.home(u"indexer1"_s) + logPath).path()));
-        for (const QString &file : {logPath, indexPath})
+        for (const QString &file : {logPath, indexDataPath})
             QVERIFY_OK(writeFile(fixture.home(u"indexer1"_s) + file, "old", kPublicFileMode));
-        fixture.driver.session().update(u"folder"_s, [&updatedHome](ClusterPlan &plan) {
-            std::ranges::find(plan.nodes, u"indexer1"_s, &NodePlan::id)->home = updatedHome;
+        fixture.driver.session().update(u"folder"_s, [&newInstallationFolder](ClusterPlan &plan) {
+            std::ranges::find(plan.nodes, u"indexer1"_s, &NodePlan::id)->home =
+                newInstallationFolder;
         });
         QVERIFY(fixture.driver.wizard().goToStep(u"review"_s));
         QTRY_VERIFY_WITH_TIMEOUT(fixture.driver.find<QLabel>(u"reviewValues"_s)
@@ -193,9 +195,9 @@ private slots:
         QVERIFY(!fixture.page()->validatePage());
         QTRY_VERIFY_WITH_TIMEOUT(fixture.headline().startsWith(u"Deployed to 1"_s),
                                  test::kBackgroundWorkTimeoutMs);
-        QCOMPARE(readFile(updatedHome + indexPath).value_or("missing"), "old");
+        QCOMPARE(readFile(newInstallationFolder + indexDataPath).value_or("missing"), "old");
 
-        QVERIFY_OK(writeFile(updatedHome + indexPath, "new", kPublicFileMode));
+        QVERIFY_OK(writeFile(newInstallationFolder + indexDataPath, "new", kPublicFileMode));
         fixture.driver.click(u"writeRemedyButton"_s);
         const auto *button = fixture.driver.find<QPushButton>(u"restoreButton"_s);
         QTRY_VERIFY_WITH_TIMEOUT(button->isEnabled() && button->text().startsWith(u"&Restore 1"_s),
@@ -204,7 +206,7 @@ private slots:
         fixture.driver.click(u"restoreButton"_s);
         QTRY_VERIFY_WITH_TIMEOUT(fixture.headline().contains(u"restored"_s),
                                  test::kBackgroundWorkTimeoutMs);
-        QCOMPARE(readFile(fixture.home(u"indexer1"_s) + indexPath).value_or("missing"), "new");
+        QCOMPARE(readFile(fixture.home(u"indexer1"_s) + indexDataPath).value_or("missing"), "new");
     }
 
     void next_button_leaves_the_backups_tab_without_restoring_files()
@@ -248,7 +250,7 @@ private slots:
         fixture.driver.click(u"restoreButton"_s);
         QTRY_VERIFY_WITH_TIMEOUT(fixture.headline().startsWith(u"6 nodes restored"_s),
                                  test::kBackgroundWorkTimeoutMs);
-        QVERIFY(fixture.differenceFromSnapshot().contains(u"receiver2"_s));
+        QVERIFY(fixture.firstChangeSinceSnapshot().contains(u"receiver2"_s));
     }
 
     void edited_file_is_reported_before_a_restore()
@@ -289,12 +291,12 @@ private slots:
         QVERIFY(!fixture.page()->validatePage());
         QVERIFY(fixture.driver.dialogs().confirmations.value(0).contains(u"1 server is running"_s));
         QVERIFY(!fixture.page()->blocksNavigation());
-        QCOMPARE(fixture.differenceFromSnapshot(), QString());
+        QCOMPARE(fixture.firstChangeSinceSnapshot(), QString());
         fixture.driver.dialogs().shouldAcceptQuestions = true;
         fixture.deployAndWait();
     }
 
-    void file_changed_since_it_was_read_is_refused()
+    void deployment_refuses_a_file_that_changed_after_it_was_read()
     {
         LocalDeploymentFixture fixture;
         fixture.enterPasswords();
@@ -307,7 +309,7 @@ private slots:
         QTRY_COMPARE_WITH_TIMEOUT(fixture.headline(), u"The deployment failed"_s,
                                   test::kBackgroundWorkTimeoutMs);
         QVERIFY2(fixture.detail().contains(carbonXmlPath), qPrintable(fixture.detail()));
-        QCOMPARE(fixture.differenceFromSnapshot(), QString());
+        QCOMPARE(fixture.firstChangeSinceSnapshot(), QString());
         fixture.driver.saveScreenshot(u"write-homes-failed"_s);
         fixture.driver.click(u"writeRemedyButton"_s);
         QTRY_COMPARE_WITH_TIMEOUT(fixture.headline(), u"7 nodes will be changed"_s,
@@ -348,7 +350,7 @@ private slots:
         LocalDeploymentFixture fixture;
         fixture.enterPasswords();
         fixture.deployAndWait();
-        fixture.simulateInterruption();
+        fixture.simulateInterruptedDeployment();
         fixture.driver.session().update(
             u"domain"_s, [](ClusterPlan &plan) { plan.cluster.domain = u"other"_s; });
         QTRY_COMPARE_WITH_TIMEOUT(fixture.headline(), u"An earlier deployment was interrupted"_s,
@@ -359,7 +361,7 @@ private slots:
         QCOMPARE(fixture.driver.dialogs().confirmations, QStringList{u"Restore 7 nodes?"_s});
         QTRY_COMPARE_WITH_TIMEOUT(fixture.headline(), u"7 nodes will be changed"_s,
                                   test::kBackgroundWorkTimeoutMs);
-        QCOMPARE(fixture.differenceFromSnapshot(), QString());
+        QCOMPARE(fixture.firstChangeSinceSnapshot(), QString());
     }
 
     void program_offers_to_undo_an_interrupted_deployment_at_startup()
@@ -367,16 +369,16 @@ private slots:
         LocalDeploymentFixture fixture;
         fixture.enterPasswords();
         fixture.deployAndWait();
-        fixture.simulateInterruption();
+        fixture.simulateInterruptedDeployment();
         QStringList homes;
         for (const NodePlan &node : fixture.plan.nodes)
             homes.append(node.home);
-        markFoldersInProgress(homes);
+        recordFoldersBeingDeployed(homes);
         LocalUndo restore;
         restore.offerRestoreAfterInterruption(fixture.driver.dialogs());
         QVERIFY(fixture.driver.dialogs().confirmations.value(0).contains(u"7 nodes"_s));
         QTRY_VERIFY(!restore.isRunning());
-        QTRY_COMPARE_WITH_TIMEOUT(fixture.differenceFromSnapshot(), QString(),
+        QTRY_COMPARE_WITH_TIMEOUT(fixture.firstChangeSinceSnapshot(), QString(),
                                   test::kBackgroundWorkTimeoutMs);
         fixture.driver.dialogs().shownTexts.clear();
         restore.offerRestoreAfterInterruption(fixture.driver.dialogs());
@@ -385,15 +387,15 @@ private slots:
 
     void deployment_in_progress_is_recorded_in_the_settings()
     {
-        const QString settingsKey = u"write/underWay"_s;
+        const QString foldersInProgressKey = u"write/underWay"_s;
         LocalDeploymentFixture fixture;
         fixture.enterPasswords();
-        QVERIFY(!QSettings().contains(settingsKey));
+        QVERIFY(!QSettings().contains(foldersInProgressKey));
         QVERIFY(!fixture.page()->validatePage());
-        QCOMPARE(QSettings().value(settingsKey).toStringList().size(), 7);
+        QCOMPARE(QSettings().value(foldersInProgressKey).toStringList().size(), 7);
         QTRY_COMPARE_WITH_TIMEOUT(fixture.headline(), u"Deployed to 7 nodes"_s,
                                   test::kBackgroundWorkTimeoutMs);
-        QVERIFY(!QSettings().contains(settingsKey));
+        QVERIFY(!QSettings().contains(foldersInProgressKey));
     }
 
     void stopping_leaves_every_installation_folder_unchanged()
@@ -406,7 +408,7 @@ private slots:
                           Qt::LeftButton);
         QTRY_VERIFY(!fixture.page()->blocksNavigation());
         QCOMPARE(fixture.headline(), u"Stopped. No node was configured"_s);
-        QCOMPARE(fixture.differenceFromSnapshot(), QString());
+        QCOMPARE(fixture.firstChangeSinceSnapshot(), QString());
     }
 };
 

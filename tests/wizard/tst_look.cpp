@@ -26,11 +26,11 @@ QPalette createPalette(QRgb window, QRgb base, QRgb text)
 
 qreal luminance(const QColor &colour)
 {
-    const auto linearize = [](qreal channel) {
+    const auto srgbToLinear = [](qreal channel) {
         return channel <= 0.03928 ? channel / 12.92 : std::pow((channel + 0.055) / 1.055, 2.4);
     };
-    return 0.2126 * linearize(colour.redF()) + 0.7152 * linearize(colour.greenF()) +
-           0.0722 * linearize(colour.blueF());
+    return 0.2126 * srgbToLinear(colour.redF()) + 0.7152 * srgbToLinear(colour.greenF()) +
+           0.0722 * srgbToLinear(colour.blueF());
 }
 
 /// Returns the contrast ratio of two colours, as WCAG defines it.
@@ -121,12 +121,12 @@ private slots:
                                  .toImage()
                                  .convertToFormat(QImage::Format_ARGB32);
         QCOMPARE(image.size(), QSize(32, 32));
-        bool isPainted = false;
+        bool hasPixelInIconColour = false;
         for (int y = 0; y < image.height(); ++y) {
             for (int x = 0; x < image.width(); ++x)
-                isPainted = isPainted || image.pixelColor(x, y) == colour;
+                hasPixelInIconColour = hasPixelInIconColour || image.pixelColor(x, y) == colour;
         }
-        QVERIFY(isPainted);
+        QVERIFY(hasPixelInIconColour);
     }
 
     void icon_follows_the_palette()
@@ -169,9 +169,9 @@ private slots:
         QFont font = QApplication::font();
         font.setPointSizeF(10);
         const Grid grid(font);
-        const Grid largerGrid(scaledFont(font, 1.5));
-        QCOMPARE_GT(largerGrid.lines(), grid.lines());
-        QCOMPARE_GT(largerGrid.chars(10), grid.chars(10));
+        const Grid gridForLargerFont(scaledFont(font, 1.5));
+        QCOMPARE_GT(gridForLargerFont.lines(), grid.lines());
+        QCOMPARE_GT(gridForLargerFont.chars(10), grid.chars(10));
         QCOMPARE(scaledFont(font, 0.9).pointSizeF(), 9.0);
     }
 };

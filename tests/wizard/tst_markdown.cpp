@@ -75,12 +75,12 @@ private slots:
         QFETCH(const int, field);
         const PlanTextField &planField = test::planTextFields()[field];
         const QTemporaryDir folder;
-        const QStringList harmlessLines =
+        const QStringList linesForHarmlessValue =
             renderDocuments(test::samplePlanWithValue(planField, kHarmlessValue, folder.path()));
         for (const HostileValue &value : test::hostileValues()) {
-            const ClusterPlan hostilePlan =
+            const ClusterPlan planWithHostileValue =
                 test::samplePlanWithValue(planField, value.value, folder.path());
-            const QStringList actualLines = renderDocuments(hostilePlan);
+            const QStringList actualLines = renderDocuments(planWithHostileValue);
             const bool isJarPath = QByteArrayView(planField.where).endsWith("Jar") ||
                                    QByteArrayView(planField.where).endsWith("Jars");
             // Skip test values that do not appear in full in the generated documents. This is the
@@ -88,7 +88,7 @@ private slots:
             // which the documents show only the file name.
             if (actualLines.isEmpty() || (isJarPath && value.value.contains(u'/')))
                 continue;
-            QStringList expected = harmlessLines;
+            QStringList expected = linesForHarmlessValue;
             expected.replaceInStrings(kHarmlessValue, value.value);
             QCOMPARE(actualLines.size(), expected.size());
             for (qsizetype i = 0; i < actualLines.size(); ++i)

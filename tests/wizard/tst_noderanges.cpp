@@ -57,9 +57,10 @@ void TestNodeRanges::range_expands_to_its_values()
 {
     QFETCH(QString, text);
     QFETCH(QStringList, values);
-    const auto expanded = expandRangePatterns(text);
-    QVERIFY2(expanded.has_value(), qPrintable(expanded ? QString() : expanded.error().message));
-    QCOMPARE(*expanded, values);
+    const auto expandedValues = expandRangePatterns(text);
+    QVERIFY2(expandedValues.has_value(),
+             qPrintable(expandedValues ? QString() : expandedValues.error().message));
+    QCOMPARE(*expandedValues, values);
 }
 
 void TestNodeRanges::invalid_range_is_refused_with_its_position_data()
@@ -89,10 +90,11 @@ void TestNodeRanges::invalid_range_is_refused_with_its_position()
     QFETCH(QString, text);
     QFETCH(qsizetype, position);
     QFETCH(QString, part);
-    const auto expanded = expandRangePatterns(text);
-    QVERIFY(!expanded.has_value());
-    QCOMPARE(expanded.error().message.section(u"at character "_s, 1).toInt(), position + 1);
-    QVERIFY2(expanded.error().message.contains(part), qPrintable(expanded.error().message));
+    const auto expandedValues = expandRangePatterns(text);
+    QVERIFY(!expandedValues.has_value());
+    QCOMPARE(expandedValues.error().message.section(u"at character "_s, 1).toInt(), position + 1);
+    QVERIFY2(expandedValues.error().message.contains(part),
+             qPrintable(expandedValues.error().message));
 }
 
 void TestNodeRanges::names_addresses_and_folders_are_incremented_data()
@@ -182,11 +184,11 @@ void TestNodeRanges::nodes_on_one_host_get_free_ports()
     QCOMPARE(nodeOnNewHost.portOffset, 0);
 
     // validate() must report no issue about the chosen ports.
-    ClusterPlan extendedPlan = plan;
+    ClusterPlan planWithAddedNodes = plan;
     node.id = u"indexer3"_s;
     thirdNode.id = u"indexer4"_s;
-    extendedPlan.nodes += {node, thirdNode};
-    for (const Issue &issue : validate(extendedPlan, profileById(plan.product)))
+    planWithAddedNodes.nodes += {node, thirdNode};
+    for (const Issue &issue : validate(planWithAddedNodes, profileById(plan.product)))
         QVERIFY2(!issue.id.contains("port"_L1), qPrintable(issue.message));
 }
 

@@ -28,7 +28,7 @@ private slots:
     void init() { showNodesPage(samplePlan(Pattern::FullyDistributed, u"wso2das-3.0.0"_s)); }
     void cleanup() { m_driver.reset(); }
 
-    void insert_adds_a_node_below();
+    void insert_key_adds_a_node_below_the_current_row();
     void shortcuts_duplicate_remove_and_move_nodes();
     void typing_in_a_selection_changes_all_rows();
     void leaving_an_editor_unchanged_changes_nothing();
@@ -36,7 +36,7 @@ private slots:
     void checkbox_click_toggles_the_role_of_all_selected_rows();
     void fill_down_copies_or_increments_the_first_value();
     void enter_moves_to_the_cell_below();
-    void port_out_of_range_is_kept_and_disables_next();
+    void out_of_range_port_is_kept_and_disables_the_next_button();
     void paste_changes_nothing_until_it_is_accepted();
     void user_can_choose_the_meaning_of_pasted_columns();
     void single_value_is_pasted_into_the_current_cell();
@@ -71,7 +71,7 @@ private:
         return nodeIds;
     }
     /// Replaces the text of the current cell by typing `text`, and presses Enter.
-    void typeInto(const QString &text)
+    void typeIntoCurrentCell(const QString &text)
     {
         QTest::keyClick(&table(), text.front().toLatin1()); // The first key opens the editor.
         auto *edit = m_driver->find<QLineEdit>(u"nodeCellEdit"_s);
@@ -86,14 +86,14 @@ private:
     std::unique_ptr<test::WizardDriver> m_driver;
 };
 
-void TestNodesPage::insert_adds_a_node_below()
+void TestNodesPage::insert_key_adds_a_node_below_the_current_row()
 {
     table().goToCell(model().cell(1, NodeColumn::Address));
     QTest::keyClick(&table(), Qt::Key_Insert);
     QCOMPARE(nodeIds().value(2), u"receiver3"_s);
     QCOMPARE(plan().nodes[2].ip, QString());
     QCOMPARE(undoStack().undoText(), u"add node"_s);
-    typeInto(u"10.0.0.7"_s); // The address cell of the new node has the focus.
+    typeIntoCurrentCell(u"10.0.0.7"_s); // The address cell of the new node has the focus.
     QTRY_COMPARE(plan().nodes[2].ip, u"10.0.0.7"_s);
     undoStack().undo();
     undoStack().undo();
@@ -188,17 +188,17 @@ void TestNodesPage::enter_moves_to_the_cell_below()
     table().goToCell(model().cell(0, NodeColumn::Address));
     for (const char *address : {"10.0.0.1", "10.0.0.2"}) {
         const int row = table().currentIndex().row();
-        typeInto(QLatin1StringView(address));
+        typeIntoCurrentCell(QLatin1StringView(address));
         QTRY_COMPARE(table().currentIndex(), model().cell(row + 1, NodeColumn::Address));
     }
     QCOMPARE(plan().nodes[0].ip, u"10.0.0.1"_s);
     QCOMPARE(plan().nodes[1].ip, u"10.0.0.2"_s);
 }
 
-void TestNodesPage::port_out_of_range_is_kept_and_disables_next()
+void TestNodesPage::out_of_range_port_is_kept_and_disables_the_next_button()
 {
     table().goToCell(model().cell(0, NodeColumn::Port));
-    typeInto(u"99999"_s);
+    typeIntoCurrentCell(u"99999"_s);
     QTRY_COMPARE(plan().nodes[0].port, 99999);
     QVERIFY(!m_driver->isNextEnabled());
 }
@@ -245,11 +245,11 @@ void TestNodesPage::user_can_choose_the_meaning_of_pasted_columns()
     QCOMPARE(preview->model()->index(0, 2).data().toString(), u"Node"_s);
     preview->setCurrentIndex(preview->model()->index(0, 2));
     QTest::keyClick(preview, Qt::Key_F2);
-    auto *choiceBox = m_driver->find<QComboBox>(u"cellChoiceBox"_s);
-    const int hostNameIndex = choiceBox->findText(u"Host name"_s);
+    auto *columnMeaningComboBox = m_driver->find<QComboBox>(u"cellChoiceBox"_s);
+    const int hostNameIndex = columnMeaningComboBox->findText(u"Host name"_s);
     QVERIFY(hostNameIndex > 0);
-    choiceBox->setCurrentIndex(hostNameIndex);
-    emit choiceBox->activated(hostNameIndex);
+    columnMeaningComboBox->setCurrentIndex(hostNameIndex);
+    emit columnMeaningComboBox->activated(hostNameIndex);
     QTRY_COMPARE(preview->model()->index(0, 2).data().toString(), u"Host name"_s);
     m_driver->click(u"pasteAcceptButton"_s);
     // No node is added: pasted rows that have no node name update the first existing nodes.
@@ -299,7 +299,7 @@ void TestNodesPage::dragging_a_row_number_reorders_the_nodes()
 void TestNodesPage::range_in_a_cell_fills_the_rows_below()
 {
     table().goToCell(model().cell(5, NodeColumn::Address));
-    typeInto(u"10.0.0.[25-27]"_s);
+    typeIntoCurrentCell(u"10.0.0.[25-27]"_s);
     QTRY_COMPARE(plan().nodes.size(), 8);
     QCOMPARE(plan().nodes[4].ip, u"192.0.2.24"_s);
     for (int i = 0; i < 3; ++i)
@@ -308,7 +308,7 @@ void TestNodesPage::range_in_a_cell_fills_the_rows_below()
     QCOMPARE(undoStack().count(), 1);
 
     table().goToCell(model().cell(0, NodeColumn::Address));
-    typeInto(u"10.0.0.[1-"_s);
+    typeIntoCurrentCell(u"10.0.0.[1-"_s);
     QTRY_VERIFY(!m_driver->isNextEnabled());
     QCOMPARE(plan().nodes[1].ip, u"192.0.2.21"_s);
 }
@@ -408,7 +408,7 @@ void TestNodesPage::empty_state_is_shown_only_without_nodes()
 void TestNodesPage::range_adds_two_hundred_nodes_with_unique_names()
 {
     table().goToCell(model().cell(6, NodeColumn::Address));
-    typeInto(u"10.0.0.[1-201]"_s);
+    typeIntoCurrentCell(u"10.0.0.[1-201]"_s);
     QTRY_COMPARE(plan().nodes.size(), 207);
     const QStringList names = nodeIds();
     QCOMPARE(QSet<QString>(names.cbegin(), names.cend()).size(), 207);

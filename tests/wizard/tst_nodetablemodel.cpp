@@ -32,17 +32,17 @@ private:
 
     std::unique_ptr<PlanSession> m_session;
     std::unique_ptr<NodeTableModel> m_model;
-    std::unique_ptr<QAbstractItemModelTester> m_tester;
+    std::unique_ptr<QAbstractItemModelTester> m_modelTester;
 };
 
 void TestNodeTableModel::init()
 {
-    m_tester.reset();
+    m_modelTester.reset();
     m_model.reset();
     m_session = std::make_unique<PlanSession>();
     m_session->start(samplePlan(Pattern::FullyDistributed, u"wso2das-3.0.0"_s));
     m_model = std::make_unique<NodeTableModel>(*m_session);
-    m_tester = std::make_unique<QAbstractItemModelTester>(
+    m_modelTester = std::make_unique<QAbstractItemModelTester>(
         m_model.get(), QAbstractItemModelTester::FailureReportingMode::QtTest);
 }
 
@@ -101,14 +101,14 @@ void TestNodeTableModel::model_follows_plan_changes_and_undo()
 
 void TestNodeTableModel::rows_keep_their_identity_when_moved()
 {
-    const QPersistentModelIndex dashboardCell = m_model->cell(6, NodeColumn::Address);
+    const QPersistentModelIndex dashboardNodeAddressCell = m_model->cell(6, NodeColumn::Address);
     m_session->update(u"move"_s, [](ClusterPlan &plan) { plan.nodes.move(6, 1); });
-    QCOMPARE(dashboardCell.row(), 1);
-    QCOMPARE(dashboardCell.data().toString(), u"192.0.2.26"_s);
+    QCOMPARE(dashboardNodeAddressCell.row(), 1);
+    QCOMPARE(dashboardNodeAddressCell.data().toString(), u"192.0.2.26"_s);
     m_session->update(u"add"_s, [](ClusterPlan &plan) { addNode(plan, nullptr, 0); });
-    QCOMPARE(dashboardCell.row(), 2);
+    QCOMPARE(dashboardNodeAddressCell.row(), 2);
     m_session->update(u"remove"_s, [](ClusterPlan &plan) { removeRows(plan, {2}); });
-    QVERIFY(!dashboardCell.isValid());
+    QVERIFY(!dashboardNodeAddressCell.isValid());
 }
 
 void TestNodeTableModel::changing_one_value_emits_data_changed()

@@ -83,10 +83,10 @@ class TestPackChoice : public QObject {
 private slots:
     void choosing_a_pack_sets_source_and_product_in_one_step();
     void typing_a_path_is_one_undo_step();
-    void zip_can_be_dropped();
+    void product_zip_can_be_chosen_by_drag_and_drop();
     void plan_file_is_not_taken_as_a_pack();
-    void unusable_pack_disables_next_data();
-    void unusable_pack_disables_next();
+    void unusable_product_pack_disables_the_next_button_data();
+    void unusable_product_pack_disables_the_next_button();
     void pack_without_a_version_asks_for_the_version();
     void missing_pack_is_a_warning();
     void window_can_close_while_a_pack_is_inspected();
@@ -95,7 +95,7 @@ private slots:
     void traces_of_an_earlier_server_run_are_reported();
     void missing_jars_are_reported_at_their_fields();
     void local_installation_folders_are_checked();
-    void only_the_last_chosen_path_is_used();
+    void only_the_last_chosen_product_pack_is_used();
 };
 
 void TestPackChoice::choosing_a_pack_sets_source_and_product_in_one_step()
@@ -127,7 +127,7 @@ void TestPackChoice::typing_a_path_is_one_undo_step()
     QCOMPARE(driver.session().undoStack().count(), 1);
 }
 
-void TestPackChoice::zip_can_be_dropped()
+void TestPackChoice::product_zip_can_be_chosen_by_drag_and_drop()
 {
     test::WizardDriver driver(planForProduct(u"wso2das-3.1.0"_s));
     const Result<QString> zip = writeSamplePack(driver.files().path(u"packs"_s));
@@ -157,7 +157,7 @@ void TestPackChoice::plan_file_is_not_taken_as_a_pack()
     QVERIFY(driver.find<QLineEdit>(u"sourceEdit"_s)->text().isEmpty());
 }
 
-void TestPackChoice::unusable_pack_disables_next_data()
+void TestPackChoice::unusable_product_pack_disables_the_next_button_data()
 {
     QTest::addColumn<QString>("versionLine"); // If empty, the test uses an invalid zip.
     QTest::addColumn<QString>("title");
@@ -172,7 +172,7 @@ void TestPackChoice::unusable_pack_disables_next_data()
                                 << u"cannot be opened as a zip"_s;
 }
 
-void TestPackChoice::unusable_pack_disables_next()
+void TestPackChoice::unusable_product_pack_disables_the_next_button()
 {
     QFETCH(const QString, versionLine);
     QFETCH(const QString, title);
@@ -281,15 +281,15 @@ void TestPackChoice::traces_of_an_earlier_server_run_are_reported()
                          "WSO2 Data Analytics Server v" + version.toUtf8(), kPublicFileMode));
     driver.fill(u"sourceEdit"_s, folder);
     QTRY_VERIFY(!visibleLabelTexts(driver, u"recognisedTitle"_s).isEmpty());
-    const QStringList notices = visibleLabelTexts(driver, u"noticeTitle"_s);
-    QCOMPARE_EQ(notices.size(), notice.isEmpty() ? 0 : 1);
+    const QStringList noticeTitles = visibleLabelTexts(driver, u"noticeTitle"_s);
+    QCOMPARE_EQ(noticeTitles.size(), notice.isEmpty() ? 0 : 1);
     QVERIFY(driver.isNextEnabled());
     const QList<Issue> pageIssues = driver.wizard().page(u"start"_s)->pageIssues();
-    QCOMPARE_EQ(pageIssues.size(), notices.size());
+    QCOMPARE_EQ(pageIssues.size(), noticeTitles.size());
     if (notice.isEmpty())
         return;
-    QVERIFY2(notices.first().contains(notice), qPrintable(notices.first()));
-    QCOMPARE(pageIssues.first().message, notices.first());
+    QVERIFY2(noticeTitles.first().contains(notice), qPrintable(noticeTitles.first()));
+    QCOMPARE(pageIssues.first().message, noticeTitles.first());
 
     // The warning about the product pack also appears in the window's list of all issues.
     // Activating it there opens the Product page.
@@ -298,7 +298,7 @@ void TestPackChoice::traces_of_an_earlier_server_run_are_reported()
     driver.click(u"allFindingsButton"_s);
     auto *list = driver.find<IssuesView>(u"allFindingsList"_s);
     const QModelIndexList matchingRows = list->model()->match(
-        list->model()->index(0, 0), Qt::DisplayRole, notices.first(), -1, Qt::MatchExactly);
+        list->model()->index(0, 0), Qt::DisplayRole, noticeTitles.first(), -1, Qt::MatchExactly);
     QCOMPARE_EQ(matchingRows.size(), 1);
     emit list->activated(matchingRows.first());
     QCOMPARE(driver.wizard().currentStepId(), u"start"_s);
@@ -345,7 +345,7 @@ void TestPackChoice::local_installation_folders_are_checked()
     QCOMPARE(folderIssueRuleIds(), QStringList());
 }
 
-void TestPackChoice::only_the_last_chosen_path_is_used()
+void TestPackChoice::only_the_last_chosen_product_pack_is_used()
 {
     test::WizardDriver driver(planForProduct(u"wso2das-3.1.0"_s));
     driver.dialogs().path = unpackSamplePack(driver.files(), {});

@@ -33,7 +33,7 @@ private slots:
         QCOMPARE(recoveryFiles(folder), QStringList());
     }
 
-    void recovery_file_of_a_crash_is_found_until_discarded()
+    void recovery_file_left_by_a_crash_is_offered_until_discarded()
     {
         const QTemporaryDir folder;
         {

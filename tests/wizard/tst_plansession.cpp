@@ -124,7 +124,7 @@ private slots:
         QCOMPARE(changedSpy.count(), 1);
     }
 
-    void value_not_yet_entered_is_missing_and_not_an_error()
+    void value_not_yet_entered_is_reported_as_missing_not_as_an_error()
     {
         PlanSession session;
         session.start(createInitialPlan(Pattern::FullyDistributed, defaultProductId()));
@@ -286,7 +286,7 @@ private slots:
         QCOMPARE(matchesAnySettingPrefix(where, {u"mysql"_s}), isUnderMysql);
     }
 
-    void saved_plan_is_opened_again()
+    void saved_plan_can_be_reopened()
     {
         const QTemporaryDir folder;
         const QString path = folder.filePath(u"orders.dasplan"_s);

@@ -195,7 +195,7 @@ private slots:
         QVERIFY(!list->isVisible());
     }
 
-    void enter_imports_and_stays_on_the_page()
+    void enter_key_starts_the_import_without_leaving_the_page()
     {
         WizardDriver driver(newInitialPlan());
         driver.click(u"readClusterButton"_s);

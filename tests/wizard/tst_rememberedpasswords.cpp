@@ -25,11 +25,11 @@ struct PageWithKeyring {
         keyring.entries = entries;
         keyring.replyStatus = keyringStatus;
         RememberedPasswords::of(screen.session).setKeyring(keyring);
-        waitForLookup();
+        waitForKeyringLookup();
     }
 
     /// Waits long enough for the delayed keyring lookup that follows typing.
-    static void waitForLookup() { QTest::qWait(600); }
+    static void waitForKeyringLookup() { QTest::qWait(600); }
     QString databasePassword() const
     {
         return screen.session.secrets().value(kDatabasePasswordName);
@@ -58,13 +58,13 @@ private slots:
     void remember_checkbox_is_hidden_without_a_keyring();
     void keyring_fills_the_passwords_of_both_pages();
     void typed_password_takes_precedence_over_the_keyring();
-    void changing_host_or_user_looks_up_its_own_password();
+    void changing_host_or_user_looks_up_the_matching_password();
     void new_plan_looks_up_the_password_again();
     void password_is_not_stored_unless_requested();
     void checkbox_stores_and_deletes_the_password();
     void remembered_password_is_kept_up_to_date();
     void locked_keyring_is_reported();
-    void reply_for_a_destroyed_session_is_ignored();
+    void keyring_reply_for_a_destroyed_session_is_ignored();
 };
 
 void TestRememberedPasswords::remember_checkbox_is_hidden_without_a_keyring()
@@ -97,24 +97,24 @@ void TestRememberedPasswords::typed_password_takes_precedence_over_the_keyring()
     ShownPageFixture<DatabasesPage> screen;
     RememberedPasswords::of(screen.session).setKeyring(keyring);
     QTest::keyClicks(screen.find<QLineEdit>("mysqlPasswordEdit"), u"typed"_s);
-    DatabasesFixture::waitForLookup();
+    DatabasesFixture::waitForKeyringLookup();
     QCOMPARE(screen.find<QLineEdit>("mysqlPasswordEdit")->text(), u"typed"_s);
     QCOMPARE(keyring.entries.value(kMysqlKeyringEntry), u"s3cret"_s);
 }
 
-void TestRememberedPasswords::changing_host_or_user_looks_up_its_own_password()
+void TestRememberedPasswords::changing_host_or_user_looks_up_the_matching_password()
 {
     const DatabasesFixture databasesPage(
         {{kMysqlKeyringEntry, u"s3cret"_s}, {u"mysql://root@db2:3306"_s, u"two"_s}});
-    const int readCountBefore = databasesPage.keyring.readCount;
+    const int keyringReadCountBefore = databasesPage.keyring.readCount;
     databasesPage.screen.fill("mysqlHostEdit", u"db2"_s);
     QCOMPARE(databasesPage.databasePassword(), QString());
-    databasesPage.waitForLookup();
+    databasesPage.waitForKeyringLookup();
     QCOMPARE(databasesPage.databasePassword(), u"two"_s);
     // The keyring is read once, not for each typed letter.
-    QCOMPARE(databasesPage.keyring.readCount, readCountBefore + 1);
+    QCOMPARE(databasesPage.keyring.readCount, keyringReadCountBefore + 1);
     databasesPage.screen.fill("mysqlUserEdit", u"das"_s);
-    databasesPage.waitForLookup();
+    databasesPage.waitForKeyringLookup();
     QCOMPARE(databasesPage.databasePassword(), QString());
     QVERIFY(!databasesPage.screen.find<QCheckBox>("mysqlRememberCheck")->isChecked());
 }
@@ -124,7 +124,7 @@ void TestRememberedPasswords::new_plan_looks_up_the_password_again()
     DatabasesFixture databasesPage({{kMysqlKeyringEntry, u"s3cret"_s}});
     databasesPage.screen.session.start(databasesPage.screen.session.plan());
     QCOMPARE(databasesPage.databasePassword(), QString());
-    databasesPage.waitForLookup();
+    databasesPage.waitForKeyringLookup();
     QCOMPARE(databasesPage.databasePassword(), u"s3cret"_s);
 }
 
@@ -134,7 +134,7 @@ void TestRememberedPasswords::password_is_not_stored_unless_requested()
     const auto *box = databasesPage.screen.find<QCheckBox>("mysqlRememberCheck");
     QVERIFY(box->isVisible() && !box->isEnabled() && !box->isChecked());
     databasesPage.screen.fill("mysqlPasswordEdit", u"s3cret"_s);
-    databasesPage.waitForLookup();
+    databasesPage.waitForKeyringLookup();
     QVERIFY(box->isEnabled() && !box->isChecked());
     QVERIFY(databasesPage.keyring.entries.isEmpty());
 }
@@ -144,12 +144,12 @@ void TestRememberedPasswords::checkbox_stores_and_deletes_the_password()
     const DatabasesFixture databasesPage;
     databasesPage.screen.fill("mysqlPasswordEdit", u"s3cret"_s);
     databasesPage.screen.click("mysqlRememberCheck");
-    databasesPage.waitForLookup();
+    databasesPage.waitForKeyringLookup();
     QCOMPARE(databasesPage.keyring.entries,
              (QMap<QString, QString>{{kMysqlKeyringEntry, u"s3cret"_s}}));
     QVERIFY(databasesPage.showsText(u"in the keyring, not in the plan"_s));
     databasesPage.screen.click("mysqlRememberCheck");
-    databasesPage.waitForLookup();
+    databasesPage.waitForKeyringLookup();
     QVERIFY(databasesPage.keyring.entries.isEmpty());
     QVERIFY(!databasesPage.screen.find<QCheckBox>("mysqlRememberCheck")->isChecked());
     QCOMPARE(databasesPage.databasePassword(), u"s3cret"_s);
@@ -159,10 +159,10 @@ void TestRememberedPasswords::remembered_password_is_kept_up_to_date()
 {
     const DatabasesFixture databasesPage({{kMysqlKeyringEntry, u"s3cret"_s}});
     databasesPage.screen.fill("mysqlPasswordEdit", u"new"_s);
-    databasesPage.waitForLookup();
+    databasesPage.waitForKeyringLookup();
     QCOMPARE(databasesPage.keyring.entries.value(kMysqlKeyringEntry), u"new"_s);
     databasesPage.screen.fill("mysqlPasswordEdit", {});
-    databasesPage.waitForLookup();
+    databasesPage.waitForKeyringLookup();
     QVERIFY(databasesPage.keyring.entries.isEmpty());
 }
 
@@ -171,12 +171,12 @@ void TestRememberedPasswords::locked_keyring_is_reported()
     const DatabasesFixture databasesPage({}, KeyringReply::Denied);
     databasesPage.screen.fill("mysqlPasswordEdit", u"s3cret"_s);
     databasesPage.screen.click("mysqlRememberCheck");
-    databasesPage.waitForLookup();
+    databasesPage.waitForKeyringLookup();
     QVERIFY(databasesPage.showsText(u"The keyring is locked"_s));
     QVERIFY(!databasesPage.screen.find<QCheckBox>("mysqlRememberCheck")->isChecked());
 }
 
-void TestRememberedPasswords::reply_for_a_destroyed_session_is_ignored()
+void TestRememberedPasswords::keyring_reply_for_a_destroyed_session_is_ignored()
 {
     FakeKeyring keyring;
     {

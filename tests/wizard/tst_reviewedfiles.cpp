@@ -82,7 +82,7 @@ public:
     }
 
     /// Reviews and deploys the plan, and verifies that exactly the reviewed files were written.
-    void deployAsReviewed(const QString &targetName)
+    void deployAndVerifyReviewedFiles(const QString &targetName)
     {
         collectReviewedFiles();
         QVERIFY(!reviewedFiles.isEmpty());
@@ -111,7 +111,7 @@ public:
     /// that cluster. The node indexer2 gets a different cluster domain than the others.
     void importCluster(bool usesSnapshots)
     {
-        deployAsReviewed(u"homes"_s);
+        deployAndVerifyReviewedFiles(u"homes"_s);
         const QString axis2 = plan.node(u"indexer2")->home + kAxis2File;
         QVERIFY_OK(writeFile(axis2, readFile(axis2)->replace(plan.cluster.domain.toUtf8(), "odd"),
                              kPublicFileMode));
@@ -124,9 +124,9 @@ public:
             if (usesSnapshots)
                 runShell(u"sh snapshot.sh homes/%1 >%1.snapshot"_s.arg(node.id));
         }
-        const auto openedHomes = openHomes(paths);
-        QVERIFY(openedHomes);
-        const ImportedCluster cluster = importHomes(*openedHomes).value();
+        const auto openedInstallations = openHomes(paths);
+        QVERIFY(openedInstallations);
+        const ImportedCluster cluster = importHomes(*openedInstallations).value();
         ClusterPlan importedPlan = cluster.plan;
         for (NodePlan &node : importedPlan.nodes) // The import has to guess some of the roles.
             node.roles = plan.node(node.id)->roles;
@@ -140,7 +140,7 @@ public:
                                 [](ClusterPlan &edited) { edited.connection().host = u"db2"_s; });
     }
 
-    void setSignInResult(ProbeStatus status)
+    void setDatabaseSignInResult(ProbeStatus status)
     {
         ConnectionTests::of(driver.session()).setTaskFactory([status](const ProbeInput &) {
             return QList{test::fakeConnectionTest(kDatabaseProbeName, u"db"_s,
@@ -197,7 +197,7 @@ private slots:
     {
         QFETCH(QString, way);
         LocalClusterFixture window;
-        window.deployAsReviewed(way);
+        window.deployAndVerifyReviewedFiles(way);
         const qsizetype firstDeploymentFileCount = window.reviewedFiles.size();
         window.collectReviewedFiles();
         QCOMPARE(window.labelText(u"reviewHeadline"_s), u"No pending changes"_s);
@@ -211,7 +211,7 @@ private slots:
                      .contains(window.plan.connection().host + u" → db2 (7 nodes)"_s),
                  qPrintable(window.labelText(u"reviewValues"_s)));
         window.driver.saveScreenshot(u"review-second"_s);
-        window.deployAsReviewed(way);
+        window.deployAndVerifyReviewedFiles(way);
         QCOMPARE_LT(window.reviewedFiles.size(), firstDeploymentFileCount);
         QVERIFY(window.productFiles().values().join().contains("db-works"));
     }
@@ -225,10 +225,10 @@ private slots:
         window.driver.session().setSecret(kDatabasePasswordName, u"db-mistyped"_s);
         window.collectReviewedFiles();
         window.driver.saveScreenshot(u"review-imported"_s);
-        const Issue domainIssue = window.driver.session().allIssues().value(0);
-        QCOMPARE(domainIssue.id, u"import.domain"_s);
-        QCOMPARE(domainIssue.where, u"nodes/5/id"_s);
-        window.deployAsReviewed(way);
+        const Issue clusterDomainIssue = window.driver.session().allIssues().value(0);
+        QCOMPARE(clusterDomainIssue.id, u"import.domain"_s);
+        QCOMPARE(clusterDomainIssue.where, u"nodes/5/id"_s);
+        window.deployAndVerifyReviewedFiles(way);
         QCOMPARE(window.driver.session().importIssues().isEmpty(), way == "homes"_L1);
         QCOMPARE(window.reviewedFiles.keys(), QStringList(u"indexer2"_s + kAxis2File));
         QVERIFY(!window.productFiles().values().join().contains("db-mistyped"));
@@ -256,9 +256,9 @@ private slots:
     void new_password_is_deployed_only_after_a_successful_connection_test()
     {
         LocalClusterFixture window;
-        window.deployAsReviewed(u"homes"_s);
+        window.deployAndVerifyReviewedFiles(u"homes"_s);
         window.collectReviewedFiles();
-        window.setSignInResult(ProbeStatus::Failed);
+        window.setDatabaseSignInResult(ProbeStatus::Failed);
         window.driver.click(u"changePasswordButton"_s);
         window.driver.fill(u"newPasswordEdit"_s, u"db-new"_s);
         window.driver.click(u"useNewPasswordButton"_s);
@@ -268,10 +268,10 @@ private slots:
         QVERIFY(window.labelText(u"reviewNotes"_s).contains(u"another MySQL password"_s));
         window.driver.saveScreenshot(u"review-password-refused"_s);
 
-        window.setSignInResult(ProbeStatus::Passed);
+        window.setDatabaseSignInResult(ProbeStatus::Passed);
         window.driver.click(u"useNewPasswordButton"_s);
         QTRY_VERIFY(!window.driver.find(u"passwordChange"_s)->isVisible());
-        window.deployAsReviewed(u"homes"_s);
+        window.deployAndVerifyReviewedFiles(u"homes"_s);
         const QByteArray contents = window.productFiles().values().join();
         QVERIFY(contents.contains("db-new") && !contents.contains("db-works"));
         QVERIFY(contents.contains("svn-works"));

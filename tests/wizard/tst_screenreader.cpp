@@ -20,7 +20,7 @@ const QStringList kControlRoles{u"push button"_s,   u"toggle button"_s, u"check 
                                 u"list"_s,          u"list item"_s,     u"menu item"_s,
                                 u"page tab"_s,      u"canvas"_s,        u"table column header"_s};
 
-bool isControl(const QJsonObject &node)
+bool isInteractiveControl(const QJsonObject &node)
 {
     // Table cells may be empty, so they need no name.
     const QString role = node[u"role"_s].toString();
@@ -67,21 +67,21 @@ void TestScreenReader::every_control_of_every_page_has_a_name()
     QCOMPARE(pages.keys().size(), titles.size());
     // Every page shows Next, Back, the plan menu, Undo, Redo, the issues button, the step list and
     // one list item for each step.
-    const qsizetype sharedControlCount = 7 + titles.size();
+    const qsizetype controlCountOutsidePage = 7 + titles.size();
     for (const QString &title : titles) {
         int controlCount = 0;
-        QString previousName;
+        QString previousControlName;
         for (const QJsonValue &value : pages[title].toArray()) {
             const QJsonObject node = value.toObject();
             const QString name = node[u"name"_s].toString();
-            if (!isControl(node))
+            if (!isInteractiveControl(node))
                 continue;
             ++controlCount;
             QVERIFY2(!name.isEmpty(), qPrintable(u"%1: a %2 after %3"_s.arg(
-                                          title, node[u"role"_s].toString(), previousName)));
-            previousName = name;
+                                          title, node[u"role"_s].toString(), previousControlName)));
+            previousControlName = name;
         }
-        QVERIFY2(controlCount >= sharedControlCount + 3,
+        QVERIFY2(controlCount >= controlCountOutsidePage + 3,
                  qPrintable(u"%1: %2"_s.arg(title).arg(controlCount)));
     }
 }

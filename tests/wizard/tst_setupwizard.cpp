@@ -33,11 +33,11 @@ namespace das {
 namespace {
 
 /// A minimal wizard page with one plan field and a list.
-class FieldPage : public PlanPage {
+class SingleFieldPage : public PlanPage {
     Q_OBJECT
 
 public:
-    FieldPage(PlanSession &session, const QString &title, const QString &prefix)
+    SingleFieldPage(PlanSession &session, const QString &title, const QString &prefix)
         : PlanPage(session, title, u"Why it exists."_s, {prefix}),
           m_form(addForm())
     {
@@ -49,15 +49,15 @@ public:
     }
 
     StepStatus status() const override { return m_status; }
-    QString reasonNotReady() const override { return m_reason; }
+    QString reasonNotReady() const override { return m_reasonNotReady; }
     void setStatus(const StepStatus &status)
     {
         m_status = status;
         emit statusChanged();
     }
-    void setReason(const QString &reason)
+    void setReasonNotReady(const QString &reason)
     {
-        m_reason = reason;
+        m_reasonNotReady = reason;
         emit statusChanged();
     }
 
@@ -67,22 +67,22 @@ protected:
 private:
     Form *m_form;
     StepStatus m_status;
-    QString m_reason;
+    QString m_reasonNotReady;
 };
 
 QList<PageEntry> fivePages()
 {
-    const auto createEntry = [](const QString &id, const QString &prefix, StepSection section) {
+    const auto createPageEntry = [](const QString &id, const QString &prefix, StepSection section) {
         return PageEntry{id, section, [id] { return id; },
                          [id, prefix](PlanSession &session) -> PlanPage * {
-                             return new FieldPage(session, id, prefix);
+                             return new SingleFieldPage(session, id, prefix);
                          }};
     };
-    return {createEntry(u"a"_s, u"x1"_s, StepSection::Plan),
-            createEntry(u"b"_s, u"x2"_s, StepSection::Plan),
-            createEntry(u"c"_s, u"cluster"_s, StepSection::Plan),
-            createEntry(u"d"_s, u"x4"_s, StepSection::Review),
-            createEntry(u"e"_s, u"x5"_s, StepSection::Deliver)};
+    return {createPageEntry(u"a"_s, u"x1"_s, StepSection::Plan),
+            createPageEntry(u"b"_s, u"x2"_s, StepSection::Plan),
+            createPageEntry(u"c"_s, u"cluster"_s, StepSection::Plan),
+            createPageEntry(u"d"_s, u"x4"_s, StepSection::Review),
+            createPageEntry(u"e"_s, u"x5"_s, StepSection::Deliver)};
 }
 
 ClusterPlan validPlan()
@@ -90,33 +90,36 @@ ClusterPlan validPlan()
     return samplePlan(Pattern::FullyDistributed, u"wso2das-3.0.0"_s);
 }
 
-struct FivePageDriver : test::WizardDriver {
-    FivePageDriver() : test::WizardDriver(validPlan(), fivePages()) {}
+struct FivePageWizardDriver : test::WizardDriver {
+    FivePageWizardDriver() : test::WizardDriver(validPlan(), fivePages()) {}
 
     void goToLastPage()
     {
         while (step() != u"e"_s)
             next();
     }
-    FieldPage *page(const QString &id) { return static_cast<FieldPage *>(wizard().page(id)); }
+    SingleFieldPage *page(const QString &id)
+    {
+        return static_cast<SingleFieldPage *>(wizard().page(id));
+    }
 };
 
 /// Records the class names of all top-level windows that are shown during its lifetime.
-class WindowRecorder : public QObject {
+class ShownWindowRecorder : public QObject {
     Q_OBJECT
 
 public:
-    WindowRecorder() { qApp->installEventFilter(this); }
+    ShownWindowRecorder() { qApp->installEventFilter(this); }
 
     bool eventFilter(QObject *watched, QEvent *event) override
     {
         const auto *widget = qobject_cast<const QWidget *>(watched);
         if (event->type() == QEvent::Show && widget != nullptr && widget->isWindow())
-            classNames.append(QLatin1String(widget->metaObject()->className()));
+            windowClassNames.append(QLatin1String(widget->metaObject()->className()));
         return QObject::eventFilter(watched, event);
     }
 
-    QStringList classNames;
+    QStringList windowClassNames;
 };
 
 } // namespace
@@ -144,7 +147,7 @@ private slots:
 
     void next_visits_every_page_in_order()
     {
-        FivePageDriver driver;
+        FivePageWizardDriver driver;
         QStringList visitedSteps{driver.step()};
         while (driver.step() != u"e"_s) {
             QVERIFY(driver.isNextEnabled());
@@ -156,7 +159,7 @@ private slots:
 
     void next_works_after_jumping_back_several_pages()
     {
-        FivePageDriver driver;
+        FivePageWizardDriver driver;
         driver.goToLastPage();
         QVERIFY(driver.wizard().goToStep(u"a"_s));
         QCOMPARE(driver.step(), u"a"_s);
@@ -170,7 +173,7 @@ private slots:
 
     void back_keeps_what_was_typed()
     {
-        FivePageDriver driver;
+        FivePageWizardDriver driver;
         driver.next();
         driver.fill(u"bEdit"_s, u"typed"_s);
         driver.clickBack();
@@ -181,7 +184,7 @@ private slots:
 
     void back_is_disabled_on_the_first_page()
     {
-        FivePageDriver driver;
+        FivePageWizardDriver driver;
         QVERIFY(!driver.find<QAbstractButton>(u"backButton"_s)->isEnabled());
         driver.next();
         QVERIFY(driver.find<QAbstractButton>(u"backButton"_s)->isEnabled());
@@ -189,7 +192,7 @@ private slots:
 
     void unvisited_step_can_be_opened()
     {
-        FivePageDriver driver;
+        FivePageWizardDriver driver;
         QVERIFY(driver.wizard().goToStep(u"c"_s));
         QCOMPARE(driver.step(), u"c"_s);
         QVERIFY(driver.wizard().goToStep(u"b"_s));
@@ -199,7 +202,7 @@ private slots:
 
     void unneeded_step_is_skipped()
     {
-        FivePageDriver driver;
+        FivePageWizardDriver driver;
         driver.page(u"b"_s)->setStatus({.summary = u"no HDFS"_s, .state = StepState::NotNeeded});
         driver.next();
         QCOMPARE(driver.step(), u"c"_s);
@@ -211,43 +214,43 @@ private slots:
 
     void error_disables_next_and_shows_the_reason()
     {
-        FivePageDriver driver;
+        FivePageWizardDriver driver;
         driver.next();
         driver.next();
         driver.fill(u"cEdit"_s, {});
         QVERIFY(!driver.isNextEnabled());
         QCOMPARE(driver.reason(), u"Fix 1 error to continue"_s);
-        auto *reasonLabel = driver.find<QWidget>(u"nextReason"_s);
-        QVERIFY(reasonLabel->isVisible());
+        auto *nextDisabledReasonLabel = driver.find<QWidget>(u"nextReason"_s);
+        QVERIFY(nextDisabledReasonLabel->isVisible());
         driver.find(u"cList"_s)->setFocus();
         driver.click(u"nextReason"_s);
         QVERIFY(driver.find(u"cEdit"_s)->hasFocus());
         driver.fill(u"cEdit"_s, u"a"_s);
         QVERIFY(driver.isNextEnabled());
         QVERIFY(driver.reason().isEmpty());
-        QVERIFY(!reasonLabel->isVisible());
+        QVERIFY(!nextDisabledReasonLabel->isVisible());
     }
 
     void warning_keeps_next_enabled()
     {
-        FivePageDriver driver;
+        FivePageWizardDriver driver;
         driver.page(u"a"_s)->setStatus(
             {.summary = u"1 connection not tested"_s, .state = StepState::Warning});
         QVERIFY(driver.isNextEnabled());
         QCOMPARE(driver.reason(), u"1 connection not tested (you can continue)"_s);
     }
 
-    void page_can_disable_next_with_a_reason()
+    void page_can_disable_the_next_button_and_give_a_reason()
     {
-        FivePageDriver driver;
-        driver.page(u"a"_s)->setReason(u"Reading the product pack"_s);
+        FivePageWizardDriver driver;
+        driver.page(u"a"_s)->setReasonNotReady(u"Reading the product pack"_s);
         QVERIFY(!driver.isNextEnabled());
         QCOMPARE(driver.reason(), u"Reading the product pack"_s);
     }
 
     void enter_in_a_list_does_not_press_next()
     {
-        FivePageDriver driver;
+        FivePageWizardDriver driver;
         auto *list = driver.find<QListWidget>(u"aList"_s);
         list->setFocus();
         QTest::keyClick(list, Qt::Key_Return);
@@ -256,7 +259,7 @@ private slots:
 
     void enter_in_a_field_presses_next()
     {
-        FivePageDriver driver;
+        FivePageWizardDriver driver;
         auto *edit = driver.find<QLineEdit>(u"aEdit"_s);
         edit->setFocus();
         QTest::keyClick(edit, Qt::Key_Return);
@@ -265,7 +268,7 @@ private slots:
 
     void enter_in_the_side_list_goes_to_that_step_only()
     {
-        FivePageDriver driver;
+        FivePageWizardDriver driver;
         driver.goToLastPage();
         auto *list = driver.find<StepList>(u"stepList"_s);
         list->setFocus();
@@ -277,7 +280,7 @@ private slots:
 
     void escape_never_closes_the_window()
     {
-        FivePageDriver driver;
+        FivePageWizardDriver driver;
         QTest::keyClick(&driver.wizard(), Qt::Key_Escape);
         QVERIFY(driver.wizard().isVisible());
         QCOMPARE(driver.step(), u"a"_s);
@@ -288,33 +291,33 @@ private slots:
 
     void tab_visits_page_footer_and_side_panel_once()
     {
-        FivePageDriver driver;
+        FivePageWizardDriver driver;
         driver.next();
         driver.find(u"bEdit"_s)->setFocus();
-        QStringList visitedNames;
+        QStringList focusedWidgetNames;
         for (int i = 0; i < 20; ++i) {
             const QString name = QApplication::focusWidget()->objectName();
-            if (visitedNames.contains(name))
+            if (focusedWidgetNames.contains(name))
                 break;
-            visitedNames.append(name);
+            focusedWidgetNames.append(name);
             QTest::keyClick(QApplication::focusWidget(), Qt::Key_Tab);
         }
         const QStringList expected{
             u"bEdit"_s,      u"bList"_s,    u"backButton"_s,       u"nextButton"_s,
             u"planButton"_s, u"stepList"_s, u"allFindingsButton"_s};
-        QCOMPARE(visitedNames, expected);
+        QCOMPARE(focusedWidgetNames, expected);
     }
 
     void first_field_has_the_focus()
     {
-        FivePageDriver driver;
+        FivePageWizardDriver driver;
         driver.next();
         QTRY_VERIFY(driver.find(u"bEdit"_s)->hasFocus());
     }
 
     void shortcuts_move_between_steps()
     {
-        FivePageDriver driver;
+        FivePageWizardDriver driver;
         QTest::keyClick(&driver.wizard(), Qt::Key_Right, Qt::AltModifier);
         QCOMPARE(driver.step(), u"b"_s);
         QTest::keyClick(&driver.wizard(), Qt::Key_Left, Qt::AltModifier);
@@ -327,7 +330,7 @@ private slots:
 
     void f8_focuses_the_field_of_an_issue()
     {
-        FivePageDriver driver;
+        FivePageWizardDriver driver;
         driver.session().update(u"x"_s, [](ClusterPlan &plan) { plan.cluster.domain.clear(); });
         QTest::keyClick(&driver.wizard(), Qt::Key_F8);
         QCOMPARE(driver.step(), u"c"_s);
@@ -336,7 +339,7 @@ private slots:
 
     void f6_cycles_through_the_window_areas()
     {
-        FivePageDriver driver;
+        FivePageWizardDriver driver;
         driver.find(u"aEdit"_s)->setFocus();
         QTest::keyClick(&driver.wizard(), Qt::Key_F6, Qt::ShiftModifier);
         QVERIFY(driver.find(u"stepList"_s)->hasFocus());
@@ -346,44 +349,44 @@ private slots:
 
     void issue_list_entry_focuses_its_field()
     {
-        FivePageDriver driver;
+        FivePageWizardDriver driver;
         driver.session().update(u"x"_s, [](ClusterPlan &plan) { plan.cluster.domain.clear(); });
         driver.click(u"allFindingsButton"_s);
-        const auto *popover = driver.find(u"allFindings"_s);
-        QVERIFY(popover->isVisible());
+        const auto *issueListPopover = driver.find(u"allFindings"_s);
+        QVERIFY(issueListPopover->isVisible());
         QTest::keyClick(QApplication::focusWidget(), Qt::Key_Escape);
-        QVERIFY(!popover->isVisible());
+        QVERIFY(!issueListPopover->isVisible());
         QVERIFY(driver.wizard().isVisible());
         driver.click(u"allFindingsButton"_s);
         QTest::keyClick(driver.find(u"allFindingsList"_s), Qt::Key_Return);
-        QVERIFY(!popover->isVisible());
+        QVERIFY(!issueListPopover->isVisible());
         QCOMPARE(driver.step(), u"c"_s);
         QVERIFY(driver.find(u"cEdit"_s)->hasFocus());
     }
 
     void issue_list_closes_on_outside_click_or_page_change()
     {
-        FivePageDriver driver;
+        FivePageWizardDriver driver;
         driver.session().update(u"x"_s, [](ClusterPlan &plan) { plan.cluster.domain.clear(); });
         auto *button = driver.find(u"allFindingsButton"_s);
         QTest::mouseClick(button, Qt::LeftButton);
-        const auto *popover = driver.find(u"allFindings"_s);
-        QVERIFY(popover->isVisible());
+        const auto *issueListPopover = driver.find(u"allFindings"_s);
+        QVERIFY(issueListPopover->isVisible());
         QTest::mouseClick(button, Qt::LeftButton);
-        QVERIFY(!popover->isVisible());
+        QVERIFY(!issueListPopover->isVisible());
         QTest::mouseClick(button, Qt::LeftButton);
         QTest::mouseClick(driver.find(u"allFindingsList"_s), Qt::LeftButton, {}, {1, 1});
         QTest::mouseClick(driver.find(u"aEdit"_s), Qt::LeftButton);
-        QVERIFY(!popover->isVisible());
+        QVERIFY(!issueListPopover->isVisible());
         QTest::mouseClick(button, Qt::LeftButton);
-        QVERIFY(popover->isVisible());
+        QVERIFY(issueListPopover->isVisible());
         driver.next();
-        QVERIFY(!popover->isVisible());
+        QVERIFY(!issueListPopover->isVisible());
     }
 
     void file_dialog_opens_in_the_last_used_folder()
     {
-        FivePageDriver driver;
+        FivePageWizardDriver driver;
         const QString folder = driver.files().path(u"downloads"_s);
         QVERIFY(QDir().mkpath(folder));
         Dialogs dialogs(&driver.wizard());
@@ -396,7 +399,7 @@ private slots:
         QCOMPARE(fileDialog()->directory().path(), folder);
     }
 
-    void closing_with_changes_asks_first_data()
+    void closing_with_unsaved_changes_asks_for_confirmation_data()
     {
         QTest::addColumn<bool>("isModified");
         QTest::addColumn<SaveAnswer>("answer");
@@ -408,13 +411,13 @@ private slots:
             << true << SaveAnswer::CloseWithoutSaving << true << false;
         QTest::newRow("user saves") << true << SaveAnswer::Save << true << true;
     }
-    void closing_with_changes_asks_first()
+    void closing_with_unsaved_changes_asks_for_confirmation()
     {
         QFETCH(const bool, isModified);
         QFETCH(const SaveAnswer, answer);
         QFETCH(const bool, closes);
         QFETCH(const bool, isSaved);
-        FivePageDriver driver;
+        FivePageWizardDriver driver;
         const QString path = driver.files().path(u"a.dasplan"_s);
         driver.dialogs().path = path;
         driver.dialogs().savePromptAnswer = answer;
@@ -430,7 +433,7 @@ private slots:
 
     void plan_changed_on_disk_is_not_overwritten_without_asking()
     {
-        FivePageDriver driver;
+        FivePageWizardDriver driver;
         const QString path = driver.files().path(u"a.dasplan"_s);
         driver.dialogs().path = path;
         driver.wizard().files().save();
@@ -438,13 +441,13 @@ private slots:
         driver.wizard().files().save();
         QCOMPARE(driver.dialogs().shownTexts.filter(u"changed on disk"_s), QStringList());
 
-        const QByteArray externalContent = *readFile(path) + "\n";
-        QVERIFY_OK(writeFile(path, externalContent, kPublicFileMode));
+        const QByteArray externallyEditedContent = *readFile(path) + "\n";
+        QVERIFY_OK(writeFile(path, externallyEditedContent, kPublicFileMode));
         driver.fill(u"aEdit"_s, u"more"_s);
         driver.dialogs().shouldAcceptQuestions = false;
         driver.wizard().files().save();
         QCOMPARE(driver.dialogs().shownTexts.filter(u"a has changed on disk"_s).size(), 1);
-        QCOMPARE(*readFile(path), externalContent);
+        QCOMPARE(*readFile(path), externallyEditedContent);
         QVERIFY(driver.wizard().isWindowModified());
 
         driver.dialogs().shouldAcceptQuestions = true;
@@ -455,7 +458,7 @@ private slots:
 
     void plan_dropped_on_the_window_is_opened()
     {
-        FivePageDriver driver;
+        FivePageWizardDriver driver;
         const QString path = driver.files().path(u"dropped.dasplan"_s);
         const ClusterPlan plan = samplePlan(Pattern::MinimumHa, u"wso2das-3.1.0"_s);
         QVERIFY_OK(writeFile(path, planToJson(plan), kPublicFileMode));
@@ -472,7 +475,7 @@ private slots:
 
     void unreadable_plan_shows_an_error()
     {
-        FivePageDriver driver;
+        FivePageWizardDriver driver;
         const QString path = driver.files().path(u"broken.dasplan"_s);
         QVERIFY_OK(writeFile(path, "{", kPublicFileMode));
         driver.wizard().files().open(path);
@@ -483,7 +486,7 @@ private slots:
 
     void title_shows_the_plan_name_and_no_secret()
     {
-        FivePageDriver driver;
+        FivePageWizardDriver driver;
         driver.session().setSecrets({{kDatabasePasswordName, u"sesame"_s}});
         QCOMPARE(driver.wizard().windowTitle(), u"New plan[*] - DAS Setup"_s);
         driver.dialogs().path = driver.files().path(u"orders.dasplan"_s);
@@ -494,7 +497,7 @@ private slots:
 
     void page_aligns_with_the_side_panel_and_the_footer()
     {
-        FivePageDriver driver;
+        FivePageWizardDriver driver;
         driver.next();
         const auto *sidePanel = driver.find<QWidget>(u"sidePanel"_s);
         const auto *page = driver.find<QWidget>(u"page-b"_s);
@@ -518,10 +521,10 @@ private slots:
         plan.nodes.first().ip.clear();
         session.start(plan);
         RememberedPasswords::of(session).setKeyring(keyring);
-        const WindowRecorder windowRecorder;
+        const ShownWindowRecorder windowRecorder;
         for (const PageEntry &entry : pageTable()) {
             const std::unique_ptr<PlanPage> page(entry.create(session));
-            QCOMPARE(windowRecorder.classNames, QStringList());
+            QCOMPARE(windowRecorder.windowClassNames, QStringList());
         }
     }
 
@@ -559,7 +562,7 @@ private slots:
         QCOMPARE(errorCountLabel->text(), u"1"_s);
     }
 
-    void next_works_before_its_page_is_created()
+    void next_button_opens_a_page_that_was_not_yet_created()
     {
         test::TemporarySettings settings;
         PlanSession session;
@@ -576,7 +579,7 @@ private slots:
 
     void window_can_shrink_after_a_large_page()
     {
-        FivePageDriver driver;
+        FivePageWizardDriver driver;
         driver.page(u"b"_s)->setMinimumSize(1500, 900);
         driver.next();
         driver.next();

@@ -105,7 +105,7 @@ class TestSshDeployTarget : public QObject {
     Q_OBJECT
 
 private slots:
-    void nothing_connects_before_the_user_asks()
+    void no_ssh_connection_is_opened_until_the_user_asks()
     {
         WizardWithFakeNodes window(false);
         QThreadPool::globalInstance()->waitForDone();
@@ -324,7 +324,7 @@ private slots:
                                   test::kBackgroundWorkTimeoutMs);
     }
 
-    void stop_leaves_started_nodes_running()
+    void stopping_a_deployment_leaves_started_nodes_running()
     {
         WizardWithFakeNodes fixture;
         fixture.enterPasswords();
@@ -430,7 +430,7 @@ private slots:
         fixture.deployAndExpectHeadline(u"7 nodes have joined the cluster"_s);
     }
 
-    void ssh_fields_edit_the_plan_except_for_the_password()
+    void ssh_settings_except_the_password_are_stored_in_the_plan()
     {
         WizardWithFakeNodes fixture(false);
         PlanSession &session = fixture.driver.session();

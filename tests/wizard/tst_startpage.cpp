@@ -53,7 +53,7 @@ private slots:
         QVERIFY(isUneditedInitialPlan(plan));
     }
 
-    void new_plan_uses_the_last_product()
+    void new_plan_defaults_to_the_last_used_product()
     {
         const test::TemporarySettings settings;
         QCOMPARE(createDefaultPlan(), initialPlanWithPattern(Pattern::FullyDistributed));
@@ -95,7 +95,7 @@ private slots:
         QCOMPARE(driver.session().plan().pattern, Pattern::Custom);
     }
 
-    void example_has_seven_nodes_and_a_readable_pack()
+    void example_plan_has_seven_nodes_and_a_readable_product_pack()
     {
         test::WizardDriver driver(initialPlanWithPattern(Pattern::MinimumHa));
         driver.click(u"exampleButton"_s);
@@ -187,7 +187,7 @@ private slots:
         QCOMPARE(driver.session().undoStack().count(), 1);
     }
 
-    void unusable_pack_asks_for_another_one()
+    void page_asks_for_another_product_pack_if_one_is_unusable()
     {
         test::WizardDriver driver(initialPlanWithPattern(Pattern::FullyDistributed));
         const QString path = driver.files().path(u"pack.zip"_s);

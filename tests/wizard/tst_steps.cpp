@@ -81,7 +81,7 @@ private slots:
         QCOMPARE(model.index(1).data(StepModel::SummaryRole).toString(), u"2 Spark masters"_s);
     }
 
-    void status_combines_page_state_and_issues_data()
+    void step_status_combines_page_state_and_issues_data()
     {
         QTest::addColumn<StepStatus>("own");
         QTest::addColumn<bool>("visited");
@@ -91,7 +91,8 @@ private slots:
         const StepStatus statusWithSubject{.summary = u"7 nodes"_s, .subject = u"7 nodes"_s};
         const StepStatus untestedStatus{.summary = u"1 connection not tested"_s,
                                         .state = StepState::Warning};
-        const StepStatus lockedStatus{.summary = u"written 14:21"_s, .state = StepState::Locked};
+        const StepStatus lockedStepStatus{.summary = u"written 14:21"_s,
+                                          .state = StepState::Locked};
         const StepStatus undeployedStatus{.summary = u"Not deployed"_s,
                                           .state = StepState::NotVisited};
         QTest::newRow("summary is unchanged without issues")
@@ -118,9 +119,9 @@ private slots:
             << StepStatus{.summary = u"1 connection not tested, 1 warning"_s,
                           .state = StepState::Warning};
         QTest::newRow("locked page ignores errors")
-            << lockedStatus << true << QList<Severity>{Severity::Error} << lockedStatus;
+            << lockedStepStatus << true << QList<Severity>{Severity::Error} << lockedStepStatus;
     }
-    void status_combines_page_state_and_issues()
+    void step_status_combines_page_state_and_issues()
     {
         QFETCH(const StepStatus, own);
         QFETCH(const bool, visited);

@@ -191,7 +191,7 @@ private slots:
         fixture.driver.saveScreenshot(u"topology-tested"_s);
     }
 
-    void panel_shows_the_worst_report_and_its_hint()
+    void panel_shows_the_most_severe_test_result_and_its_hint()
     {
         ReviewPageFixture fixture(sampleConnectionTests());
         fixture.runAllTests();

@@ -138,7 +138,7 @@ private slots:
         QTEST(fixture.view->selectedCard().id, "to");
     }
 
-    void enter_and_double_click_go_to_the_field()
+    void enter_or_double_click_on_a_card_opens_its_setting()
     {
         ReviewPageFixture fixture(planWithSharedAddress());
         const QSignalSpy goToFieldSpy(fixture.page(), &PlanPage::goToFieldRequested);
@@ -159,15 +159,16 @@ private slots:
         fixture.driver.click(u"topologyGoToButton"_s);
         fixture.view->selectCard(u"node:analyzer1"_s);
         QTest::keyClick(fixture.view, Qt::Key_Return);
-        QStringList requestedKeys;
+        QStringList requestedSettingPaths;
         for (const QList<QVariant> &arguments : goToFieldSpy)
-            requestedKeys.append(arguments.first().toString());
-        QCOMPARE(requestedKeys.size(), 4);
-        QCOMPARE(requestedKeys[0], u"nodes/4"_s);
-        QVERIFY2(matchesAnySettingPrefix(requestedKeys[1], {u"deploymentSync"_s}),
-                 qPrintable(requestedKeys[1]));
-        QVERIFY2(requestedKeys[2].startsWith("nodes/1/"_L1), qPrintable(requestedKeys[2]));
-        QCOMPARE(requestedKeys[3], u"nodes/2"_s);
+            requestedSettingPaths.append(arguments.first().toString());
+        QCOMPARE(requestedSettingPaths.size(), 4);
+        QCOMPARE(requestedSettingPaths[0], u"nodes/4"_s);
+        QVERIFY2(matchesAnySettingPrefix(requestedSettingPaths[1], {u"deploymentSync"_s}),
+                 qPrintable(requestedSettingPaths[1]));
+        QVERIFY2(requestedSettingPaths[2].startsWith("nodes/1/"_L1),
+                 qPrintable(requestedSettingPaths[2]));
+        QCOMPARE(requestedSettingPaths[3], u"nodes/2"_s);
     }
 
     void escape_clears_the_selection_and_keeps_the_window_open()

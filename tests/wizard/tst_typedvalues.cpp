@@ -19,7 +19,7 @@ namespace {
 
 /// The maximum number of values that a user should have to type to set up a cluster of seven nodes,
 /// including the name of the cluster.
-constexpr int kMaxTypedValues = 10;
+constexpr int kMaxValuesUserMustType = 10;
 
 } // namespace
 
@@ -87,7 +87,7 @@ private slots:
         QTRY_COMPARE_WITH_TIMEOUT(driver.find<QLabel>(u"writeHeadline"_s)->text(),
                                   u"7 bundles created"_s, test::kBackgroundWorkTimeoutMs);
         QCOMPARE(QDir(bundlesFolder).entryList({u"*.zip"_s}).size(), 7);
-        QVERIFY2(keyboardUser.enteredValueCount() <= kMaxTypedValues,
+        QVERIFY2(keyboardUser.enteredValueCount() <= kMaxValuesUserMustType,
                  qPrintable(QString::number(keyboardUser.enteredValueCount())));
 
         const ClusterPlan &plan = keyboardUser.simulatedUser().plan();

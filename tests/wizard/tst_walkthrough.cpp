@@ -45,9 +45,9 @@ private slots:
 private:
     void choosePattern();
     void choosePack();
-    void enterDatabases();
-    void enterEventStore();
-    void enterNodes();
+    void fillDatabasesPage();
+    void fillEventStorePage();
+    void fillNodesPage();
     void enterDeploymentSyncSettings();
     void enterClusterSettings();
     void reviewChanges();
@@ -75,8 +75,8 @@ void TestWalkthrough::initTestCase()
     m_samplePlan.source = folder + u'/' + m_samplePlan.source;
     for (const auto step :
          {&TestWalkthrough::choosePattern, &TestWalkthrough::choosePack,
-          &TestWalkthrough::enterNodes, &TestWalkthrough::enterDatabases,
-          &TestWalkthrough::enterEventStore, &TestWalkthrough::enterDeploymentSyncSettings,
+          &TestWalkthrough::fillNodesPage, &TestWalkthrough::fillDatabasesPage,
+          &TestWalkthrough::fillEventStorePage, &TestWalkthrough::enterDeploymentSyncSettings,
           &TestWalkthrough::enterClusterSettings, &TestWalkthrough::reviewChanges,
           &TestWalkthrough::createBundles}) {
         (this->*step)();
@@ -121,13 +121,13 @@ void TestWalkthrough::bundles_equal_those_from_the_command_line_for_the_saved_pl
     const QMap<QString, QByteArray> wizardFiles = readFilesBelow(m_user->path(u"wizard"_s));
     for (const NodePlan &node : std::as_const(m_samplePlan.nodes))
         QVERIFY2(wizardFiles.contains(node.id + u".zip"_s), qPrintable(node.id));
-    const QMap<QString, QByteArray> commandLineFiles = readFilesBelow(m_user->path(u"command"_s));
-    QCOMPARE(wizardFiles.keys(), commandLineFiles.keys());
+    const QMap<QString, QByteArray> filesCreatedByCli = readFilesBelow(m_user->path(u"command"_s));
+    QCOMPARE(wizardFiles.keys(), filesCreatedByCli.keys());
     // Skip .das-setup-files, because it records the name of the plan file. The wizard created its
     // bundles before the plan had a file, so that name differs.
     for (auto file = wizardFiles.cbegin(); file != wizardFiles.cend(); ++file)
         if (file.key() != ".das-setup-files"_L1)
-            QVERIFY2(file.value() == commandLineFiles[file.key()], qPrintable(file.key()));
+            QVERIFY2(file.value() == filesCreatedByCli[file.key()], qPrintable(file.key()));
 }
 
 void TestWalkthrough::going_back_and_forward_keeps_every_input()
@@ -168,7 +168,7 @@ void TestWalkthrough::choosePack()
     advanceToPage(u"nodes"_s);
 }
 
-void TestWalkthrough::enterDatabases()
+void TestWalkthrough::fillDatabasesPage()
 {
     m_user->fill(u"mysqlHostEdit"_s, m_samplePlan.connection().host);
     m_user->fill(u"mysqlUserEdit"_s, m_samplePlan.connection().user);
@@ -180,15 +180,15 @@ void TestWalkthrough::enterDatabases()
                                      sampleDatabases.metrics, sampleDatabases.processedData})
         m_user->fillCell(table, row++, DatabaseModel::NameColumn, database.name);
     m_user->clickCell(table, row, DatabaseModel::NameColumn);
-    auto *locationBox = table->findChild<QComboBox *>(u"cellChoiceBox"_s);
-    QVERIFY(locationBox != nullptr);
-    QTRY_VERIFY(locationBox->view()->isVisible());
-    QTest::keyClick(locationBox->view(), Qt::Key_Home);
-    QTest::keyClick(locationBox->view(), Qt::Key_Return);
+    auto *databaseLocationComboBox = table->findChild<QComboBox *>(u"cellChoiceBox"_s);
+    QVERIFY(databaseLocationComboBox != nullptr);
+    QTRY_VERIFY(databaseLocationComboBox->view()->isVisible());
+    QTest::keyClick(databaseLocationComboBox->view(), Qt::Key_Home);
+    QTest::keyClick(databaseLocationComboBox->view(), Qt::Key_Return);
     advanceToPage(u"event-store"_s);
 }
 
-void TestWalkthrough::enterEventStore()
+void TestWalkthrough::fillEventStorePage()
 {
     const EventStorePlan &store = m_samplePlan.eventStore;
     m_user->fill(u"zookeeperQuorumEdit"_s, store.zookeeperQuorum.join(u", "_s));
@@ -209,7 +209,7 @@ void TestWalkthrough::enterEventStore()
     advanceToPage(u"deployment-synchronizer"_s);
 }
 
-void TestWalkthrough::enterNodes()
+void TestWalkthrough::fillNodesPage()
 {
     auto *table = m_user->driver().find<QAbstractItemView>(u"nodesTable"_s);
     m_user->clickCell(table, 0, int(NodeColumn::Address));

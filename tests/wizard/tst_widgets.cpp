@@ -107,12 +107,12 @@ private slots:
         dialogs.showText(markup, markup);
         auto *box = window.findChild<QMessageBox *>();
         QVERIFY(box != nullptr);
-        int markupLabelCount = 0;
+        int labelsShowingMarkupCount = 0;
         for (const QLabel *text : box->findChildren<QLabel *>()) {
-            markupLabelCount += text->text() == markup ? 1 : 0;
+            labelsShowingMarkupCount += text->text() == markup ? 1 : 0;
             QCOMPARE(text->textFormat(), Qt::PlainText);
         }
-        QCOMPARE(markupLabelCount, 2);
+        QCOMPARE(labelsShowingMarkupCount, 2);
         box->close();
 
         QToolTip::showText(QPoint(5, 5), markup, &window);
@@ -152,11 +152,11 @@ private slots:
     {
         IssueStripWindow fixture(6);
         QVERIFY(fixture.isActive);
-        auto *moreButton = fixture.strip->findChild<QPushButton *>(u"moreFindingsButton"_s);
-        QVERIFY(moreButton != nullptr);
+        auto *moreIssuesButton = fixture.strip->findChild<QPushButton *>(u"moreFindingsButton"_s);
+        QVERIFY(moreIssuesButton != nullptr);
         const int height = fixture.strip->height();
         fixture.saveScreenshot(u"strip"_s);
-        QTest::mouseClick(moreButton, Qt::LeftButton);
+        QTest::mouseClick(moreIssuesButton, Qt::LeftButton);
         QTRY_VERIFY(fixture.strip->findChild<QPushButton *>(u"moreFindingsButton"_s) == nullptr);
         QApplication::processEvents();
         QVERIFY(std::abs(fixture.strip->height() - height) <= 1);
@@ -303,7 +303,7 @@ private slots:
         compareHeights();
     }
 
-    void running_icon_rotates()
+    void spinner_icon_rotates()
     {
         StateIcon icon(u"running"_s);
         icon.show();

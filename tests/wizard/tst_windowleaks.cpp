@@ -38,12 +38,12 @@ namespace {
 const QString kMySqlPassword = u"m&<\"'>\\%25=:#! Kq7vXz93Tm4 ]]>;$x"_s;
 const QString kSvnPassword = u"s&<\"'>\\%41/=: Wp5nRb82Yd6 ;$x"_s;
 
-const QList<QByteArray> kEncodedPasswords =
+const QList<QByteArray> kTestPasswordEncodings =
     test::encodingsOfPasswords({"Kq7vXz93Tm4", "Wp5nRb82Yd6"});
 
 bool containsTestPassword(const QByteArray &bytes)
 {
-    return test::containsPassword(bytes, kEncodedPasswords);
+    return test::containsPassword(bytes, kTestPasswordEncodings);
 }
 
 QByteArray logOutput; ///< All log messages of Qt and of the program.
@@ -133,8 +133,8 @@ private slots:
     void revealed_password_is_hidden_when_its_page_is_left();
     void revealed_password_stays_visible_while_typing();
     void hidden_password_cannot_be_copied();
-    void no_deployment_target_leaks_a_password_data();
-    void no_deployment_target_leaks_a_password();
+    void no_deployment_method_leaks_a_password_data();
+    void no_deployment_method_leaks_a_password();
     void saving_and_recovery_leak_no_password();
     void cleanup();
     void cleanupTestCase();
@@ -324,14 +324,14 @@ void TestWindowLeaks::hidden_password_cannot_be_copied()
     QCOMPARE(m_user->driver().session().secrets().value(kDatabasePasswordName), kMySqlPassword);
 }
 
-void TestWindowLeaks::no_deployment_target_leaks_a_password_data()
+void TestWindowLeaks::no_deployment_method_leaks_a_password_data()
 {
     QTest::addColumn<QString>("target");
     for (const QString &target : {u"bundles"_s, u"homes"_s})
         QTest::newRow(qPrintable(target)) << target;
 }
 
-void TestWindowLeaks::no_deployment_target_leaks_a_password()
+void TestWindowLeaks::no_deployment_method_leaks_a_password()
 {
     QFETCH(QString, target);
     goTo(u"write"_s);
@@ -376,15 +376,15 @@ QStringList TestWindowLeaks::verifyNoFileLeaks() const
 {
     QSettings().sync();
     QStringList filesWithPassword;
-    static const QRegularExpression allowedPathPattern(QRegularExpression::anchoredPattern(
+    static const QRegularExpression filesAllowedToHoldPasswords(QRegularExpression::anchoredPattern(
         u"(cluster/homes/[^/]+/(das-setup-backup/[^/]+/(files|written)/)?|out/bundles/[^/]+\\.zip!)"
         "repository/conf/(carbon|datasources/(master|analytics|metrics)-datasources)\\.xml"_s));
     for (const QString &folder :
          {m_root.path(), m_user->path(u"."_s), m_user->driver().files().path(u"."_s)}) {
         for (const test::FileWithPassword &file :
-             test::findFilesWithPassword(folder, kEncodedPasswords)) {
+             test::findFilesWithPassword(folder, kTestPasswordEncodings)) {
             const bool isPrivate = (file.mode & 0077) == 0 || file.isInPrivateFolder;
-            if (!isPrivate || !allowedPathPattern.match(file.path).hasMatch())
+            if (!isPrivate || !filesAllowedToHoldPasswords.match(file.path).hasMatch())
                 QTest::qFail(qPrintable(file.path), __FILE__, __LINE__);
             filesWithPassword.append(file.path);
         }

@@ -75,22 +75,22 @@ void TestWizardHelp::help_lists_every_page()
 
 void TestWizardHelp::usage_error_is_explained()
 {
-    const ProcessOutput unknownPageRun = runWizard({u"--page"_s, u"nonsense"_s});
-    QCOMPARE(unknownPageRun.exitCode, 2);
-    QVERIFY(unknownPageRun.err.contains(u"Unknown page nonsense. Pages: start, nodes, "_s));
-    const ProcessOutput unknownOptionRun = runWizard({u"--frob"_s});
-    QCOMPARE(unknownOptionRun.exitCode, 2);
-    QVERIFY(unknownOptionRun.err.contains(u"frob"_s));
+    const ProcessOutput outputForUnknownPage = runWizard({u"--page"_s, u"nonsense"_s});
+    QCOMPARE(outputForUnknownPage.exitCode, 2);
+    QVERIFY(outputForUnknownPage.err.contains(u"Unknown page nonsense. Pages: start, nodes, "_s));
+    const ProcessOutput outputForUnknownOption = runWizard({u"--frob"_s});
+    QCOMPARE(outputForUnknownOption.exitCode, 2);
+    QVERIFY(outputForUnknownOption.err.contains(u"frob"_s));
 }
 
 void TestWizardHelp::man_page_lists_all_options_and_pages()
 {
     const QString manPage = manPageSource(kProgram);
     QCOMPARE(longOptionsIn(manPage), m_options);
-    static const QRegularExpression pageEntryPattern(u"^\\.TP\n([a-z-]+)$"_s,
-                                                     QRegularExpression::MultilineOption);
+    static const QRegularExpression manPageEntryPattern(u"^\\.TP\n([a-z-]+)$"_s,
+                                                        QRegularExpression::MultilineOption);
     QStringList ids;
-    for (const auto &match : pageEntryPattern.globalMatch(manSection(manPage, u".SH PAGES"_s)))
+    for (const auto &match : manPageEntryPattern.globalMatch(manSection(manPage, u".SH PAGES"_s)))
         ids.append(match.captured(1));
     QCOMPARE(ids, pageIds());
 }
