@@ -49,22 +49,23 @@ StepState stepStateForStatusIcon(StatusMark mark)
 ClusterPage::ClusterPage(PlanSession &session)
     : PlanPage(session, u"cluster"_s, tr("The live state of the nodes.")),
       m_cluster(new LiveCluster(session, *this)),
-      m_view(new DiagramView)
+      m_diagramView(new DiagramView)
 {
     m_cluster->setParent(this);
-    m_view->setObjectName(u"clusterView"_s);
+    m_diagramView->setObjectName(u"clusterView"_s);
     addHeaderButtons();
     addSummaryRow();
-    body()->addWidget(m_view, 1);
-    m_panel = new ClusterPanel(session, *m_cluster);
-    body()->addWidget(m_panel);
+    body()->addWidget(m_diagramView, 1);
+    m_detailsPanel = new ClusterPanel(session, *m_cluster);
+    body()->addWidget(m_detailsPanel);
     connect(m_cluster, &LiveCluster::changed, this, &ClusterPage::handleClusterChange);
     connect(m_cluster, &LiveCluster::logTailReceived, this, &ClusterPage::showLog);
-    connect(m_view, &DiagramView::selectionChanged, this, &ClusterPage::showSelection);
-    connect(m_view, &DiagramView::selectionActivated, this, [this] { focusNextChild(); });
-    connect(m_panel, &ClusterPanel::nodeCommandRequested, this,
+    connect(m_diagramView, &DiagramView::selectionChanged, this,
+            &ClusterPage::showSelectedNodeDetails);
+    connect(m_diagramView, &DiagramView::selectionActivated, this, [this] { focusNextChild(); });
+    connect(m_detailsPanel, &ClusterPanel::nodeCommandRequested, this,
             &ClusterPage::confirmAndRunNodeCommand);
-    connect(m_panel, &ClusterPanel::goToFieldRequested, this, &PlanPage::goToFieldRequested);
+    connect(m_detailsPanel, &ClusterPanel::goToFieldRequested, this, &PlanPage::goToFieldRequested);
 }
 
 StepStatus ClusterPage::status() const
@@ -98,15 +99,15 @@ QString ClusterPage::helpText() const
 
 bool ClusterPage::goToNextItem(bool forward)
 {
-    const QList<DiagramBox> &cards = m_view->cards();
+    const QList<DiagramBox> &cards = m_diagramView->cards();
     const TopologyState state = observedTopologyState(plan(), m_cluster->diagnosis(), {});
-    qsizetype index = m_view->indexOfCard(m_view->selectedCard().id);
+    qsizetype index = m_diagramView->indexOfCard(m_diagramView->selectedCard().id);
     for (qsizetype attempt = 0; attempt < cards.size(); ++attempt) {
         index =
             (forward ? index + 1 : std::max<qsizetype>(index, 0) + cards.size() - 1) % cards.size();
         if (state.element(cards[index].id).mark >= StatusMark::Warning) {
-            m_view->setFocus(Qt::ShortcutFocusReason);
-            m_view->selectCard(cards[index].id);
+            m_diagramView->setFocus(Qt::ShortcutFocusReason);
+            m_diagramView->selectCard(cards[index].id);
             return true;
         }
     }
@@ -115,9 +116,9 @@ bool ClusterPage::goToNextItem(bool forward)
 
 void ClusterPage::load(const ClusterPlan & /*plan*/)
 {
-    showSummary();
+    showClusterSummary();
     updateDiagram();
-    showSelection();
+    showSelectedNodeDetails();
 }
 
 void ClusterPage::showEvent(QShowEvent *event)
@@ -137,15 +138,15 @@ void ClusterPage::hideEvent(QHideEvent *event)
 
 void ClusterPage::addHeaderButtons()
 {
-    m_sendEventButton = newButton(tr("Send &test event"), u"sendTestEventButton"_s);
+    m_sendTestEventButton = newButton(tr("Send &test event"), u"sendTestEventButton"_s);
     m_openDashboardButton = newButton(tr("Open &dashboard"), u"openDashboardButton"_s);
     m_openConsoleButton = newButton(tr("&Open console"), u"openConsoleButton"_s);
-    for (QPushButton *button : {m_sendEventButton, m_openDashboardButton, m_openConsoleButton})
+    for (QPushButton *button : {m_sendTestEventButton, m_openDashboardButton, m_openConsoleButton})
         headerButtonLayout()->addWidget(button, 0, Qt::AlignBottom);
-    connect(m_sendEventButton, &QPushButton::clicked, this, [this] {
-        m_view->selectCard({});
+    connect(m_sendTestEventButton, &QPushButton::clicked, this, [this] {
+        m_diagramView->selectCard({});
         // Move the focus away from the button, which is disabled until the test has ended.
-        m_view->setFocus();
+        m_diagramView->setFocus();
         m_cluster->sendTestEvent();
     });
     connect(m_openDashboardButton, &QPushButton::clicked, this, [this] {
@@ -157,23 +158,23 @@ void ClusterPage::addHeaderButtons()
 
 void ClusterPage::addSummaryRow()
 {
-    m_icon = new StateIcon;
-    m_icon->setObjectName(u"clusterIcon"_s);
-    m_icon->setAlignedToFirstLine(false);
-    m_icon->setIconSize(Grid(this).lines(1.2));
-    m_headline = newHeading({}, 1.15);
-    m_headline->setObjectName(u"clusterHeadline"_s);
-    m_detail = new ElidedLabel(1, ElidedLabel::TextColour::Secondary);
-    m_detail->setObjectName(u"clusterObservation"_s);
-    m_detail->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Fixed);
-    m_checkButton = newButton({}, u"checkClusterButton"_s);
+    m_summaryIcon = new StateIcon;
+    m_summaryIcon->setObjectName(u"clusterIcon"_s);
+    m_summaryIcon->setAlignedToFirstLine(false);
+    m_summaryIcon->setIconSize(Grid(this).lines(1.2));
+    m_summaryHeadline = newHeading({}, 1.15);
+    m_summaryHeadline->setObjectName(u"clusterHeadline"_s);
+    m_summaryDetail = new ElidedLabel(1, ElidedLabel::TextColour::Secondary);
+    m_summaryDetail->setObjectName(u"clusterObservation"_s);
+    m_summaryDetail->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Fixed);
+    m_checkStatusButton = newButton({}, u"checkClusterButton"_s);
     auto *row = newLayout<QHBoxLayout>();
-    row->addWidget(m_icon);
-    row->addWidget(m_headline);
-    row->addWidget(m_detail, 1);
-    row->addWidget(m_checkButton);
+    row->addWidget(m_summaryIcon);
+    row->addWidget(m_summaryHeadline);
+    row->addWidget(m_summaryDetail, 1);
+    row->addWidget(m_checkStatusButton);
     body()->addLayout(row);
-    connect(m_checkButton, &QPushButton::clicked, m_cluster, &LiveCluster::checkNow);
+    connect(m_checkStatusButton, &QPushButton::clicked, m_cluster, &LiveCluster::checkStatusNow);
 }
 
 void ClusterPage::handleClusterChange()
@@ -187,7 +188,7 @@ void ClusterPage::handleClusterChange()
         emit statusChanged();
 }
 
-void ClusterPage::showSummary()
+void ClusterPage::showClusterSummary()
 {
     const ClusterDiagnosis &diagnosis = m_cluster->diagnosis();
     const bool canConnect = m_cluster->canConnect();
@@ -198,31 +199,31 @@ void ClusterPage::showSummary()
     if (!diagnosis.nodes.isEmpty()) {
         headline = diagnosis.summary();
         detail = tr("Observed at %1").arg(m_cluster->observedAt().toString(u"HH:mm:ss"_s));
-    } else if (m_cluster->isWatching()) {
+    } else if (m_cluster->isPolling()) {
         mark = StatusMark::Busy;
         headline = tr("Checking the nodes...");
         detail.clear();
     }
-    m_icon->setIcon(statusMarkIconName(mark));
-    m_detail->setText(detail);
-    if (headline != m_headline->text()) {
-        m_headline->setText(headline);
-        announce(*m_headline, headline);
+    m_summaryIcon->setIcon(statusMarkIconName(mark));
+    m_summaryDetail->setText(detail);
+    if (headline != m_summaryHeadline->text()) {
+        m_summaryHeadline->setText(headline);
+        announce(*m_summaryHeadline, headline);
     }
-    m_checkButton->setText(m_cluster->isWatching() ? tr("Chec&k again") : tr("Chec&k nodes"));
-    m_checkButton->setEnabled(canConnect);
+    m_checkStatusButton->setText(m_cluster->isPolling() ? tr("Chec&k again") : tr("Chec&k nodes"));
+    m_checkStatusButton->setEnabled(canConnect);
     m_openConsoleButton->setEnabled(canConnect);
     m_openDashboardButton->setEnabled(canConnect &&
                                       !dashboardUrl(*session().profile(), plan()).isEmpty());
-    const std::optional<TestEventState> &event = m_cluster->testEvent();
-    m_sendEventButton->setEnabled(
+    const std::optional<TestEventState> &event = m_cluster->latestEventTest();
+    m_sendTestEventButton->setEnabled(
         !(event && event->isRunning) &&
         std::ranges::count(diagnosis.nodes, ServerState::Running, &NodeDiagnosis::state) > 0);
 }
 
 void ClusterPage::updateDiagram()
 {
-    const std::optional<TestEventState> &event = m_cluster->testEvent();
+    const std::optional<TestEventState> &event = m_cluster->latestEventTest();
     TopologyState state = observedTopologyState(
         plan(), m_cluster->diagnosis(), event ? event->result.eventSteps : QList<TestEventStep>());
     const QStringList boxIds = nodeBoxIds(plan());
@@ -233,7 +234,7 @@ void ClusterPage::updateDiagram()
                                                                ? tr("Starting")
                                                                : tr("Restarting")};
     }
-    m_view->setDiagram(layoutTopology(plan(), session().profile(), state));
+    m_diagramView->setDiagram(layoutTopology(plan(), session().profile(), state));
 }
 
 /// Draws attention to a node that has just failed by selecting it in the cluster diagram. Does not
@@ -249,15 +250,16 @@ void ClusterPage::selectNewlyFailedNode()
         if (diagramStateForDiagnosis(nodes[i]).mark != StatusMark::Error)
             continue;
         m_failedNodes.append(nodes[i].node);
-        if (!previouslyFailedNodes.contains(nodes[i].node) && m_view->selectedCard().id.isEmpty() &&
-            !m_cluster->testEvent())
-            m_view->selectCard(nodeBoxIds(plan()).value(i));
+        if (!previouslyFailedNodes.contains(nodes[i].node) &&
+            m_diagramView->selectedCard().id.isEmpty() && !m_cluster->latestEventTest())
+            m_diagramView->selectCard(nodeBoxIds(plan()).value(i));
     }
 }
 
-void ClusterPage::showSelection()
+void ClusterPage::showSelectedNodeDetails()
 {
-    m_panel->showNode(plan().nodes.value(nodeBoxIds(plan()).indexOf(m_view->selectedCard().id)).id);
+    m_detailsPanel->showNode(
+        plan().nodes.value(nodeBoxIds(plan()).indexOf(m_diagramView->selectedCard().id)).id);
 }
 
 void ClusterPage::confirmAndRunNodeCommand(const QString &node, ServerControlCommand command)
@@ -266,7 +268,7 @@ void ClusterPage::confirmAndRunNodeCommand(const QString &node, ServerControlCom
         if (!isConfirmed)
             return;
         // Move the focus away from the button, which is disabled while the command runs.
-        m_view->setFocus();
+        m_diagramView->setFocus();
         m_cluster->startOrRestartServer(node, command);
     };
     if (command == ServerControlCommand::Start)
@@ -279,11 +281,11 @@ void ClusterPage::confirmAndRunNodeCommand(const QString &node, ServerControlCom
 
 void ClusterPage::showLog(const QString &node, const QString &text)
 {
-    QTextBrowser *viewer = openTextViewer(window(), tr("End of the log of %1").arg(node));
-    viewer->window()->resize(window()->size() * 0.9);
-    viewer->setFont(monospaceFont());
-    viewer->setPlainText(text.isEmpty() ? tr("The server has not written a log.") : text);
-    viewer->moveCursor(QTextCursor::End);
+    QTextBrowser *logViewer = openTextViewer(window(), tr("End of the log of %1").arg(node));
+    logViewer->window()->resize(window()->size() * 0.9);
+    logViewer->setFont(monospaceFont());
+    logViewer->setPlainText(text.isEmpty() ? tr("The server has not written a log.") : text);
+    logViewer->moveCursor(QTextCursor::End);
 }
 
 } // namespace das

@@ -35,23 +35,23 @@ private:
     void addHeaderButtons();
     void addSummaryRow();
     void handleClusterChange();
-    void showSummary();
+    void showClusterSummary();
     void updateDiagram();
     void selectNewlyFailedNode();
-    void showSelection();
+    void showSelectedNodeDetails();
     void confirmAndRunNodeCommand(const QString &node, ServerControlCommand command);
     void showLog(const QString &node, const QString &text);
 
     LiveCluster *m_cluster;
     QPushButton *m_openDashboardButton = nullptr;
     QPushButton *m_openConsoleButton = nullptr;
-    QPushButton *m_sendEventButton = nullptr;
-    StateIcon *m_icon = nullptr;
-    QLabel *m_headline = nullptr;
-    ElidedLabel *m_detail = nullptr;
-    QPushButton *m_checkButton = nullptr;
-    DiagramView *m_view;
-    ClusterPanel *m_panel = nullptr;
+    QPushButton *m_sendTestEventButton = nullptr;
+    StateIcon *m_summaryIcon = nullptr;
+    QLabel *m_summaryHeadline = nullptr;
+    ElidedLabel *m_summaryDetail = nullptr;
+    QPushButton *m_checkStatusButton = nullptr;
+    DiagramView *m_diagramView;
+    ClusterPanel *m_detailsPanel = nullptr;
     StepStatus m_lastEmittedStepStatus;
     QStringList m_failedNodes; ///< The nodes that had an error at the previous status check.
 };

@@ -52,7 +52,7 @@ QList<IssueRow> nodeDiagnosisRows(const NodeDiagnosis &node)
 /// Returns one list row for each step of the end-to-end test that sends an event through the
 /// cluster. Passed steps are listed last. Otherwise, the newest step comes first, except that
 /// clean-up steps follow the other steps.
-QList<IssueRow> testEventRows(QList<TestEventStep> eventSteps)
+QList<IssueRow> rowsForTestEventSteps(QList<TestEventStep> eventSteps)
 {
     std::ranges::reverse(eventSteps);
     std::ranges::stable_sort(eventSteps, {}, [](const TestEventStep &eventStep) {
@@ -68,7 +68,7 @@ QList<IssueRow> testEventRows(QList<TestEventStep> eventSteps)
     return rows;
 }
 
-QList<IssueRow> clusterAddressRows(const ProductProfile &profile, const ClusterPlan &plan)
+QList<IssueRow> rowsForClusterUrls(const ProductProfile &profile, const ClusterPlan &plan)
 {
     QStringList lines;
     if (const QString url = dashboardUrl(profile, plan); !url.isEmpty())
@@ -86,22 +86,22 @@ QList<IssueRow> clusterAddressRows(const ProductProfile &profile, const ClusterP
 ClusterPanel::ClusterPanel(PlanSession &session, LiveCluster &cluster)
     : m_session(session),
       m_cluster(cluster),
-      m_title(new ElidedLabel(1, ElidedLabel::TextColour::Text, QFont::DemiBold)),
+      m_titleLabel(new ElidedLabel(1, ElidedLabel::TextColour::Text, QFont::DemiBold)),
       m_showLogButton(newButton({}, u"showLogButton"_s)),
       m_startOrRestartButton(newButton({}, u"controlServerButton"_s)),
-      m_copySettingsButton(
+      m_copyPublisherSettingsButton(
           newButton(tr("Copy settings for &publishers"), u"copyPublishersButton"_s, u"copy"_s)),
       m_copyPasswordButton(newButton(tr("Copy password"), u"copyAdminPasswordButton"_s, u"copy"_s)),
       m_issuesView(new IssuesView(u"clusterDetails"_s, tr("Details")))
 {
-    m_title->setObjectName(u"clusterDetailsTitle"_s);
-    m_title->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Fixed);
+    m_titleLabel->setObjectName(u"clusterDetailsTitle"_s);
+    m_titleLabel->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Fixed);
     m_issuesView->setFixedHeight(Grid(this).lines(kIssueListHeightLines));
     auto *column = newLayout<QVBoxLayout>(this, 1.0 / 4);
     auto *titleRow = newLayout<QHBoxLayout>();
-    titleRow->addWidget(m_title, 1);
-    for (QPushButton *button :
-         {m_showLogButton, m_startOrRestartButton, m_copyPasswordButton, m_copySettingsButton})
+    titleRow->addWidget(m_titleLabel, 1);
+    for (QPushButton *button : {m_showLogButton, m_startOrRestartButton, m_copyPasswordButton,
+                                m_copyPublisherSettingsButton})
         titleRow->addWidget(button);
     column->addLayout(titleRow);
     // The panel draws a border around the list, to match the cluster diagram.
@@ -111,35 +111,36 @@ ClusterPanel::ClusterPanel(PlanSession &session, LiveCluster &cluster)
     m_issuesView->setFrameShape(QFrame::NoFrame);
     newLayout<QVBoxLayout>(card)->addWidget(m_issuesView);
     column->addWidget(card);
-    connect(m_showLogButton, &QPushButton::clicked, this, [this] { m_cluster.readLog(m_node); });
+    connect(m_showLogButton, &QPushButton::clicked, this,
+            [this] { m_cluster.readLog(m_shownNodeId); });
     connect(m_startOrRestartButton, &QPushButton::clicked, this,
-            [this] { emit nodeCommandRequested(m_node, m_startButtonCommand); });
-    connect(m_copySettingsButton, &QPushButton::clicked, this,
+            [this] { emit nodeCommandRequested(m_shownNodeId, m_startButtonCommand); });
+    connect(m_copyPublisherSettingsButton, &QPushButton::clicked, this,
             &ClusterPanel::copyEventPublisherSettings);
     setHelp(*m_copyPasswordButton, tr("Copies the administrator's password to the clipboard."));
     connect(m_copyPasswordButton, &QPushButton::clicked, this,
             [this] { copyPasswordToClipboard(m_session.secrets().value(kAdminPasswordName)); });
-    connect(&session, &PlanSession::secretsChanged, this, &ClusterPanel::updatePasswordButton);
+    connect(&session, &PlanSession::secretsChanged, this, &ClusterPanel::updateCopyPasswordButton);
     connect(m_issuesView, &IssuesView::chosen, this, &ClusterPanel::goToFieldRequested);
 }
 
 void ClusterPanel::showNode(const QString &node)
 {
-    m_node = node;
+    m_shownNodeId = node;
     m_showLogButton->setVisible(!node.isEmpty());
     m_startOrRestartButton->setVisible(!node.isEmpty());
-    m_copySettingsButton->setVisible(node.isEmpty());
-    updatePasswordButton();
+    m_copyPublisherSettingsButton->setVisible(node.isEmpty());
+    updateCopyPasswordButton();
     if (node.isEmpty())
-        return showCluster();
+        return showClusterOverview();
 
     const NodeDiagnosis *found = m_cluster.diagnosis().find(node);
     const NodeDiagnosis diagnosis = found == nullptr ? NodeDiagnosis() : *found;
     const bool hasNodeResponded =
         diagnosis.state != ServerState::Unknown && diagnosis.state != ServerState::Unreachable;
-    m_title->setText(tr("%1 (%2): %3")
-                         .arg(node, m_session.plan().node(node)->ip,
-                              diagramStateForDiagnosis(diagnosis).status));
+    m_titleLabel->setText(tr("%1 (%2): %3")
+                              .arg(node, m_session.plan().node(node)->ip,
+                                   diagramStateForDiagnosis(diagnosis).status));
     m_issuesView->setRows(nodeDiagnosisRows(diagnosis));
     m_startButtonCommand = m_cluster.runningCommands().value(
         node, hasNodeResponded && diagnosis.state != ServerState::Stopped
@@ -154,30 +155,30 @@ void ClusterPanel::showNode(const QString &node)
     m_showLogButton->setEnabled(hasNodeResponded);
 }
 
-void ClusterPanel::showCluster()
+void ClusterPanel::showClusterOverview()
 {
-    const bool canShowClusterAddresses = m_cluster.canConnect();
+    const bool canShowClusterUrls = m_cluster.canConnect();
     QList<IssueRow> rows;
     QString title = tr("Addresses");
-    if (const std::optional<TestEventState> &event = m_cluster.testEvent()) {
-        rows = testEventRows(event->result.eventSteps);
+    if (const std::optional<TestEventState> &event = m_cluster.latestEventTest()) {
+        rows = rowsForTestEventSteps(event->result.eventSteps);
         title = event->isRunning
                     ? tr("Sending a test event...")
                     : tr("Test event at %1: %2")
                           .arg(event->startedAt.toString(u"HH:mm"_s), event->result.summary);
-        if (!event->isRunning && title != m_title->text())
+        if (!event->isRunning && title != m_titleLabel->text())
             announce(*this, title);
     }
-    if (canShowClusterAddresses)
-        rows += clusterAddressRows(*m_session.profile(), m_session.plan());
-    m_title->setText(title);
+    if (canShowClusterUrls)
+        rows += rowsForClusterUrls(*m_session.profile(), m_session.plan());
+    m_titleLabel->setText(title);
     m_issuesView->setRows(rows);
-    m_copySettingsButton->setEnabled(canShowClusterAddresses);
+    m_copyPublisherSettingsButton->setEnabled(canShowClusterUrls);
 }
 
-void ClusterPanel::updatePasswordButton()
+void ClusterPanel::updateCopyPasswordButton()
 {
-    m_copyPasswordButton->setVisible(m_node.isEmpty() &&
+    m_copyPasswordButton->setVisible(m_shownNodeId.isEmpty() &&
                                      m_session.secrets().contains(kAdminPasswordName));
 }
 
@@ -186,7 +187,7 @@ void ClusterPanel::copyEventPublisherSettings()
     QStringList parts;
     for (const RunbookStep &step : clientSteps(*m_session.profile(), m_session.plan()))
         parts += {step.title, step.note, step.text};
-    copyWithFeedback(parts.join(u"\n\n"_s), *m_copySettingsButton);
+    copyWithFeedback(parts.join(u"\n\n"_s), *m_copyPublisherSettingsButton);
 }
 
 } // namespace das

@@ -26,18 +26,18 @@ signals:
     void goToFieldRequested(const QString &planKey);
 
 private:
-    void showCluster();
-    void updatePasswordButton();
+    void showClusterOverview();
+    void updateCopyPasswordButton();
     void copyEventPublisherSettings();
 
     PlanSession &m_session;
     LiveCluster &m_cluster;
-    QString m_node;
+    QString m_shownNodeId;
     ServerControlCommand m_startButtonCommand = ServerControlCommand::Start;
-    ElidedLabel *m_title;
+    ElidedLabel *m_titleLabel;
     QPushButton *m_showLogButton;
     QPushButton *m_startOrRestartButton;
-    QPushButton *m_copySettingsButton;
+    QPushButton *m_copyPublisherSettingsButton;
     QPushButton *m_copyPasswordButton;
     IssuesView *m_issuesView;
 };

@@ -15,12 +15,12 @@ void ClusterTask::cancel()
     m_cancelSemaphore.release();
 }
 
-void ClusterTask::pause(std::chrono::milliseconds duration)
+void ClusterTask::sleepUnlessCancelled(std::chrono::milliseconds duration)
 {
     m_cancelSemaphore.tryAcquire(1, static_cast<int>(duration.count()));
 }
 
-void ClusterTask::post(const std::function<void()> &function)
+void ClusterTask::postToGuiThread(const std::function<void()> &function)
 {
     QMetaObject::invokeMethod(
         &m_guiThreadContext,

@@ -25,10 +25,10 @@ public:
     void cancel();
     bool isCancelled() const { return m_isCancelled; }
     /// Blocks for `duration`, or until the task is cancelled.
-    void pause(std::chrono::milliseconds duration);
+    void sleepUnlessCancelled(std::chrono::milliseconds duration);
 
     /// Calls `function` in the GUI thread, unless the task has been cancelled by then.
-    void post(const std::function<void()> &function);
+    void postToGuiThread(const std::function<void()> &function);
 
     /// Lets the worker thread ask the user something. Calls `question` in the GUI thread with a
     /// callback for the answer, and blocks until the answer arrives. Returns a default-constructed
@@ -38,7 +38,7 @@ public:
     {
         const auto promise = std::make_shared<std::promise<Answer>>();
         std::future<Answer> answer = promise->get_future();
-        post([question, promise] {
+        postToGuiThread([question, promise] {
             question([promise](Answer value) { promise->set_value(value); });
         });
         while (answer.wait_for(std::chrono::milliseconds(100)) != std::future_status::ready) {

@@ -11,7 +11,7 @@ namespace das {
 
 namespace {
 
-constexpr std::chrono::milliseconds kPauseBetweenChecks = 3s;
+constexpr std::chrono::milliseconds kStatusPollInterval = 3s;
 /// The status of the nodes counts as outdated if no newer status arrives within this time, for
 /// example because a host hangs.
 constexpr std::chrono::milliseconds kMaxNodeStatusAge = 30s;
@@ -58,21 +58,21 @@ void LiveCluster::setPollingEnabled(bool isPollingEnabled)
         restartPolling();
 }
 
-void LiveCluster::checkNow()
+void LiveCluster::checkStatusNow()
 {
-    if (std::ranges::count(m_lastDiagnosis.nodes, ServerState::Unreachable, &NodeDiagnosis::state) >
-        0)
+    if (std::ranges::count(m_lastKnownDiagnosis.nodes, ServerState::Unreachable,
+                           &NodeDiagnosis::state) > 0)
         // A node may be unreachable because a password was mistyped, so ask for the passwords
         // again.
         m_tasks.forgetPasswords();
-    m_hasUserRequestedCheck = true;
+    m_wasStatusCheckRequested = true;
     restartPolling();
 }
 
 QDateTime LiveCluster::observedAt() const
 {
     QDateTime oldestObservationTime;
-    for (const NodeDiagnosis &node : m_lastDiagnosis.nodes) {
+    for (const NodeDiagnosis &node : m_lastKnownDiagnosis.nodes) {
         if (node.observedAt.isValid() &&
             (!oldestObservationTime.isValid() || node.observedAt < oldestObservationTime))
             oldestObservationTime = node.observedAt;
@@ -91,7 +91,7 @@ void LiveCluster::startOrRestartServer(const QString &node, ServerControlCommand
     };
     m_tasks.start(
         [=](ClusterTask &task, const DeploymentInput &work, const MonitorOptions &options) {
-            task.post(
+            task.postToGuiThread(
                 [finish, result = controlServer(work, options, node, command)] { finish(result); });
         });
     emit changed();
@@ -109,22 +109,21 @@ void LiveCluster::readLog(const QString &node)
         else
             m_tasks.dialogs().showError(tr("The log of %1 cannot be read").arg(node), log.error());
     };
-    m_tasks.start(
-        [=](ClusterTask &task, const DeploymentInput &work, const MonitorOptions &options) {
-            task.post([finish, log = readServerLog(work, options, node, kShownLogLines)] {
-                finish(log);
-            });
-        });
+    m_tasks.start([=](ClusterTask &task, const DeploymentInput &work,
+                      const MonitorOptions &options) {
+        task.postToGuiThread(
+            [finish, log = readServerLog(work, options, node, kShownLogLines)] { finish(log); });
+    });
     emit changed();
 }
 
 void LiveCluster::sendTestEvent()
 {
-    m_testEvent = TestEventState{QDateTime::currentDateTime()};
+    m_latestEventTest = TestEventState{QDateTime::currentDateTime()};
     const QString password = m_session.secrets().value(kAdminPasswordName);
     const auto finish = [this](const TestEventResult &result) {
-        m_testEvent->result = result;
-        m_testEvent->isRunning = false;
+        m_latestEventTest->result = result;
+        m_latestEventTest->isRunning = false;
         emit changed();
     };
     m_tasks.start([this, password, finish](ClusterTask &task, const DeploymentInput &work,
@@ -133,7 +132,7 @@ void LiveCluster::sendTestEvent()
         monitor.refresh();
         const TestEventResult result =
             das::sendTestEvent(monitor, createTestEventOptions(task, password));
-        task.post([finish, result] { finish(result); });
+        task.postToGuiThread([finish, result] { finish(result); });
     });
     emit changed();
 }
@@ -143,7 +142,7 @@ void LiveCluster::handlePlanChange()
     if (m_plan == m_session.plan())
         return;
     m_plan = m_session.plan();
-    m_lastDiagnosis = {};
+    m_lastKnownDiagnosis = {};
     restartPolling();
 }
 
@@ -152,11 +151,11 @@ void LiveCluster::resetForNewPlan()
     m_tasks.cancelAll();
     m_tasks.forgetPasswords();
     m_plan = m_session.plan();
-    m_hasUserRequestedCheck = false;
+    m_wasStatusCheckRequested = false;
     m_isReadingLog = false;
     m_runningCommandByNode.clear();
-    m_testEvent.reset();
-    m_lastDiagnosis = {};
+    m_latestEventTest.reset();
+    m_lastKnownDiagnosis = {};
     restartPolling();
 }
 
@@ -165,14 +164,15 @@ void LiveCluster::restartPolling()
     if (m_pollingTask != nullptr)
         std::exchange(m_pollingTask, nullptr)->cancel();
     if (m_isPollingEnabled && canConnect() &&
-        (m_hasUserRequestedCheck || DeploymentState::of(m_session).isRunning() ||
+        (m_wasStatusCheckRequested || DeploymentState::of(m_session).isRunning() ||
          m_tasks.areNodesLocal())) {
         m_pollingTask = m_tasks.start(
             [this](ClusterTask &task, const DeploymentInput &work, const MonitorOptions &options) {
                 ClusterMonitor monitor(work, options);
                 while (!task.isCancelled()) {
-                    task.post([this, diagnosis = monitor.refresh()] { storeDiagnosis(diagnosis); });
-                    task.pause(kPauseBetweenChecks);
+                    task.postToGuiThread(
+                        [this, diagnosis = monitor.refresh()] { storeDiagnosis(diagnosis); });
+                    task.sleepUnlessCancelled(kStatusPollInterval);
                 }
             });
     }
@@ -181,9 +181,10 @@ void LiveCluster::restartPolling()
 
 void LiveCluster::storeDiagnosis(const ClusterDiagnosis &diagnosis)
 {
-    if (m_testEvent && !m_testEvent->isRunning && !haveSameServerStates(diagnosis, m_lastDiagnosis))
-        m_testEvent.reset();
-    m_diagnosis = m_lastDiagnosis = diagnosis;
+    if (m_latestEventTest && !m_latestEventTest->isRunning &&
+        !haveSameServerStates(diagnosis, m_lastKnownDiagnosis))
+        m_latestEventTest.reset();
+    m_currentDiagnosis = m_lastKnownDiagnosis = diagnosis;
     m_diagnosisExpiryTimer.start(kMaxNodeStatusAge);
     emit changed();
 }
@@ -191,9 +192,9 @@ void LiveCluster::storeDiagnosis(const ClusterDiagnosis &diagnosis)
 void LiveCluster::discardNodeStatus()
 {
     m_diagnosisExpiryTimer.stop();
-    m_diagnosis = {};
-    if (m_testEvent && !m_testEvent->isRunning)
-        m_testEvent.reset();
+    m_currentDiagnosis = {};
+    if (m_latestEventTest && !m_latestEventTest->isRunning)
+        m_latestEventTest.reset();
     emit changed();
 }
 
@@ -215,7 +216,7 @@ TestEventOptions LiveCluster::createTestEventOptions(ClusterTask &task, const QS
         });
     };
     options.reportStep = [this, &task](const TestEventStep &eventStep) {
-        task.post([this, eventStep] { recordTestEventStep(eventStep); });
+        task.postToGuiThread([this, eventStep] { recordTestEventStep(eventStep); });
     };
     options.isCancelled = [&task] { return task.isCancelled(); };
     return options;
@@ -225,12 +226,12 @@ TestEventOptions LiveCluster::createTestEventOptions(ClusterTask &task, const QS
 /// earlier "running" report for that step.
 void LiveCluster::recordTestEventStep(const TestEventStep &eventStep)
 {
-    m_testEvent->result.eventSteps.removeIf([&eventStep](const TestEventStep &other) {
+    m_latestEventTest->result.eventSteps.removeIf([&eventStep](const TestEventStep &other) {
         return other.outcome == TestEventStepOutcome::Running && other.kind == eventStep.kind &&
                other.receiver == eventStep.receiver &&
                (!eventStep.receiver.isEmpty() || other.node == eventStep.node);
     });
-    m_testEvent->result.eventSteps.append(eventStep);
+    m_latestEventTest->result.eventSteps.append(eventStep);
     emit changed();
 }
 

@@ -27,17 +27,17 @@ public:
     /// folder.
     bool canConnect() const;
     /// Turns the periodic polling of the nodes on or off. Even when it is on, polling begins only
-    /// after the plan has been deployed over SSH or checkNow() has been called.
+    /// after the plan has been deployed over SSH or checkStatusNow() has been called.
     void setPollingEnabled(bool isPollingEnabled);
     /// Signs in to the nodes again, and asks for their state.
-    void checkNow();
-    bool isWatching() const { return m_pollingTask != nullptr; }
+    void checkStatusNow();
+    bool isPolling() const { return m_pollingTask != nullptr; }
 
     /// Returns the current status and issues of the nodes. The list of nodes is empty if there is
     /// no recent status.
-    const ClusterDiagnosis &diagnosis() const { return m_diagnosis; }
+    const ClusterDiagnosis &diagnosis() const { return m_currentDiagnosis; }
     /// Returns the last known status and issues of the plan's nodes, even if they are outdated.
-    const ClusterDiagnosis &lastDiagnosis() const { return m_lastDiagnosis; }
+    const ClusterDiagnosis &lastDiagnosis() const { return m_lastKnownDiagnosis; }
     /// Returns the time of the oldest node status in lastDiagnosis(), converted to local time.
     QDateTime observedAt() const;
 
@@ -55,7 +55,7 @@ public:
     void sendTestEvent();
     /// Returns the latest end-to-end event test. Its result is discarded when the state of a node
     /// changes, and when polling is disabled.
-    const std::optional<TestEventState> &testEvent() const { return m_testEvent; }
+    const std::optional<TestEventState> &latestEventTest() const { return m_latestEventTest; }
 
 signals:
     void changed();
@@ -73,14 +73,14 @@ private:
     PlanSession &m_session;
     ClusterPlan m_plan; ///< The plan whose nodes are polled.
     bool m_isPollingEnabled = false;
-    bool m_hasUserRequestedCheck = false;
+    bool m_wasStatusCheckRequested = false;
     std::shared_ptr<ClusterTask> m_pollingTask;
-    ClusterDiagnosis m_diagnosis;
-    ClusterDiagnosis m_lastDiagnosis;
+    ClusterDiagnosis m_currentDiagnosis;
+    ClusterDiagnosis m_lastKnownDiagnosis;
     QTimer m_diagnosisExpiryTimer;
     QHash<QString, ServerControlCommand> m_runningCommandByNode;
     bool m_isReadingLog = false;
-    std::optional<TestEventState> m_testEvent;
+    std::optional<TestEventState> m_latestEventTest;
     /// This member is declared last so that it is destroyed first. Its worker threads must end
     /// before the other members are destroyed.
     ClusterTasks m_tasks;
