@@ -67,10 +67,10 @@ void ConnectionPanel::startTests()
     const ConnectionTestCounts testCounts = counts();
     if (testCounts.targetCount == 0 || testCounts.runningCount > 0)
         return;
-    m_statusNote.clear();
+    m_temporaryStatusText.clear();
     const QStringList passwordNames = m_connectionTests.missingPasswordNames(m_options.probes);
-    m_needsPassword = !passwordNames.isEmpty();
-    if (m_needsPassword) {
+    m_isPasswordMissing = !passwordNames.isEmpty();
+    if (m_isPasswordMissing) {
         refresh();
         emit passwordRequired(planKeyForPassword(passwordNames.first()));
         return;
@@ -81,7 +81,7 @@ void ConnectionPanel::startTests()
 
 void ConnectionPanel::showNote(const QString &note)
 {
-    m_statusNote = note;
+    m_temporaryStatusText = note;
     refresh();
     announce(*m_statusLabel, note);
 }
@@ -100,9 +100,9 @@ void ConnectionPanel::refresh()
     const ConnectionTestCounts testCounts = counts();
     const bool isRunning = testCounts.runningCount > 0;
     if (isRunning || m_connectionTests.missingPasswordNames(m_options.probes).isEmpty())
-        m_needsPassword = false;
+        m_isPasswordMissing = false;
     if (isRunning)
-        m_statusNote.clear();
+        m_temporaryStatusText.clear();
     m_testButton->setIcon(icon(isRunning ? u"close"_s : u"plug"_s));
     m_testButton->setText(isRunning                              ? tr("Sto&p test")
                           : testCounts.lastTestEndedAt.isValid() ? tr("Test aga&in")
@@ -110,10 +110,10 @@ void ConnectionPanel::refresh()
     m_testButton->setEnabled(testCounts.targetCount > 0);
     m_statusLabel->setText(statusText(testCounts));
     m_statusLabel->setAccessibleName(m_statusLabel->text());
-    const QList<ConnectionRow> rows = m_options.makeRows ? m_options.makeRows(tests)
-                                      : m_options.groupsResultsByServer
-                                          ? rowsGroupedByServer(tests, kMaxResultRows)
-                                          : rowsPerCheck(tests);
+    const QList<ConnectionResultRow> rows = m_options.makeRows ? m_options.makeRows(tests)
+                                            : m_options.groupsResultsByServer
+                                                ? rowsGroupedByServer(tests, kMaxResultRows)
+                                                : resultRowPerTestStep(tests);
     m_resultsView->setRows(rows);
     m_resultsView->setVisible(!rows.isEmpty());
     const bool hasTestJustEnded = std::exchange(m_wasTestRunning, isRunning) && !isRunning;
@@ -127,20 +127,20 @@ QString ConnectionPanel::statusText(const ConnectionTestCounts &counts) const
 {
     if (counts.targetCount == 0)
         return tr("Nothing to test");
-    if (m_needsPassword)
+    if (m_isPasswordMissing)
         return tr("Enter the password to test the connection.");
-    if (!m_statusNote.isEmpty())
-        return m_statusNote;
+    if (!m_temporaryStatusText.isEmpty())
+        return m_temporaryStatusText;
     qsizetype finishedCount = 0;
     qsizetype totalCount = 0;
     for (const ConnectionTest &test : m_connectionTests.tests(m_options.probes)) {
         totalCount += m_options.groupsResultsByServer ? 1 : test.task.checks.size();
         finishedCount += m_options.groupsResultsByServer
-                             ? (test.state == TestState::Running ? 0 : 1)
+                             ? (test.state == ConnectionTestState::Running ? 0 : 1)
                              : test.reports.size();
     }
-    const QString text =
-        progressText(counts, finishedCount, totalCount, m_options.nothingChangedMessage);
+    const QString text = connectionTestStatusLine(counts, finishedCount, totalCount,
+                                                  m_options.nothingChangedMessage);
     return text.isEmpty() ? tr("Not tested") : text;
 }
 
@@ -154,13 +154,13 @@ void ConnectionPanel::announceTestResult(const ConnectionTestCounts &counts)
     announce(*m_statusLabel, m_statusLabel->accessibleName());
 }
 
-void ConnectionPanel::applyFix(const ConnectionRow &row)
+void ConnectionPanel::applyFix(const ConnectionResultRow &row)
 {
     if (!row.databases.isEmpty()) {
         emit createDatabasesRequested(row.databases);
-    } else if (!row.settingToCopy.isEmpty()) {
-        QApplication::clipboard()->setText(row.settingToCopy);
-        showNote(tr("Copied: %1").arg(row.settingToCopy));
+    } else if (!row.recommendedServerSetting.isEmpty()) {
+        QApplication::clipboard()->setText(row.recommendedServerSetting);
+        showNote(tr("Copied: %1").arg(row.recommendedServerSetting));
     } else if (row.fixId == kCreateTablesFixId) {
         emit createTablesRequested();
     } else if (const Fix fix = planFixForDatabaseTest(row.fixId, row.target); fix.apply) {

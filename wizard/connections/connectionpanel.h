@@ -24,7 +24,7 @@ struct ConnectionPanelOptions {
     QString nothingChangedMessage;
     /// An optional function that builds the result rows. If it is set, the panel does not build its
     /// own rows for each server or test step.
-    std::function<QList<ConnectionRow>(const QList<ConnectionTest> &)> makeRows = {};
+    std::function<QList<ConnectionResultRow>(const QList<ConnectionTest> &)> makeRows = {};
 };
 
 /// Shows the "Test connection" button, a status line and the results of the connection tests.
@@ -62,7 +62,7 @@ private:
     void refresh();
     QString statusText(const ConnectionTestCounts &counts) const;
     void announceTestResult(const ConnectionTestCounts &counts);
-    void applyFix(const ConnectionRow &row);
+    void applyFix(const ConnectionResultRow &row);
 
     PlanSession &m_session;
     ConnectionTests &m_connectionTests;
@@ -70,8 +70,9 @@ private:
     QPushButton *m_testButton;
     SecondaryLabel *m_statusLabel;
     ConnectionResults *m_resultsView;
-    QString m_statusNote; ///< A temporary message that replaces the test status; see showNote().
-    bool m_needsPassword = false;
+    QString m_temporaryStatusText; ///< A temporary message that replaces the test status; see
+                                   ///< showNote().
+    bool m_isPasswordMissing = false;
     bool m_wasTestRunning = false;
 };
 

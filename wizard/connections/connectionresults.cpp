@@ -17,7 +17,7 @@ enum Column : quint8 { IconColumn, TitleColumn, TextColumn, FixColumn };
 /// Each test result takes two rows of the grid layout: one for its text and one for its hint.
 constexpr int kGridRowsPerResult = 2;
 
-QString accessibleResultText(const ConnectionRow &row)
+QString accessibleResultText(const ConnectionResultRow &row)
 {
     return ConnectionResults::tr("%1, %2: %3", "title, word, what was found")
         .arg(row.title, row.statusText, row.text);
@@ -33,7 +33,7 @@ ConnectionResults::ConnectionResults(QWidget *parent)
     m_grid->setColumnStretch(TextColumn, 1);
 }
 
-void ConnectionResults::setRows(const QList<ConnectionRow> &rows)
+void ConnectionResults::setRows(const QList<ConnectionResultRow> &rows)
 {
     if (rows == m_rows)
         return;
@@ -88,7 +88,7 @@ void ConnectionResults::removeLastRow()
     }
 }
 
-void ConnectionResults::showRow(const RowWidgets &widgets, const ConnectionRow &row)
+void ConnectionResults::showRow(const RowWidgets &widgets, const ConnectionResultRow &row)
 {
     widgets.icon->setIcon(row.icon);
     widgets.icon->setToolTip(row.statusText);
@@ -100,8 +100,8 @@ void ConnectionResults::showRow(const RowWidgets &widgets, const ConnectionRow &
     widgets.text->setAccessibleDescription(row.hint);
     widgets.hint->setText(row.hint);
     widgets.hint->setVisible(!row.hint.isEmpty());
-    widgets.fixButton->setText(row.fixLabel);
-    widgets.fixButton->setVisible(!row.fixLabel.isEmpty());
+    widgets.fixButton->setText(row.fixButtonText);
+    widgets.fixButton->setVisible(!row.fixButtonText.isEmpty());
     for (SecondaryLabel *text : {widgets.title, widgets.text})
         text->setUsesSecondaryColour(row.isOutdated);
 }

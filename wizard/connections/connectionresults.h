@@ -19,11 +19,11 @@ class ConnectionResults : public Panel {
 public:
     explicit ConnectionResults(QWidget *parent = nullptr);
 
-    void setRows(const QList<ConnectionRow> &rows);
+    void setRows(const QList<ConnectionResultRow> &rows);
 
 signals:
     /// Emitted when the user clicks the fix button of `row`.
-    void fixRequested(const das::ConnectionRow &row);
+    void fixRequested(const das::ConnectionResultRow &row);
 
 private:
     struct RowWidgets {
@@ -37,11 +37,11 @@ private:
 
     void addRow();
     void removeLastRow();
-    static void showRow(const RowWidgets &widgets, const ConnectionRow &row);
+    static void showRow(const RowWidgets &widgets, const ConnectionResultRow &row);
 
     QGridLayout *m_grid;
     QList<RowWidgets> m_rowWidgets;
-    QList<ConnectionRow> m_rows;
+    QList<ConnectionResultRow> m_rows;
 };
 
 } // namespace das

@@ -15,13 +15,13 @@ namespace {
 
 /// Sets the icon and status text of a row in the test results. An outdated row, whose settings were
 /// edited after the test, always gets the status "test outdated".
-void setStatusIcon(ConnectionRow &row, const QString &icon, const QString &statusText)
+void setStatusIcon(ConnectionResultRow &row, const QString &icon, const QString &statusText)
 {
     row.icon = row.isOutdated ? u"todo"_s : icon;
     row.statusText = row.isOutdated ? Text::tr("test outdated") : statusText;
 }
 
-void setStatus(ConnectionRow &row, ProbeStatus status)
+void setStatus(ConnectionResultRow &row, ProbeStatus status)
 {
     switch (status) {
     case ProbeStatus::Passed:
@@ -38,9 +38,10 @@ void setStatus(ConnectionRow &row, ProbeStatus status)
 
 /// Sets the icon and text of a row whose test step has no result yet. The text is "testing",
 /// "waiting" or "not tested: stopped".
-void setPendingStatus(ConnectionRow &row, TestState state, bool isCheckInProgress)
+void markRowAsNotYetTested(ConnectionResultRow &row, ConnectionTestState state,
+                           bool isCheckInProgress)
 {
-    if (state != TestState::Running) {
+    if (state != ConnectionTestState::Running) {
         row.text = Text::tr("not tested: stopped");
         return setStatus(row, ProbeStatus::Skipped);
     }
@@ -49,7 +50,7 @@ void setPendingStatus(ConnectionRow &row, TestState state, bool isCheckInProgres
     row.statusText = row.text;
 }
 
-void setFixButtonFromReport(ConnectionRow &row, const ProbeReport &report)
+void setFixButtonFromReport(ConnectionResultRow &row, const ProbeReport &report)
 {
     if (row.isOutdated || report.status == ProbeStatus::Passed)
         return;
@@ -63,32 +64,32 @@ void setFixButtonFromReport(ConnectionRow &row, const ProbeReport &report)
     const int advisedMaxConnections =
         report.check == "connections"_L1 ? report.facts.value(u"advised"_s).toInt() : 0;
     if (!row.databases.isEmpty()) {
-        row.fixLabel =
+        row.fixButtonText =
             Text::tr("Create %n databases...", nullptr, static_cast<int>(row.databases.size()));
     } else if (advisedMaxConnections > 0) {
-        row.fixLabel = Text::tr("Copy setting");
-        row.settingToCopy = u"max_connections = %1"_s.arg(advisedMaxConnections);
+        row.fixButtonText = Text::tr("Copy setting");
+        row.recommendedServerSetting = u"max_connections = %1"_s.arg(advisedMaxConnections);
     } else if (report.facts.contains(kSuggestedFixJsonKey)) {
         row.fixId = report.facts.value(kSuggestedFixJsonKey).toString();
         row.target = report.target;
-        row.fixLabel = row.fixId == kCreateTablesFixId
-                           ? Text::tr("Create tables...")
-                           : planFixForDatabaseTest(row.fixId, row.target).label;
+        row.fixButtonText = row.fixId == kCreateTablesFixId
+                                ? Text::tr("Create tables...")
+                                : planFixForDatabaseTest(row.fixId, row.target).label;
     }
 }
 
-ConnectionRow rowForReport(const ProbeReport &report, bool isOutdated)
+ConnectionResultRow rowForReport(const ProbeReport &report, bool isOutdated)
 {
-    ConnectionRow row{.title = report.title,
-                      .text = report.summary,
-                      .hint = report.hint,
-                      .isOutdated = isOutdated};
+    ConnectionResultRow row{.title = report.title,
+                            .text = report.summary,
+                            .hint = report.hint,
+                            .isOutdated = isOutdated};
     setStatus(row, report.status);
     setFixButtonFromReport(row, report);
     return row;
 }
 
-QString checkResultsToolTip(const ConnectionTest &test)
+QString toolTipWithStepResults(const ConnectionTest &test)
 {
     QStringList lines;
     for (const ProbeReport &report : test.reports)
@@ -105,18 +106,18 @@ QString prefixWithServerName(const ConnectionTest &test, const QString &summary)
 }
 
 /// Returns one row that summarizes all checks of a server that has no warnings or failures so far.
-ConnectionRow overviewRowForServer(const ConnectionTest &test)
+ConnectionResultRow overviewRowForServer(const ConnectionTest &test)
 {
-    ConnectionRow row{.title = connectionTestTitle(test.task.probe),
-                      .toolTip = checkResultsToolTip(test),
-                      .isOutdated = test.isStale};
+    ConnectionResultRow row{.title = connectionTestTitle(test.task.probe),
+                            .toolTip = toolTipWithStepResults(test),
+                            .isOutdated = test.isStale};
     QStringList summaries;
     for (const ProbeReport &report : test.reports) {
         if (report.status == ProbeStatus::Passed && !summaries.contains(report.summary))
             summaries.append(report.summary);
     }
-    if (test.state != TestState::Done) {
-        setPendingStatus(row, test.state, true);
+    if (test.state != ConnectionTestState::Done) {
+        markRowAsNotYetTested(row, test.state, true);
         row.text = test.task.target + u", "_s + row.text;
         return row;
     }
@@ -127,24 +128,24 @@ ConnectionRow overviewRowForServer(const ConnectionTest &test)
     return row;
 }
 
-QList<ConnectionRow> rowsForServer(const ConnectionTest &test)
+QList<ConnectionResultRow> rowsForServer(const ConnectionTest &test)
 {
-    QList<ConnectionRow> rows;
+    QList<ConnectionResultRow> rows;
     for (const ProbeReport &report : test.reports) {
         if (report.status != ProbeStatus::Failed && report.status != ProbeStatus::Warned)
             continue;
-        ConnectionRow row = rowForReport(report, test.isStale);
+        ConnectionResultRow row = rowForReport(report, test.isStale);
         row.title = connectionTestTitle(report.probe);
         row.text = prefixWithServerName(test, report.summary);
-        row.toolTip = checkResultsToolTip(test);
+        row.toolTip = toolTipWithStepResults(test);
         rows.append(row);
     }
-    return rows.isEmpty() ? QList<ConnectionRow>{overviewRowForServer(test)} : rows;
+    return rows.isEmpty() ? QList<ConnectionResultRow>{overviewRowForServer(test)} : rows;
 }
 
 /// Returns a row with a summary text such as "188 passed". The icon, status and title are copied
 /// from `templateRow`.
-ConnectionRow summaryRow(const ConnectionRow &templateRow, const QString &text)
+ConnectionResultRow summaryRow(const ConnectionResultRow &templateRow, const QString &text)
 {
     return {.icon = templateRow.icon,
             .statusText = templateRow.statusText,
@@ -153,19 +154,19 @@ ConnectionRow summaryRow(const ConnectionRow &templateRow, const QString &text)
             .isOutdated = templateRow.isOutdated};
 }
 
-bool hasNoProblem(const ConnectionRow &row)
+bool hasNoProblem(const ConnectionResultRow &row)
 {
     return row.icon == "ok"_L1 || row.icon == "todo"_L1 || row.icon == "running"_L1;
 }
 
 /// Returns one summary row for each status among `rows`, such as "188 passed".
-QList<ConnectionRow> summaryRowsPerStatus(const QList<ConnectionRow> &rows)
+QList<ConnectionResultRow> summarizeRowsByStatus(const QList<ConnectionResultRow> &rows)
 {
-    QList<ConnectionRow> summaries;
-    for (const ConnectionRow &row : rows) {
-        if (std::ranges::find(summaries, row.icon, &ConnectionRow::icon) != summaries.end())
+    QList<ConnectionResultRow> summaries;
+    for (const ConnectionResultRow &row : rows) {
+        if (std::ranges::find(summaries, row.icon, &ConnectionResultRow::icon) != summaries.end())
             continue;
-        const auto count = std::ranges::count(rows, row.icon, &ConnectionRow::icon);
+        const auto count = std::ranges::count(rows, row.icon, &ConnectionResultRow::icon);
         summaries.append(
             summaryRow(row, Text::tr("%1 %2").arg(QString::number(count), row.statusText)));
     }
@@ -174,19 +175,19 @@ QList<ConnectionRow> summaryRowsPerStatus(const QList<ConnectionRow> &rows)
 
 /// Shortens a list of test results that has more than `maxRows` rows. Warnings and failures move to
 /// the top, and the other results are collapsed into rows such as "188 passed".
-QList<ConnectionRow> collapseExcessRows(QList<ConnectionRow> rows, qsizetype maxRows)
+QList<ConnectionResultRow> collapseExcessRows(QList<ConnectionResultRow> rows, qsizetype maxRows)
 {
     if (rows.size() <= maxRows)
         return rows;
     std::stable_partition(rows.begin(), rows.end(),
-                          [](const ConnectionRow &row) { return !hasNoProblem(row); });
+                          [](const ConnectionResultRow &row) { return !hasNoProblem(row); });
     const qsizetype problemCount =
         std::distance(rows.begin(), std::ranges::find_if(rows, hasNoProblem));
-    const QList<ConnectionRow> summaries = summaryRowsPerStatus(rows.sliced(problemCount));
+    const QList<ConnectionResultRow> summaries = summarizeRowsByStatus(rows.sliced(problemCount));
     const qsizetype maxProblemRows = maxRows - summaries.size();
     const qsizetype shownProblemCount =
         problemCount <= maxProblemRows ? problemCount : std::max<qsizetype>(1, maxProblemRows - 1);
-    QList<ConnectionRow> shownRows = rows.first(shownProblemCount);
+    QList<ConnectionResultRow> shownRows = rows.first(shownProblemCount);
     if (shownProblemCount < problemCount)
         shownRows.append(summaryRow(rows[shownProblemCount],
                                     Text::tr("%1 similar").arg(problemCount - shownProblemCount)));
@@ -195,11 +196,11 @@ QList<ConnectionRow> collapseExcessRows(QList<ConnectionRow> rows, qsizetype max
 
 } // namespace
 
-QList<ConnectionRow> rowsPerCheck(const QList<ConnectionTest> &tests)
+QList<ConnectionResultRow> resultRowPerTestStep(const QList<ConnectionTest> &tests)
 {
-    QList<ConnectionRow> rows;
+    QList<ConnectionResultRow> rows;
     for (const ConnectionTest &test : tests) {
-        if (test.state == TestState::Untested)
+        if (test.state == ConnectionTestState::Untested)
             continue;
         bool isCheckInProgress = true;
         for (const ProbeCheck &check : test.task.checks) {
@@ -208,20 +209,22 @@ QList<ConnectionRow> rowsPerCheck(const QList<ConnectionTest> &tests)
                 rows.append(rowForReport(*report, test.isStale));
                 continue;
             }
-            ConnectionRow row{.title = check.title,
-                              .isOutdated = test.isStale && test.state != TestState::Running};
-            setPendingStatus(row, test.state, std::exchange(isCheckInProgress, false));
+            ConnectionResultRow row{.title = check.title,
+                                    .isOutdated =
+                                        test.isStale && test.state != ConnectionTestState::Running};
+            markRowAsNotYetTested(row, test.state, std::exchange(isCheckInProgress, false));
             rows.append(row);
         }
     }
     return rows;
 }
 
-QList<ConnectionRow> rowsGroupedByServer(const QList<ConnectionTest> &tests, qsizetype maxRows)
+QList<ConnectionResultRow> rowsGroupedByServer(const QList<ConnectionTest> &tests,
+                                               qsizetype maxRows)
 {
-    QList<ConnectionRow> rows;
+    QList<ConnectionResultRow> rows;
     for (const ConnectionTest &test : tests) {
-        if (test.state != TestState::Untested)
+        if (test.state != ConnectionTestState::Untested)
             rows.append(rowsForServer(test));
     }
     return collapseExcessRows(rows, maxRows);

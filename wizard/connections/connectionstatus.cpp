@@ -14,10 +14,10 @@ QString serviceTitlesForPasswords(const ClusterPlan &plan, const QStringList &pa
             titles.append(Text::tr("administrator"));
             continue;
         }
-        const auto usesPassword = [&](const DatabaseConnection &connection) {
+        const auto usesThisPassword = [&](const DatabaseConnection &connection) {
             return passwordName(plan, connection) == name;
         };
-        const auto connection = std::ranges::find_if(plan.connections, usesPassword);
+        const auto connection = std::ranges::find_if(plan.connections, usesThisPassword);
         titles.append(name == kSvnPasswordName               ? u"Subversion"_s
                       : connection == plan.connections.end() ? name
                                                              : QString(connection->type->title));
@@ -36,8 +36,8 @@ StepStatus statusWithPendingTests(const StepStatus &pageStatus, const Connection
             .state = StepState::NotVisited};
 }
 
-QString progressText(const ConnectionTestCounts &counts, qsizetype finishedCount,
-                     qsizetype totalCount, const QString &nothingChangedMessage)
+QString connectionTestStatusLine(const ConnectionTestCounts &counts, qsizetype finishedCount,
+                                 qsizetype totalCount, const QString &nothingChangedMessage)
 {
     if (counts.runningCount > 0)
         return Text::tr("Testing %1 of %2. You can keep working.")

@@ -18,7 +18,7 @@ StepStatus statusWithPendingTests(const StepStatus &pageStatus, const Connection
 ///
 /// Returns an empty string if no test has run. After the test, the line ends with
 /// `nothingChangedMessage`, a sentence such as "Nothing was changed."
-QString progressText(const ConnectionTestCounts &counts, qsizetype finishedCount,
-                     qsizetype totalCount, const QString &nothingChangedMessage);
+QString connectionTestStatusLine(const ConnectionTestCounts &counts, qsizetype finishedCount,
+                                 qsizetype totalCount, const QString &nothingChangedMessage);
 
 } // namespace das

@@ -15,18 +15,18 @@ namespace {
 
 /// The minimum time between two changed() signals, so that a burst of test results does not refresh
 /// the window for each result.
-constexpr auto kChangedSignalInterval = 100ms;
+constexpr auto kChangedSignalThrottleInterval = 100ms;
 /// The list of servers to test is rebuilt only after the user has stopped typing for this long,
 /// because rebuilding is slow for a thousand nodes.
 constexpr auto kTestListRebuildDelay = 300ms;
 
-void addToCounts(ConnectionTestCounts &counts, const ConnectionTest &test, bool isStale)
+void addTestToCounts(ConnectionTestCounts &counts, const ConnectionTest &test, bool isStale)
 {
     ++counts.targetCount;
     counts.isStale = counts.isStale || isStale;
-    if (test.state == TestState::Running)
+    if (test.state == ConnectionTestState::Running)
         ++counts.runningCount;
-    if (test.state == TestState::Stopped)
+    if (test.state == ConnectionTestState::Stopped)
         ++counts.stoppedCount;
     const ProbeStatus worstReportStatus = worstStatus(test.reports);
     const bool hasFailed = worstReportStatus == ProbeStatus::Failed && !isStale;
@@ -44,7 +44,7 @@ void addToCounts(ConnectionTestCounts &counts, const ConnectionTest &test, bool 
 
 bool ConnectionTest::hasPassed() const
 {
-    if (state != TestState::Done || isStale)
+    if (state != ConnectionTestState::Done || isStale)
         return false;
     const ProbeStatus worstReportStatus = worstStatus(reports);
     return worstReportStatus == ProbeStatus::Passed || worstReportStatus == ProbeStatus::Warned;
@@ -52,8 +52,9 @@ bool ConnectionTest::hasPassed() const
 
 bool ConnectionTests::ConnectionTestRun::isRunning() const
 {
-    return std::ranges::any_of(
-        tests, [](const ConnectionTest &test) { return test.state == TestState::Running; });
+    return std::ranges::any_of(tests, [](const ConnectionTest &test) {
+        return test.state == ConnectionTestState::Running;
+    });
 }
 
 void ConnectionTests::ConnectionTestRun::cancel()
@@ -75,12 +76,12 @@ ConnectionTests::ConnectionTests(PlanSession &session)
       m_session(session),
       m_taskFactory([](const ProbeInput &input) { return probeTasks(input); })
 {
-    // Connect publishIssues() before any other slot, so that the session's list of issues is
-    // already up to date when the other receivers of changed() run.
-    connect(this, &ConnectionTests::changed, this, &ConnectionTests::publishIssues);
-    m_changedSignalTimer.setSingleShot(true);
-    m_changedSignalTimer.setInterval(kChangedSignalInterval);
-    connect(&m_changedSignalTimer, &QTimer::timeout, this, &ConnectionTests::changed);
+    // Connect reportIssuesToSession() before any other slot, so that the session's list of issues
+    // is already up to date when the other receivers of changed() run.
+    connect(this, &ConnectionTests::changed, this, &ConnectionTests::reportIssuesToSession);
+    m_changedSignalThrottleTimer.setSingleShot(true);
+    m_changedSignalThrottleTimer.setInterval(kChangedSignalThrottleInterval);
+    connect(&m_changedSignalThrottleTimer, &QTimer::timeout, this, &ConnectionTests::changed);
     m_testListRebuildTimer.setSingleShot(true);
     m_testListRebuildTimer.setInterval(kTestListRebuildDelay);
     const auto refreshTestList = [this] {
@@ -104,7 +105,7 @@ void ConnectionTests::setTaskFactory(const ProbeTaskFactory &factory)
 QList<ConnectionTest> ConnectionTests::tests(const QStringList &probeNames) const
 {
     QList<ConnectionTest> allTests;
-    for (const QString &probeName : testKindsThatHaveServers(probeNames)) {
+    for (const QString &probeName : testKindsWithServersToTest(probeNames)) {
         const bool isStale = areResultsStale(probeName);
         for (ConnectionTest test : latestTests(probeName)) {
             test.isStale = isStale;
@@ -117,11 +118,11 @@ QList<ConnectionTest> ConnectionTests::tests(const QStringList &probeNames) cons
 ConnectionTestCounts ConnectionTests::counts(const QStringList &probeNames) const
 {
     ConnectionTestCounts counts;
-    for (const QString &probeName : testKindsThatHaveServers(probeNames)) {
+    for (const QString &probeName : testKindsWithServersToTest(probeNames)) {
         const bool isStale = areResultsStale(probeName);
         const QList<ConnectionTest> testsOfThisKind = latestTests(probeName);
         for (const ConnectionTest &test : testsOfThisKind)
-            addToCounts(counts, test, isStale);
+            addTestToCounts(counts, test, isStale);
         const auto run = m_latestRunByTestKind.find(probeName);
         if (run == m_latestRunByTestKind.end() || !run->second.endedAt.isValid())
             continue;
@@ -140,7 +141,7 @@ QList<ProbeReport> ConnectionTests::reports(const QStringList &probeNames) const
         for (const ProbeReport &report : test.reports) {
             const bool isWarningOrFailure =
                 report.status == ProbeStatus::Failed || report.status == ProbeStatus::Warned;
-            if (isWarningOrFailure || test.state == TestState::Done)
+            if (isWarningOrFailure || test.state == ConnectionTestState::Done)
                 reports.append(report);
         }
     }
@@ -150,7 +151,7 @@ QList<ProbeReport> ConnectionTests::reports(const QStringList &probeNames) const
 QStringList ConnectionTests::missingPasswordNames(const QStringList &probeNames) const
 {
     QStringList passwordNames;
-    for (const QString &probeName : testKindsThatHaveServers(probeNames)) {
+    for (const QString &probeName : testKindsWithServersToTest(probeNames)) {
         if (const QString passwordName = firstMissingPasswordName(probeName, input());
             !passwordName.isEmpty())
             passwordNames.append(passwordName);
@@ -162,7 +163,7 @@ void ConnectionTests::start(const QStringList &probeNames)
 {
     // Discard the cached list of servers, so that the tests start from the current settings.
     invalidateTestCache();
-    for (const QString &probeName : testKindsThatHaveServers(probeNames)) {
+    for (const QString &probeName : testKindsWithServersToTest(probeNames)) {
         const auto run = m_latestRunByTestKind.find(probeName);
         const bool isAlreadyRunning = run != m_latestRunByTestKind.end() &&
                                       run->second.isRunning() &&
@@ -175,34 +176,34 @@ void ConnectionTests::start(const QStringList &probeNames)
 
 void ConnectionTests::stop(const QStringList &probeNames)
 {
-    for (const QString &probeName : testKindsThatHaveServers(probeNames)) {
+    for (const QString &probeName : testKindsWithServersToTest(probeNames)) {
         const auto found = m_latestRunByTestKind.find(probeName);
         if (found == m_latestRunByTestKind.end())
             continue;
         ConnectionTestRun &run = found->second;
         run.cancel();
         for (qsizetype i = 0; i < run.tests.size(); ++i)
-            endTest(probeName, i, TestState::Stopped);
+            endTest(probeName, i, ConnectionTestState::Stopped);
     }
     emit changed();
 }
 
 /// Passes the current failures and warnings to the session, which counts them with all other
 /// issues.
-void ConnectionTests::publishIssues()
+void ConnectionTests::reportIssuesToSession()
 {
     QList<Issue> issues;
     for (const ProbeReport &report : reports()) {
         if (report.status != ProbeStatus::Failed && report.status != ProbeStatus::Warned)
             continue;
-        const Fix planFix = planFixForDatabaseTest(
+        const Fix suggestedPlanFix = planFixForDatabaseTest(
             report.facts.value(kSuggestedFixJsonKey).toString(), report.target);
         issues.append(
             {.id = u"test."_s + report.probe,
              .severity = report.status == ProbeStatus::Failed ? Severity::Error : Severity::Warning,
              .where = report.where,
              .message = report.summary,
-             .fix = planFix.apply ? planFix : Fix{report.hint}});
+             .fix = suggestedPlanFix.apply ? suggestedPlanFix : Fix{report.hint}});
     }
     m_session.setTestIssues(issues);
 }
@@ -234,7 +235,8 @@ const QMap<QString, QList<ConnectionTest>> &ConnectionTests::cachedTestsByKind()
         for (const ProbeTask &task : m_taskFactory(input())) {
             if (!m_testKindsInDisplayOrder.contains(task.probe))
                 m_testKindsInDisplayOrder.append(task.probe);
-            m_cachedTestsByKind[task.probe].append({task, TestState::Untested, false, {}});
+            m_cachedTestsByKind[task.probe].append(
+                {task, ConnectionTestState::Untested, false, {}});
         }
         m_isTestCacheValid = true;
     }
@@ -259,7 +261,7 @@ bool ConnectionTests::areResultsStale(const QString &probeName) const
 
 /// Returns the kinds of connection test, such as "hbase", that have at least one server or host
 /// name to test. If `probeNames` is not empty, only the kinds in that list are considered.
-QStringList ConnectionTests::testKindsThatHaveServers(const QStringList &probeNames) const
+QStringList ConnectionTests::testKindsWithServersToTest(const QStringList &probeNames) const
 {
     cachedTestsByKind();
     QStringList names = m_testKindsInDisplayOrder;
@@ -276,7 +278,7 @@ void ConnectionTests::startTestsOfKind(const QString &probeName)
     run.scope = probeScope(probeName, input());
     run.tests = cachedTestsByKind().value(probeName);
     for (ConnectionTest &test : run.tests)
-        test.state = TestState::Running;
+        test.state = ConnectionTestState::Running;
     for (qsizetype i = 0; i < run.tests.size(); ++i)
         watchTest(probeName, i, m_runner.start(run.tests[i].task));
 }
@@ -294,7 +296,7 @@ void ConnectionTests::watchTest(const QString &probeName, qsizetype index,
                 scheduleChangedSignal();
             });
     connect(watcher, &QFutureWatcherBase::finished, this, [this, probeName, index] {
-        endTest(probeName, index, TestState::Done);
+        endTest(probeName, index, ConnectionTestState::Done);
         scheduleChangedSignal();
     });
     watcher->setFuture(future);
@@ -304,14 +306,14 @@ void ConnectionTests::watchTest(const QString &probeName, qsizetype index,
 /// reports would then delay the signal forever.
 void ConnectionTests::scheduleChangedSignal()
 {
-    if (!m_changedSignalTimer.isActive())
-        m_changedSignalTimer.start();
+    if (!m_changedSignalThrottleTimer.isActive())
+        m_changedSignalThrottleTimer.start();
 }
 
-void ConnectionTests::endTest(const QString &probeName, qsizetype index, TestState state)
+void ConnectionTests::endTest(const QString &probeName, qsizetype index, ConnectionTestState state)
 {
     ConnectionTestRun &run = m_latestRunByTestKind[probeName];
-    if (run.tests[index].state != TestState::Running)
+    if (run.tests[index].state != ConnectionTestState::Running)
         return;
     run.tests[index].state = state;
     if (run.isRunning())

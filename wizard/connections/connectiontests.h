@@ -22,12 +22,12 @@ namespace das {
 
 class PlanSession;
 
-enum class TestState : quint8 { Untested, Running, Stopped, Done };
+enum class ConnectionTestState : quint8 { Untested, Running, Stopped, Done };
 
 /// A target of a connection test, such as one server, and the results of its latest test.
 struct ConnectionTest {
     ProbeTask task;
-    TestState state = TestState::Untested;
+    ConnectionTestState state = ConnectionTestState::Untested;
     bool isStale = false; ///< Whether the tested settings have changed since the test.
     /// The result of each check (test step), in order. The list is incomplete while the test is
     /// running.
@@ -108,18 +108,18 @@ private:
     };
 
     explicit ConnectionTests(PlanSession &session);
-    void publishIssues();
+    void reportIssuesToSession();
     void invalidateTestCache();
     void discardAllRuns();
     ProbeInput input() const;
     const QMap<QString, QList<ConnectionTest>> &cachedTestsByKind() const;
     QList<ConnectionTest> latestTests(const QString &probeName) const;
     bool areResultsStale(const QString &probeName) const;
-    QStringList testKindsThatHaveServers(const QStringList &probeNames) const;
+    QStringList testKindsWithServersToTest(const QStringList &probeNames) const;
     void startTestsOfKind(const QString &probeName);
     void watchTest(const QString &probeName, qsizetype index, const QFuture<ProbeReport> &future);
     void scheduleChangedSignal();
-    void endTest(const QString &probeName, qsizetype index, TestState state);
+    void endTest(const QString &probeName, qsizetype index, ConnectionTestState state);
 
     PlanSession &m_session;
     ProbeTaskFactory m_taskFactory;
@@ -128,7 +128,7 @@ private:
     /// The kinds of connection test, such as "hbase", in display order.
     mutable QStringList m_testKindsInDisplayOrder;
     mutable bool m_isTestCacheValid = false;
-    QTimer m_changedSignalTimer;
+    QTimer m_changedSignalThrottleTimer;
     QTimer m_testListRebuildTimer;
     ProbeRunner m_runner; ///< The runner's destructor cancels the tests that are still running.
     std::map<QString, ConnectionTestRun> m_latestRunByTestKind;
