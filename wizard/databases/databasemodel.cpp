@@ -23,7 +23,7 @@ QString embeddedDatabaseText()
     return DatabaseModel::tr("H2 file on each node");
 }
 
-StateText stateTextForNoSetupNeeded()
+StateText noSetupNeededStateText()
 {
     return {u"skipped"_s, DatabaseModel::tr("no setup needed")};
 }
@@ -86,7 +86,7 @@ QVariant DatabaseModel::data(const QModelIndex &index, int role) const
     if (role == CellDelegate::ChoicesRole)
         return column == ConnectionColumn ||
                        (row.canChooseStorageLocation && isEditable(row, column))
-                   ? locationChoices(row)
+                   ? storageLocationChoices(row)
                    : QStringList();
     if (column == PasswordColumn && role == CellDelegate::IsPasswordRole)
         return true;
@@ -114,7 +114,7 @@ bool DatabaseModel::setData(const QModelIndex &index, const QVariant &value, int
     } else if (index.column() == PasswordColumn) {
         setPassword(row, value.toString());
     } else if (index.column() == NameColumn || row.isSchema) {
-        rename(*sharedDatabaseForKey(row.databaseJsonKey), text);
+        renameDatabase(*sharedDatabaseForKey(row.databaseJsonKey), text);
     } else {
         m_session.update(tr("change of a database user"), [&row, &text](ClusterPlan &plan) {
             Database &database = plan.databases.*sharedDatabaseForKey(row.databaseJsonKey)->member;
@@ -183,7 +183,7 @@ DatabaseRow DatabaseModel::rowForSharedDatabase(const SharedDatabase &sharedData
         row.connection = embeddedDatabaseText();
         (row.isSchema ? row.user : row.name) =
             row.canChooseStorageLocation ? embeddedDatabaseText() : QString();
-        row.state = stateTextForNoSetupNeeded();
+        row.state = noSetupNeededStateText();
         return row;
     }
     row.name = row.isSchema ? QString() : name;
@@ -224,23 +224,23 @@ DatabaseRow DatabaseModel::rowForLocalRegistries() const
         name = tr("one per node");
     row.state =
         localRegistry.isEmbedded || names.isEmpty()
-            ? stateTextForNoSetupNeeded()
+            ? noSetupNeededStateText()
             : databaseExistenceState(ConnectionTests::of(m_session).tests({kDatabaseProbeName}),
                                      connection, names);
     return row;
 }
 
-QStringList DatabaseModel::locationChoices(const DatabaseRow &row) const
+QStringList DatabaseModel::storageLocationChoices(const DatabaseRow &row) const
 {
-    QStringList locationTitles;
+    QStringList storageLocationTitles;
     for (const DatabaseConnection &connection : m_session.plan().connections)
-        locationTitles.append(connectionTitle(connection));
+        storageLocationTitles.append(connectionTitle(connection));
     const SharedDatabase *sharedDatabase = sharedDatabaseForKey(row.databaseJsonKey);
     // An embedded H2 file cannot be shared between nodes, so offer it only for each node's own
     // registry database and for the metrics database (facts: databases, purposes).
     if (sharedDatabase == nullptr || sharedDatabase->tables == TableCreationMethod::MetricsScript)
-        locationTitles.append(embeddedDatabaseText());
-    return locationTitles;
+        storageLocationTitles.append(embeddedDatabaseText());
+    return storageLocationTitles;
 }
 
 void DatabaseModel::moveToStorageLocation(const DatabaseRow &row, int locationIndex)
@@ -260,7 +260,7 @@ void DatabaseModel::moveToStorageLocation(const DatabaseRow &row, int locationIn
     });
 }
 
-void DatabaseModel::rename(const SharedDatabase &sharedDatabase, const QString &name)
+void DatabaseModel::renameDatabase(const SharedDatabase &sharedDatabase, const QString &name)
 {
     m_session.update(tr("change of a database name"), [&sharedDatabase, &name](ClusterPlan &plan) {
         Database &database = plan.databases.*sharedDatabase.member;

@@ -65,9 +65,9 @@ private:
     DatabaseRow rowForLocalRegistries() const;
     /// Returns the items of the combo box that chooses where a database is stored: each database
     /// server, and then the embedded H2 file if this database may be embedded.
-    QStringList locationChoices(const DatabaseRow &row) const;
+    QStringList storageLocationChoices(const DatabaseRow &row) const;
     void moveToStorageLocation(const DatabaseRow &row, int locationIndex);
-    void rename(const SharedDatabase &sharedDatabase, const QString &name);
+    void renameDatabase(const SharedDatabase &sharedDatabase, const QString &name);
     void setPassword(const DatabaseRow &row, const QString &password);
 
     PlanSession &m_session;

@@ -53,11 +53,12 @@ QString connectionTabIcon(const QList<ConnectionTest> &tests, const QList<Issue>
 {
     if (countIssues(issues).errors > 0)
         return u"error"_s;
-    const auto hasCurrentResult =
+    const auto isUpToDateTestOfServer =
         [settingPath = connectionPlanKey(connection, "host"_L1)](const ConnectionTest &test) {
-            return test.task.where == settingPath && test.state == TestState::Done && !test.isStale;
+            return test.task.where == settingPath && test.state == ConnectionTestState::Done &&
+                   !test.isStale;
         };
-    const auto test = std::ranges::find_if(tests, hasCurrentResult);
+    const auto test = std::ranges::find_if(tests, isUpToDateTestOfServer);
     if (test == tests.end())
         return u"todo"_s;
     return test->hasPassed() ? u"ok"_s : u"warning"_s;
@@ -67,23 +68,23 @@ QString connectionTabIcon(const QList<ConnectionTest> &tests, const QList<Issue>
 
 DatabasesPage::DatabasesPage(PlanSession &session)
     : PlanPage(session, u"databases"_s, tr("Database servers and databases of the cluster.")),
-      m_tabs(newTabBar(u"connectionTabs"_s, tr("Connections"), {})),
+      m_connectionTabs(newTabBar(u"connectionTabs"_s, tr("Connections"), {})),
       m_model(new DatabaseModel(session, this)),
       m_databaseCreation(new DatabaseCreation(session, this))
 {
     addHeaderButtons();
-    body()->addWidget(m_tabs);
+    body()->addWidget(m_connectionTabs);
     m_form = addForm();
-    m_form->setIssueExclusionFilter(&ServerRows::alreadyShowsIssue);
-    m_serverRows = new ServerRows(*this, *m_form);
-    connect(m_tabs, &QTabBar::currentChanged, this, &DatabasesPage::reload);
+    m_form->setIssueExclusionFilter(&ServerRows::isIssueShownInRows);
+    m_connectionFormRows = new ServerRows(*this, *m_form);
+    connect(m_connectionTabs, &QTabBar::currentChanged, this, &DatabasesPage::reload);
     addConnectionTestPanel();
     addDatabaseTable();
     addSqlPopover();
     connect(&ConnectionTests::of(session), &ConnectionTests::changed, this, [this] {
         if (isVisible()) {
             loadConnectionTabs(plan());
-            loadTable(plan());
+            loadDatabaseTable(plan());
         }
     });
     reload();
@@ -123,7 +124,7 @@ bool DatabasesPage::focusField(const QString &settingPath)
         loadConnectionTabs(plan());
         const DatabaseConnection connection =
             connectionNamed(plan(), settingPath.section(u'/', 1, 1));
-        m_tabs->setCurrentIndex(static_cast<int>(plan().connections.indexOf(connection)));
+        m_connectionTabs->setCurrentIndex(static_cast<int>(plan().connections.indexOf(connection)));
     }
     return PlanPage::focusField(settingPath);
 }
@@ -141,24 +142,25 @@ QString DatabasesPage::helpText() const
 void DatabasesPage::load(const ClusterPlan &plan)
 {
     loadConnectionTabs(plan);
-    m_serverRows->setConnection(currentConnectionName());
+    m_connectionFormRows->setConnection(currentConnectionName());
     m_form->load(plan);
-    m_serverRows->load(plan);
-    loadTable(plan);
+    m_connectionFormRows->load(plan);
+    loadDatabaseTable(plan);
     if (m_sqlView->isVisible())
         m_sqlView->load();
 }
 
 void DatabasesPage::addHeaderButtons()
 {
-    m_removeButton = newButton(tr("Re&move connection"), u"removeConnectionButton"_s);
-    m_removeButton->setToolTip(tr("Its databases move to the first connection"));
+    m_removeConnectionButton = newButton(tr("Re&move connection"), u"removeConnectionButton"_s);
+    m_removeConnectionButton->setToolTip(tr("Its databases move to the first connection"));
     QPushButton *addConnectionButton =
         newButton(tr("&Add connection"), u"addConnectionButton"_s, u"add"_s);
     addConnectionButton->setToolTip(tr("For databases on another server"));
-    connect(m_removeButton, &QPushButton::clicked, this, &DatabasesPage::removeCurrentConnection);
+    connect(m_removeConnectionButton, &QPushButton::clicked, this,
+            &DatabasesPage::removeCurrentConnection);
     connect(addConnectionButton, &QPushButton::clicked, this, &DatabasesPage::addConnectionTab);
-    headerButtonLayout()->addWidget(m_removeButton, 0, Qt::AlignBottom);
+    headerButtonLayout()->addWidget(m_removeConnectionButton, 0, Qt::AlignBottom);
     headerButtonLayout()->addWidget(addConnectionButton, 0, Qt::AlignBottom);
 }
 
@@ -175,8 +177,8 @@ void DatabasesPage::addDatabaseTable()
             useSeparateUsers ? tr("separate database users") : tr("one user for all databases"),
             [useSeparateUsers](ClusterPlan &plan) { setPerDatabaseUsers(plan, useSeparateUsers); });
     });
-    m_createButton = newButton({}, u"createDatabasesButton"_s);
-    connect(m_createButton, &QPushButton::clicked, this,
+    m_createDatabasesButton = newButton({}, u"createDatabasesButton"_s);
+    connect(m_createDatabasesButton, &QPushButton::clicked, this,
             [this] { askToCreateDatabases(databasesToCreate(databaseServerTests())); });
     QPushButton *showSqlButton = newButton(tr("Show S&QL"), u"showSqlButton"_s);
     connect(showSqlButton, &QPushButton::clicked, this, [this, showSqlButton] {
@@ -185,7 +187,7 @@ void DatabasesPage::addDatabaseTable()
     headerLayout->addWidget(newHeading(tr("Databases")));
     headerLayout->addWidget(m_databaseTableHint, 1);
     headerLayout->addWidget(m_separateUsersCheckBox);
-    headerLayout->addWidget(m_createButton);
+    headerLayout->addWidget(m_createDatabasesButton);
     headerLayout->addWidget(showSqlButton);
     m_form->addGap();
     m_form->addLayout(headerLayout);
@@ -228,7 +230,9 @@ void DatabasesPage::addSqlPopover()
 
 QString DatabasesPage::currentConnectionName() const
 {
-    return connectionNamed(plan(), m_tabs->tabData(m_tabs->currentIndex()).toString()).name;
+    return connectionNamed(plan(),
+                           m_connectionTabs->tabData(m_connectionTabs->currentIndex()).toString())
+        .name;
 }
 
 QList<ConnectionTest> DatabasesPage::databaseServerTests() const
@@ -239,32 +243,33 @@ QList<ConnectionTest> DatabasesPage::databaseServerTests() const
 /// Updates the tabs, which are in the same order as the plan's connections.
 void DatabasesPage::loadConnectionTabs(const ClusterPlan &plan)
 {
-    const QSignalBlocker blocker(m_tabs);
+    const QSignalBlocker blocker(m_connectionTabs);
     const QString selectedConnectionName = currentConnectionName();
     const auto count = static_cast<int>(plan.connections.size());
-    while (m_tabs->count() > count)
-        m_tabs->removeTab(m_tabs->count() - 1);
-    while (m_tabs->count() < count)
-        m_tabs->addTab({});
+    while (m_connectionTabs->count() > count)
+        m_connectionTabs->removeTab(m_connectionTabs->count() - 1);
+    while (m_connectionTabs->count() < count)
+        m_connectionTabs->addTab({});
     const QList<ConnectionTest> allServerTests = databaseServerTests();
     for (int i = 0; i < count; ++i) {
         const DatabaseConnection &connection = plan.connections[i];
         const QList<Issue> issues =
             session().issuesForSettings({u"connections/"_s + connection.name});
-        m_tabs->setTabText(i, connectionTitle(connection).replace(u'&', u"&&"_s));
-        m_tabs->setTabIcon(i, icon(connectionTabIcon(allServerTests, issues, connection)));
-        m_tabs->setTabData(i, connection.name);
+        m_connectionTabs->setTabText(i, connectionTitle(connection).replace(u'&', u"&&"_s));
+        m_connectionTabs->setTabIcon(i,
+                                     icon(connectionTabIcon(allServerTests, issues, connection)));
+        m_connectionTabs->setTabData(i, connection.name);
         if (connection.name == selectedConnectionName)
-            m_tabs->setCurrentIndex(i);
+            m_connectionTabs->setCurrentIndex(i);
     }
-    m_tabs->setVisible(count > 1);
-    m_removeButton->setVisible(count > 1);
+    m_connectionTabs->setVisible(count > 1);
+    m_removeConnectionButton->setVisible(count > 1);
 }
 
-void DatabasesPage::loadTable(const ClusterPlan &plan)
+void DatabasesPage::loadDatabaseTable(const ClusterPlan &plan)
 {
     m_model->reload();
-    const bool usesOnlySchemas =
+    const bool areAllDatabasesSchemas =
         std::ranges::all_of(plan.connections, [](const DatabaseConnection &connection) {
             return connection.type->usesUserSchemasAsDatabases;
         });
@@ -275,14 +280,14 @@ void DatabasesPage::loadTable(const ClusterPlan &plan)
     m_table->updateGeometry();
     m_databaseTableHint->setText(
         plan.connections.size() > 1 ? tr("Choose a connection for each database")
-        : usesOnlySchemas           ? tr("In Oracle, each database is a user (schema)")
+        : areAllDatabasesSchemas    ? tr("In Oracle, each database is a user (schema)")
                                     : QString());
-    m_separateUsersCheckBox->setVisible(!usesOnlySchemas);
+    m_separateUsersCheckBox->setVisible(!areAllDatabasesSchemas);
     m_separateUsersCheckBox->setChecked(hasPerDatabaseUsers(plan));
     const auto missingDatabaseCount =
         static_cast<int>(databasesToCreate(databaseServerTests()).size());
-    m_createButton->setText(tr("&Create %n databases...", nullptr, missingDatabaseCount));
-    m_createButton->setVisible(missingDatabaseCount > 0);
+    m_createDatabasesButton->setText(tr("&Create %n databases...", nullptr, missingDatabaseCount));
+    m_createDatabasesButton->setVisible(missingDatabaseCount > 0);
     const bool hasLocalRegistriesOnServer =
         !plan.databases.local.isEmbedded && !plan.nodes.isEmpty();
     if (hasLocalRegistriesOnServer)
@@ -322,7 +327,7 @@ void DatabasesPage::askToCreateDatabases(const QStringList &databaseNames)
            "changes on the server.")
             .arg(databaseNames.join(", "_L1)),
         tr("&Create"), tr("Cancel"),
-        [this](bool isConfirmed) { startCreationIfConfirmed(isConfirmed); });
+        [this](bool isConfirmed) { createDatabasesIfConfirmed(isConfirmed); });
 }
 
 void DatabasesPage::askToCreateTables()
@@ -335,10 +340,10 @@ void DatabasesPage::askToCreateTables()
                      "product pack. Tables without a primary key get an invisible one. Nothing "
                      "else changes on the server."),
                   tr("&Create"), tr("Cancel"),
-                  [this](bool isConfirmed) { startCreationIfConfirmed(isConfirmed); });
+                  [this](bool isConfirmed) { createDatabasesIfConfirmed(isConfirmed); });
 }
 
-void DatabasesPage::startCreationIfConfirmed(bool isConfirmed)
+void DatabasesPage::createDatabasesIfConfirmed(bool isConfirmed)
 {
     if (!isConfirmed)
         return;

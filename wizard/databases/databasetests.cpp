@@ -14,14 +14,15 @@ namespace das {
 namespace {
 
 const QString kMissingDatabasesJsonKey = u"missing"_s;
-const QString kDatabasesCheckId = u"databases"_s;
+const QString kDatabasesExistCheckId = u"databases"_s;
 
 /// Returns the test report that lists the missing databases. Returns nullptr if there is none, for
 /// example because the test could not connect to the server.
 const ProbeReport *findMissingDatabasesReport(const ConnectionTest &test)
 {
     const auto found = std::ranges::find_if(test.reports, [](const ProbeReport &report) {
-        return report.check == kDatabasesCheckId && report.facts.contains(kMissingDatabasesJsonKey);
+        return report.check == kDatabasesExistCheckId &&
+               report.facts.contains(kMissingDatabasesJsonKey);
     });
     return found == test.reports.end() ? nullptr : &*found;
 }
@@ -38,20 +39,20 @@ StateText tableCountStatusText(const ProbeReport &report, const QString &name)
 /// Returns whether the results panel hides a step of the connection test. Minor steps, such as the
 /// TLS check, are hidden unless they found a problem. The warning about missing databases is also
 /// hidden, because the table of databases already marks them as missing.
-bool isHiddenCheck(const QString &checkId, const ProbeReport *report)
+bool shouldHideTestStep(const QString &checkId, const ProbeReport *report)
 {
-    static const QStringList hideableCheckIds{kDatabasesCheckId, u"tls"_s,      u"rights"_s,
-                                              u"encoding"_s,     u"settings"_s, u"driver"_s};
-    if (!hideableCheckIds.contains(checkId))
+    static const QStringList minorTestStepIds{kDatabasesExistCheckId, u"tls"_s,      u"rights"_s,
+                                              u"encoding"_s,          u"settings"_s, u"driver"_s};
+    if (!minorTestStepIds.contains(checkId))
         return false;
     if (report == nullptr || report->status == ProbeStatus::Passed ||
         report->status == ProbeStatus::Skipped)
         return true;
-    return report->status == ProbeStatus::Warned && checkId == kDatabasesCheckId;
+    return report->status == ProbeStatus::Warned && checkId == kDatabasesExistCheckId;
 }
 
 /// Returns a copy of the connection test without the minor steps that the results panel hides.
-ConnectionTest withoutHiddenChecks(ConnectionTest test)
+ConnectionTest withoutHiddenTestSteps(ConnectionTest test)
 {
     const QList<ProbeReport> reports = test.reports;
     const auto findReportForCheck = [&reports](const QString &check) {
@@ -59,9 +60,9 @@ ConnectionTest withoutHiddenChecks(ConnectionTest test)
         return found == reports.end() ? nullptr : &*found;
     };
     test.reports.removeIf(
-        [](const ProbeReport &report) { return isHiddenCheck(report.check, &report); });
+        [](const ProbeReport &report) { return shouldHideTestStep(report.check, &report); });
     test.task.checks.removeIf([&](const ProbeCheck &check) {
-        return isHiddenCheck(check.id, findReportForCheck(check.id));
+        return shouldHideTestStep(check.id, findReportForCheck(check.id));
     });
     return test;
 }
@@ -74,12 +75,12 @@ StateText databaseExistenceState(const QList<ConnectionTest> &tests,
 {
     const QString hostSettingPath = connectionPlanKey(connection, "host"_L1);
     for (const ConnectionTest &test : tests) {
-        if (test.task.where != hostSettingPath || test.state == TestState::Untested)
+        if (test.task.where != hostSettingPath || test.state == ConnectionTestState::Untested)
             continue;
         if (test.isStale)
             return {u"todo"_s, Text::tr("test outdated")};
         const ProbeReport *report = findMissingDatabasesReport(test);
-        if (report == nullptr && test.state == TestState::Running)
+        if (report == nullptr && test.state == ConnectionTestState::Running)
             return {u"running"_s, Text::tr("testing")};
         if (report == nullptr)
             continue; // Try the test of the connection's next host, if it has several hosts.
@@ -123,16 +124,17 @@ QStringList databasesToCreate(const QList<ConnectionTest> &tests)
     return databaseNames;
 }
 
-QList<ConnectionRow> databaseTestResultRows(const QList<ConnectionTest> &tests,
-                                            const ClusterPlan &plan)
+QList<ConnectionResultRow> databaseTestResultRows(const QList<ConnectionTest> &tests,
+                                                  const ClusterPlan &plan)
 {
     if (tests.size() == 1)
-        return rowsPerCheck({withoutHiddenChecks(tests.first())});
+        return resultRowPerTestStep({withoutHiddenTestSteps(tests.first())});
     const ClusterPlan planWithUrlConnections = withConnectionsForUrls(plan);
-    QList<ConnectionRow> rows;
+    QList<ConnectionResultRow> rows;
     for (const ConnectionTest &test : tests) {
         const QString name = test.task.where.section(u'/', 1, 1);
-        for (ConnectionRow row : rowsGroupedByServer({withoutHiddenChecks(test)}, tests.size())) {
+        for (ConnectionResultRow row :
+             rowsGroupedByServer({withoutHiddenTestSteps(test)}, tests.size())) {
             row.title = connectionTitle(connectionNamed(planWithUrlConnections, name));
             rows.append(row);
         }

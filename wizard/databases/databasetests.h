@@ -20,7 +20,7 @@ QStringList databasesToCreate(const QList<ConnectionTest> &tests);
 /// With a single database server, there is one row for each test step. With several servers, the
 /// rows are grouped by server. Minor steps, such as the TLS check, appear only if they found a
 /// problem.
-QList<ConnectionRow> databaseTestResultRows(const QList<ConnectionTest> &tests,
-                                            const ClusterPlan &plan);
+QList<ConnectionResultRow> databaseTestResultRows(const QList<ConnectionTest> &tests,
+                                                  const ClusterPlan &plan);
 
 } // namespace das

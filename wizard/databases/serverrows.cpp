@@ -53,7 +53,7 @@ ServerRows::ServerRows(PlanPage &page, Form &form)
       m_form(form),
       m_session(form.session())
 {
-    addServerRow();
+    addTypeAndDriverRow();
     addHostRow();
     addUrlRow();
     addCredentialRows();
@@ -72,7 +72,7 @@ void ServerRows::setConnection(const QString &name)
     m_rememberPasswordCheckBox->setPasswordName(password);
 }
 
-bool ServerRows::alreadyShowsIssue(const Issue &issue)
+bool ServerRows::isIssueShownInRows(const Issue &issue)
 {
     return issue.id == "mysql.driver-jar.missing"_L1 && !issue.fix.apply;
 }
@@ -91,8 +91,8 @@ void ServerRows::load(const ClusterPlan &plan)
     m_urlRow->setExplanation(type.usesUserSchemasAsDatabases
                                  ? QString()
                                  : tr("{database} is replaced by each name in the table below."));
-    m_userRow->setVisible(!type.usesUserSchemasAsDatabases);
-    m_passwordRow->setVisible(type.usesUserSchemasAsDatabases);
+    m_userAndPasswordRow->setVisible(!type.usesUserSchemasAsDatabases);
+    m_passwordOnlyRow->setVisible(type.usesUserSchemasAsDatabases);
     m_urlPreviewRow->setVisible(!hasUrl);
     DatabaseConnection connectionWithPlaceholders = connection;
     if (connectionWithPlaceholders.host.isEmpty())
@@ -103,7 +103,7 @@ void ServerRows::load(const ClusterPlan &plan)
     m_urlPreview->setText(jdbcUrl(connectionWithPlaceholders, tr("<database>")));
 }
 
-void ServerRows::addServerRow()
+void ServerRows::addTypeAndDriverRow()
 {
     FormRow *row = m_form.addRow();
     row->addComboBox(
@@ -123,11 +123,12 @@ void ServerRows::addServerRow()
     m_driverLabel->setObjectName(u"databaseDriverLabel"_s);
     row->addField({}, m_driverLabel, connectionPlanKey("driverJar"_L1));
     row->showIssuesAtField(connectionPlanKey("driverClass"_L1), m_driverLabel);
-    QPushButton *chooseButton =
+    QPushButton *chooseDriverButton =
         row->addButtonAtEnd(tr("Choose &driver..."), u"mysqlDriverJarButton"_s);
-    chooseButton->setToolTip(tr("The JDBC driver (a jar file). Product packs do not include it."));
-    m_driverLabel->setFocusProxy(chooseButton);
-    connect(chooseButton, &QPushButton::clicked, this, &ServerRows::chooseDriverJar);
+    chooseDriverButton->setToolTip(
+        tr("The JDBC driver (a jar file). Product packs do not include it."));
+    m_driverLabel->setFocusProxy(chooseDriverButton);
+    connect(chooseDriverButton, &QPushButton::clicked, this, &ServerRows::chooseDriverJar);
 }
 
 void ServerRows::addHostRow()
@@ -184,26 +185,27 @@ void ServerRows::addUrlRow()
                  clearRedundantCustomUrl(connectionNamed(plan, m_connectionName));
              }});
     m_urlRow->showIssuesAtField(connectionPlanKey("urlOptions"_L1), url);
-    QPushButton *hostAndPortButton =
+    QPushButton *useHostAndPortButton =
         m_urlRow->addButtonAtEnd(tr("Use host and po&rt"), u"leaveUrlButton"_s);
-    connect(hostAndPortButton, &QPushButton::clicked, this, &ServerRows::switchToHostAndPortFields);
+    connect(useHostAndPortButton, &QPushButton::clicked, this,
+            &ServerRows::switchToHostAndPortFields);
 }
 
 void ServerRows::addCredentialRows()
 {
-    m_userRow = m_form.addRow();
-    m_userRow->addLineEdit({connectionPlanKey("user"_L1), u"mysqlUserEdit"_s});
+    m_userAndPasswordRow = m_form.addRow();
+    m_userAndPasswordRow->addLineEdit({connectionPlanKey("user"_L1), u"mysqlUserEdit"_s});
     m_passwordFields = {
         new PasswordField(m_session, kDatabasePasswordName, u"mysqlPasswordEdit"_s),
         new PasswordField(m_session, kDatabasePasswordName, u"accountsPasswordEdit"_s)};
-    m_userRow->addField(DatabasesPage::tr("Pass&word"), m_passwordFields[0],
-                        connectionPlanKey("password"_L1), kUserNameFieldWidthChars);
+    m_userAndPasswordRow->addField(DatabasesPage::tr("Pass&word"), m_passwordFields[0],
+                                   connectionPlanKey("password"_L1), kUserNameFieldWidthChars);
     alignLabels(m_form,
                 {m_hostRow->fieldForKey(connectionPlanKey("port"_L1)), m_passwordFields[0]});
-    m_passwordRow = m_form.addRow();
-    m_passwordRow->addField(DatabasesPage::tr("Pass&word"), m_passwordFields[1],
-                            connectionPlanKey("password"_L1), kNameFieldWidthChars);
-    m_passwordRow->addSecondaryLabel(u"forAllAccountsLabel"_s)->setText(tr("for all users"));
+    m_passwordOnlyRow = m_form.addRow();
+    m_passwordOnlyRow->addField(DatabasesPage::tr("Pass&word"), m_passwordFields[1],
+                                connectionPlanKey("password"_L1), kNameFieldWidthChars);
+    m_passwordOnlyRow->addSecondaryLabel(u"forAllAccountsLabel"_s)->setText(tr("for all users"));
 }
 
 void ServerRows::addRememberPasswordRow()
@@ -214,12 +216,12 @@ void ServerRows::addRememberPasswordRow()
     m_rememberPasswordCheckBox->setSizePolicy(QSizePolicy::Maximum, QSizePolicy::Fixed);
     row->addField({}, m_rememberPasswordCheckBox, connectionPlanKey("remember"_L1));
     QLabel *passwordStorageLabel = row->addSecondaryLabel(u"passwordKeptLabel"_s);
-    const auto updateExplanation = [this, passwordStorageLabel] {
+    const auto updatePasswordStorageLabel = [this, passwordStorageLabel] {
         passwordStorageLabel->setText(m_rememberPasswordCheckBox->explanation());
     };
     connect(m_rememberPasswordCheckBox, &RememberPasswordCheckBox::changed, passwordStorageLabel,
-            updateExplanation);
-    updateExplanation();
+            updatePasswordStorageLabel);
+    updatePasswordStorageLabel();
 }
 
 void ServerRows::addUrlPreviewRow()
@@ -242,10 +244,11 @@ void ServerRows::chooseDriverJar()
         [this, name = m_connectionName](const QString &path) {
             m_session.update(tr("change of the JDBC driver"), [&](ClusterPlan &plan) {
                 DatabaseConnection &connection = connectionNamed(plan, name);
-                const bool usesNewDriverClass = identifyJarByFileName(path).isConnectorJ8OrLater();
+                const bool usesConnectorJ8DriverClass =
+                    identifyJarByFileName(path).isConnectorJ8OrLater();
                 connection.driverJar = path;
                 connection.driverClass =
-                    connection.type->driverClassNames[usesNewDriverClass ? 1 : 0];
+                    connection.type->driverClassNames[usesConnectorJ8DriverClass ? 1 : 0];
             });
         });
 }

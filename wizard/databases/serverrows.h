@@ -27,13 +27,13 @@ public:
     /// Makes the rows show and edit the connection called `name`.
     void setConnection(const QString &name);
     /// Returns whether the rows already display `issue`, so that the form need not repeat it.
-    static bool alreadyShowsIssue(const Issue &issue);
+    static bool isIssueShownInRows(const Issue &issue);
     /// Shows the rows that apply to the connection in `plan`, and updates the driver text and the
     /// URL preview. Call this function after Form::load(), which fills in the fields.
     void load(const ClusterPlan &plan);
 
 private:
-    void addServerRow();
+    void addTypeAndDriverRow();
     void addHostRow();
     void addUrlRow();
     void addCredentialRows();
@@ -54,10 +54,10 @@ private:
     ElidedLabel *m_driverLabel = nullptr;
     FormRow *m_hostRow = nullptr;
     FormRow *m_urlRow = nullptr;
-    FormRow *m_userRow = nullptr;
+    FormRow *m_userAndPasswordRow = nullptr;
     /// A form row that asks only for the password. It replaces the user and password row for
     /// servers such as Oracle, where the user names are entered in the table of databases.
-    FormRow *m_passwordRow = nullptr;
+    FormRow *m_passwordOnlyRow = nullptr;
     FormRow *m_urlPreviewRow = nullptr;
     ElidedLabel *m_urlPreview = nullptr;
     QList<PasswordField *> m_passwordFields;
