@@ -16,19 +16,19 @@ QString fileCountText(const BackupRow &home)
 QString restoredFilesText(const BackupRow &home)
 {
     return home.files.isEmpty() ? BackupsModel::tr("all deployed files")
-                                : shortFileList(home.files);
+                                : abbreviatedFileListText(home.files);
 }
 
 QString editedText(const BackupRow &home)
 {
     if (home.files.isEmpty())
         return BackupsModel::tr("checked before restoring");
-    const QString names = shortFileList(editedFiles(home));
+    const QString names = abbreviatedFileListText(editedFiles(home));
     return names.isEmpty() ? BackupsModel::tr("No")
                            : BackupsModel::tr("%1, %2").arg(names, home.firstManualEditTimeText);
 }
 
-QString iconForManualEditState(const BackupRow &home)
+QString editedFilesStatusIcon(const BackupRow &home)
 {
     return home.files.isEmpty()                     ? u"todo"_s
            : home.firstManualEditTimeText.isEmpty() ? u"ok"_s
@@ -45,7 +45,7 @@ QString restoredPathsText(const QList<RestoredFile> &files)
 
 } // namespace
 
-QString shortFileList(const QList<RestoredFile> &files)
+QString abbreviatedFileListText(const QList<RestoredFile> &files)
 {
     QStringList names;
     for (const RestoredFile &file : files)
@@ -69,7 +69,7 @@ BackupsModel::BackupsModel(QObject *parent)
            {.title = tr("Files"), .text = fileCountText},
            {.title = tr("Modified since"),
             .text = editedText,
-            .icon = iconForManualEditState,
+            .icon = editedFilesStatusIcon,
             .toolTip = [](const BackupRow &home) { return restoredPathsText(editedFiles(home)); }}},
           parent)
 {

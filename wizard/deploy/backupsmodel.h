@@ -20,7 +20,7 @@ struct BackupRow {
 };
 
 /// Returns a short list of file names, such as "axis2.xml, carbon.xml and 7 more".
-QString shortFileList(const QList<RestoredFile> &files);
+QString abbreviatedFileListText(const QList<RestoredFile> &files);
 /// Returns the node's files that were edited after the deployment.
 QList<RestoredFile> editedFiles(const BackupRow &home);
 

@@ -83,16 +83,17 @@ QDialog *newRestorePreview(const QList<BackupRow> &homes, QWidget *parent)
 BackupsTarget::BackupsTarget(PlanPage &page, PlanSession &session)
     : DeployTarget(page, session, {u"backups"_s, tr("Backups")}),
       m_model(new BackupsModel(this)),
-      m_fields(new QWidget),
+      m_fieldsWidget(new QWidget),
       m_table(newReadOnlyTable(m_model, u"backupHomesTable"_s, tr("Nodes to restore"),
                                {20, 0, 9, 36}, BackupsModel::FilesColumn)),
-      m_summary(new SecondaryLabel),
+      m_summaryLabel(new SecondaryLabel),
       m_showChangesButton(newButton(tr("Show &changes"), u"showBackupChangesButton"_s)),
       m_restoreButton(newButton({}, u"restoreButton"_s))
 {
     addFields();
     connect(m_table, &PlanTable::spaceKeyPressed, this, &BackupsTarget::toggleSelectedRows);
-    connect(m_model, &QAbstractItemModel::dataChanged, this, &DeployTarget::resultOutdated);
+    connect(m_model, &QAbstractItemModel::dataChanged, this,
+            &DeployTarget::deploymentResultOutdated);
     connect(&m_watcher, &QFutureWatcherBase::finished, this,
             [this] { showFoundBackups(m_watcher.result()); });
 }
@@ -101,7 +102,7 @@ void BackupsTarget::reloadBackups()
 {
     if (isWriteRunning())
         return;
-    m_isReading = true;
+    m_isReadingBackups = true;
     m_watcher.setFuture(QtConcurrent::run(findBackups, plan()));
     refresh();
     emit changed();
@@ -109,9 +110,9 @@ void BackupsTarget::reloadBackups()
 
 void BackupsTarget::refresh()
 {
-    m_summary->setText(m_foundBackups.homes.isEmpty()
-                           ? QString()
-                           : tr("Last deployment: %1").arg(m_foundBackups.timeText));
+    m_summaryLabel->setText(m_foundBackups.homes.isEmpty()
+                                ? QString()
+                                : tr("Last deployment: %1").arg(m_foundBackups.timeText));
     m_showChangesButton->setEnabled(!m_foundBackups.sets.isEmpty());
     m_restoreButton->setText(nextButtonText());
     m_restoreButton->setEnabled(reasonNotReady().isEmpty());
@@ -119,7 +120,7 @@ void BackupsTarget::refresh()
 
 QString BackupsTarget::reasonNotReady() const
 {
-    if (m_isReading)
+    if (m_isReadingBackups)
         return tr("Reading the backups");
     if (m_foundBackups.problem)
         return tr("Cannot read the backups");
@@ -136,7 +137,7 @@ DeployMessage BackupsTarget::readyMessage() const
     if (m_foundBackups.homes.isEmpty())
         return {{}, reasonNotReady(), tr("DAS Setup creates a backup before each deployment.")};
     const QString headline = tr("Undo the last deployment");
-    if (m_foundBackups.sshDeployedPlan)
+    if (m_foundBackups.planDeployedOverSsh)
         return {{},
                 headline,
                 tr("Over SSH, the servers are stopped first. To undo this, deploy again.")};
@@ -152,7 +153,7 @@ DeployMessage BackupsTarget::readyMessage() const
     return {u"warning"_s, headline,
             tr("%1 has edited files: %2. They are restored too; the edited versions are kept in "
                "das-setup-backup.")
-                .arg(first.node, shortFileList(editedFiles(first))),
+                .arg(first.node, abbreviatedFileListText(editedFiles(first))),
             nodesWithEditedFiles.size() == 1 ? tr("&Skip %1").arg(first.node)
                                              : tr("&Skip edited nodes")};
 }
@@ -193,8 +194,8 @@ void BackupsTarget::start()
     }
     QList<BackupSet> sets = m_foundBackups.sets;
     sets.removeIf([&homes](const BackupSet &set) { return !homes.contains(set.home); });
-    markFoldersInProgress(homes);
-    m_fields->setEnabled(false);
+    recordFoldersBeingDeployed(homes);
+    m_fieldsWidget->setEnabled(false);
     startWriting([sets, editedFilePolicy](const ProgressCallback & /*progress*/) {
         return undoDeployment(sets, editedFilePolicy, undoLocally);
     });
@@ -212,25 +213,25 @@ QString BackupsTarget::stopButtonToolTip() const
 
 void BackupsTarget::addFields()
 {
-    auto *row = newLayout<QHBoxLayout>(m_fields);
-    row->addWidget(m_summary, 1);
+    auto *row = newLayout<QHBoxLayout>(m_fieldsWidget);
+    row->addWidget(m_summaryLabel, 1);
     row->addWidget(m_showChangesButton);
     row->addWidget(m_restoreButton);
-    connect(m_showChangesButton, &QPushButton::clicked, this, &BackupsTarget::showChanges);
+    connect(m_showChangesButton, &QPushButton::clicked, this, &BackupsTarget::showRestorePreview);
     connect(m_restoreButton, &QPushButton::clicked, this, &BackupsTarget::restore);
 }
 
 void BackupsTarget::restore()
 {
-    if (m_foundBackups.sshDeployedPlan) {
-        ClusterPlan deployed = *m_foundBackups.sshDeployedPlan;
+    if (m_foundBackups.planDeployedOverSsh) {
+        ClusterPlan deployed = *m_foundBackups.planDeployedOverSsh;
         const QList<BackupRow> chosen = selectedNodes();
         deployed.nodes.removeIf([&chosen](const NodePlan &node) {
             return std::ranges::find(chosen, node.id, &BackupRow::node) == chosen.end();
         });
         return emit sshDeploymentUndoRequested(deployed);
     }
-    const auto startIfConfirmed = [this](bool isConfirmed) {
+    const auto restoreIfConfirmed = [this](bool isConfirmed) {
         if (isConfirmed && !isWriteRunning() && reasonNotReady().isEmpty())
             emit startRequested();
     };
@@ -238,18 +239,18 @@ void BackupsTarget::restore()
         tr("Restore %n nodes?", nullptr, count()),
         tr("The nodes get the files that they had before the last deployment (%1).")
             .arg(m_foundBackups.timeText),
-        tr("&Restore"), tr("Cancel"), [this, startIfConfirmed](bool isConfirmed) {
+        tr("&Restore"), tr("Cancel"), [this, restoreIfConfirmed](bool isConfirmed) {
             if (isConfirmed)
-                confirm(startIfConfirmed);
+                confirm(restoreIfConfirmed);
         });
 }
 
 void BackupsTarget::showFoundBackups(const FoundBackups &found)
 {
     m_foundBackups = found;
-    m_isReading = false;
+    m_isReadingBackups = false;
     // Block signals while the rows are replaced. Otherwise, this object would emit
-    // resultOutdated(), and the page would hide the result of the last restore.
+    // deploymentResultOutdated(), and the page would hide the result of the last restore.
     QSignalBlocker blocker(this);
     m_model->setRows(found.homes);
     blocker.unblock();
@@ -261,27 +262,27 @@ void BackupsTarget::showFoundBackups(const FoundBackups &found)
 /// state.
 void BackupsTarget::toggleSelectedRows()
 {
-    const QModelIndexList selected = m_table->selectionModel()->selectedRows();
+    const QModelIndexList selectedRowIndexes = m_table->selectionModel()->selectedRows();
     QList<BackupRow> homes = m_model->rows();
-    if (selected.isEmpty())
+    if (selectedRowIndexes.isEmpty())
         return;
-    const bool isChosen = !homes[selected.first().row()].isChosen;
-    for (const QModelIndex &index : selected)
+    const bool isChosen = !homes[selectedRowIndexes.first().row()].isChosen;
+    for (const QModelIndex &index : selectedRowIndexes)
         homes[index.row()].isChosen = isChosen;
     m_model->setRows(homes);
 }
 
-void BackupsTarget::showChanges()
+void BackupsTarget::showRestorePreview()
 {
-    QDialog *dialog = newRestorePreview(m_model->rows(), m_fields->window());
+    QDialog *dialog = newRestorePreview(m_model->rows(), m_fieldsWidget->window());
     dialog->setWindowTitle(tr("Files to restore: %1").arg(m_foundBackups.timeText));
     dialog->open();
 }
 
 void BackupsTarget::finishWriting(const Result<QStringList> &homes)
 {
-    clearFoldersInProgress();
-    m_fields->setEnabled(true);
+    clearFoldersBeingDeployed();
+    m_fieldsWidget->setEnabled(true);
     reloadBackups();
     if (homes)
         return emit finished(DeployPhase::Stopped,

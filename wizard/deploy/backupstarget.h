@@ -21,7 +21,7 @@ public:
     /// Starts reading the backups in a worker thread. Does nothing during a restore.
     void reloadBackups();
 
-    QWidget *fields() override { return m_fields; }
+    QWidget *fields() override { return m_fieldsWidget; }
     PlanTable *table() override { return m_table; }
     void refresh() override;
     QString reasonNotReady() const override;
@@ -46,20 +46,20 @@ private:
     void restore();
     void showFoundBackups(const FoundBackups &found);
     void toggleSelectedRows();
-    void showChanges();
+    void showRestorePreview();
     void finishWriting(const Result<QStringList> &homes) override;
     QList<BackupRow> selectedNodes() const;
 
     BackupsModel *m_model;
-    QWidget *m_fields;
+    QWidget *m_fieldsWidget;
     PlanTable *m_table;
-    QLabel *m_summary;
+    QLabel *m_summaryLabel;
     QPushButton *m_showChangesButton;
     QPushButton *m_restoreButton;
     QFutureWatcher<FoundBackups> m_watcher;
     /// True while the backups are being read. The flag stays set after the worker thread has
     /// finished, until its result is shown.
-    bool m_isReading = false;
+    bool m_isReadingBackups = false;
     FoundBackups m_foundBackups;
 };
 

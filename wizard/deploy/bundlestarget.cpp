@@ -47,7 +47,7 @@ QString sizeText(qint64 size)
 
 /// Returns the status text for a bundle file that is about to be created: "new", or "replaces the
 /// one from TIME" if the file already exists.
-QString plannedBundleStateText(const QFileInfo &info)
+QString newOrReplacedBundleText(const QFileInfo &info)
 {
     if (!info.exists())
         return BundlesTarget::tr("new");
@@ -59,7 +59,7 @@ QString plannedBundleStateText(const QFileInfo &info)
 
 /// The QSettings key that stores, for each plan file, the folder in which its node bundles were
 /// last created.
-const QString kBundleFoldersKey = u"write/writeFolderEdit"_s;
+const QString kBundleFoldersSettingsKey = u"write/writeFolderEdit"_s;
 
 } // namespace
 
@@ -123,7 +123,7 @@ void BundlesTarget::handleFixButtonClick()
 
 /// Shows RUNBOOK.md, which lists the commands that the user must run by hand after the bundles have
 /// been created.
-void BundlesTarget::handleSecondButtonClick()
+void BundlesTarget::handleSecondaryButtonClick()
 {
     const Result<QByteArray> text = readFile(folder() + u"/cluster/RUNBOOK.md"_s);
     if (!text)
@@ -145,7 +145,7 @@ void BundlesTarget::confirm(const std::function<void(bool)> &answer)
 {
     const bool hasFilesNotFromThisPlan =
         containsForeignFiles(folder(), sessionDeploymentInput(session()), outputFileNames());
-    m_foreignFilePolicy =
+    m_foreignFileOverwritePolicy =
         hasFilesNotFromThisPlan ? ForeignExportPolicy::Replace : ForeignExportPolicy::Refuse;
     if (!hasFilesNotFromThisPlan)
         return answer(true);
@@ -159,7 +159,7 @@ void BundlesTarget::confirm(const std::function<void(bool)> &answer)
 
 void BundlesTarget::start()
 {
-    QVariantMap folders = QSettings().value(kBundleFoldersKey).toMap();
+    QVariantMap folders = QSettings().value(kBundleFoldersSettingsKey).toMap();
     folders.removeIf([](auto entry) { return !QFile::exists(entry.key()); });
     // Remember the output folder for the next time, keyed by the path of the plan file. This is not
     // possible for a plan that has not been saved yet.
@@ -167,11 +167,11 @@ void BundlesTarget::start()
         m_prefilledOutputFolder = m_folder->text();
         folders.insert(session().filePath(), m_prefilledOutputFolder);
     }
-    QSettings().setValue(kBundleFoldersKey, folders);
+    QSettings().setValue(kBundleFoldersSettingsKey, folders);
     const bool includesProductFiles =
         m_includeProductCheckBox->isChecked() && m_includeProductCheckBox->isEnabled();
     startWriting([work = changes().remoteDeploymentInput(), path = folder(),
-                  otherPlan = m_foreignFilePolicy,
+                  otherPlan = m_foreignFileOverwritePolicy,
                   kind = includesProductFiles ? BundleKind::WholePack : BundleKind::ChangedFiles](
                      const ProgressCallback &progress) -> Result<QStringList> {
         return writeBundles(work, path, progress, kind, otherPlan)
@@ -203,15 +203,16 @@ void BundlesTarget::addFields()
             tr("The files are created here, on this computer. They are not copied to the nodes."));
     QPushButton *chooseButton = newButton(tr("Choos&e..."), u"chooseFolderButton"_s);
     connect(chooseButton, &QPushButton::clicked, this, [this] {
-        page().dialogs().chooseFolder(tr("Folder for the bundles"), cardInfo().id,
+        page().dialogs().chooseFolder(tr("Folder for the bundles"), methodDescription().id,
                                       [this](const QString &path) { m_folder->setText(path); });
     });
-    connect(m_folder, &QLineEdit::textChanged, this, &DeployTarget::resultOutdated);
+    connect(m_folder, &QLineEdit::textChanged, this, &DeployTarget::deploymentResultOutdated);
     m_includeProductCheckBox = new QCheckBox;
     m_includeProductCheckBox->setObjectName(u"wholePacksCheck"_s);
     setHelp(*m_includeProductCheckBox,
             tr("Each bundle contains the complete server, for hosts without a product pack."));
-    connect(m_includeProductCheckBox, &QCheckBox::toggled, this, &DeployTarget::resultOutdated);
+    connect(m_includeProductCheckBox, &QCheckBox::toggled, this,
+            &DeployTarget::deploymentResultOutdated);
     QGridLayout *grid = newFieldGrid(m_fields);
     addField(grid, 0, tr("&Folder"), m_folder);
     grid->addWidget(chooseButton, 0, 2);
@@ -225,7 +226,7 @@ void BundlesTarget::prefillOutputFolder()
     if (m_folder->text() != m_prefilledOutputFolder)
         return;
     const QString defaultBundleFolder = session().defaultFolder() + u"/bundles"_s;
-    const QVariantMap folders = QSettings().value(kBundleFoldersKey).toMap();
+    const QVariantMap folders = QSettings().value(kBundleFoldersSettingsKey).toMap();
     m_prefilledOutputFolder = folders.value(session().filePath(), defaultBundleFolder).toString();
     const QSignalBlocker blocker(m_folder);
     m_folder->setText(m_prefilledOutputFolder);
@@ -245,7 +246,7 @@ void BundlesTarget::showPlannedBundles()
     QList<DeployRow> rows;
     for (const QString &name : outputFileNames())
         rows.append(
-            {.name = name, .text = plannedBundleStateText(QFileInfo(folder() + u'/' + name))});
+            {.name = name, .text = newOrReplacedBundleText(QFileInfo(folder() + u'/' + name))});
     m_model->setRows(rows);
 }
 
@@ -276,16 +277,16 @@ void BundlesTarget::finishWriting(const Result<QStringList> &paths)
 
 DeployMessage BundlesTarget::showCreatedBundles()
 {
-    QList<DeployRow> createdRows = m_model->rows();
+    QList<DeployRow> createdBundleRows = m_model->rows();
     qint64 totalSize = 0;
-    for (DeployRow &row : createdRows) {
+    for (DeployRow &row : createdBundleRows) {
         const qint64 size = totalFileSize(folder() + u'/' + row.name);
         row.state = DeployState::Done;
         row.text.clear();
         row.sizeOrPath = sizeText(size);
         totalSize += size;
     }
-    m_model->setRows(createdRows);
+    m_model->setRows(createdBundleRows);
     DeployMessage message{
         u"ok"_s,
         tr("%n bundles created", nullptr, count()),

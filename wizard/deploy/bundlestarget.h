@@ -23,7 +23,7 @@ public:
     QString reasonNotReady() const override;
     DeployMessage readyMessage() const override;
     void handleFixButtonClick() override;
-    void handleSecondButtonClick() override;
+    void handleSecondaryButtonClick() override;
     QString nextButtonText() const override;
     void confirm(const std::function<void(bool)> &answer) override;
     void start() override;
@@ -51,7 +51,7 @@ private:
     PlanTable *m_table;
     /// Whether start() may replace files in the output folder that this plan did not create.
     /// confirm() sets this value.
-    ForeignExportPolicy m_foreignFilePolicy = ForeignExportPolicy::Refuse;
+    ForeignExportPolicy m_foreignFileOverwritePolicy = ForeignExportPolicy::Refuse;
 };
 
 } // namespace das

@@ -35,21 +35,21 @@ DeployPage::DeployPage(PlanSession &session)
                tr("Deploy to the nodes, or create files for someone else to deploy.")),
       m_fields(new QStackedWidget(this)),
       m_tableStack(new QStackedWidget(this)),
-      m_passwords(new DeployPasswords(session)),
+      m_passwordFields(new DeployPasswords(session)),
       m_panel(new DeployPanel),
       m_openFolder([](const QUrl &url) { QDesktopServices::openUrl(url); }),
       m_tabs(newTabBar(u"writeTabs"_s, tr("View"), {tr("Deploy"), tr("Backups")}))
 {
     headerButtonLayout()->addWidget(m_tabs, 0, Qt::AlignBottom);
     m_fields->setSizePolicy(QSizePolicy::Preferred, QSizePolicy::Maximum);
-    // Set the parent before addTargets() runs. Otherwise, the password fields would appear as a
-    // separate window.
-    m_passwords->setParent(this);
-    addTargets();
+    // Set the parent before addDeployMethods() runs. Otherwise, the password fields would appear as
+    // a separate window.
+    m_passwordFields->setParent(this);
+    addDeployMethods();
     body()->addSpacing(Grid(this).lines(1.0 / 3));
     body()->addWidget(m_fields);
-    body()->addWidget(m_passwords);
-    QList<QWidget *> fieldWidgets{m_passwords};
+    body()->addWidget(m_passwordFields);
+    QList<QWidget *> fieldWidgets{m_passwordFields};
     for (int i = 0; i < m_fields->count(); ++i)
         fieldWidgets.append(m_fields->widget(i));
     DeployTarget::alignLabels(fieldWidgets);
@@ -61,21 +61,21 @@ DeployPage::DeployPage(PlanSession &session)
     connect(m_panel, &DeployPanel::openFolderRequested, this,
             [this] { m_openFolder(QUrl::fromLocalFile(m_target->folder())); });
     connect(m_panel, &DeployPanel::fixButtonClicked, this, &DeployPage::onFixButtonClicked);
-    connect(m_panel, &DeployPanel::secondButtonClicked, this,
-            [this] { m_target->handleSecondButtonClick(); });
+    connect(m_panel, &DeployPanel::secondaryButtonClicked, this,
+            [this] { m_target->handleSecondaryButtonClick(); });
     const auto refreshAfterEdit = [this] {
-        discardResult();
+        discardDeploymentResult();
         if (isVisible())
             refresh();
     };
     connect(&session, &PlanSession::planChanged, this, refreshAfterEdit);
     connect(&session, &PlanSession::secretsChanged, this, refreshAfterEdit);
     connect(&session, &PlanSession::planReplaced, this, [this] {
-        m_hasUserChosenMethod = false;
-        m_passwords->hideAll();
+        m_hasUserChosenDeployMethod = false;
+        m_passwordFields->hideAll();
     });
     connect(&PlannedChanges::of(session), &PlannedChanges::changed, this,
-            &DeployPage::handlePendingChanges);
+            &DeployPage::onPlannedChangesUpdated);
     connect(&ClusterKeys::of(session), &ClusterKeys::changed, this, &DeployPage::statusChanged);
     // Progress is shown after a delay, so that a quick deployment shows only its result.
     m_progressDelayTimer.setInterval(400ms);
@@ -91,8 +91,8 @@ StepStatus DeployPage::status() const
                                .arg(m_deployedItemCount)
                                .arg(m_target->formatItemCount(m_target->count())),
                 .state = StepState::Running};
-    if (m_lastSuccess)
-        return {.summary = m_lastSuccess->summary};
+    if (m_lastSuccessfulDeployment)
+        return {.summary = m_lastSuccessfulDeployment->summary};
     if (isDeployed())
         return {.summary = tr("Up to date")};
     if (m_phase == DeployPhase::Failed)
@@ -108,7 +108,7 @@ QString DeployPage::reasonNotReady() const
 {
     if (m_phase == DeployPhase::Writing)
         return tr("Deployment in progress");
-    if (isDeployed() || m_target == m_backupsTarget)
+    if (isDeployed() || m_target == m_backupsTab)
         return {};
     if (hasErrors())
         return tr("Fix %n errors in the plan", nullptr,
@@ -146,11 +146,11 @@ QString DeployPage::helpText() const
 
 bool DeployPage::focusField(const QString &planKey)
 {
-    QWidget *field = m_sshTarget->fields()->fieldFor(planKey);
+    QWidget *field = m_sshMethod->fields()->fieldForSetting(planKey);
     if (field == nullptr || m_phase == DeployPhase::Writing)
         return false;
     m_tabs->setCurrentIndex(0);
-    m_methodChooser->choose(m_sshTarget);
+    m_deployMethodChooser->choose(m_sshMethod);
     field->setFocus();
     return true;
 }
@@ -162,7 +162,7 @@ bool DeployPage::blocksNavigation() const
 
 bool DeployPage::validatePage()
 {
-    if (m_target == m_backupsTarget && m_phase != DeployPhase::Writing) {
+    if (m_target == m_backupsTab && m_phase != DeployPhase::Writing) {
         m_tabs->setCurrentIndex(0);
         return false;
     }
@@ -179,23 +179,23 @@ void DeployPage::hideEvent(QHideEvent *event)
     if (!event->spontaneous() && m_phase != DeployPhase::Writing) {
         m_tabs->setCurrentIndex(0); // The page always opens on the Deploy tab.
         setProgressDiagramVisible(false);
-        m_passwords->hideAll();
+        m_passwordFields->hideAll();
     }
 }
 
 void DeployPage::load(const ClusterPlan & /*plan*/)
 {
-    if (m_phase == DeployPhase::Ready && m_target != m_backupsTarget && !m_hasUserChosenMethod)
-        showTarget(defaultTarget());
-    if (m_target == m_backupsTarget)
-        m_backupsTarget->reloadBackups();
+    if (m_phase == DeployPhase::Ready && m_target != m_backupsTab && !m_hasUserChosenDeployMethod)
+        showDeployMethod(defaultDeployMethod());
+    if (m_target == m_backupsTab)
+        m_backupsTab->reloadBackups();
     refresh();
 }
 
 /// Returns the deployment method to preselect. A plan that is tied to folders on this computer,
 /// such as the trial cluster, gets the method that writes into local folders. Other plans get the
 /// method that the user chose last, if there is one.
-DeployTarget *DeployPage::defaultTarget() const
+DeployTarget *DeployPage::defaultDeployMethod() const
 {
     const auto hasLocalFolder = [](const NodePlan &node) {
         return node.snapshot.isEmpty() && QFileInfo(node.folderOnThisComputer()).isDir();
@@ -204,40 +204,41 @@ DeployTarget *DeployPage::defaultTarget() const
     const bool isTrialCluster = SandboxRun::of(session()).state() == SandboxRun::State::Open;
     if (isTrialCluster || (hasAnyLocalFolder && plan().source.isEmpty()) ||
         !std::ranges::all_of(plan().nodes, &QString::isEmpty, &NodePlan::localFolder))
-        return m_foldersTarget;
-    if (DeployTarget *lastUsedMethod = m_methodChooser->lastUsedMethod(); lastUsedMethod != nullptr)
+        return m_localFoldersMethod;
+    if (DeployTarget *lastUsedMethod = m_deployMethodChooser->lastUsedMethod();
+        lastUsedMethod != nullptr)
         return lastUsedMethod;
     if (hasAnyLocalFolder)
-        return m_foldersTarget;
-    return findAnsible() ? m_sshTarget : m_bundlesTarget;
+        return m_localFoldersMethod;
+    return findAnsible() ? m_sshMethod : m_bundlesMethod;
 }
 
-void DeployPage::addTargets()
+void DeployPage::addDeployMethods()
 {
-    m_foldersTarget = new LocalDeployTarget(*this, session());
-    m_bundlesTarget = new BundlesTarget(*this, session());
-    m_sshTarget = new SshDeployTarget(*this, session());
-    m_backupsTarget = new BackupsTarget(*this, session());
-    m_methodChooser = new DeployTargets({m_sshTarget, m_foldersTarget, m_bundlesTarget});
-    body()->addWidget(m_methodChooser);
+    m_localFoldersMethod = new LocalDeployTarget(*this, session());
+    m_bundlesMethod = new BundlesTarget(*this, session());
+    m_sshMethod = new SshDeployTarget(*this, session());
+    m_backupsTab = new BackupsTarget(*this, session());
+    m_deployMethodChooser = new DeployTargets({m_sshMethod, m_localFoldersMethod, m_bundlesMethod});
+    body()->addWidget(m_deployMethodChooser);
     for (DeployTarget *target : std::initializer_list<DeployTarget *>{
-             m_sshTarget, m_foldersTarget, m_bundlesTarget, m_backupsTarget})
-        addTarget(target);
-    m_tableStack->addWidget(m_sshTarget->drawing());
-    connect(m_methodChooser, &DeployTargets::chosen, this, &DeployPage::switchToChosenMethod);
-    connect(m_backupsTarget, &BackupsTarget::sshDeploymentUndoRequested, this,
+             m_sshMethod, m_localFoldersMethod, m_bundlesMethod, m_backupsTab})
+        addDeployMethod(target);
+    m_tableStack->addWidget(m_sshMethod->progressDiagram());
+    connect(m_deployMethodChooser, &DeployTargets::chosen, this, &DeployPage::onDeployMethodChosen);
+    connect(m_backupsTab, &BackupsTarget::sshDeploymentUndoRequested, this,
             [this](const ClusterPlan &deployed) {
                 m_tabs->setCurrentIndex(0);
-                m_methodChooser->choose(m_sshTarget);
-                m_sshTarget->restoreNodes(deployed);
+                m_deployMethodChooser->choose(m_sshMethod);
+                m_sshMethod->restoreNodes(deployed);
             });
     connect(m_tabs, &QTabBar::currentChanged, this, &DeployPage::showTab);
     // Show the fields for node bundles as a placeholder. load() selects the right deployment method
     // once a plan exists.
-    showTarget(m_bundlesTarget);
+    showDeployMethod(m_bundlesMethod);
 }
 
-void DeployPage::addTarget(DeployTarget *target)
+void DeployPage::addDeployMethod(DeployTarget *target)
 {
     QWidget *fields = target->fields();
     m_fields->addWidget(fields != nullptr ? fields : new QWidget);
@@ -246,11 +247,11 @@ void DeployPage::addTarget(DeployTarget *target)
         if (target == m_target)
             refresh();
     });
-    connect(target, &DeployTarget::resultOutdated, this, [this, target] {
-        if (target == m_backupsTarget && m_phase != DeployPhase::Writing)
+    connect(target, &DeployTarget::deploymentResultOutdated, this, [this, target] {
+        if (target == m_backupsTab && m_phase != DeployPhase::Writing)
             m_phase = DeployPhase::Ready;
         else if (target == m_target)
-            discardResult();
+            discardDeploymentResult();
         refresh();
     });
     connect(target, &DeployTarget::startRequested, this, &DeployPage::start);
@@ -260,16 +261,16 @@ void DeployPage::addTarget(DeployTarget *target)
     connect(target, &DeployTarget::finished, this, &DeployPage::finish);
 }
 
-void DeployPage::showTarget(DeployTarget *target)
+void DeployPage::showDeployMethod(DeployTarget *target)
 {
     m_target = target;
     const int index = m_tableStack->indexOf(target->table());
-    const bool isBackupsTab = target == m_backupsTarget;
+    const bool isBackupsTab = target == m_backupsTab;
     if (!isBackupsTab) {
-        m_selectedMethod = target;
-        m_methodChooser->setChosen(target);
+        m_selectedDeployMethod = target;
+        m_deployMethodChooser->setChosen(target);
     }
-    m_methodChooser->setVisible(!isBackupsTab);
+    m_deployMethodChooser->setVisible(!isBackupsTab);
     m_fields->setCurrentIndex(index);
     // Ignore the size hints of the hidden widgets, so that the stacked widget is only as tall as
     // its current one.
@@ -283,19 +284,19 @@ void DeployPage::showTarget(DeployTarget *target)
 /// the page's input fields and table in its place.
 void DeployPage::setProgressDiagramVisible(bool isShown)
 {
-    QWidget *drawing = m_sshTarget->drawing();
-    m_tableStack->setCurrentWidget(isShown ? drawing : m_target->table());
+    QWidget *progressDiagram = m_sshMethod->progressDiagram();
+    m_tableStack->setCurrentWidget(isShown ? progressDiagram : m_target->table());
     m_fields->setVisible(!isShown && m_target->fields() != nullptr);
-    m_passwords->setVisible(!isShown);
-    m_methodChooser->setExplanationsVisible(!isShown);
+    m_passwordFields->setVisible(!isShown);
+    m_deployMethodChooser->setExplanationsVisible(!isShown);
 }
 
-void DeployPage::switchToChosenMethod(DeployTarget *target)
+void DeployPage::onDeployMethodChosen(DeployTarget *target)
 {
-    m_hasUserChosenMethod = true;
-    discardResult();
-    showTarget(target);
-    m_passwords->hideAll();
+    m_hasUserChosenDeployMethod = true;
+    discardDeploymentResult();
+    showDeployMethod(target);
+    m_passwordFields->hideAll();
     refresh();
 }
 
@@ -303,10 +304,10 @@ void DeployPage::switchToChosenMethod(DeployTarget *target)
 void DeployPage::showTab(int tab)
 {
     if (tab == 1)
-        m_backupsTarget->reloadBackups();
-    showTarget(tab == 1 ? m_backupsTarget : m_selectedMethod);
-    m_phase = tab == 0 && m_lastSuccess ? DeployPhase::Written : DeployPhase::Ready;
-    m_passwords->hideAll();
+        m_backupsTab->reloadBackups();
+    showDeployMethod(tab == 1 ? m_backupsTab : m_selectedDeployMethod);
+    m_phase = tab == 0 && m_lastSuccessfulDeployment ? DeployPhase::Written : DeployPhase::Ready;
+    m_passwordFields->hideAll();
     refresh();
     if (m_phase == DeployPhase::Written)
         showDeploymentResult();
@@ -314,11 +315,12 @@ void DeployPage::showTab(int tab)
 
 /// Refreshes the page after the list of file changes to deploy has been recomputed. Does not
 /// refresh it while it shows a running deployment or its result.
-void DeployPage::handlePendingChanges()
+void DeployPage::onPlannedChangesUpdated()
 {
-    if (!isVisible() && m_target != m_bundlesTarget &&
+    if (!isVisible() && m_target != m_bundlesMethod &&
         PlannedChanges::of(session()).preview().hasChanges())
-        discardResult(); // There are new changes to deploy, so the old result is outdated.
+        discardDeploymentResult(); // There are new changes to deploy, so the old result is
+                                   // outdated.
     if (isVisible() && m_phase == DeployPhase::Ready)
         refresh();
     else
@@ -327,21 +329,22 @@ void DeployPage::handlePendingChanges()
 
 void DeployPage::refresh()
 {
-    const bool isWriting = m_phase == DeployPhase::Writing;
-    m_methodChooser->setEnabled(!isWriting);
-    m_tabs->setEnabled(!isWriting);
-    m_passwords->setEnabled(!isWriting);
+    const bool isDeploying = m_phase == DeployPhase::Writing;
+    m_deployMethodChooser->setEnabled(!isDeploying);
+    m_tabs->setEnabled(!isDeploying);
+    m_passwordFields->setEnabled(!isDeploying);
     if (m_phase == DeployPhase::Ready) {
         PlannedChanges::of(session()).request();
         m_target->refresh();
-        m_passwords->showMissingPasswordFields(m_target->missingPasswords());
+        m_passwordFields->showMissingPasswordFields(m_target->missingPasswords());
         showPreDeploymentMessage();
     }
-    const bool isDone = isDeployed();
+    const bool isAlreadyDeployed = isDeployed();
     const QString nextButtonText =
-        m_target == m_backupsTarget ? tr("&Next") : m_target->nextButtonText();
-    setButtonText(QWizard::NextButton, isDone || isWriting ? tr("&Next") : nextButtonText);
-    setButtonText(QWizard::FinishButton, isDone ? tr("&Close") : nextButtonText);
+        m_target == m_backupsTab ? tr("&Next") : m_target->nextButtonText();
+    setButtonText(QWizard::NextButton,
+                  isAlreadyDeployed || isDeploying ? tr("&Next") : nextButtonText);
+    setButtonText(QWizard::FinishButton, isAlreadyDeployed ? tr("&Close") : nextButtonText);
     emit statusChanged();
 }
 
@@ -355,12 +358,12 @@ void DeployPage::showPreDeploymentMessage()
 }
 
 /// Discards the result of the last deployment, which no longer matches the plan or the fields.
-void DeployPage::discardResult()
+void DeployPage::discardDeploymentResult()
 {
     if (m_phase == DeployPhase::Writing)
         return;
     m_phase = DeployPhase::Ready;
-    m_lastSuccess.reset();
+    m_lastSuccessfulDeployment.reset();
     setProgressDiagramVisible(false);
 }
 
@@ -372,14 +375,14 @@ void DeployPage::savePasswordsAndDeploy()
         if (page.isNull() || page->m_phase == DeployPhase::Writing)
             return;
         if (saved)
-            return page->confirmAndStart();
+            return page->confirmAndStartDeployment();
         page->m_panel->showMessage(
             {u"error"_s, tr("The generated passwords are not saved, so nothing was deployed"),
              saved.error().text()});
     });
 }
 
-void DeployPage::confirmAndStart()
+void DeployPage::confirmAndStartDeployment()
 {
     m_target->confirm([this](bool isConfirmed) {
         if (isConfirmed && m_phase != DeployPhase::Writing && reasonNotReady().isEmpty())
@@ -392,7 +395,7 @@ void DeployPage::start()
     m_phase = DeployPhase::Writing;
     m_deployedItemCount = 0;
     m_progressDelayTimer.start();
-    setProgressDiagramVisible(m_target == m_sshTarget);
+    setProgressDiagramVisible(m_target == m_sshMethod);
     // Move the focus away from the Next button, which is about to be disabled.
     m_tableStack->currentWidget()->setFocus();
     refresh();
@@ -420,19 +423,19 @@ void DeployPage::finish(DeployPhase finalPhase, const DeployMessage &message)
         // After a stop or a failure, show the table, which lists the causes and the remaining
         // steps.
         setProgressDiagramVisible(false);
-    m_lastSuccess.reset();
+    m_lastSuccessfulDeployment.reset();
     if (finalPhase == DeployPhase::Written)
-        m_lastSuccess = {tr("%1, today %2")
-                             .arg(m_target->formatItemCount(m_target->count()),
-                                  QTime::currentTime().toString(u"HH:mm"_s)),
-                         message};
-    if (finalPhase == DeployPhase::Written && m_target != m_bundlesTarget)
+        m_lastSuccessfulDeployment = {tr("%1, today %2")
+                                          .arg(m_target->formatItemCount(m_target->count()),
+                                               QTime::currentTime().toString(u"HH:mm"_s)),
+                                      message};
+    if (finalPhase == DeployPhase::Written && m_target != m_bundlesMethod)
         // Clear the issues that the cluster import found in the nodes' files, because the
         // deployment has just replaced those files.
         session().setImportIssues({});
     // Recompute the list of file changes to deploy, because the nodes' files may have changed.
     // After a stopped or failed SSH deployment, keep the old list, which is needed to resume it.
-    if (finalPhase == DeployPhase::Written || m_target != m_sshTarget) {
+    if (finalPhase == DeployPhase::Written || m_target != m_sshMethod) {
         PlannedChanges::of(session()).invalidate();
         PlannedChanges::of(session()).request();
     }
@@ -446,7 +449,7 @@ void DeployPage::finish(DeployPhase finalPhase, const DeployMessage &message)
 
 void DeployPage::showDeploymentResult()
 {
-    m_panel->showMessage(m_lastSuccess->message, !m_target->folder().isEmpty());
+    m_panel->showMessage(m_lastSuccessfulDeployment->message, !m_target->folder().isEmpty());
 }
 
 void DeployPage::onFixButtonClicked()
@@ -460,7 +463,7 @@ void DeployPage::onFixButtonClicked()
 bool DeployPage::isDeployed() const
 {
     return m_phase == DeployPhase::Written ||
-           (m_phase == DeployPhase::Ready && m_target->isDone() && !hasErrors());
+           (m_phase == DeployPhase::Ready && m_target->isAlreadyDeployed() && !hasErrors());
 }
 
 bool DeployPage::hasErrors() const

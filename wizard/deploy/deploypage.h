@@ -45,18 +45,18 @@ protected:
     void load(const ClusterPlan &plan) override;
 
 private:
-    void addTargets();
-    void addTarget(DeployTarget *target);
-    DeployTarget *defaultTarget() const;
-    void showTarget(DeployTarget *target);
-    void switchToChosenMethod(DeployTarget *target);
-    void handlePendingChanges();
+    void addDeployMethods();
+    void addDeployMethod(DeployTarget *target);
+    DeployTarget *defaultDeployMethod() const;
+    void showDeployMethod(DeployTarget *target);
+    void onDeployMethodChosen(DeployTarget *target);
+    void onPlannedChangesUpdated();
     void setProgressDiagramVisible(bool isShown);
     void refresh();
     void showPreDeploymentMessage();
-    void discardResult();
+    void discardDeploymentResult();
     void savePasswordsAndDeploy();
-    void confirmAndStart();
+    void confirmAndStartDeployment();
     void start();
     void showProgress(int completedCount);
     void finish(DeployPhase finalPhase, const DeployMessage &message);
@@ -73,28 +73,28 @@ private:
         DeployMessage message;
     };
 
-    DeployTargets *m_methodChooser = nullptr;
+    DeployTargets *m_deployMethodChooser = nullptr;
     /// The deployment method whose fields and table are shown. While the Backups tab is open, this
-    /// is m_backupsTarget.
+    /// is m_backupsTab.
     DeployTarget *m_target = nullptr;
     /// The deployment method that is selected on the Deploy tab.
-    DeployTarget *m_selectedMethod = nullptr;
+    DeployTarget *m_selectedDeployMethod = nullptr;
     QStackedWidget *m_fields;
     QStackedWidget *m_tableStack;
-    DeployPasswords *m_passwords;
+    DeployPasswords *m_passwordFields;
     DeployPanel *m_panel;
     QTimer m_progressDelayTimer;
     FolderOpener m_openFolder;
     DeployPhase m_phase = DeployPhase::Ready;
     int m_deployedItemCount = 0;
-    std::optional<SuccessfulDeployment> m_lastSuccess;
+    std::optional<SuccessfulDeployment> m_lastSuccessfulDeployment;
     QTabBar *m_tabs;
     /// True once the user has chosen a deployment method for this plan.
-    bool m_hasUserChosenMethod = false;
-    DeployTarget *m_foldersTarget = nullptr;
-    DeployTarget *m_bundlesTarget = nullptr;
-    SshDeployTarget *m_sshTarget = nullptr;
-    BackupsTarget *m_backupsTarget = nullptr;
+    bool m_hasUserChosenDeployMethod = false;
+    DeployTarget *m_localFoldersMethod = nullptr;
+    DeployTarget *m_bundlesMethod = nullptr;
+    SshDeployTarget *m_sshMethod = nullptr;
+    BackupsTarget *m_backupsTab = nullptr;
 };
 
 } // namespace das

@@ -15,7 +15,7 @@ namespace das {
 
 namespace {
 
-QLabel *newHeadline(const QString &objectName)
+QLabel *newHeadlineLabel(const QString &objectName)
 {
     QLabel *label = newHeading({}, 1.2);
     label->setObjectName(objectName);
@@ -46,8 +46,8 @@ void DeployPanel::showMessage(const DeployMessage &message, bool showsOpenFolder
     m_openFolderButton->setVisible(showsOpenFolderButton);
     m_fixButton->setText(message.fixButtonText);
     m_fixButton->setVisible(!message.fixButtonText.isEmpty());
-    m_secondButton->setText(message.secondButtonText);
-    m_secondButton->setVisible(!message.secondButtonText.isEmpty());
+    m_secondaryButton->setText(message.secondaryButtonText);
+    m_secondaryButton->setVisible(!message.secondaryButtonText.isEmpty());
     m_icon->setIcon(message.icon);
     m_icon->setVisible(!message.icon.isEmpty());
     m_headline->setText(message.headline);
@@ -83,7 +83,7 @@ QWidget *DeployPanel::createMessagePage()
     m_icon->setIconSize(grid.lines(1.2));
     row->addWidget(m_icon, 0, Qt::AlignTop);
     auto *texts = newLayout<QVBoxLayout>(nullptr, 1.0 / 3);
-    m_headline = newHeadline(u"writeHeadline"_s);
+    m_headline = newHeadlineLabel(u"writeHeadline"_s);
     m_detail = new SecondaryLabel;
     m_detail->setObjectName(u"writeDetail"_s);
     m_detail->setTextInteractionFlags(Qt::TextSelectableByMouse);
@@ -93,12 +93,12 @@ QWidget *DeployPanel::createMessagePage()
     row->addLayout(texts, 1);
     m_openFolderButton = newButton(tr("&Open folder"), u"openFolderButton"_s, u"folder"_s);
     m_fixButton = newButton({}, u"writeRemedyButton"_s);
-    m_secondButton = newButton({}, u"writeAlternativeButton"_s);
-    for (QPushButton *button : {m_openFolderButton, m_secondButton, m_fixButton})
+    m_secondaryButton = newButton({}, u"writeAlternativeButton"_s);
+    for (QPushButton *button : {m_openFolderButton, m_secondaryButton, m_fixButton})
         row->addWidget(button, 0, Qt::AlignTop);
     connect(m_openFolderButton, &QPushButton::clicked, this, &DeployPanel::openFolderRequested);
     connect(m_fixButton, &QPushButton::clicked, this, &DeployPanel::fixButtonClicked);
-    connect(m_secondButton, &QPushButton::clicked, this, &DeployPanel::secondButtonClicked);
+    connect(m_secondaryButton, &QPushButton::clicked, this, &DeployPanel::secondaryButtonClicked);
     return page;
 }
 
@@ -108,7 +108,7 @@ QWidget *DeployPanel::createProgressPage()
     auto *page = new QWidget;
     auto *layout = newLayout<QVBoxLayout>(page, 1.0 / 3);
     auto *headlineRow = new QHBoxLayout;
-    m_progressHeadline = newHeadline(u"writeProgressHeadline"_s);
+    m_progressHeadline = newHeadlineLabel(u"writeProgressHeadline"_s);
     headlineRow->addWidget(m_progressHeadline, 1);
     m_stopButton = newButton(tr("&Stop"), u"stopWritingButton"_s);
     connect(m_stopButton, &QPushButton::clicked, this, &DeployPanel::stopRequested);

@@ -31,7 +31,7 @@ signals:
     void stopRequested();
     void openFolderRequested();
     void fixButtonClicked();
-    void secondButtonClicked();
+    void secondaryButtonClicked();
 
 private:
     QWidget *createMessagePage();
@@ -44,7 +44,7 @@ private:
     QPushButton *m_openFolderButton = nullptr;
     QPushButton *m_stopButton = nullptr;
     QPushButton *m_fixButton = nullptr;
-    QPushButton *m_secondButton = nullptr;
+    QPushButton *m_secondaryButton = nullptr;
     QLabel *m_progressHeadline = nullptr;
     QLabel *m_progressDetail = nullptr;
     QProgressBar *m_progressBar = nullptr;

@@ -19,7 +19,8 @@ DeployPasswords::DeployPasswords(PlanSession &session) : m_session(session)
                                       const QString &objectName) {
         auto *field = new PasswordField(session, name, objectName);
         field->setMaximumWidth(Grid(this).chars(36));
-        m_labels.insert(name, DeployTarget::addField(grid, grid->rowCount(), label, field));
+        m_labelByPasswordName.insert(name,
+                                     DeployTarget::addField(grid, grid->rowCount(), label, field));
     };
     addPasswordField({}, kDatabasePasswordName, u"writeDatabasePasswordEdit"_s);
     addPasswordField(DeployPage::tr("S&ubversion password"), kSvnPasswordName,
@@ -33,10 +34,10 @@ DeployPasswords::DeployPasswords(PlanSession &session) : m_session(session)
 
 void DeployPasswords::showMissingPasswordFields(const QStringList &names)
 {
-    m_labels[kDatabasePasswordName]->setText(
+    m_labelByPasswordName[kDatabasePasswordName]->setText(
         DeployPage::tr("%1 password").arg(m_session.plan().connection().type->title));
     for (const QString &name : names) {
-        if (QLabel *label = m_labels.value(name)) {
+        if (QLabel *label = m_labelByPasswordName.value(name)) {
             label->show();
             label->buddy()->show();
         }
@@ -45,7 +46,7 @@ void DeployPasswords::showMissingPasswordFields(const QStringList &names)
 
 void DeployPasswords::hideAll()
 {
-    for (QLabel *label : std::as_const(m_labels)) {
+    for (QLabel *label : std::as_const(m_labelByPasswordName)) {
         label->hide();
         label->buddy()->hide();
     }

@@ -23,7 +23,7 @@ public:
 
 private:
     PlanSession &m_session;
-    QMap<QString, QLabel *> m_labels; ///< The labels of the fields by password name.
+    QMap<QString, QLabel *> m_labelByPasswordName; ///< The labels of the fields by password name.
 };
 
 } // namespace das

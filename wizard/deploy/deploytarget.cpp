@@ -15,11 +15,12 @@ constexpr qreal kLabelColumnWidthChars = 17;
 
 } // namespace
 
-DeployTarget::DeployTarget(PlanPage &page, PlanSession &session, DeployCardInfo cardInfo)
+DeployTarget::DeployTarget(PlanPage &page, PlanSession &session,
+                           DeployMethodDescription methodDescription)
     : QObject(&page),
       m_page(page),
       m_session(session),
-      m_cardInfo(std::move(cardInfo))
+      m_methodDescription(std::move(methodDescription))
 {
     connect(&m_writeWatcher, &QFutureWatcherBase::progressValueChanged, this,
             &DeployTarget::progressChanged);
@@ -35,7 +36,7 @@ DeployTarget::~DeployTarget()
 void DeployTarget::startWriting(const WriteFunction &work)
 {
     m_writeWatcher.setFuture(
-        QtConcurrent::run([total = count(), work, isStopped = createFreshCancelCheck()](
+        QtConcurrent::run([total = count(), work, isStopped = resetStopAndCreateCancelCheck()](
                               QPromise<Result<QStringList>> &promise) {
             promise.setProgressRange(0, total);
             promise.addResult(work([&](int completedCount) {
@@ -45,7 +46,7 @@ void DeployTarget::startWriting(const WriteFunction &work)
         }));
 }
 
-CancelCheck DeployTarget::createFreshCancelCheck()
+CancelCheck DeployTarget::resetStopAndCreateCancelCheck()
 {
     m_isStopRequested = std::make_shared<std::atomic_bool>(false);
     return [isRequested = m_isStopRequested] { return isRequested->load(); };

@@ -28,12 +28,12 @@ struct DeployMessage {
     /// DeployTarget::handleFixButtonClick().
     QString fixButtonText = {};
     /// The text of an optional second button, for example to skip nodes or to show a log. Clicking
-    /// it calls DeployTarget::handleSecondButtonClick().
-    QString secondButtonText = {};
+    /// it calls DeployTarget::handleSecondaryButtonClick().
+    QString secondaryButtonText = {};
 };
 
 /// Describes the card with which the user chooses a deployment method.
-struct DeployCardInfo {
+struct DeployMethodDescription {
     QString id; ///< An ID such as "bundles", which is used in object names and in the settings.
     QString title;
     QString explanation = {};
@@ -47,15 +47,15 @@ enum class DeployPhase : quint8 { Ready, Writing, Written, Stopped, Failed };
 /// fields and table. The Deploy page provides the shared parts: the cards, the password fields, the
 /// message panel and the Next button.
 ///
-/// To add a method, derive from this class and add it in DeployPage::addTargets().
+/// To add a method, derive from this class and add it in DeployPage::addDeployMethods().
 class DeployTarget : public QObject {
     Q_OBJECT
 
 public:
-    DeployTarget(PlanPage &page, PlanSession &session, DeployCardInfo cardInfo);
+    DeployTarget(PlanPage &page, PlanSession &session, DeployMethodDescription methodDescription);
     ~DeployTarget() override;
 
-    const DeployCardInfo &cardInfo() const { return m_cardInfo; }
+    const DeployMethodDescription &methodDescription() const { return m_methodDescription; }
 
     /// Returns the widget with this deployment method's input fields, or nullptr if it has none.
     /// The Deploy page owns the widget.
@@ -75,8 +75,8 @@ public:
     /// trusting new host keys. The button's text is DeployMessage::fixButtonText.
     virtual void handleFixButtonClick() {}
     /// Handles a click on the message panel's second button, which may skip unreachable nodes or
-    /// show a log. The button's text is DeployMessage::secondButtonText.
-    virtual void handleSecondButtonClick() {}
+    /// show a log. The button's text is DeployMessage::secondaryButtonText.
+    virtual void handleSecondaryButtonClick() {}
     /// Returns the names of the passwords that the user must enter first.
     virtual QStringList missingPasswords() const;
     /// Returns whether the plan must be free of errors before start() may be called.
@@ -84,7 +84,7 @@ public:
 
     /// Returns true if the nodes already match the plan. The Next button then goes to the next page
     /// without deploying.
-    virtual bool isDone() const { return false; }
+    virtual bool isAlreadyDeployed() const { return false; }
     /// Returns the text of the Next button, such as "Create 7 bundles".
     virtual QString nextButtonText() const = 0;
     /// Asks for any confirmation that the deployment needs, and passes the decision to `answer`.
@@ -118,7 +118,7 @@ signals:
     void changed();
     /// Emitted when the user's input has changed, so that the page should stop showing the result
     /// of the last deployment.
-    void resultOutdated();
+    void deploymentResultOutdated();
     /// Asks the page to call start() although the user has not clicked Next.
     void startRequested();
     /// Asks the page to show the Backups tab.
@@ -137,7 +137,7 @@ protected:
     bool isWriteRunning() const { return m_writeWatcher.isRunning(); }
     /// Resets the stop request, and returns a thread-safe function that returns true once stop()
     /// has been called.
-    CancelCheck createFreshCancelCheck();
+    CancelCheck resetStopAndCreateCancelCheck();
     bool isStopRequested() const { return *m_isStopRequested; }
 
     PlanSession &session() const { return m_session; }
@@ -148,7 +148,7 @@ protected:
 private:
     PlanPage &m_page;
     PlanSession &m_session;
-    DeployCardInfo m_cardInfo;
+    DeployMethodDescription m_methodDescription;
     QFutureWatcher<Result<QStringList>> m_writeWatcher;
     std::shared_ptr<std::atomic_bool> m_isStopRequested = std::make_shared<std::atomic_bool>(false);
 };

@@ -17,39 +17,40 @@ const QString kLastMethodSettingsKey = u"write/target"_s;
 
 } // namespace
 
-DeployTargets::DeployTargets(const QList<DeployTarget *> &methods) : m_methods(methods)
+DeployTargets::DeployTargets(const QList<DeployTarget *> &methods) : m_deployMethods(methods)
 {
     for (DeployTarget *method : methods) {
-        const DeployCardInfo &cardInfo = method->cardInfo();
-        m_cards.append(
-            new ChoiceCard(cardInfo.title, cardInfo.explanation, cardInfo.id + u"TargetRadio"_s));
-        connect(m_cards.last(), &ChoiceCard::chosen, this, [this, method] { choose(method); });
+        const DeployMethodDescription &methodDescription = method->methodDescription();
+        m_methodCards.append(new ChoiceCard(methodDescription.title, methodDescription.explanation,
+                                            methodDescription.id + u"TargetRadio"_s));
+        connect(m_methodCards.last(), &ChoiceCard::chosen, this,
+                [this, method] { choose(method); });
     }
-    newLayout<QVBoxLayout>(this)->addLayout(ChoiceCard::createRow(m_cards));
+    newLayout<QVBoxLayout>(this)->addLayout(ChoiceCard::createRow(m_methodCards));
 }
 
 DeployTarget *DeployTargets::lastUsedMethod() const
 {
-    const auto method =
-        std::ranges::find(m_methods, QSettings().value(kLastMethodSettingsKey).toString(),
-                          [](const DeployTarget *target) { return target->cardInfo().id; });
-    return method == m_methods.end() ? nullptr : *method;
+    const auto method = std::ranges::find(
+        m_deployMethods, QSettings().value(kLastMethodSettingsKey).toString(),
+        [](const DeployTarget *target) { return target->methodDescription().id; });
+    return method == m_deployMethods.end() ? nullptr : *method;
 }
 
 void DeployTargets::setChosen(DeployTarget *method)
 {
-    m_cards[m_methods.indexOf(method)]->setChosen(true);
+    m_methodCards[m_deployMethods.indexOf(method)]->setChosen(true);
 }
 
 void DeployTargets::setExplanationsVisible(bool areVisible)
 {
-    for (ChoiceCard *card : std::as_const(m_cards))
+    for (ChoiceCard *card : std::as_const(m_methodCards))
         card->setExplanationVisible(areVisible);
 }
 
 void DeployTargets::choose(DeployTarget *method)
 {
-    QSettings().setValue(kLastMethodSettingsKey, method->cardInfo().id);
+    QSettings().setValue(kLastMethodSettingsKey, method->methodDescription().id);
     emit chosen(method);
 }
 

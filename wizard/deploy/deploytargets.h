@@ -27,8 +27,8 @@ signals:
     void chosen(das::DeployTarget *method);
 
 private:
-    QList<DeployTarget *> m_methods;
-    QList<ChoiceCard *> m_cards;
+    QList<DeployTarget *> m_deployMethods;
+    QList<ChoiceCard *> m_methodCards;
 };
 
 } // namespace das

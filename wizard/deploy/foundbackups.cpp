@@ -15,10 +15,10 @@ namespace {
 /// Formats a time for use inside a sentence, such as "today, 14:21".
 QString deploymentTimeText(const QDateTime &dateTime)
 {
-    const qint64 days = dateTime.date().daysTo(QDate::currentDate());
-    if (days != 0 && days != 1)
+    const qint64 daysAgo = dateTime.date().daysTo(QDate::currentDate());
+    if (daysAgo != 0 && daysAgo != 1)
         return dateTime.toString(u"yyyy-MM-dd HH:mm"_s);
-    return (days == 0 ? Text::tr("today, %1") : Text::tr("yesterday, %1"))
+    return (daysAgo == 0 ? Text::tr("today, %1") : Text::tr("yesterday, %1"))
         .arg(dateTime.time().toString(u"HH:mm"_s));
 }
 
@@ -41,7 +41,7 @@ FoundBackups toFoundBackups(const DeploymentRecord &record)
 {
     FoundBackups found;
     found.timeText = deploymentTimeText(record.time.toLocalTime());
-    found.sshDeployedPlan = record.plan;
+    found.planDeployedOverSsh = record.plan;
     for (const NodePlan &node : record.plan.nodes) {
         if (record.nodes.contains(node.id))
             found.homes.append({.node = node.id, .home = node.folderOnThisComputer()});
@@ -55,18 +55,18 @@ FoundBackups toFoundBackups(const LocalDeployment &deployment, const ClusterPlan
     found.timeText = deploymentTimeText(deployment.time);
     // Match each backup to one node by its folder path. Several nodes can have the same path, so a
     // matched backup is removed from this list to avoid showing it twice.
-    QList<BackupSet> unmatchedBackups = deployment.sets;
+    QList<BackupSet> backupsNotMatchedToNodes = deployment.sets;
     for (const NodePlan &node : plan.nodes) {
-        const auto backupSet =
-            std::ranges::find(unmatchedBackups, node.folderOnThisComputer(), &BackupSet::home);
-        if (backupSet == unmatchedBackups.end())
+        const auto backupSet = std::ranges::find(backupsNotMatchedToNodes,
+                                                 node.folderOnThisComputer(), &BackupSet::home);
+        if (backupSet == backupsNotMatchedToNodes.end())
             continue;
         if (const Result<QList<RestoredFile>> files = filesToRestore(*backupSet))
             found.homes.append(toBackupRow(node, *files));
         else
             found.problem = files.error();
         found.sets.append(*backupSet);
-        unmatchedBackups.erase(backupSet);
+        backupsNotMatchedToNodes.erase(backupSet);
     }
     return found;
 }

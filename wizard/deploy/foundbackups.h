@@ -16,7 +16,7 @@ struct FoundBackups {
     /// The backups of the nodes, if the deployment wrote to folders on this computer.
     QList<BackupSet> sets;
     /// The deployed plan, if the deployment was made over SSH.
-    std::optional<ClusterPlan> sshDeployedPlan;
+    std::optional<ClusterPlan> planDeployedOverSsh;
     std::optional<Error> problem; ///< The reason why the backups cannot be read, if there is one.
 };
 

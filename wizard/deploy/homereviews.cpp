@@ -14,14 +14,14 @@ namespace das {
 
 namespace {
 
-Result<> inspectFolder(FolderReview &review, const ProductProfile &profile)
+Result<> inspectFolder(FolderInspection &inspection, const ProductProfile &profile)
 {
-    const Result<QStringList> interruptedFolders = interruptedHomes({review.changes.home});
+    const Result<QStringList> interruptedFolders = interruptedHomes({inspection.changes.home});
     if (!interruptedFolders)
         return tl::unexpected(interruptedFolders.error());
-    review.isInterrupted = !interruptedFolders->isEmpty();
-    return openPackOfProduct(profile, review.changes.home).map([&](const auto &folder) {
-        review.serverPid = serverProcessId(*folder, profile);
+    inspection.isInterrupted = !interruptedFolders->isEmpty();
+    return openPackOfProduct(profile, inspection.changes.home).map([&](const auto &folder) {
+        inspection.serverPid = serverProcessId(*folder, profile);
     });
 }
 
@@ -36,71 +36,74 @@ Result<> checkCanUnpack(const NodePlan &node, const DeploymentInput &work)
     return {};
 }
 
-Result<> addPlannedChangesFromPreview(FolderReview &review, const ClusterPreview &preview)
+Result<> addPlannedChangesFromPreview(FolderInspection &inspection, const ClusterPreview &preview)
 {
     const auto found =
-        std::ranges::find(preview.nodes, review.changes.nodeId, &NodePreview::nodeId);
-    if (found == preview.nodes.end() || (found->baseline == DiffBaseline::Folder) != review.exists)
+        std::ranges::find(preview.nodes, inspection.changes.nodeId, &NodePreview::nodeId);
+    if (found == preview.nodes.end() ||
+        (found->baseline == DiffBaseline::Folder) != inspection.exists)
         return fail(LocalDeployTarget::tr("The folder has changed since the review"));
     const NodePreview &node = *found;
     QList<FileChange> files;
     for (const FilePreview &file : node.files)
         files.append(file.change);
-    review.changes = {node.nodeId, review.changes.home, files};
+    inspection.changes = {node.nodeId, inspection.changes.home, files};
     return node.refusalReason.isEmpty() ? Result<>() : fail(node.refusalReason);
 }
 
-/// Redirects the planned changes in `review` to the node's new installation folder, `move.to`.
-/// Records a problem in `review` if the node cannot move there yet.
-void applyFolderMove(FolderReview &review, const FolderMove &move, const DeploymentInput &work)
+/// Redirects the planned changes in `inspection` to the node's new installation folder, `move.to`.
+/// Records a problem in `inspection` if the node cannot move there yet.
+void recordPlannedFolderMove(FolderInspection &inspection, const FolderMove &move,
+                             const DeploymentInput &work)
 {
-    review.previousHome = move.from;
-    review.changes.home = move.to;
-    review.needsUnpacking = isMissingOrEmpty(move.to);
-    if (review.serverPid != 0)
-        review.problem = {
+    inspection.previousHome = move.from;
+    inspection.changes.home = move.to;
+    inspection.needsUnpacking = isMissingOrEmpty(move.to);
+    if (inspection.serverPid != 0)
+        inspection.problem = {
             LocalDeployTarget::tr("Stop the server in %1 before the node moves").arg(move.from)};
-    else if (review.needsUnpacking && !QFileInfo(work.source).isFile())
-        review.problem = {LocalDeployTarget::tr(
+    else if (inspection.needsUnpacking && !QFileInfo(work.source).isFile())
+        inspection.problem = {LocalDeployTarget::tr(
             "Choose the zip of the product pack, which is unpacked into this folder")};
 }
 
-FolderReview reviewNodeFolder(const NodeSource &source, const Result<ClusterPreview> &preview,
-                              const DeploymentInput &work)
+FolderInspection inspectNodeFolder(const NodeSource &source, const Result<ClusterPreview> &preview,
+                                   const DeploymentInput &work)
 {
     const QString &folder = source.node.folderOnThisComputer();
-    FolderReview review{.changes = {source.node.id, folder, {}},
-                        .exists = !folder.isEmpty() && source.path == folder,
-                        .needsUnpacking = needsUnpacking(source.node)};
-    if (!review.isChosen())
-        return review;
+    FolderInspection inspection{.changes = {source.node.id, folder, {}},
+                                .exists = !folder.isEmpty() && source.path == folder,
+                                .needsUnpacking = needsUnpacking(source.node)};
+    if (!inspection.isChosen())
+        return inspection;
     const Result<> inspectionResult =
-        (review.exists ? inspectFolder(review, *work.profile) : checkCanUnpack(source.node, work))
+        (inspection.exists ? inspectFolder(inspection, *work.profile)
+                           : checkCanUnpack(source.node, work))
             .and_then([&] {
                 return preview.and_then([&](const ClusterPreview &clusterPreview) {
-                    return addPlannedChangesFromPreview(review, clusterPreview);
+                    return addPlannedChangesFromPreview(inspection, clusterPreview);
                 });
             });
     if (const std::optional<FolderMove> move = localFolderMove(source, work.plan))
-        applyFolderMove(review, *move, work);
+        recordPlannedFolderMove(inspection, *move, work);
     if (!inspectionResult)
-        review.problem = inspectionResult.error();
-    return review;
+        inspection.problem = inspectionResult.error();
+    return inspection;
 }
 
 } // namespace
 
-QFuture<QList<FolderReview>> reviewNodeFoldersAsync(const DeploymentInput &work,
-                                                    const Result<ClusterPreview> &preview)
+QFuture<QList<FolderInspection>> inspectNodeFoldersAsync(const DeploymentInput &work,
+                                                         const Result<ClusterPreview> &preview)
 {
-    return QtConcurrent::run([work, preview](QPromise<QList<FolderReview>> &promise) {
-        QList<FolderReview> reviews;
+    return QtConcurrent::run([work, preview](QPromise<QList<FolderInspection>> &promise) {
+        QList<FolderInspection> inspections;
         for (const NodeSource &source : currentNodeSources(work)) {
             if (promise.isCanceled())
                 break;
-            reviews.append(reviewNodeFolder(source, preview, work));
+            inspections.append(inspectNodeFolder(source, preview, work));
         }
-        promise.addResult(reviews);
+        promise.addResult(inspections);
     });
 }
 

@@ -12,7 +12,7 @@
 namespace das {
 
 /// The state of a node's folder on this computer, and the changes to write there.
-struct FolderReview {
+struct FolderInspection {
     HomeChanges changes;
     bool exists = false;         ///< True if the folder exists and was compared with the plan.
     bool needsUnpacking = false; ///< True if the product pack must be unpacked there first.
@@ -28,8 +28,8 @@ struct FolderReview {
 /// Inspects the installation folder of each node in a worker thread, and pairs it with its planned
 /// file changes from `preview`. If `preview` is an error, all folders are reported as not writable.
 /// The future can be cancelled.
-QFuture<QList<FolderReview>> reviewNodeFoldersAsync(const DeploymentInput &work,
-                                                    const Result<ClusterPreview> &preview);
+QFuture<QList<FolderInspection>> inspectNodeFoldersAsync(const DeploymentInput &work,
+                                                         const Result<ClusterPreview> &preview);
 
 /// Assigns each node a subfolder of `parent` as its installation folder on this computer. Prefers
 /// an existing installation that is named after the node's ID or its installation path. Otherwise,

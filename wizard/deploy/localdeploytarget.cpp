@@ -20,39 +20,41 @@ namespace {
 
 constexpr int kChooseFolderColumn = 4;
 
-bool isUpToDate(const FolderReview &review)
+bool isUpToDate(const FolderInspection &inspection)
 {
-    return review.isWritable() && review.changes.files.isEmpty() && review.previousHome.isEmpty();
+    return inspection.isWritable() && inspection.changes.files.isEmpty() &&
+           inspection.previousHome.isEmpty();
 }
 
-bool isDeploymentBlockedInFolder(const FolderReview &review)
+bool isDeploymentBlockedInFolder(const FolderInspection &inspection)
 {
-    return review.isChosen() && !review.isWritable();
+    return inspection.isChosen() && !inspection.isWritable();
 }
 
-DeployRow plannedFolderRow(const FolderReview &review)
+DeployRow plannedFolderRow(const FolderInspection &inspection)
 {
-    const HomeChanges &changes = review.changes;
-    if (!review.isChosen())
+    const HomeChanges &changes = inspection.changes;
+    if (!inspection.isChosen())
         return {
             changes.nodeId, LocalDeployTarget::tr("no folder chosen"), {}, 0, DeployState::LeftOut};
     const auto row = [&changes](DeployState state, const QString &text) {
         return DeployRow{changes.nodeId, text, changes.home, changes.files.size(), state};
     };
-    if (review.isInterrupted)
+    if (inspection.isInterrupted)
         return row(DeployState::Failed, LocalDeployTarget::tr("earlier deployment interrupted"));
-    if (review.problem)
-        return row(DeployState::Failed, review.problem->text());
-    if (!review.previousHome.isEmpty())
+    if (inspection.problem)
+        return row(DeployState::Failed, inspection.problem->text());
+    if (!inspection.previousHome.isEmpty())
         return row(DeployState::Planned,
-                   LocalDeployTarget::tr("moves from %1").arg(review.previousHome));
-    if (review.needsUnpacking)
+                   LocalDeployTarget::tr("moves from %1").arg(inspection.previousHome));
+    if (inspection.needsUnpacking)
         return row(DeployState::Planned, LocalDeployTarget::tr("will be unpacked"));
     if (changes.files.isEmpty())
         return row(DeployState::LeftOut, LocalDeployTarget::tr("up to date"));
-    if (review.serverPid != 0)
-        return row(DeployState::Warned,
-                   LocalDeployTarget::tr("server is running (process %1)").arg(review.serverPid));
+    if (inspection.serverPid != 0)
+        return row(
+            DeployState::Warned,
+            LocalDeployTarget::tr("server is running (process %1)").arg(inspection.serverPid));
     return row(DeployState::Planned, LocalDeployTarget::tr("will be changed"));
 }
 
@@ -70,12 +72,12 @@ QList<RowsModelColumn<DeployRow>> folderColumns()
 
 /// Deploys to the installation folders, and returns the paths of the written files. `notes`
 /// receives any messages for the user.
-Result<QStringList> deployToLocalFolders(const QList<FolderReview> &folders,
+Result<QStringList> deployToLocalFolders(const QList<FolderInspection> &folders,
                                          const DeploymentInput &work,
                                          const ProgressCallback &progress, QStringList &notes)
 {
     QList<LocalFolderChanges> localFolders;
-    for (const FolderReview &folder : folders)
+    for (const FolderInspection &folder : folders)
         localFolders.append({folder.changes, folder.needsUnpacking, folder.previousHome});
     return deployLocally(work, localFolders, progress)
         .map([&notes](const LocalDeploymentResult &result) {
@@ -95,7 +97,7 @@ LocalDeployTarget::LocalDeployTarget(PlanPage &page, PlanSession &session)
     : DeployTarget(page, session,
                    {u"homes"_s, tr("In&to DAS_HOME folders"),
                     tr("Changes installation folders on this computer.")}),
-      m_localUndo(new LocalUndo(this)),
+      m_backupRestorer(new LocalUndo(this)),
       m_model(new DeployModel(tr("Node"), folderColumns(), this)),
       m_fields(new QWidget),
       m_table(newReadOnlyTable(m_model, u"homesTable"_s, tr("Nodes"), {14, 22, 7, 0, 13}, 3))
@@ -103,16 +105,16 @@ LocalDeployTarget::LocalDeployTarget(PlanPage &page, PlanSession &session)
     addFields();
     connect(m_table, &PlanTable::activated, this,
             [this](const QModelIndex &index) { chooseFolder(index.row()); });
-    connect(m_localUndo, &LocalUndo::finished, this, [this] {
+    connect(m_backupRestorer, &LocalUndo::finished, this, [this] {
         changes().invalidate();
-        emit resultOutdated();
+        emit deploymentResultOutdated();
     });
     connect(&m_watcher, &QFutureWatcherBase::finished, this, [this] {
-        if (m_reviewState == ReviewState::Running && !m_watcher.isCanceled())
-            showFolderReviews(m_watcher.result());
+        if (m_inspectionState == InspectionState::Running && !m_watcher.isCanceled())
+            showFolderInspections(m_watcher.result());
     });
     connect(&changes(), &PlannedChanges::changed, this,
-            &LocalDeployTarget::invalidateFolderReviews);
+            &LocalDeployTarget::invalidateFolderInspections);
 }
 
 LocalDeployTarget::~LocalDeployTarget()
@@ -123,31 +125,32 @@ LocalDeployTarget::~LocalDeployTarget()
 void LocalDeployTarget::refresh()
 {
     using enum PlannedChanges::State;
-    m_isResultShown = false;
+    m_isSuccessMessageShown = false;
     const PlannedChanges::State state = changes().state();
-    if (m_reviewState != ReviewState::Outdated || (state != Ready && state != NotPossible))
+    if (m_inspectionState != InspectionState::Outdated || (state != Ready && state != NotPossible))
         return;
     if (session().profile() == nullptr)
-        return showFolderReviews({});
-    m_reviewState = ReviewState::Running;
-    m_watcher.setFuture(reviewNodeFoldersAsync(sessionDeploymentInput(session()),
-                                               state == Ready
-                                                   ? Result<ClusterPreview>(changes().preview())
-                                                   : tl::unexpected(changes().error())));
+        return showFolderInspections({});
+    m_inspectionState = InspectionState::Running;
+    m_watcher.setFuture(inspectNodeFoldersAsync(sessionDeploymentInput(session()),
+                                                state == Ready
+                                                    ? Result<ClusterPreview>(changes().preview())
+                                                    : tl::unexpected(changes().error())));
 }
 
 QString LocalDeployTarget::reasonNotReady() const
 {
-    if (m_reviewState == ReviewState::Outdated && changes().state() == PlannedChanges::State::Ready)
+    if (m_inspectionState == InspectionState::Outdated &&
+        changes().state() == PlannedChanges::State::Ready)
         return tr("Check the folders again");
-    if (m_reviewState != ReviewState::Done)
+    if (m_inspectionState != InspectionState::Done)
         return tr("Reading the installation folders");
-    if (m_localUndo->isRunning())
+    if (m_backupRestorer->isRunning())
         return tr("Restoring the files");
-    if (!interruptedFolders().isEmpty())
+    if (!foldersWithInterruptedDeployment().isEmpty())
         return tr("Restore the interrupted deployment first");
-    if (const auto blockedFolder =
-            static_cast<int>(std::ranges::count_if(m_folderReviews, isDeploymentBlockedInFolder));
+    if (const auto blockedFolder = static_cast<int>(
+            std::ranges::count_if(m_folderInspections, isDeploymentBlockedInFolder));
         blockedFolder > 0)
         return tr("%n nodes cannot be changed", nullptr, blockedFolder);
     return m_foldersToWrite.isEmpty() ? tr("Choose the folders") : QString();
@@ -155,18 +158,19 @@ QString LocalDeployTarget::reasonNotReady() const
 
 DeployMessage LocalDeployTarget::readyMessage() const
 {
-    if (m_reviewState != ReviewState::Done)
+    if (m_inspectionState != InspectionState::Done)
         return {u"running"_s, tr("Reading the installation folders")};
-    if (const QStringList homes = interruptedFolders(); !homes.isEmpty())
+    if (const QStringList homes = foldersWithInterruptedDeployment(); !homes.isEmpty())
         return {u"error"_s, tr("An earlier deployment was interrupted"),
                 tr("%n nodes may have both old and new files. Restore the previous files first.",
                    nullptr, static_cast<int>(homes.size())),
                 tr("&Restore")};
-    const auto blockedFolder = std::ranges::find_if(m_folderReviews, isDeploymentBlockedInFolder);
-    if (blockedFolder != m_folderReviews.cend())
+    const auto blockedFolder =
+        std::ranges::find_if(m_folderInspections, isDeploymentBlockedInFolder);
+    if (blockedFolder != m_folderInspections.cend())
         return {u"error"_s, tr("%1 cannot be changed").arg(blockedFolder->changes.nodeId),
                 blockedFolder->problem->text(), tr("Chec&k again")};
-    if (std::ranges::none_of(m_folderReviews, &FolderReview::isChosen))
+    if (std::ranges::none_of(m_folderInspections, &FolderInspection::isChosen))
         return {u"hint"_s, tr("Choose the folders"),
                 tr("Choose a parent folder for all nodes, or a folder in each row. The paths on "
                    "the hosts stay as they are in the plan.")};
@@ -177,17 +181,18 @@ DeployMessage LocalDeployTarget::plannedChangesMessage() const
 {
     QStringList sentences;
     if (const auto unpacked =
-            std::ranges::count_if(m_foldersToWrite, &FolderReview::needsUnpacking))
+            std::ranges::count_if(m_foldersToWrite, &FolderInspection::needsUnpacking))
         sentences.append(
             tr("The product pack is unpacked into %n folders first.", nullptr, int(unpacked)));
-    if (!std::ranges::all_of(m_foldersToWrite, &QString::isEmpty, &FolderReview::previousHome))
+    if (!std::ranges::all_of(m_foldersToWrite, &QString::isEmpty, &FolderInspection::previousHome))
         sentences.append(tr("A node that moves takes its settings, node ID, index and applications "
                             "along. Its old folder remains for undo."));
     sentences.append(m_foldersToWrite.isEmpty()
                          ? tr("The chosen folders match the plan.")
                          : tr("A backup is kept in das-setup-backup of each installation folder."));
-    if (const auto skipped = m_folderReviews.size() -
-                             std::ranges::count_if(m_folderReviews, &FolderReview::isChosen))
+    if (const auto skipped =
+            m_folderInspections.size() -
+            std::ranges::count_if(m_folderInspections, &FolderInspection::isChosen))
         sentences.append(tr("%n nodes have no folder and are skipped.", nullptr, int(skipped)));
     if (m_foldersToWrite.isEmpty())
         return {u"ok"_s, tr("No pending changes"), sentences.join(u' '), tr("Chec&k again")};
@@ -198,7 +203,7 @@ DeployMessage LocalDeployTarget::plannedChangesMessage() const
             tr("&Review changes")};
 }
 
-void LocalDeployTarget::handleSecondButtonClick()
+void LocalDeployTarget::handleSecondaryButtonClick()
 {
     emit page().stepRequested(u"review"_s);
 }
@@ -210,28 +215,28 @@ QStringList LocalDeployTarget::missingPasswords() const
 
 void LocalDeployTarget::handleFixButtonClick()
 {
-    if (m_isResultShown)
+    if (m_isSuccessMessageShown)
         return emit backupsTabRequested();
-    if (const QStringList homes = interruptedFolders(); !homes.isEmpty()) {
+    if (const QStringList homes = foldersWithInterruptedDeployment(); !homes.isEmpty()) {
         return page().dialogs().confirm(
             tr("Restore %n nodes?", nullptr, static_cast<int>(homes.size())),
             tr("The nodes get the files that they had before the interrupted deployment."),
             tr("&Restore"), tr("Cancel"), [this, homes](bool isConfirmed) {
-                if (!isConfirmed || m_localUndo->isRunning())
+                if (!isConfirmed || m_backupRestorer->isRunning())
                     return;
-                m_localUndo->start(homes, page().dialogs());
+                m_backupRestorer->start(homes, page().dialogs());
                 emit changed();
             });
     }
     changes().invalidate();
-    emit resultOutdated();
+    emit deploymentResultOutdated();
 }
 
-bool LocalDeployTarget::isDone() const
+bool LocalDeployTarget::isAlreadyDeployed() const
 {
-    return m_reviewState == ReviewState::Done && std::ranges::any_of(m_folderReviews, isUpToDate) &&
-           m_foldersToWrite.isEmpty() &&
-           std::ranges::none_of(m_folderReviews, isDeploymentBlockedInFolder);
+    return m_inspectionState == InspectionState::Done &&
+           std::ranges::any_of(m_folderInspections, isUpToDate) && m_foldersToWrite.isEmpty() &&
+           std::ranges::none_of(m_folderInspections, isDeploymentBlockedInFolder);
 }
 
 QString LocalDeployTarget::nextButtonText() const
@@ -242,7 +247,7 @@ QString LocalDeployTarget::nextButtonText() const
 void LocalDeployTarget::confirm(const std::function<void(bool)> &answer)
 {
     QList<NodeFolder> homes;
-    for (const FolderReview &folder : std::as_const(m_foldersToWrite))
+    for (const FolderInspection &folder : std::as_const(m_foldersToWrite))
         homes.append({folder.changes.nodeId, folder.changes.home});
     confirmIfServersRunning(homes, session().profile(), page().dialogs(), answer);
 }
@@ -250,9 +255,9 @@ void LocalDeployTarget::confirm(const std::function<void(bool)> &answer)
 void LocalDeployTarget::start()
 {
     QStringList homes;
-    for (const FolderReview &folder : std::as_const(m_foldersToWrite))
+    for (const FolderInspection &folder : std::as_const(m_foldersToWrite))
         homes.append(folder.changes.home);
-    markFoldersInProgress(homes);
+    recordFoldersBeingDeployed(homes);
     m_fields->setEnabled(false);
     startWriting([folders = m_foldersToWrite, work = sessionDeploymentInput(session()),
                   notes = m_deploymentNotes](const ProgressCallback &progress) {
@@ -283,7 +288,7 @@ void LocalDeployTarget::addFields()
 
 /// Adds a "Choose..." button to each row. The buttons take no focus, because Enter in the table has
 /// the same effect.
-void LocalDeployTarget::addChooseButtons()
+void LocalDeployTarget::addChooseFolderButtons()
 {
     for (int row = 0; row < m_model->rowCount(); ++row) {
         const QModelIndex cell = m_model->index(row, kChooseFolderColumn);
@@ -321,34 +326,34 @@ void LocalDeployTarget::chooseParentFolder()
         });
 }
 
-void LocalDeployTarget::invalidateFolderReviews()
+void LocalDeployTarget::invalidateFolderInspections()
 {
     m_watcher.cancel();
-    m_reviewState = ReviewState::Outdated;
+    m_inspectionState = InspectionState::Outdated;
 }
 
-void LocalDeployTarget::showFolderReviews(const QList<FolderReview> &reviews)
+void LocalDeployTarget::showFolderInspections(const QList<FolderInspection> &inspections)
 {
-    m_reviewState = ReviewState::Done;
-    m_folderReviews = reviews;
+    m_inspectionState = InspectionState::Done;
+    m_folderInspections = inspections;
     m_foldersToWrite.clear();
     QList<DeployRow> rows;
-    for (const FolderReview &review : reviews) {
-        rows.append(plannedFolderRow(review));
-        if (review.isWritable() && !isUpToDate(review))
-            m_foldersToWrite.append(review);
+    for (const FolderInspection &inspection : inspections) {
+        rows.append(plannedFolderRow(inspection));
+        if (inspection.isWritable() && !isUpToDate(inspection))
+            m_foldersToWrite.append(inspection);
     }
     m_model->setRows(rows);
-    addChooseButtons();
+    addChooseFolderButtons();
     emit changed();
 }
 
 void LocalDeployTarget::finishWriting(const Result<QStringList> &paths)
 {
-    clearFoldersInProgress();
+    clearFoldersBeingDeployed();
     m_fields->setEnabled(true);
     if (paths) {
-        m_isResultShown = true;
+        m_isSuccessMessageShown = true;
         m_model->setStateOfAllRows(DeployState::Done);
         const QString summary =
             tr("%n files changed. You can undo this deployment on the Backups tab.", nullptr,
@@ -370,12 +375,12 @@ void LocalDeployTarget::finishWriting(const Result<QStringList> &paths)
                                         paths.error().text(), tr("Chec&k again")});
 }
 
-QStringList LocalDeployTarget::interruptedFolders() const
+QStringList LocalDeployTarget::foldersWithInterruptedDeployment() const
 {
     QStringList homes;
-    for (const FolderReview &review : m_folderReviews) {
-        if (review.isInterrupted)
-            homes.append(review.changes.home);
+    for (const FolderInspection &inspection : m_folderInspections) {
+        if (inspection.isInterrupted)
+            homes.append(inspection.changes.home);
     }
     return homes;
 }

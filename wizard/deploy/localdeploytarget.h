@@ -26,9 +26,9 @@ public:
     QString reasonNotReady() const override;
     DeployMessage readyMessage() const override;
     void handleFixButtonClick() override;
-    void handleSecondButtonClick() override;
+    void handleSecondaryButtonClick() override;
     QStringList missingPasswords() const override;
-    bool isDone() const override;
+    bool isAlreadyDeployed() const override;
     QString nextButtonText() const override;
     void confirm(const std::function<void(bool)> &answer) override;
     void start() override;
@@ -36,29 +36,29 @@ public:
     int count() const override { return int(m_foldersToWrite.size()); }
 
 private:
-    enum class ReviewState : quint8 { Outdated, Running, Done };
+    enum class InspectionState : quint8 { Outdated, Running, Done };
 
     void addFields();
-    void addChooseButtons();
+    void addChooseFolderButtons();
     void chooseFolder(int row);
     void chooseParentFolder();
-    void invalidateFolderReviews();
-    void showFolderReviews(const QList<FolderReview> &reviews);
+    void invalidateFolderInspections();
+    void showFolderInspections(const QList<FolderInspection> &inspections);
     DeployMessage plannedChangesMessage() const;
     void finishWriting(const Result<QStringList> &paths) override;
-    QStringList interruptedFolders() const;
+    QStringList foldersWithInterruptedDeployment() const;
 
-    LocalUndo *m_localUndo;
+    LocalUndo *m_backupRestorer;
     DeployModel *m_model;
     QWidget *m_fields;
     PlanTable *m_table;
-    QFutureWatcher<QList<FolderReview>> m_watcher;
-    ReviewState m_reviewState = ReviewState::Outdated;
-    QList<FolderReview> m_folderReviews; ///< The folders of all nodes, in plan order.
+    QFutureWatcher<QList<FolderInspection>> m_watcher;
+    InspectionState m_inspectionState = InspectionState::Outdated;
+    QList<FolderInspection> m_folderInspections; ///< The folders of all nodes, in plan order.
     /// The last deployment's messages for the user. The worker thread stores them before it ends.
     std::shared_ptr<QStringList> m_deploymentNotes = std::make_shared<QStringList>();
-    QList<FolderReview> m_foldersToWrite; ///< The folders that will change.
-    bool m_isResultShown = false;         ///< True while the page shows a successful deployment.
+    QList<FolderInspection> m_foldersToWrite; ///< The folders that will change.
+    bool m_isSuccessMessageShown = false; ///< True while the page shows a successful deployment.
 };
 
 } // namespace das

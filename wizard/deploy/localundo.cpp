@@ -37,11 +37,11 @@ void LocalUndo::start(const QStringList &homes, Dialogs &dialogs)
 
 void LocalUndo::offerRestoreAfterInterruption(Dialogs &dialogs)
 {
-    const QStringList foldersInProgress =
+    const QStringList foldersBeingDeployed =
         QSettings().value(kFoldersBeingWrittenSettingsKey).toStringList();
-    const QStringList homes = interruptedHomes(foldersInProgress).value_or(foldersInProgress);
+    const QStringList homes = interruptedHomes(foldersBeingDeployed).value_or(foldersBeingDeployed);
     if (homes.isEmpty())
-        return clearFoldersInProgress();
+        return clearFoldersBeingDeployed();
     dialogs.confirm(
         tr("The deployment to %n nodes was interrupted", nullptr, static_cast<int>(homes.size())),
         tr("They may have both old and new files. Restore the previous files.") + u"\n\n"_s +
@@ -90,7 +90,7 @@ void LocalUndo::confirmReplacingEditedFiles(const QList<EditedFile> &files)
         });
 }
 
-void markFoldersInProgress(const QStringList &homes)
+void recordFoldersBeingDeployed(const QStringList &homes)
 {
     QSettings settings;
     settings.setValue(kFoldersBeingWrittenSettingsKey, homes);
@@ -98,7 +98,7 @@ void markFoldersInProgress(const QStringList &homes)
     settings.sync();
 }
 
-void clearFoldersInProgress()
+void clearFoldersBeingDeployed()
 {
     QSettings().remove(kFoldersBeingWrittenSettingsKey);
 }

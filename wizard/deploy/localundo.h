@@ -40,7 +40,7 @@ private:
 
 /// Records in the settings which installation folders are being written, so that the next start of
 /// the program can detect an interrupted deployment.
-void markFoldersInProgress(const QStringList &homes);
-void clearFoldersInProgress();
+void recordFoldersBeingDeployed(const QStringList &homes);
+void clearFoldersBeingDeployed();
 
 } // namespace das

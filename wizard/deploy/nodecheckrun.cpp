@@ -20,7 +20,7 @@ bool hasFailedReadinessCheck(const NodeProgress &node)
 
 /// If all failed nodes report the same error, shows that error and its advice in `message`. For
 /// example, every host rejects a wrong SSH user name.
-DeployMessage withCommonNodeError(DeployMessage message, QList<NodeProgress> nodes)
+DeployMessage withErrorCommonToFailedNodes(DeployMessage message, QList<NodeProgress> nodes)
 {
     nodes.removeIf([](const NodeProgress &node) { return !node.hasFailed; });
     const NodeProgress first = nodes.value(0);
@@ -65,8 +65,8 @@ void NodeCheckRun::update(const DeploymentInput &work, const SshAccess &access)
     m_failure.clear();
     m_nodes = initialProgress(work.plan);
     m_watcher.cancel(); // Cancel any earlier check.
-    m_hasStarted = std::exchange(m_isCheckRequested, false);
-    if (!m_hasStarted)
+    m_hasCheckStarted = std::exchange(m_isCheckRequested, false);
+    if (!m_hasCheckStarted)
         return;
     m_watcher.setFuture(QtConcurrent::run(
         [work, baseOptions = createDeploymentOptions(DeploymentKind::Check, access)](
@@ -92,7 +92,7 @@ DeploymentOptions NodeCheckRun::createDeploymentOptions(DeploymentKind kind,
 
 QString NodeCheckRun::reasonNotReady() const
 {
-    if (!m_hasStarted)
+    if (!m_hasCheckStarted)
         return tr("Check the nodes to continue");
     if (m_watcher.isRunning())
         return tr("Checking the nodes");
@@ -117,7 +117,7 @@ int NodeCheckRun::countNodesNotReady() const
 
 DeployMessage NodeCheckRun::message() const
 {
-    if (!m_hasStarted)
+    if (!m_hasCheckStarted)
         return {u"todo"_s, tr("Nodes not checked yet"),
                 tr("Checks the requirements and connections of each node. Nothing is changed."),
                 tr("Chec&k nodes")};
@@ -132,18 +132,18 @@ DeployMessage NodeCheckRun::message() const
                    int(std::ranges::count_if(m_nodes, &NodeProgress::hasNewHostKey))),
                 tr("Compare the fingerprints in the table with those of the hosts."), tr("Tr&ust")};
     if (const int count = countUnreachableNodes(); count > 0)
-        return withCommonNodeError({u"error"_s, tr("%n nodes cannot be reached", nullptr, count),
-                                    tr("Select a node and press Enter for details."),
-                                    tr("Chec&k again"),
-                                    count < m_nodes.size() ? tr("Skip th&ose nodes") : QString()},
-                                   m_nodes);
+        return withErrorCommonToFailedNodes(
+            {u"error"_s, tr("%n nodes cannot be reached", nullptr, count),
+             tr("Select a node and press Enter for details."), tr("Chec&k again"),
+             count < m_nodes.size() ? tr("Skip th&ose nodes") : QString()},
+            m_nodes);
     if (const int count = countNodesNotReady(); count > 0)
         return {u"warning"_s, tr("%n nodes have issues", nullptr, count),
                 tr("Select a node and press Enter for details."), tr("Chec&k again")};
-    return allReadyMessage();
+    return allNodesReadyMessage();
 }
 
-DeployMessage NodeCheckRun::allReadyMessage() const
+DeployMessage NodeCheckRun::allNodesReadyMessage() const
 {
     const int groups = m_nodes.isEmpty() ? 0 : m_nodes.last().group;
     return {

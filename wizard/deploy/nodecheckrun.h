@@ -57,7 +57,7 @@ signals:
 
 private:
     int countUnreachableNodes() const;
-    DeployMessage allReadyMessage() const;
+    DeployMessage allNodesReadyMessage() const;
 
     ClusterPlan m_plan;
     std::optional<SshAccess> m_access;
@@ -65,8 +65,8 @@ private:
     QStringList m_trustedHostKeys;
     QStringList m_skippedNodeIds;
     bool m_isCheckRequested = false;
-    bool m_hasStarted = false; ///< True if a check has been started for m_plan and m_access.
-    QString m_failure;         ///< The reason why the check could not run. Empty if it ran.
+    bool m_hasCheckStarted = false; ///< True if a check has been started for m_plan and m_access.
+    QString m_failure;              ///< The reason why the check could not run. Empty if it ran.
     QFutureWatcher<Result<DeploymentResult>> m_watcher;
 };
 

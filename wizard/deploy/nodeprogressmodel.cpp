@@ -56,8 +56,9 @@ QString latestNodeMessage(const NodeProgress &node)
         return NodeProgressModel::tr("removed from the cluster");
     if (!node.plannedAction.isEmpty())
         return node.step < DeploymentStep::Joined ? node.plannedAction : QString();
-    const bool isWaiting = node.step == DeploymentStep::Configured && !node.isBusy();
-    return isWaiting && node.group > 1 ? NodeProgressModel::tr("waits for other nodes") : QString();
+    const bool isWaitingToStart = node.step == DeploymentStep::Configured && !node.isBusy();
+    return isWaitingToStart && node.group > 1 ? NodeProgressModel::tr("waits for other nodes")
+                                              : QString();
 }
 
 } // namespace

@@ -28,7 +28,7 @@ DeployMessage withWarning(DeployMessage message, const QString &warning)
     return message;
 }
 
-QString nodeFileText(const QString &node, const QString &path)
+QString prefixPathWithNodeId(const QString &node, const QString &path)
 {
     return node + u": "_s + path;
 }
@@ -39,8 +39,8 @@ QStringList findUnreviewedFiles(const QSet<QString> &reviewedFiles, const Deploy
     QStringList files;
     for (const auto &[node, paths] : review.files.asKeyValueRange()) {
         for (const QString &path : paths) {
-            if (!reviewedFiles.contains(nodeFileText(node, path)))
-                files.append(nodeFileText(node, path));
+            if (!reviewedFiles.contains(prefixPathWithNodeId(node, path)))
+                files.append(prefixPathWithNodeId(node, path));
         }
     }
     return files;
@@ -143,10 +143,10 @@ void SshDeployTarget::handleFixButtonClick()
     } else if (canCheckNodes()) {
         m_nodeCheck->requestCheck();
     }
-    emit resultOutdated();
+    emit deploymentResultOutdated();
 }
 
-void SshDeployTarget::handleSecondButtonClick()
+void SshDeployTarget::handleSecondaryButtonClick()
 {
     if (m_pendingConfirmations.review && !m_unreviewedFiles.isEmpty())
         return page().dialogs().showText(tr("Files that were not in the review"),
@@ -155,7 +155,7 @@ void SshDeployTarget::handleSecondButtonClick()
     if (m_canRestore && failedRow != m_model->rows().end())
         return showLog(int(failedRow - m_model->rows().begin()));
     m_nodeCheck->skipUnreachableNodes();
-    emit resultOutdated();
+    emit deploymentResultOutdated();
 }
 
 void SshDeployTarget::showLog(int row)
@@ -233,7 +233,7 @@ QSet<QString> SshDeployTarget::filesShownToUser() const
     QSet<QString> files(m_unreviewedFiles.begin(), m_unreviewedFiles.end());
     for (const NodePreview &node : changes().preview().nodes) {
         for (const FilePreview &file : node.files)
-            files.insert(nodeFileText(node.nodeId, file.change.path));
+            files.insert(prefixPathWithNodeId(node.nodeId, file.change.path));
     }
     return files;
 }
@@ -279,11 +279,11 @@ DeploymentOptions SshDeployTarget::takeOptionsForNextDeployment()
     };
     options.reportPhase = [this](const QString &title) {
         QMetaObject::invokeMethod(this, [this, title] {
-            m_phaseTitle = title;
+            m_deploymentPhaseTitle = title;
             showNodeProgress(m_model->rows());
         });
     };
-    options.stopRequest = [isStopped = createFreshCancelCheck()] {
+    options.stopRequest = [isStopped = resetStopAndCreateCancelCheck()] {
         return isStopped() ? StopRequest::AfterStep : StopRequest::None;
     };
     return options;
@@ -293,9 +293,9 @@ void SshDeployTarget::start()
 {
     m_progressDiagram->setDiagram(
         layoutTopology(plan(), session().profile(), progressTopologyState(plan(), {})));
-    m_phaseTitle = tr("Starting the deployment");
+    m_deploymentPhaseTitle = tr("Starting the deployment");
     m_fields->setEnabled(false);
-    m_inProgressMarker.begin(session().filePath());
+    m_deploymentInProgressMarker.begin(session().filePath());
     DeploymentInput work = m_kind == DeploymentKind::Undo ? sessionDeploymentInput(session())
                                                           : changes().remoteDeploymentInput();
     const std::optional<ClusterPlan> planToRestore = std::exchange(m_planToRestore, std::nullopt);
@@ -329,7 +329,7 @@ QString SshDeployTarget::showProgress(int /*done*/)
     };
     const auto startingNode = std::ranges::find_if(nodes, isStarting);
     if (startingNode == nodes.end())
-        return m_phaseTitle;
+        return m_deploymentPhaseTitle;
     if (isClusterAlreadyRunning())
         return tr("Changing %1: %2 of %3")
             .arg(startingNode->node)
@@ -375,30 +375,30 @@ void SshDeployTarget::showNodeProgress(const QList<NodeProgress> &nodes)
 void SshDeployTarget::finish()
 {
     m_fields->setEnabled(true);
-    m_inProgressMarker.end();
+    m_deploymentInProgressMarker.end();
     DeploymentState::of(session()).reload();
-    const Result<DeploymentResult> runResult =
+    const Result<DeploymentResult> deploymentResult =
         m_watcher.resultAt(m_watcher.future().resultCount() - 1);
     const DeploymentKind kind = std::exchange(m_kind, DeploymentKind::Deploy);
     m_resumeAtNodeId.clear();
     m_countOfNodesToRemove = 0;
-    if (!runResult)
-        return emit finished(DeployPhase::Failed,
-                             {u"error"_s, tr("Deployment not started"), runResult.error().text()});
-    const bool isDone = runResult->outcome == DeploymentResult::Outcome::Done;
+    if (!deploymentResult)
+        return emit finished(DeployPhase::Failed, {u"error"_s, tr("Deployment not started"),
+                                                   deploymentResult.error().text()});
+    const bool isDone = deploymentResult->outcome == DeploymentResult::Outcome::Done;
     m_canRestore = kind == DeploymentKind::Undo
                        ? !isDone
                        : countNodesThatReachedStep(DeploymentStep::Configured) > 0;
     if (!isDone)
-        return handleStoppedOrFailedDeployment(*runResult, kind);
+        return handleStoppedOrFailedDeployment(*deploymentResult, kind);
     m_authorOfDeploymentToReplace.clear();
     m_hasShownRestartOrder = false;
     m_unreviewedFiles.clear();
     if (kind == DeploymentKind::Deploy)
         return emit finished(DeployPhase::Written,
-                             withWarning(deployedMessage(), runResult->warning));
+                             withWarning(deployedMessage(), deploymentResult->warning));
     m_nodeCheck->discardResults();
-    emit finished(DeployPhase::Stopped, withWarning(restoredMessage(), runResult->warning));
+    emit finished(DeployPhase::Stopped, withWarning(restoredMessage(), deploymentResult->warning));
 }
 
 void SshDeployTarget::handleStoppedOrFailedDeployment(const DeploymentResult &result,
@@ -425,7 +425,7 @@ void SshDeployTarget::handleStoppedOrFailedDeployment(const DeploymentResult &re
         return emit finished(DeployPhase::Stopped,
                              {u"hint"_s, tr("Some host keys are unknown"),
                               tr("Nothing was changed. Check the nodes to trust their keys."),
-                              nextActionButtonText()});
+                              restoreOrRecheckButtonText()});
     }
     const auto hasNotJoinedCluster = [this](const NodeProgress &node) {
         return node.group > 0 && node.step < DeploymentStep::Joined &&
@@ -465,7 +465,7 @@ SshDeployTarget::unfinishedDeploymentWarning(const QString &unfinishedDeployment
             tr("Another deployment has not finished: %1").arg(unfinishedDeploymentAuthor),
             tr("Nothing was changed. If someone is deploying now, wait. Otherwise, this deployment "
                "can replace it."),
-            nextActionButtonText()};
+            restoreOrRecheckButtonText()};
 }
 
 DeployMessage SshDeployTarget::deployedMessage() const
@@ -488,23 +488,24 @@ DeployMessage SshDeployTarget::stoppedMessage() const
             tr("Stopped: %n nodes are running", nullptr,
                countNodesThatReachedStep(DeploymentStep::Starting)),
             tr("They keep running. You can resume the deployment at any time."),
-            nextActionButtonText()};
+            restoreOrRecheckButtonText()};
 }
 
 DeployMessage SshDeployTarget::failureMessage(const NodeProgress &node) const
 {
-    const QString otherNodesText = isClusterAlreadyRunning()
-                                       ? tr("The other nodes keep running.")
-                                       : tr("%n nodes keep running.", nullptr,
-                                            countNodesThatReachedStep(DeploymentStep::Joined));
+    const QString nodesKeepRunningText =
+        isClusterAlreadyRunning() ? tr("The other nodes keep running.")
+                                  : tr("%n nodes keep running.", nullptr,
+                                       countNodesThatReachedStep(DeploymentStep::Joined));
     return {u"error"_s, tr("%1: %2").arg(node.node, node.message),
-            node.remedy.isEmpty() ? otherNodesText : node.remedy + u". "_s + otherNodesText,
-            nextActionButtonText(),
+            node.remedy.isEmpty() ? nodesKeepRunningText
+                                  : node.remedy + u". "_s + nodesKeepRunningText,
+            restoreOrRecheckButtonText(),
             m_canRestore && !node.details.isEmpty() ? tr("Show lo&g") : QString()};
 }
 
 /// Returns the text of the button that offers the next action after a stopped or failed deployment.
-QString SshDeployTarget::nextActionButtonText() const
+QString SshDeployTarget::restoreOrRecheckButtonText() const
 {
     return m_canRestore ? tr("Restore all no&des...") : tr("Chec&k again");
 }

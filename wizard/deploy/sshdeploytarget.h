@@ -29,8 +29,8 @@ public:
     /// Asks for confirmation, and then undoes the last deployment of `plan` on its nodes.
     void restoreNodes(const ClusterPlan &plan);
 
-    /// Returns the drawing that shows the progress of the nodes. The page owns the widget.
-    DiagramView *drawing() const { return m_progressDiagram; }
+    /// Returns the diagram that shows the progress of the nodes. The page owns the widget.
+    DiagramView *progressDiagram() const { return m_progressDiagram; }
 
     SshFields *fields() override { return m_fields; }
     PlanTable *table() override { return m_table; }
@@ -38,7 +38,7 @@ public:
     QString reasonNotReady() const override;
     DeployMessage readyMessage() const override;
     void handleFixButtonClick() override;
-    void handleSecondButtonClick() override;
+    void handleSecondaryButtonClick() override;
     QString nextButtonText() const override;
     void confirm(const std::function<void(bool)> &answer) override;
     void start() override;
@@ -71,7 +71,7 @@ private:
     DeployMessage restoredMessage() const;
     DeployMessage stoppedMessage() const;
     DeployMessage failureMessage(const NodeProgress &node) const;
-    QString nextActionButtonText() const;
+    QString restoreOrRecheckButtonText() const;
     /// Returns true if the deployment has found running servers, and therefore does a rolling
     /// update.
     bool isClusterAlreadyRunning() const;
@@ -101,8 +101,8 @@ private:
     QStringList m_unreviewedFiles;
     int m_countOfNodesToRemove = 0; ///< Nodes that the next run removes from the cluster.
     QString m_resumeAtNodeId;       ///< The node at which a stopped deployment resumes.
-    QString m_phaseTitle;           ///< The title of the deployment's current phase.
-    InterruptionMarker m_inProgressMarker;
+    QString m_deploymentPhaseTitle; ///< The title of the deployment's current phase.
+    InterruptionMarker m_deploymentInProgressMarker;
     QFutureWatcher<Result<DeploymentResult>> m_watcher;
 };
 

@@ -17,7 +17,7 @@ namespace {
 const QString kSshPortKey = u"ssh/port"_s;
 
 /// Maps the path of each SSH text setting, such as "ssh/user", to its member of SshPlan.
-QMap<QString, QString SshPlan::*> sshTextSettings()
+QMap<QString, QString SshPlan::*> sshMembersBySettingPath()
 {
     return {{u"ssh/user"_s, &SshPlan::user},
             {u"ssh/keyFile"_s, &SshPlan::keyFile},
@@ -45,12 +45,12 @@ SshFields::SshFields(PlanSession &session) : m_session(session)
     grid->setColumnStretch(3, 2);
     addSignInFields();
     addJumpHostAndPortFields();
-    addServerFields();
+    addOwnerAndOptionFields();
     connect(&session, &PlanSession::planChanged, this, &SshFields::load);
     load();
 }
 
-QLineEdit *SshFields::addEdit(int row, int column, const Field &field)
+QLineEdit *SshFields::addLineEdit(int row, int column, const Field &field)
 {
     auto *edit = new QLineEdit;
     edit->setObjectName(field.objectName);
@@ -65,7 +65,7 @@ QLineEdit *SshFields::addEdit(int row, int column, const Field &field)
     grid->addWidget(label, row, column);
     grid->addWidget(edit, row, column + 1, 1, field.columnSpan);
     if (!field.planKey.isEmpty()) {
-        m_edits.insert(field.planKey, edit);
+        m_lineEditBySettingPath.insert(field.planKey, edit);
         connect(edit, &QLineEdit::textEdited, this, [this, key = field.planKey] { store(key); });
         connect(edit, &QLineEdit::editingFinished, &m_session, &PlanSession::endUndoMerging);
     }
@@ -75,19 +75,20 @@ QLineEdit *SshFields::addEdit(int row, int column, const Field &field)
 void SshFields::addSignInFields()
 {
     const QString defaultPlaceholder = SshDeployTarget::tr("from your SSH configuration");
-    addEdit(
+    addLineEdit(
         0, 0,
         {u"ssh/user"_s, u"sshDeployUserEdit"_s, SshDeployTarget::tr("SSH us&er"),
          defaultPlaceholder,
          SshDeployTarget::tr("The user who signs in to the hosts. Leave it empty to use your SSH "
                              "configuration.")});
-    addEdit(0, 2,
-            {u"ssh/keyFile"_s, u"sshDeployKeyFileEdit"_s, SshDeployTarget::tr("Key &file"),
-             defaultPlaceholder,
-             SshDeployTarget::tr("The path of your private SSH key. It may be relative to the plan "
-                                 "file. Leave it empty to use your SSH agent and configuration."),
-             3});
-    QLineEdit *password = addEdit(
+    addLineEdit(
+        0, 2,
+        {u"ssh/keyFile"_s, u"sshDeployKeyFileEdit"_s, SshDeployTarget::tr("Key &file"),
+         defaultPlaceholder,
+         SshDeployTarget::tr("The path of your private SSH key. It may be relative to the plan "
+                             "file. Leave it empty to use your SSH agent and configuration."),
+         3});
+    QLineEdit *password = addLineEdit(
         1, 0,
         {QString(), u"sshDeployPasswordEdit"_s, SshDeployTarget::tr("SSH pass&word"),
          SshDeployTarget::tr("if SSH or sudo needs one"),
@@ -102,24 +103,25 @@ void SshFields::addSignInFields()
 
 void SshFields::addJumpHostAndPortFields()
 {
-    addEdit(1, 2,
-            {u"ssh/jumpHost"_s, u"sshDeployJumpHostEdit"_s, SshDeployTarget::tr("&Jump host"),
-             SshDeployTarget::tr("optional"),
-             SshDeployTarget::tr("The host through which this computer reaches the nodes, such as "
-                                 "admin@gateway:2222. Leave it empty to use your SSH "
-                                 "configuration.")});
-    QLineEdit *port =
-        addEdit(1, 4,
-                {kSshPortKey, u"sshDeployPortEdit"_s, SshDeployTarget::tr("SS&H port"), u"22"_s,
-                 SshDeployTarget::tr("The SSH port of the nodes' hosts. Leave it empty to use your "
-                                     "SSH configuration.")});
+    addLineEdit(
+        1, 2,
+        {u"ssh/jumpHost"_s, u"sshDeployJumpHostEdit"_s, SshDeployTarget::tr("&Jump host"),
+         SshDeployTarget::tr("optional"),
+         SshDeployTarget::tr("The host through which this computer reaches the nodes, such as "
+                             "admin@gateway:2222. Leave it empty to use your SSH "
+                             "configuration.")});
+    QLineEdit *port = addLineEdit(
+        1, 4,
+        {kSshPortKey, u"sshDeployPortEdit"_s, SshDeployTarget::tr("SS&H port"), u"22"_s,
+         SshDeployTarget::tr("The SSH port of the nodes' hosts. Leave it empty to use your "
+                             "SSH configuration.")});
     port->setValidator(new QRegularExpressionValidator(QRegularExpression(u"[0-9]{0,5}"_s), port));
     port->setMaximumWidth(Grid(this).chars(8));
 }
 
-void SshFields::addServerFields()
+void SshFields::addOwnerAndOptionFields()
 {
-    addEdit(
+    addLineEdit(
         2, 0,
         {u"ssh/owner"_s, u"sshDeployOwnerEdit"_s, SshDeployTarget::tr("Run ser&vers as"),
          SshDeployTarget::tr("owner of the folder"),
@@ -127,45 +129,45 @@ void SshFields::addServerFields()
              "The user who owns the installation folders and runs the "
              "servers. DAS Setup changes to this user with sudo. Leave it empty if the SSH user "
              "owns the folders or is root: each server then runs as the owner of its folder.")});
-    m_createDatabasesCheck = new QCheckBox(SshDeployTarget::tr("Create d&atabases and tables"));
-    m_createDatabasesCheck->setObjectName(u"sshDeployDatabasesCheck"_s);
-    m_createDatabasesCheck->setChecked(true);
-    setHelp(*m_createDatabasesCheck,
+    m_createDatabasesCheckBox = new QCheckBox(SshDeployTarget::tr("Create d&atabases and tables"));
+    m_createDatabasesCheckBox->setObjectName(u"sshDeployDatabasesCheck"_s);
+    m_createDatabasesCheckBox->setChecked(true);
+    setHelp(*m_createDatabasesCheckBox,
             SshDeployTarget::tr("Creates missing databases and tables before the first start. This "
                                 "computer must reach the database server."));
     auto *grid = qobject_cast<QGridLayout *>(layout());
-    grid->addWidget(m_createDatabasesCheck, 2, 2, 1, 4, Qt::AlignLeft);
-    m_closeEventPortsCheck = new QCheckBox(SshDeployTarget::tr(
+    grid->addWidget(m_createDatabasesCheckBox, 2, 2, 1, 4, Qt::AlignLeft);
+    m_closeEventPortsCheckBox = new QCheckBox(SshDeployTarget::tr(
         "Close the event &ports with a firewall rule while a receiver restarts"));
-    m_closeEventPortsCheck->setObjectName(u"sshDeployEventPortsCheck"_s);
+    m_closeEventPortsCheckBox->setObjectName(u"sshDeployEventPortsCheck"_s);
     setHelp(
-        *m_closeEventPortsCheck,
+        *m_closeEventPortsCheckBox,
         SshDeployTarget::tr("A restarting receiver accepts events and loses them. This temporary "
                             "rule keeps clients away until it stores events again. It needs "
                             "root, and nft or iptables on the host."));
-    grid->addWidget(m_closeEventPortsCheck, 3, 1, 1, 5, Qt::AlignLeft);
+    grid->addWidget(m_closeEventPortsCheckBox, 3, 1, 1, 5, Qt::AlignLeft);
 }
 
 void SshFields::load()
 {
     const SshPlan &ssh = m_session.plan().ssh;
-    const auto settings = sshTextSettings();
+    const auto settings = sshMembersBySettingPath();
     for (const auto &[key, member] : settings.asKeyValueRange()) {
-        if (m_edits[key]->text().trimmed() != ssh.*member)
-            m_edits[key]->setText(ssh.*member);
+        if (m_lineEditBySettingPath[key]->text().trimmed() != ssh.*member)
+            m_lineEditBySettingPath[key]->setText(ssh.*member);
     }
-    if (QLineEdit *port = m_edits[kSshPortKey]; port->text().toInt() != ssh.port)
+    if (QLineEdit *port = m_lineEditBySettingPath[kSshPortKey]; port->text().toInt() != ssh.port)
         port->setText(ssh.port == 0 ? QString() : QString::number(ssh.port));
 }
 
 void SshFields::store(const QString &planKey)
 {
-    const QString text = m_edits[planKey]->text().trimmed();
+    const QString text = m_lineEditBySettingPath[planKey]->text().trimmed();
     const auto change = [&](ClusterPlan &plan) {
         if (planKey == kSshPortKey)
             plan.ssh.port = text.toInt();
         else
-            plan.ssh.*sshTextSettings().value(planKey) = text;
+            plan.ssh.*sshMembersBySettingPath().value(planKey) = text;
     };
     m_session.update(SshDeployTarget::tr("change of the SSH settings"), change, planKey);
 }
@@ -173,22 +175,22 @@ void SshFields::store(const QString &planKey)
 void SshFields::setCanCreateDatabases(bool canCreateDatabases)
 {
     m_canCreateDatabases = canCreateDatabases;
-    m_createDatabasesCheck->setVisible(canCreateDatabases);
+    m_createDatabasesCheckBox->setVisible(canCreateDatabases);
 }
 
 bool SshFields::createsDatabases() const
 {
-    return m_canCreateDatabases && m_createDatabasesCheck->isChecked();
+    return m_canCreateDatabases && m_createDatabasesCheckBox->isChecked();
 }
 
 bool SshFields::closesEventPorts() const
 {
-    return m_closeEventPortsCheck->isChecked();
+    return m_closeEventPortsCheckBox->isChecked();
 }
 
-QWidget *SshFields::fieldFor(const QString &planKey) const
+QWidget *SshFields::fieldForSetting(const QString &planKey) const
 {
-    return m_edits.value(planKey);
+    return m_lineEditBySettingPath.value(planKey);
 }
 
 } // namespace das

@@ -25,7 +25,7 @@ public:
     /// receiver node while it restarts.
     bool closesEventPorts() const;
     /// Returns the field for a plan setting such as "ssh/user", or nullptr if there is none.
-    QWidget *fieldFor(const QString &planKey) const;
+    QWidget *fieldForSetting(const QString &planKey) const;
 
 signals:
     /// Emitted when the user has entered a password. The other fields change the plan.
@@ -34,17 +34,17 @@ signals:
 private:
     struct Field;
 
-    QLineEdit *addEdit(int row, int column, const Field &field);
+    QLineEdit *addLineEdit(int row, int column, const Field &field);
     void addSignInFields();
     void addJumpHostAndPortFields();
-    void addServerFields();
+    void addOwnerAndOptionFields();
     void load();
     void store(const QString &planKey);
 
     PlanSession &m_session;
-    QMap<QString, QLineEdit *> m_edits; ///< The fields by plan key.
-    QCheckBox *m_createDatabasesCheck = nullptr;
-    QCheckBox *m_closeEventPortsCheck = nullptr;
+    QMap<QString, QLineEdit *> m_lineEditBySettingPath; ///< The fields by plan key.
+    QCheckBox *m_createDatabasesCheckBox = nullptr;
+    QCheckBox *m_closeEventPortsCheckBox = nullptr;
     bool m_canCreateDatabases = true;
 };
 
