@@ -27,12 +27,12 @@ DiagramHeading exportTitle(const DiagramExportData &exportData)
 {
     DiagramHeading title = diagramHeading(exportData.reportDetails.name, exportData.plan,
                                           exportData.profile, exportData.reportDetails.state);
-    title.origin = exportData.creationNote;
+    title.origin = exportData.generatedByText;
     return title;
 }
 
 /// Paints the title and the cluster diagram in the light theme, on a page of kDiagramPageSize.
-void paintExportPage(QPainter &painter, const DiagramExportData &exportData)
+void paintTitleAndDiagram(QPainter &painter, const DiagramExportData &exportData)
 {
     const TopologyDiagram diagram = layOutExportDiagram(exportData);
     const DiagramPage page = diagramPage(diagram, exportTitle(exportData));
@@ -52,7 +52,7 @@ QByteArray renderAsPng(const DiagramExportData &exportData)
     image.fill(Qt::white);
     QPainter painter(&image);
     painter.scale(kPngPixelsPerDrawingUnit, kPngPixelsPerDrawingUnit);
-    paintExportPage(painter, exportData);
+    paintTitleAndDiagram(painter, exportData);
     painter.end();
     QBuffer buffer;
     buffer.open(QIODevice::WriteOnly);

@@ -20,7 +20,7 @@ struct DiagramExportData {
     /// The texts of the HTML report. SVG and PNG files use only the members `name` and `state`.
     ReportDetails reportDetails;
     QFont font;
-    QString creationNote = {}; ///< The program name and export date to print; may be empty.
+    QString generatedByText = {}; ///< The program name and export date to print; may be empty.
 };
 
 /// Renders the cluster diagram as a file in `format`. SVG and PNG output is reproducible. Call this

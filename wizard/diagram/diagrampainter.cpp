@@ -49,14 +49,14 @@ DiagramPainter::DiagramPainter(QPainter &painter, DiagramAppearance appearance)
 }
 
 void DiagramPainter::paintDiagram(const TopologyDiagram &diagram, const QString &selectedId,
-                                  const QColor &highlight)
+                                  const QColor &selectionColour)
 {
     for (const DiagramBox &shape : diagram.boxes) {
         paintBox(shape);
         if (shape.id != selectedId)
             continue;
         constexpr qreal kSelectionRingWidth = 2.4;
-        m_painter.setPen(QPen(highlight, kSelectionRingWidth));
+        m_painter.setPen(QPen(selectionColour, kSelectionRingWidth));
         m_painter.setBrush(Qt::NoBrush);
         m_painter.drawRoundedRect(shape.rect.adjusted(-kSelectionRingWidth, -kSelectionRingWidth,
                                                       kSelectionRingWidth, kSelectionRingWidth),

@@ -26,9 +26,9 @@ class DiagramPainter {
 public:
     DiagramPainter(QPainter &painter, DiagramAppearance appearance);
 
-    /// Paints all shapes, and a ring in the colour `highlight` around the card `selectedId`.
+    /// Paints all shapes, and a ring in the colour `selectionColour` around the card `selectedId`.
     void paintDiagram(const TopologyDiagram &diagram, const QString &selectedId = {},
-                      const QColor &highlight = {});
+                      const QColor &selectionColour = {});
     void paintText(const DiagramText &text);
 
 private:

@@ -12,35 +12,35 @@
 namespace das {
 
 DiagramToolBar::DiagramToolBar()
-    : m_progress(new ElidedLabel(1, ElidedLabel::TextColour::Secondary))
+    : m_progressLabel(new ElidedLabel(1, ElidedLabel::TextColour::Secondary))
 {
     auto *row = newLayout<QHBoxLayout>(this);
     addTestAllButton();
-    m_progress->setObjectName(u"topologyExportLabel"_s);
-    m_progress->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Fixed);
-    row->addWidget(m_progress, 1);
+    m_progressLabel->setObjectName(u"topologyExportLabel"_s);
+    m_progressLabel->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Fixed);
+    row->addWidget(m_progressLabel, 1);
     addExportButton();
     setCollapsibleButtons({m_exportButton, m_testAllButton});
 }
 
 void DiagramToolBar::showTestState(bool isRunning, bool hasTargets, const QString &text)
 {
-    const bool wasRunning = m_isTesting;
+    const bool wasTesting = m_isTesting;
     m_isTesting = isRunning;
     m_testAllButton->setIcon(icon(isRunning ? u"close"_s : u"plug"_s));
     m_testAllButton->setText(isRunning ? tr("S&top test") : tr("&Test all"));
     m_testAllButton->setEnabled(hasTargets);
     if (!text.isEmpty())
-        m_progress->setText(text);
-    if (wasRunning && !isRunning)
-        announce(*m_progress, m_progress->text());
+        m_progressLabel->setText(text);
+    if (wasTesting && !isRunning)
+        announce(*m_progressLabel, m_progressLabel->text());
 }
 
 void DiagramToolBar::showProgress(const QString &text, bool busy)
 {
-    m_progress->setText(text);
+    m_progressLabel->setText(text);
     if (!busy)
-        announce(*m_progress, text);
+        announce(*m_progressLabel, text);
     m_exportButton->setEnabled(!busy);
 }
 

@@ -32,7 +32,7 @@ private:
 
     QToolButton *m_testAllButton = nullptr;
     QToolButton *m_exportButton = nullptr;
-    ElidedLabel *m_progress;
+    ElidedLabel *m_progressLabel;
     bool m_isTesting = false;
 };
 

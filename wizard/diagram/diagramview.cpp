@@ -91,8 +91,8 @@ void DiagramView::setDiagram(const TopologyDiagram &diagram)
     const QList<DiagramBox> previousCards = std::exchange(m_cards, diagram.boxes);
     m_cards.removeIf([](const DiagramBox &box) { return box.kind != BoxKind::Card; });
     updateScale();
-    notifyScreenReader(previousCards);
-    selectCard(m_selectedId);
+    announceChangedCardLabels(previousCards);
+    selectCard(m_selectedCardId);
 }
 
 qsizetype DiagramView::indexOfCard(const QString &id) const
@@ -108,12 +108,12 @@ QRect DiagramView::cardRect(const QString &id) const
 
 void DiagramView::selectCard(const QString &id)
 {
-    const QString idIfCardExists = card(id).id;
-    if (std::exchange(m_selectedId, idIfCardExists) == idIfCardExists)
+    const QString validCardId = card(id).id;
+    if (std::exchange(m_selectedCardId, validCardId) == validCardId)
         return;
     scrollToSelection();
     viewport()->update();
-    notifyFocusedCard();
+    announceFocusedCard();
     emit selectionChanged();
 }
 
@@ -161,7 +161,7 @@ void DiagramView::focusInEvent(QFocusEvent * /*event*/)
     viewport()->update();
     // Qt announces this view to screen readers after the focus event. Queue the announcement of the
     // selected card, so that it comes later and is not replaced by Qt's.
-    QMetaObject::invokeMethod(this, &DiagramView::notifyFocusedCard, Qt::QueuedConnection);
+    QMetaObject::invokeMethod(this, &DiagramView::announceFocusedCard, Qt::QueuedConnection);
 }
 
 void DiagramView::focusOutEvent(QFocusEvent * /*event*/)
@@ -179,14 +179,14 @@ void DiagramView::mouseDoubleClickEvent(QMouseEvent *event)
 {
     // Activate the selected card instead of the one under the pointer. The first click of the
     // double click may have resized the diagram and moved the cards.
-    if (event->button() == Qt::LeftButton && !m_selectedId.isEmpty())
+    if (event->button() == Qt::LeftButton && !m_selectedCardId.isEmpty())
         emit selectionActivated();
 }
 
 void DiagramView::keyPressEvent(QKeyEvent *event)
 {
     const int key = event->key();
-    const bool hasSelection = !m_selectedId.isEmpty();
+    const bool hasSelection = !m_selectedCardId.isEmpty();
     if (event->modifiers() & (Qt::ControlModifier | Qt::AltModifier))
         event->ignore();
     else if (key >= Qt::Key_Left && key <= Qt::Key_Down)
@@ -208,15 +208,16 @@ QTransform DiagramView::transform() const
     const auto offset = [](const QScrollBar *bar) { return bar->maximum() / 2.0 - bar->value(); };
     const QPointF origin = QRectF(viewport()->rect()).center() +
                            QPointF(offset(horizontalScrollBar()), offset(verticalScrollBar())) -
-                           m_diagram.bounds.center() * m_scale;
-    return {m_scale, 0, 0, m_scale, std::round(origin.x()), std::round(origin.y())};
+                           m_diagram.bounds.center() * m_zoomFactor;
+    return {m_zoomFactor, 0, 0, m_zoomFactor, std::round(origin.x()), std::round(origin.y())};
 }
 
 DiagramBox DiagramView::cardAt(QPointF position) const
 {
-    const QPointF point = transform().inverted().map(position);
-    const auto found = std::ranges::find_if(
-        m_cards, [point](const DiagramBox &card) { return card.rect.contains(point); });
+    const QPointF diagramPoint = transform().inverted().map(position);
+    const auto found = std::ranges::find_if(m_cards, [diagramPoint](const DiagramBox &card) {
+        return card.rect.contains(diagramPoint);
+    });
     return m_cards.value(found - m_cards.begin());
 }
 
@@ -228,34 +229,35 @@ void DiagramView::updateScale()
     // change the zoom, and the bar would flicker on and off.
     const QSizeF availableSize = maximumViewportSize() - margins;
     const qreal unit = QFontInfo(font()).pixelSize() / kDiagramFontSizePixels;
-    m_scale = std::clamp(std::min(availableSize.width() / drawing.width(),
-                                  availableSize.height() / drawing.height()),
-                         kMinimumZoomFactor * unit, kMaximumZoomFactor * unit);
+    m_zoomFactor = std::clamp(std::min(availableSize.width() / drawing.width(),
+                                       availableSize.height() / drawing.height()),
+                              kMinimumZoomFactor * unit, kMaximumZoomFactor * unit);
 
-    const QSize neededSize = (drawing * m_scale).toSize() + margins;
-    const bool fitsViewport = neededSize.boundedTo(maximumViewportSize()) == neededSize;
-    const QSize visibleSize = fitsViewport ? neededSize : viewport()->size();
+    const QSize scaledDiagramSize = (drawing * m_zoomFactor).toSize() + margins;
+    const bool fitsViewport =
+        scaledDiagramSize.boundedTo(maximumViewportSize()) == scaledDiagramSize;
+    const QSize visibleSize = fitsViewport ? scaledDiagramSize : viewport()->size();
     const auto setRange = [](QScrollBar *bar, int length, int page) {
         bar->setRange(0, std::max(0, length - page));
         bar->setPageStep(page);
         bar->setSingleStep(2 * kDiagramMargin);
     };
-    setRange(horizontalScrollBar(), neededSize.width(), visibleSize.width());
-    setRange(verticalScrollBar(), neededSize.height(), visibleSize.height());
+    setRange(horizontalScrollBar(), scaledDiagramSize.width(), visibleSize.width());
+    setRange(verticalScrollBar(), scaledDiagramSize.height(), visibleSize.height());
     viewport()->update();
 }
 
 void DiagramView::scrollToSelection()
 {
-    if (m_selectedId.isEmpty())
+    if (m_selectedCardId.isEmpty())
         return;
-    const QRect rect = cardRect(m_selectedId);
+    const QRect rect = cardRect(m_selectedCardId);
     scrollToRange(*horizontalScrollBar(), rect.left(), rect.right());
     scrollToRange(*verticalScrollBar(), rect.top(), rect.bottom());
 }
 
 /// Tells screen readers which cards of the diagram have changed their name or state.
-void DiagramView::notifyScreenReader(const QList<DiagramBox> &previousCards)
+void DiagramView::announceChangedCardLabels(const QList<DiagramBox> &previousCards)
 {
     if (!QAccessible::isActive())
         return;
@@ -268,12 +270,12 @@ void DiagramView::notifyScreenReader(const QList<DiagramBox> &previousCards)
     }
 }
 
-void DiagramView::notifyFocusedCard()
+void DiagramView::announceFocusedCard()
 {
-    if (!QAccessible::isActive() || !hasFocus() || m_selectedId.isEmpty())
+    if (!QAccessible::isActive() || !hasFocus() || m_selectedCardId.isEmpty())
         return;
     QAccessibleEvent event(this, QAccessible::Focus);
-    event.setChild(static_cast<int>(indexOfCard(m_selectedId)));
+    event.setChild(static_cast<int>(indexOfCard(m_selectedCardId)));
     QAccessible::updateAccessibility(&event);
 }
 

@@ -27,7 +27,7 @@ public:
     /// Returns the rectangle of a card in the coordinates of the viewport.
     QRect cardRect(const QString &id) const;
 
-    DiagramBox selectedCard() const { return card(m_selectedId); }
+    DiagramBox selectedCard() const { return card(m_selectedCardId); }
     /// Selects a card and scrolls to it. An unknown ID clears the selection.
     void selectCard(const QString &id);
 
@@ -52,13 +52,13 @@ private:
     DiagramBox cardAt(QPointF position) const;
     void updateScale();
     void scrollToSelection();
-    void notifyScreenReader(const QList<DiagramBox> &previousCards);
-    void notifyFocusedCard();
+    void announceChangedCardLabels(const QList<DiagramBox> &previousCards);
+    void announceFocusedCard();
 
     TopologyDiagram m_diagram;
     QList<DiagramBox> m_cards;
-    QString m_selectedId;
-    qreal m_scale = 1;
+    QString m_selectedCardId;
+    qreal m_zoomFactor = 1;
 };
 
 } // namespace das

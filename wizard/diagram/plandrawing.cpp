@@ -28,7 +28,7 @@ namespace das {
 PlanDrawing::PlanDrawing(PlanSession &session, PlanPage &page)
     : m_session(session),
       m_page(page),
-      m_tests(ConnectionTests::of(session)),
+      m_connectionTests(ConnectionTests::of(session)),
       m_toolBar(new DiagramToolBar),
       m_view(new DiagramView),
       m_panel(new SelectionPanel)
@@ -46,7 +46,7 @@ PlanDrawing::PlanDrawing(PlanSession &session, PlanPage &page)
     connect(m_panel, &SelectionPanel::fixRequested, this, &PlanDrawing::fixSelectedCardIssue);
     connect(m_toolBar, &DiagramToolBar::testAllRequested, this, &PlanDrawing::startOrStopTests);
     connect(m_toolBar, &DiagramToolBar::exportRequested, this, &PlanDrawing::askForPathAndExport);
-    connect(&m_tests, &ConnectionTests::changed, this, [this] {
+    connect(&m_connectionTests, &ConnectionTests::changed, this, [this] {
         if (m_page.isVisible())
             reload();
     });
@@ -56,8 +56,8 @@ void PlanDrawing::reload()
 {
     const ClusterPlan &plan = m_session.plan();
     m_state = applyProbeReports(topologyState(plan, m_session.issues() + m_session.importIssues()),
-                                plan, m_tests.reports());
-    m_services = topologyServices(plan, m_session.profile(), m_state);
+                                plan, m_connectionTests.reports());
+    m_topologyServices = topologyServices(plan, m_session.profile(), m_state);
     m_view->setDiagram(layoutTopology(plan, m_session.profile(), m_state));
     showSelection();
     showTestState();
@@ -65,39 +65,39 @@ void PlanDrawing::reload()
 
 void PlanDrawing::testConnections()
 {
-    const QStringList missing = m_tests.missingPasswordNames();
-    m_tests.start();
-    const bool needsPassword = m_tests.counts().runningCount == 0 && !missing.isEmpty();
+    const QStringList missing = m_connectionTests.missingPasswordNames();
+    m_connectionTests.start();
+    const bool needsPassword = m_connectionTests.counts().runningCount == 0 && !missing.isEmpty();
     if (needsPassword) // Nothing can be tested without a password.
         emit m_page.goToFieldRequested(planKeyForPassword(missing.first()));
 }
 
 void PlanDrawing::startOrStopTests()
 {
-    if (m_tests.counts().runningCount > 0)
-        m_tests.stop();
+    if (m_connectionTests.counts().runningCount > 0)
+        m_connectionTests.stop();
     else
         testConnections();
 }
 
 void PlanDrawing::showTestState()
 {
-    const ConnectionTestCounts counts = m_tests.counts();
+    const ConnectionTestCounts counts = m_connectionTests.counts();
     m_toolBar->showTestState(counts.runningCount > 0, counts.targetCount > 0,
                              testStatusText(counts));
 }
 
 QString PlanDrawing::testStatusText(const ConnectionTestCounts &counts) const
 {
-    QString text = progressText(counts, counts.targetCount - counts.runningCount,
-                                counts.targetCount, tr("Nothing was changed."));
-    if (const auto services = static_cast<int>(m_services.size());
+    QString text = connectionTestStatusLine(counts, counts.targetCount - counts.runningCount,
+                                            counts.targetCount, tr("Nothing was changed."));
+    if (const auto services = static_cast<int>(m_topologyServices.size());
         text.isEmpty() && counts.notPassedCount > services)
         return tr("%1 to %2")
             .arg(tr("%n connections", nullptr, counts.notPassedCount),
                  tr("%n services", nullptr, services));
     const QString servicesWithoutPassword =
-        serviceTitlesForPasswords(m_session.plan(), m_tests.missingPasswordNames());
+        serviceTitlesForPasswords(m_session.plan(), m_connectionTests.missingPasswordNames());
     if (counts.runningCount == 0 && counts.lastTestEndedAt.isValid() &&
         !servicesWithoutPassword.isEmpty())
         text = tr("%1 Password missing: %2.").arg(text, servicesWithoutPassword);
@@ -108,20 +108,24 @@ void PlanDrawing::showSelection()
 {
     const ClusterPlan &plan = m_session.plan();
     const QString id = m_view->selectedCard().id;
-    const std::optional<Issue> testIssue = connectionIssueOfSelectedCard();
-    const QString advice =
-        testIssue && !testIssue->detail.isEmpty() ? testIssue->detail + u". "_s : u""_s;
-    const auto service = std::ranges::find(m_services, id, &TopologyService::boxId);
+    const std::optional<Issue> connectionTestIssue = connectionIssueOfSelectedCard();
+    const QString connectionAdviceText =
+        connectionTestIssue && !connectionTestIssue->detail.isEmpty()
+            ? connectionTestIssue->detail + u". "_s
+            : u""_s;
+    const auto service = std::ranges::find(m_topologyServices, id, &TopologyService::boxId);
     if (const qsizetype index = nodeBoxIds(plan).indexOf(id); index >= 0) {
         const NodePlan &node = plan.nodes[index];
         const ProductProfile *profile = m_session.profile();
         const QList<EffectivePort> ports =
             profile == nullptr ? QList<EffectivePort>() : effectivePorts(*profile, plan, node);
-        m_panel->showSelectedCard(node.id + u"   "_s + node.ip, advice + portSummary(ports, node),
+        m_panel->showSelectedCard(node.id + u"   "_s + node.ip,
+                                  connectionAdviceText + portSummary(ports, node),
                                   tr("&Go to node"), worstIssueOfSelectedCard());
-    } else if (service != m_services.end()) {
+    } else if (service != m_topologyServices.end()) {
         m_panel->showSelectedCard(service->title + u"   "_s + service->host,
-                                  advice + tr("%1, used by all nodes.").arg(service->link),
+                                  connectionAdviceText +
+                                      tr("%1, used by all nodes.").arg(service->link),
                                   tr("&Go to service"), worstIssueOfSelectedCard());
     } else if (id == kLoadBalancerCardId) {
         m_panel->showSelectedCard(
@@ -152,34 +156,36 @@ void PlanDrawing::fixSelectedCardIssue()
 std::optional<Issue> PlanDrawing::worstIssueOfSelectedCard() const
 {
     const QString id = m_view->selectedCard().id;
-    std::optional<Issue> testIssue = connectionIssueOfSelectedCard();
+    std::optional<Issue> connectionTestIssue = connectionIssueOfSelectedCard();
     for (const Issue &issue : m_session.issues() + m_session.importIssues()) {
         if (boxIdForPlanKey(issue.where, m_session.plan()) == id)
-            return testIssue && testIssue->severity > issue.severity ? testIssue : issue;
+            return connectionTestIssue && connectionTestIssue->severity > issue.severity
+                       ? connectionTestIssue
+                       : issue;
     }
-    return testIssue;
+    return connectionTestIssue;
 }
 
 /// Returns the most severe connection test failure or warning of the selected node or service.
 std::optional<Issue> PlanDrawing::connectionIssueOfSelectedCard() const
 {
     const QString id = m_view->selectedCard().id;
-    QList<ProbeReport> reports = m_tests.reports();
+    QList<ProbeReport> reports = m_connectionTests.reports();
     reports.removeIf([this, &id](const ProbeReport &report) {
         const QString element = diagramElementId(report, m_session.plan());
         return (element.startsWith(zooKeeperServerKey({})) ? QString(kHBaseCardId) : element) != id;
     });
-    const ProbeReport *worstTestReport = worstReport(reports);
-    if (worstTestReport == nullptr || (worstTestReport->status != ProbeStatus::Failed &&
-                                       worstTestReport->status != ProbeStatus::Warned))
+    const ProbeReport *mostSevereTestReport = worstReport(reports);
+    if (mostSevereTestReport == nullptr || (mostSevereTestReport->status != ProbeStatus::Failed &&
+                                            mostSevereTestReport->status != ProbeStatus::Warned))
         return std::nullopt;
     Issue issue;
-    issue.id = worstTestReport->probe;
+    issue.id = mostSevereTestReport->probe;
     issue.severity =
-        worstTestReport->status == ProbeStatus::Failed ? Severity::Error : Severity::Warning;
-    issue.where = worstTestReport->where;
-    issue.message = worstTestReport->summary;
-    issue.detail = worstTestReport->hint;
+        mostSevereTestReport->status == ProbeStatus::Failed ? Severity::Error : Severity::Warning;
+    issue.where = mostSevereTestReport->where;
+    issue.message = mostSevereTestReport->summary;
+    issue.detail = mostSevereTestReport->hint;
     return issue;
 }
 

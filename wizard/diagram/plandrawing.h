@@ -46,12 +46,12 @@ private:
 
     PlanSession &m_session;
     PlanPage &m_page;
-    ConnectionTests &m_tests;
+    ConnectionTests &m_connectionTests;
     DiagramToolBar *m_toolBar;
     DiagramView *m_view;
     SelectionPanel *m_panel;
     TopologyState m_state;
-    QList<TopologyService> m_services;
+    QList<TopologyService> m_topologyServices;
 };
 
 } // namespace das
