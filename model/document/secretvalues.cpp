@@ -23,18 +23,17 @@ const QStringList kDefaultPasswords{u"admin"_s,  u"wso2carbon"_s, u"password"_s,
 /// the regular expressions.
 bool mayHoldSecret(QStringView text)
 {
-    constexpr auto packLettersIntoInteger = [](std::string_view letters) {
+    constexpr auto trigramCode = [](std::string_view letters) {
         return quint32(letters[0] << 16 | letters[1] << 8 | letters[2]);
     };
     quint32 lastThreeCharacters = 0; // The last three characters, in lower case.
     for (const QChar c : text) {
         lastThreeCharacters = (lastThreeCharacters << 8 | (c.cell() | 0x20)) & 0xffffff;
-        if (lastThreeCharacters == packLettersIntoInteger("pas") ||
-            lastThreeCharacters == packLettersIntoInteger("pwd") ||
-            lastThreeCharacters == packLettersIntoInteger("sec") ||
-            lastThreeCharacters == packLettersIntoInteger("tok") ||
-            lastThreeCharacters == packLettersIntoInteger("key") ||
-            lastThreeCharacters == packLettersIntoInteger("cre"))
+        if (lastThreeCharacters == trigramCode("pas") ||
+            lastThreeCharacters == trigramCode("pwd") ||
+            lastThreeCharacters == trigramCode("sec") ||
+            lastThreeCharacters == trigramCode("tok") ||
+            lastThreeCharacters == trigramCode("key") || lastThreeCharacters == trigramCode("cre"))
             return true;
     }
     return text.contains(u'@') || text.contains("=["_L1);
@@ -44,7 +43,7 @@ bool mayHoldSecret(QStringView text)
 /// group "value" is the secret.
 QStringList secretRegexStrings()
 {
-    const QString secretNameGroup = u"(?<name>[\\w:.-]*"_s + kSecretNamePattern + u')';
+    const QString secretNameCapturePattern = u"(?<name>[\\w:.-]*"_s + kSecretNamePattern + u')';
     const QString elementTextPattern = uR"((?=\s*[^\s<])[^<]+)"_s;
     const QString quotedValuePattern = uR"(\s*=\s*(?<quote>["'])(?<value>[^<]+?)\k<quote>)"_s;
     // Matches the beginning of an XML start tag whose name, key or id attribute indicates a secret,
@@ -54,7 +53,7 @@ QStringList secretRegexStrings()
         kSecretNamePattern + uR"()["']))"_s;
     return {
         // Matches element text: <SvnPassword>value</SvnPassword>, with or without attributes.
-        u"<(?:!--)?"_s + secretNameGroup +
+        u"<(?:!--)?"_s + secretNameCapturePattern +
             uR"((?:\s[^<>]*)?(?<!/)>(?<value><!\[CDATA\[.*?(?:\]\]>|\z)|)"_s + elementTextPattern +
             u')',
         // Matches the text of a named property: <Property name="password">value</Property>
@@ -62,20 +61,20 @@ QStringList secretRegexStrings()
         // Matches a value attribute: <property name="password" value="value"/>
         namedPropertyTagPattern + uR"([^<>]*?\bvalue)"_s + quotedValuePattern,
         // Matches a password attribute: keystorePass="value" or password='value'
-        uR"(\b)"_s + secretNameGroup + quotedValuePattern,
+        uR"(\b)"_s + secretNameCapturePattern + quotedValuePattern,
         // Matches a parameter: jdbc:...?user=x&password=value or <properties>password=value
-        u"[?&;>(,]"_s + secretNameGroup + uR"(=(?<value>[^&;<>"'\s]+))"_s,
+        u"[?&;>(,]"_s + secretNameCapturePattern + uR"(=(?<value>[^&;<>"'\s]+))"_s,
         // Matches the password in a URL: http://user:value@host
         uR"(://[^\s/:@"'<>]*:(?<value>[^\s/"'<>]+)@)"_s,
         // Matches the password in an Oracle JDBC URL: jdbc:oracle:thin:user/value@host
         uR"(jdbc:oracle:\w+:[^\s/@"'<>]+/(?<value>[^\s"'<>@]+)@)"_s,
         // Matches a Java system property: -Djavax.net.ssl.keystorePassword=value
-        u"-D"_s + secretNameGroup + uR"(=(?<value>[^\s"'<>]+))"_s,
+        u"-D"_s + secretNameCapturePattern + uR"(=(?<value>[^\s"'<>]+))"_s,
         // Matches an assignment in a properties file or script: some.password = value
-        uR"(^[ \t#!]*(?:export[ \t]+)?)"_s + secretNameGroup +
+        uR"(^[ \t#!]*(?:export[ \t]+)?)"_s + secretNameCapturePattern +
             uR"([ \t]*[=:][ \t]*(?!\S+\.xml//)(?<value>[^\s"'<][^\r\n]*))"_s,
         // Matches a space-separated entry in a Spark configuration file: some.password value
-        uR"(^[ \t#!]*(?=[\w-]+\.))"_s + secretNameGroup +
+        uR"(^[ \t#!]*(?=[\w-]+\.))"_s + secretNameCapturePattern +
             uR"([ \t]+(?<value>[^\s"'<=:][^\r\n]*))"_s,
         // Matches an entry in Secure Vault's cipher-text.properties: any.alias=[value]
         uR"(^[ \t#!]*(?<name>[\w.-]+)[ \t]*[=:][ \t]*\[(?<value>[^\s"'\]][^\r\n]*)\]\s*?$)"_s,
@@ -159,8 +158,8 @@ QStringList secretNamesIn(const QByteArray &fileContents)
     QStringList names;
     for (const QRegularExpression &pattern : secretPatterns()) {
         for (const QRegularExpressionMatch &match : pattern.globalMatch(text)) {
-            const QString capturedName = match.captured(u"name");
-            const QString name = capturedName.isEmpty() ? u"URL"_s : capturedName;
+            const QString capturedSettingName = match.captured(u"name");
+            const QString name = capturedSettingName.isEmpty() ? u"URL"_s : capturedSettingName;
             if (!kDefaultPasswords.contains(match.captured(u"value").trimmed()) &&
                 !names.contains(name))
                 names.append(name);

@@ -75,7 +75,8 @@ std::optional<ShellSetting> parseAssignmentAt(QStringView text, qsizetype begin,
 
 /// Finds the unindented assignment to a variable, or returns nullopt if there is none. Fails if the
 /// name is invalid or is assigned more than once.
-Result<std::optional<ShellSetting>> findVariable(const SourceText &source, const QString &name)
+Result<std::optional<ShellSetting>> findVariableAssignment(const SourceText &source,
+                                                           const QString &name)
 {
     static const QRegularExpression variableNameRegex(u"\\A(export )?[A-Za-z_][A-Za-z0-9_]*\\z"_s);
     if (!variableNameRegex.match(name).hasMatch())
@@ -192,8 +193,8 @@ QString shellQuotedIfNeeded(const QString &value)
 
 /// Returns the edit that inserts `option` before the main class. The option gets its own line if
 /// the main class starts a line.
-TextEdit insertOptionEdit(const SourceText &source, const JavaCommand &command,
-                          const QString &option)
+TextEdit javaOptionInsertionEdit(const SourceText &source, const JavaCommand &command,
+                                 const QString &option)
 {
     const QStringView text = source.text();
     const qsizetype mainClassOffset = command.mainClass.span.begin;
@@ -227,11 +228,11 @@ std::optional<TextSpan> findHeapSizeSpan(const SourceText &source, const JavaCom
         // contain a variable, such as -Dname=$VALUE.
         if (name.isEmpty() || wordText.startsWith(u'-'))
             continue;
-        const QRegularExpression assignmentPattern(
+        const QRegularExpression heapVariableAssignmentRegex(
             uR"(^[ \t]*(export +)?%1=[^#\n]*%2)"_s.arg(name, option),
             QRegularExpression::MultilineOption);
         QList<qsizetype> heapSizeOffsetsInVariable;
-        for (const QRegularExpressionMatch &match : assignmentPattern.globalMatch(text))
+        for (const QRegularExpressionMatch &match : heapVariableAssignmentRegex.globalMatch(text))
             heapSizeOffsetsInVariable.append(match.capturedEnd());
         heapSizeOffsets =
             heapSizeOffsetsInVariable.isEmpty() ? heapSizeOffsets : heapSizeOffsetsInVariable;
@@ -277,7 +278,7 @@ Result<QList<TextEdit>> planHeapSizeEdit(const SourceText &source, const EditOp 
                     source.file(), source.lineAt(initialHeapSizeSpan->begin));
     return QList<TextEdit>{maxHeapSizeSpan
                                ? TextEdit{*maxHeapSizeSpan, op.value}
-                               : insertOptionEdit(source, *command, op.location + op.value)};
+                               : javaOptionInsertionEdit(source, *command, op.location + op.value)};
 }
 
 Result<QList<TextEdit>> planJavaOptionEdit(const SourceText &source, const EditOp &op)
@@ -296,7 +297,7 @@ Result<QList<TextEdit>> planJavaOptionEdit(const SourceText &source, const EditO
         return tl::unexpected(setting.error());
     const QString wordText = op.location + u'=' + shellQuotedIfNeeded(op.value);
     if (!*setting)
-        return QList<TextEdit>{insertOptionEdit(source, *command, wordText)};
+        return QList<TextEdit>{javaOptionInsertionEdit(source, *command, wordText)};
     const ShellSetting &existingSetting = **setting;
     if (existingSetting.value.isLiteral && existingSetting.value.text == op.value)
         return QList<TextEdit>();
@@ -307,7 +308,7 @@ Result<QList<TextEdit>> planJavaOptionEdit(const SourceText &source, const EditO
 
 Result<QList<TextEdit>> planVariableEdit(const SourceText &source, const EditOp &op)
 {
-    const auto setting = findVariable(source, op.location);
+    const auto setting = findVariableAssignment(source, op.location);
     if (!setting)
         return tl::unexpected(setting.error());
     if (!*setting)
@@ -372,7 +373,7 @@ Result<QString> currentShellValue(const SourceText &source, const EditOp &op)
         return setting ? setting->value.text : QString();
     };
     if (op.verb != EditVerb::JavaOption)
-        return findVariable(source, op.location).map(settingTextOrEmpty);
+        return findVariableAssignment(source, op.location).map(settingTextOrEmpty);
     const Result<JavaCommand> command = findJavaCommand(source);
     if (!command)
         return tl::unexpected(command.error());

@@ -47,7 +47,7 @@ Result<SourceText> SourceText::decode(const QByteArray &bytes, const QByteArray 
     QStringDecoder decoder(*resolvedEncoding, QStringConverter::Flag::Stateless |
                                                   QStringConverter::Flag::ConvertInitialBom);
     SourceText source;
-    source.m_file = file;
+    source.m_filePath = file;
     source.m_encoding = QStringConverter::nameForEncoding(*resolvedEncoding);
     source.m_text = decoder(bytes);
     if (*resolvedEncoding != QStringConverter::Latin1 && source.m_text.startsWith(kByteOrderMark)) {
@@ -100,12 +100,12 @@ Result<SourceText> SourceText::withEdits(QList<TextEdit> edits) const
     for (const TextEdit &edit : std::as_const(edits)) {
         const auto [begin, end] = edit.span;
         if (begin < previousEditEnd || end < begin || end > m_text.size())
-            return fail(Text::tr("two edits overlap, or one is outside the text"), m_file,
+            return fail(Text::tr("two edits overlap, or one is outside the text"), m_filePath,
                         lineAt(begin));
         if (!canEncode(edit.replacement))
             return fail(Text::tr("the encoding %1 does not support a character of the new text")
                             .arg(QString::fromLatin1(m_encoding)),
-                        m_file, lineAt(begin));
+                        m_filePath, lineAt(begin));
         result.m_text += text().sliced(previousEditEnd, begin - previousEditEnd);
         result.m_text += edit.replacement;
         previousEditEnd = end;

@@ -39,7 +39,7 @@ public:
                                      const QString &file);
 
     QStringView text() const { return m_text; }
-    QString file() const { return m_file; }
+    QString file() const { return m_filePath; }
     /// Returns the line break ("\r\n" or "\n") that most lines used when the file was decoded.
     QString newline() const { return m_newline; }
     /// Returns the 1-based number of the line that contains `offset`.
@@ -55,7 +55,7 @@ public:
 private:
     friend class XmlIndex;
     QString m_text;
-    QString m_file;
+    QString m_filePath;
     QByteArray m_encoding;
     QString m_newline = u"\n"_s;
     bool m_hasByteOrderMark = false;

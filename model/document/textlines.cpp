@@ -49,7 +49,7 @@ LineTable::LineTable(QStringView text)
         m_lineStarts.append(end + 1);
 }
 
-int LineTable::at(qsizetype offset) const
+int LineTable::lineAt(qsizetype offset) const
 {
     return static_cast<int>(std::ranges::upper_bound(m_lineStarts, offset) - m_lineStarts.cbegin());
 }

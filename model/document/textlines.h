@@ -24,7 +24,7 @@ class LineTable {
 public:
     explicit LineTable(QStringView text);
     /// Returns the 1-based number of the line that contains `offset`.
-    int at(qsizetype offset) const;
+    int lineAt(qsizetype offset) const;
 
 private:
     QList<qsizetype> m_lineStarts{0};

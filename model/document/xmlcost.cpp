@@ -46,10 +46,10 @@ private:
     }
 
     /// Advances to the next unquoted `delimiter` or `>` and returns it, or a null character at the
-    /// end of the text. Counts the skipped quoted strings in m_quotedStringCount.
+    /// end of the text. Counts the skipped quoted strings in m_quotedValuesInTag.
     QChar advanceToUnquotedDelimiter(QChar delimiter)
     {
-        for (m_quotedStringCount = 0; m_position < m_text.size(); ++m_position) {
+        for (m_quotedValuesInTag = 0; m_position < m_text.size(); ++m_position) {
             const QChar c = m_text[m_position];
             if (c == delimiter || c == u'>')
                 return c;
@@ -57,7 +57,7 @@ private:
                 continue;
             const qsizetype closingQuoteOffset = m_text.indexOf(c, m_position + 1);
             m_position = closingQuoteOffset < 0 ? m_text.size() : closingQuoteOffset;
-            ++m_quotedStringCount;
+            ++m_quotedValuesInTag;
         }
         return {};
     }
@@ -74,7 +74,7 @@ private:
     {
         const qsizetype begin = m_position;
         advanceToUnquotedDelimiter(u'>');
-        if (m_quotedStringCount <= kMaxAttributesPerTag)
+        if (m_quotedValuesInTag <= kMaxAttributesPerTag)
             return {};
         m_position = begin;
         return errorAtPosition(
@@ -90,7 +90,7 @@ private:
     const SourceText &m_source;
     QStringView m_text;
     qsizetype m_position = 0;
-    int m_quotedStringCount = 0;
+    int m_quotedValuesInTag = 0;
 };
 
 } // namespace

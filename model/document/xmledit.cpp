@@ -84,7 +84,7 @@ Result<int> findPrecedingSibling(const XmlFile &file, int parent, const EditOp &
     return sibling;
 }
 
-tl::unexpected<Error> pathMismatchError(const XmlFile &file, const XmlPath &path)
+tl::unexpected<Error> elementDoesNotMatchPathError(const XmlFile &file, const XmlPath &path)
 {
     return fail(Text::tr("the new element does not match %1").arg(path.text()), file.source.file());
 }
@@ -96,7 +96,7 @@ Result<QList<TextEdit>> insertMissingElement(const XmlFile &file, const XmlPath 
     if (path.steps.size() < 2)
         return missingElementError(file, path);
     if (!fragment.index.matchesStep(0, path.steps.last()))
-        return pathMismatchError(file, path);
+        return elementDoesNotMatchPathError(file, path);
     const Result<int> parent = findUniqueElement(file, path.parent());
     if (!parent)
         return tl::unexpected(parent.error());
@@ -157,16 +157,17 @@ QString xmlForPathStep(const XmlStep &step, const QString &content)
 Result<QList<TextEdit>> insertMissingPathElements(const XmlFile &file, const XmlPath &path,
                                                   QString content)
 {
-    qsizetype existingStepCount = path.steps.size() - 1;
-    while (existingStepCount > 0 &&
-           file.index.find({path.steps.first(existingStepCount), {}}).isEmpty())
-        --existingStepCount;
-    if (existingStepCount == 0)
+    qsizetype existingAncestorCount = path.steps.size() - 1;
+    while (existingAncestorCount > 0 &&
+           file.index.find({path.steps.first(existingAncestorCount), {}}).isEmpty())
+        --existingAncestorCount;
+    if (existingAncestorCount == 0)
         return missingElementError(file, path);
-    const Result<int> parent = findUniqueElement(file, {path.steps.first(existingStepCount), {}});
+    const Result<int> parent =
+        findUniqueElement(file, {path.steps.first(existingAncestorCount), {}});
     if (!parent)
         return tl::unexpected(parent.error());
-    for (qsizetype i = path.steps.size() - 1; i >= existingStepCount; --i)
+    for (qsizetype i = path.steps.size() - 1; i >= existingAncestorCount; --i)
         content = xmlForPathStep(path.steps[i], content);
     const Result<XmlFile> fragment = parseFragment(content, file.source.file());
     if (!fragment)
@@ -241,20 +242,21 @@ Result<QList<TextEdit>> uncommentElement(const XmlFile &file, const XmlPath &pat
     if (!fragment)
         return tl::unexpected(fragment.error());
     if (!fragment->index.matchesStep(0, path.steps.last()))
-        return pathMismatchError(file, path);
+        return elementDoesNotMatchPathError(file, path);
     if (commentedElements.isEmpty())
         return insertMissingElement(file, path, *fragment, op);
     return QList<TextEdit>{
         {commentedElements.first().comment, fragment->elementMarkup(0).toString()}};
 }
 
-Result<QList<TextEdit>> ensureElement(const XmlFile &file, const XmlPath &path, const EditOp &op)
+Result<QList<TextEdit>> addOrUpdateElement(const XmlFile &file, const XmlPath &path,
+                                           const EditOp &op)
 {
     const Result<XmlFile> fragment = parseFragment(op.value, file.source.file());
     if (!fragment)
         return tl::unexpected(fragment.error());
     if (!fragment->index.matchesStep(0, path.steps.last()))
-        return pathMismatchError(file, path);
+        return elementDoesNotMatchPathError(file, path);
     if (file.index.find(path).isEmpty())
         return insertMissingElement(file, path, *fragment, op);
     const Result<int> element = findUniqueElement(file, path);
@@ -265,7 +267,7 @@ Result<QList<TextEdit>> ensureElement(const XmlFile &file, const XmlPath &path, 
     return reconcileElement(file, *element, {*fragment, 0});
 }
 
-Result<QList<TextEdit>> setChildren(const XmlFile &file, const XmlPath &path, const EditOp &op)
+Result<QList<TextEdit>> setChildElements(const XmlFile &file, const XmlPath &path, const EditOp &op)
 {
     if (file.index.find(path).isEmpty()) {
         QStringList trimmedFragments;
@@ -299,9 +301,9 @@ Result<SourceText> decodeXml(const QByteArray &bytes, const QString &file)
     static const QRegularExpression encodingDeclaration(
         u"^\\s*<\\?xml[^>]*?\\sencoding\\s*=\\s*[\"']([^\"']*)[\"']"_s);
     const auto bomEncoding = QStringConverter::encodingForData(bytes);
-    const QString leadingText = QString::fromLatin1(bytes.left(1000));
+    const QString startOfFile = QString::fromLatin1(bytes.left(1000));
     const QRegularExpressionMatch match =
-        encodingDeclaration.match(bomEncoding ? leadingText.sliced(0, 0) : leadingText);
+        encodingDeclaration.match(bomEncoding ? startOfFile.sliced(0, 0) : startOfFile);
     QByteArray encoding = "UTF-8"_ba;
     if (bomEncoding)
         encoding = QStringConverter::nameForEncoding(*bomEncoding);
@@ -330,9 +332,9 @@ Result<QList<TextEdit>> planXmlEdit(const SourceText &source, const EditOp &op)
     case EditVerb::Uncomment:
         return uncommentElement(file, *path, op);
     case EditVerb::Ensure:
-        return ensureElement(file, *path, op);
+        return addOrUpdateElement(file, *path, op);
     case EditVerb::SetChildren:
-        return setChildren(file, *path, op);
+        return setChildElements(file, *path, op);
     case EditVerb::JavaOption:
         break;
     }

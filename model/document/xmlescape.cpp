@@ -40,11 +40,11 @@ Result<> checkXmlCharacters(const SourceText &targetFile, QStringView value)
 /// references such as `&#233;` in those places.
 bool canUseCharacterReferences(const SourceText &targetFile, const QString &markup)
 {
-    static const QRegularExpression markupPattern(
+    static const QRegularExpression markupTokenRegex(
         uR"(<!--.*?-->|<!\[CDATA\[.*?\]\]>|<\?.*?\?>|<(?:[^<>"']|"[^"]*"|'[^']*')*>)"_s,
         QRegularExpression::DotMatchesEverythingOption);
     static const QRegularExpression quotedValuePattern(uR"("[^"]*"|'[^']*')"_s);
-    for (const QRegularExpressionMatch &match : markupPattern.globalMatch(markup)) {
+    for (const QRegularExpressionMatch &match : markupTokenRegex.globalMatch(markup)) {
         QString markupToken = match.captured();
         if (!markupToken.startsWith("<!"_L1) && !markupToken.startsWith("<?"_L1))
             markupToken.remove(quotedValuePattern);
@@ -102,7 +102,7 @@ Result<QString> escapedXmlAttribute(const SourceText &targetFile, QStringView va
     return withCharacterReferences(targetFile, text);
 }
 
-Result<QString> convertMarkupForFile(const SourceText &targetFile, const QString &markup)
+Result<QString> adaptToFileEncodingAndNewlines(const SourceText &targetFile, const QString &markup)
 {
     QString text = markup;
     text.replace("\r\n"_L1, "\n"_L1).replace(u'\n', targetFile.newline());

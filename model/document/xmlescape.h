@@ -19,6 +19,6 @@ Result<QString> escapedXmlAttribute(const SourceText &targetFile, QStringView va
 /// Converts `markup` to the line breaks of `targetFile`, and writes characters that the target's
 /// encoding lacks as character references. Fails if such a character is in a name, a comment, a
 /// processing instruction or a CDATA section, where references are not recognized.
-Result<QString> convertMarkupForFile(const SourceText &targetFile, const QString &markup);
+Result<QString> adaptToFileEncodingAndNewlines(const SourceText &targetFile, const QString &markup);
 
 } // namespace das

@@ -29,7 +29,7 @@ bool hasOwnLine(const XmlFile &file, int element)
 ///
 /// The result is empty if other text precedes `offset` on the line, or if the line does not begin
 /// with `outerIndent`.
-QString indentationBeyondOuter(const XmlFile &file, qsizetype offset, const QString &outerIndent)
+QString additionalIndentationAt(const XmlFile &file, qsizetype offset, const QString &outerIndent)
 {
     const QStringView innerIndent = indentationAt(file.source.text(), offset);
     return startsLine(file.source.text(), offset) && innerIndent.startsWith(outerIndent)
@@ -45,7 +45,7 @@ QString indentStepInside(const XmlFile &file, int parent)
     QString indentStep;
     for (const int child : file.index.element(parent).children) {
         indentStep =
-            indentationBeyondOuter(file, file.index.element(child).startTag.begin, parentIndent);
+            additionalIndentationAt(file, file.index.element(child).startTag.begin, parentIndent);
         if (!indentStep.isEmpty())
             return indentStep;
     }
@@ -53,7 +53,7 @@ QString indentStepInside(const XmlFile &file, int parent)
          file.index.commentsAndInstructions()) {
         if (commentOrInstruction.parent == parent && indentStep.isEmpty())
             indentStep =
-                indentationBeyondOuter(file, commentOrInstruction.span.begin, parentIndent);
+                additionalIndentationAt(file, commentOrInstruction.span.begin, parentIndent);
     }
     return indentStep;
 }
@@ -84,7 +84,7 @@ Indentation childIndentation(const XmlFile &file, int parent, int previousSiblin
 
 /// Returns the indentation of `element` in characters. The end tag is measured if it starts a line,
 /// because the start tag of a fragment may have lost its indentation.
-qsizetype baseIndentWidth(const XmlFile &fragment, int element)
+qsizetype elementIndentWidth(const XmlFile &fragment, int element)
 {
     const QStringView text = fragment.source.text();
     const XmlElement &root = fragment.index.element(element);
@@ -135,7 +135,7 @@ qsizetype insertionOffsetAfter(const XmlFile &file, int sibling)
 
 /// Returns the edit that appends `insertedMarkup`, which must begin with a line break, to the
 /// content of `parent`. Fails if `parent` contains only text.
-Result<TextEdit> appendContent(const XmlFile &file, int parent, const QString &insertedMarkup)
+Result<TextEdit> appendInsideElement(const XmlFile &file, int parent, const QString &insertedMarkup)
 {
     const QStringView text = file.source.text();
     const XmlElement &element = file.index.element(parent);
@@ -177,7 +177,7 @@ Result<TextEdit> insertOnSeparateLines(const XmlFile &file, int parent, int prev
             return tl::unexpected(appendResult.error());
     }
     if (previousSibling < 0)
-        return appendContent(file, parent, insertedMarkup);
+        return appendInsideElement(file, parent, insertedMarkup);
     const qsizetype position = insertionOffsetAfter(file, previousSibling);
     return TextEdit{{position, position}, insertedMarkup};
 }
@@ -198,7 +198,7 @@ public:
     /// its tags differ from those of the previously parsed element, or its text needs escaping.
     bool tryAppendIndented(QString &insertedMarkup, QStringView item) const
     {
-        const qsizetype originalSize = insertedMarkup.size();
+        const qsizetype markupSizeBeforeAppend = insertedMarkup.size();
         for (qsizetype i = 0; i < m_originalMarkupAroundValues.size() &&
                               item.startsWith(m_originalMarkupAroundValues[i]);
              ++i) {
@@ -206,23 +206,25 @@ public:
             item = item.sliced(m_originalMarkupAroundValues[i].size());
             if (i + 1 == m_originalMarkupAroundValues.size() && item.isEmpty())
                 return true;
-            const QStringView leafText = item.first(std::max(item.indexOf(u'<'), qsizetype(0)));
-            if (!isCopyableWithoutEscaping(leafText))
+            const QStringView textBeforeNextTag =
+                item.first(std::max(item.indexOf(u'<'), qsizetype(0)));
+            if (!isCopyableWithoutEscaping(textBeforeNextTag))
                 break;
-            insertedMarkup += leafText;
-            item = item.sliced(leafText.size());
+            insertedMarkup += textBeforeNextTag;
+            item = item.sliced(textBeforeNextTag.size());
         }
-        insertedMarkup.truncate(originalSize);
+        insertedMarkup.truncate(markupSizeBeforeAppend);
         return false;
     }
 
 private:
-    /// Returns true if `leafText` is non-blank printable ASCII that needs no XML escaping.
-    static bool isCopyableWithoutEscaping(QStringView leafText)
+    /// Returns true if `textBeforeNextTag` is non-blank printable ASCII that needs no XML escaping.
+    static bool isCopyableWithoutEscaping(QStringView textBeforeNextTag)
     {
-        return !leafText.trimmed().isEmpty() && std::ranges::all_of(leafText, [](QChar c) {
-            return c >= u' ' && c < u'\x7f' && c != u'<' && c != u'>' && c != u'&';
-        });
+        return !textBeforeNextTag.trimmed().isEmpty() &&
+               std::ranges::all_of(textBeforeNextTag, [](QChar c) {
+                   return c >= u' ' && c < u'\x7f' && c != u'<' && c != u'>' && c != u'&';
+               });
     }
 
     /// Splits `fragment` at its text values and returns the pieces of markup between them. For
@@ -281,15 +283,15 @@ Result<QString> indentedMarkup(const XmlFile &file, const FragmentElement &fragm
 {
     const QStringView text = fragmentElement.fragment.source.text();
     const TextSpan span = fragmentElement.fragment.index.element(fragmentElement.element).span();
-    const qsizetype baseIndentColumns =
-        baseIndentWidth(fragmentElement.fragment, fragmentElement.element);
+    const qsizetype outermostIndentWidth =
+        elementIndentWidth(fragmentElement.fragment, fragmentElement.element);
     QString result;
     for (qsizetype position = span.begin; position < span.end;) {
         const qsizetype end = std::min(nextLineBegin(text, position), span.end);
         if (position > span.begin && !isInsideXmlValue(fragmentElement.fragment, position)) {
             const qsizetype indentWidth = indentationAt(text, position).size();
             const qsizetype relativeIndentWidth =
-                std::max(qsizetype(0), indentWidth - baseIndentColumns);
+                std::max(qsizetype(0), indentWidth - outermostIndentWidth);
             position += indentWidth;
             if (position < lineEnd(text, position))
                 result +=
@@ -300,7 +302,7 @@ Result<QString> indentedMarkup(const XmlFile &file, const FragmentElement &fragm
         result += text.sliced(position, end - position);
         position = end;
     }
-    return convertMarkupForFile(file.source, result);
+    return adaptToFileEncodingAndNewlines(file.source, result);
 }
 
 Result<TextEdit> insertElements(const XmlFile &file, int parent, int previousSibling,

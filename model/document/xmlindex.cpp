@@ -16,7 +16,7 @@ namespace {
 constexpr qsizetype kMaxElementDepth = 200;
 /// The capacity of the cache of parsed XML files, in characters of source text. This is several
 /// times the size of the XML configuration files of one node.
-constexpr qsizetype kMaxCachedCharacters = 500'000;
+constexpr qsizetype kIndexCacheCapacityInCharacters = 500'000;
 
 bool isXmlSpace(QChar c)
 {
@@ -285,7 +285,7 @@ Result<XmlIndex> XmlIndex::build(const SourceText &source)
     }
     // Cache the parse result with the file's contents as the key, because several callers parse the
     // same file and most files are identical on all nodes of a cluster.
-    thread_local QCache<QString, XmlIndex> indexCache(kMaxCachedCharacters);
+    thread_local QCache<QString, XmlIndex> indexCache(kIndexCacheCapacityInCharacters);
     const QString text = source.m_text;
     if (const XmlIndex *cachedIndex = indexCache.object(text)) {
         source.m_xmlIndex = std::make_shared<const XmlIndex>(*cachedIndex);

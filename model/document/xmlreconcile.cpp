@@ -15,8 +15,8 @@ namespace {
 /// The key that identifies an XML element among siblings with the same tag. It is the `name`, `id`
 /// or `key` attribute, or else the text of a `<name>` child element.
 struct ElementIdentity {
-    QString attribute;
-    QString child;
+    QString identifyingAttributeText;
+    QString nameElementText;
 
     bool operator==(const ElementIdentity &) const = default;
 };
@@ -86,8 +86,8 @@ private:
             return readElementIdentity(m_file.index, child);
         };
         if (desiredChildIds.size() == 1 && existingChildIds.size() == 1) {
-            if (desiredChildIdentity(desiredChildIds.first()).attribute ==
-                existingChildIdentity(existingChildIds.first()).attribute)
+            if (desiredChildIdentity(desiredChildIds.first()).identifyingAttributeText ==
+                existingChildIdentity(existingChildIds.first()).identifyingAttributeText)
                 m_existingIdByDesiredId.insert(desiredChildIds.first(), existingChildIds.first());
             return;
         }
@@ -198,23 +198,23 @@ Result<QList<TextEdit>> mergeChildElements(const XmlFile &file, int element,
 Result<QList<TextEdit>> reconcileElement(const XmlFile &file, int element,
                                          const FragmentElement &desiredElement)
 {
-    const XmlElement &existingContent = file.index.element(element);
-    const XmlElement &desiredContent =
+    const XmlElement &existingXmlElement = file.index.element(element);
+    const XmlElement &desiredXmlElement =
         desiredElement.fragment.index.element(desiredElement.element);
     const bool existingHasOnlyText =
-        existingContent.children.isEmpty() && !existingContent.text.trimmed().isEmpty();
+        existingXmlElement.children.isEmpty() && !existingXmlElement.text.trimmed().isEmpty();
     const bool desiredHasOnlyText =
-        desiredContent.children.isEmpty() && !desiredContent.text.trimmed().isEmpty();
-    if (existingContent.name != desiredContent.name ||
-        (existingHasOnlyText && !desiredContent.children.isEmpty()) ||
-        (desiredHasOnlyText && !existingContent.children.isEmpty()))
+        desiredXmlElement.children.isEmpty() && !desiredXmlElement.text.trimmed().isEmpty();
+    if (existingXmlElement.name != desiredXmlElement.name ||
+        (existingHasOnlyText && !desiredXmlElement.children.isEmpty()) ||
+        (desiredHasOnlyText && !existingXmlElement.children.isEmpty()))
         return replaceElement(file, element, desiredElement);
     EditCollector edits;
-    for (const XmlAttribute &attribute : desiredContent.attributes)
+    for (const XmlAttribute &attribute : desiredXmlElement.attributes)
         edits.collect(setAttribute(file, element, attribute.name, attribute.value));
     if (existingHasOnlyText || desiredHasOnlyText)
-        edits.collect(setElementText(file, element, desiredContent.text, file.source));
-    else if (!desiredContent.children.isEmpty())
+        edits.collect(setElementText(file, element, desiredXmlElement.text, file.source));
+    else if (!desiredXmlElement.children.isEmpty())
         edits.collect(mergeChildElements(file, element, desiredElement));
     return edits.allEditsOrError();
 }
@@ -224,19 +224,19 @@ Result<QList<TextEdit>> reconcileChildren(const XmlFile &file, int parent,
 {
     EditCollector edits;
     const QList<int> &existingChildIds = file.index.element(parent).children;
-    const qsizetype commonChildCount = std::min(existingChildIds.size(), childFragments.size());
-    for (qsizetype i = 0; i < commonChildCount; ++i) {
+    const qsizetype pairedChildCount = std::min(existingChildIds.size(), childFragments.size());
+    for (qsizetype i = 0; i < pairedChildCount; ++i) {
         const Result<XmlFile> childFragment = parseFragment(childFragments[i], file.source.file());
         if (!childFragment)
             return tl::unexpected(childFragment.error());
         edits.collect(reconcileElement(file, existingChildIds[i], {*childFragment, 0}));
     }
-    for (qsizetype i = commonChildCount; i < existingChildIds.size(); ++i)
+    for (qsizetype i = pairedChildCount; i < existingChildIds.size(); ++i)
         edits.collect(removeElement(file, existingChildIds[i]));
-    if (commonChildCount < childFragments.size())
+    if (pairedChildCount < childFragments.size())
         edits.collect(parseAndInsertElements(
             file, parent, existingChildIds.isEmpty() ? -1 : existingChildIds.last(),
-            childFragments.mid(commonChildCount)));
+            childFragments.mid(pairedChildCount)));
     return edits.allEditsOrError();
 }
 
