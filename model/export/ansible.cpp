@@ -26,8 +26,8 @@ namespace {
 
 const QString kAnsibleResourceFolder = u":/das/ansible/"_s;
 const QString kAnsibleSettingsFile = u"settings.yml"_s;
-const QString kStepPlaybook = u"step.yml"_s;
-const QString kProgressPlugin = u"callback_plugins/das_progress.py"_s;
+const QString kStepPlaybookFileName = u"step.yml"_s;
+const QString kProgressPluginPath = u"callback_plugins/das_progress.py"_s;
 const QByteArray kAnsibleNoteForRunbook =
     "\n"
     "**With Ansible**, the playbooks carry out sections 3, 5 and 7 for you. See `../README.md`. "
@@ -48,7 +48,8 @@ QStringList playbookFiles()
     QDirIterator files(kAnsibleResourceFolder, QDir::Files, QDirIterator::Subdirectories);
     while (files.hasNext()) {
         const QString name = files.next().mid(kAnsibleResourceFolder.size());
-        if (name != kAnsibleSettingsFile && name != kStepPlaybook && name != kProgressPlugin)
+        if (name != kAnsibleSettingsFile && name != kStepPlaybookFileName &&
+            name != kProgressPluginPath)
             names.append(name);
     }
     names.sort();
@@ -58,9 +59,9 @@ QStringList playbookFiles()
 // The text that stands in for a password in an exported bundle; %1 is the password's name. During
 // the deployment, resources/ansible/action_plugins/das_node.py inserts the real password.
 const QString kPasswordPlaceholderTemplate = kPasswordPlaceholderPrefix + u"%1:\"@"_s;
-constexpr QByteArrayView kPlaceholderStart = "@das-setup:";
+constexpr QByteArrayView kPlaceholderPrefix = "@das-setup:";
 
-QByteArray hashPlaceholder(const QString &path)
+QByteArray fileHashPlaceholder(const QString &path)
 {
     return u"@das-setup:sha256:%1@"_s.arg(path).toUtf8();
 }
@@ -87,14 +88,14 @@ Secrets passwordPlaceholders(const ClusterPlan &plan)
 QList<BundleFile> bundleWithPlaceholders(NodeBundles &bundles, const NodePlan &node,
                                          const NodeChanges &changes)
 {
-    QList<BundleFile> files = bundles.filesFor(node, changes);
+    QList<BundleFile> files = bundles.filesForNode(node, changes);
     for (const FileChange &change : changes.files) {
-        if (!change.after.contains(kPlaceholderStart))
+        if (!change.after.contains(kPlaceholderPrefix))
             continue;
         const QByteArray hash = sha256HexDigest(change.after).toLatin1();
         for (BundleFile &file : files) {
             if (file.path.startsWith(u"das-setup/"_s)) // Only these files list hashes.
-                file.bytes.replace(hash, hashPlaceholder(change.path));
+                file.bytes.replace(hash, fileHashPlaceholder(change.path));
         }
     }
     return files;
@@ -122,16 +123,16 @@ public:
                 inputForImportedNodes.secrets.remove(name);
         }
         work.secrets = passwordPlaceholders(m_plan);
-        DeploymentChangeCalculator calculatorForNewNodes(work);
-        DeploymentChangeCalculator calculatorForImportedNodes(inputForImportedNodes);
+        DeploymentChangeCalculator newNodeChangeCalculator(work);
+        DeploymentChangeCalculator importedNodeChangeCalculator(inputForImportedNodes);
         const QList<NodeSource> nodeSources = bundleSources(work);
         for (qsizetype i = 0; i < m_inventoryHostNames.size() && m_stagedOutput.check(); ++i) {
             const NodePlan &node = m_plan.nodes[i];
             if (progress && !progress(int(i)))
                 return fail(Text::tr("stopped; nothing was changed"));
             Result<NodeChanges> changes = (node.snapshot.isEmpty() && node.templateNodeId.isEmpty()
-                                               ? calculatorForNewNodes
-                                               : calculatorForImportedNodes)
+                                               ? newNodeChangeCalculator
+                                               : importedNodeChangeCalculator)
                                               .changesFor(nodeSources[i]);
             if (!changes)
                 return tl::unexpected(changes.error());
@@ -141,7 +142,7 @@ public:
             m_changes.append(std::move(*changes));
         }
         if (m_stagedOutput.check())
-            stageClusterFolder();
+            stageClusterWideFiles();
         return m_stagedOutput.check();
     }
 
@@ -161,10 +162,10 @@ private:
     /// Adds a file that the user is meant to edit, such as the Ansible settings. If an earlier
     /// export of the same plan has created the file, it is kept, so that the user's edits are not
     /// lost.
-    void addEditableFile(const QString &name, const QByteArray &bytes,
-                         QFileDevice::Permissions permissions)
+    void addUserEditableFile(const QString &name, const QByteArray &bytes,
+                             QFileDevice::Permissions permissions)
     {
-        if (m_stagedOutput.replacesOtherPlan() ||
+        if (m_stagedOutput.replacesExportOfOtherPlan() ||
             !QFileInfo::exists(m_stagedOutput.target() + u'/' + name))
             m_stagedOutput.add(name, bytes, permissions);
     }
@@ -177,34 +178,36 @@ private:
         add(u"inventory.yml"_s, ansibleInventory(m_plan));
         const QString groupVarsFolder = u"group_vars/all/"_s;
         add(groupVarsFolder + u"plan.yml"_s, ansibleGroupVars(m_profile, m_plan));
-        addEditableFile(groupVarsFolder + kAnsibleSettingsFile,
-                        readAnsibleResource(kAnsibleSettingsFile), kPublicFileMode);
-        addEditableFile(groupVarsFolder + u"vault.yml"_s, ansibleVault(m_plan), kPrivateFileMode);
+        addUserEditableFile(groupVarsFolder + kAnsibleSettingsFile,
+                            readAnsibleResource(kAnsibleSettingsFile), kPublicFileMode);
+        addUserEditableFile(groupVarsFolder + u"vault.yml"_s, ansibleVault(m_plan),
+                            kPrivateFileMode);
     }
 
-    void stageClusterFolder()
+    void stageClusterWideFiles()
     {
         for (BundleFile file : clusterFolderFiles(m_profile, m_plan, m_changes)) {
             if (file.path == u"RUNBOOK.md"_s)
                 file.bytes.insert(file.bytes.indexOf("\n\n") + 1, kAnsibleNoteForRunbook);
             add(u"cluster/"_s + file.path, file.bytes);
         }
-        m_stagedOutput.markOutdated(u"cluster/"_s, kCreationSqlFilePattern);
+        m_stagedOutput.markFilesAsOutdated(u"cluster/"_s, kCreationSqlFilePattern);
     }
 
     Result<> stageNode(const NodePlan &node, const QString &host, const NodeChanges &changes)
     {
         QList<BundleFile> files = bundleWithPlaceholders(m_bundles, node, changes);
-        Result<Zip> zip = createZipInMemory(files, m_previousZip);
+        Result<Zip> zip = createZipInMemory(files, m_previousNodeZip);
         if (!zip)
             return tl::unexpected(zip.error());
-        m_previousZip = std::move(*zip);
+        m_previousNodeZip = std::move(*zip);
         QString diff;
         for (const FileChange &file : changes.files)
-            diff += m_diffs.cachedUnifiedDiff(node.id, file).unified;
+            diff += m_diffCache.cachedUnifiedDiff(node.id, file).unified;
         // Only the owner may read the bundle, because files from a previously configured product
         // pack may contain passwords.
-        m_stagedOutput.add(u"bundles/"_s + host + u".zip"_s, m_previousZip.bytes, kPrivateFileMode);
+        m_stagedOutput.add(u"bundles/"_s + host + u".zip"_s, m_previousNodeZip.bytes,
+                           kPrivateFileMode);
         add(u"bundles/"_s + host + u".diff"_s, diff.toUtf8());
         add(u"host_vars/"_s + host + u"/plan.yml"_s, ansibleHostVars(m_profile, m_plan, node));
         return {};
@@ -215,8 +218,8 @@ private:
     QStringList m_inventoryHostNames = ansibleHosts(m_plan);
     StagedFolder m_stagedOutput;
     NodeBundles m_bundles;
-    NodeDiffCache m_diffs;
-    Zip m_previousZip;
+    NodeDiffCache m_diffCache;
+    Zip m_previousNodeZip;
     QList<NodeChanges> m_changes;
 };
 
@@ -238,8 +241,8 @@ Result<> checkAnsibleSupport(const ClusterPlan &plan)
 Result<> writeAnsibleStepRunnerFiles(const QString &folder)
 {
     initAnsibleResources();
-    for (const QString &name :
-         {u"ansible.cfg"_s, kStepPlaybook, u"action_plugins/das_node.py"_s, kProgressPlugin}) {
+    for (const QString &name : {u"ansible.cfg"_s, kStepPlaybookFileName,
+                                u"action_plugins/das_node.py"_s, kProgressPluginPath}) {
         const QString path = folder + u'/' + name;
         QDir().mkpath(QFileInfo(path).path()); // If this fails, writeFile() reports the reason.
         if (Result<> written = writeFile(path, readAnsibleResource(name), kPublicFileMode);

@@ -27,7 +27,7 @@ void addText(YAML::Emitter &yaml, const QString &text)
     yaml << YAML::DoubleQuoted << text.toStdString();
 }
 
-void addVariable(YAML::Emitter &yaml, const char *name, const QString &value)
+void addStringVariable(YAML::Emitter &yaml, const char *name, const QString &value)
 {
     yaml << YAML::Key << name << YAML::Value;
     addText(yaml, value);
@@ -83,7 +83,7 @@ struct InventoryHost {
 };
 
 /// Returns the hosts in their start order. Nodes without a role come last.
-QList<InventoryHost> hostsInOrder(const ClusterPlan &plan)
+QList<InventoryHost> hostsInStartOrder(const ClusterPlan &plan)
 {
     const QStringList hosts = ansibleHosts(plan);
     QHash<QString, QString> hostByNodeId;
@@ -101,7 +101,7 @@ QList<InventoryHost> hostsInOrder(const ClusterPlan &plan)
     return orderedHosts;
 }
 
-void addGroup(YAML::Emitter &yaml, const QString &name, const QStringList &hosts)
+void addInventoryGroup(YAML::Emitter &yaml, const QString &name, const QStringList &hosts)
 {
     yaml << YAML::Key << name.toStdString() << YAML::Value << YAML::BeginMap << YAML::Key << "hosts"
          << YAML::Value << YAML::BeginMap;
@@ -175,13 +175,13 @@ void addConnectionVariables(YAML::Emitter &yaml, const SshPlan &ssh)
     yaml << YAML::Key << "vars" << YAML::Value << YAML::BeginMap;
     addJinjaVariable(yaml, "ansible_become", u"das_user | length > 0"_s);
     if (!ssh.user.isEmpty())
-        addVariable(yaml, "ansible_user", ssh.user);
+        addStringVariable(yaml, "ansible_user", ssh.user);
     if (ssh.port != 0)
         yaml << YAML::Key << "ansible_port" << YAML::Value << ssh.port;
     if (!ssh.keyFile.isEmpty())
-        addVariable(yaml, "ansible_ssh_private_key_file", ssh.keyFile);
+        addStringVariable(yaml, "ansible_ssh_private_key_file", ssh.keyFile);
     if (!ssh.jumpHost.isEmpty())
-        addVariable(yaml, "ansible_ssh_common_args", u"-J "_s + shellQuoted(ssh.jumpHost));
+        addStringVariable(yaml, "ansible_ssh_common_args", u"-J "_s + shellQuoted(ssh.jumpHost));
     yaml << YAML::EndMap;
 }
 
@@ -204,7 +204,7 @@ QStringList ansibleHosts(const ClusterPlan &plan)
 
 QByteArray ansibleInventory(const ClusterPlan &plan)
 {
-    const QList<InventoryHost> nodes = hostsInOrder(plan);
+    const QList<InventoryHost> nodes = hostsInStartOrder(plan);
     YAML::Emitter yaml;
     yaml << YAML::BeginMap << YAML::Key << "all" << YAML::Value << YAML::BeginMap << YAML::Key
          << "children" << YAML::Value << YAML::BeginMap;
@@ -212,21 +212,21 @@ QByteArray ansibleInventory(const ClusterPlan &plan)
          << YAML::Value << YAML::BeginMap;
     for (const auto &[node, host] : nodes) {
         yaml << YAML::Key << host.toStdString() << YAML::Value << YAML::BeginMap;
-        addVariable(yaml, "ansible_host", node.ip);
+        addStringVariable(yaml, "ansible_host", node.ip);
         yaml << YAML::EndMap;
     }
     yaml << YAML::EndMap;
     addConnectionVariables(yaml, plan.ssh);
     yaml << YAML::EndMap;
-    addGroup(yaml, u"das_first"_s,
-             nodes.isEmpty() ? QStringList() : QStringList{nodes.first().name});
+    addInventoryGroup(yaml, u"das_first"_s,
+                      nodes.isEmpty() ? QStringList() : QStringList{nodes.first().name});
     for (const Role role : allRoles()) {
         QStringList hosts;
         for (const auto &[node, host] : nodes) {
             if (node.roles.testFlag(role))
                 hosts.append(host);
         }
-        addGroup(yaml, u"das_"_s + roleName(role), hosts);
+        addInventoryGroup(yaml, u"das_"_s + roleName(role), hosts);
     }
     yaml << YAML::EndMap << YAML::EndMap << YAML::EndMap;
     return yamlDocument(yaml, kGeneratedFileComment);
@@ -234,16 +234,16 @@ QByteArray ansibleInventory(const ClusterPlan &plan)
 
 QByteArray ansibleGroupVars(const ProductProfile &profile, const ClusterPlan &plan)
 {
-    const bool hasSvn = plan.deploymentSync.kind == DeploymentSyncKind::Svn;
+    const bool syncsArtifactsWithSvn = plan.deploymentSync.kind == DeploymentSyncKind::Svn;
     YAML::Emitter yaml;
     yaml << YAML::BeginMap;
-    addVariable(yaml, "das_product", profile.title);
-    addVariable(yaml, "das_cluster", plan.cluster.domain);
-    addVariable(yaml, "das_owner", plan.ssh.owner);
+    addStringVariable(yaml, "das_product", profile.title);
+    addStringVariable(yaml, "das_cluster", plan.cluster.domain);
+    addStringVariable(yaml, "das_owner", plan.ssh.owner);
     addStringListVariable(yaml, "das_old_java",
                           profile.traits.needsJava8 ? QStringList{u"1.7"_s} : QStringList());
     addJinjaVariable(yaml, "das_mysql_password", u"vault_mysql_password"_s);
-    if (hasSvn)
+    if (syncsArtifactsWithSvn)
         addJinjaVariable(yaml, "das_svn_password", u"vault_svn_password"_s);
     addOptionalPasswordVariables(yaml, plan);
     yaml << YAML::EndMap;
@@ -254,14 +254,14 @@ QByteArray ansibleVault(const ClusterPlan &plan, const Secrets &secrets)
 {
     YAML::Emitter yaml;
     yaml << YAML::BeginMap;
-    addVariable(yaml, "vault_mysql_password", secrets.value(kDatabasePasswordName));
+    addStringVariable(yaml, "vault_mysql_password", secrets.value(kDatabasePasswordName));
     if (plan.deploymentSync.kind == DeploymentSyncKind::Svn)
-        addVariable(yaml, "vault_svn_password", secrets.value(kSvnPasswordName));
+        addStringVariable(yaml, "vault_svn_password", secrets.value(kSvnPasswordName));
     if (const QStringList extraPasswordNames = optionalAndGeneratedPasswordNames(plan);
         !extraPasswordNames.isEmpty()) {
         yaml << YAML::Key << "vault_further_passwords" << YAML::Value << YAML::BeginMap;
         for (const QString &name : extraPasswordNames)
-            addVariable(yaml, name.toLatin1().constData(), secrets.value(name));
+            addStringVariable(yaml, name.toLatin1().constData(), secrets.value(name));
         yaml << YAML::EndMap;
     }
     yaml << YAML::EndMap;
@@ -275,11 +275,11 @@ QByteArray ansibleHostVars(const ProductProfile &profile, const ClusterPlan &pla
 {
     YAML::Emitter yaml;
     yaml << YAML::BeginMap;
-    addVariable(yaml, "das_id", node.id);
+    addStringVariable(yaml, "das_id", node.id);
     addStringListVariable(yaml, "das_roles", roleNames(node.roles));
-    addVariable(yaml, "das_home", node.home);
-    addVariable(yaml, "das_address", node.ip + u':' + QString::number(node.port));
-    addVariable(yaml, "das_unit", serviceName(node));
+    addStringVariable(yaml, "das_home", node.home);
+    addStringVariable(yaml, "das_address", node.ip + u':' + QString::number(node.port));
+    addStringVariable(yaml, "das_unit", serviceName(node));
     addStringListVariable(yaml, "das_ports", firewallPortDescriptions(profile, plan, node));
     yaml << YAML::EndMap;
     return yamlDocument(yaml, kGeneratedFileComment);

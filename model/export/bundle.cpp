@@ -22,7 +22,7 @@ namespace das {
 
 namespace {
 
-const QString kClusterFolder = u"cluster"_s;
+const QString kClusterFolderName = u"cluster"_s;
 
 /// Returns the temporary path to which each node's bundle (NODE.zip) is written, in the order of
 /// the nodes. Fails if a node's name is not a valid file name or is not unique.
@@ -46,14 +46,15 @@ Result<QStringList> temporaryBundlePaths(StagedFolder &stage, const ClusterPlan 
 Result<> checkFreeDiskSpace(const StagedFolder &stage, const ProductPackZip &pack, qsizetype nodes)
 {
     const qint64 requiredBytes = pack.size * nodes;
-    const QStorageInfo storage(stage.target());
-    if (!storage.isValid() || storage.bytesAvailable() >= requiredBytes)
+    const QStorageInfo outputVolume(stage.target());
+    if (!outputVolume.isValid() || outputVolume.bytesAvailable() >= requiredBytes)
         return {};
     const QLocale locale = QLocale::c();
     return fail(
         Text::tr("not enough disk space: %1 free, %3 needed for %2 whole packs; free some, or "
                  "choose another folder")
-            .arg(locale.formattedDataSize(storage.bytesAvailable(), 1, QLocale::DataSizeSIFormat),
+            .arg(locale.formattedDataSize(outputVolume.bytesAvailable(), 1,
+                                          QLocale::DataSizeSIFormat),
                  QString::number(nodes),
                  locale.formattedDataSize(requiredBytes, 1, QLocale::DataSizeSIFormat)),
         stage.target());
@@ -72,19 +73,21 @@ public:
                    const CancelCheck &isCancelled)
     {
         if (m_pack)
-            return copyZip(m_pack->zip, m_bundles.filesFor(node, changes, m_pack->topFolder), path,
-                           isCancelled);
-        Result<Zip> zip = createZipInMemory(m_bundles.filesFor(node, changes), m_previousZip);
+            return copyZipWithFiles(m_pack->zip,
+                                    m_bundles.filesForNode(node, changes, m_pack->topFolder), path,
+                                    isCancelled);
+        Result<Zip> zip =
+            createZipInMemory(m_bundles.filesForNode(node, changes), m_previousNodeZip);
         if (!zip)
             return tl::unexpected(zip.error());
-        m_previousZip = std::move(*zip);
-        return writeFile(path, m_previousZip.bytes, kPrivateFileMode);
+        m_previousNodeZip = std::move(*zip);
+        return writeFile(path, m_previousNodeZip.bytes, kPrivateFileMode);
     }
 
 private:
     const std::optional<ProductPackZip> &m_pack;
     NodeBundles m_bundles;
-    Zip m_previousZip;
+    Zip m_previousNodeZip;
 };
 
 /// The data that is still needed after all node bundles have been written. The runbook describes
@@ -105,7 +108,7 @@ struct WrittenBundlesSummary {
     }
 };
 
-QStringList folderMoveNotes(const ClusterPlan &plan)
+QStringList installationMoveNotes(const ClusterPlan &plan)
 {
     QStringList notes;
     for (const NodePlan &node : plan.nodes) {
@@ -158,11 +161,12 @@ Result<ExportResult> writeBundles(const DeploymentInput &work, const QString &fo
 
     // The product pack is copied into the bundles without being unpacked, so a damaged zip would go
     // unnoticed. Verify its checksums in a second thread while the bundles are written.
-    std::atomic<bool> isStopped = false;
-    std::future<Result<>> integrityCheck;
+    std::atomic<bool> isIntegrityCheckCancelled = false;
+    std::future<Result<>> packIntegrityFuture;
     if (pack)
-        integrityCheck = std::async(std::launch::async, [&] {
-            return checkPackIntegrity(*pack, [&isStopped] { return isStopped.load(); });
+        packIntegrityFuture = std::async(std::launch::async, [&] {
+            return checkPackIntegrity(
+                *pack, [&isIntegrityCheckCancelled] { return isIntegrityCheckCancelled.load(); });
         });
     WrittenBundlesSummary bundlesSummary;
     const auto newTask = [&]() -> NodeTask {
@@ -176,24 +180,25 @@ Result<ExportResult> writeBundles(const DeploymentInput &work, const QString &fo
         };
     };
     const Result<> written = forEachNode(work, bundleSources(work), newTask, progress);
-    isStopped = !written;
-    const Result<> integrity = integrityCheck.valid() ? integrityCheck.get() : Result<>();
+    isIntegrityCheckCancelled = !written;
+    const Result<> packIntegrityResult =
+        packIntegrityFuture.valid() ? packIntegrityFuture.get() : Result<>();
     if (!written)
         return tl::unexpected(written.error());
-    if (!integrity)
-        return tl::unexpected(integrity.error());
+    if (!packIntegrityResult)
+        return tl::unexpected(packIntegrityResult.error());
     if (const Result<> unchanged =
             pack ? checkPackUnchanged(*pack, bundlesSummary.originalFiles) : Result<>();
         !unchanged)
         return tl::unexpected(unchanged.error());
     for (const BundleFile &file :
          clusterFolderFiles(*work.profile, work.plan, bundlesSummary.changes))
-        stage.add(kClusterFolder + u'/' + file.path, file.bytes, kPublicFileMode);
-    stage.markOutdated({}, u"*.zip"_s); // Any other zip is the bundle of a removed node.
-    stage.markOutdated(kClusterFolder + u'/', kCreationSqlFilePattern);
+        stage.add(kClusterFolderName + u'/' + file.path, file.bytes, kPublicFileMode);
+    stage.markFilesAsOutdated({}, u"*.zip"_s); // Any other zip is the bundle of a removed node.
+    stage.markFilesAsOutdated(kClusterFolderName + u'/', kCreationSqlFilePattern);
     return stage.place().map([&](const QStringList &placed) {
-        return ExportResult{placed,
-                            folderMoveNotes(work.plan) + collectNodeNotes(bundlesSummary.changes)};
+        return ExportResult{placed, installationMoveNotes(work.plan) +
+                                        collectNodeNotes(bundlesSummary.changes)};
     });
 }
 

@@ -39,8 +39,8 @@ public:
     /// Returns the files of the bundle for `node`. Pass `topFolder` only if the bundle includes the
     /// whole product pack. It names the top-level folder of the pack's zip, and is empty if the zip
     /// has none.
-    QList<BundleFile> filesFor(const NodePlan &node, const NodeChanges &changes,
-                               const std::optional<QString> &topFolder = {});
+    QList<BundleFile> filesForNode(const NodePlan &node, const NodeChanges &changes,
+                                   const std::optional<QString> &topFolder = {});
 
 private:
     const ProductProfile &m_profile;

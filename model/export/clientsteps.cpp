@@ -67,24 +67,24 @@ QString repeatLineForDashboardNodes(const ProductProfile &profile, const Cluster
     QString lines;
     int number = 0;
     for (const NodePlan &node : plan.nodesWith(Role::Dashboard)) {
-        QString filledLine = line;
-        filledLine.replace("NUMBER"_L1, QString::number(++number));
+        QString lineForNode = line;
+        lineForNode.replace("NUMBER"_L1, QString::number(++number));
         lines +=
-            filledLine.replace("ADDRESS"_L1, nodeAddressWithPort(profile, plan, node, "https"_L1));
+            lineForNode.replace("ADDRESS"_L1, nodeAddressWithPort(profile, plan, node, "https"_L1));
     }
     return lines;
 }
 
 /// A regular expression for the paths that the dashboards need (facts: clients, load balancers).
-const QString kDashboardPaths = u"^/(portal|shindig|outputui)(/|$)"_s;
+const QString kDashboardUrlPathPattern = u"^/(portal|shindig|outputui)(/|$)"_s;
 /// A regular expression for the URL paths of the management console, which the generated load
 /// balancer configuration blocks by default.
-const QString kConsolePaths = u"^/(carbon|fileupload|filedownload)(/|$)"_s;
+const QString kConsoleUrlPathPattern = u"^/(carbon|fileupload|filedownload)(/|$)"_s;
 /// The service that the portal calls, through the load balancer, to sign a user in.
 const QString kSignInServicePath = u"/services/AuthenticationAdmin"_s;
 /// A regular expression for ".." in a URL, also if percent-encoded. The load balancer must reject
 /// such URLs, because Tomcat could resolve them to a blocked path.
-const QString kParentFolderPattern = u"([.]|%2e)([.]|%2e)"_s;
+const QString kPathTraversalPattern = u"([.]|%2e)([.]|%2e)"_s;
 
 /// Returns the addresses of the dashboard nodes, each only once.
 QStringList dashboardAddresses(const ClusterPlan &plan)
@@ -100,11 +100,11 @@ QStringList dashboardAddresses(const ClusterPlan &plan)
 /// with its node.
 QString nginxConfiguration(const ProductProfile &profile, const ClusterPlan &plan)
 {
-    static const QRegularExpression ipv4Address(u"\\A[\\d.]+\\z"_s);
+    static const QRegularExpression ipv4AddressRegex(u"\\A[\\d.]+\\z"_s);
     QString nodeAllowDirectives;
     for (const QString &address : dashboardAddresses(plan))
         nodeAllowDirectives +=
-            address.contains(ipv4Address)
+            address.contains(ipv4AddressRegex)
                 ? u"        allow %1;\n"_s.arg(address)
                 : u"        # Add \"allow\" with the IP address of %1.\n"_s.arg(address);
     return u"upstream das_dashboards {\n"
@@ -137,8 +137,9 @@ QString nginxConfiguration(const ProductProfile &profile, const ClusterPlan &pla
            "    }\n"
            "    location / { return 403; }\n"
            "}\n"_s.arg(repeatLineForDashboardNodes(profile, plan, u"    server ADDRESS;\n"_s),
-                       plan.cluster.loadBalancerHostName, kParentFolderPattern, kDashboardPaths,
-                       kSignInServicePath, nodeAllowDirectives, kConsolePaths);
+                       plan.cluster.loadBalancerHostName, kPathTraversalPattern,
+                       kDashboardUrlPathPattern, kSignInServicePath, nodeAllowDirectives,
+                       kConsoleUrlPathPattern);
 }
 
 QString haproxyConfiguration(const ProductProfile &profile, const ClusterPlan &plan)
@@ -173,8 +174,9 @@ QString haproxyConfiguration(const ProductProfile &profile, const ClusterPlan &p
                           profile, plan,
                           u"    server dashboardNUMBER ADDRESS check ssl verify none "
                           "cookie dashboardNUMBER\n"_s),
-                      plan.cluster.loadBalancerHostName, kParentFolderPattern, kDashboardPaths,
-                      kSignInServicePath, nodeAddressAclLines, kConsolePaths);
+                      plan.cluster.loadBalancerHostName, kPathTraversalPattern,
+                      kDashboardUrlPathPattern, kSignInServicePath, nodeAddressAclLines,
+                      kConsoleUrlPathPattern);
 }
 
 QString apiManagerAnalyticsXml(const ProductProfile &profile, const ClusterPlan &plan)
@@ -244,14 +246,13 @@ QString loginListenersXml(const ProductProfile & /*profile*/, const ClusterPlan 
     return lines;
 }
 
-QString enableEsbStatisticsPropertyLine(const ProductProfile & /*profile*/,
-                                        const ClusterPlan & /*plan*/)
+QString esbStatisticsProperty(const ProductProfile & /*profile*/, const ClusterPlan & /*plan*/)
 {
     return u"mediation.flow.statistics.enable=true\n"_s;
 }
 
 /// Describes one setting that a client product needs in order to work with the cluster.
-struct ClientSetting {
+struct PublisherSetting {
     QLatin1StringView productIdPrefix; ///< Selects the products by the start of their ID.
     const char *title;                 ///< The untranslated title of the step.
     const char *note;                  ///< The untranslated instructions.
@@ -272,48 +273,49 @@ constexpr const char *kEsbEventsNote = QT_TRANSLATE_NOOP(
            "exists on the analytics nodes.");
 constexpr const char *kEsbStatisticsTitle =
     QT_TRANSLATE_NOOP("das", "Collect statistics in the ESB");
-constexpr std::array kClientSettings{
-    ClientSetting{"wso2das-"_L1, kSendEventsTitle, kSendEventsNote, publisherUrls},
-    ClientSetting{"wso2ei-"_L1, kSendEventsTitle, kSendEventsNote, publisherUrls},
-    ClientSetting{"wso2ei-"_L1, kEsbEventsTitle, kEsbEventsNote, receiverUrlPropertyXml},
-    ClientSetting{"wso2ei-"_L1, kEsbStatisticsTitle,
-                  QT_TRANSLATE_NOOP("das", "On every ESB node, replace this line in "
-                                           "conf/synapse.properties. Then restart the ESB."),
-                  enableEsbStatisticsPropertyLine},
-    ClientSetting{
+constexpr std::array kPublisherSettings{
+    PublisherSetting{"wso2das-"_L1, kSendEventsTitle, kSendEventsNote, publisherUrls},
+    PublisherSetting{"wso2ei-"_L1, kSendEventsTitle, kSendEventsNote, publisherUrls},
+    PublisherSetting{"wso2ei-"_L1, kEsbEventsTitle, kEsbEventsNote, receiverUrlPropertyXml},
+    PublisherSetting{"wso2ei-"_L1, kEsbStatisticsTitle,
+                     QT_TRANSLATE_NOOP("das", "On every ESB node, replace this line in "
+                                              "conf/synapse.properties. Then restart the ESB."),
+                     esbStatisticsProperty},
+    PublisherSetting{
         "wso2am-analytics-"_L1, QT_TRANSLATE_NOOP("das", "Send events from API Manager"),
         QT_TRANSLATE_NOOP("das", "On every API Manager node, replace these elements of <Analytics> "
                                  "in repository/conf/api-manager.xml. API Manager's administrator "
                                  "must exist on the analytics nodes, with the same password."),
         apiManagerAnalyticsXml},
-    ClientSetting{
+    PublisherSetting{
         "wso2am-analytics-"_L1, QT_TRANSLATE_NOOP("das", "Show statistics in API Manager"),
         QT_TRANSLATE_NOOP("das", "On every API Manager node, replace this datasource in "
                                  "repository/conf/datasources/master-datasources.xml. Enter "
                                  "the database password, then restart API Manager."),
         statisticsDatasourceXml},
-    ClientSetting{"wso2is-analytics-"_L1,
-                  QT_TRANSLATE_NOOP("das", "Send events from Identity Server"),
-                  QT_TRANSLATE_NOOP(
-                      "das", "On every Identity Server node, replace this property in "
-                             "IsAnalytics-Publisher-wso2event-AuthenticationData.xml and "
-                             "IsAnalytics-Publisher-wso2event-SessionData.xml. Both are in "
-                             "repository/deployment/server/eventpublishers. In both files, also "
-                             "enter a user who exists on the analytics nodes."),
-                  receiverUrlPropertyXml},
-    ClientSetting{
+    PublisherSetting{"wso2is-analytics-"_L1,
+                     QT_TRANSLATE_NOOP("das", "Send events from Identity Server"),
+                     QT_TRANSLATE_NOOP(
+                         "das", "On every Identity Server node, replace this property in "
+                                "IsAnalytics-Publisher-wso2event-AuthenticationData.xml and "
+                                "IsAnalytics-Publisher-wso2event-SessionData.xml. Both are in "
+                                "repository/deployment/server/eventpublishers. In both files, also "
+                                "enter a user who exists on the analytics nodes."),
+                     receiverUrlPropertyXml},
+    PublisherSetting{
         "wso2is-analytics-"_L1,
         QT_TRANSLATE_NOOP("das", "Publish sign-ins and sessions from Identity Server"),
         QT_TRANSLATE_NOOP("das",
                           "On every Identity Server node, replace these listeners in "
                           "repository/conf/identity/identity.xml. Then restart Identity Server."),
         loginListenersXml},
-    ClientSetting{"wso2esb-analytics-"_L1, kEsbEventsTitle, kEsbEventsNote, receiverUrlPropertyXml},
-    ClientSetting{"wso2esb-analytics-"_L1, kEsbStatisticsTitle,
-                  QT_TRANSLATE_NOOP("das",
-                                    "On every ESB node, replace this line in "
-                                    "repository/conf/synapse.properties. Then restart the ESB."),
-                  enableEsbStatisticsPropertyLine},
+    PublisherSetting{"wso2esb-analytics-"_L1, kEsbEventsTitle, kEsbEventsNote,
+                     receiverUrlPropertyXml},
+    PublisherSetting{"wso2esb-analytics-"_L1, kEsbStatisticsTitle,
+                     QT_TRANSLATE_NOOP("das",
+                                       "On every ESB node, replace this line in "
+                                       "repository/conf/synapse.properties. Then restart the ESB."),
+                     esbStatisticsProperty},
 };
 
 QString pageUrlOnFirstNode(const QList<NodePlan> &nodes, const ProductProfile &profile,
@@ -347,7 +349,7 @@ QList<RunbookStep> clientSteps(const ProductProfile &profile, const ClusterPlan 
         return steps;
     if (hasKeystoreFile(plan))
         steps.append(trustCertificateStep(plan));
-    for (const ClientSetting &row : kClientSettings) {
+    for (const PublisherSetting &row : kPublisherSettings) {
         if (!profile.id.startsWith(row.productIdPrefix))
             continue;
         const QString text = row.text(profile, plan);

@@ -52,8 +52,8 @@ FirewallEndpoint firewallEndpointForNodes(const ClusterPlan &plan, const QList<N
     return {ids.join(u' '), addresses};
 }
 
-QByteArray firewallLine(const FirewallEndpoint &from, const FirewallEndpoint &to,
-                        const QString &port, const QString &purpose)
+QByteArray firewallRuleCsvLine(const FirewallEndpoint &from, const FirewallEndpoint &to,
+                               const QString &port, const QString &purpose)
 {
     return csvLine(
         {from.name, to.name, port, purpose, from.addresses.join(u' '), to.addresses.join(u' ')});
@@ -87,8 +87,8 @@ QByteArray firewallRulesForNodePorts(const ProductProfile &profile, const Cluste
         if (port.peerKind == "cluster"_L1)
             from = firewallEndpointForNodes(plan, nodesByPortId[port.id]);
         if (from.addresses.size() != 1) // Traffic within one host passes no firewall.
-            lines += firewallLine(from, firewallEndpointForNodes(plan, nodesByPort[i]),
-                                  QString::number(port.number), port.description);
+            lines += firewallRuleCsvLine(from, firewallEndpointForNodes(plan, nodesByPort[i]),
+                                         QString::number(port.number), port.description);
     }
     return lines;
 }
@@ -99,11 +99,11 @@ QByteArray portsCsv(const ProductProfile &profile, const ClusterPlan &plan)
     QByteArray csv =
         csvLine({u"from"_s, u"to"_s, u"port"_s, u"why"_s, u"from addresses"_s, u"to addresses"_s}) +
         firewallRulesForNodePorts(profile, plan);
-    const FirewallEndpoint allNodes = firewallEndpointForNodes(plan, plan.nodes);
+    const FirewallEndpoint allNodesEndpoint = firewallEndpointForNodes(plan, plan.nodes);
     for (const NetworkEndpoint &service : serviceEndpoints(profile, plan)) {
-        if (!service.host.isEmpty() && allNodes.addresses != QStringList(service.host))
-            csv += firewallLine(allNodes, {service.host, {service.host}}, service.port,
-                                service.purpose);
+        if (!service.host.isEmpty() && allNodesEndpoint.addresses != QStringList(service.host))
+            csv += firewallRuleCsvLine(allNodesEndpoint, {service.host, {service.host}},
+                                       service.port, service.purpose);
     }
     return csv;
 }
@@ -122,7 +122,7 @@ QByteArray topologyDrawingSvg(const ProductProfile &profile, const ClusterPlan &
 QList<BundleFile> clusterFolderFiles(const ProductProfile &profile, const ClusterPlan &originalPlan,
                                      const QList<NodeChanges> &changes)
 {
-    const EnglishTextScope english;
+    const EnglishTextScope englishTextScope;
     const ClusterPlan plan = withConnectionsForUrls(originalPlan);
     const TopologyState state = topologyState(plan, validate(originalPlan, &profile));
     QList<BundleFile> files{{u"RUNBOOK.md"_s, runbook(profile, plan, changes).toUtf8()}};
@@ -133,10 +133,10 @@ QList<BundleFile> clusterFolderFiles(const ProductProfile &profile, const Cluste
     files.append({kDatabasesScript, databasesScript(profile, plan).toUtf8()});
     if (const QString clients = clientsDocument(profile, plan); !clients.isEmpty())
         files.append({u"clients.md"_s, clients.toUtf8()});
-    const auto changesWithCertificate = std::ranges::find_if(
+    const auto firstNodeWithCertificate = std::ranges::find_if(
         changes, [](const NodeChanges &node) { return !node.certificatePem.isEmpty(); });
-    if (changesWithCertificate != changes.end())
-        files.append({kCertificateFileName, changesWithCertificate->certificatePem});
+    if (firstNodeWithCertificate != changes.end())
+        files.append({kCertificateFileName, firstNodeWithCertificate->certificatePem});
     files.append({{u"ports.csv"_s, portsCsv(profile, plan)},
                   {u"topology.svg"_s, topologyDrawingSvg(profile, plan, state)},
                   {u"report.html"_s, clusterReport(&profile, plan, {{}, {}, {}, state})}});

@@ -14,25 +14,26 @@ constexpr qsizetype kMaxPeerNodesToCheck = 20;
 
 NetworkEndpoint endpointFromHostAndPort(const QString &hostAndPort, const QString &purpose)
 {
-    const qsizetype colon = hostAndPort.lastIndexOf(u':');
-    return colon < 0
-               ? NetworkEndpoint{hostAndPort, {}, purpose}
-               : NetworkEndpoint{hostAndPort.left(colon), hostAndPort.mid(colon + 1), purpose};
+    const qsizetype colonIndex = hostAndPort.lastIndexOf(u':');
+    return colonIndex < 0 ? NetworkEndpoint{hostAndPort, {}, purpose}
+                          : NetworkEndpoint{hostAndPort.left(colonIndex),
+                                            hostAndPort.mid(colonIndex + 1), purpose};
 }
 
 NetworkEndpoint endpointFromUrl(const QString &text, const QString &purpose)
 {
     const QUrl url(text);
-    const int schemePort = url.scheme() == u"https"_s  ? 443
-                           : url.scheme() == u"svn"_s  ? 3690
-                           : url.scheme() == u"hdfs"_s ? 8020
-                                                       : 80;
-    return {url.host(), QString::number(url.port(schemePort)), purpose};
+    const int defaultPortForScheme = url.scheme() == u"https"_s  ? 443
+                                     : url.scheme() == u"svn"_s  ? 3690
+                                     : url.scheme() == u"hdfs"_s ? 8020
+                                                                 : 80;
+    return {url.host(), QString::number(url.port(defaultPortForScheme)), purpose};
 }
 
 /// Returns the ports of the HBase region servers and HDFS DataNodes. Nodes connect to them
 /// directly, and they can run on any of the plan's Hadoop hosts.
-QList<NetworkEndpoint> hadoopDataServers(const ProductProfile &profile, const ClusterPlan &plan)
+QList<NetworkEndpoint> regionServerAndDataNodeEndpoints(const ProductProfile &profile,
+                                                        const ClusterPlan &plan)
 {
     QStringList hosts;
     for (const HostEntry &host : plan.hosts)
@@ -41,11 +42,11 @@ QList<NetworkEndpoint> hadoopDataServers(const ProductProfile &profile, const Cl
         hosts = {u"every host of Hadoop"_s};
     // HBase changed its default ports in version 1.0. If the HBase master has the old port 60000,
     // assume that the region servers have the old port 60020 too.
-    const bool usesLegacyPorts = plan.eventStore.hbaseMaster.endsWith(u":60000"_s);
+    const bool usesLegacyHBasePorts = plan.eventStore.hbaseMaster.endsWith(u":60000"_s);
     QList<NetworkEndpoint> connections;
     for (const QString &host : std::as_const(hosts)) {
-        connections.append(
-            {host, usesLegacyPorts ? u"60020"_s : u"16020"_s, u"HBase region server"_s, false});
+        connections.append({host, usesLegacyHBasePorts ? u"60020"_s : u"16020"_s,
+                            u"HBase region server"_s, false});
         if (profile.traits.hasAnalyticsFileSystem)
             connections.append({host, u"50010"_s, u"HDFS DataNode (9866 in Hadoop 3)"_s, false});
     }
@@ -57,11 +58,11 @@ QList<NetworkEndpoint> hadoopDataServers(const ProductProfile &profile, const Cl
 QList<NetworkEndpoint> serviceEndpoints(const ProductProfile &profile, const ClusterPlan &plan)
 {
     QList<NetworkEndpoint> connections;
-    const ClusterPlan expandedPlan = withConnectionsForUrls(plan);
-    for (const DatabaseConnection &connection : expandedPlan.connections) {
+    const ClusterPlan planWithUrlConnections = withConnectionsForUrls(plan);
+    for (const DatabaseConnection &connection : planWithUrlConnections.connections) {
         for (const DatabaseHost &host : hostsInFailoverOrder(connection))
             connections.append({host.name, QString::number(host.port),
-                                databaseServerDisplayName(expandedPlan, connection)});
+                                databaseServerDisplayName(planWithUrlConnections, connection)});
     }
     if (plan.eventStore.kind == EventStoreKind::HBase) {
         const QString zookeeperPort = QString::number(plan.eventStore.zookeeperPort);
@@ -70,7 +71,7 @@ QList<NetworkEndpoint> serviceEndpoints(const ProductProfile &profile, const Clu
         connections.append(endpointFromHostAndPort(plan.eventStore.hbaseMaster, u"HBase master"_s));
         if (profile.traits.hasAnalyticsFileSystem)
             connections.append(endpointFromUrl(plan.eventStore.hdfs, u"HDFS NameNode"_s));
-        connections += hadoopDataServers(profile, plan);
+        connections += regionServerAndDataNodeEndpoints(profile, plan);
     }
     if (plan.deploymentSync.kind == DeploymentSyncKind::Svn)
         connections.append(endpointFromUrl(plan.deploymentSync.url, u"Subversion"_s));
@@ -80,10 +81,10 @@ QList<NetworkEndpoint> serviceEndpoints(const ProductProfile &profile, const Clu
 QList<NetworkEndpoint> peerEndpoints(const ClusterPlan &plan, const PortAllocator &ports,
                                      const NodePlan &node)
 {
-    QSet<QString> ownClusterPortIds;
+    QSet<QString> clusterPortIdsOfNode;
     for (const EffectivePort &port : ports.portsOpenedBy(node)) {
         if (port.peerKind == u"cluster"_s)
-            ownClusterPortIds.insert(port.id);
+            clusterPortIdsOfNode.insert(port.id);
     }
     QList<NetworkEndpoint> connections;
     qsizetype peerCount = 0;
@@ -93,7 +94,7 @@ QList<NetworkEndpoint> peerEndpoints(const ClusterPlan &plan, const PortAllocato
         if (++peerCount > kMaxPeerNodesToCheck)
             break;
         for (const EffectivePort &port : ports.portsOpenedBy(peer)) {
-            if (ownClusterPortIds.contains(port.id))
+            if (clusterPortIdsOfNode.contains(port.id))
                 connections.append({peer.ip, QString::number(port.number),
                                     peer.id + u": "_s + port.description, false});
         }

@@ -14,23 +14,23 @@ namespace {
 /// followed by a number stays, because that is the port option of psql.
 QString withoutPasswordPrompt(QString commands)
 {
-    static const QRegularExpression promptOption(u" -p (?!\\d+ )"_s);
-    return commands.replace(promptOption, u" "_s).trimmed();
+    static const QRegularExpression passwordPromptOptionRegex(u" -p (?!\\d+ )"_s);
+    return commands.replace(passwordPromptOptionRegex, u" "_s).trimmed();
 }
 
 QString tableCreationCommands(const ProductProfile &profile, const ClusterPlan &plan)
 {
     const QString strictModeCommands =
         withoutPasswordPrompt(createTablesCommands(profile, plan, true));
-    const QString lenientModeCommands =
+    const QString nonStrictModeCommands =
         withoutPasswordPrompt(createTablesCommands(profile, plan, false));
-    if (strictModeCommands == lenientModeCommands)
+    if (strictModeCommands == nonStrictModeCommands)
         return strictModeCommands + u'\n';
     const DatabaseConnection &connection = plan.connection();
     const DatabaseHost host = hostsInFailoverOrder(connection).first();
     return QString(connection.type->strictModeWorkaround->shellTemplateForChoosingScript)
         .arg(shellQuoted(host.name), QString::number(host.port), shellQuoted(connection.user),
-             lenientModeCommands, strictModeCommands);
+             nonStrictModeCommands, strictModeCommands);
 }
 
 /// Comments out the shell `commands` and adds a request to enter the database server's address.
@@ -38,15 +38,17 @@ QString tableCreationCommands(const ProductProfile &profile, const ClusterPlan &
 /// connect to the local computer.
 QString commentedOutCommands(const QString &title, const QString &commands)
 {
-    static const QRegularExpression lineStart(u"^(?=.)"_s, QRegularExpression::MultilineOption);
+    static const QRegularExpression nonEmptyLineStartRegex(u"^(?=.)"_s,
+                                                           QRegularExpression::MultilineOption);
     return u"\n"
            "# %1: replace HOST with the address of the database server, and uncomment the "
            "commands.\n"
            "echo 'Enter the host of %1 in this script' >&2\n"_s.arg(title) +
-           QString(commands).replace(lineStart, u"# "_s);
+           QString(commands).replace(nonEmptyLineStartRegex, u"# "_s);
 }
 
-QString commandsForServer(const ProductProfile &profile, ClusterPlan plan, const QString &sqlFile)
+QString commandsForDatabaseServer(const ProductProfile &profile, ClusterPlan plan,
+                                  const QString &sqlFile)
 {
     if (plannedDatabases(plan).isEmpty())
         return {};
@@ -91,12 +93,12 @@ QString databasesScript(const ProductProfile &profile, const ClusterPlan &plan)
                      "    stty echo 2>/dev/null || :\n"
                      "    echo >&2\n"
                      "}\n"_s.arg(folder.isEmpty() ? QString() : u'/' + folder);
-    const ClusterPlan expandedPlan = withConnectionsForUrls(plan);
-    for (const DatabaseConnection &connection : expandedPlan.connections) {
-        if (unsupportedJdbcScheme(expandedPlan, connection).isEmpty())
-            script +=
-                commandsForServer(profile, planForSingleDatabaseServer(expandedPlan, connection),
-                                  creationSqlFileName(expandedPlan, connection));
+    const ClusterPlan planWithUrlConnections = withConnectionsForUrls(plan);
+    for (const DatabaseConnection &connection : planWithUrlConnections.connections) {
+        if (unsupportedJdbcScheme(planWithUrlConnections, connection).isEmpty())
+            script += commandsForDatabaseServer(
+                profile, planForSingleDatabaseServer(planWithUrlConnections, connection),
+                creationSqlFileName(planWithUrlConnections, connection));
     }
     return script;
 }

@@ -138,7 +138,7 @@ QStringList splitSqlStatements(const ProductProfile &profile, const QString &scr
 {
     static const QRegularExpression comment(u"^(--|//|REM( |$))"_s,
                                             QRegularExpression::CaseInsensitiveOption);
-    static const QRegularExpression shortNameColumn(u"VARCHAR *\\(20\\)"_s);
+    static const QRegularExpression shortVarcharRegex(u"VARCHAR *\\(20\\)"_s);
     QStringList statements;
     QString statement;
     for (const QString &line : QString::fromUtf8(text).split(u'\n')) {
@@ -152,7 +152,7 @@ QStringList splitSqlStatements(const ProductProfile &profile, const QString &scr
     if (!statement.isEmpty())
         statements.append(statement);
     if (hasShortUserNameColumns(profile, script))
-        statements.replaceInStrings(shortNameColumn, u"VARCHAR(31)"_s);
+        statements.replaceInStrings(shortVarcharRegex, u"VARCHAR(31)"_s);
     return statements;
 }
 
@@ -183,8 +183,10 @@ QString mySqlCharacterSetForDatabase(const ProductProfile &profile, TableCreatio
 
 int databaseCountPerNode(const ClusterPlan &plan)
 {
-    const auto isNeeded = [&plan](const SharedDatabase &shared) { return shared.isNeededBy(plan); };
-    return int(std::ranges::count_if(sharedDatabases(), isNeeded)) +
+    const auto isNeededByPlan = [&plan](const SharedDatabase &shared) {
+        return shared.isNeededBy(plan);
+    };
+    return int(std::ranges::count_if(sharedDatabases(), isNeededByPlan)) +
            (plan.databases.local.isEmbedded ? 0 : 1);
 }
 
@@ -192,24 +194,24 @@ int connectionPoolCount(const ProductProfile *profile, const ClusterPlan &plan)
 {
     // Products that store the search index in the database open one more connection pool for it
     // (facts: event store, hdfs).
-    const bool hasIndexDatasource = profile != nullptr && profile->traits.hasAnalyticsFileSystem &&
-                                    plan.eventStore.kind == EventStoreKind::Database &&
-                                    !plan.databases.eventStore.isEmbedded;
-    return databaseCountPerNode(plan) + (hasIndexDatasource ? 1 : 0);
+    const bool hasSearchIndexDatasource =
+        profile != nullptr && profile->traits.hasAnalyticsFileSystem &&
+        plan.eventStore.kind == EventStoreKind::Database && !plan.databases.eventStore.isEmbedded;
+    return databaseCountPerNode(plan) + (hasSearchIndexDatasource ? 1 : 0);
 }
 
 QString createDatabasesSql(const ProductProfile &profile, const ClusterPlan &plan)
 {
-    const EnglishTextScope english;
-    const ClusterPlan expandedPlan = withConnectionsForUrls(plan);
+    const EnglishTextScope englishTextScope;
+    const ClusterPlan planWithUrlConnections = withConnectionsForUrls(plan);
     QStringList parts;
-    for (const DatabaseConnection &connection : expandedPlan.connections) {
-        if (const QString scheme = unsupportedJdbcScheme(expandedPlan, connection);
+    for (const DatabaseConnection &connection : planWithUrlConnections.connections) {
+        if (const QString scheme = unsupportedJdbcScheme(planWithUrlConnections, connection);
             !scheme.isEmpty())
             parts.append(u"-- Create the %1 databases and their tables by hand.\n"_s.arg(scheme));
         else
             parts.append(creationSqlForServer(
-                profile, planForSingleDatabaseServer(expandedPlan, connection)));
+                profile, planForSingleDatabaseServer(planWithUrlConnections, connection)));
     }
     return parts.join(u'\n');
 }
@@ -254,14 +256,14 @@ QString createTablesCommands(const ProductProfile &profile, const ClusterPlan &p
 
 QString createTablesCommands(const ProductProfile &profile, const ClusterPlan &plan)
 {
-    const QString commandsForStrictMode = createTablesCommands(profile, plan, true);
-    const QString defaultCommands = createTablesCommands(profile, plan, false);
-    if (commandsForStrictMode == defaultCommands)
-        return commandsForStrictMode;
-    const StrictModeWorkaround &strict = *defaultDatabaseType().strictModeWorkaround;
+    const QString strictModeCommands = createTablesCommands(profile, plan, true);
+    const QString nonStrictModeCommands = createTablesCommands(profile, plan, false);
+    if (strictModeCommands == nonStrictModeCommands)
+        return strictModeCommands;
+    const StrictModeWorkaround &zeroDateWorkaround = *defaultDatabaseType().strictModeWorkaround;
     return u"# %1\n%2\n# %3\n%4"_s.arg(
-        Text::tr(strict.versionsRejectingZeroDates), commandsForStrictMode,
-        Text::tr(strict.versionsAcceptingZeroDates), defaultCommands);
+        Text::tr(zeroDateWorkaround.versionsRejectingZeroDates), strictModeCommands,
+        Text::tr(zeroDateWorkaround.versionsAcceptingZeroDates), nonStrictModeCommands);
 }
 
 } // namespace das

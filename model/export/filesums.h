@@ -13,9 +13,12 @@ class FileHashCache {
 public:
     QString before(const FileChange &file)
     {
-        return m_oldHashByPath[file.path].hashFor(file.before);
+        return m_hashBeforeChangeByPath[file.path].hashFor(file.before);
     }
-    QString after(const FileChange &file) { return m_newHashByPath[file.path].hashFor(file.after); }
+    QString after(const FileChange &file)
+    {
+        return m_hashAfterChangeByPath[file.path].hashFor(file.after);
+    }
 
 private:
     /// The most recently hashed contents of one path, and their hash.
@@ -26,8 +29,8 @@ private:
         QString hashFor(const QByteArray &contents);
     };
 
-    QHash<QString, CachedHash> m_oldHashByPath;
-    QHash<QString, CachedHash> m_newHashByPath;
+    QHash<QString, CachedHash> m_hashBeforeChangeByPath;
+    QHash<QString, CachedHash> m_hashAfterChangeByPath;
 };
 
 } // namespace das

@@ -19,7 +19,7 @@ namespace {
 
 constexpr int kScriptMode = 0755;
 
-bool looksLikeAddress(const QString &text)
+bool looksLikeIpAddress(const QString &text)
 {
     const auto isAddressCharacter = [](QChar c) {
         return c.isDigit() || c == u'.' || c == u':' || (c >= u'a' && c <= u'f') ||
@@ -50,7 +50,7 @@ QByteArray manifestJson(const ProductProfile &profile, const NodePlan &node,
 
 /// Returns `changes` without its files. A bundle with the whole product pack already has the
 /// changed files in place, so its node.sh must not install them.
-NodeChanges withoutFiles(NodeChanges changes)
+NodeChanges withoutFileChanges(NodeChanges changes)
 {
     changes.files.clear();
     return changes;
@@ -61,18 +61,19 @@ NodeChanges withoutFiles(NodeChanges changes)
 QByteArray hostsFileLines(const ClusterPlan &plan)
 {
     QStringList lines;
-    QSet<QString> listedNames;
-    const auto addLine = [&lines, &listedNames](const QString &address, const QStringList &names) {
-        QStringList newNames;
+    QSet<QString> listedHostNames;
+    const auto addLine = [&lines, &listedHostNames](const QString &address,
+                                                    const QStringList &names) {
+        QStringList unlistedHostNames;
         for (const QString &name : names) {
             if (name.isEmpty() || name == u"localhost"_s || name == address ||
-                listedNames.contains(name))
+                listedHostNames.contains(name))
                 continue;
-            newNames.append(name);
-            listedNames.insert(name);
+            unlistedHostNames.append(name);
+            listedHostNames.insert(name);
         }
-        if (!newNames.isEmpty() && looksLikeAddress(address))
-            lines.append(address + u' ' + newNames.join(u' '));
+        if (!unlistedHostNames.isEmpty() && looksLikeIpAddress(address))
+            lines.append(address + u' ' + unlistedHostNames.join(u' '));
     };
     for (const HostEntry &host : plan.hosts)
         addLine(host.address, {host.name});
@@ -117,13 +118,13 @@ QString markdownText(const QString &text)
 QString markdownCode(const QString &text)
 {
     QString code = oneLine(text);
-    QString delimiter =
+    QString backtickDelimiter =
         u"`"_s; // The delimiter must be longer than any run of backticks in the text.
-    while (code.contains(delimiter))
-        delimiter += u'`';
+    while (code.contains(backtickDelimiter))
+        backtickDelimiter += u'`';
     if (code.startsWith(u'`') || code.endsWith(u'`'))
         code = u' ' + code + u' ';
-    return delimiter + code + delimiter;
+    return backtickDelimiter + code + backtickDelimiter;
 }
 
 QString logFile(const ProductProfile &profile)
@@ -152,8 +153,8 @@ NodeBundles::NodeBundles(const ProductProfile &profile, const ClusterPlan &plan)
 {
 }
 
-QList<BundleFile> NodeBundles::filesFor(const NodePlan &node, const NodeChanges &changes,
-                                        const std::optional<QString> &topFolder)
+QList<BundleFile> NodeBundles::filesForNode(const NodePlan &node, const NodeChanges &changes,
+                                            const std::optional<QString> &topFolder)
 {
     const EnglishTextScope english;
     QList<BundleFile> files = bundleFilesToInstall(changes);
@@ -163,7 +164,8 @@ QList<BundleFile> NodeBundles::filesFor(const NodePlan &node, const NodeChanges 
         {u"das-setup/manifest.json"_s, manifestJson(m_profile, node, changes, m_fileHashCache)},
         {u"das-setup/hosts"_s, m_hostsFileLines},
         {kNodeScriptPath,
-         m_scripts.scriptFor(node, topFolder ? withoutFiles(changes) : changes, m_fileHashCache),
+         m_scripts.scriptFor(node, topFolder ? withoutFileChanges(changes) : changes,
+                             m_fileHashCache),
          kScriptMode},
     };
     return files;
@@ -173,7 +175,7 @@ QList<BundleFile> nodeBundle(const ProductProfile &profile, const ClusterPlan &p
                              const NodePlan &node, const NodeChanges &changes,
                              const std::optional<QString> &topFolder)
 {
-    return NodeBundles(profile, plan).filesFor(node, changes, topFolder);
+    return NodeBundles(profile, plan).filesForNode(node, changes, topFolder);
 }
 
 QList<EffectivePort> portsToOpen(const ProductProfile &profile, const ClusterPlan &plan,

@@ -20,16 +20,16 @@ namespace das {
 
 namespace {
 
-constexpr qsizetype kReadmeColumns = 100;
+constexpr qsizetype kReadmeLineWidth = 100;
 constexpr qsizetype kMaxListedNodes = 8;
 
 /// Returns true if the character at `index` is a space that can become a line break without
 /// changing the meaning of the Markdown. The next line must not look like a list or a code fence.
 bool isBreakableSpace(const QString &text, qsizetype index)
 {
-    static const QRegularExpression safeLineStart(u"^(\\p{L}|`[^`]|\\d+,)"_s);
+    static const QRegularExpression plainTextLineStartRegex(u"^(\\p{L}|`[^`]|\\d+,)"_s);
     return text[index] == u' ' && index > 1 && text[index - 1] != u' ' &&
-           text[index - 1] != u'\\' && text.mid(index + 1).contains(safeLineStart);
+           text[index - 1] != u'\\' && text.mid(index + 1).contains(plainTextLineStartRegex);
 }
 
 /// Wraps a paragraph or a list item, and ends it with a line break. Inline code is not wrapped.
@@ -44,7 +44,7 @@ QString wrapMarkdown(const QString &text)
         isInsideInlineCode = isInsideInlineCode != (wrappedText[index] == u'`');
         if (!isInsideInlineCode && isBreakableSpace(wrappedText, index))
             lastBreakableSpaceIndex = index;
-        if (index - lineStart >= kReadmeColumns && lastBreakableSpaceIndex > lineStart) {
+        if (index - lineStart >= kReadmeLineWidth && lastBreakableSpaceIndex > lineStart) {
             wrappedText.replace(lastBreakableSpaceIndex, 1, lineBreak);
             lineStart = lastBreakableSpaceIndex + 1;
             index += lineBreak.size() - 1;
@@ -100,10 +100,10 @@ QString requiredDatabasesMarkdown(const ClusterPlan &plan, const NodePlan &node)
 /// `node`, and which together with it.
 QString startOrderListItem(const ClusterPlan &plan, const NodePlan &node)
 {
-    QStringList earlierNodeIds;
+    QStringList nodeIdsStartedEarlier;
     QStringList group;
     for (const QList<NodePlan> &nodes : startOrder(plan)) {
-        earlierNodeIds += std::exchange(group, {});
+        nodeIdsStartedEarlier += std::exchange(group, {});
         for (const NodePlan &member : nodes)
             group.append(member.id);
         if (group.contains(node.id))
@@ -112,9 +112,9 @@ QString startOrderListItem(const ClusterPlan &plan, const NodePlan &node)
     const QString first = group.value(0);
     group.removeAll(node.id);
     QString text;
-    if (!earlierNodeIds.isEmpty()) {
+    if (!nodeIdsStartedEarlier.isEmpty()) {
         text = u"- These nodes must be running first: %1."_s.arg(
-            abbreviatedNodeListMarkdown(earlierNodeIds));
+            abbreviatedNodeListMarkdown(nodeIdsStartedEarlier));
         if (!group.isEmpty())
             text += u" Start this node together with %1."_s.arg(abbreviatedNodeListMarkdown(group));
     } else if (group.isEmpty()) {
@@ -206,12 +206,12 @@ QString unzipCommands(const NodePlan &node, const QString &topFolder)
     if (node.home.isEmpty())
         return u"umask 077; unzip %1\nDAS_HOME=$PWD/%2\n"_s.arg(zip, shellQuoted(topFolder));
     const QFileInfo home(QDir::cleanPath(node.home));
-    const QString unzip =
+    const QString unzipCommand =
         u"umask 077; mkdir -p %2 && unzip %1 -d %2\n"_s.arg(zip, shellQuoted(home.path()));
     if (home.fileName() == topFolder)
-        return unzip;
-    return unzip + u"mv %1 %2\n"_s.arg(shellQuoted(home.path() + u'/' + topFolder),
-                                       shellQuoted(home.filePath()));
+        return unzipCommand;
+    return unzipCommand + u"mv %1 %2\n"_s.arg(shellQuoted(home.path() + u'/' + topFolder),
+                                              shellQuoted(home.filePath()));
 }
 
 /// Returns a shell line for the README, of the form "sh das-setup/node.sh COMMAND  # COMMENT".
@@ -240,8 +240,8 @@ QString productUpdateInstructions(const NodePlan &node, const FolderMove &move)
            u"```\n"_s;
 }
 
-QString installSteps(const NodePlan &node, const NodeChanges &changes,
-                     const std::optional<QString> &topFolder)
+QString installationInstructions(const NodePlan &node, const NodeChanges &changes,
+                                 const std::optional<QString> &topFolder)
 {
     if (const std::optional<FolderMove> move = plannedFolderMove(node))
         return productUpdateInstructions(node, *move);
@@ -289,16 +289,17 @@ QString secureVaultInstructions(const ProductProfile &profile, const ClusterPlan
 QString serverManagementSection(const ProductProfile &profile, const NodePlan &node,
                                 bool isWholePack)
 {
-    const QString undo = isWholePack
-                             ? u"To undo the installation, stop the server and delete the folder."_s
-                             : u"After `stop`, `undo` restores the previous files."_s;
+    const QString undoInstructions =
+        isWholePack ? u"To undo the installation, stop the server and delete the folder."_s
+                    : u"After `stop`, `undo` restores the previous files."_s;
     return u"\n"
            "## Manage the server\n\n"_s +
            wrapMarkdown(u"In the installation folder, run `sh das-setup/node.sh` with `status`, "
-                        "`stop` or `restart`. %1 The log is `%2`."_s.arg(undo, logFile(profile))) +
+                        "`stop` or `restart`. %1 The log is `%2`."_s.arg(undoInstructions,
+                                                                         logFile(profile))) +
            wrapMarkdown(u"To start the server at boot, run this next to the zip. As root, use "
                         "only a copy that root unzipped:"_s) +
-           u"\n```sh\n%1\n```\n"_s.arg(serviceCommands(node));
+           u"\n```sh\n%1\n```\n"_s.arg(systemdSetupCommands(node));
 }
 
 } // namespace
@@ -309,7 +310,8 @@ QString nodeReadme(const ProductProfile &profile, const ClusterPlan &plan, const
 {
     return readmeIntroduction(profile, plan, node) +
            beforeFirstStartSection(profile, plan, node, changes, !hosts.isEmpty()) +
-           installSteps(node, changes, topFolder) + secureVaultInstructions(profile, plan, node) +
+           installationInstructions(node, changes, topFolder) +
+           secureVaultInstructions(profile, plan, node) +
            serverManagementSection(profile, node, topFolder.has_value());
 }
 

@@ -44,7 +44,7 @@ constexpr qsizetype kMaxEarlierNodesToWaitFor = 3;
 
 /// Returns the concatenated contents of shell files in resources/node/. `names` is a
 /// space-separated list of their file names without ".sh".
-QString joinScriptParts(const QString &names)
+QString concatenateShellFiles(const QString &names)
 {
     initNodeResources();
     QString text;
@@ -66,8 +66,8 @@ QString shellFlagAssignment(QLatin1StringView variable, bool isSet)
 
 /// Generates the shell function `name`, which takes a command and runs it once for each of `lines`,
 /// with that line as the arguments.
-QString shellForEachFunction(QLatin1StringView name, QLatin1StringView arguments,
-                             const QStringList &lines)
+QString generateShellForEachFunction(QLatin1StringView name, QLatin1StringView arguments,
+                                     const QStringList &lines)
 {
     QString table = u"\n"
                     "# Calls COMMAND once for each line below, with the arguments %2.\n"
@@ -89,7 +89,7 @@ QString symlinkListShellFunction(const ClusterPlan &plan, const NodePlan &node)
         lines.append(shellQuoted(plan.spark.symbolicLink) + u" server || return 1"_s);
     for (const QString &home : requiredSparkLinkPaths(plan, node))
         lines.append(shellQuoted(home) + u" home || return 1"_s);
-    return shellForEachFunction("each_link"_L1, "LINK KIND"_L1, lines);
+    return generateShellForEachFunction("each_link"_L1, "LINK KIND"_L1, lines);
 }
 
 QStringList endpointsAsShellArguments(const QList<NetworkEndpoint> &connections, bool mustBeOpen)
@@ -119,7 +119,7 @@ QString fileHashTableText(const QList<FileChange> &files, FileHashCache &sums)
 /// Returns checksums that ignore passwords, one row for each file in which a password changes. A
 /// row has the path, the line numbers of the passwords, and the SHA-256 hash of the file with those
 /// passwords removed. install.sh computes the same hash on the node.
-QStringList hashRowsIgnoringPasswords(const QList<FileChange> &files)
+QStringList fileHashesIgnoringPasswords(const QList<FileChange> &files)
 {
     static const QRegularExpression password(u"\\A([ \\t]*<[A-Za-z]*assword>)[^<]*<"_s);
     QStringList rows;
@@ -229,7 +229,7 @@ QByteArray NodeScripts::scriptFor(const NodePlan &node, const NodeChanges &chang
                                   FileHashCache &sums) const
 {
     static const QString code =
-        joinScriptParts(kCommonShellFileNames + u" secrets fill install snapshot main"_s);
+        concatenateShellFiles(kCommonShellFileNames + u" secrets fill install snapshot main"_s);
     if (m_snapshotVariables.isEmpty())
         m_snapshotVariables =
             snapshotShellVariables({m_profile}, {}) + secretMaskingShellVariables();
@@ -240,8 +240,8 @@ QByteArray NodeScripts::scriptFor(const NodePlan &node, const NodeChanges &chang
             "bundle_files"_L1,
             fileHashTableText(changes.files + changes.unchangedFiles.value_or(QList<FileChange>()),
                               sums)) +
-        shellForEachFunction("each_with_passwords"_L1, "PATH LINES SHA256"_L1,
-                             hashRowsIgnoringPasswords(changes.files)) +
+        generateShellForEachFunction("each_with_passwords"_L1, "PATH LINES SHA256"_L1,
+                                     fileHashesIgnoringPasswords(changes.files)) +
         code;
     return text.toUtf8();
 }
@@ -249,7 +249,7 @@ QByteArray NodeScripts::scriptFor(const NodePlan &node, const NodeChanges &chang
 QByteArray NodeScripts::scriptWithoutInstallOrSnapshot(const NodePlan &node,
                                                        const NodeChanges &changes) const
 {
-    static const QString code = joinScriptParts(kCommonShellFileNames + u" main"_s);
+    static const QString code = concatenateShellFiles(kCommonShellFileNames + u" main"_s);
     return QString(commonScriptHeader(node, changes) + code).toUtf8();
 }
 
@@ -270,22 +270,22 @@ QString NodeScripts::nodeShellVariables(const NodePlan &node, const NodeChanges 
         if (other.id != node.id && node.id != m_firstNodesInStartOrder.first().id)
             endpointsOfEarlierStartingNodes.append(other.ip + u' ' + QString::number(other.port));
     }
-    QStringList eventPorts;
+    QStringList eventReceiverPorts;
     for (const EffectivePort &port : m_ports.portsOpenedBy(node)) {
         if (port.peerKind == "clients"_L1)
-            eventPorts.append(QString::number(port.number));
+            eventReceiverPorts.append(QString::number(port.number));
     }
     const QString &heapSize = node.heapSize.isEmpty() ? m_profile.traits.heapSize : node.heapSize;
     // node.sh uses cluster_port to find the node's previous installation folder in a product
     // update. Leave it empty, which disables that search, if the node was removed from the plan or
     // has another address or folder there.
     const NodePlan *planned = m_plan.node(node.id);
-    const bool isCurrentPlanNode =
+    const bool matchesNodeInPlan =
         planned != nullptr && planned->ip == node.ip && planned->home == node.home;
     return shellAssignment("node"_L1, node.id) + shellAssignment("address"_L1, node.ip) +
            shellAssignment("plan_home"_L1, node.home) +
            shellAssignment("cluster_port"_L1,
-                           isCurrentPlanNode ? QString::number(node.port) : QString()) +
+                           matchesNodeInPlan ? QString::number(node.port) : QString()) +
            shellAssignment("snapshot_home"_L1, readSnapshotOrigin(node.snapshot).home) +
            shellAssignment("identity"_L1,
                            u"%1\t%2\t%3"_s.arg(m_plan.cluster.domain, node.ip, node.home)) +
@@ -293,7 +293,7 @@ QString NodeScripts::nodeShellVariables(const NodePlan &node, const NodeChanges 
            shellAssignment("start_command"_L1,
                            startCommandLine(m_profile, node, changes.areRolesSetInStartScript)) +
            shellAssignment("roleless_command"_L1, startCommandLine(m_profile, NodePlan(), false)) +
-           shellAssignment("event_ports"_L1, eventPorts.join(u',')) +
+           shellAssignment("event_ports"_L1, eventReceiverPorts.join(u',')) +
            shellAssignment(
                "earlier_members"_L1,
                endpointsOfEarlierStartingNodes.mid(0, kMaxEarlierNodesToWaitFor).join(u'\n')) +
@@ -309,18 +309,18 @@ QString NodeScripts::portListShellFunctions(const NodePlan &node) const
                                  shellQuoted(port.description));
     const QList<NetworkEndpoint> connections =
         m_serviceEndpoints + peerEndpoints(m_plan, m_ports, node);
-    return shellForEachFunction("each_port"_L1, "PORT PURPOSE"_L1, listeningPortRows) +
-           shellForEachFunction("each_service"_L1, "HOST PORT PURPOSE"_L1,
-                                endpointsAsShellArguments(connections, true)) +
-           shellForEachFunction("each_peer"_L1, "HOST PORT PURPOSE"_L1,
-                                endpointsAsShellArguments(connections, false));
+    return generateShellForEachFunction("each_port"_L1, "PORT PURPOSE"_L1, listeningPortRows) +
+           generateShellForEachFunction("each_service"_L1, "HOST PORT PURPOSE"_L1,
+                                        endpointsAsShellArguments(connections, true)) +
+           generateShellForEachFunction("each_peer"_L1, "HOST PORT PURPOSE"_L1,
+                                        endpointsAsShellArguments(connections, false));
 }
 
 QByteArray snapshotScript(const QList<ProductProfile> &profiles, const QString &usualHome)
 {
     const QString text = kScriptHeader + snapshotShellVariables(profiles, usualHome) +
                          secretMaskingShellVariables() +
-                         joinScriptParts(u"output owner secrets keystore snapshot"_s) +
+                         concatenateShellFiles(u"output owner secrets keystore snapshot"_s) +
                          u"\nrun_snapshot \"$@\"\n"_s;
     return text.toUtf8();
 }

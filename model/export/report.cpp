@@ -84,8 +84,8 @@ QString databasesHtml(const ClusterPlan &plan)
                            rows);
 }
 
-QString servicesTable(const ProductProfile *profile, const ClusterPlan &plan,
-                      const TopologyState &state)
+QString externalServicesHtml(const ProductProfile *profile, const ClusterPlan &plan,
+                             const TopologyState &state)
 {
     QList<QStringList> rows;
     for (const TopologyService &service : topologyServices(plan, profile, state))
@@ -145,7 +145,7 @@ QString reportBody(const ProductProfile *profile, const ClusterPlan &plan,
     return u"<h1>%1</h1>\n<p>%2</p>\n"_s.arg(escapedHtmlLine(name),
                                              escapedHtmlLine(subtitleParts.join(u" · "_s))) +
            drawing + nodesHtml(profile, plan) + databasesHtml(plan) +
-           servicesTable(profile, plan, notes.state) + notes.pastDeploymentsHtml;
+           externalServicesHtml(profile, plan, notes.state) + notes.pastDeploymentsHtml;
 }
 
 } // namespace

@@ -92,11 +92,11 @@ QString databaseRequirements(const ProductProfile &profile, const ClusterPlan &p
 /// Returns the names of the plan's JDBC drivers, such as "MySQL Connector/J and Oracle JDBC".
 QString jdbcDriverTitles(const ClusterPlan &plan)
 {
-    QStringList drivers;
+    QStringList driverNames;
     for (const DatabaseConnection &connection : plan.connections)
-        drivers.append(jdbcDriverDisplayName(plan, connection));
-    drivers.removeDuplicates();
-    return drivers.join(u" and "_s);
+        driverNames.append(jdbcDriverDisplayName(plan, connection));
+    driverNames.removeDuplicates();
+    return driverNames.join(u" and "_s);
 }
 
 QString hadoopRequirements(const ProductProfile &profile, const ClusterPlan &plan)
@@ -210,15 +210,15 @@ QString withNodePlaceholder(const NodeCommand &command)
 QString markdownCommandBlocks(const ClusterPlan &plan, const QList<NodeCommand> &commands)
 {
     QStringList patterns;
-    QHash<QString, QList<NodeCommand>> commandsByTextWithPlaceholder;
+    QHash<QString, QList<NodeCommand>> commandsByTemplate;
     for (const NodeCommand &command : commands) {
         patterns.append(withNodePlaceholder(command));
-        commandsByTextWithPlaceholder[patterns.last()].append(command);
+        commandsByTemplate[patterns.last()].append(command);
     }
     patterns.removeDuplicates();
     QString text;
     for (const QString &pattern : std::as_const(patterns)) {
-        const QList<NodeCommand> &group = commandsByTextWithPlaceholder[pattern];
+        const QList<NodeCommand> &group = commandsByTemplate[pattern];
         QStringList nodes;
         for (const NodeCommand &command : group)
             nodes.append(markdownText(command.node));
@@ -231,8 +231,8 @@ QString markdownCommandBlocks(const ClusterPlan &plan, const QList<NodeCommand> 
 }
 
 /// Returns a Markdown subsection for each step whose topic is one of `topics`.
-QString stepSubsections(const ClusterPlan &plan, const QList<RunbookStep> &steps,
-                        std::initializer_list<RunbookTopic> topics)
+QString subsectionsForSteps(const ClusterPlan &plan, const QList<RunbookStep> &steps,
+                            std::initializer_list<RunbookTopic> topics)
 {
     QString text;
     for (const RunbookStep &step : steps) {
@@ -306,12 +306,13 @@ QString databaseSection(const ProductProfile &profile, const ClusterPlan &plan,
                         const QList<RunbookStep> &steps)
 {
     return u"\n## 2. Databases\n"_s + databasesTable(plan) +
-           stepSubsections(plan, steps, {RunbookTopic::Databases}) +
+           subsectionsForSteps(plan, steps, {RunbookTopic::Databases}) +
            u"\n"
            "To create the databases by hand instead, open `databases.sh` and run its commands "
            "one by one.\n"_s +
            automaticTableCreationSubsection(profile, plan) +
-           stepSubsections(plan, steps, {RunbookTopic::EventStore}) + purgingSection(profile, plan);
+           subsectionsForSteps(plan, steps, {RunbookTopic::EventStore}) +
+           purgingSection(profile, plan);
 }
 
 QString configurationSection(const ClusterPlan &plan, const QList<RunbookStep> &steps)
@@ -323,23 +324,24 @@ QString configurationSection(const ClusterPlan &plan, const QList<RunbookStep> &
            "that were edited by hand. You can safely run it again at any time.\n\n"
            "If a bundle contains the whole pack (`das-setup bundle --full`), follow its "
            "`das-setup/README.md` instead.\n"_s +
-           stepSubsections(plan, steps,
-                           {RunbookTopic::Files, RunbookTopic::Names, RunbookTopic::Link});
+           subsectionsForSteps(plan, steps,
+                               {RunbookTopic::Files, RunbookTopic::Names, RunbookTopic::Link});
 }
 
 /// Lists the launcher's command line of each node, for administrators with their own init scripts.
-QString launcherCommands(const ProductProfile &profile, const ClusterPlan &plan,
-                         const QList<NodeChanges> &changes)
+QString manualStartSubsection(const ProductProfile &profile, const ClusterPlan &plan,
+                              const QList<NodeChanges> &changes)
 {
     QString text = u"\n### Start without node.sh\n\n"
                    "`node.sh start` runs these commands in the installation folder. Use them if "
                    "you start the servers in another way.\n\n"_s;
     for (const NodePlan &node : plan.nodes) {
         const auto nodeChanges = std::ranges::find(changes, node.id, &NodeChanges::nodeId);
-        const bool hasRoleFlags =
+        const bool startScriptSetsRoles =
             nodeChanges != changes.end() && nodeChanges->areRolesSetInStartScript;
-        text += u"- %1: %2\n"_s.arg(markdownText(node.id),
-                                    markdownCode(startCommandLine(profile, node, hasRoleFlags)));
+        text += u"- %1: %2\n"_s.arg(
+            markdownText(node.id),
+            markdownCode(startCommandLine(profile, node, startScriptSetsRoles)));
     }
     return text;
 }
@@ -365,17 +367,17 @@ QString startSection(const ProductProfile &profile, const ClusterPlan &plan,
                 "Only nodes with the role %1 are well-known members. One of them must be running "
                 "whenever a node starts. Otherwise that node creates a separate cluster.\n"_s.arg(
                     roleName(*role));
-    if (const QString hint = secureVaultStartText(profile, plan); !hint.isEmpty())
+    if (const QString hint = secureVaultStartInstructions(profile, plan); !hint.isEmpty())
         text += u'\n' + hint;
-    return text + stepSubsections(plan, steps, {RunbookTopic::Start, RunbookTopic::Service}) +
-           launcherCommands(profile, plan, changes) +
-           stepSubsections(plan, steps, {RunbookTopic::Clients}) +
+    return text + subsectionsForSteps(plan, steps, {RunbookTopic::Start, RunbookTopic::Service}) +
+           manualStartSubsection(profile, plan, changes) +
+           subsectionsForSteps(plan, steps, {RunbookTopic::Clients}) +
            u"\nFor the settings of the clients, see `clients.md`.\n"_s;
 }
 
 /// Returns the option `--logs NODE=NODE.log` for each node, for the runbook's example of checking
 /// copied log files with `das-setup status`.
-QString statusLogOptions(const ClusterPlan &plan)
+QString logOptionsForStatusCommand(const ClusterPlan &plan)
 {
     QString options;
     for (const NodePlan &node : plan.nodes)
@@ -408,7 +410,7 @@ QString logCheckSection(const ProductProfile &profile, const ClusterPlan &plan)
         "joined |\n"
         "| `WSO2 Carbon started in N sec` | every node | the server has started |\n"
         "| `Started Spark CLIENT in the cluster` | analyzers | Spark can run scripts |\n"_s.arg(
-            statusLogOptions(plan), logFile(profile), markdownText(plan.cluster.domain),
+            logOptionsForStatusCommand(plan), logFile(profile), markdownText(plan.cluster.domain),
             plan.cluster.membership == Membership::WellKnownAddresses ? u"wka"_s : u"SCHEME"_s);
     if (plan.nodesWith(Role::Receiver).size() > 1)
         text +=
@@ -449,7 +451,7 @@ QString undoSection(const ClusterPlan &plan)
 
 /// Returns the runbook paragraph that says whether the bundles install a keystore for the cluster,
 /// and how to create one if they do not.
-QString keyPairText(const ClusterPlan &plan)
+QString keystoreParagraph(const ClusterPlan &plan)
 {
     if (hasKeystoreFile(plan))
         return u"The bundles install the cluster's keystore, and add its certificate to the "
@@ -470,7 +472,7 @@ QString keyPairText(const ClusterPlan &plan)
 
 /// Returns the runbook paragraph that says which administrator password the nodes get, and how to
 /// change it (facts: registry, administrator).
-QString adminPasswordText(const ClusterPlan &plan)
+QString adminPasswordParagraph(const ClusterPlan &plan)
 {
     const QString source =
         plan.security.hasCustomAdminPassword
@@ -489,9 +491,9 @@ QString adminPasswordText(const ClusterPlan &plan)
 QString passwordAndKeySection(const ProductProfile &profile, const ClusterPlan &plan,
                               const QList<RunbookStep> &steps)
 {
-    const QString text = u"\n## 4. Replace password and keys\n\n"_s + adminPasswordText(plan) +
-                         u"\n\n"_s + keyPairText(plan);
-    return text + stepSubsections(plan, steps, {RunbookTopic::Passwords}) +
+    const QString text = u"\n## 4. Replace password and keys\n\n"_s + adminPasswordParagraph(plan) +
+                         u"\n\n"_s + keystoreParagraph(plan);
+    return text + subsectionsForSteps(plan, steps, {RunbookTopic::Passwords}) +
            secureVaultEncryptionText(profile, plan);
 }
 
@@ -549,7 +551,8 @@ QString clientsDocument(const ProductProfile &profile, const ClusterPlan &plan)
                  "This document explains how to connect clients to the cluster %2. If you use "
                  "your own keystores, the clients and the nodes must trust each other's "
                  "certificates.\n"_s.arg(profile.title, markdownCode(plan.cluster.domain)) +
-                     clientSignInText(plan) + stepSubsections(plan, steps, {RunbookTopic::Clients});
+                     clientSignInText(plan) +
+                     subsectionsForSteps(plan, steps, {RunbookTopic::Clients});
 }
 
 } // namespace das

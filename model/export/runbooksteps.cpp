@@ -17,7 +17,7 @@ namespace das {
 namespace {
 
 /// Returns the shell command that runs `command` of node.sh in the unzipped bundle of `node`.
-QString bundleScriptCommand(const NodePlan &node, const QString &command)
+QString nodeScriptCommandInBundle(const NodePlan &node, const QString &command)
 {
     return u"sh %1/das-setup/node.sh %2%3"_s.arg(shellQuoted(node.id), command,
                                                  homeFolderArgument(node));
@@ -66,7 +66,7 @@ RunbookStep installBundlesStep(const ClusterPlan &plan)
             commandsForNodes(plan.nodes, [](const NodePlan &node) {
                 return u"umask 077; unzip -q %1 -d %2 && %3"_s.arg(
                     shellQuoted(node.id + u".zip"_s), shellQuoted(node.id),
-                    bundleScriptCommand(node, u"install"_s));
+                    nodeScriptCommandInBundle(node, u"install"_s));
             })};
 }
 
@@ -111,7 +111,7 @@ RunbookStep encryptPasswordsStep(const ProductProfile &profile, const ClusterPla
                              })};
 }
 
-RunbookStep createServicesStep(const ClusterPlan &plan)
+RunbookStep createSystemdServicesStep(const ClusterPlan &plan)
 {
     QString note =
         u"These commands make each server a systemd service. Afterwards, use systemctl to "
@@ -119,39 +119,40 @@ RunbookStep createServicesStep(const ClusterPlan &plan)
     if (plan.cluster.usesSecureVault)
         note += u' ' + u"Save the keystore password in the file password-persist."_s;
     return {RunbookTopic::Service, u"Start the servers at boot"_s, note,
-            commandsForNodes(plan.nodes, serviceCommands)};
+            commandsForNodes(plan.nodes, systemdSetupCommands)};
 }
 
 QString startStepTitle(const QList<NodePlan> &group)
 {
-    const auto allHaveOnlyRole = [&group](Role role) {
+    const auto allNodesHaveOnlyRole = [&group](Role role) {
         return std::ranges::all_of(
             group, [role](const NodePlan &node) { return node.roles == Roles(role); });
     };
     const bool isSingleNode = group.size() == 1;
-    if (allHaveOnlyRole(Role::Receiver))
+    if (allNodesHaveOnlyRole(Role::Receiver))
         return isSingleNode ? u"Start the receiver"_s : u"Start the receivers"_s;
-    if (allHaveOnlyRole(Role::Analyzer))
+    if (allNodesHaveOnlyRole(Role::Analyzer))
         return isSingleNode ? u"Start the analyzer"_s : u"Start the analyzers"_s;
-    if (allHaveOnlyRole(Role::Indexer))
+    if (allNodesHaveOnlyRole(Role::Indexer))
         return isSingleNode ? u"Start the indexer"_s : u"Start the indexers"_s;
-    if (allHaveOnlyRole(Role::Dashboard))
+    if (allNodesHaveOnlyRole(Role::Dashboard))
         return isSingleNode ? u"Start the dashboard"_s : u"Start the dashboards"_s;
     return isSingleNode ? u"Start %1"_s.arg(group.first().id)
                         : u"Start the nodes, %1 first"_s.arg(group.first().id);
 }
 
-QString startStepNote(const ClusterPlan &plan, const QList<NodePlan> &group, bool isFirstGroup)
+QString startStepNote(const ClusterPlan &plan, const QList<NodePlan> &group,
+                      bool isFirstGroupToStart)
 {
     QStringList notes;
-    if (!isFirstGroup)
+    if (!isFirstGroupToStart)
         notes.append(u"First wait until all earlier nodes log \"WSO2 Carbon started in\"."_s);
     const QString svnCommitterNodeId = plan.deploymentSync.autoCommitNodeId;
     if (plan.deploymentSync.kind == DeploymentSyncKind::Svn && group.size() > 1 &&
         group.first().id == svnCommitterNodeId)
         notes.append(u"Start %1 first, because it creates the folder in Subversion."_s.arg(
             svnCommitterNodeId));
-    if (group.size() > 1 && isFirstGroup)
+    if (group.size() > 1 && isFirstGroupToStart)
         notes.append(u"When the cluster starts for the first time, start the other nodes "
                      "only after %1 has logged \"Cluster initialization "
                      "completed\"."_s.arg(group.first().id));
@@ -181,14 +182,14 @@ QList<RunbookStep> runbookSteps(const ProductProfile &profile, const ClusterPlan
         createSparkSymlinksStep(profile, plan),
         encryptPasswordsStep(profile, plan)};
     const auto startCommand = [](const NodePlan &node) {
-        return bundleScriptCommand(node, u"start"_s);
+        return nodeScriptCommandInBundle(node, u"start"_s);
     };
-    bool isFirstGroup = true;
+    bool isFirstGroupToStart = true;
     for (const QList<NodePlan> &group : startOrder(plan))
         steps.append({RunbookTopic::Start, startStepTitle(group),
-                      startStepNote(plan, group, std::exchange(isFirstGroup, false)),
+                      startStepNote(plan, group, std::exchange(isFirstGroupToStart, false)),
                       commandsForNodes(group, startCommand)});
-    steps.append(createServicesStep(plan));
+    steps.append(createSystemdServicesStep(plan));
     steps += clientSteps(profile, plan);
     steps.removeIf(
         [](const RunbookStep &step) { return step.commands.isEmpty() && step.text.isEmpty(); });
@@ -198,7 +199,8 @@ QList<RunbookStep> runbookSteps(const ProductProfile &profile, const ClusterPlan
 QList<NodeCommand> restoreCommands(const ClusterPlan &plan)
 {
     return commandsForNodes(plan.nodes, [](const NodePlan &node) -> QString {
-        return bundleScriptCommand(node, u"stop"_s) + u'\n' + bundleScriptCommand(node, u"undo"_s);
+        return nodeScriptCommandInBundle(node, u"stop"_s) + u'\n' +
+               nodeScriptCommandInBundle(node, u"undo"_s);
     });
 }
 
@@ -207,7 +209,7 @@ QString homeFolderArgument(const NodePlan &node)
     return node.home.isEmpty() ? u' ' + shellQuotedInstallationFolder(node) : QString();
 }
 
-QString serviceCommands(const NodePlan &node)
+QString systemdSetupCommands(const NodePlan &node)
 {
     return u"sudo unzip -qoj %1 '*das-setup/node.sh' -d %2\nsudo sh %2/node.sh service%3"_s.arg(
         shellQuoted(node.id + u".zip"_s), shellQuoted(u"/root/"_s + serviceName(node)),

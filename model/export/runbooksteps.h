@@ -58,7 +58,7 @@ QString homeFolderArgument(const NodePlan &node);
 
 /// Returns the shell commands that register the server as a systemd service. They extract a fresh
 /// node.sh for root to run, because an unprivileged user could have modified an existing copy.
-QString serviceCommands(const NodePlan &node);
+QString systemdSetupCommands(const NodePlan &node);
 
 /// Returns the `ln` commands for an analyzer node, or an empty list for other nodes. Spark expects
 /// the same paths on all analyzers, so symbolic links make the node's installation available at the

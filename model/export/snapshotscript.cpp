@@ -48,33 +48,33 @@ constexpr QLatin1StringView kHarmlessUrlParameters{
 /// such as "url" in [@name='url']. If these values were masked, `path` would no longer match.
 QStringList maskingExemptionsForPredicates(const XmlPath &path)
 {
-    QStringList rules;
+    QStringList exemptionRules;
     QString place = u"xml "_s;
     for (const XmlStep &step : path.steps) {
         place += u'/' + step.name;
         for (const XmlPredicate &predicate : step.predicates) {
             if (predicate.testedPart == XmlPredicate::TestedPart::OwnText)
-                rules.append(u"text "_s + predicate.value);
+                exemptionRules.append(u"text "_s + predicate.value);
             else if (predicate.testedPart == XmlPredicate::TestedPart::Attribute)
-                rules.append(place + u"/@"_s + predicate.name);
+                exemptionRules.append(place + u"/@"_s + predicate.name);
             else
-                rules.append(place + u'/' + predicate.name);
+                exemptionRules.append(place + u'/' + predicate.name);
         }
     }
-    return rules;
+    return exemptionRules;
 }
 
 /// Converts `path` to the notation of the secret masking script (secrets.sh): "/a/b",
 /// "/a/b/@attribute", or "/a/b[key]" for one entry in a list of named values.
-QString maskingRuleLocation(const XmlPath &path)
+QString toMaskingScriptPath(const XmlPath &path)
 {
     QString place;
     for (const XmlStep &step : path.steps)
         place += u'/' + step.name;
     if (!path.attribute.isEmpty())
         return place + u"/@"_s + path.attribute;
-    const bool isValueChild = path.steps.size() > 1 && path.steps.last().name == "value"_L1;
-    const XmlStep &entry = path.steps[path.steps.size() - (isValueChild ? 2 : 1)];
+    const bool endsWithValueElement = path.steps.size() > 1 && path.steps.last().name == "value"_L1;
+    const XmlStep &entry = path.steps[path.steps.size() - (endsWithValueElement ? 2 : 1)];
     if (entry.predicates.isEmpty() || entry.predicates.first().name.isEmpty())
         return place;
     return place + u'[' + entry.predicates.first().value + u']';
@@ -85,16 +85,16 @@ QStringList maskingExemptionsForXmlSetting(const EditOp &op)
     const Result<XmlPath> path = parseXmlPath(op.location);
     if (!path || path->steps.isEmpty())
         return {};
-    QStringList rules = maskingExemptionsForPredicates(*path);
+    QStringList exemptionRules = maskingExemptionsForPredicates(*path);
     if (op.verb == EditVerb::Uncomment)
-        rules.append(u"commented "_s + path->steps.last().name);
+        exemptionRules.append(u"commented "_s + path->steps.last().name);
     if (op.verb == EditVerb::Ensure || op.verb == EditVerb::SetChildren)
-        return rules;
+        return exemptionRules;
     if (!op.secret)
-        rules.append(u"xml "_s + maskingRuleLocation(*path));
+        exemptionRules.append(u"xml "_s + toMaskingScriptPath(*path));
     else if (!op.value.isEmpty())
-        rules.append(u"password "_s + maskingRuleLocation(*path));
-    return rules;
+        exemptionRules.append(u"password "_s + toMaskingScriptPath(*path));
+    return exemptionRules;
 }
 
 QStringList maskingExemptionsForSetting(DocumentKind kind, const EditOp &op)
@@ -113,27 +113,27 @@ QStringList maskingExemptionsForSetting(DocumentKind kind, const EditOp &op)
 /// line. Each rule consists of a kind, such as "xml", and the location of the value.
 QString maskingRules()
 {
-    QStringList rules;
+    QStringList exemptionRules;
     for (const ProductProfile &profile : builtInProfiles()) {
         for (const EditRule &setting : profile.settingRules)
-            rules += maskingExemptionsForSetting(setting.kind, setting.op);
+            exemptionRules += maskingExemptionsForSetting(setting.kind, setting.op);
         for (const QString &path : profile.traits.indexNodeIdPaths)
-            rules.append(u"id "_s + path);
+            exemptionRules.append(u"id "_s + path);
     }
     for (const char *place : kXmlPathsReadWithoutEditRule) {
         EditOp op;
         op.location = QString::fromLatin1(place);
-        rules += maskingExemptionsForXmlSetting(op);
+        exemptionRules += maskingExemptionsForXmlSetting(op);
     }
     for (const QString &name : QString(kHarmlessUrlParameters).split(u' '))
-        rules.append(u"parameter "_s + name);
-    rules.removeDuplicates();
-    rules.sort();
-    return rules.join(u'\n');
+        exemptionRules.append(u"parameter "_s + name);
+    exemptionRules.removeDuplicates();
+    exemptionRules.sort();
+    return exemptionRules.join(u'\n');
 }
 
 /// Returns shell patterns for the files that DAS Setup reads or edits in an installation folder.
-QStringList snapshotPaths(const ProductProfile &profile)
+QStringList snapshotFilePatterns(const ProductProfile &profile)
 {
     QStringList paths =
         QStringList{u"bin/version.txt"_s, u"bin/wso2carbon-version.txt"_s, profile.launcher} +
@@ -152,7 +152,7 @@ QStringList keystorePaths(const ProductProfile &profile)
 
 /// Returns shell patterns for the files, such as jars, that a snapshot (a copy of a node's
 /// configuration) lists by name without their content.
-QStringList nameOnlyFilePatterns(const ProductProfile &profile)
+QStringList patternsOfFilesListedByName(const ProductProfile &profile)
 {
     return {profile.driverFolder + u"/*.jar"_s, profile.osgiBundleFolder + u"/*.jar"_s,
             profile.configuration + u"/etc/hazelcast.xml"_s,
@@ -161,7 +161,7 @@ QStringList nameOnlyFilePatterns(const ProductProfile &profile)
 
 } // namespace
 
-QStringList comparedFilePatterns(const ProductProfile &profile)
+QStringList filePatternsForNodeComparison(const ProductProfile &profile)
 {
     // Do not compare files that each server writes itself, such as its index ID and its encrypted
     // passwords, because they are expected to differ (facts: files, own files of a node).
@@ -196,9 +196,9 @@ QString snapshotShellVariables(const QList<ProductProfile> &profiles, const QStr
     };
     return u"snapshot_usual_home="_s + shellQuoted(usualHome) + u'\n' +
            pathListAssignment("snapshot_configurations"_L1, &ProductProfile::configuration) +
-           pathListAssignment("snapshot_files"_L1, snapshotPaths) +
-           pathListAssignment("snapshot_listed"_L1, nameOnlyFilePatterns) +
-           pathListAssignment("snapshot_compared"_L1, comparedFilePatterns) +
+           pathListAssignment("snapshot_files"_L1, snapshotFilePatterns) +
+           pathListAssignment("snapshot_listed"_L1, patternsOfFilesListedByName) +
+           pathListAssignment("snapshot_compared"_L1, filePatternsForNodeComparison) +
            pathListAssignment("snapshot_folders"_L1, pathsCopiedFromTemplateNode) +
            pathListAssignment("snapshot_keystores"_L1, keystorePaths);
 }

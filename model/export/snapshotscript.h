@@ -18,6 +18,6 @@ QString snapshotShellVariables(const QList<ProductProfile> &profiles, const QStr
 
 /// Returns shell patterns for the configuration files that the import compares between nodes. Each
 /// is a path, or a folder followed by "/*" and a suffix.
-QStringList comparedFilePatterns(const ProductProfile &profile);
+QStringList filePatternsForNodeComparison(const ProductProfile &profile);
 
 } // namespace das

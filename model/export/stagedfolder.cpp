@@ -22,7 +22,7 @@ namespace {
 /// The file in which an export lists the files that it wrote, in the format of sha256sum. The next
 /// export uses the hashes to detect edits by the user. Node bundles can be large, so they are
 /// listed with a # instead of a hash.
-const QString kExportRecordFile = u".das-setup-files"_s;
+const QString kExportFileListName = u".das-setup-files"_s;
 /// Each export stores a list of its files in the output folder. The line with this prefix
 /// identifies the plan that was exported.
 const QByteArray kPlanIdentityLinePrefix = "#plan ";
@@ -52,9 +52,9 @@ QJsonObject planIdentity(const DeploymentInput &work)
     return owner;
 }
 
-QByteArray readExportRecord(const QString &folder)
+QByteArray readExportFileList(const QString &folder)
 {
-    return readFile(folder + u'/' + kExportRecordFile).value_or(QByteArray());
+    return readFile(folder + u'/' + kExportFileListName).value_or(QByteArray());
 }
 
 QJsonObject recordedPlanIdentity(const QByteArray &record)
@@ -96,9 +96,9 @@ public:
     }
     ~FileMoveTransaction()
     {
-        if (m_isKept)
+        if (m_isRollbackDisabled)
             return;
-        for (const QString &name : m_placedFilePaths)
+        for (const QString &name : m_filesMovedToTarget)
             QFile::remove(m_folder + u'/' + name);
         while (!m_movedFiles.isEmpty()) {
             const MovedFile moved = m_movedFiles.takeLast();
@@ -107,21 +107,22 @@ public:
     }
     Q_DISABLE_COPY_MOVE(FileMoveTransaction)
 
-    /// Moves the file `name` from the temporary folder to the output folder. If `keepsExisting` is
-    /// true, a file that is already there is renamed to a backup copy instead of being replaced.
-    Result<> place(const QString &name, bool keepsExisting)
+    /// Moves the file `name` from the temporary folder to the output folder. If
+    /// `backsUpExistingFile` is true, a file that is already there is renamed to a backup copy
+    /// instead of being replaced.
+    Result<> place(const QString &name, bool backsUpExistingFile)
     {
         const QString target = m_folder + u'/' + name;
         if (QFileInfo::exists(target)) {
             if (Result<> movedAside =
-                    moveAside(target, keepsExisting ? target + kBackupCopySuffix
-                                                    : m_folderForReplacedFiles + u'/' + name);
+                    moveAside(target, backsUpExistingFile ? target + kBackupCopySuffix
+                                                          : m_folderForReplacedFiles + u'/' + name);
                 !movedAside)
                 return movedAside;
         }
         if (Result<> placed = renameFile(m_stagedFolder + u'/' + name, target); !placed)
             return placed;
-        m_placedFilePaths.append(name);
+        m_filesMovedToTarget.append(name);
         return {};
     }
     /// Renames the file `target` to `destination`, replacing a copy that an earlier export left
@@ -138,7 +139,7 @@ public:
             m_movedFiles.append({destination, target});
         });
     }
-    void keep() { m_isKept = true; }
+    void keep() { m_isRollbackDisabled = true; }
 
 private:
     /// A file that was moved out of the way, and is moved back unless keep() is called.
@@ -150,9 +151,9 @@ private:
     QString m_stagedFolder;
     QString m_folderForReplacedFiles;
     QString m_folder;
-    QStringList m_placedFilePaths;
+    QStringList m_filesMovedToTarget;
     QList<MovedFile> m_movedFiles;
-    bool m_isKept = false;
+    bool m_isRollbackDisabled = false;
 };
 
 /// Removes the temporary folders that crashed or killed exports left in `target`, because they may
@@ -173,60 +174,61 @@ void removeAbandonedStagingFolders(const QString &target)
 bool containsForeignFiles(const QString &folder, const DeploymentInput &work,
                           const QStringList &names)
 {
-    if (const QJsonObject recorded = recordedPlanIdentity(readExportRecord(folder));
+    if (const QJsonObject recorded = recordedPlanIdentity(readExportFileList(folder));
         !recorded.isEmpty())
         return !isSamePlan(planIdentity(work), recorded);
     return std::ranges::any_of(
         names, [&folder](const QString &name) { return QFileInfo::exists(folder + u'/' + name); });
 }
 
-CreatedFolder::CreatedFolder(const QString &path)
+FolderCreationGuard::FolderCreationGuard(const QString &path)
 {
     for (QString folder = path; !QFileInfo::exists(folder); folder = QFileInfo(folder).path())
-        m_createdPaths.append(folder);
-    m_exists = QDir().mkpath(path);
+        m_createdFolderPaths.append(folder);
+    m_folderExists = QDir().mkpath(path);
 }
 
-CreatedFolder::~CreatedFolder()
+FolderCreationGuard::~FolderCreationGuard()
 {
-    if (m_isKept)
+    if (m_isRollbackDisabled)
         return;
-    for (const QString &folder : m_createdPaths) // Innermost first. A non-empty folder stays.
+    for (const QString &folder : m_createdFolderPaths) // Innermost first. A non-empty folder stays.
         QDir().rmdir(folder);
 }
 
 StagedFolder::StagedFolder(const QString &target, const DeploymentInput &work,
                            ForeignExportPolicy otherPlan)
-    : m_target(QDir::cleanPath(QFileInfo(target).absoluteFilePath())),
-      m_targetFolderGuard(m_target),
-      m_stagingFolder(m_target + u"/.das-setup-XXXXXX"_s),
+    : m_targetFolder(QDir::cleanPath(QFileInfo(target).absoluteFilePath())),
+      m_targetFolderGuard(m_targetFolder),
+      m_stagingFolder(m_targetFolder + u"/.das-setup-XXXXXX"_s),
       m_stagingLock(m_stagingFolder.path())
 {
-    removeAbandonedStagingFolders(m_target);
+    removeAbandonedStagingFolders(m_targetFolder);
     if (!m_targetFolderGuard.exists() || !m_stagingFolder.isValid() ||
         !QDir().mkpath(stagedFilesFolder()) || !QDir().mkpath(replacedFilesFolder()))
         m_state = fail(Text::tr("cannot be written to: %1; choose another folder")
                            .arg(m_targetFolderGuard.exists() ? m_stagingFolder.errorString()
                                                              : Text::tr("it cannot be created")),
-                       m_target);
+                       m_targetFolder);
     const QJsonObject owner = planIdentity(work);
-    m_recordLinesWithoutHash =
+    m_fileListLinesWithoutHash =
         kPlanIdentityLinePrefix + QJsonDocument(owner).toJson(QJsonDocument::Compact) + '\n';
-    const QJsonObject recordedPlan = recordedPlanIdentity(readExportRecord(m_target));
-    if (!m_state || recordedPlan.isEmpty() || isSamePlan(owner, recordedPlan))
+    const QJsonObject previousPlanIdentity =
+        recordedPlanIdentity(readExportFileList(m_targetFolder));
+    if (!m_state || previousPlanIdentity.isEmpty() || isSamePlan(owner, previousPlanIdentity))
         return;
-    m_replacesOtherPlan = otherPlan == ForeignExportPolicy::Replace;
-    if (m_replacesOtherPlan)
+    m_replacesExportOfOtherPlan = otherPlan == ForeignExportPolicy::Replace;
+    if (m_replacesExportOfOtherPlan)
         return;
-    const QString file = recordedPlan[u"file"_s].toString();
+    const QString file = previousPlanIdentity[u"file"_s].toString();
     m_state = fail(Text::tr("contains the files of another plan, %1; choose another folder")
-                       .arg(file.isEmpty() ? recordedPlan[u"domain"_s].toString() : file),
-                   m_target);
+                       .arg(file.isEmpty() ? previousPlanIdentity[u"domain"_s].toString() : file),
+                   m_targetFolder);
 }
 
 QString StagedFolder::stage(const QString &name)
 {
-    m_recordLinesWithoutHash += "#" + checksumLineSuffix(name);
+    m_fileListLinesWithoutHash += "#" + checksumLineSuffix(name);
     return addStagingPath(name);
 }
 
@@ -244,13 +246,14 @@ void StagedFolder::add(const QString &name, const QByteArray &bytes,
 {
     if (!m_state)
         return;
-    m_recordLinesWithHash += checksumLineForFile(name, bytes);
+    m_fileListLinesWithHash += checksumLineForFile(name, bytes);
     m_state = writeFile(addStagingPath(name), bytes, permissions);
 }
 
-void StagedFolder::markOutdated(const QString &folder, const QString &pattern)
+void StagedFolder::markFilesAsOutdated(const QString &folder, const QString &pattern)
 {
-    for (const QString &name : QDir(m_target + u'/' + folder).entryList({pattern}, QDir::Files)) {
+    for (const QString &name :
+         QDir(m_targetFolder + u'/' + folder).entryList({pattern}, QDir::Files)) {
         if (!isStaged(folder + name))
             m_outdatedFileNames.append(folder + name);
     }
@@ -261,13 +264,13 @@ void StagedFolder::markOutdated(const QString &folder, const QString &pattern)
 Result<> StagedFolder::checkTargetPaths() const
 {
     for (const QString &name : subfolders()) {
-        const QFileInfo info(m_target + u'/' + name);
+        const QFileInfo info(m_targetFolder + u'/' + name);
         if (info.exists() && !info.isDir())
             return fail(Text::tr("is not a folder; remove it, or choose another folder"),
                         info.filePath());
     }
     for (const QString &name : m_stagedFileNames) {
-        const QFileInfo info(m_target + u'/' + name);
+        const QFileInfo info(m_targetFolder + u'/' + name);
         if (info.isSymLink() || (info.exists() && !info.isFile()))
             return fail(Text::tr("is not a file; remove it, or choose another folder"),
                         info.filePath());
@@ -277,19 +280,19 @@ Result<> StagedFolder::checkTargetPaths() const
 
 /// Returns whether the existing file `name` was edited, or was not created by this plan.
 bool StagedFolder::mustPreserveExistingFile(const QString &name,
-                                            const QByteArray &previousExportRecord) const
+                                            const QByteArray &previousFileList) const
 {
-    if (name == kExportRecordFile)
+    if (name == kExportFileListName)
         return false;
     // Node bundles are recorded without a hash, so edits to them cannot be detected. Preserve an
     // existing bundle file only if the previous export did not write it.
-    if (!m_recordLinesWithHash.contains(checksumLineSuffix(name)))
-        return QFileInfo::exists(m_target + u'/' + name) &&
-               !previousExportRecord.contains(checksumLineSuffix(name));
-    const Result<QByteArray> existingBytes = readFile(m_target + u'/' + name);
+    if (!m_fileListLinesWithHash.contains(checksumLineSuffix(name)))
+        return QFileInfo::exists(m_targetFolder + u'/' + name) &&
+               !previousFileList.contains(checksumLineSuffix(name));
+    const Result<QByteArray> existingBytes = readFile(m_targetFolder + u'/' + name);
     const QByteArray line = checksumLineForFile(name, existingBytes.value_or(QByteArray()));
-    return existingBytes && !m_recordLinesWithHash.contains(line) &&
-           !previousExportRecord.contains(line);
+    return existingBytes && !m_fileListLinesWithHash.contains(line) &&
+           !previousFileList.contains(line);
 }
 
 /// Returns the folders of the staged files, with each parent before its children.
@@ -308,40 +311,41 @@ QStringList StagedFolder::subfolders() const
 Result<QStringList> StagedFolder::place()
 {
     if (m_state)
-        m_state = writeFile(addStagingPath(kExportRecordFile),
-                            m_recordLinesWithHash + m_recordLinesWithoutHash, kPublicFileMode);
+        m_state = writeFile(addStagingPath(kExportFileListName),
+                            m_fileListLinesWithHash + m_fileListLinesWithoutHash, kPublicFileMode);
     if (!m_state)
         return tl::unexpected(m_state.error());
     if (const Result<> pathCheck = checkTargetPaths(); !pathCheck)
         return tl::unexpected(pathCheck.error());
-    const QByteArray previousExportRecord = readExportRecord(m_target);
-    std::list<CreatedFolder> createdFolders; // Inner folders come first, so they are removed first.
+    const QByteArray previousFileList = readExportFileList(m_targetFolder);
+    std::list<FolderCreationGuard>
+        createdFolders; // Inner folders come first, so they are removed first.
     for (const QString &folder : subfolders()) {
-        createdFolders.emplace_front(m_target + u'/' + folder);
+        createdFolders.emplace_front(m_targetFolder + u'/' + folder);
         QDir().mkpath(replacedFilesFolder() + u'/' + folder);
     }
-    FileMoveTransaction fileMoves(stagedFilesFolder(), replacedFilesFolder(), m_target);
+    FileMoveTransaction fileMoves(stagedFilesFolder(), replacedFilesFolder(), m_targetFolder);
     QStringList paths;
     for (const QString &name : std::as_const(m_stagedFileNames)) {
-        const bool keepsExisting = mustPreserveExistingFile(
-            name, m_replacesOtherPlan ? QByteArray() : previousExportRecord);
-        if (const Result<> placed = fileMoves.place(name, keepsExisting); !placed)
+        const bool backsUpExistingFile = mustPreserveExistingFile(
+            name, m_replacesExportOfOtherPlan ? QByteArray() : previousFileList);
+        if (const Result<> placed = fileMoves.place(name, backsUpExistingFile); !placed)
             return tl::unexpected(placed.error());
-        paths.append(m_target + u'/' + name);
-        if (keepsExisting)
+        paths.append(m_targetFolder + u'/' + name);
+        if (backsUpExistingFile)
             paths.append(paths.last() + kBackupCopySuffix);
     }
     paths.removeLast(); // Do not report the export's own bookkeeping file, which comes last.
     for (const QString &name : std::as_const(m_outdatedFileNames)) {
-        const QString path = m_target + u'/' + name;
-        if (!previousExportRecord.contains(checksumLineSuffix(name)))
+        const QString path = m_targetFolder + u'/' + name;
+        if (!previousFileList.contains(checksumLineSuffix(name)))
             continue; // Leave files alone that no earlier export wrote.
         paths.append(path + kBackupCopySuffix);
         if (const Result<> movedAside = fileMoves.moveAside(path, paths.last()); !movedAside)
             return tl::unexpected(movedAside.error());
     }
     fileMoves.keep();
-    for (CreatedFolder &folder : createdFolders)
+    for (FolderCreationGuard &folder : createdFolders)
         folder.keep();
     m_targetFolderGuard.keep();
     return paths;

@@ -32,19 +32,19 @@ bool containsForeignFiles(const QString &folder, const DeploymentInput &work,
                           const QStringList &names);
 
 /// Creates a folder and its missing parents. The destructor removes them unless keep() was called.
-class CreatedFolder {
+class FolderCreationGuard {
 public:
-    explicit CreatedFolder(const QString &path);
-    ~CreatedFolder();
-    Q_DISABLE_COPY_MOVE(CreatedFolder)
+    explicit FolderCreationGuard(const QString &path);
+    ~FolderCreationGuard();
+    Q_DISABLE_COPY_MOVE(FolderCreationGuard)
 
-    bool exists() const { return m_exists; }
-    void keep() { m_isKept = true; }
+    bool exists() const { return m_folderExists; }
+    void keep() { m_isRollbackDisabled = true; }
 
 private:
-    QStringList m_createdPaths;
-    bool m_exists = false;
-    bool m_isKept = false;
+    QStringList m_createdFolderPaths;
+    bool m_folderExists = false;
+    bool m_isRollbackDisabled = false;
 };
 
 /// Adds files to a target folder and its subfolders in one transaction. The files are first written
@@ -58,8 +58,8 @@ public:
 
     /// Returns the first error that occurred while preparing the folder or in add().
     const Result<> &check() const { return m_state; }
-    QString target() const { return m_target; }
-    bool replacesOtherPlan() const { return m_replacesOtherPlan; }
+    QString target() const { return m_targetFolder; }
+    bool replacesExportOfOtherPlan() const { return m_replacesExportOfOtherPlan; }
     bool isStaged(const QString &name) const { return m_stagedFileNameSet.contains(name); }
     /// Registers the file `name`, a path relative to the target, and returns the temporary path to
     /// which the caller must write it.
@@ -70,7 +70,7 @@ public:
     /// Marks the files that match the wildcard `pattern` in the subfolder `folder` ("" or
     /// "cluster/") as outdated, unless this export writes them again. place() renames outdated
     /// files of an earlier export, so that nobody uses them by mistake.
-    void markOutdated(const QString &folder, const QString &pattern);
+    void markFilesAsOutdated(const QString &folder, const QString &pattern);
     /// Moves all prepared files into the target folder, or restores the previous files on failure.
     /// Existing files that are edited, outdated or not from this plan are renamed to backup copies.
     /// Returns the paths of the new files and of those copies.
@@ -79,27 +79,26 @@ public:
 private:
     QString addStagingPath(const QString &name);
     Result<> checkTargetPaths() const;
-    bool mustPreserveExistingFile(const QString &name,
-                                  const QByteArray &previousExportRecord) const;
+    bool mustPreserveExistingFile(const QString &name, const QByteArray &previousFileList) const;
     QStringList subfolders() const;
     QString stagedFilesFolder() const { return m_stagingFolder.filePath(u"new"_s); }
     QString replacedFilesFolder() const { return m_stagingFolder.filePath(u"old"_s); }
 
-    QString m_target;
-    CreatedFolder m_targetFolderGuard;
+    QString m_targetFolder;
+    FolderCreationGuard m_targetFolderGuard;
     QTemporaryDir m_stagingFolder; ///< Inside the target, so that files can be moved atomically.
     FolderLock m_stagingLock;      ///< Shows other processes that the staging folder is in use.
     Result<> m_state;
-    bool m_replacesOtherPlan = false;
+    bool m_replacesExportOfOtherPlan = false;
     QStringList m_stagedFileNames;
     QSet<QString> m_stagedFileNameSet; ///< The names of the staged files, for fast lookup.
     QStringList m_outdatedFileNames;
     /// The "hash  name" lines that record the files passed to add(). They are saved in the target
     /// folder, so that the next export can detect edits.
-    QByteArray m_recordLinesWithHash;
+    QByteArray m_fileListLinesWithHash;
     /// The remaining lines of the saved record of this export: the line that identifies the plan,
     /// and one line without a hash for each file passed to stage().
-    QByteArray m_recordLinesWithoutHash;
+    QByteArray m_fileListLinesWithoutHash;
 };
 
 } // namespace das

@@ -30,7 +30,7 @@ QString secureVaultEncryptionText(const ProductProfile &profile, const ClusterPl
     return text;
 }
 
-QString secureVaultStartText(const ProductProfile &profile, const ClusterPlan &plan)
+QString secureVaultStartInstructions(const ProductProfile &profile, const ClusterPlan &plan)
 {
     if (!plan.cluster.usesSecureVault)
         return {};

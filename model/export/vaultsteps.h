@@ -21,7 +21,7 @@ QString secureVaultEncryptionText(const ProductProfile &profile, const ClusterPl
 
 /// Returns Markdown that explains how to provide the keystore password for each start, or an empty
 /// string if the plan does not use Secure Vault (facts: vault, start).
-QString secureVaultStartText(const ProductProfile &profile, const ClusterPlan &plan);
+QString secureVaultStartInstructions(const ProductProfile &profile, const ClusterPlan &plan);
 
 /// Returns the note that `node.sh undo` needs --force, or an empty string if the plan does not use
 /// Secure Vault.

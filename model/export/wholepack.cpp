@@ -67,17 +67,17 @@ Result<> checkPackUnchanged(const ProductPackZip &pack,
 
 Result<> checkPackIntegrity(const ProductPackZip &pack, const CancelCheck &isCancelled)
 {
-    const QDir cache(QStandardPaths::writableLocation(QStandardPaths::GenericCacheLocation) +
-                     u"/das-setup"_s);
-    const QString lastVerifiedZipStampFile = cache.filePath(u"sound-pack"_s);
+    const QDir cacheFolder(QStandardPaths::writableLocation(QStandardPaths::GenericCacheLocation) +
+                           u"/das-setup"_s);
+    const QString lastVerifiedZipStampFile = cacheFolder.filePath(u"sound-pack"_s);
     const QByteArray zipModificationStamp = modificationStamp(pack.zip);
     if (!zipModificationStamp.isEmpty() &&
         readRegularFile(lastVerifiedZipStampFile) == zipModificationStamp)
         return {};
-    Result<> checkResult = checkZip(pack.zip, isCancelled);
+    Result<> checkResult = verifyZipChecksums(pack.zip, isCancelled);
     // Remember that this zip passed the check. Errors are ignored, because they only cause the
     // check to be repeated next time.
-    if (checkResult && !isCancelled() && cache.mkpath(u"."_s))
+    if (checkResult && !isCancelled() && cacheFolder.mkpath(u"."_s))
         static_cast<void>(
             writeFile(lastVerifiedZipStampFile, zipModificationStamp, kPublicFileMode));
     return checkResult;

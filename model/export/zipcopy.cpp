@@ -14,7 +14,7 @@ namespace das {
 
 namespace {
 
-constexpr qsizetype kZipCheckChunkBytes = 1024LL * 1024;
+constexpr qsizetype kZipReadChunkBytes = 1024LL * 1024;
 
 /// The cancel callback of libzip. Returns 1 if the CancelCheck in `isCancelled` requests a stop.
 int zipCancelCallback(zip_t * /*archive*/, void *isCancelled)
@@ -30,7 +30,9 @@ int zipCancelCallback(zip_t * /*archive*/, void *isCancelled)
 /// write errors are reported immediately.
 class CopyingZipSource {
 public:
-    CopyingZipSource(QFile &original, QFile &copy) : m_original(original), m_copy(copy)
+    CopyingZipSource(QFile &original, QFile &copy)
+        : m_originalZipFile(original),
+          m_outputZipFile(copy)
     {
         zip_error_init(&m_error);
     }
@@ -47,8 +49,8 @@ private:
     /// Returns `result`. If it is negative, records the libzip error `code` and errno.
     zip_int64_t recordErrorIfNegative(qint64 result, int code);
 
-    QFile &m_original;
-    QFile &m_copy;
+    QFile &m_originalZipFile;
+    QFile &m_outputZipFile;
     zip_error_t m_error{};
 };
 
@@ -62,7 +64,7 @@ Result<ZipArchive> CopyingZipSource::open()
     ZipArchive archive(source ? zip_open_from_source(source.get(), 0, &m_error) : nullptr);
     if (!archive)
         return fail(Text::tr("cannot be read: %1").arg(zipErrorText(&m_error)),
-                    m_original.fileName());
+                    m_originalZipFile.fileName());
     static_cast<void>(source.release()); // The archive now owns the source.
     return archive;
 }
@@ -74,25 +76,26 @@ zip_int64_t CopyingZipSource::execute(zip_source_cmd_t command, void *data, zip_
         return ZIP_SOURCE_SUPPORTS_WRITABLE;
     case ZIP_SOURCE_STAT: {
         auto *status = static_cast<zip_stat_t *>(data);
-        status->size = zip_uint64_t(m_original.size());
+        status->size = zip_uint64_t(m_originalZipFile.size());
         status->valid |= ZIP_STAT_SIZE;
         return sizeof(zip_stat_t);
     }
     case ZIP_SOURCE_READ:
-        return recordErrorIfNegative(m_original.read(static_cast<char *>(data), qint64(length)),
-                                     ZIP_ER_READ);
+        return recordErrorIfNegative(
+            m_originalZipFile.read(static_cast<char *>(data), qint64(length)), ZIP_ER_READ);
     case ZIP_SOURCE_SEEK:
-        return seek(m_original, data, length);
+        return seek(m_originalZipFile, data, length);
     case ZIP_SOURCE_TELL:
-        return m_original.pos();
+        return m_originalZipFile.pos();
     case ZIP_SOURCE_WRITE: {
-        const qint64 written = m_copy.write(static_cast<const char *>(data), qint64(length));
+        const qint64 written =
+            m_outputZipFile.write(static_cast<const char *>(data), qint64(length));
         return recordErrorIfNegative(std::cmp_equal(written, length) ? written : -1, ZIP_ER_WRITE);
     }
     case ZIP_SOURCE_SEEK_WRITE:
-        return seek(m_copy, data, length);
+        return seek(m_outputZipFile, data, length);
     case ZIP_SOURCE_TELL_WRITE:
-        return m_copy.pos();
+        return m_outputZipFile.pos();
     case ZIP_SOURCE_ERROR:
         return zip_error_to_data(&m_error, data, length);
     default: // The caller opens, closes and removes the files.
@@ -115,8 +118,8 @@ zip_int64_t CopyingZipSource::recordErrorIfNegative(qint64 result, int code)
 }
 
 /// Writes the zip `original` to `copy`, with `files` replaced or added.
-Result<> writeChangedCopy(QFile &original, QFile &copy, const QList<BundleFile> &files,
-                          CancelCheck isCancelled)
+Result<> writeModifiedZipCopy(QFile &original, QFile &copy, const QList<BundleFile> &files,
+                              CancelCheck isCancelled)
 {
     CopyingZipSource source(original, copy);
     Result<ZipArchive> opened = source.open();
@@ -166,20 +169,20 @@ Result<QString> findZipTopFolder(const QString &zip)
     });
 }
 
-Result<> checkZip(const QString &zip, const CancelCheck &isCancelled)
+Result<> verifyZipChecksums(const QString &zip, const CancelCheck &isCancelled)
 {
     const Result<ZipArchive> opened = openZip(zip);
     if (!opened)
         return tl::unexpected(opened.error());
     zip_t *archive = opened->get();
-    QByteArray buffer(kZipCheckChunkBytes, Qt::Uninitialized);
+    QByteArray buffer(kZipReadChunkBytes, Qt::Uninitialized);
     const zip_int64_t count = zip_get_num_entries(archive, 0);
     for (zip_uint64_t index = 0; std::cmp_less(index, count); ++index) {
         const ZipFile file(zip_fopen_index(archive, index, 0));
         zip_int64_t bytesRead = file ? 1 : -1;
         // libzip verifies the checksum when it reaches the end of the entry.
         while (bytesRead > 0 && !isCancelled())
-            bytesRead = zip_fread(file.get(), buffer.data(), kZipCheckChunkBytes);
+            bytesRead = zip_fread(file.get(), buffer.data(), kZipReadChunkBytes);
         if (bytesRead < 0)
             return fail(Text::tr("\"%1\" is damaged: %2; download the pack again")
                             .arg(QString::fromUtf8(zip_get_name(archive, index, 0)),
@@ -190,8 +193,8 @@ Result<> checkZip(const QString &zip, const CancelCheck &isCancelled)
     return {};
 }
 
-Result<> copyZip(const QString &zip, const QList<BundleFile> &files, const QString &path,
-                 const CancelCheck &isCancelled)
+Result<> copyZipWithFiles(const QString &zip, const QList<BundleFile> &files, const QString &path,
+                          const CancelCheck &isCancelled)
 {
     QFile original(zip);
     if (!original.open(QIODevice::ReadOnly))
@@ -200,7 +203,7 @@ Result<> copyZip(const QString &zip, const QList<BundleFile> &files, const QStri
     if (!copy.open(QIODevice::WriteOnly | QIODevice::NewOnly | QIODevice::Unbuffered,
                    kPrivateFileMode))
         return fail(Text::tr("cannot be written: %1").arg(copy.errorString()), path);
-    Result<> written = writeChangedCopy(original, copy, files, isCancelled);
+    Result<> written = writeModifiedZipCopy(original, copy, files, isCancelled);
     if (!written)
         copy.remove();
     return written;

@@ -34,19 +34,19 @@ tl::unexpected<Error> zipFailure(zip_error_t *error, const QString &path)
     return fail(Text::tr("cannot be added to the zip: %1").arg(zipErrorText(error)), path);
 }
 
-Result<> addToZip(zip_t *archive, const QString &name, const BundleFile &file, zip_uint32_t level,
-                  ZipSource compressed)
+Result<> addToZip(zip_t *archive, const QString &name, const BundleFile &file,
+                  zip_uint32_t compressionLevel, ZipSource compressed)
 {
     ZipSource source = compressed ? std::move(compressed) : createZipSource(archive, file);
     if (!source)
         return zipFailure(zip_get_error(archive), file.path);
-    const zip_int64_t addedIndex =
+    const zip_int64_t newEntryIndex =
         zip_file_add(archive, name.toUtf8().constData(), source.get(), ZIP_FL_ENC_UTF_8);
-    if (addedIndex < 0)
+    if (newEntryIndex < 0)
         return zipFailure(zip_get_error(archive), file.path);
     static_cast<void>(source.release()); // The archive now owns the source.
-    const auto index = static_cast<zip_uint64_t>(addedIndex);
-    if (zip_set_file_compression(archive, index, ZIP_CM_DEFLATE, level) != 0 ||
+    const auto index = static_cast<zip_uint64_t>(newEntryIndex);
+    if (zip_set_file_compression(archive, index, ZIP_CM_DEFLATE, compressionLevel) != 0 ||
         zip_file_set_dostime(archive, index, kFixedZipEntryTime, kFixedZipEntryDate, 0) != 0 ||
         zip_file_set_external_attributes(archive, index, 0, ZIP_OPSYS_UNIX,
                                          unixZipAttributes(file)) != 0)

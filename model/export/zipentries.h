@@ -13,7 +13,8 @@ inline constexpr zip_uint32_t kBestCompressionLevel = 9;
 /// `compressed` is set, it provides the data instead of `file`. libzip reads the data only when the
 /// archive is closed, so it must remain valid until then.
 Result<> addToZip(zip_t *archive, const QString &name, const BundleFile &file,
-                  zip_uint32_t level = kBestCompressionLevel, ZipSource compressed = nullptr);
+                  zip_uint32_t compressionLevel = kBestCompressionLevel,
+                  ZipSource compressed = nullptr);
 
 /// Replaces the contents of an entry with those of `file`. The entry keeps its name and date. It
 /// also keeps its permissions, unless `file` is private.

@@ -45,8 +45,8 @@ Result<ZipArchive> openZipFromBytes(const QByteArray &bytes, zip_error_t *error)
 ///
 /// Also returns nullptr for an empty file. With libzip 1.10 and later, copying an empty entry gives
 /// other bytes than adding it, which would make the zip irreproducible.
-ZipSource reusableCompressedSource(const Zip &previous, zip_t *previousArchive,
-                                   const BundleFile &file, zip_t *archive)
+ZipSource reuseCompressedEntry(const Zip &previous, zip_t *previousArchive, const BundleFile &file,
+                               zip_t *archive)
 {
     const auto found = std::ranges::find(previous.files, file.path, &BundleFile::path);
     if (file.bytes.isEmpty() || found == previous.files.end() || found->bytes != file.bytes)
@@ -78,7 +78,7 @@ Result<Zip> createZipInMemory(const QList<BundleFile> &files, const Zip &previou
     for (const BundleFile &file : files) {
         if (const Result<> added = addToZip(
                 archive.get(), file.path, file, kFastCompressionLevel,
-                reusableCompressedSource(previous, previousArchive->get(), file, archive.get()));
+                reuseCompressedEntry(previous, previousArchive->get(), file, archive.get()));
             !added)
             return tl::unexpected(added.error());
     }
