@@ -39,8 +39,9 @@ QStringList listArtifactFiles(const QDir &artifactTypeFolder)
 
 QString artifactFolder(const ProductProfile &profile)
 {
-    const QString serverFolder = profile.analyticsFolder();
-    return (serverFolder.isEmpty() ? serverFolder : serverFolder + u'/') +
+    const QString analyticsServerFolder = profile.analyticsFolder();
+    return (analyticsServerFolder.isEmpty() ? analyticsServerFolder
+                                            : analyticsServerFolder + u'/') +
            u"repository/deployment/server"_s;
 }
 

@@ -114,7 +114,7 @@ void readDatasourceReferences(PackFiles &files, const ProductProfile &profile, H
         {u"users"_s, files.value(u"users.dataSource"_s)},
         {u"metrics"_s, files.value(u"metrics.dataSource"_s)},
         {u"processedData"_s, files.value(u"store.processed.dataSource"_s)}};
-    for (const Mount &mount : QList{home.mountAt(kGovernanceMountPath)} + home.mounts) {
+    for (const RegistryMount &mount : QList{home.mountAt(kGovernanceMountPath)} + home.mounts) {
         if (mount.dataSource.exists && !home.datasourceNamesByDatabase.contains(u"registry"_s))
             home.datasourceNamesByDatabase[u"registry"_s] = mount.dataSource;
     }
@@ -173,7 +173,7 @@ void readEventProcessorMode(PackFiles &files, Home &home)
     const auto isHighAvailabilityMode = [](const QString &name) {
         return name.toUpper() == "HA"_L1;
     };
-    bool hasSeenHighAvailability = false;
+    bool hasSeenHaModeElement = false;
     for (const ConfigElement &mode : files.xmlDocument(u"event-processor.xml"_s)
                                          .findAll(u"/eventProcessorConfiguration/mode"_s)) {
         const QString name = mode.value(u"@name"_s).text;
@@ -181,8 +181,8 @@ void readEventProcessorMode(PackFiles &files, Home &home)
         if (!home.eventProcessorMode.exists && (isModeEnabled || isHighAvailabilityMode(name)))
             home.eventProcessorMode = {isModeEnabled ? name : QString(), mode.place(),
                                        isModeEnabled};
-        hasSeenHighAvailability |= isHighAvailabilityMode(name);
-        if (isModeEnabled && !hasSeenHighAvailability && isUsableInXmlPath(name))
+        hasSeenHaModeElement |= isHighAvailabilityMode(name);
+        if (isModeEnabled && !hasSeenHaModeElement && isUsableInXmlPath(name))
             home.names.enabledModesBeforeHaMode.append(name);
     }
     home.isHaWorker = isHighAvailabilityMode(home.eventProcessorMode.text) &&
@@ -235,14 +235,14 @@ void collectDatasourceNames(Home &home)
 
 /// Stores the IDs of the <remoteInstance> elements and the names of the <dbConfig> elements of
 /// registry.xml in `home.names`, so that a deployment does not rename them.
-void collectRegistryNames(Home &home)
+void collectRegistryElementNames(Home &home)
 {
-    const auto hasUsableDatasource = [](const Mount &mount) {
+    const auto hasUsableDatasource = [](const RegistryMount &mount) {
         return mount.dataSource.exists && isUsableInXmlPath(mount.remoteInstanceId.text) &&
                isUsableInXmlPath(mount.dbConfig.text);
     };
-    const Mount governanceMount = home.mountAt(kGovernanceMountPath);
-    const Mount configMount = home.mountAt(kConfigMountPath);
+    const RegistryMount governanceMount = home.mountAt(kGovernanceMountPath);
+    const RegistryMount configMount = home.mountAt(kConfigMountPath);
     const bool hasSeparateConfigDatabase =
         governanceMount.dataSource.exists &&
         configMount.dataSource.text != governanceMount.dataSource.text;
@@ -299,11 +299,11 @@ const InstalledDatasource *Home::datasourceForDatabase(const QString &databaseKe
                           datasourceNamesByDatabase.value(databaseKey).text);
 }
 
-Mount Home::mountAt(const QString &path) const
+RegistryMount Home::mountAt(const QString &path) const
 {
     const auto found = std::ranges::find_if(
-        mounts, [&path](const Mount &mount) { return mount.path.text == path; });
-    return found == mounts.end() ? Mount() : *found;
+        mounts, [&path](const RegistryMount &mount) { return mount.path.text == path; });
+    return found == mounts.end() ? RegistryMount() : *found;
 }
 
 // The class name is not trimmed before the comparison, because the WSO2 server does not trim it
@@ -327,7 +327,7 @@ Home readHome(PackFiles &files, const ProductProfile &profile)
     readEventProcessorMode(files, home);
     readEventPurgingSettings(files, home);
     collectDatasourceNames(home);
-    collectRegistryNames(home);
+    collectRegistryElementNames(home);
     collectRecordStoreNames(home);
     if (const ConfigValue count = files.value(u"tasks.serverCount"_s); count.exists)
         home.names.taskServerCount = count.text.toInt();

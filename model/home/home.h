@@ -24,7 +24,7 @@ struct InstalledDatasource : DatasourceInfo {
 ///
 /// A mount refers to a <remoteInstance>, which refers to a <dbConfig>, which names a datasource. If
 /// a reference is broken, the values after it are empty (facts: registry, shared registry).
-struct Mount {
+struct RegistryMount {
     ConfigValue path, remoteInstanceId, cacheId, dbConfig, dataSource;
     /// True if the mount's cache ID has the form "user@url" with the user and JDBC URL of the
     /// datasource, for example "das@jdbc:mysql://db1/reg".
@@ -40,7 +40,7 @@ struct Home {
     /// "users". A value is a datasource name or a JNDI name. Unused optional databases have no
     /// entry.
     QMap<QString, ConfigValue> datasourceNamesByDatabase;
-    QList<Mount> mounts;
+    QList<RegistryMount> mounts;
     /// The datasource name of each event or index store, keyed by a store name such as
     /// "EVENT_STORE".
     QMap<QString, ConfigValue> datasourceNamesByStore;
@@ -63,8 +63,8 @@ struct Home {
     /// Returns the datasource that the node uses for a database of the plan, such as "users", or
     /// nullptr if there is none.
     const InstalledDatasource *datasourceForDatabase(const QString &databaseKey) const;
-    /// Returns the first mount of a registry path, or an empty Mount if the path is not mounted.
-    Mount mountAt(const QString &path) const;
+    /// Returns the first mount of a registry path, or an empty one if the path is not mounted.
+    RegistryMount mountAt(const QString &path) const;
 };
 
 /// Returns "database" or "hbase" for the Java class that implements a DAS record store (a storage

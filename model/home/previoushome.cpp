@@ -15,18 +15,18 @@ namespace das {
 
 namespace {
 
-const QString kMovedToMarkerPath = u"/das-setup-backup/moved-to"_s;
+const QString kRedirectMarkerPath = u"/das-setup-backup/moved-to"_s;
 
 /// Returns true if a server has run in `folder` or was deployed there, so that it is not just an
 /// unpacked product pack.
 bool isUsedInstallationFolder(const ProductProfile &profile, const QString &folder)
 {
-    const QStringList markerFiles =
+    const QStringList filesIndicatingUse =
         profile.traits.indexNodeIdPaths +
         QStringList{profile.analyticsFolder() + u"/repository/logs/wso2carbon.log"_s,
                     profile.analyticsFolder() + u"/wso2carbon.pid"_s,
                     u"das-setup-backup/pack-files"_s, u"das-setup-backup/received-files"_s};
-    return std::ranges::any_of(markerFiles, [&folder](const QString &markerFile) {
+    return std::ranges::any_of(filesIndicatingUse, [&folder](const QString &markerFile) {
         return QFileInfo::exists(folder + u'/' + markerFile);
     });
 }
@@ -86,20 +86,20 @@ std::optional<FolderMove> plannedFolderMove(const NodePlan &node)
 
 QString findFolderMovedTo(const ProductProfile &profile, const QString &home)
 {
-    if (!QFileInfo::exists(home + kMovedToMarkerPath))
+    if (!QFileInfo::exists(home + kRedirectMarkerPath))
         return {};
     QStringList visitedFolders{QFileInfo(home).canonicalFilePath()};
     while (const Result<QByteArray> text =
-               readRegularFile(visitedFolders.last() + kMovedToMarkerPath)) {
-        const QFileInfo nextFolder(QString::fromUtf8(*text).section(u'\n', 0, 0));
+               readRegularFile(visitedFolders.last() + kRedirectMarkerPath)) {
+        const QFileInfo redirectTarget(QString::fromUtf8(*text).section(u'\n', 0, 0));
         // After a product update, a marker file in the old installation folder names the new
         // folder. Accept the new folder only if both have the same owner, so that a forged marker
         // cannot redirect DAS Setup to another user's files.
-        if (!nextFolder.isAbsolute() || visitedFolders.contains(nextFolder.filePath()) ||
-            nextFolder.ownerId() != QFileInfo(home).ownerId() ||
-            !isUsedInstallationFolder(profile, nextFolder.filePath()))
+        if (!redirectTarget.isAbsolute() || visitedFolders.contains(redirectTarget.filePath()) ||
+            redirectTarget.ownerId() != QFileInfo(home).ownerId() ||
+            !isUsedInstallationFolder(profile, redirectTarget.filePath()))
             break;
-        visitedFolders.append(nextFolder.filePath());
+        visitedFolders.append(redirectTarget.filePath());
     }
     return visitedFolders.size() > 1 ? visitedFolders.last() : QString();
 }
@@ -119,7 +119,7 @@ QString PreviousInstallationFinder::previousInstallationFolderOf(const NodePlan 
     if (!origin.host.isEmpty() && origin.host != QSysInfo::machineHostName())
         return {};
     if (isUsedInstallationFolder(m_profile, node.home) ||
-        QFileInfo::exists(node.home + kMovedToMarkerPath))
+        QFileInfo::exists(node.home + kRedirectMarkerPath))
         return findFolderMovedTo(m_profile, node.home);
     for (const QString &candidate : candidateFoldersFor(node, origin.home)) {
         if (!isInstallationOfNode(node, candidate))
