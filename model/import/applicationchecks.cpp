@@ -18,16 +18,16 @@ struct BaselineArtifact {
 /// that has the artifact, preferring a node on which its hash is known.
 QMap<QString, BaselineArtifact> baselineArtifactsByPath(const QList<ImportedInstallation> &homes)
 {
-    QMap<QString, BaselineArtifact> applicationsByPath;
+    QMap<QString, BaselineArtifact> baselineByPath;
     for (const ImportedInstallation &home : homes) {
-        const ArtifactHashes applications = home.applications.value_or(ArtifactHashes());
-        for (const auto &[path, hash] : applications.asKeyValueRange()) {
-            if (!applicationsByPath.contains(path) ||
-                (applicationsByPath[path].hash.isEmpty() && !hash.isEmpty()))
-                applicationsByPath.insert(path, {hash, home.id});
+        const ArtifactHashes artifactHashes = home.artifactHashes.value_or(ArtifactHashes());
+        for (const auto &[path, hash] : artifactHashes.asKeyValueRange()) {
+            if (!baselineByPath.contains(path) ||
+                (baselineByPath[path].hash.isEmpty() && !hash.isEmpty()))
+                baselineByPath.insert(path, {hash, home.id});
         }
     }
-    return applicationsByPath;
+    return baselineByPath;
 }
 
 } // namespace
@@ -40,18 +40,18 @@ void compareDeployedArtifacts(ImportState &state)
     const auto relativeArtifactPath = [&folder](const QString &path) {
         return path.mid(folder.size() + 1);
     };
-    const QMap<QString, BaselineArtifact> applicationsByPath = baselineArtifactsByPath(state.homes);
+    const QMap<QString, BaselineArtifact> baselineByPath = baselineArtifactsByPath(state.homes);
     for (const ImportedInstallation &home : std::as_const(state.homes)) {
-        if (!home.applications)
+        if (!home.artifactHashes)
             continue;
         QMap<QString, QStringList> missingArtifactsByReferenceNode;
         QMap<QString, QStringList> differingArtifactsByReferenceNode;
-        for (const auto &[path, reference] : applicationsByPath.asKeyValueRange()) {
-            const auto hashOnNode = home.applications->constFind(path);
-            if (hashOnNode == home.applications->cend())
+        for (const auto &[path, reference] : baselineByPath.asKeyValueRange()) {
+            const auto artifactHashOnNode = home.artifactHashes->constFind(path);
+            if (artifactHashOnNode == home.artifactHashes->cend())
                 missingArtifactsByReferenceNode[reference.nodeId].append(
                     relativeArtifactPath(path));
-            else if (!hashOnNode->isEmpty() && *hashOnNode != reference.hash)
+            else if (!artifactHashOnNode->isEmpty() && *artifactHashOnNode != reference.hash)
                 differingArtifactsByReferenceNode[reference.nodeId].append(
                     relativeArtifactPath(path));
         }

@@ -33,8 +33,8 @@ bool wouldEditChangeValue(const ConfigValue &value, const EditOp &op, const QStr
            (op.verb == EditVerb::Uncomment || (op.verb == EditVerb::Set && value.exists));
 }
 
-IssueDraft plannedChangeIssue(const EditRule &editRule, const ImportedInstallation &home,
-                              const QString &currentValue, const QString &plannedValue)
+IssueDraft issueForPlannedChange(const EditRule &editRule, const ImportedInstallation &home,
+                                 const QString &currentValue, const QString &plannedValue)
 {
     const QString reason = translateProfileText(editRule.op.reason);
     const bool dependsOnGuessedRoles =
@@ -106,9 +106,9 @@ ConfigValue ImportState::resolveByMajority(const NodeValues &nodeValues, const Q
 {
     ConfigValue majorityValue = mostCommonValue(nodeValues);
     const QStringList nodeIds = nodeIdsWithValue(majorityValue.text, nodeValues);
-    const QString majorityNodesPhrase = nodeIds.size() <= 2
-                                            ? Text::tr("on %1").arg(nodeIds.join(u", "_s))
-                                            : Text::tr("on %1 others").arg(nodeIds.size());
+    const QString majorityNodesText = nodeIds.size() <= 2
+                                          ? Text::tr("on %1").arg(nodeIds.join(u", "_s))
+                                          : Text::tr("on %1 others").arg(nodeIds.size());
     for (const NodeValue &nodeValue : nodeValues) {
         const ConfigValue &value = nodeValue.value;
         // The same wrong value in several places of one node is reported as a single issue.
@@ -129,7 +129,7 @@ ConfigValue ImportState::resolveByMajority(const NodeValues &nodeValues, const Q
             {issueId,
              Text::tr(R"(%1: %2 is "%3", but "%4" %5)")
                  .arg(nodeValue.home->id, settingName, value.text, majorityValue.text,
-                      majorityNodesPhrase),
+                      majorityNodesText),
              Text::tr("All nodes must use the same value."),
              Text::tr("Set \"%1\" there, or this value on all others").arg(majorityValue.text)});
         if (!planKey.isEmpty())
@@ -143,8 +143,8 @@ void ImportState::addImportSummaryRows(const QString &settingName, const NodeVal
 {
     QSet<QString> valuesToSkip{defaultValue, {}};
     for (const NodeValue &nodeValue : nodeValues) {
-        const bool isUnsetNumber = !nodeValue.value.exists && nodeValue.value.text == "0"_L1;
-        if (isUnsetNumber || valuesToSkip.contains(nodeValue.value.text))
+        const bool isZeroByDefault = !nodeValue.value.exists && nodeValue.value.text == "0"_L1;
+        if (isZeroByDefault || valuesToSkip.contains(nodeValue.value.text))
             continue;
         valuesToSkip.insert(nodeValue.value.text);
         const QStringList nodeIds = nodeIdsWithValue(nodeValue.value.text, nodeValues);
@@ -176,9 +176,10 @@ void reportPlannedChanges(ImportState &state)
             const QString plannedValue = fillPlaceholders(editRule.op.value, templateVariables);
             if (wouldEditChangeValue(value, editRule.op, plannedValue) &&
                 !state.hasIssueAt(value.place))
-                state.addIssue(home, value.place,
-                               plannedChangeIssue(editRule, home, withoutUrlPassword(value.text),
-                                                  withoutUrlPassword(plannedValue).simplified()));
+                state.addIssue(
+                    home, value.place,
+                    issueForPlannedChange(editRule, home, withoutUrlPassword(value.text),
+                                          withoutUrlPassword(plannedValue).simplified()));
         }
     }
 }

@@ -24,9 +24,9 @@ QString displayableName(const QString &name)
 /// Returns the name that tells an XML element apart from its siblings: its name, key or path
 /// attribute, or the text of its <name> child. Returns an empty string if there is none, or if the
 /// name was replaced by a numbered placeholder when secrets were masked.
-QString distinguishingValue(const XmlIndex &index, const XmlElement &element)
+QString identifyingNameOfElement(const XmlIndex &index, const XmlElement &element)
 {
-    static const QRegularExpression numberedPlaceholder(u"__kept_[1-9]"_s);
+    static const QRegularExpression maskedSecretRegex(u"__kept_[1-9]"_s);
     QStringList candidates;
     for (const QString &name : {u"name"_s, u"key"_s, u"path"_s}) {
         if (const XmlAttribute *attribute = element.attribute(name))
@@ -36,7 +36,7 @@ QString distinguishingValue(const XmlIndex &index, const XmlElement &element)
         if (index.element(child).name.compare("name"_L1, Qt::CaseInsensitive) == 0)
             candidates.append(index.element(child).text.trimmed());
     }
-    return candidates.value(0).contains(numberedPlaceholder) ? QString() : candidates.value(0);
+    return candidates.value(0).contains(maskedSecretRegex) ? QString() : candidates.value(0);
 }
 
 QList<FileSetting> xmlSettings(const SourceText &source, const LineTable &lines)
@@ -44,14 +44,14 @@ QList<FileSetting> xmlSettings(const SourceText &source, const LineTable &lines)
     const XmlIndex index = XmlIndex::build(source).value_or(XmlIndex());
     QList<FileSetting> settings;
     QStringList keysByElementId;
-    QHash<QString, int> countByKey;
+    QHash<QString, int> occurrenceCountByKey;
     for (const XmlElement &element : index.elements()) {
         const QString parentKey = keysByElementId.value(element.parent);
-        const QString label = distinguishingValue(index, element);
+        const QString label = identifyingNameOfElement(index, element);
         QString key = parentKey + u'/' + element.name;
         if (!label.isEmpty() && element.parent >= 0)
             key += u'[' + label + u']';
-        if (const int count = ++countByKey[key]; count > 1)
+        if (const int count = ++occurrenceCountByKey[key]; count > 1)
             key += u'#' + QString::number(count);
         keysByElementId.append(key);
         // An XML attribute named "key" may contain a credential, so it is displayed only for
@@ -62,11 +62,11 @@ QList<FileSetting> xmlSettings(const SourceText &source, const LineTable &lines)
              element.name.compare("property"_L1, Qt::CaseInsensitive) == 0);
         settings.append({key, parentKey,
                          isLabelSafeToDisplay ? element.name + u' ' + label : element.name,
-                         element.text.trimmed(), lines.at(element.startTag.begin)});
+                         element.text.trimmed(), lines.lineAt(element.startTag.begin)});
         for (const XmlAttribute &attribute : element.attributes) {
             if (!attribute.name.startsWith("xmlns"_L1))
                 settings.append({key + u"/@"_s + attribute.name, key, attribute.name,
-                                 attribute.value.trimmed(), lines.at(attribute.span.begin)});
+                                 attribute.value.trimmed(), lines.lineAt(attribute.span.begin)});
         }
     }
     return settings;
@@ -80,7 +80,7 @@ QList<FileSetting> jsonSettings(const SourceText &source, const LineTable &lines
                          {},
                          displayableName(leaf.path.mid(1)),
                          leaf.text,
-                         lines.at(leaf.span.begin)});
+                         lines.lineAt(leaf.span.begin)});
     return settings;
 }
 
@@ -95,7 +95,7 @@ QList<FileSetting> propertySettings(const SourceText &source, const LineTable &l
                          {},
                          isNameDisplayable ? displayableName(property.key) : QString(),
                          property.value.trimmed(),
-                         lines.at(property.begin)});
+                         lines.lineAt(property.begin)});
     }
     return settings;
 }
@@ -115,7 +115,7 @@ QList<FileSetting> javaOptionSettings(const SourceText &source, const LineTable 
                              {},
                              displayableName(match.captured(1)),
                              match.captured(2),
-                             lines.at(offset)});
+                             lines.lineAt(offset)});
     }
     return settings;
 }
@@ -124,18 +124,18 @@ QList<FileSetting> javaOptionSettings(const SourceText &source, const LineTable 
 
 std::optional<QList<FileSetting>> parseFileSettings(const QString &path, const QByteArray &bytes)
 {
-    const auto parseAs = [&](DocumentKind kind, auto listSettings) {
+    const auto parseSettingsAs = [&](DocumentKind kind, auto listSettings) {
         const Result<SourceText> source = decodeDocument(kind, bytes, path);
         return source ? std::optional(listSettings(*source, LineTable(source->text())))
                       : std::nullopt;
     };
     if (path.endsWith(".xml"_L1))
-        return parseAs(DocumentKind::Xml, xmlSettings);
+        return parseSettingsAs(DocumentKind::Xml, xmlSettings);
     if (path.endsWith(".json"_L1))
-        return parseAs(DocumentKind::Json, jsonSettings);
+        return parseSettingsAs(DocumentKind::Json, jsonSettings);
     if (path.endsWith(".sh"_L1))
-        return parseAs(DocumentKind::Shell, javaOptionSettings);
-    return parseAs(DocumentKind::Properties, propertySettings);
+        return parseSettingsAs(DocumentKind::Shell, javaOptionSettings);
+    return parseSettingsAs(DocumentKind::Properties, propertySettings);
 }
 
 } // namespace das

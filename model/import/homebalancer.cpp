@@ -26,9 +26,9 @@ ConfigValue findLoadBalancerHostName(const ImportState &state)
     const bool isLoadBalancerName =
         loadBalancerNames(state.plan).contains(name.text.toLower()) ||
         (!home->names.proxyPort.isEmpty() && name.text != home->names.address);
-    const bool isValid =
+    const bool isValidHostName =
         isHostName(name.text) && !name.text.contains(u'_') && !isLoopback(name.text);
-    return isLoadBalancerName && isValid ? name : ConfigValue();
+    return isLoadBalancerName && isValidHostName ? name : ConfigValue();
 }
 
 /// Reports a dashboard node whose Tomcat proxyPort is not 443, the load balancer port that DAS
@@ -36,8 +36,8 @@ ConfigValue findLoadBalancerHostName(const ImportState &state)
 void checkProxyPort(ImportState &state, const ImportedInstallation &home)
 {
     const ConfigValue proxyPort = home.settingValue(u"balancer.port"_s);
-    const QString expectedPort = QString::number(kPublicHttpsPort);
-    if (proxyPort.place.line == 0 || proxyPort.text == expectedPort)
+    const QString expectedProxyPort = QString::number(kPublicHttpsPort);
+    if (proxyPort.place.line == 0 || proxyPort.text == expectedProxyPort)
         return;
     state.addIssue(
         home, proxyPort.place,
@@ -56,8 +56,8 @@ void checkPortalAddress(ImportState &state, const ImportedInstallation &home)
 {
     const ConfigValue host = home.settingValue(u"portal.hostName"_s);
     const ConfigValue port = home.settingValue(u"portal.port"_s);
-    const bool isNodeHost = isLoopback(host.text) || host.text == home.names.address;
-    if (home.names.proxyPort.isEmpty() || !isNodeHost || !port.text.isEmpty())
+    const bool portalUsesNodeAddress = isLoopback(host.text) || host.text == home.names.address;
+    if (home.names.proxyPort.isEmpty() || !portalUsesNodeAddress || !port.text.isEmpty())
         return;
     state.addIssue(home, host.place,
                    {u"import.balancer.portal"_s,
@@ -69,7 +69,7 @@ void checkPortalAddress(ImportState &state, const ImportedInstallation &home)
 
 } // namespace
 
-void importPublicName(ImportState &state)
+void importLoadBalancerHostName(ImportState &state)
 {
     const ConfigValue name = findLoadBalancerHostName(state);
     if (name.exists) {
@@ -83,10 +83,10 @@ void importPublicName(ImportState &state)
         if (name.exists)
             checkProxyPort(state, home);
     }
-    NodeValues publicNames = state.collectNodeValues(u"server.hostName"_s);
-    publicNames.removeIf(
+    NodeValues loadBalancerNameValues = state.collectNodeValues(u"server.hostName"_s);
+    loadBalancerNameValues.removeIf(
         [&name](const NodeValue &nodeHostName) { return nodeHostName.value.text != name.text; });
-    state.addImportSummaryRows(Text::tr("the public name"), publicNames, true);
+    state.addImportSummaryRows(Text::tr("the public name"), loadBalancerNameValues, true);
     state.addImportSummaryRows(Text::tr("the port of the load balancer"),
                                state.collectNodeValues(u"balancer.port"_s), false);
     state.addImportSummaryRows(Text::tr("the host name of the portal"),

@@ -35,17 +35,17 @@ void checkConfigurationFiles(ImportState &state, const ImportedInstallation &hom
                         Text::tr("The server ignores the line."),
                         Text::tr("Add a space after %1").arg(key.text)});
     for (const InstalledDatasource &source : home.datasources) {
-        const InstalledDatasource *firstDefinition =
+        const InstalledDatasource *firstDatasourceWithName =
             home.findDatasource(&DatasourceInfo::name, source.name);
-        if (firstDefinition != &source && firstDefinition != nullptr)
+        if (firstDatasourceWithName != &source && firstDatasourceWithName != nullptr)
             state.addIssue(
                 home, source.place,
                 {u"import.datasource.twice"_s,
                  Text::tr("%1 defines the datasource %2 twice").arg(home.id, source.name),
                  Text::tr(
                      "The first is in %1, line %2. The server then loads no further datasource.")
-                     .arg(firstDefinition->place.file,
-                          QString::number(firstDefinition->place.line)),
+                     .arg(firstDatasourceWithName->place.file,
+                          QString::number(firstDatasourceWithName->place.line)),
                  Text::tr("Remove one of them")});
     }
 }
@@ -69,7 +69,7 @@ void reportMissingDatasource(ImportState &state, const ImportedInstallation &hom
                          Text::tr("Enter an existing datasource")});
 }
 
-QString sharedDatasourceAdvice(const ImportedInstallation &home, const QString &databaseKey)
+QString fixTextForUnsharedDatabase(const ImportedInstallation &home, const QString &databaseKey)
 {
     const InstalledDatasource *unusedDatasource =
         databaseKey == "users"_L1 ? home.unusedUserDatasource() : nullptr;
@@ -98,7 +98,7 @@ void checkDatasourceReferences(ImportState &state, const ImportedInstallation &h
                             Text::tr("%1 keeps %2 in its own database")
                                 .arg(home.id, Text::tr(sharedDatabase.nameInMessages)),
                             Text::tr("\"%1\" is what this node's registry uses.").arg(name.text),
-                            sharedDatasourceAdvice(home, sharedDatabase.key)});
+                            fixTextForUnsharedDatabase(home, sharedDatabase.key)});
     }
 }
 
@@ -130,7 +130,7 @@ void checkRecordStores(ImportState &state, const ImportedInstallation &home)
 
 void checkRegistryMount(ImportState &state, const ImportedInstallation &home, const QString &path)
 {
-    const Mount mount = home.mountAt(path);
+    const RegistryMount mount = home.mountAt(path);
     if (!mount.path.exists)
         return state.addIssue(
             home, home.settingValue(u"registry.mount."_s + path.section(u'/', -1)).place,
@@ -156,7 +156,7 @@ void checkRegistryMounts(ImportState &state, const ImportedInstallation &home)
     checkRegistryMount(state, home, kGovernanceMountPath);
     checkRegistryMount(state, home, kConfigMountPath);
     // A path that is mounted twice stops the registry from starting (facts: registry, duplicates).
-    for (const Mount &mount : home.mounts) {
+    for (const RegistryMount &mount : home.mounts) {
         if (const FileLocation firstMountPlace = home.mountAt(mount.path.text).path.place;
             firstMountPlace != mount.path.place)
             state.addIssue(home, mount.path.place,
@@ -168,7 +168,7 @@ void checkRegistryMounts(ImportState &state, const ImportedInstallation &home)
     }
     // Report a wrong <cacheId> in registry.xml only as a hint, because the server ignores that
     // element if <dbConfig> is set (facts: registry, cacheid).
-    const Mount mount = home.mounts.value(0);
+    const RegistryMount mount = home.mounts.value(0);
     const InstalledDatasource *source =
         home.findDatasource(&DatasourceInfo::jndiName, mount.dataSource.text);
     if (source != nullptr && mount.cacheId.exists && !mount.cacheIdMatchesDatasource &&

@@ -116,9 +116,9 @@ struct ImportedDatabase {
     QMap<QString, NodeValues> nodeValues = {};
     /// The majority value of each field that describes the server, such as the host and the port.
     /// The map is empty if the nodes do not share a database server.
-    TextMap serverValuesByField = {};
+    TextMap serverSettingsByKey = {};
     /// The majority value of each field that describes the database, such as its user and name.
-    TextMap databaseValuesByField = {};
+    TextMap databaseSettingsByKey = {};
 };
 
 /// Collects each node's connection settings, such as host and user, for one database.
@@ -142,11 +142,11 @@ void collectDatasourceFields(ImportState &state, ImportedDatabase &importedDatab
             embeddedDatasources.append({&home, {source->name, source->urlValue.place}});
         if (isEmbeddedUrl(source->url) || !checkUrlAndUser(state, home, *source))
             continue;
-        const QMap<QString, ConfigValue> nonUrlFieldValues{{u"user"_s, source->userValue},
-                                                           {u"driverClass"_s, source->driver}};
+        const QMap<QString, ConfigValue> settingsOutsideJdbcUrl{{u"user"_s, source->userValue},
+                                                                {u"driverClass"_s, source->driver}};
         for (const auto &[key, text] : datasourceFields(*source).asKeyValueRange()) {
             if (const ConfigValue valueInDatasourceFile =
-                    nonUrlFieldValues.value(key, source->urlValue);
+                    settingsOutsideJdbcUrl.value(key, source->urlValue);
                 valueInDatasourceFile.alias.isEmpty())
                 importedDatabase.nodeValues[key].append(
                     {&home, {text, valueInDatasourceFile.place}});
@@ -184,14 +184,14 @@ void resolveFieldsByMajority(ImportState &state, ImportedDatabase &importedDatab
         state.fileLocationByPlanKey.insert(planKeyPrefix + field.key, majorityValue.place);
         state.addImportSummaryRows(settingName, isLocalRegistry ? NodeValues() : nodeValues, true);
         if (!isLocalRegistry || (haveAllNodesSameValue(nodeValues) && field.key != "name"_L1))
-            (field.describesDatabaseServer ? importedDatabase.serverValuesByField
-                                           : importedDatabase.databaseValuesByField)
+            (field.describesDatabaseServer ? importedDatabase.serverSettingsByKey
+                                           : importedDatabase.databaseSettingsByKey)
                 .insert(field.key, majorityValue.text);
         else if (field.describesDatabaseServer)
             allNodesUseSameServer = false;
     }
     if (!allNodesUseSameServer)
-        importedDatabase.serverValuesByField.clear();
+        importedDatabase.serverSettingsByKey.clear();
 }
 
 /// Adds one connection to the plan for databases that are on the same server.
@@ -206,7 +206,7 @@ void addConnectionToPlan(ImportState &state, const QList<ImportedDatabase> &data
         userOfEachDatabase.append(
             {nullptr, mostCommonValue(importedDatabase.nodeValues.value(u"user"_s))});
     for (const Setting &setting : settingDescriptions(connection)) {
-        setting.accessor.write(&connection, first.serverValuesByField.value(setting.key));
+        setting.accessor.write(&connection, first.serverSettingsByKey.value(setting.key));
         state.fileLocationByPlanKey.insert(
             connectionPlanKey(connection, setting.key),
             state.fileLocationByPlanKey.value(u"databases/%1/%2"_s.arg(first.key, setting.key)));
@@ -214,14 +214,14 @@ void addConnectionToPlan(ImportState &state, const QList<ImportedDatabase> &data
     if (!connection.type->usesUserSchemasAsDatabases)
         connection.user = mostCommonValue(userOfEachDatabase).text;
     for (const ImportedDatabase &importedDatabase : databasesOnServer) {
-        const QString user = importedDatabase.databaseValuesByField.value(u"user"_s);
+        const QString user = importedDatabase.databaseSettingsByKey.value(u"user"_s);
         const bool canOmitDatabaseUser =
             user == connection.user || connection.type->usesUserSchemasAsDatabases;
         *importedDatabase.database = {false, connection.name,
-                                      importedDatabase.databaseValuesByField[u"name"_s],
+                                      importedDatabase.databaseSettingsByKey[u"name"_s],
                                       canOmitDatabaseUser ? QString() : user};
-        importedDatabase.database->schema = importedDatabase.databaseValuesByField[u"schema"_s];
-        importedDatabase.database->url = importedDatabase.databaseValuesByField[u"ownUrl"_s];
+        importedDatabase.database->schema = importedDatabase.databaseSettingsByKey[u"schema"_s];
+        importedDatabase.database->url = importedDatabase.databaseSettingsByKey[u"ownUrl"_s];
     }
 }
 
@@ -231,7 +231,7 @@ void addConnectionToPlan(ImportState &state, const QList<ImportedDatabase> &data
 void chooseLocalRegistryConnection(ClusterPlan &plan, const ImportedDatabase &localRegistry)
 {
     const NodeValues driverClassNames = localRegistry.nodeValues.value(u"driverClass"_s);
-    if (!localRegistry.serverValuesByField.isEmpty() || !haveAllNodesSameValue(driverClassNames))
+    if (!localRegistry.serverSettingsByKey.isEmpty() || !haveAllNodesSameValue(driverClassNames))
         return;
     const InstalledDatasource &source =
         *driverClassNames.first().home->datasourceForDatabase(kLocalRegistryJsonKey);
@@ -283,14 +283,14 @@ void importDatabases(ImportState &state)
         collectDatasourceFields(state, importedDatabase, mayUseEmbeddedH2Database,
                                 isDatabaseMandatory);
         resolveFieldsByMajority(state, importedDatabase);
-        const auto matchingServerGroup = std::ranges::find_if(
+        const auto databasesOnSameServer = std::ranges::find_if(
             databasesOfEachServer, [&importedDatabase](const QList<ImportedDatabase> &server) {
-                return server.first().serverValuesByField == importedDatabase.serverValuesByField;
+                return server.first().serverSettingsByKey == importedDatabase.serverSettingsByKey;
             });
-        if (!importedDatabase.serverValuesByField.isEmpty())
-            (matchingServerGroup == databasesOfEachServer.end()
+        if (!importedDatabase.serverSettingsByKey.isEmpty())
+            (databasesOnSameServer == databasesOfEachServer.end()
                  ? databasesOfEachServer.emplaceBack()
-                 : *matchingServerGroup)
+                 : *databasesOnSameServer)
                 .append(importedDatabase);
         return importedDatabase;
     };

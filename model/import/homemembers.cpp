@@ -23,16 +23,16 @@ bool isWellKnownMemberRole(Role role, const ImportState &state)
     const auto hasRole = [role](const ImportedInstallation &home) {
         return home.roles.testFlag(role);
     };
-    const auto memberListMatchesRole = [&](const ImportedInstallation &home) {
+    const auto listsExactlyNodesWithRole = [&](const ImportedInstallation &home) {
         return usesStaticMemberList(home) &&
                std::ranges::all_of(state.homes, [&](const ImportedInstallation &otherHome) {
                    return &otherHome == &home ||
-                          home.listsMember(otherHome.endpoint) == hasRole(otherHome);
+                          home.hasInMemberList(otherHome.endpoint) == hasRole(otherHome);
                });
     };
     const auto nodeCountWithRole = std::ranges::count_if(state.homes, hasRole);
     return nodeCountWithRole >= 2 && nodeCountWithRole < state.homes.size() &&
-           std::ranges::all_of(state.homes, memberListMatchesRole);
+           std::ranges::all_of(state.homes, listsExactlyNodesWithRole);
 }
 
 /// Reports a node whose own configured cluster address differs from the address under which the
@@ -41,31 +41,30 @@ bool isWellKnownMemberRole(Role role, const ImportState &state)
 /// The plan normally keeps the node's own address. It gets the listed address instead if:
 /// - the node's own address is a loopback address, or
 /// - the node itself uses the listed address in its member list or high-availability settings.
-void checkAnnouncedAddress(ImportState &state, QSet<QString> &importedEndpoints)
+void checkAnnouncedAddress(ImportState &state, QSet<QString> &importedNodeEndpoints)
 {
     QSet<QString> memberListEndpoints;
     for (const ImportedInstallation &home : std::as_const(state.homes))
         memberListEndpoints += QSet(home.names.members.keyBegin(), home.names.members.keyEnd());
-    const QSet<QString> unknownMemberEndpoints = memberListEndpoints - importedEndpoints;
-    const QString unmatchedMemberEndpoint =
+    const QSet<QString> unknownMemberEndpoints = memberListEndpoints - importedNodeEndpoints;
+    const QString soleUnknownMemberEndpoint =
         unknownMemberEndpoints.size() == 1 ? *unknownMemberEndpoints.cbegin() : QString();
-    const QString host = hostFromEndpoint(unmatchedMemberEndpoint);
+    const QString host = hostFromEndpoint(soleUnknownMemberEndpoint);
     // Returns true if the node uses `host` for high-availability event synchronization, but another
     // address for clustering. The unmatched member list entry then probably refers to this node.
-    const auto usesListedHostForEventSync = [&](const ImportedInstallation &home) {
+    const auto syncsEventsOnUnknownMemberHost = [&](const ImportedInstallation &home) {
         return home.names.address != host && home.settingValue(u"ha.eventSync"_s).text == host;
     };
     const auto isAbsentFromMemberLists = [&](const ImportedInstallation &home) {
-        return isIpv4(home.names.address) &&
-               (!memberListEndpoints.contains(home.endpoint) || usesListedHostForEventSync(home));
+        return isIpv4(home.names.address) && (!memberListEndpoints.contains(home.endpoint) ||
+                                              syncsEventsOnUnknownMemberHost(home));
     };
-    const auto hasUnmatchedEndpointInMemberList =
-        [&unmatchedMemberEndpoint](const ImportedInstallation &home) {
-            return home.listsMember(unmatchedMemberEndpoint);
-        };
+    const auto listsUnknownMember = [&soleUnknownMemberEndpoint](const ImportedInstallation &home) {
+        return home.hasInMemberList(soleUnknownMemberEndpoint);
+    };
     if (!isIpv4(host) || isLoopback(host) ||
         std::ranges::count_if(state.homes, isAbsentFromMemberLists) != 1 ||
-        std::ranges::count_if(state.homes, hasUnmatchedEndpointInMemberList) < 2)
+        std::ranges::count_if(state.homes, listsUnknownMember) < 2)
         return;
     ImportedInstallation &home = *std::ranges::find_if(state.homes, isAbsentFromMemberLists);
     NodePlan &node = state.plan.nodes[home.nodeIndex];
@@ -74,14 +73,13 @@ void checkAnnouncedAddress(ImportState &state, QSet<QString> &importedEndpoints)
         home.settingValue(node.ip == host ? u"clustering.port"_s : u"clustering.host"_s).place,
         {isLoopback(node.ip) ? u"node.ip.loopback"_s : u"import.member.address"_s,
          Text::tr("%1 announces %2, but is listed as %3")
-             .arg(home.id, node.endpoint(), unmatchedMemberEndpoint),
+             .arg(home.id, node.endpoint(), soleUnknownMemberEndpoint),
          Text::tr("The other nodes connect to this address."),
          Text::tr("Correct this line, or the member lists")});
-    importedEndpoints.insert(home.endpoint = unmatchedMemberEndpoint);
-    if (isLoopback(node.ip) || hasUnmatchedEndpointInMemberList(home) ||
-        usesListedHostForEventSync(home)) {
+    importedNodeEndpoints.insert(home.endpoint = soleUnknownMemberEndpoint);
+    if (isLoopback(node.ip) || listsUnknownMember(home) || syncsEventsOnUnknownMemberHost(home)) {
         node.ip = host;
-        node.port = unmatchedMemberEndpoint.section(u':', -1).toInt();
+        node.port = soleUnknownMemberEndpoint.section(u':', -1).toInt();
     }
 }
 
@@ -102,12 +100,13 @@ IssueDraft unknownMemberIssue(const QString &id, const QString &endpoint)
 }
 
 void checkMemberList(ImportState &state, const ImportedInstallation &home,
-                     const QSet<QString> &importedEndpoints)
+                     const QSet<QString> &importedNodeEndpoints)
 {
     const FileLocation memberListLocation = home.settingValue(u"clustering.members"_s).place;
     QStringList unknownMemberEndpoints = home.names.members.keys();
-    unknownMemberEndpoints.removeIf(
-        [&importedEndpoints](const QString &member) { return importedEndpoints.contains(member); });
+    unknownMemberEndpoints.removeIf([&importedNodeEndpoints](const QString &member) {
+        return importedNodeEndpoints.contains(member);
+    });
     unknownMemberEndpoints.sort();
     for (const QString &member : std::as_const(unknownMemberEndpoints))
         state.addIssue(home, {memberListLocation.file, home.names.members[member]},
@@ -119,7 +118,7 @@ void checkMemberList(ImportState &state, const ImportedInstallation &home,
         if (&otherHome == &home ||
             (wellKnownMemberRole && !otherHome.roles.testFlag(*wellKnownMemberRole)))
             continue;
-        if (home.listsMember(otherHome.endpoint))
+        if (home.hasInMemberList(otherHome.endpoint))
             listsAnyOtherNode = true;
         else
             nodesAbsentFromMemberList.append(&otherHome);
@@ -137,7 +136,7 @@ void checkMemberList(ImportState &state, const ImportedInstallation &home,
 
 } // namespace
 
-void importMembers(ImportState &state)
+void importClusterMembers(ImportState &state)
 {
     const bool isCustomMembership =
         std::ranges::any_of(state.homes, &Home::hasCustomMemberDiscovery) &&
@@ -148,14 +147,14 @@ void importMembers(ImportState &state)
         allRoles(), [&](Role role) { return isWellKnownMemberRole(role, state); });
     if (wellKnownMemberRole != allRoles().end())
         state.plan.cluster.wellKnownMembers = *wellKnownMemberRole;
-    QSet<QString> importedEndpoints{state.tieBreakerServerEndpoint};
+    QSet<QString> importedNodeEndpoints{state.tieBreakerServerEndpoint};
     for (const ImportedInstallation &home : std::as_const(state.homes))
-        importedEndpoints.insert(home.endpoint);
+        importedNodeEndpoints.insert(home.endpoint);
     if (!isCustomMembership)
-        checkAnnouncedAddress(state, importedEndpoints);
+        checkAnnouncedAddress(state, importedNodeEndpoints);
     for (const ImportedInstallation &home : std::as_const(state.homes)) {
         if (usesStaticMemberList(home))
-            checkMemberList(state, home, importedEndpoints);
+            checkMemberList(state, home, importedNodeEndpoints);
     }
 }
 

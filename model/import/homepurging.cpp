@@ -57,26 +57,26 @@ void importEventPurgingSettings(ImportState &state)
     state.resolveByMajority(purgingEnabledValues, issueId, Text::tr("the use of purging"));
     NodeValues retentionDays = settingValuesOnPurgingNodes(state, u"purging.days"_s);
     retentionDays.removeIf([](const NodeValue &value) { return !value.home->names.isPurgingOn; });
-    const QString daysSettingName = Text::tr("the number of days to keep events");
-    const ConfigValue majorityDays =
-        state.resolveByMajority(retentionDays, issueId, daysSettingName);
+    const QString retentionSettingName = Text::tr("the number of days to keep events");
+    const ConfigValue majorityRetentionDays =
+        state.resolveByMajority(retentionDays, issueId, retentionSettingName);
     for (const NodeValue &value : std::as_const(retentionDays))
         checkPurgedTables(state, *value.home);
     // Import the number of days to keep events only if all nodes already have the purging settings
     // that DAS Setup would write. Otherwise a deployment could delete more events than the nodes do
     // now.
-    const QStringList plannedTables = plannedPurgedTables(state.profile);
+    const QStringList tablesToPurge = plannedPurgedTables(state.profile);
     const auto hasPlannedPurgingSettings = [&](const ImportedInstallation &home) {
-        return home.names.isPurgingOn && home.names.purgedTables == plannedTables &&
-               home.settingValue(u"purging.days"_s).text == majorityDays.text &&
+        return home.names.isPurgingOn && home.names.purgedTables == tablesToPurge &&
+               home.settingValue(u"purging.days"_s).text == majorityRetentionDays.text &&
                home.settingValue(u"purging.schedule"_s).exists;
     };
-    if (majorityDays.text.toInt() > 0 &&
+    if (majorityRetentionDays.text.toInt() > 0 &&
         std::ranges::all_of(state.homes, hasPlannedPurgingSettings)) {
-        state.plan.eventStore.eventRetentionDays = majorityDays.text.toInt();
-        state.fileLocationByPlanKey.insert(u"eventStore/keepDays"_s, majorityDays.place);
+        state.plan.eventStore.eventRetentionDays = majorityRetentionDays.text.toInt();
+        state.fileLocationByPlanKey.insert(u"eventStore/keepDays"_s, majorityRetentionDays.place);
     }
-    state.addImportSummaryRows(daysSettingName, retentionDays,
+    state.addImportSummaryRows(retentionSettingName, retentionDays,
                                state.plan.eventStore.eventRetentionDays > 0);
 }
 

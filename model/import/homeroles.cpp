@@ -13,9 +13,12 @@ const Roles kAllRoles = Role::Receiver | Role::Indexer | Role::Analyzer | Role::
 /// Converts a folder or host name into a valid node ID of at most 60 characters.
 QString toNodeId(const QString &folder)
 {
-    static const QRegularExpression invalidCharacters(u"[^A-Za-z0-9._-]+"_s);
-    static const QRegularExpression leadingPunctuation(u"\\A[._-]+"_s);
-    return QString(folder).replace(invalidCharacters, u"-"_s).remove(leadingPunctuation).left(60);
+    static const QRegularExpression invalidIdCharactersRegex(u"[^A-Za-z0-9._-]+"_s);
+    static const QRegularExpression leadingPunctuationRegex(u"\\A[._-]+"_s);
+    return QString(folder)
+        .replace(invalidIdCharactersRegex, u"-"_s)
+        .remove(leadingPunctuationRegex)
+        .left(60);
 }
 
 /// Returns true if the names are non-empty and distinct, ignoring case. If there is only one node,
@@ -156,10 +159,10 @@ Pattern assignRoles(QList<ImportedInstallation> &homes, const ProductProfile &pr
         return Pattern::MinimumHa;
     }
     for (ImportedInstallation &home : homes) {
-        const std::optional<Roles> declaredOrNamedRoles =
+        const std::optional<Roles> knownRoles =
             home.declaredRoles ? home.declaredRoles : rolesFromNodeId(home.id);
-        home.rolesAreKnown = declaredOrNamedRoles.has_value();
-        home.roles = declaredOrNamedRoles.value_or(Roles());
+        home.rolesAreKnown = knownRoles.has_value();
+        home.roles = knownRoles.value_or(Roles());
     }
     guessRolesFromSettings(homes);
     // A server's Java options do not reveal whether it serves the dashboard. If no node has the

@@ -13,7 +13,8 @@ namespace {
 
 /// Stores a value in the plan. A value that the plan cannot hold, such as a non-numeric port, is
 /// reported as an issue instead.
-void importValue(ImportState &state, const QString &planKey, const ConfigValue &configuredValue)
+void storeValueInPlan(ImportState &state, const QString &planKey,
+                      const ConfigValue &configuredValue)
 {
     state.fileLocationByPlanKey.insert(planKey, configuredValue.place);
     const PlanValue currentPlanValue = *valueAt(state.plan, planKey);
@@ -36,8 +37,8 @@ void importMajorityValue(ImportState &state, const QString &planKey, const NodeV
 {
     state.addImportSummaryRows(settingName, nodeValues, true);
     if (!nodeValues.isEmpty())
-        importValue(state, planKey,
-                    state.resolveByMajority(nodeValues, issueId, settingName, planKey));
+        storeValueInPlan(state, planKey,
+                         state.resolveByMajority(nodeValues, issueId, settingName, planKey));
 }
 
 void importSettingForEachNode(ImportState &state, const QString &key, const QString &settingId)
@@ -46,7 +47,7 @@ void importSettingForEachNode(ImportState &state, const QString &key, const QStr
         const QString planKey = nodeValue.home->nodePlanKey() + u'/' + key;
         const std::optional<PlanValue> planValue = valueAt(state.plan, planKey);
         if (planValue && !state.fileLocationByPlanKey.contains(planKey)) {
-            importValue(state, planKey, nodeValue.value);
+            storeValueInPlan(state, planKey, nodeValue.value);
             state.addImportSummaryRows(Text::tr(planValue->setting->label), {nodeValue}, true);
         }
     }
@@ -57,7 +58,7 @@ void importSettingForEachNode(ImportState &state, const QString &key, const QStr
 ///
 /// A setting without such a field may still be listed in the import summary and compared across the
 /// nodes.
-void importSettingForRule(ImportState &state, const EditRule &editRule)
+void importSettingOfEditRule(ImportState &state, const EditRule &editRule)
 {
     static const QRegularExpression placeholderRegex(uR"(\A\$\{(\w+)\.(\w+)\}\z)"_s);
     const QRegularExpressionMatch placeholderMatch = placeholderRegex.match(editRule.op.value);
@@ -86,11 +87,11 @@ void inferImplicitPlanSettings(ImportState &state)
         return mostCommonValue(state.collectNodeValues(settingId));
     };
     const ConfigValue syncEnabledValue = majorityValue(u"sync.enabled"_s);
-    importValue(state, u"deploymentSync/kind"_s,
-                {kSyncKindKeywords[syncEnabledValue.text == "true"_L1 ? 0 : 1].word,
-                 syncEnabledValue.place});
+    storeValueInPlan(state, u"deploymentSync/kind"_s,
+                     {kSyncKindKeywords[syncEnabledValue.text == "true"_L1 ? 0 : 1].word,
+                      syncEnabledValue.place});
     if (const ConfigValue store = majorityValue(u"store.events.hbase"_s); store.exists)
-        importValue(state, u"eventStore/kind"_s, {recordStoreKind(store.text), store.place});
+        storeValueInPlan(state, u"eventStore/kind"_s, {recordStoreKind(store.text), store.place});
     const QString configMountTarget = majorityValue(u"registry.mount.config.target"_s).text;
     if (configMountTarget != kConfigMountPath ||
         !defaultConfigRegistryPath(state.plan.product).isEmpty())
@@ -111,7 +112,7 @@ void inferImplicitPlanSettings(ImportState &state)
 
 /// Returns true if all nodes are already configured to store events with MySQL's InnoDB engine.
 /// Returns false if the InnoDB option (eventStore/innoDb) does not apply to this cluster.
-bool usesInnoDbInAllStores(const ImportState &state)
+bool allNodesStoreEventsInInnoDb(const ImportState &state)
 {
     ClusterPlan plan = state.plan;
     plan.eventStore.innoDb = true;
@@ -135,19 +136,19 @@ bool usesInnoDbInAllStores(const ImportState &state)
 /// import summary. A node counts as using the vault if any datasource password has a vault alias.
 void importDatasourceSettings(ImportState &state)
 {
-    NodeValues vaultSettingOfEachNode;
+    NodeValues secureVaultSettingOfEachNode;
     QMap<QString, NodeValues> poolSizesByDatasource;
     for (const ImportedInstallation &home : std::as_const(state.homes)) {
-        ConfigValue vaultSetting{valueToText(false), home.datasources.value(0).place};
+        ConfigValue secureVaultSetting{valueToText(false), home.datasources.value(0).place};
         for (const InstalledDatasource &source : home.datasources) {
             poolSizesByDatasource[source.name].append(
                 {&home, {source.maxPoolSize.text.trimmed(), source.maxPoolSize.place}});
             if (!source.alias.isEmpty())
-                vaultSetting = {valueToText(true), source.place};
+                secureVaultSetting = {valueToText(true), source.place};
         }
-        vaultSettingOfEachNode.append({&home, vaultSetting});
+        secureVaultSettingOfEachNode.append({&home, secureVaultSetting});
     }
-    importMajorityValue(state, u"cluster/secureVault"_s, vaultSettingOfEachNode,
+    importMajorityValue(state, u"cluster/secureVault"_s, secureVaultSettingOfEachNode,
                         u"import.vault.use"_s, Text::tr("the use of Secure Vault"));
     for (const auto &[name, nodeValues] : poolSizesByDatasource.asKeyValueRange())
         state.addImportSummaryRows(Text::tr("maxActive (%1)").arg(name), nodeValues, false,
@@ -168,7 +169,7 @@ void importSvnCommitterNode(ImportState &state)
                             Text::tr("Two nodes that commit overwrite each other's artifacts."),
                             Text::tr("Set AutoCommit to false on all but one")});
         else if (autoCommitValue.text == "true"_L1 || !state.fileLocationByPlanKey.contains(key))
-            importValue(
+            storeValueInPlan(
                 state, key,
                 {autoCommitValue.text == "true"_L1 ? home->id : QString(), autoCommitValue.place});
     }
@@ -178,14 +179,14 @@ void importSvnCommitterNode(ImportState &state)
 
 void importSettings(ImportState &state)
 {
-    const TemplateVariables productConditionFlags = conditionFlagsFor(state.profile, {}, {});
+    const TemplateVariables productFeatureFlags = conditionFlagsFor(state.profile, {}, {});
     for (const EditRule &editRule : state.profile.settingRules) {
-        if (productConditionFlags.satisfies(
+        if (productFeatureFlags.satisfies(
                 editRule.condition.split(u' ').filter(u"product."_s).join(u' ')))
-            importSettingForRule(state, editRule);
+            importSettingOfEditRule(state, editRule);
     }
     inferImplicitPlanSettings(state);
-    state.plan.eventStore.innoDb = usesInnoDbInAllStores(state);
+    state.plan.eventStore.innoDb = allNodesStoreEventsInInnoDb(state);
     importDatasourceSettings(state);
     importSvnCommitterNode(state);
     for (const ImportedInstallation &home : std::as_const(state.homes)) {

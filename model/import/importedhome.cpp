@@ -18,20 +18,21 @@ void findDuplicateElements(PackFiles &files, const EditRule &editRule, ImportedI
     const XmlPath path = parseXmlPath(editRule.op.location).value_or(XmlPath());
     const ConfigElement documentRoot{&files.document(editRule.path, editRule.kind)};
     for (qsizetype depth = 2; depth <= path.steps.size(); ++depth) {
-        const QString partialPath = XmlPath{path.steps.first(depth), {}}.text();
-        const QList<ConfigElement> matchingElements = documentRoot.findAll(partialPath);
+        const QString xmlPathPrefix = XmlPath{path.steps.first(depth), {}}.text();
+        const QList<ConfigElement> matchingElements = documentRoot.findAll(xmlPathPrefix);
         if (matchingElements.size() < 2)
             continue;
         const XmlStep &step = path.steps[depth - 1];
-        const FileLocation usedElementLocation = documentRoot.value(partialPath).place;
+        const FileLocation effectiveElementLocation = documentRoot.value(xmlPathPrefix).place;
         const FileLocation ignoredElementLocation =
-            (usedElementLocation == matchingElements.first().place() ? matchingElements.last()
-                                                                     : matchingElements.first())
+            (effectiveElementLocation == matchingElements.first().place()
+                 ? matchingElements.last()
+                 : matchingElements.first())
                 .place();
         home.duplicateElements.append(
             {{step.predicates.isEmpty() ? step.name : step.predicates.first().value,
               ignoredElementLocation},
-             usedElementLocation.line});
+             effectiveElementLocation.line});
         return;
     }
 }
@@ -47,7 +48,7 @@ void findSparkKeysWithoutSeparator(PackFiles &files, const EditRule &editRule,
         if (property.key.size() > key.size() && property.key.startsWith(key) &&
             property.key[key.size()] != u'.')
             home.sparkKeysWithoutSeparator.append(
-                {key, {file.file, file.lines.at(property.begin)}});
+                {key, {file.file, file.lines.lineAt(property.begin)}});
     }
 }
 
@@ -71,20 +72,21 @@ bool ImportedInstallation::isSettingUnused(const QString &settingId) const
 
 const InstalledDatasource *ImportedInstallation::unusedUserDatasource() const
 {
-    const InstalledDatasource *currentDatasource = datasourceForDatabase(u"users"_s);
-    if (currentDatasource == nullptr ||
-        currentDatasource != datasourceForDatabase(kLocalRegistryJsonKey))
+    const InstalledDatasource *activeUserDatasource = datasourceForDatabase(u"users"_s);
+    if (activeUserDatasource == nullptr ||
+        activeUserDatasource != datasourceForDatabase(kLocalRegistryJsonKey))
         return nullptr;
     // Matches the names that WSO2's guides and Puppet modules give to the datasource for user
     // management ("UM"), such as WSO2_DAS_UM and WSO2UM_DB.
-    static const QRegularExpression namePattern(u"(?i)user|(?<![a-z])um(?:db)?(?![a-z])"_s);
+    static const QRegularExpression userDatasourceNameRegex(
+        u"(?i)user|(?<![a-z])um(?:db)?(?![a-z])"_s);
     QList<const InstalledDatasource *> candidates;
     for (const InstalledDatasource &source : datasources) {
         const auto databaseUsesDatasource = [&](const QString &key) {
             return datasourceForDatabase(key) == &source;
         };
         if (source.url.startsWith("jdbc:"_L1) && !isEmbeddedUrl(source.url) &&
-            (source.name + u' ' + source.jndiName).contains(namePattern) &&
+            (source.name + u' ' + source.jndiName).contains(userDatasourceNameRegex) &&
             std::ranges::none_of(datasourceNamesByDatabase.keys(), databaseUsesDatasource))
             candidates.append(&source);
     }
@@ -118,7 +120,7 @@ Result<ImportedInstallation> readHomeForImport(const OpenedInstallation &opened,
                         .arg(home.settingValue(u"clustering.port"_s).text.toInt());
     home.inspection = inspectPackFiles(*opened.pack, profile);
     home.inspection.path = opened.path;
-    home.applications = readArtifactHashes(*opened.pack, profile);
+    home.artifactHashes = readArtifactHashes(*opened.pack, profile);
     return home;
 }
 

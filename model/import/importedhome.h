@@ -9,7 +9,7 @@
 namespace das {
 
 /// An XML element that occurs twice in a configuration file. The product uses only one of them.
-struct RepeatedElement {
+struct DuplicateXmlElement {
     ConfigValue
         ignoredOccurrence; ///< The name and position of the occurrence that the product ignores.
     qint64 effectiveLineNumber = 0; ///< The line of the occurrence that the product uses.
@@ -27,19 +27,19 @@ struct ImportedInstallation : Home {
     QHash<QString, ConfigValue> values = {};
     /// The keys in Spark's configuration that lack the space between key and value.
     QList<ConfigValue> sparkKeysWithoutSeparator = {};
-    QList<RepeatedElement> duplicateElements = {};
+    QList<DuplicateXmlElement> duplicateElements = {};
     std::optional<Roles> declaredRoles = {};
     /// The roles that the node gets in the plan. They are based on `declaredRoles` if that is set.
     Roles roles = {};
     bool rolesAreKnown = true; ///< False if `roles` was guessed from the configuration.
     PackInspectionResult inspection = {};
     /// The node's deployed artifacts, or nullopt if they could not be listed.
-    std::optional<ArtifactHashes> applications = {};
+    std::optional<ArtifactHashes> artifactHashes = {};
 
     /// Returns the node's value for the setting with the ID `settingId`, such as "clustering.port".
     ConfigValue settingValue(const QString &settingId) const { return values.value(settingId); }
     QString nodePlanKey() const { return u"nodes/%1"_s.arg(nodeIndex); }
-    bool listsMember(const QString &member) const { return names.members.contains(member); }
+    bool hasInMemberList(const QString &member) const { return names.members.contains(member); }
     /// Detects a user-mgt.xml that points to the node's private registry database although a shared
     /// user datasource is defined. Returns that unused datasource, or nullptr unless there is
     /// exactly one.
@@ -128,7 +128,7 @@ Pattern assignRoles(QList<ImportedInstallation> &homes, const ProductProfile &pr
 void importSettings(ImportState &state);
 /// If the nodes are behind a load balancer, stores its host name in the plan as the cluster's
 /// public name. Also reports settings that do not work behind a load balancer.
-void importPublicName(ImportState &state);
+void importLoadBalancerHostName(ImportState &state);
 /// Sets EventStorePlan::eventRetentionDays if the nodes' purging settings match those that a
 /// deployment would write. Reports nodes that disagree, and purging that deletes nothing or too
 /// much.
@@ -136,7 +136,7 @@ void importEventPurgingSettings(ImportState &state);
 /// Fills the plan's connections and databases from the datasources that most nodes use.
 void importDatabases(ImportState &state);
 /// Sets the plan's membership settings and reports errors in the nodes' member lists.
-void importMembers(ImportState &state);
+void importClusterMembers(ImportState &state);
 /// Reports configuration errors of individual nodes, such as broken mounts or missing datasources.
 void checkNodeConfigurations(ImportState &state);
 /// Reports deployed artifacts that are missing or different on some nodes. Reports nothing if
@@ -154,6 +154,6 @@ void reportPlannedChanges(ImportState &state);
 void reportDifferingSettings(ImportState &state);
 /// Previews a deployment of the imported plan, and adds a hint for each file that would change in a
 /// way that no issue mentions yet. This import step must run last, because it needs the final plan.
-void reportOtherFilesThatWouldChange(ImportState &state);
+void reportRemainingFileChanges(ImportState &state);
 
 } // namespace das

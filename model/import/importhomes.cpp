@@ -54,27 +54,28 @@ void readDeployedRoles(ImportedInstallation &home, DeployedPlanCache &planCache)
 /// it were in the plan, it would be given a part of the search index.
 void omitTieBreakerServer(ImportState &state)
 {
-    const auto tieBreaker = std::ranges::find_if(state.homes, [](const ImportedInstallation &home) {
-        return home.isClustered &&
-               std::ranges::all_of(home.datasources, isEmbeddedUrl, &InstalledDatasource::url);
-    });
-    if (tieBreaker == state.homes.end() || state.homes.size() < 3 ||
+    const auto tieBreakerNode =
+        std::ranges::find_if(state.homes, [](const ImportedInstallation &home) {
+            return home.isClustered &&
+                   std::ranges::all_of(home.datasources, isEmbeddedUrl, &InstalledDatasource::url);
+        });
+    if (tieBreakerNode == state.homes.end() || state.homes.size() < 3 ||
         !(state.homes[0].inspection.isQuorumEnabled || state.homes[1].inspection.isQuorumEnabled))
         return;
-    state.tieBreakerServerEndpoint = tieBreaker->endpoint;
+    state.tieBreakerServerEndpoint = tieBreakerNode->endpoint;
     state.issues.append(
         {u"import.member.quorum"_s, Severity::Hint, u"nodes"_s,
          Text::tr("%1 only counts for the quorum").arg(state.tieBreakerServerEndpoint),
          Text::tr("DAS Setup does not change this server or the member lists."),
-         Fix{Text::tr("Nothing to do")}, FileLocation{tieBreaker->inspection.path}});
-    state.homes.erase(tieBreaker);
+         Fix{Text::tr("Nothing to do")}, FileLocation{tieBreakerNode->inspection.path}});
+    state.homes.erase(tieBreakerNode);
 }
 
 /// Adds a node to the plan for each installation folder. Unconfigured folders are reported and
 /// removed from `state.homes`.
 ///
 /// Returns what an inspection found in each folder, which validate() needs.
-PackInspectionResults addNodes(ImportState &state)
+PackInspectionResults addNodesToPlan(ImportState &state)
 {
     assignNodeIds(state.homes);
     state.plan.pattern = assignRoles(state.homes, state.profile);
@@ -144,10 +145,10 @@ void dropClusterIssuesIfStandalone(ImportState &state)
     // A plan marks a standalone server by the address 127.0.0.1 (see isStandalone()).
     state.plan.nodes.first().ip = u"127.0.0.1"_s;
     state.plan.spark.masterCount = 1;
-    static const QRegularExpression standaloneIssueIdPattern(
+    static const QRegularExpression issueIdsKeptForStandaloneRegex(
         uR"(\Aimport\.(datasource|file|node|purging)\.|\.twice\z)"_s);
     state.issues.removeIf([](const Issue &issue) {
-        return !isPackContentRule(issue.id) && !issue.id.contains(standaloneIssueIdPattern);
+        return !isPackContentRule(issue.id) && !issue.id.contains(issueIdsKeptForStandaloneRegex);
     });
     state.addIssue(home, home.settingValue(u"clustering.enable"_s).place,
                    {u"import.standalone"_s, Text::tr("%1 is a standalone server").arg(home.id),
@@ -214,34 +215,34 @@ Result<ImportedCluster> importHomes(const OpenedInstallations &opened)
     state.plan.product = opened.profile->id;
     DeployedPlanCache planCache;
     // Most values are equal on all nodes, so equal strings share one copy to save memory.
-    QSet<QString> sharedStrings;
+    QSet<QString> internedStrings;
     for (const OpenedInstallation &openedHome : opened.homes) {
         Result<ImportedInstallation> home = readHomeForImport(openedHome, state.profile);
         if (!home)
             return tl::unexpected(home.error());
         for (const auto &[member, line] : std::exchange(home->names.members, {}).asKeyValueRange())
-            home->names.members.insert(*sharedStrings.insert(member), line);
+            home->names.members.insert(*internedStrings.insert(member), line);
         for (ConfigValue &value : home->values)
-            value.text = *sharedStrings.insert(value.text);
+            value.text = *internedStrings.insert(value.text);
         readDeployedRoles(*home, planCache);
         state.homes.append(*std::move(home));
     }
     state.plan.security.hasCustomAdminPassword = planCache.plan.security.hasCustomAdminPassword;
     omitTieBreakerServer(state);
-    const PackInspectionResults folderInspections = addNodes(state);
+    const PackInspectionResults folderInspections = addNodesToPlan(state);
     if (!state.homes.isEmpty()) {
         importSettings(state);
-        importPublicName(state);
+        importLoadBalancerHostName(state);
         importEventPurgingSettings(state);
         importDatabases(state);
-        importMembers(state);
+        importClusterMembers(state);
         checkNodeConfigurations(state);
         compareDeployedArtifacts(state);
         addValidationIssues(state, folderInspections);
         reportPlannedChanges(state);
         reportDifferingSettings(state);
         dropClusterIssuesIfStandalone(state);
-        reportOtherFilesThatWouldChange(state);
+        reportRemainingFileChanges(state);
     }
     std::ranges::stable_sort(state.issues, std::ranges::greater{}, &Issue::severity);
     return static_cast<ImportedCluster>(state);

@@ -76,7 +76,7 @@ QStringList comparedFilePaths(const ImportedInstallation &home, const ProductPro
     if (detectSecretMasking(home) == SecretMasking::ChecksumPlaceholders)
         return home.snapshot->filesForNodeComparison.keys();
     QStringList paths;
-    for (const QString &pattern : comparedFilePatterns(profile)) {
+    for (const QString &pattern : filePatternsForNodeComparison(profile)) {
         const QString folder = pattern.section(u'/', 0, -2);
         const QString suffix = pattern.section(u'*', 1);
         for (const QString &name : home.pack->fileNames(folder)) {
@@ -144,31 +144,33 @@ QRegularExpression nodeIdentifiersPattern(const ImportState &state,
 /// differences as issues.
 class NodeFileComparison {
 public:
-    NodeFileComparison(ImportState &state, QString path) : m_state(state), m_path(std::move(path))
+    NodeFileComparison(ImportState &state, QString path)
+        : m_state(state),
+          m_comparedFilePath(std::move(path))
     {
     }
 
     /// Adds one node's version of the file to the comparison. A malformed file is ignored.
     void addNodeFile(const ImportedInstallation &home, const QByteArray &bytes)
     {
-        std::optional<QList<FileSetting>> settings = parseFileSettings(m_path, bytes);
+        std::optional<QList<FileSetting>> settings = parseFileSettings(m_comparedFilePath, bytes);
         if (!settings)
             return;
-        const QRegularExpression nodeIdentifiers = nodeIdentifiersPattern(m_state, home);
+        const QRegularExpression nodeIdentifiersRegex = nodeIdentifiersPattern(m_state, home);
         // The datasource of the local registry may have another name on each node.
         const InstalledDatasource *localRegistryDatasource =
             home.datasourceForDatabase(kLocalRegistryJsonKey);
-        const QString localDatasourceKeySegment = u"/datasource[%1]"_s.arg(
+        const QString localRegistryKeySegment = u"/datasource[%1]"_s.arg(
             localRegistryDatasource ? localRegistryDatasource->name : QString());
         ComparedNodeFile &file =
-            m_files.emplaceBack(ComparedNodeFile{&home, {home.pack->describe(m_path)}});
+            m_files.emplaceBack(ComparedNodeFile{&home, {home.pack->describe(m_comparedFilePath)}});
         for (FileSetting &setting : *settings) {
-            setting.key.replace(localDatasourceKeySegment, u"/datasource[]"_s);
-            setting.parentKey.replace(localDatasourceKeySegment, u"/datasource[]"_s);
-            if (isNodeSpecificSetting(setting.key) || hasNumberedPlaceholder(setting.key) ||
+            setting.key.replace(localRegistryKeySegment, u"/datasource[]"_s);
+            setting.parentKey.replace(localRegistryKeySegment, u"/datasource[]"_s);
+            if (isNodeSpecificSetting(setting.key) || hasSecretMaskedByNumber(setting.key) ||
                 setting.key.contains(kNodeSpecificValuePlaceholder))
                 continue;
-            if (setting.value.contains(nodeIdentifiers))
+            if (setting.value.contains(nodeIdentifiersRegex))
                 setting.value = kNodeSpecificValuePlaceholder;
             if (std::ranges::none_of(m_files, [&setting](const ComparedNodeFile &otherFile) {
                     return otherFile.settingsByKey.contains(setting.key);
@@ -195,10 +197,10 @@ public:
 private:
     /// Returns true if `text` contains a secret that was masked with a serial number, such as
     /// __kept_1_2__. Such a placeholder does not show whether two nodes have the same secret.
-    static bool hasNumberedPlaceholder(const QString &text)
+    static bool hasSecretMaskedByNumber(const QString &text)
     {
-        static const QRegularExpression numberedPlaceholder(u"__kept_[1-9]"_s);
-        return text.contains(numberedPlaceholder);
+        static const QRegularExpression maskedSecretRegex(u"__kept_[1-9]"_s);
+        return text.contains(maskedSecretRegex);
     }
 
     /// Returns the value of `setting` in one node's file, or nullopt if the file lacks the setting.
@@ -210,8 +212,8 @@ private:
         const auto matchingSetting = file.settingsByKey.constFind(setting.key);
         if (matchingSetting == file.settingsByKey.cend())
             return std::nullopt;
-        return hasNumberedPlaceholder(matchingSetting->value) ? u"__kept_"_s
-                                                              : matchingSetting->value;
+        return hasSecretMaskedByNumber(matchingSetting->value) ? u"__kept_"_s
+                                                               : matchingSetting->value;
     }
 
     void compareSetting(const FileSetting &setting, const QList<const ComparedNodeFile *> &files)
@@ -228,35 +230,38 @@ private:
         };
         if (countByValue.size() < 2 || std::ranges::any_of(files, hasIssue))
             return;
-        const ComparedNodeFile *majorityFile =
+        const ComparedNodeFile *fileWithMajorityValue =
             *std::ranges::max_element(files, {}, [&](const ComparedNodeFile *file) {
                 return countByValue.value(comparableValueIn(*file, setting));
             });
         for (const ComparedNodeFile *file : files) {
-            if (comparableValueIn(*file, setting) != comparableValueIn(*majorityFile, setting))
-                reportDifference(setting, *file, *majorityFile);
+            if (comparableValueIn(*file, setting) !=
+                comparableValueIn(*fileWithMajorityValue, setting))
+                reportDifference(setting, *file, *fileWithMajorityValue);
         }
     }
 
     void reportDifference(const FileSetting &setting, const ComparedNodeFile &file,
-                          const ComparedNodeFile &majorityFile)
+                          const ComparedNodeFile &fileWithMajorityValue)
     {
         const int count = ++m_differenceCountByNode[file.home];
         if (count == kMaxDifferencesPerFile + 1)
-            m_state.addIssue(*file.home, file.file,
-                             {u"import.setting.differs"_s,
-                              Text::tr("%1: more settings differ from those of %2")
-                                  .arg(file.home->id, majorityFile.home->id),
-                              {},
-                              Text::tr("Compare the file with %1").arg(majorityFile.file.text()),
-                              Severity::Warning});
+            m_state.addIssue(
+                *file.home, file.file,
+                {u"import.setting.differs"_s,
+                 Text::tr("%1: more settings differ from those of %2")
+                     .arg(file.home->id, fileWithMajorityValue.home->id),
+                 {},
+                 Text::tr("Compare the file with %1").arg(fileWithMajorityValue.file.text()),
+                 Severity::Warning});
         if (count > kMaxDifferencesPerFile)
             return;
         m_state.addIssue(*file.home, file.settingLocation(setting),
-                         {u"import.setting.differs"_s, describe(setting, file, majorityFile),
+                         {u"import.setting.differs"_s,
+                          describe(setting, file, fileWithMajorityValue),
                           Text::tr("Nodes with the same role usually need the same settings."),
                           Text::tr("Unless this is intended, make it the same as in %1")
-                              .arg(majorityFile.settingLocation(setting).text()),
+                              .arg(fileWithMajorityValue.settingLocation(setting).text()),
                           Severity::Warning});
     }
 
@@ -273,12 +278,13 @@ private:
     }
 
     static QString describe(const FileSetting &setting, const ComparedNodeFile &file,
-                            const ComparedNodeFile &majorityFile)
+                            const ComparedNodeFile &fileWithMajorityValue)
     {
         const std::optional<QString> value = comparableValueIn(file, setting);
-        const std::optional<QString> majorityValue = comparableValueIn(majorityFile, setting);
+        const std::optional<QString> majorityValue =
+            comparableValueIn(fileWithMajorityValue, setting);
         const QString &id = file.home->id;
-        const QString &majorityNodeId = majorityFile.home->id;
+        const QString &majorityNodeId = fileWithMajorityValue.home->id;
         if (setting.name.isEmpty())
             return Text::tr("%1: a setting differs from that of %2").arg(id, majorityNodeId);
         if (!value)
@@ -295,7 +301,7 @@ private:
     }
 
     ImportState &m_state;
-    QString m_path;
+    QString m_comparedFilePath;
     QList<ComparedNodeFile> m_files;
     /// Every setting that any node has, in the order in which it was first found.
     QList<FileSetting> m_allSettings;
@@ -320,12 +326,12 @@ void reportMissingFile(ImportState &state, const ImportedInstallation &home,
 void compareFileAcrossNodes(ImportState &state, const QString &path, const PeerNodes &peers,
                             const QSet<const ImportedInstallation *> &nodesWithFile)
 {
-    PeerNodes readablePeers;
+    PeerNodes peersWithReadableFile;
     QList<QByteArray> contents;
     for (const ImportedInstallation *home : peers) {
         if (const auto bytes =
                 nodesWithFile.contains(home) ? readComparedFile(*home, path) : std::nullopt) {
-            readablePeers.append(home);
+            peersWithReadableFile.append(home);
             contents.append(*bytes == contents.value(0) ? contents.value(0) : *bytes);
         }
     }
@@ -333,13 +339,13 @@ void compareFileAcrossNodes(ImportState &state, const QString &path, const PeerN
         return;
     for (const ImportedInstallation *home : peers) {
         if (!nodesWithFile.contains(home) && !state.hasIssueAt({home->pack->describe(path)}))
-            reportMissingFile(state, *home, *readablePeers.first(), path);
+            reportMissingFile(state, *home, *peersWithReadableFile.first(), path);
     }
     if (contents.count(contents.first()) == contents.size())
         return;
     NodeFileComparison comparison(state, path);
     for (qsizetype i = 0; i < contents.size(); ++i)
-        comparison.addNodeFile(*readablePeers[i], contents[i]);
+        comparison.addNodeFile(*peersWithReadableFile[i], contents[i]);
     comparison.reportDifferences();
 }
 

@@ -61,7 +61,7 @@ void reportFileChange(ImportState &state, const ImportedInstallation &home, cons
 
 } // namespace
 
-void reportOtherFilesThatWouldChange(ImportState &state)
+void reportRemainingFileChanges(ImportState &state)
 {
     DeploymentInput input{state.plan, {}, {}, &state.profile};
     input.isPreview = true;
