@@ -75,7 +75,7 @@ void startKeychainJob(std::unique_ptr<Job> job, const QString &key,
     job.release()->start();
 }
 
-QString returnEmptyPassword(const QKeychain::Job & /*job*/)
+QString noPasswordFromJob(const QKeychain::Job & /*job*/)
 {
     return {};
 }
@@ -86,13 +86,13 @@ void DesktopKeyring::read(const QString &key, const ReplyCallback &onReply)
 {
     // An empty password is treated as a missing entry, because KWallet reports a refused read as a
     // success with an empty password.
-    const ReplyCallback onRead = [onReply](const KeyringReply &readReply) {
+    const ReplyCallback onPasswordRead = [onReply](const KeyringReply &readReply) {
         const bool isPasswordEmpty =
             readReply.kind == KeyringReply::Done && readReply.password.isEmpty();
         onReply(isPasswordEmpty ? KeyringReply{KeyringReply::Absent, {}} : readReply);
     };
     startKeychainJob(std::make_unique<QKeychain::ReadPasswordJob>(kKeyringServiceName), key,
-                     m_replyTimeout, &m_callbackContext, onRead,
+                     m_replyTimeout, &m_callbackContext, onPasswordRead,
                      [](const QKeychain::ReadPasswordJob &job) { return job.textData(); });
 }
 
@@ -102,13 +102,13 @@ void DesktopKeyring::write(const QString &key, const QString &password,
     auto job = std::make_unique<QKeychain::WritePasswordJob>(kKeyringServiceName);
     job->setTextData(password);
     startKeychainJob(std::move(job), key, m_replyTimeout, &m_callbackContext, onReply,
-                     returnEmptyPassword);
+                     noPasswordFromJob);
 }
 
 void DesktopKeyring::remove(const QString &key, const ReplyCallback &onReply)
 {
     startKeychainJob(std::make_unique<QKeychain::DeletePasswordJob>(kKeyringServiceName), key,
-                     m_replyTimeout, &m_callbackContext, onReply, returnEmptyPassword);
+                     m_replyTimeout, &m_callbackContext, onReply, noPasswordFromJob);
 }
 
 } // namespace das
