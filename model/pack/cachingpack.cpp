@@ -6,7 +6,7 @@ namespace das {
 
 bool CachingPack::setPack(const PackSource &pack)
 {
-    const bool isCacheValid = m_underlyingPack != nullptr && containsSameCachedFiles(pack);
+    const bool isCacheValid = m_underlyingPack != nullptr && cacheMatchesPack(pack);
     m_underlyingPack = &pack;
     if (!isCacheValid) {
         m_fileCacheByPath.clear();
@@ -15,7 +15,7 @@ bool CachingPack::setPack(const PackSource &pack)
     return isCacheValid;
 }
 
-bool CachingPack::containsSameCachedFiles(const PackSource &pack) const
+bool CachingPack::cacheMatchesPack(const PackSource &pack) const
 {
     return std::all_of(m_fileCacheByPath.constKeyValueBegin(), m_fileCacheByPath.constKeyValueEnd(),
                        [&pack](const auto &cached) {

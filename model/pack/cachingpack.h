@@ -25,7 +25,7 @@ public:
     }
 
 private:
-    bool containsSameCachedFiles(const PackSource &pack) const;
+    bool cacheMatchesPack(const PackSource &pack) const;
 
     const PackSource *m_underlyingPack = nullptr;
     mutable QHash<QString, Result<std::optional<PackFile>>> m_fileCacheByPath;

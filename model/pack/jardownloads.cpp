@@ -31,7 +31,7 @@ QString downloadedJarPath(const JarSource &jar)
 }
 
 /// Returns a pom.xml with which `mvn dependency:copy` copies `jars` into the folder of that file.
-QByteArray mavenProjectFor(const QList<JarSource> &jars)
+QByteArray pomXmlForDownloading(const QList<JarSource> &jars)
 {
     QString artifactItemsXml;
     for (const JarSource &jar : jars) {
@@ -60,7 +60,7 @@ Result<bool> runMaven(const QList<JarSource> &jars, const QTemporaryDir &folder,
     if (!folder.isValid())
         return fail(folder.errorString(), QDir::tempPath());
     if (const Result<> writeResult =
-            writeFile(folder.filePath(u"pom.xml"_s), mavenProjectFor(jars), kPublicFileMode);
+            writeFile(folder.filePath(u"pom.xml"_s), pomXmlForDownloading(jars), kPublicFileMode);
         !writeResult)
         return tl::unexpected(writeResult.error());
     // Disable Java's optimizing compiler, which costs more time than it saves in a short Maven run.
@@ -125,11 +125,11 @@ bool conflictsWithDriverClass(const ClusterPlan &plan, const JarSource &jar)
 PackInspectionResults inspectPacksIgnoringJars(const ClusterPlan &plan, const QString &packPath,
                                                const QStringList &downloadedNames)
 {
-    QStringList nodePaths;
+    QStringList nodeConfigurationPaths;
     for (const NodePlan &node : plan.nodes)
-        nodePaths.append(node.currentConfigurationPath());
+        nodeConfigurationPaths.append(node.currentConfigurationPath());
     PackInspectionResults packs{inspectPackAtPath(packPath, plan.product),
-                                inspectInstallationFolders(nodePaths, plan.product)};
+                                inspectInstallationFolders(nodeConfigurationPaths, plan.product)};
     packs.homes.removeIf(
         [](QHash<QString, PackInspectionResult>::iterator home) { return !home->isUsable(); });
     const auto isDownloaded = [&](const QString &name) { return downloadedNames.contains(name); };
@@ -224,9 +224,9 @@ QStringList addDownloadedJars(ClusterPlan &plan, const QString &packPath)
     });
     if (jars.isEmpty())
         return {};
-    const QStringList missingNames = jarFileNames(
+    const QStringList missingJarNames = jarFileNames(
         missingJars(plan, inspectPacksIgnoringJars(plan, packPath, jarFileNames(jars))));
-    jars.removeIf([&](const JarSource &jar) { return !missingNames.contains(jar.name); });
+    jars.removeIf([&](const JarSource &jar) { return !missingJarNames.contains(jar.name); });
     for (const JarSource &jar : std::as_const(jars))
         addJarToPlan(plan, downloadedJarPath(jar));
     return jarFileNames(jars);

@@ -17,17 +17,17 @@ namespace das {
 namespace {
 
 /// Recognizes a kind of jar by its file name or its OSGi bundle name.
-struct JarSignature {
+struct JarNamePattern {
     QLatin1StringView fileNameSubstring;
     QLatin1StringView bundleNamePrefix; ///< The prefix of the manifest's Bundle-SymbolicName.
     JarKind kind;
 };
 
-constexpr std::array kJarSignatures{
-    JarSignature{"mysql-connector"_L1, "com.mysql."_L1, JarKind::ConnectorJ},
-    JarSignature{"mariadb"_L1, "org.mariadb."_L1, JarKind::MariaDbDriver},
-    JarSignature{"svnkit"_L1, "svnkit"_L1, JarKind::SvnKit},
-    JarSignature{"trilead"_L1, "trilead"_L1, JarKind::Trilead},
+constexpr std::array kJarNamePatterns{
+    JarNamePattern{"mysql-connector"_L1, "com.mysql."_L1, JarKind::ConnectorJ},
+    JarNamePattern{"mariadb"_L1, "org.mariadb."_L1, JarKind::MariaDbDriver},
+    JarNamePattern{"svnkit"_L1, "svnkit"_L1, JarKind::SvnKit},
+    JarNamePattern{"trilead"_L1, "trilead"_L1, JarKind::Trilead},
 };
 
 /// Returns the value of `key` in the main section of a jar manifest, up to the first ";".
@@ -85,11 +85,11 @@ QStringList findLocalJars(const JarSearchPaths &searchPaths)
         const DatabaseType *type = databaseTypeOfJar(jar.name());
         // Some jars, such as the PostgreSQL driver, are accepted only in the exact version that
         // DAS Setup downloads, because other versions may need a newer Java.
-        const bool isDownloadableVersion =
+        const bool isRecommendedVersion =
             (type != nullptr && jar.name() == type->recommendedDriver.name) ||
             std::ranges::find(kSvnKitMavenJars, jar.name(), &JarSource::name) !=
                 kSvnKitMavenJars.end();
-        if ((jar.kind != JarKind::Other || isDownloadableVersion) && !paths.contains(path))
+        if ((jar.kind != JarKind::Other || isRecommendedVersion) && !paths.contains(path))
             paths.append(path);
     };
     for (const QString &folder : std::as_const(folders)) {
@@ -114,18 +114,18 @@ QList<JarSource> missingSvnJars(const QStringList &jars)
         static const QRegularExpression version(u"([-_][0-9].*|\\.jar)\\z"_s);
         return path.section(u'/', -1).remove(version);
     };
-    QList<JarSource> missingClientJars;
+    QList<JarSource> missingSvnLibraries;
     if (std::ranges::none_of(jars, isSvnKitBundle))
-        missingClientJars = {kSvnKitMavenJars.begin(), kSvnKitMavenJars.end()};
-    missingClientJars.removeIf([&](const JarSource &svnKitJar) {
+        missingSvnLibraries = {kSvnKitMavenJars.begin(), kSvnKitMavenJars.end()};
+    missingSvnLibraries.removeIf([&](const JarSource &svnKitJar) {
         return std::ranges::find(jars, jarNameWithoutVersion(svnKitJar.name),
                                  jarNameWithoutVersion) != jars.end();
     });
     if (std::ranges::none_of(jars, [](const QString &jar) {
             return identifyJarByFileName(jar).kind == JarKind::Trilead;
         }))
-        missingClientJars.append(kTrileadSshJar);
-    return missingClientJars;
+        missingSvnLibraries.append(kTrileadSshJar);
+    return missingSvnLibraries;
 }
 
 QStringList jarFileNames(const QList<JarSource> &jars)
@@ -151,9 +151,9 @@ JarInfo identifyJarByFileName(const QString &path)
 {
     JarInfo jar{path, JarKind::Other, {}};
     const QString name = jar.name().toLower();
-    for (const JarSignature &signature : kJarSignatures) {
-        if (name.contains(signature.fileNameSubstring))
-            jar.kind = signature.kind;
+    for (const JarNamePattern &namePattern : kJarNamePatterns) {
+        if (name.contains(namePattern.fileNameSubstring))
+            jar.kind = namePattern.kind;
     }
     static const QRegularExpression version(u"[-_](\\d{1,4}(?:\\.\\d{1,4})+)"_s);
     jar.version = QVersionNumber::fromString(version.match(name).captured(1));
@@ -173,9 +173,9 @@ JarInfo identifyJar(const QString &path)
     jar.wasManifestRead = true;
     const QString symbolicName = manifestValue((*manifest)->bytes, "Bundle-SymbolicName");
     jar.isOsgiBundle = !symbolicName.isEmpty();
-    for (const JarSignature &signature : kJarSignatures) {
-        if (symbolicName.startsWith(signature.bundleNamePrefix))
-            jar.kind = signature.kind;
+    for (const JarNamePattern &namePattern : kJarNamePatterns) {
+        if (symbolicName.startsWith(namePattern.bundleNamePrefix))
+            jar.kind = namePattern.kind;
     }
     const auto version =
         QVersionNumber::fromString(manifestValue((*manifest)->bytes, "Bundle-Version"));

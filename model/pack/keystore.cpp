@@ -123,8 +123,8 @@ constexpr QByteArrayView kBasicConstraintsExtensionOid = "\x55\x1D\x13";
 BinaryReader certificateFieldReader(QByteArrayView der)
 {
     BinaryReader file(der);
-    BinaryReader signedCertificate(readDerValue(file).content);
-    return BinaryReader(readDerValue(signedCertificate).content);
+    BinaryReader certificateReader(readDerValue(file).content);
+    return BinaryReader(readDerValue(certificateReader).content);
 }
 
 bool isDerTrue(const DerValue &value)
@@ -169,9 +169,9 @@ std::optional<ServerCertificate> parseDerCertificate(QByteArrayView der)
     ServerCertificate certificate;
     certificate.der = der.toByteArray();
     certificate.issuer = readDerValue(fields).content.toByteArray();
-    BinaryReader validityPeriod(readDerValue(fields).content);
-    readDerValue(validityPeriod); // Skip the start of the validity period.
-    certificate.expiryTime = parseDerTime(readDerValue(validityPeriod));
+    BinaryReader validityPeriodReader(readDerValue(fields).content);
+    readDerValue(validityPeriodReader); // Skip the start of the validity period.
+    certificate.expiryTime = parseDerTime(readDerValue(validityPeriodReader));
     certificate.subject = readDerValue(fields).content.toByteArray();
     certificate.isWso2Default =
         certificate.subject.contains("WSO2") && certificate.subject.contains("localhost");

@@ -86,7 +86,7 @@ KeystoreInspectionResult inspectKeystore(const QByteArray &keystore, const QStri
 /// Returns the password that a configuration file contains in plain text. Returns an empty string
 /// if the file has only a reference to the password: a Secure Vault alias, a ${variable}, or a
 /// placeholder that was inserted when the file was copied from a node.
-QString visiblePassword(const ConfigValue &value)
+QString plainTextPasswordOrEmpty(const ConfigValue &value)
 {
     const bool isHidden =
         value.text.contains("${"_L1) || !secretPlaceholdersIn(value.text.toUtf8()).isEmpty();
@@ -214,9 +214,9 @@ InstalledKeystore inspectInstalledKeystore(const PackSource &pack, const Product
     const std::optional<PackFile> keystore = readKeystoreAt(pack, profile, location);
     if (!keystore)
         return installedKeystore;
-    installedKeystore.inspection =
-        inspectKeystoreCached(keystore->bytes, visiblePassword(files.value(u"keystore.password"_s)),
-                              files.value(u"keystore.alias"_s).text.trimmed());
+    installedKeystore.inspection = inspectKeystoreCached(
+        keystore->bytes, plainTextPasswordOrEmpty(files.value(u"keystore.password"_s)),
+        files.value(u"keystore.alias"_s).text.trimmed());
     const std::optional<QList<KeystoreEntry>> truststoreEntries =
         readJksEntries(readKeystoreAt(pack, profile, files.value(u"truststore.location"_s).text)
                            .value_or(PackFile())

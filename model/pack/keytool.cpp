@@ -66,9 +66,10 @@ tl::unexpected<Error> keytoolFailure(const KeytoolOutcome &outcome)
 {
     if (outcome.output.contains("password was incorrect"_L1))
         return fail(wrongKeystorePasswordMessage());
-    const qsizetype reasonStart = outcome.output.indexOf("keytool error: "_L1);
-    return fail(Text::tr("keytool has failed: %1")
-                    .arg(outcome.output.mid(qMax<qsizetype>(reasonStart, 0)).section(u'\n', 0, 0)));
+    const qsizetype errorMessageOffset = outcome.output.indexOf("keytool error: "_L1);
+    return fail(
+        Text::tr("keytool has failed: %1")
+            .arg(outcome.output.mid(qMax<qsizetype>(errorMessageOffset, 0)).section(u'\n', 0, 0)));
 }
 
 Result<QByteArray> writtenKeystoreOrError(const KeytoolOutcome &outcome)
@@ -91,10 +92,10 @@ QStringList keytoolKeyOptions(const QString &alias)
 /// Returns keytool's options that set the host names and the validity period of a certificate.
 QStringList keytoolCertificateOptions(const QStringList &names)
 {
-    static const QRegularExpression ipv4Address(uR"(\A\d+(\.\d+){3}\z)"_s);
+    static const QRegularExpression ipv4AddressRegex(uR"(\A\d+(\.\d+){3}\z)"_s);
     QStringList alternativeNames;
     for (const QString &name : names)
-        alternativeNames.append((name.contains(ipv4Address) ? u"ip:"_s : u"dns:"_s) + name);
+        alternativeNames.append((name.contains(ipv4AddressRegex) ? u"ip:"_s : u"dns:"_s) + name);
     // The certificate is valid from yesterday, because the clocks of other hosts may be behind.
     return {u"-ext"_s,       u"SubjectAlternativeName="_s + alternativeNames.join(u','),
             u"-ext"_s,       u"ExtendedKeyUsage=serverAuth,clientAuth"_s,

@@ -12,19 +12,19 @@ namespace {
 /// Returns the JDBC URLs of the planned databases whose connections have no driver jar.
 QStringList urlsWithoutDriverJar(const ClusterPlan &plan)
 {
-    QStringList urls;
+    QStringList jdbcUrls;
     for (const SharedDatabase &sharedDatabase : sharedDatabases()) {
         const Database &database = plan.databases.*sharedDatabase.member;
         if (sharedDatabase.isNeededBy(plan) && database.isPlanned() &&
             plan.connectionForDatabase(database).driverJar.isEmpty())
-            urls.append(jdbcUrl(plan, database));
+            jdbcUrls.append(jdbcUrl(plan, database));
     }
     for (const NodePlan &node : plan.nodes) {
         const Database database = localRegistryDatabase(plan, node);
         if (database.isPlanned() && plan.connectionForDatabase(database).driverJar.isEmpty())
-            urls.append(jdbcUrl(plan, database));
+            jdbcUrls.append(jdbcUrl(plan, database));
     }
-    return urls;
+    return jdbcUrls;
 }
 
 /// Returns true if `jarName` looks like the file name of a JDBC driver for `type`. Hyphens and
@@ -67,11 +67,11 @@ QStringList missingDriverNames(const ClusterPlan &plan, const QStringList &jarFi
         const auto connectionHasDriverJar = [type](const DatabaseConnection &connection) {
             return connection.type->name == type->name && !connection.driverJar.isEmpty();
         };
-        const auto isDriver = [type](const QString &name) {
+        const auto isDriverForType = [type](const QString &name) {
             return looksLikeDriverFor(*type, name);
         };
         if (std::ranges::none_of(plan.connections, connectionHasDriverJar) &&
-            std::ranges::none_of(jarFileNames, isDriver))
+            std::ranges::none_of(jarFileNames, isDriverForType))
             driverNames.append(type->driverDisplayName);
     }
     driverNames.removeDuplicates();

@@ -31,7 +31,7 @@ ConfigValue findPropertyValue(const ConfigDocument &document, const QString &key
     ConfigValue value{.place = {document.file, 0}};
     for (const Property &property : parseProperties(document.source)) {
         if (property.key == key)
-            value = {property.value, {document.file, document.lines.at(property.begin)}, true};
+            value = {property.value, {document.file, document.lines.lineAt(property.begin)}, true};
     }
     return value;
 }
@@ -42,7 +42,7 @@ ConfigValue findShellScriptValue(const ConfigDocument &document, const EditOp &o
     if (offset < 0)
         return {};
     const QString text = currentValue(DocumentKind::Shell, document.source, op).value_or(QString());
-    return {text, {document.file, document.lines.at(offset)}, !text.isEmpty()};
+    return {text, {document.file, document.lines.lineAt(offset)}, !text.isEmpty()};
 }
 
 ConfigValue findJsonValue(const ConfigDocument &document, const QString &path)
@@ -50,7 +50,7 @@ ConfigValue findJsonValue(const ConfigDocument &document, const QString &path)
     const std::optional<JsonLeaf> leaf = findJsonLeaf(document.source, path);
     if (!leaf)
         return {.place = {document.file, 0}};
-    return {leaf->text, {document.file, document.lines.at(leaf->span.begin)}, true};
+    return {leaf->text, {document.file, document.lines.lineAt(leaf->span.begin)}, true};
 }
 
 ConfigValue findSettingValue(const ConfigDocument &document, const EditRule &setting,
@@ -69,7 +69,7 @@ ConfigValue findSettingValue(const ConfigDocument &document, const EditRule &set
 FileLocation ConfigElement::place() const
 {
     return {document->file,
-            id < 0 ? 0 : document->lines.at(document->index.element(id).startTag.begin)};
+            id < 0 ? 0 : document->lines.lineAt(document->index.element(id).startTag.begin)};
 }
 
 QList<ConfigElement> ConfigElement::findAll(const QString &path) const
@@ -99,8 +99,9 @@ ConfigValue ConfigElement::value(const QString &path) const
     const XmlElement &element = document->index.element(match.id);
     for (const XmlAttribute &attribute : element.attributes) {
         if (attribute.name == xmlPath.attribute)
-            return {
-                attribute.value, {document->file, document->lines.at(attribute.span.begin)}, true};
+            return {attribute.value,
+                    {document->file, document->lines.lineAt(attribute.span.begin)},
+                    true};
         if (xmlPath.attribute.isEmpty() && attribute.name.endsWith(":secretAlias"_L1))
             return {{}, match.place(), true, attribute.value};
     }
@@ -166,14 +167,14 @@ QStringList PackFiles::editedFiles()
     for (const EditRule &setting : m_profile.settingRules) {
         if (!setting.shippedValuePattern || paths.contains(setting.path))
             continue;
-        const ConfigValue actualValue = value(setting, variables);
-        const QString text = actualValue.text.trimmed();
-        const QString originalValue = fillPlaceholders(*setting.shippedValuePattern, variables);
-        const bool isOriginalValue = originalValue.endsWith(u'*')
-                                         ? text.startsWith(originalValue.chopped(1))
-                                         : text == originalValue;
-        if (actualValue.exists &&
-            (!actualValue.alias.isEmpty() || !(text.isEmpty() || isOriginalValue)))
+        const ConfigValue configuredValue = value(setting, variables);
+        const QString text = configuredValue.text.trimmed();
+        const QString shippedValue = fillPlaceholders(*setting.shippedValuePattern, variables);
+        const bool isShippedValue = shippedValue.endsWith(u'*')
+                                        ? text.startsWith(shippedValue.chopped(1))
+                                        : text == shippedValue;
+        if (configuredValue.exists &&
+            (!configuredValue.alias.isEmpty() || !(text.isEmpty() || isShippedValue)))
             paths.append(setting.path);
     }
     return paths;

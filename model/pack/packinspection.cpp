@@ -78,7 +78,7 @@ QList<InvalidDatasourceFile> findInvalidDatasourceFiles(PackFiles &files,
     return invalidDatasourceFiles;
 }
 
-QStringList findDatabasesWithoutInsertSql(PackFiles &files)
+QStringList findDatabaseTypesLackingInsertQuery(PackFiles &files)
 {
     QStringList names;
     for (const ConfigElement &databaseElement : files.xmlDocument(u"analytics/rdbms-config.xml"_s)
@@ -150,7 +150,7 @@ PackInspectionResult inspectPackFiles(const PackSource &pack, const ProductProfi
     if (profile.traits.readsHazelcastXml && containsFile(pack, hazelcastXml))
         inspection.hazelcastXml = hazelcastXml;
     inspection.invalidDatasourceFiles = findInvalidDatasourceFiles(files, profile);
-    inspection.databasesWithoutInsertSql = findDatabasesWithoutInsertSql(files);
+    inspection.databasesWithoutInsertSql = findDatabaseTypesLackingInsertQuery(files);
     inspection.mailSenderAndHost = mailSenderAndHost(files);
     inspection.isQuorumEnabled = files.value(u"quorum.enabled"_s).text == "true"_L1;
     inspection.isPurgingOff = files.value(u"purging.enabled"_s).text != "true"_L1;
@@ -185,13 +185,13 @@ QStringList customUserStores(const PackSource &pack, const ProductProfile &profi
     userStoreNames.removeIf([](const QString &name) { return !name.endsWith(".xml"_L1); });
     userStoreNames.sort();
     PackFiles files(pack, profile);
-    const QString className = files.value(u"users.store"_s).text.trimmed();
+    const QString userStoreClassName = files.value(u"users.store"_s).text.trimmed();
     const ConfigElement document = files.xmlDocument(u"user-mgt.xml"_s);
     const QString property = u"/UserManager/Realm/UserStoreManager/Property[@name='%1']"_s;
-    if (className != "org.wso2.carbon.user.core.jdbc.JDBCUserStoreManager"_L1 ||
+    if (userStoreClassName != "org.wso2.carbon.user.core.jdbc.JDBCUserStoreManager"_L1 ||
         document.value(property.arg("dataSource"_L1)).exists ||
         document.value(property.arg("url"_L1)).exists)
-        userStoreNames.prepend(className.section(u'.', -1));
+        userStoreNames.prepend(userStoreClassName.section(u'.', -1));
     return userStoreNames;
 }
 

@@ -18,12 +18,12 @@ constexpr auto kEnterpriseIntegratorName = "WSO2 Enterprise Integrator"_L1;
 
 /// A WSO2 product, and its first version that DAS Setup does not support. From that version on, the
 /// product's analytics are based on WSO2 Stream Processor instead of DAS.
-struct ProductWithUnsupportedVersions {
+struct ProductVersionLimit {
     QLatin1StringView name;
     QVersionNumber firstUnsupportedVersion;
 };
 
-const ProductWithUnsupportedVersions kProductsThatDroppedDas[] = {
+const ProductVersionLimit kProductsThatDroppedDas[] = {
     {kEnterpriseIntegratorName, {6, 4}},
     {"WSO2 API Manager Analytics"_L1, {2, 6}},
     {"WSO2 Identity Server Analytics"_L1, {5, 7}}};
@@ -47,7 +47,7 @@ QVersionNumber parseProductVersion(const QString &versionLine)
 /// (facts: versions, later products).
 QString unsupportedReason(const QString &versionLine)
 {
-    for (const ProductWithUnsupportedVersions &product : kProductsThatDroppedDas) {
+    for (const ProductVersionLimit &product : kProductsThatDroppedDas) {
         if (versionLine.startsWith(product.name) &&
             parseProductVersion(versionLine) >= product.firstUnsupportedVersion)
             return Text::tr(
@@ -146,12 +146,12 @@ const ProductProfile *chooseProfile(const QList<const ProductProfile *> &candida
         std::ranges::find(candidates, preferredProfileId, &ProductProfile::id);
     if (preferredCandidate != candidates.end())
         return *preferredCandidate;
-    const auto profileNamedInPath =
+    const auto profileMatchingPackPath =
         std::ranges::find_if(candidates, [&packPath](const ProductProfile *candidate) {
             return packPath.contains(candidate->id);
         });
-    if (profileNamedInPath != candidates.end())
-        return *profileNamedInPath;
+    if (profileMatchingPackPath != candidates.end())
+        return *profileMatchingPackPath;
     return candidates.size() == 1 ? candidates.first() : nullptr;
 }
 
@@ -167,24 +167,24 @@ Result<bool> packContains(const PackSource &pack, const QString &path)
 Result<QString> describeMissingAnalyticsServer(const PackSource &pack,
                                                const ProductProfile &profile)
 {
-    const QString carbonXml = profile.configuration + u"/carbon.xml"_s;
-    const Result<bool> hasCarbonXml = packContains(pack, carbonXml);
+    const QString carbonXmlPath = profile.configuration + u"/carbon.xml"_s;
+    const Result<bool> hasCarbonXml = packContains(pack, carbonXmlPath);
     if (!hasCarbonXml)
         return tl::unexpected(hasCarbonXml.error());
     if (*hasCarbonXml)
         return QString();
     if (!profile.versionLine.startsWith(kEnterpriseIntegratorName))
         return Text::tr("this pack of %1 does not contain the analytics server: %2 is missing")
-            .arg(profile.versionLine, carbonXml);
-    const Result<bool> isOnlyAnalyticsSubfolder =
+            .arg(profile.versionLine, carbonXmlPath);
+    const Result<bool> isAnalyticsSubfolderOfPack =
         packContains(pack, u"conf/analytics/analytics-config.xml"_s);
-    if (!isOnlyAnalyticsSubfolder)
-        return tl::unexpected(isOnlyAnalyticsSubfolder.error());
-    return *isOnlyAnalyticsSubfolder
+    if (!isAnalyticsSubfolderOfPack)
+        return tl::unexpected(isAnalyticsSubfolderOfPack.error());
+    return *isAnalyticsSubfolderOfPack
                ? Text::tr("choose the top folder of the pack: this is only %2 of %1")
                      .arg(profile.versionLine, QFileInfo(profile.configuration).path())
                : Text::tr("this pack of %1 contains only the integrator: %2 is missing")
-                     .arg(profile.versionLine, carbonXml);
+                     .arg(profile.versionLine, carbonXmlPath);
 }
 
 } // namespace

@@ -124,15 +124,15 @@ QByteArray escapedForCipherTextFile(const QString &password)
 QList<QByteArray> encodedPasswordVariants(const QByteArray &bytes, const Secrets &secrets)
 {
     const Result<SourceText> xml = decodeDocument(DocumentKind::Xml, bytes, {});
-    QList<QByteArray> variants;
+    QList<QByteArray> encodedPasswords;
     for (const QString &password : secrets) {
         const QString xmlEscapedPassword =
             xml ? escapedXmlText(*xml, password).value_or(password) : password;
         for (const QString &text : {xmlEscapedPassword, password.toHtmlEscaped(), password})
-            variants << text.toUtf8() << text.toLatin1();
-        variants.append(escapedForCipherTextFile(password));
+            encodedPasswords << text.toUtf8() << text.toLatin1();
+        encodedPasswords.append(escapedForCipherTextFile(password));
     }
-    return variants;
+    return encodedPasswords;
 }
 
 } // namespace

@@ -21,13 +21,13 @@ namespace {
 /// can contain jars that are too large for PackSource::read().
 Result<> unpackFile(zip_t *archive, zip_uint64_t index, const QString &zip, const QString &path)
 {
-    const auto readError = [&zip](zip_error_t *error) {
+    const auto zipReadFailure = [&zip](zip_error_t *error) {
         return fail(
             Text::tr("cannot be read: %1; download the pack again").arg(zipErrorText(error)), zip);
     };
     const ZipFile entry(zip_fopen_index(archive, index, 0));
     if (!entry)
-        return readError(zip_get_error(archive));
+        return zipReadFailure(zip_get_error(archive));
     QFile file(path);
     if (!file.open(QIODevice::WriteOnly | QIODevice::NewOnly | QIODevice::Unbuffered))
         return fail(file.errorString(), path);
@@ -35,7 +35,7 @@ Result<> unpackFile(zip_t *archive, zip_uint64_t index, const QString &zip, cons
     while (const zip_int64_t size =
                zip_fread(entry.get(), buffer.data(), zip_uint64_t(buffer.size()))) {
         if (size < 0)
-            return readError(zip_file_get_error(entry.get()));
+            return zipReadFailure(zip_file_get_error(entry.get()));
         if (file.write(buffer.constData(), size) != size)
             return fail(file.errorString(), path);
     }
@@ -85,10 +85,10 @@ Result<> unpackPack(const QString &zip, const QString &folder, const CancelCheck
     const QTemporaryDir stagingFolder(parent + u"/.das-setup-unpack-XXXXXX"_s);
     if (!stagingFolder.isValid())
         return fail(stagingFolder.errorString(), parent);
-    const QString stagedFolder = stagingFolder.filePath(u"pack"_s);
-    return unpackEntries(archive->get(), zip, index->root, stagedFolder, isCancelled)
+    const QString temporaryPackPath = stagingFolder.filePath(u"pack"_s);
+    return unpackEntries(archive->get(), zip, index->root, temporaryPackPath, isCancelled)
         .and_then([&]() -> Result<> {
-            if (std::rename(QFile::encodeName(stagedFolder).constData(),
+            if (std::rename(QFile::encodeName(temporaryPackPath).constData(),
                             QFile::encodeName(folder).constData()) != 0)
                 return fail(qt_error_string(errno), folder);
             return {};

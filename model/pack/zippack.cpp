@@ -86,24 +86,24 @@ Result<QByteArray> ZipPack::decompressEntry(const QString &path, const zip_stat_
             describe(path));
     QByteArray bytes(static_cast<qsizetype>(status.size), Qt::Uninitialized);
     qsizetype totalBytesRead = 0;
-    zip_int64_t lastReadSize = 1;
-    while (lastReadSize > 0 && totalBytesRead < bytes.size()) {
-        lastReadSize = zip_fread(file.get(), bytes.data() + totalBytesRead,
-                                 static_cast<zip_uint64_t>(bytes.size() - totalBytesRead));
-        totalBytesRead += lastReadSize > 0 ? static_cast<qsizetype>(lastReadSize) : 0;
+    zip_int64_t lastReadByteCount = 1;
+    while (lastReadByteCount > 0 && totalBytesRead < bytes.size()) {
+        lastReadByteCount = zip_fread(file.get(), bytes.data() + totalBytesRead,
+                                      static_cast<zip_uint64_t>(bytes.size() - totalBytesRead));
+        totalBytesRead += lastReadByteCount > 0 ? static_cast<qsizetype>(lastReadByteCount) : 0;
     }
     std::array<char, 1> byteAfterDeclaredSize{};
     // Try to read one byte beyond the entry's declared size. libzip verifies the checksum only when
     // a read reaches the end of the entry, so damage would otherwise go unnoticed.
-    const zip_int64_t extraByteCount =
-        lastReadSize < 0
-            ? lastReadSize
+    const zip_int64_t bytesBeyondDeclaredSize =
+        lastReadByteCount < 0
+            ? lastReadByteCount
             : zip_fread(file.get(), byteAfterDeclaredSize.data(), byteAfterDeclaredSize.size());
-    if (extraByteCount < 0)
+    if (bytesBeyondDeclaredSize < 0)
         return fail(Text::tr("cannot be read: %1; download the pack again")
                         .arg(zipErrorText(zip_file_get_error(file.get()))),
                     describe(path));
-    if (extraByteCount > 0 || totalBytesRead != bytes.size())
+    if (bytesBeyondDeclaredSize > 0 || totalBytesRead != bytes.size())
         return fail(Text::tr("is damaged; download the pack again"), describe(path));
     return bytes;
 }
