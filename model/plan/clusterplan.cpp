@@ -79,8 +79,8 @@ const NodePlan *ClusterPlan::node(QStringView id) const
 
 int heapSizeInMegabytes(const QString &heapSize)
 {
-    static const QRegularExpression sizePattern(u"\\A([1-9][0-9]{0,11})([kKmMgG]?)\\z"_s);
-    const QRegularExpressionMatch match = sizePattern.match(heapSize);
+    static const QRegularExpression heapSizeRegex(u"\\A([1-9][0-9]{0,11})([kKmMgG]?)\\z"_s);
+    const QRegularExpressionMatch match = heapSizeRegex.match(heapSize);
     const qint64 number = match.captured(1).toLongLong();
     const QString unit = match.captured(2).toLower();
     constexpr qint64 kBinaryUnitFactor = 1024;
@@ -119,9 +119,10 @@ bool isExternalSparkUrl(const QString &master)
 
 bool isSvnKitBundle(const QString &path)
 {
-    static const QRegularExpression bundlePattern(u"(\\A|/)svnkit[^/]*(all|bundle|wso2)[^/]*\\z"_s,
-                                                  QRegularExpression::CaseInsensitiveOption);
-    return bundlePattern.match(path).hasMatch();
+    static const QRegularExpression svnKitBundleNameRegex(
+        u"(\\A|/)svnkit[^/]*(all|bundle|wso2)[^/]*\\z"_s,
+        QRegularExpression::CaseInsensitiveOption);
+    return svnKitBundleNameRegex.match(path).hasMatch();
 }
 
 bool needsProductPack(const ClusterPlan &plan)
