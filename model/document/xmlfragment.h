@@ -42,7 +42,7 @@ Indentation indentationOf(const XmlFile &file, int element);
 /// `file`.
 ///
 /// The fragment must be indented by 4 spaces per level. Lines inside leaf texts and attribute
-/// values are not reindented. Fails if convertMarkupForFile() fails.
+/// values are not reindented. Fails if adaptToFileEncodingAndNewlines() fails.
 Result<QString> indentedMarkup(const XmlFile &file, const FragmentElement &fragmentElement,
                                const Indentation &indentation);
 
