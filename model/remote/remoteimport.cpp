@@ -65,14 +65,14 @@ ClusterMembership readClusterMembership(const Snapshot &snapshot)
 void removeServersOfOtherClusters(QList<Snapshot> &servers, const QString &host,
                                   const QStringList &ports)
 {
-    const auto announcesDifferentAddress = [&host](const Snapshot &server) {
+    const auto hasOtherMemberHost = [&host](const Snapshot &server) {
         return readClusterMembership(server).host != host;
     };
     servers.removeIf([&ports](const Snapshot &server) {
         return !ports.contains(readClusterMembership(server).port);
     });
-    if (!std::ranges::all_of(servers, announcesDifferentAddress))
-        servers.removeIf(announcesDifferentAddress);
+    if (!std::ranges::all_of(servers, hasOtherMemberHost))
+        servers.removeIf(hasOtherMemberHost);
 }
 
 Issue unreachableMemberIssue(const QString &host, const QString &reason)
@@ -87,7 +87,7 @@ Issue unreachableMemberIssue(const QString &host, const QString &reason)
 
 /// Returns whether the command failed only because the user must first accept a host key or enter a
 /// password.
-bool needsUserAnswer(const RemoteResult &result)
+bool needsHostKeyOrPassword(const RemoteResult &result)
 {
     using enum SshRefusal::Kind;
     return !result &&
@@ -103,7 +103,7 @@ bool isSshAddress(const QString &text)
 }
 
 RemoteImport::RemoteImport(const QStringList &addresses, SshAccess access)
-    : m_access(std::move(access))
+    : m_sshAccess(std::move(access))
 {
     for (const QString &address : addresses) {
         const QRegularExpressionMatch parts = matchSshAddress(address);
@@ -116,14 +116,14 @@ Result<> RemoteImport::run(const CancelCheck &isCancelled)
 {
     if (m_pendingQuestion == Question::HostKeys)
         m_trustedKeys += m_hostsAwaitingAnswer;
-    ask(Question::None, {});
+    setPendingQuestion(Question::None, {});
     const QList<RemoteResult> results = takeSnapshots(isCancelled);
     if (isCancelled())
         return fail(Text::tr("stopped; nothing was changed"));
     const QList<Host> hosts = std::exchange(m_hostsToRead, {});
     for (qsizetype i = 0; i < hosts.size(); ++i) {
         const Host &host = hosts[i];
-        if (m_pendingQuestion != Question::None && needsUserAnswer(results[i])) {
+        if (m_pendingQuestion != Question::None && needsHostKeyOrPassword(results[i])) {
             m_hostsToRead.append(host);
             continue;
         }
@@ -146,7 +146,7 @@ bool RemoteImport::asksForPassword() const
 
 void RemoteImport::setPassword(const QString &password)
 {
-    (m_pendingQuestion == Question::SshPassword ? m_access.password : m_access.sudoPassword) =
+    (m_pendingQuestion == Question::SshPassword ? m_sshAccess.password : m_sshAccess.sudoPassword) =
         password;
 }
 
@@ -157,7 +157,7 @@ void RemoteImport::decline()
             return subject.section(u' ', 0, 0) == host.name;
         });
     });
-    ask(Question::None, {});
+    setPendingQuestion(Question::None, {});
 }
 
 Result<ImportedCluster> RemoteImport::import(const QString &folder, const QString &product,
@@ -204,14 +204,15 @@ QList<RemoteResult> RemoteImport::takeSnapshots(const CancelCheck &isCancelled)
     }
     // This thread cannot ask the user, so it records the SSH session's password prompt and declines
     // it. The caller asks the user and then calls run() again.
-    const auto recordPasswordQuestion = [this](PasswordKind kind, const QString &host) {
+    const auto deferPasswordPrompt = [this](PasswordKind kind, const QString &host) {
         if (m_pendingQuestion == Question::None)
-            ask(kind == PasswordKind::Ssh ? Question::SshPassword : Question::SudoPassword, {host});
+            setPendingQuestion(
+                kind == PasswordKind::Ssh ? Question::SshPassword : Question::SudoPassword, {host});
         return QString();
     };
-    SshSession session(m_access,
+    SshSession session(m_sshAccess,
                        {[this](const QList<HostKey> &keys) { return trustKeysOrAskUser(keys); },
-                        recordPasswordQuestion});
+                        deferPasswordPrompt});
     return session.run(commands, isCancelled);
 }
 
@@ -225,7 +226,7 @@ bool RemoteImport::trustKeysOrAskUser(const QList<HostKey> &keys)
     }
     hostsAwaitingAnswer.sort();
     if (!hostsAwaitingAnswer.isEmpty())
-        ask(Question::HostKeys, hostsAwaitingAnswer);
+        setPendingQuestion(Question::HostKeys, hostsAwaitingAnswer);
     return hostsAwaitingAnswer.isEmpty();
 }
 
@@ -291,10 +292,10 @@ void RemoteImport::discoverClusterMembers()
             joinNamesUpTo(skippedMemberHosts, 1),
             Text::tr("An import signs in to at most %1 members").arg(kMaxDiscoveredHosts)));
     if (!names.isEmpty())
-        ask(Question::Members, names);
+        setPendingQuestion(Question::Members, names);
 }
 
-void RemoteImport::ask(Question question, const QStringList &hostsAwaitingAnswer)
+void RemoteImport::setPendingQuestion(Question question, const QStringList &hostsAwaitingAnswer)
 {
     m_pendingQuestion = question;
     m_hostsAwaitingAnswer = hostsAwaitingAnswer;

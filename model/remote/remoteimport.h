@@ -63,9 +63,9 @@ private:
     bool trustKeysOrAskUser(const QList<HostKey> &keys);
     Result<> addSnapshots(const Host &host, const RemoteResult &result);
     void discoverClusterMembers();
-    void ask(Question question, const QStringList &hostsAwaitingAnswer);
+    void setPendingQuestion(Question question, const QStringList &hostsAwaitingAnswer);
 
-    SshAccess m_access;
+    SshAccess m_sshAccess;
     /// The host keys that the user has accepted, each as host and fingerprint.
     QStringList m_trustedKeys;
     QList<Host> m_hostsToRead;

@@ -72,7 +72,7 @@ das_main_in_terminal() {
 }
 )sh";
 
-QByteArray shellFunctionNameForPrivilege(RemoteCommand::Privilege privilege)
+QByteArray privilegeWrapperName(RemoteCommand::Privilege privilege)
 {
     switch (privilege) {
     case RemoteCommand::Privilege::Root:
@@ -95,7 +95,7 @@ QByteArray remoteShellInput(const RemoteCommand &command, const RemoteShellOptio
     input += "\ndas_text='" + QByteArray(command.script).replace('\'', R"('\'')") + '\'';
     input.append(kRemoteShellFunctions);
     input += options.usesTerminal ? "das_main_in_terminal " : "das_main ";
-    input += shellFunctionNameForPrivilege(command.privilege);
+    input += privilegeWrapperName(command.privilege);
     for (const QString &argument : command.arguments)
         input += ' ' + shellQuoted(argument).toUtf8();
     return input + "\nexit\n}\n";
@@ -138,9 +138,9 @@ SshCall makeRemoteShellCall(const RemoteCommand &command, const SshConnection &c
         // that is sent. The remote command therefore switches it to raw mode, and then prints a
         // marker to request the script. A terminal cannot signal the end of input, so `head` reads
         // a fixed size.
-        call.readyMarker = options.marker + "-ready";
+        call.readyForInputMarker = options.marker + "-ready";
         remoteCommand = uR"(sh -c "stty raw -echo && echo %1 && head -c %2 | sh")"_s.arg(
-            QString::fromLatin1(call.readyMarker), QString::number(call.input.size()));
+            QString::fromLatin1(call.readyForInputMarker), QString::number(call.input.size()));
     }
     call.arguments = QStringList{u"-oRemoteCommand=none"_s, u"-oClearAllForwardings=yes"_s} +
                      connection.arguments +

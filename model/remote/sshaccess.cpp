@@ -75,8 +75,9 @@ QStringList splitArguments(const QString &text)
         if (!std::exchange(isInsideArgument, true))
             words.emplaceBack();
         const QChar next = i + 1 < text.size() ? text[i + 1] : QChar();
-        const bool isEscapable = quote.isNull() || (quote == u'"' && (next == quote || next == c));
-        if (c == u'\\' && !next.isNull() && isEscapable)
+        const bool canEscapeNextCharacter =
+            quote.isNull() || (quote == u'"' && (next == quote || next == c));
+        if (c == u'\\' && !next.isNull() && canEscapeNextCharacter)
             words.last() += text[++i];
         else if (c == quote)
             quote = QChar();

@@ -52,13 +52,13 @@ void beginHostEntry(const QStringList &patterns, SshConfigHostEntries &entries)
 void readHostEntries(const QString &pattern, const QDir &sshFolder, int depth,
                      SshConfigHostEntries &entries)
 {
-    static const QRegularExpression option(
+    static const QRegularExpression hostDirectivePattern(
         uR"(^[ \t]*(host|match|hostname|include)[ \t=]+([^#\r\n]*))"_s,
         QRegularExpression::CaseInsensitiveOption | QRegularExpression::MultilineOption);
     QString text;
     for (const QString &file : includedFiles(pattern, sshFolder))
         text += QString::fromUtf8(readRegularFile(file).value_or(QByteArray())) + u'\n';
-    for (const QRegularExpressionMatch &line : option.globalMatch(text)) {
+    for (const QRegularExpressionMatch &line : hostDirectivePattern.globalMatch(text)) {
         const QString keyword = line.captured(1).toLower();
         const QStringList values = QProcess::splitCommand(line.captured(2));
         if (keyword == "host"_L1) {
@@ -69,10 +69,10 @@ void readHostEntries(const QString &pattern, const QDir &sshFolder, int depth,
             entries.aliases[values.value(0).toLower()].append(
                 std::exchange(entries.currentAlias, {}));
         } else if (keyword == "include"_L1 && depth < kMaxIncludeDepth) {
-            const QString enclosingAlias = entries.currentAlias;
+            const QString aliasBeforeInclude = entries.currentAlias;
             for (const QString &included : values)
                 readHostEntries(included, sshFolder, depth + 1, entries);
-            entries.currentAlias = enclosingAlias;
+            entries.currentAlias = aliasBeforeInclude;
         }
     }
 }

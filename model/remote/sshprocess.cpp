@@ -32,14 +32,14 @@ public:
     explicit ExecStringArray(const QStringList &strings)
     {
         for (const QString &string : strings)
-            m_pointers.push_back(m_encodedStrings.emplace_back(string.toLocal8Bit()).data());
-        m_pointers.push_back(nullptr);
+            m_stringPointers.push_back(m_encodedStrings.emplace_back(string.toLocal8Bit()).data());
+        m_stringPointers.push_back(nullptr);
     }
-    char *const *data() const { return m_pointers.data(); }
+    char *const *data() const { return m_stringPointers.data(); }
 
 private:
     std::list<QByteArray> m_encodedStrings;
-    std::vector<char *> m_pointers;
+    std::vector<char *> m_stringPointers;
 };
 
 void closeStream(int &descriptor)
@@ -53,11 +53,11 @@ void closeStream(int &descriptor)
 bool openSocketPair(int &parentSocket, int &childSocket)
 {
     std::array<int, 2> socketEnds{-1, -1};
-    const bool isOpen =
+    const bool isPairCreated =
         ::socketpair(AF_UNIX, SOCK_STREAM | SOCK_CLOEXEC, 0, socketEnds.data()) == 0;
     parentSocket = socketEnds[0];
     childSocket = socketEnds[1];
-    return isOpen;
+    return isPairCreated;
 }
 
 /// Reads available data from `descriptor` without blocking, and appends it to `bytes`. Closes the
@@ -80,10 +80,10 @@ bool readChunk(int &descriptor, QByteArray &bytes)
 class SshProcess {
 public:
     SshProcess(const SshCall &call, SshProcessResult &exit)
-        : m_call(call),
-          m_exit(exit),
+        : m_sshCall(call),
+          m_result(exit),
           m_deadline(call.timeout),
-          m_isReadyForInput(call.readyMarker.isEmpty())
+          m_isReadyForInput(call.readyForInputMarker.isEmpty())
     {
         ChildStreams child;
         if (openSocketPair(m_streams.input, child.input) &&
@@ -92,7 +92,7 @@ public:
             m_pid =
                 spawnInNewSession(QStringList(u"ssh"_s) + call.arguments, call.environment, child);
         if (m_pid < 0)
-            m_exit = {.reason = SshProcessResult::Reason::NotStarted, .code = errno};
+            m_result = {.reason = SshProcessResult::Reason::NotStarted, .code = errno};
         for (int *descriptor : {&child.input, &child.output, &child.errors})
             closeStream(*descriptor);
     }
@@ -123,12 +123,12 @@ public:
             return true;
         const bool hasReadData = readStreams();
         writeInput();
-        if (m_exit.output.size() > kMaxFileSizeBytes) {
-            m_exit = {.reason = SshProcessResult::Reason::TooMuchOutput};
+        if (m_result.output.size() > kMaxFileSizeBytes) {
+            m_result = {.reason = SshProcessResult::Reason::TooMuchOutput};
             return true;
         }
         if (m_deadline.hasExpired()) {
-            m_exit.reason = SshProcessResult::Reason::TimedOut;
+            m_result.reason = SshProcessResult::Reason::TimedOut;
             return true;
         }
         const bool areOutputStreamsClosed = m_streams.output < 0 && m_streams.errors < 0;
@@ -138,14 +138,14 @@ public:
 private:
     bool readStreams()
     {
-        const bool hasOutput = readChunk(m_streams.output, m_exit.output);
-        const bool hasErrors = readChunk(m_streams.errors, m_exit.errors);
-        if (m_exit.errors.size() > kMaxSshErrorBytes)
-            m_exit.errors = m_exit.errors.last(kMaxSshErrorBytes);
+        const bool hasOutput = readChunk(m_streams.output, m_result.output);
+        const bool hasErrors = readChunk(m_streams.errors, m_result.errors);
+        if (m_result.errors.size() > kMaxSshErrorBytes)
+            m_result.errors = m_result.errors.last(kMaxSshErrorBytes);
         if (hasOutput && !m_isReadyForInput) {
-            const qsizetype from = m_exit.output.size() - 2 * qsizetype(kReadChunkBytes);
-            m_isReadyForInput =
-                m_exit.output.indexOf(m_call.readyMarker, std::max<qsizetype>(from, 0)) >= 0;
+            const qsizetype from = m_result.output.size() - 2 * qsizetype(kReadChunkBytes);
+            m_isReadyForInput = m_result.output.indexOf(m_sshCall.readyForInputMarker,
+                                                        std::max<qsizetype>(from, 0)) >= 0;
         }
         return hasOutput || hasErrors;
     }
@@ -154,7 +154,8 @@ private:
     {
         if (!m_isReadyForInput || m_streams.input < 0)
             return;
-        const QByteArrayView unwrittenInput = QByteArrayView(m_call.input).sliced(m_writtenBytes);
+        const QByteArrayView unwrittenInput =
+            QByteArrayView(m_sshCall.input).sliced(m_writtenBytes);
         const ssize_t count = ::send(m_streams.input, unwrittenInput.data(),
                                      size_t(unwrittenInput.size()), MSG_DONTWAIT | MSG_NOSIGNAL);
         if (count == unwrittenInput.size() || (count < 0 && errno != EAGAIN && errno != EINTR))
@@ -174,16 +175,16 @@ private:
         if (endedPid == 0 || (endedPid < 0 && errno == EINTR))
             return false;
         m_pid = -1;
-        while (readStreams() && m_exit.output.size() <= kMaxFileSizeBytes &&
+        while (readStreams() && m_result.output.size() <= kMaxFileSizeBytes &&
                !m_deadline.hasExpired()) {
         }
-        m_exit.reason = SshProcessResult::Reason::Exited;
-        m_exit.code = WIFEXITED(status) ? WEXITSTATUS(status) : kSshFailureCode;
+        m_result.reason = SshProcessResult::Reason::Exited;
+        m_result.code = WIFEXITED(status) ? WEXITSTATUS(status) : kSshFailureCode;
         return true;
     }
 
-    const SshCall &m_call;
-    SshProcessResult &m_exit;
+    const SshCall &m_sshCall;
+    SshProcessResult &m_result;
     QDeadlineTimer m_deadline;
     bool m_isReadyForInput;
     pid_t m_pid = -1;
@@ -244,7 +245,7 @@ pid_t spawnInNewSession(const QStringList &command, const QStringList &environme
 
 QList<SshProcessResult> runSshCalls(const QList<SshCall> &calls, const CancelCheck &isCancelled)
 {
-    QList<SshProcessResult> exitResults(calls.size());
+    QList<SshProcessResult> processResults(calls.size());
     std::list<SshProcess> running;
     qsizetype nextCallIndex = 0;
     while ((nextCallIndex < calls.size() || !running.empty()) && !(isCancelled && isCancelled())) {
@@ -252,7 +253,7 @@ QList<SshProcessResult> runSshCalls(const QList<SshCall> &calls, const CancelChe
         for (const SshProcess &process : running)
             process.addPollRequests(pollRequests);
         if (nextCallIndex < calls.size() && running.size() < kMaxParallelCalls) {
-            running.emplace_back(calls[nextCallIndex], exitResults[nextCallIndex]);
+            running.emplace_back(calls[nextCallIndex], processResults[nextCallIndex]);
             ++nextCallIndex;
         } else {
             ::poll(pollRequests.data(), pollRequests.size(), kCancelCheckIntervalMs);
@@ -260,7 +261,7 @@ QList<SshProcessResult> runSshCalls(const QList<SshCall> &calls, const CancelChe
         running.remove_if([](SshProcess &process) { return process.transferDataAndCheckExit(); });
     }
     running.clear();
-    return exitResults;
+    return processResults;
 }
 
 void closeSharedConnection(const QString &controlPath)
@@ -268,7 +269,7 @@ void closeSharedConnection(const QString &controlPath)
     // These bytes ask the ssh master process (ControlMaster) to exit. They encode the messages
     // MUX_MSG_HELLO and MUX_C_TERMINATE (see PROTOCOL.mux in OpenSSH). The master's replies have
     // the same size as these messages.
-    QByteArray messages =
+    QByteArray terminateRequest =
         QByteArray::fromHex("00000008 00000001 00000004 00000008 10000005 00000000");
     constexpr timeval replyTimeout{.tv_sec = 0, .tv_usec = 200'000};
     sockaddr_un address{};
@@ -280,8 +281,10 @@ void closeSharedConnection(const QString &controlPath)
     // NOLINTNEXTLINE(cppcoreguidelines-pro-type-reinterpret-cast)
     if (::connect(controlSocket, reinterpret_cast<const sockaddr *>(&address), sizeof address) ==
             0 &&
-        ::send(controlSocket, messages.constData(), size_t(messages.size()), MSG_NOSIGNAL) > 0)
-        ::recv(controlSocket, messages.data(), size_t(messages.size()), MSG_WAITALL);
+        ::send(controlSocket, terminateRequest.constData(), size_t(terminateRequest.size()),
+               MSG_NOSIGNAL) > 0)
+        ::recv(controlSocket, terminateRequest.data(), size_t(terminateRequest.size()),
+               MSG_WAITALL);
     closeStream(controlSocket);
     // Remove the control socket now. ssh also removes it when it exits, but that could happen while
     // this program is already deleting the socket's folder.

@@ -21,7 +21,7 @@ struct SshCall {
     QByteArray input;
     /// If not empty, `input` is sent to ssh only after ssh has printed this text to standard
     /// output.
-    QByteArray readyMarker;
+    QByteArray readyForInputMarker;
     std::chrono::seconds timeout{};
 };
 

@@ -79,7 +79,7 @@ QList<KnownSshError> knownSignInErrors(const QString &user)
 QList<KnownSshError> knownNetworkErrors()
 {
     using enum SshRefusal::Kind;
-    const QString checkHostAdvice =
+    const QString unreachableHostAdvice =
         Text::tr("Check the address, and make sure that the host is running "
                  "and that no firewall blocks SSH");
     return {
@@ -91,16 +91,16 @@ QList<KnownSshError> knownNetworkErrors()
           Text::tr("Start its SSH server, or set the port as ssh.port in the plan or in your SSH "
                    "configuration")}},
         {u"(Connection|Operation) timed out"_s,
-         {Unreachable, Text::tr("The connection to the host timed out"), checkHostAdvice}},
+         {Unreachable, Text::tr("The connection to the host timed out"), unreachableHostAdvice}},
         {u"No route to host|Network is unreachable"_s,
-         {Unreachable, Text::tr("The network has no route to the host"), checkHostAdvice}},
+         {Unreachable, Text::tr("The network has no route to the host"), unreachableHostAdvice}},
         {u"(kex|ssh)_exchange_identification"_s,
          {Unreachable, Text::tr("The host closed the connection before the sign-in"),
-          checkHostAdvice}},
+          unreachableHostAdvice}},
         {u"Timeout, server .*not responding|closed by remote host|Connection reset|"
          "(client_loop|packet_write_wait|mux_client\\w*): .*Broken pipe|"
          "Shared connection to .* closed|Data could not be sent to remote host"_s,
-         {ConnectionLost, Text::tr("The connection to the host was lost"), checkHostAdvice}},
+         {ConnectionLost, Text::tr("The connection to the host was lost"), unreachableHostAdvice}},
     };
 }
 

@@ -60,16 +60,16 @@ bool isUsableControlPath(const QString &path)
 
 QString identityFileOption(QString path)
 {
-    static const QRegularExpression specialCharacter(uR"([\s'"\\#])"_s);
+    static const QRegularExpression needsQuotingPattern(uR"([\s'"\\#])"_s);
     path.replace(u'%', "%%"_L1);
-    if (path.contains(specialCharacter))
+    if (path.contains(needsQuotingPattern))
         path = u'"' + path.replace(u'\\', uR"(\\)"_s).replace(u'"', uR"(\")"_s) + u'"';
     return u"-oIdentityFile="_s + path;
 }
 
 /// Returns the ssh options for password authentication. Ansible appends options that turn it off,
 /// so these options must come first: ssh uses the first value of each option.
-QStringList passwordOptions(bool hasPassword)
+QStringList sshPasswordOptions(bool hasPassword)
 {
     if (!hasPassword)
         return {u"-oNumberOfPasswordPrompts=0"_s};
@@ -138,29 +138,29 @@ RemoteResult toRemoteResult(const RemoteShellReply &reply, const QString &user)
 /// has accepted a host key or entered a password.
 struct SshSession::Job {
     RemoteCommand command;
-    QString unknownKeyFile; ///< The file in which the askpass script records a fingerprint.
+    QString unknownHostKeyFile; ///< The file in which the askpass script records a fingerprint.
     RemoteResult result = tl::unexpected(explainAbortedCall({}, {}));
     bool isPending = true;
     bool usesSharedConnection = true;
     bool wasSshPasswordAvailable = false;
     bool wasSignInDenied = false;
     RemoteShellOptions options = {};
-    QString unknownKeyFingerprint = {};
+    QString unknownHostKeyFingerprint = {};
 
     bool wasRefused(SshRefusal::Kind kind) const { return !result && result.error().kind == kind; }
 };
 
 SshSession::SshSession(SshAccess access, SignInCallbacks questions)
-    : m_access(std::move(access)),
-      m_questions(std::move(questions)),
+    : m_sshAccess(std::move(access)),
+      m_signInCallbacks(std::move(questions)),
       m_sshAliasByHost(readHostAliases(userSshFolder())),
-      m_outputMarker("das-" + QUuid::createUuid().toByteArray(QUuid::Id128)),
-      m_state(m_folder.check())
+      m_scriptOutputDelimiter("das-" + QUuid::createUuid().toByteArray(QUuid::Id128)),
+      m_folderWriteResult(m_folder.check())
 {
     writePrivateFile(kAskpassFile, kAskpassScript.toByteArray());
     QFile::setPermissions(m_folder.filePath(kAskpassFile), kPrivateFileMode | QFile::ExeOwner);
-    if (!m_access.password.isEmpty())
-        writePrivateFile(kSshPasswordFile, m_access.password.toUtf8() + '\n');
+    if (!m_sshAccess.password.isEmpty())
+        writePrivateFile(kSshPasswordFile, m_sshAccess.password.toUtf8() + '\n');
 }
 
 SshSession::~SshSession()
@@ -183,15 +183,15 @@ QList<RemoteResult> SshSession::run(const QList<RemoteCommand> &commands,
             jobs.last().wasSshPasswordAvailable = true;
         }
     }
-    for (int round = 0; round < kMaxSignInAttempts && m_state; ++round) {
+    for (int round = 0; round < kMaxSignInAttempts && m_folderWriteResult; ++round) {
         runPendingJobs(jobs, isCancelled);
         if ((isCancelled && isCancelled()) || !prepareRetries(jobs))
             break;
     }
     QList<RemoteResult> results;
     for (const Job &job : std::as_const(jobs)) {
-        if (job.isPending && !m_state)
-            results.append(tl::unexpected(SshRefusal{.cause = m_state.error().text()}));
+        if (job.isPending && !m_folderWriteResult)
+            results.append(tl::unexpected(SshRefusal{.cause = m_folderWriteResult.error().text()}));
         else
             results.append(job.result);
         // Remember a denied SSH sign-in, so that it is not tried again. A denial by sudo is not
@@ -204,7 +204,7 @@ QList<RemoteResult> SshSession::run(const QList<RemoteCommand> &commands,
 
 SshConnection SshSession::connectionTo(const QString &host) const
 {
-    const QString user = m_lastUserByHost.value(host, m_access.user);
+    const QString user = m_lastUserByHost.value(host, m_sshAccess.user);
     return connectionFor(host, user, true);
 }
 
@@ -228,13 +228,13 @@ SshConnection SshSession::connectionFor(const QString &host, const QString &user
     QStringList arguments;
     if (!user.isEmpty())
         arguments.append(u"-oUser="_s + user);
-    if (m_access.port > 0)
-        arguments.append(u"-oPort=%1"_s.arg(m_access.port));
-    if (!m_access.keyFile.isEmpty())
-        arguments.append(identityFileOption(m_access.keyFile));
-    if (!m_access.jumpHost.isEmpty())
-        arguments.append(u"-oProxyJump="_s + m_access.jumpHost);
-    arguments += m_access.extraArguments;
+    if (m_sshAccess.port > 0)
+        arguments.append(u"-oPort=%1"_s.arg(m_sshAccess.port));
+    if (!m_sshAccess.keyFile.isEmpty())
+        arguments.append(identityFileOption(m_sshAccess.keyFile));
+    if (!m_sshAccess.jumpHost.isEmpty())
+        arguments.append(u"-oProxyJump="_s + m_sshAccess.jumpHost);
+    arguments += m_sshAccess.extraArguments;
     if (usesSharedConnection && !login.controlPath.isEmpty())
         arguments += {u"-oControlMaster=auto"_s, u"-oControlPersist=60"_s,
                       u"-oControlPath="_s + login.controlPath};
@@ -242,14 +242,14 @@ SshConnection SshSession::connectionFor(const QString &host, const QString &user
         arguments += {u"-oControlPersist=no"_s, u"-oControlPath=none"_s};
     arguments += {u"-oConnectTimeout=15"_s, u"-oServerAliveInterval=10"_s,
                   u"-oServerAliveCountMax=3"_s, u"-oBatchMode=no"_s, u"-oFingerprintHash=sha256"_s};
-    arguments += passwordOptions(!m_access.password.isEmpty());
+    arguments += sshPasswordOptions(!m_sshAccess.password.isEmpty());
     return {m_sshAliasByHost.value(host.toLower(), host), arguments, login.usesSudo,
             login.sudoNeedsTerminal};
 }
 
 QString SshSession::userFor(const RemoteCommand &command) const
 {
-    return command.user.isEmpty() ? m_access.user : command.user;
+    return command.user.isEmpty() ? m_sshAccess.user : command.user;
 }
 
 SshSession::Login &SshSession::loginFor(const RemoteCommand &command)
@@ -264,7 +264,7 @@ SshSession::Login &SshSession::loginFor(const RemoteCommand &command)
 
 QString SshSession::sudoPassword() const
 {
-    return m_access.sudoPassword.isEmpty() ? m_access.password : m_access.sudoPassword;
+    return m_sshAccess.sudoPassword.isEmpty() ? m_sshAccess.password : m_sshAccess.sudoPassword;
 }
 
 void SshSession::runPendingJobs(QList<Job> &jobs, const CancelCheck &isCancelled)
@@ -272,7 +272,7 @@ void SshSession::runPendingJobs(QList<Job> &jobs, const CancelCheck &isCancelled
     const QStringList variables = environment().toStringList();
     QList<Job *> started;
     QList<SshCall> calls;
-    QSet<QString> hostsVerifyingSudoPassword;
+    QSet<QString> hostsTryingSudoPassword;
     for (Job &job : jobs) {
         if (!job.isPending)
             continue;
@@ -283,38 +283,38 @@ void SshSession::runPendingJobs(QList<Job> &jobs, const CancelCheck &isCancelled
         // the user out.
         const bool sendsPassword = needsSudo && login.sudoNeedsPassword && !login.sudoRefusal;
         if (sendsPassword && !login.isSudoPasswordAccepted) {
-            if (hostsVerifyingSudoPassword.contains(job.command.host))
+            if (hostsTryingSudoPassword.contains(job.command.host))
                 continue;
-            hostsVerifyingSudoPassword.insert(job.command.host);
+            hostsTryingSudoPassword.insert(job.command.host);
         }
-        job.options = {m_outputMarker, sendsPassword ? sudoPassword() : QString(),
+        job.options = {m_scriptOutputDelimiter, sendsPassword ? sudoPassword() : QString(),
                        needsSudo && login.sudoNeedsTerminal};
-        job.wasSshPasswordAvailable = !m_access.password.isEmpty();
+        job.wasSshPasswordAvailable = !m_sshAccess.password.isEmpty();
         const QString user = userFor(job.command);
         m_lastUserByHost.insert(job.command.host, user);
         calls.append(makeRemoteShellCall(
             job.command, connectionFor(job.command.host, user, job.usesSharedConnection),
             job.options));
         calls.last().environment =
-            variables + QStringList(u"DAS_SETUP_UNKNOWN_KEY_FILE="_s + job.unknownKeyFile);
+            variables + QStringList(u"DAS_SETUP_UNKNOWN_KEY_FILE="_s + job.unknownHostKeyFile);
         started.append(&job);
     }
-    QList<SshProcessResult> exits = runSshCalls(calls, isCancelled);
-    for (qsizetype i = 0; i < exits.size(); ++i)
-        finishAttempt(*started[i], std::move(exits[i]));
+    QList<SshProcessResult> processResults = runSshCalls(calls, isCancelled);
+    for (qsizetype i = 0; i < processResults.size(); ++i)
+        handleSshResult(*started[i], std::move(processResults[i]));
 }
 
-void SshSession::finishAttempt(Job &job, SshProcessResult exit)
+void SshSession::handleSshResult(Job &job, SshProcessResult exit)
 {
     using enum RemoteShellReply::State;
     job.isPending = false;
     job.wasSignInDenied = false;
-    job.unknownKeyFingerprint.clear();
+    job.unknownHostKeyFingerprint.clear();
     if (exit.reason != SshProcessResult::Reason::Exited) {
         job.result = tl::unexpected(explainAbortedCall(exit, job.command.timeout));
         return;
     }
-    const RemoteShellReply reply = parseRemoteShellReply(std::move(exit), m_outputMarker);
+    const RemoteShellReply reply = parseRemoteShellReply(std::move(exit), m_scriptOutputDelimiter);
     job.result = toRemoteResult(reply, userFor(job.command));
     job.wasSignInDenied =
         reply.state == NotStarted && (job.wasRefused(SshRefusal::Kind::AccessDenied) ||
@@ -331,9 +331,9 @@ void SshSession::finishAttempt(Job &job, SshProcessResult exit)
         login.sudoRefusal = job.result.error();
     } else if (reply.state == SudoRefused && login.sudoRefusal) {
         job.result = tl::unexpected(*login.sudoRefusal);
-    } else if (const Result<QByteArray> key = readRegularFile(job.unknownKeyFile)) {
-        QFile::remove(job.unknownKeyFile);
-        job.unknownKeyFingerprint = QString::fromLatin1(key->trimmed());
+    } else if (const Result<QByteArray> key = readRegularFile(job.unknownHostKeyFile)) {
+        QFile::remove(job.unknownHostKeyFile);
+        job.unknownHostKeyFingerprint = QString::fromLatin1(key->trimmed());
         job.result = tl::unexpected(explainSshError(u"Host key verification failed"_s, {}));
     } else if (reply.state == NotStarted && job.usesSharedConnection &&
                mayHideJumpHostError(reply.result.errors)) {
@@ -367,13 +367,13 @@ bool SshSession::askToTrustHostKeys(QList<Job> &jobs)
 {
     QList<HostKey> keys;
     for (const Job &job : std::as_const(jobs)) {
-        const HostKey key{job.command.host, job.unknownKeyFingerprint};
+        const HostKey key{job.command.host, job.unknownHostKeyFingerprint};
         if (!key.fingerprint.isEmpty() && !keys.contains(key) && !m_declinedHostKeys.contains(key))
             keys.append(key);
     }
     if (keys.isEmpty())
         return false;
-    if (!m_questions.trustHostKeys || !m_questions.trustHostKeys(keys)) {
+    if (!m_signInCallbacks.trustHostKeys || !m_signInCallbacks.trustHostKeys(keys)) {
         m_declinedHostKeys += keys;
         return false;
     }
@@ -381,7 +381,7 @@ bool SshSession::askToTrustHostKeys(QList<Job> &jobs)
         m_trustedKeys += key.fingerprint.toLatin1() + '\n';
     writePrivateFile(kTrustedKeysFile, m_trustedKeys);
     for (Job &job : jobs) {
-        job.isPending = keys.contains(HostKey{job.command.host, job.unknownKeyFingerprint});
+        job.isPending = keys.contains(HostKey{job.command.host, job.unknownHostKeyFingerprint});
         job.usesSharedConnection = true;
     }
     return true;
@@ -390,13 +390,13 @@ bool SshSession::askToTrustHostKeys(QList<Job> &jobs)
 bool SshSession::obtainPassword(PasswordKind kind, const QString &host)
 {
     const bool isForSsh = kind == PasswordKind::Ssh;
-    if (!(isForSsh ? m_access.password : sudoPassword()).isEmpty())
+    if (!(isForSsh ? m_sshAccess.password : sudoPassword()).isEmpty())
         return true;
-    if (!m_questions.askForPassword || m_askedPasswordKinds.contains(kind))
+    if (!m_signInCallbacks.askForPassword || m_askedPasswordKinds.contains(kind))
         return false;
     m_askedPasswordKinds.append(kind);
-    const QString password = m_questions.askForPassword(kind, host);
-    (isForSsh ? m_access.password : m_access.sudoPassword) = password;
+    const QString password = m_signInCallbacks.askForPassword(kind, host);
+    (isForSsh ? m_sshAccess.password : m_sshAccess.sudoPassword) = password;
     if (isForSsh && !password.isEmpty())
         writePrivateFile(kSshPasswordFile, password.toUtf8() + '\n');
     return !password.isEmpty();
@@ -404,8 +404,8 @@ bool SshSession::obtainPassword(PasswordKind kind, const QString &host)
 
 void SshSession::writePrivateFile(const QString &name, const QByteArray &bytes)
 {
-    if (m_state)
-        m_state = writeFile(m_folder.filePath(name), bytes, kPrivateFileMode);
+    if (m_folderWriteResult)
+        m_folderWriteResult = writeFile(m_folder.filePath(name), bytes, kPrivateFileMode);
 }
 
 } // namespace das

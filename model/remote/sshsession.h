@@ -93,7 +93,7 @@ public:
     QList<RemoteResult> run(const QList<RemoteCommand> &commands, const CancelCheck &isCancelled);
 
     /// Returns the access settings, including the passwords that the user has entered.
-    const SshAccess &access() const { return m_access; }
+    const SshAccess &access() const { return m_sshAccess; }
     /// Returns the ssh settings with which another program can connect to `host`. Call this only
     /// after run() has run a command on that host.
     SshConnection connectionTo(const QString &host) const;
@@ -126,7 +126,7 @@ private:
     Login &loginFor(const RemoteCommand &command);
     QString sudoPassword() const;
     void runPendingJobs(QList<Job> &jobs, const CancelCheck &isCancelled);
-    void finishAttempt(Job &job, SshProcessResult exit);
+    void handleSshResult(Job &job, SshProcessResult exit);
     /// Asks the user for the host key confirmations and passwords that `jobs` need in order to sign
     /// in. Returns true if at least one job should be retried.
     bool prepareRetries(QList<Job> &jobs);
@@ -135,12 +135,12 @@ private:
     bool obtainPassword(PasswordKind kind, const QString &host);
     void writePrivateFile(const QString &name, const QByteArray &bytes);
 
-    SshAccess m_access;
-    SignInCallbacks m_questions;
+    SshAccess m_sshAccess;
+    SignInCallbacks m_signInCallbacks;
     RunFolder m_folder;
     QHash<QString, QString> m_sshAliasByHost;
-    QByteArray m_outputMarker;
-    Result<> m_state;                         ///< Holds an error if the folder cannot be written.
+    QByteArray m_scriptOutputDelimiter;
+    Result<> m_folderWriteResult;             ///< Holds an error if the folder cannot be written.
     QHash<QString, Login> m_logins;           ///< The logins by "USER@HOST".
     QHash<QString, QString> m_lastUserByHost; ///< The user of the last command, by host.
     QByteArray m_trustedKeys;                 ///< The accepted fingerprints, one on each line.
