@@ -24,7 +24,7 @@ constexpr int kServerStopTimeoutMs = 30'000;
 
 /// Makes the kernel send SIGTERM to `process` when the calling thread ends. The process also gets
 /// its own session, so that Ctrl-C reaches only this program, which stops its servers in order.
-void terminateWhenThreadEnds(QProcess &process)
+void tieProcessToCurrentThread(QProcess &process)
 {
     process.setChildProcessModifier([parent = ::getpid()] {
         ::setsid();
@@ -64,7 +64,7 @@ Result<> runToCompletion(const QString &program, const QStringList &arguments,
                          const CancelCheck &isCancelled)
 {
     QProcess process;
-    terminateWhenThreadEnds(process);
+    tieProcessToCurrentThread(process);
     process.setProcessChannelMode(QProcess::MergedChannels);
     process.setStandardInputFile(QProcess::nullDevice());
     process.start(findProgram(program), arguments);
@@ -84,7 +84,7 @@ Result<> runToCompletion(const QString &program, const QStringList &arguments,
 Result<> LocalServer::start(const LocalServerCommand &command, const CancelCheck &isCancelled)
 {
     m_logFile = command.logFile;
-    terminateWhenThreadEnds(m_process);
+    tieProcessToCurrentThread(m_process);
     m_process.setProcessChannelMode(QProcess::MergedChannels);
     m_process.setStandardOutputFile(m_logFile);
     m_process.setWorkingDirectory(QFileInfo(m_logFile).absolutePath());

@@ -50,7 +50,7 @@ Result<> checkSandboxPlan(const DeploymentInput &work)
 }
 
 /// Returns true if the product pack's bin/ folder has the jars that are needed to start the server.
-bool hasLauncherJars(const PackSource &pack)
+bool hasServerStartupJars(const PackSource &pack)
 {
     return std::ranges::any_of(pack.fileNames(u"bin"_s),
                                [](const QString &name) { return name.endsWith(".jar"_L1); });
@@ -72,11 +72,12 @@ Result<> Sandbox::start()
         .and_then([this] { return checkSandboxPlan(m_work); })
         .and_then([this] { return addMissingJarsToPlan(); })
         .and_then([this] { return writePlanAndSecrets(); })
-        .and_then([this] { return startServers(); })
+        .and_then([this] { return startDatabaseAndSvn(); })
         .and_then([this] { return createDatabases(); })
         .and_then([this] { return unpackInstallationFolders(); })
         .and_then([this] {
-            return m_packContainsServer ? m_nodes.watch(m_work, serversFolder()) : Result<>();
+            return m_packContainsServer ? m_nodes.startWatchdog(m_work, serverDataFolder())
+                                        : Result<>();
         });
 }
 
@@ -101,13 +102,13 @@ Result<> Sandbox::checkServers()
 Result<> Sandbox::lockFolder()
 {
     const QDir folder(m_options.folder);
-    const QString marker = serversFolder() + u"/das-setup-sandbox"_s;
+    const QString marker = serverDataFolder() + u"/das-setup-sandbox"_s;
     const auto allEntriesFilter = QDir::AllEntries | QDir::Hidden | QDir::NoDotAndDotDot;
     if (!folder.isEmpty(allEntriesFilter) && !QFile::exists(marker))
         return fail(Text::tr("is not empty; choose a new folder for the sandbox"), folder.path());
     if (!QDir().mkpath(marker) ||
-        !QFile::setPermissions(serversFolder(), kPrivateFileMode | QFileDevice::ExeOwner))
-        return fail(Text::tr("cannot be created"), serversFolder());
+        !QFile::setPermissions(serverDataFolder(), kPrivateFileMode | QFileDevice::ExeOwner))
+        return fail(Text::tr("cannot be created"), serverDataFolder());
     m_lock.emplace(marker + u"/lock"_s);
     m_lock->setStaleLockTime(0); // The lock is stale only if its process has ended.
     if (m_lock->tryLock())
@@ -159,7 +160,7 @@ Result<> Sandbox::addMissingJarsToPlan()
         openPackOfProduct(*m_work.profile, m_work.source);
     if (!pack)
         return tl::unexpected(pack.error());
-    m_packContainsServer = hasLauncherJars(**pack);
+    m_packContainsServer = hasServerStartupJars(**pack);
     if (!m_packContainsServer)
         return {};
     const QList<JarSource> jars =
@@ -203,13 +204,13 @@ Result<> Sandbox::writePlanAndSecrets()
         });
 }
 
-Result<> Sandbox::startServers()
+Result<> Sandbox::startDatabaseAndSvn()
 {
     m_options.reportStep(Text::tr("Starting MariaDB and Subversion..."));
-    return startSandboxSubversion(m_subversionServer, serversFolder(), m_work,
+    return startSandboxSubversion(m_subversionServer, serverDataFolder(), m_work,
                                   m_options.isCancelled)
         .and_then([this] {
-            return startSandboxDatabase(m_databaseServer, serversFolder(), m_work,
+            return startSandboxDatabase(m_databaseServer, serverDataFolder(), m_work,
                                         m_options.isCancelled);
         });
 }

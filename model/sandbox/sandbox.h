@@ -52,13 +52,13 @@ public:
     bool packContainsServer() const { return m_packContainsServer; }
 
 private:
-    QString serversFolder() const { return m_options.folder + u"/servers"_s; }
+    QString serverDataFolder() const { return m_options.folder + u"/servers"_s; }
     Result<> lockFolder();
     Result<> createPlan();
     Result<> readPlan();
     Result<> addMissingJarsToPlan();
     Result<> writePlanAndSecrets();
-    Result<> startServers();
+    Result<> startDatabaseAndSvn();
     Result<> createDatabases();
     Result<> unpackInstallationFolders();
 

@@ -30,7 +30,7 @@ SandboxNodes::~SandboxNodes()
     m_watchdog.waitForFinished(-1);
 }
 
-Result<> SandboxNodes::watch(const DeploymentInput &work, const QString &scriptFolder)
+Result<> SandboxNodes::startWatchdog(const DeploymentInput &work, const QString &scriptFolder)
 {
     m_scriptFolder = scriptFolder;
     const NodeScripts scripts(*work.profile, work.plan);

@@ -20,9 +20,9 @@ public:
 
     /// Writes each node's control script (node.sh) to `scriptFolder`, and starts the watchdog
     /// process that stops the nodes when this program ends.
-    Result<> watch(const DeploymentInput &work, const QString &scriptFolder);
+    Result<> startWatchdog(const DeploymentInput &work, const QString &scriptFolder);
     /// Checks that `node` can run on this computer, starts its server, and waits until it has
-    /// started. Call watch() first.
+    /// started. Call startWatchdog() first.
     Result<> start(const NodePlan &node, const CancelCheck &isCancelled) const;
 
 private:

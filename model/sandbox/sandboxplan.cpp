@@ -34,11 +34,11 @@ void moveNodeToFreePorts(const ClusterPlan &plan, const ProductProfile &profile,
                          QSet<int> &planned)
 {
     constexpr int kMaxAttempts = 100;
-    const auto isFree = [&planned](const EffectivePort &port) {
+    const auto isPortAvailable = [&planned](const EffectivePort &port) {
         return !planned.contains(port.number) && !isPortTaken({}, port.number);
     };
     for (int attempt = 0; attempt < kMaxAttempts; ++attempt) {
-        if (std::ranges::all_of(effectivePorts(profile, plan, node), isFree))
+        if (std::ranges::all_of(effectivePorts(profile, plan, node), isPortAvailable))
             break;
         ++node.port;
         ++node.portOffset;
@@ -76,14 +76,14 @@ ClusterPlan sandboxPlan(const ProductProfile &profile, const QString &folder)
 
 bool isSandboxPlan(const ClusterPlan &plan, const QString &folder)
 {
-    const auto isInFolder = [&folder](const NodePlan &node) {
+    const auto isInSandboxFolder = [&folder](const NodePlan &node) {
         return QFileInfo(QFileInfo(node.home).path()) == QFileInfo(folder);
     };
     const QString svnHost = QUrl(plan.deploymentSync.url).host();
     return plan.connections.size() == 1 &&
            plan.connection().host == kSandboxDatabaseAndSvnAddress &&
            plan.connection().url.isEmpty() && svnHost == kSandboxDatabaseAndSvnAddress &&
-           std::ranges::all_of(plan.nodes, isInFolder);
+           std::ranges::all_of(plan.nodes, isInSandboxFolder);
 }
 
 void useFreePorts(ClusterPlan &plan, const ProductProfile &profile)

@@ -34,7 +34,7 @@ QString toMariaDbStringLiteral(QString text)
 
 /// Returns the SQL that creates the plan's database user in the sandbox's MariaDB server, and
 /// grants that user all privileges on every database.
-QByteArray databaseUserSql(const DeploymentInput &work)
+QByteArray createDatabaseUserSql(const DeploymentInput &work)
 {
     return u"CREATE OR REPLACE USER %1 IDENTIFIED BY %2;\nGRANT ALL ON `%`.* TO %1;\n"_s
         .arg(toMariaDbStringLiteral(work.plan.connection().user),
@@ -54,19 +54,20 @@ Result<> createSandboxRepository(const QString &path, const CancelCheck &isCance
 
 Result<> checkSandboxPrograms()
 {
-    QStringList programs;
-    QStringList packages;
+    QStringList missingPrograms;
+    QStringList packagesToInstall;
     for (const auto &[name, debianPackage] : kSandboxPrograms) {
         if (findProgram(name).isEmpty()) {
-            programs.append(name);
-            packages.append(debianPackage);
+            missingPrograms.append(name);
+            packagesToInstall.append(debianPackage);
         }
     }
-    if (programs.isEmpty())
+    if (missingPrograms.isEmpty())
         return {};
-    packages.removeDuplicates();
+    packagesToInstall.removeDuplicates();
     return fail(Text::tr("The sandbox needs these programs: %1. On Debian, install them with: %2")
-                    .arg(programs.join(u", "_s), u"sudo apt install "_s + packages.join(u' ')));
+                    .arg(missingPrograms.join(u", "_s),
+                         u"sudo apt install "_s + packagesToInstall.join(u' ')));
 }
 
 Result<> startSandboxDatabase(LocalServer &server, const QString &folder,
@@ -80,7 +81,7 @@ Result<> startSandboxDatabase(LocalServer &server, const QString &folder,
     const Result<> started =
         createMariaDbData(dataFolder, {}, isCancelled)
             .and_then([&] {
-                return writeFile(createUserSqlFile, databaseUserSql(work), kPrivateFileMode);
+                return writeFile(createUserSqlFile, createDatabaseUserSql(work), kPrivateFileMode);
             })
             .and_then([&] { return server.start(command, isCancelled); });
     QFile::remove(createUserSqlFile);
