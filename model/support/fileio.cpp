@@ -119,8 +119,8 @@ Result<> writeFile(const QString &path, const QByteArray &bytes,
 Result<bool> writeFileWithBackupCopy(const QString &path, const QByteArray &bytes)
 {
     const QString target = resolveSymlinks(path);
-    const bool isFile = !isDevOrProcPath(target) && QFileInfo(target).isFile();
-    const bool needsBackupCopy = isFile && readFile(target).value_or(QByteArray()) != bytes;
+    const bool isRegularFile = !isDevOrProcPath(target) && QFileInfo(target).isFile();
+    const bool needsBackupCopy = isRegularFile && readFile(target).value_or(QByteArray()) != bytes;
     if (needsBackupCopy) {
         QFile::remove(target + kBackupCopySuffix);
         if (QFile existingFile(target); !existingFile.copy(target + kBackupCopySuffix))

@@ -155,9 +155,9 @@ Result<std::optional<struct stat>> readFileStatus(const QString &path)
 
 QString findSymlinkLeavingFolder(const QString &root, const QString &path)
 {
-    QString rootPrefix = QFileInfo(root).canonicalFilePath();
-    if (!rootPrefix.endsWith(u'/'))
-        rootPrefix += u'/';
+    QString canonicalRootWithSlash = QFileInfo(root).canonicalFilePath();
+    if (!canonicalRootWithSlash.endsWith(u'/'))
+        canonicalRootWithSlash += u'/';
     QString currentPath = root;
     for (const QString &name : path.split(u'/')) {
         currentPath += u'/' + name;
@@ -165,7 +165,7 @@ QString findSymlinkLeavingFolder(const QString &root, const QString &path)
         if (!info.isSymLink())
             continue;
         const QString target = info.canonicalFilePath() + u'/';
-        if (!info.exists() || !target.startsWith(rootPrefix))
+        if (!info.exists() || !target.startsWith(canonicalRootWithSlash))
             return currentPath;
     }
     return {};
