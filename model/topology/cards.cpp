@@ -78,15 +78,16 @@ void addBadges(TopologyDiagram &diagram, const Card &card, const QRectF &cardRec
     constexpr qreal kBadgeHeight = 16;
     constexpr qreal kBadgePadding = 5;
     constexpr qreal kBadgeFontSize = 11;
-    qreal right = cardRect.right() - kCardRightMargin;
+    qreal badgeRightX = cardRect.right() - kCardRightMargin;
     for (const Badge &badge : card.state.badges) {
-        const qreal availableWidth = right - cardRect.left() - 3 * kBadgePadding;
+        const qreal availableWidth = badgeRightX - cardRect.left() - 3 * kBadgePadding;
         const qreal width =
             std::min(textWidth(toDrawableText(badge.text), kBadgeFontSize), availableWidth);
         if (availableWidth < 3 * kBadgeFontSize)
             return;
-        const QRectF rect(right - width - 2 * kBadgePadding, cardRect.top() - kBadgeHeight / 2 - 3,
-                          width + 2 * kBadgePadding, kBadgeHeight);
+        const QRectF rect(badgeRightX - width - 2 * kBadgePadding,
+                          cardRect.top() - kBadgeHeight / 2 - 3, width + 2 * kBadgePadding,
+                          kBadgeHeight);
         const QString id = u"badge:%1"_s.arg(diagram.boxes.size());
         diagram.boxes.append({id, BoxKind::Badge, rect, kBadgeHeight / 2,
                               badge.isEmphasised ? ColourRole::Secondary : ColourRole::Canvas,
@@ -94,18 +95,18 @@ void addBadges(TopologyDiagram &diagram, const Card &card, const QRectF &cardRec
         addText(diagram, id, badge.text, {rect.center(), width, TextAnchor::Middle},
                 {kBadgeFontSize, false,
                  badge.isEmphasised ? ColourRole::Canvas : ColourRole::Secondary});
-        right = rect.left() - 4;
+        badgeRightX = rect.left() - 4;
     }
 }
 
-struct CardLine {
+struct CardTextLine {
     QString text;
     TextStyle style;
 };
 
-QList<CardLine> cardLines(const Card &card, CardStyle style)
+QList<CardTextLine> cardTextLines(const Card &card, CardStyle style)
 {
-    QList<CardLine> lines{{card.name, cardMetrics(style).name}};
+    QList<CardTextLine> lines{{card.name, cardMetrics(style).name}};
     if (style == CardStyle::Compact)
         return lines;
     lines.append({card.address, kCardDetailStyle});
@@ -123,17 +124,17 @@ QSizeF cardSize(const QList<Card> &cards, CardStyle style)
 {
     const CardMetrics &metrics = cardMetrics(style);
     qreal maxTextWidth = 0;
-    bool hasRolesLine = false;
+    bool anyCardShowsRoles = false;
     for (Card card : cards) {
         card.state = {};
-        hasRolesLine = hasRolesLine || (card.showsRoles && style == CardStyle::Full);
-        for (const CardLine &line : cardLines(card, style))
+        anyCardShowsRoles = anyCardShowsRoles || (card.showsRoles && style == CardStyle::Full);
+        for (const CardTextLine &line : cardTextLines(card, style))
             maxTextWidth = std::max(maxTextWidth, textWidth(toDrawableText(line.text),
                                                             line.style.pixelSize, line.style.bold));
     }
     return {std::clamp(std::ceil(metrics.textIndent + maxTextWidth + kCardRightMargin + 1),
                        metrics.minimumWidth, metrics.maximumWidth),
-            metrics.height + (hasRolesLine ? kCardLineHeight : 0)};
+            metrics.height + (anyCardShowsRoles ? kCardLineHeight : 0)};
 }
 
 void addCard(TopologyDiagram &diagram, const Card &card, CardStyle style, const QRectF &rect)
@@ -145,13 +146,13 @@ void addCard(TopologyDiagram &diagram, const Card &card, CardStyle style, const 
             {rect.left() + metrics.textIndent / 2 + 1, rect.center().y()}, metrics.iconSize,
             statusMarkColour(mark));
 
-    const QList<CardLine> lines = cardLines(card, style);
+    const QList<CardTextLine> lines = cardTextLines(card, style);
     TextPlacement place{{rect.left() + metrics.textIndent,
                          rect.center().y() - kCardLineHeight * qreal(lines.size() - 1) / 2},
                         rect.width() - metrics.textIndent - kCardRightMargin};
-    for (const CardLine &line : lines) {
+    for (const CardTextLine &line : lines) {
         addText(diagram, card.boxId, line.text, place, line.style);
-        place.middle.ry() += kCardLineHeight;
+        place.anchorPoint.ry() += kCardLineHeight;
     }
     if (style == CardStyle::Full)
         addBadges(diagram, card, rect);

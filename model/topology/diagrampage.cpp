@@ -13,7 +13,7 @@ constexpr qreal kDiagramPageMargin = 38;
 constexpr qreal kDiagramPageTitleHeight = 62;
 constexpr qreal kMaxDiagramScale = 1.35;
 
-QString patternTitle(Pattern pattern)
+QString deploymentPatternTitle(Pattern pattern)
 {
     switch (pattern) {
     case Pattern::FullyDistributed:
@@ -32,7 +32,7 @@ DiagramHeading diagramHeading(const QString &planName, const ClusterPlan &plan,
                               const ProductProfile *profile, const TopologyState &state)
 {
     QStringList parts{profile == nullptr ? plan.product : profile->title,
-                      patternTitle(plan.pattern)};
+                      deploymentPatternTitle(plan.pattern)};
     if (!plan.nodes.isEmpty())
         parts.append(Text::tr("%n nodes", nullptr, int(plan.nodes.size())));
     if (state.errors > 0)
@@ -52,7 +52,8 @@ DiagramPage diagramPage(const TopologyDiagram &diagram, const DiagramHeading &ti
                                    kDiagramPageTitleHeight);
     const QString origin =
         elidedMiddle(toDrawableText(title.origin), availableSize.width() / 2, 12);
-    const qreal nameWidth = availableSize.width() - textWidth(origin, 12) - kDiagramPageMargin;
+    const qreal maxPlanNameWidth =
+        availableSize.width() - textWidth(origin, 12) - kDiagramPageMargin;
     DiagramPage page;
     page.scale = std::min({kMaxDiagramScale, availableSize.width() / diagram.bounds.width(),
                            availableSize.height() / diagram.bounds.height()});
@@ -62,7 +63,7 @@ DiagramPage diagramPage(const TopologyDiagram &diagram, const DiagramHeading &ti
         diagram.bounds.center() * page.scale;
     constexpr TextStyle kPlanNameTextStyle{20, true};
     constexpr TextStyle kSubtitleStyle{12, false, ColourRole::Secondary};
-    const QString name = elidedMiddle(toDrawableText(title.name), nameWidth, 20, true);
+    const QString name = elidedMiddle(toDrawableText(title.name), maxPlanNameWidth, 20, true);
     const QString summary = elidedMiddle(toDrawableText(title.summary), availableSize.width(), 12);
     page.title = {
         {name, {kDiagramPageMargin, kDiagramPageMargin + 20}, TextAnchor::Left, kPlanNameTextStyle},

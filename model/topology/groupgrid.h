@@ -14,7 +14,7 @@ public:
     /// The grid has as many columns of cards as fit in the total `width`.
     static GroupGrid withSideTitle(const CardGroup &group, qreal titleWidth, qreal width);
 
-    bool isEmpty() const { return m_group->cards.isEmpty(); }
+    bool isEmpty() const { return m_cardGroup->cards.isEmpty(); }
     /// Returns the smallest size of the group, which is 0 by 0 if it has no cards.
     QSizeF size() const;
     /// Draws the group's title and cards in `rect`. Unless the title is beside the cards, the cards
@@ -22,13 +22,13 @@ public:
     void draw(TopologyDiagram &diagram, const QRectF &rect) const;
 
 private:
-    QSizeF gap() const;
+    QSizeF cardSpacing() const;
     QMarginsF margins() const;
     void drawTitle(TopologyDiagram &diagram, const QRectF &rect) const;
 
-    const CardGroup *m_group;
+    const CardGroup *m_cardGroup;
     QSizeF m_cardSize;
-    qsizetype m_columns;
+    qsizetype m_columnCount;
     qreal m_sideTitleWidth = 0;
 };
 

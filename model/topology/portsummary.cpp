@@ -10,12 +10,12 @@ namespace das {
 namespace {
 
 /// The label of a port in the text that summarizes a node's ports. Ports with the same
-/// `groupIndex` number are listed together, as in "HTTPS 9443, HTTP 9763."
+/// `categoryIndex` number are listed together, as in "HTTPS 9443, HTTP 9763."
 struct PortLabel {
     /// The port's ID in the product profile. An ID such as "spark" also matches longer IDs that
     /// start with "spark.".
     QLatin1StringView id;
-    int groupIndex;
+    int categoryIndex;
     const char *word;
 };
 constexpr std::array kPortLabels{
@@ -32,10 +32,10 @@ constexpr std::array kPortLabels{
     PortLabel{"spark"_L1, 5, "Spark"},
     PortLabel{"jmx"_L1, 7, "JMX"},
 };
-constexpr int kGroupIndexForUnlabelledPorts = 8;
+constexpr int kOtherPortsCategoryIndex = 8;
 
 struct LabelledPort {
-    int groupIndex;
+    int categoryIndex;
     QString word;
     int number;
 };
@@ -46,8 +46,8 @@ LabelledPort toLabelledPort(const EffectivePort &port)
         return port.id == word.id || port.id.startsWith(word.id + '.'_L1);
     });
     if (matchingLabel == kPortLabels.end())
-        return {kGroupIndexForUnlabelledPorts, port.description, port.number};
-    return {matchingLabel->groupIndex, Text::tr(matchingLabel->word), port.number};
+        return {kOtherPortsCategoryIndex, port.description, port.number};
+    return {matchingLabel->categoryIndex, Text::tr(matchingLabel->word), port.number};
 }
 
 } // namespace
@@ -60,14 +60,16 @@ QString portSummary(const QList<EffectivePort> &ports, const NodePlan &node)
             listedPorts.append(toLabelledPort(port));
     if (listedPorts.isEmpty())
         listedPorts.append({0, Text::tr("Cluster"), node.port});
-    std::ranges::stable_sort(listedPorts, {}, &LabelledPort::groupIndex);
+    std::ranges::stable_sort(listedPorts, {}, &LabelledPort::categoryIndex);
     QString text;
     for (qsizetype i = 0; i < listedPorts.size(); ++i) {
         const LabelledPort &port = listedPorts[i];
-        const bool startsNewGroup = i == 0 || listedPorts[i - 1].groupIndex != port.groupIndex;
-        const bool repeatsLabel = i > 0 && listedPorts[i - 1].word == port.word;
-        text += i == 0 ? QString() : startsNewGroup ? u". "_s : u", "_s;
-        text += (repeatsLabel ? QString() : port.word + u' ') + QString::number(port.number);
+        const bool startsNewCategory =
+            i == 0 || listedPorts[i - 1].categoryIndex != port.categoryIndex;
+        const bool hasSameLabelAsPrevious = i > 0 && listedPorts[i - 1].word == port.word;
+        text += i == 0 ? QString() : startsNewCategory ? u". "_s : u", "_s;
+        text +=
+            (hasSameLabelAsPrevious ? QString() : port.word + u' ') + QString::number(port.number);
     }
     return text + u'.';
 }

@@ -12,7 +12,8 @@ void addText(TopologyDiagram &diagram, const QString &boxId, const QString &text
         elidedMiddle(toDrawableText(text), place.width, style.pixelSize, style.bold);
     if (elidedText.isEmpty())
         return;
-    const QPointF baseline = place.middle + QPointF(0, style.pixelSize * kHalfCapitalHeightInEms);
+    const QPointF baseline =
+        place.anchorPoint + QPointF(0, style.pixelSize * kHalfCapitalHeightInEms);
     diagram.texts.append({elidedText, baseline, place.anchor, style, boxId});
 }
 
@@ -26,19 +27,19 @@ void addIcon(TopologyDiagram &diagram, const QString &boxId, const QString &name
 void addArrow(TopologyDiagram &diagram, const QString &id, const QLineF &line, StatusMark mark)
 {
     constexpr qreal kArrowTipGap = 2;
-    const bool hasStatus = mark != StatusMark::None;
-    const qreal headLength = hasStatus ? 10 : 8;
+    const bool hasStatusMark = mark != StatusMark::None;
+    const qreal arrowHeadLength = hasStatusMark ? 10 : 8;
     const QPointF unitDirection = (line.p2() - line.p1()) / line.length();
     const QPointF normal(-unitDirection.y(), unitDirection.x());
-    const QPointF tip = line.p2() - unitDirection * kArrowTipGap;
-    const QPointF base = tip - unitDirection * headLength;
-    const QPointF arrowHeadHalfWidth = normal * headLength * 0.55;
+    const QPointF arrowTip = line.p2() - unitDirection * kArrowTipGap;
+    const QPointF base = arrowTip - unitDirection * arrowHeadLength;
+    const QPointF arrowHeadHalfWidth = normal * arrowHeadLength * 0.55;
     diagram.arrows.append({.id = id,
                            .start = line.p1() + unitDirection * kArrowTipGap,
-                           .head = {tip, base + arrowHeadHalfWidth, base - arrowHeadHalfWidth},
-                           .colour = hasStatus ? statusMarkColour(mark) : ColourRole::Link,
-                           .width = hasStatus ? 2.6 : 1.6});
-    if (hasStatus)
+                           .head = {arrowTip, base + arrowHeadHalfWidth, base - arrowHeadHalfWidth},
+                           .colour = hasStatusMark ? statusMarkColour(mark) : ColourRole::Link,
+                           .width = hasStatusMark ? 2.6 : 1.6});
+    if (hasStatusMark)
         addIcon(diagram, {}, statusMarkIconName(mark), line.center() + normal * 15, 14,
                 statusMarkColour(mark));
 }

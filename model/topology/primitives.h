@@ -9,7 +9,7 @@ namespace das {
 
 /// The position of a line of text, and the width that it may take.
 struct TextPlacement {
-    QPointF middle; ///< The text's anchor point, vertically centred on its capital letters.
+    QPointF anchorPoint; ///< The text's anchor point, vertically centred on its capital letters.
     qreal width = 0;
     TextAnchor anchor = TextAnchor::Left;
 };

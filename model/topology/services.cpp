@@ -11,8 +11,8 @@ namespace das {
 
 namespace {
 
-TopologyService newService(const QString &boxId, const QString &where, const QString &icon,
-                           const QString &name, const TopologyState &state)
+TopologyService makeTopologyService(const QString &boxId, const QString &where, const QString &icon,
+                                    const QString &name, const TopologyState &state)
 {
     TopologyService service;
     service.boxId = boxId;
@@ -50,7 +50,8 @@ TopologyService databaseService(const ClusterPlan &plan, const QString &boxId,
     const QString product = state.element(boxId).product;
     const QString name =
         product.isEmpty() ? databaseServerDisplayName(plan, plan.connection()) : product;
-    TopologyService service = newService(boxId, u"connections"_s, u"database"_s, name, state);
+    TopologyService service =
+        makeTopologyService(boxId, u"connections"_s, u"database"_s, name, state);
     service.host = plan.connection().host;
     service.detail = Text::tr("%n databases", nullptr, databaseCount(plan));
     service.link = protocolAndPortLabel(u"JDBC"_s, plan.connection().port);
@@ -60,7 +61,7 @@ TopologyService databaseService(const ClusterPlan &plan, const QString &boxId,
 TopologyService hBaseService(const ClusterPlan &plan, const TopologyState &state)
 {
     TopologyService service =
-        newService(kHBaseCardId, u"eventStore"_s, u"quorum"_s, u"HBase"_s, state);
+        makeTopologyService(kHBaseCardId, u"eventStore"_s, u"quorum"_s, u"HBase"_s, state);
     service.host = plan.eventStore.hbaseMaster.section(u':', 0, 0);
     service.link = protocolAndPortLabel(u"ZooKeeper"_s, plan.eventStore.zookeeperPort);
     return service;
@@ -70,7 +71,7 @@ TopologyService hdfsService(const ClusterPlan &plan, const TopologyState &state)
 {
     const QUrl url(plan.eventStore.hdfs);
     TopologyService service =
-        newService(kHdfsCardId, u"eventStore/hdfs"_s, u"disks"_s, u"HDFS"_s, state);
+        makeTopologyService(kHdfsCardId, u"eventStore/hdfs"_s, u"disks"_s, u"HDFS"_s, state);
     service.host = url.host();
     service.link = protocolAndPortLabel(u"RPC"_s, url.port());
     return service;
@@ -90,8 +91,8 @@ QString subversionProtocolLabel(const QUrl &url)
 TopologyService subversionService(const ClusterPlan &plan, const TopologyState &state)
 {
     const QUrl url(plan.deploymentSync.url);
-    TopologyService service =
-        newService(kSubversionCardId, u"deploymentSync"_s, u"branch"_s, u"Subversion"_s, state);
+    TopologyService service = makeTopologyService(kSubversionCardId, u"deploymentSync"_s,
+                                                  u"branch"_s, u"Subversion"_s, state);
     service.host = url.host();
     if (!plan.deploymentSync.autoCommitNodeId.isEmpty())
         service.detail = Text::tr("%1 commits").arg(plan.deploymentSync.autoCommitNodeId);

@@ -113,11 +113,11 @@ QString elidedMiddle(const QString &text, qreal width, qreal pixelSize, bool bol
 QString toDrawableText(const QString &text)
 {
     // The conversion to UTF-8 and back replaces unpaired surrogates with U+FFFD.
-    QString sanitized = QString::fromUtf8(text.simplified().toUtf8());
-    for (QChar &character : sanitized)
+    QString drawableText = QString::fromUtf8(text.simplified().toUtf8());
+    for (QChar &character : drawableText)
         if (isUndrawable(character))
             character = QChar::ReplacementCharacter;
-    return sanitized;
+    return drawableText;
 }
 
 } // namespace das

@@ -37,30 +37,30 @@ struct DiagramGroupLayout {
         const auto centredRect = [](qreal x, qreal width, const GroupGrid &grid) {
             return QRectF(x, -grid.size().height() / 2, width, grid.size().height());
         };
-        const qreal centreWidth =
+        const qreal centreColumnWidth =
             std::max({analyzers.size().width(), store.size().width(), indexers.size().width()});
         receiversRect = centredRect(0, receivers.size().width(), receivers);
-        storeRect = centredRect(receiversRect.right() + kColumnGap, centreWidth, store);
+        eventStoreRect = centredRect(receiversRect.right() + kColumnGap, centreColumnWidth, store);
         dashboardsRect =
-            centredRect(storeRect.right() + kColumnGap, dashboards.size().width(), dashboards);
-        analyzersRect =
-            centredRect(storeRect.left(), analyzers.isEmpty() ? 0 : centreWidth, analyzers);
-        analyzersRect.moveBottom(storeRect.top() - kRowGap);
-        indexersRect =
-            centredRect(storeRect.left(), indexers.isEmpty() ? 0 : centreWidth, indexers);
-        indexersRect.moveTop(storeRect.bottom() + kRowGap);
+            centredRect(eventStoreRect.right() + kColumnGap, dashboards.size().width(), dashboards);
+        analyzersRect = centredRect(eventStoreRect.left(),
+                                    analyzers.isEmpty() ? 0 : centreColumnWidth, analyzers);
+        analyzersRect.moveBottom(eventStoreRect.top() - kRowGap);
+        indexersRect = centredRect(eventStoreRect.left(),
+                                   indexers.isEmpty() ? 0 : centreColumnWidth, indexers);
+        indexersRect.moveTop(eventStoreRect.bottom() + kRowGap);
     }
 
     /// Returns the width of the smallest area with kPreferredAspectRatio that contains the drawing.
     qreal requiredWidth() const
     {
         constexpr qreal kClientAreaHeight = kClientBoxHeight + kClientToClusterArrowLength;
-        constexpr qreal kBottomRowsHeight = 100;
+        constexpr qreal kEstimatedBottomRowsHeight = 100;
         const QRectF bounds = receiversRect.adjusted(0, -kClientAreaHeight, 0, 0) | analyzersRect |
-                              storeRect | indexersRect |
+                              eventStoreRect | indexersRect |
                               dashboardsRect.adjusted(0, 0, 0, kClientAreaHeight);
         return std::max(bounds.width(),
-                        (bounds.height() + kBottomRowsHeight) * kPreferredAspectRatio);
+                        (bounds.height() + kEstimatedBottomRowsHeight) * kPreferredAspectRatio);
     }
 
     GroupGrid receivers;
@@ -70,7 +70,7 @@ struct DiagramGroupLayout {
     GroupGrid dashboards;
     QRectF receiversRect;
     QRectF analyzersRect;
-    QRectF storeRect;
+    QRectF eventStoreRect;
     QRectF indexersRect;
     QRectF dashboardsRect;
 };
@@ -117,8 +117,8 @@ void addPortLabel(TopologyDiagram &diagram, const QLineF &line, const QString &p
                 {line.center() + QPointF(10, -2), 80}, {11, false, ColourRole::Secondary});
 }
 
-void addPublishers(TopologyDiagram &diagram, const CardGroup &group, const QRectF &rect,
-                   StatusMark mark)
+void addEventPublishersBox(TopologyDiagram &diagram, const CardGroup &group, const QRectF &rect,
+                           StatusMark mark)
 {
     const qreal x = rect.center().x();
     const QLineF line(x, rect.top() - kClientToClusterArrowLength, x, rect.top());
@@ -130,8 +130,8 @@ void addPublishers(TopologyDiagram &diagram, const CardGroup &group, const QRect
 
 /// Draws the "Dashboard users" box below the nodes of `group`. If the plan has a load balancer, its
 /// card is drawn between the nodes and that box.
-void addDashboardUsers(TopologyDiagram &diagram, const CardGroup &group, const QRectF &rect,
-                       const std::optional<Card> &loadBalancer)
+void addDashboardUsersBox(TopologyDiagram &diagram, const CardGroup &group, const QRectF &rect,
+                          const std::optional<Card> &loadBalancer)
 {
     const qreal x = rect.center().x();
     QLineF line(x, rect.bottom(), x, rect.bottom() + kClientToClusterArrowLength);
@@ -157,49 +157,49 @@ void addDashboardUsers(TopologyDiagram &diagram, const CardGroup &group, const Q
 /// Draws the arrow from the receivers to the event store. If the receivers also have other roles,
 /// they read from the store too, so an arrow in the opposite direction is added.
 void addReceiverArrows(TopologyDiagram &diagram, const ClusterGroups &groups,
-                       const DiagramGroupLayout &arrangement, const TopologyState &state)
+                       const DiagramGroupLayout &groupLayout, const TopologyState &state)
 {
-    const qreal left = arrangement.receiversRect.right();
-    const qreal right = arrangement.storeRect.left();
-    const bool receiversAlsoReadStore = groups.receivers.roles != Role::Receiver;
-    const qreal y = receiversAlsoReadStore ? kParallelArrowOffset : 0;
-    addArrow(diagram, kReceiverToStoreArrowId, {left, y, right, y},
+    const qreal receiversEdgeX = groupLayout.receiversRect.right();
+    const qreal eventStoreEdgeX = groupLayout.eventStoreRect.left();
+    const bool receiversReadEventStore = groups.receivers.roles != Role::Receiver;
+    const qreal y = receiversReadEventStore ? kParallelArrowOffset : 0;
+    addArrow(diagram, kReceiverToStoreArrowId, {receiversEdgeX, y, eventStoreEdgeX, y},
              state.element(kReceiverToStoreArrowId).mark);
-    if (receiversAlsoReadStore)
-        addArrow(diagram, u"flow:read"_s, {right, -y, left, -y},
-                 arrangement.indexers.isEmpty() ? state.element(kStoreToIndexerArrowId).mark
+    if (receiversReadEventStore)
+        addArrow(diagram, u"flow:read"_s, {eventStoreEdgeX, -y, receiversEdgeX, -y},
+                 groupLayout.indexers.isEmpty() ? state.element(kStoreToIndexerArrowId).mark
                                                 : StatusMark::None);
 }
 
 void addEventFlowArrows(TopologyDiagram &diagram, const ClusterGroups &groups,
-                        const DiagramGroupLayout &arrangement, const TopologyState &state)
+                        const DiagramGroupLayout &groupLayout, const TopologyState &state)
 {
-    const QRectF &store = arrangement.storeRect;
+    const QRectF &store = groupLayout.eventStoreRect;
     const qreal x = store.center().x();
-    if (!arrangement.receivers.isEmpty()) {
-        addPublishers(diagram, groups.receivers, arrangement.receiversRect,
-                      state.element(kPublisherToReceiverArrowId).mark);
-        addReceiverArrows(diagram, groups, arrangement, state);
+    if (!groupLayout.receivers.isEmpty()) {
+        addEventPublishersBox(diagram, groups.receivers, groupLayout.receiversRect,
+                              state.element(kPublisherToReceiverArrowId).mark);
+        addReceiverArrows(diagram, groups, groupLayout, state);
     }
-    if (!arrangement.analyzers.isEmpty()) {
-        const qreal y = arrangement.analyzersRect.bottom();
+    if (!groupLayout.analyzers.isEmpty()) {
+        const qreal y = groupLayout.analyzersRect.bottom();
         addArrow(diagram, u"flow:analyze"_s,
                  {x - kParallelArrowOffset, store.top(), x - kParallelArrowOffset, y});
         addArrow(diagram, u"flow:results"_s,
                  {x + kParallelArrowOffset, y, x + kParallelArrowOffset, store.top()});
     }
-    if (!arrangement.indexers.isEmpty())
+    if (!groupLayout.indexers.isEmpty())
         addArrow(diagram, kStoreToIndexerArrowId,
-                 {x, store.bottom(), x, arrangement.indexersRect.top()},
+                 {x, store.bottom(), x, groupLayout.indexersRect.top()},
                  state.element(kStoreToIndexerArrowId).mark);
-    if (!arrangement.dashboards.isEmpty()) {
+    if (!groupLayout.dashboards.isEmpty()) {
         addArrow(diagram, u"flow:query"_s,
-                 {store.right(), 0, arrangement.dashboardsRect.left(), 0});
-        addDashboardUsers(diagram, groups.dashboards, arrangement.dashboardsRect,
-                          groups.loadBalancer);
+                 {store.right(), 0, groupLayout.dashboardsRect.left(), 0});
+        addDashboardUsersBox(diagram, groups.dashboards, groupLayout.dashboardsRect,
+                             groups.loadBalancer);
     } else if (groups.receivers.roles.testFlag(Role::Dashboard)) {
-        addDashboardUsers(diagram, groups.receivers, arrangement.receiversRect,
-                          groups.loadBalancer);
+        addDashboardUsersBox(diagram, groups.receivers, groupLayout.receiversRect,
+                             groups.loadBalancer);
     }
 }
 
@@ -219,11 +219,11 @@ QRectF boundsOfShapes(const TopologyDiagram &diagram)
 /// `firstCardX` is the x coordinate of the first card.
 void addFullWidthGroup(TopologyDiagram &diagram, const CardGroup &group, qreal firstCardX)
 {
-    const QRectF existingBounds = boundsOfShapes(diagram);
+    const QRectF diagramBounds = boundsOfShapes(diagram);
     const GroupGrid grid =
-        GroupGrid::withSideTitle(group, firstCardX - existingBounds.left(), existingBounds.width());
-    grid.draw(diagram, {existingBounds.bottomLeft() + QPointF(0, kFullWidthGroupGap),
-                        grid.size().expandedTo({existingBounds.width(), 0})});
+        GroupGrid::withSideTitle(group, firstCardX - diagramBounds.left(), diagramBounds.width());
+    grid.draw(diagram, {diagramBounds.bottomLeft() + QPointF(0, kFullWidthGroupGap),
+                        grid.size().expandedTo({diagramBounds.width(), 0})});
 }
 
 QString describeGroups(const ClusterGroups &groups)
@@ -232,11 +232,11 @@ QString describeGroups(const ClusterGroups &groups)
     for (const CardGroup *group :
          {&groups.receivers, &groups.eventStore, &groups.analyzers, &groups.indexers,
           &groups.dashboards, &groups.nodesWithoutRole, &groups.sharedServices}) {
-        QStringList labels;
+        QStringList cardLabels;
         for (const Card &card : group->cards)
-            labels.append(cardLabel(card));
-        if (!labels.isEmpty())
-            sentences.append(u"%1: %2."_s.arg(group->title, labels.join("; "_L1)));
+            cardLabels.append(cardLabel(card));
+        if (!cardLabels.isEmpty())
+            sentences.append(u"%1: %2."_s.arg(group->title, cardLabels.join("; "_L1)));
     }
     if (groups.loadBalancer)
         sentences.append(u"%1: %2."_s.arg(groups.loadBalancer->name,
@@ -250,14 +250,14 @@ TopologyDiagram layoutTopology(const ClusterPlan &plan, const ProductProfile *pr
                                const TopologyState &state)
 {
     const ClusterGroups groups = clusterGroups(plan, profile, state);
-    const DiagramGroupLayout arrangement = findBestGroupLayout(groups, plan.nodes.size());
+    const DiagramGroupLayout groupLayout = findBestGroupLayout(groups, plan.nodes.size());
     TopologyDiagram diagram;
-    arrangement.receivers.draw(diagram, arrangement.receiversRect);
-    arrangement.store.draw(diagram, arrangement.storeRect);
-    arrangement.analyzers.draw(diagram, arrangement.analyzersRect);
-    arrangement.indexers.draw(diagram, arrangement.indexersRect);
-    arrangement.dashboards.draw(diagram, arrangement.dashboardsRect);
-    addEventFlowArrows(diagram, groups, arrangement, state);
+    groupLayout.receivers.draw(diagram, groupLayout.receiversRect);
+    groupLayout.store.draw(diagram, groupLayout.eventStoreRect);
+    groupLayout.analyzers.draw(diagram, groupLayout.analyzersRect);
+    groupLayout.indexers.draw(diagram, groupLayout.indexersRect);
+    groupLayout.dashboards.draw(diagram, groupLayout.dashboardsRect);
+    addEventFlowArrows(diagram, groups, groupLayout, state);
 
     // Compute where the cards begin in the rows at the bottom of the diagram (nodes without a role,
     // and shared services). If the diagram has dashboard nodes, these cards are aligned with the
@@ -265,7 +265,7 @@ TopologyDiagram layoutTopology(const ClusterPlan &plan, const ProductProfile *pr
     const QRectF bounds = boundsOfShapes(diagram);
     const qreal firstCardX =
         std::max(bounds.left() + kRowTitleColumnWidth,
-                 arrangement.dashboards.isEmpty() ? 0 : arrangement.storeRect.left());
+                 groupLayout.dashboards.isEmpty() ? 0 : groupLayout.eventStoreRect.left());
     addFullWidthGroup(diagram, groups.nodesWithoutRole, firstCardX);
     addFullWidthGroup(diagram, groups.sharedServices, firstCardX);
     diagram.bounds = boundsOfShapes(diagram);

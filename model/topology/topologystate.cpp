@@ -47,9 +47,9 @@ QString databaseCardId(const ClusterPlan &plan, const QString &connection)
 {
     const QList<DatabaseConnection> allConnections = withConnectionsForUrls(plan).connections;
     const auto found = std::ranges::find(allConnections, connection, &DatabaseConnection::name);
-    const bool isAdditionalConnection =
+    const bool isSecondaryConnection =
         found != allConnections.begin() && found != allConnections.end();
-    return isAdditionalConnection ? u"service:database-"_s + connection : QString(kDatabaseCardId);
+    return isSecondaryConnection ? u"service:database-"_s + connection : QString(kDatabaseCardId);
 }
 
 QString eventStoreBoxId(const ClusterPlan &plan)
@@ -73,14 +73,14 @@ QString zooKeeperServerKey(const QString &host)
 QStringList nodeBoxIds(const ClusterPlan &plan)
 {
     QStringList ids;
-    QSet<QString> usedIds;
+    QSet<QString> usedBoxIds;
     for (const NodePlan &node : plan.nodes) {
         QString id = "node:"_L1 + node.id;
-        if (node.id.isEmpty() || usedIds.contains(id))
+        if (node.id.isEmpty() || usedBoxIds.contains(id))
             id += u'#' + QString::number(ids.size() + 1);
-        while (usedIds.contains(id))
+        while (usedBoxIds.contains(id))
             id += u'#';
-        usedIds.insert(id);
+        usedBoxIds.insert(id);
         ids.append(id);
     }
     return ids;

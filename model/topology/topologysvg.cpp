@@ -45,8 +45,8 @@ public:
         m_xml.setAutoFormattingIndent(1);
     }
 
-    void writePage(const TopologyDiagram &diagram, const DiagramHeading &title);
-    void writeFigure(const TopologyDiagram &diagram);
+    void writeA4Document(const TopologyDiagram &diagram, const DiagramHeading &title);
+    void writeInlineSvg(const TopologyDiagram &diagram);
 
 private:
     struct Attribute {
@@ -85,7 +85,7 @@ private:
     QHash<QString, QByteArray> m_iconSvgByName;
 };
 
-void SvgWriter::writePage(const TopologyDiagram &diagram, const DiagramHeading &title)
+void SvgWriter::writeA4Document(const TopologyDiagram &diagram, const DiagramHeading &title)
 {
     m_xml.writeStartDocument();
     writeSvgStartTag(kDiagramPageSize, {{"width"_L1, u"297mm"_s}, {"height"_L1, u"210mm"_s}});
@@ -102,7 +102,7 @@ void SvgWriter::writePage(const TopologyDiagram &diagram, const DiagramHeading &
     m_xml.writeEndDocument();
 }
 
-void SvgWriter::writeFigure(const TopologyDiagram &diagram)
+void SvgWriter::writeInlineSvg(const TopologyDiagram &diagram)
 {
     writeSvgStartTag(diagram.bounds.size(), {{"role"_L1, u"img"_s}});
     m_xml.writeTextElement("title"_L1, diagram.description);
@@ -231,14 +231,14 @@ const QByteArray &SvgWriter::cachedIconSvg(const QString &name)
 QByteArray topologySvg(const TopologyDiagram &diagram, const DiagramHeading &title)
 {
     QByteArray bytes;
-    SvgWriter(bytes).writePage(diagram, title);
+    SvgWriter(bytes).writeA4Document(diagram, title);
     return bytes;
 }
 
 QByteArray topologyInlineSvg(const TopologyDiagram &diagram)
 {
     QByteArray bytes;
-    SvgWriter(bytes).writeFigure(diagram);
+    SvgWriter(bytes).writeInlineSvg(diagram);
     return bytes + '\n';
 }
 
