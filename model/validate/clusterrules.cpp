@@ -31,7 +31,7 @@ QString roleTitle(Role role)
 
 const Roles kAllRoles = Role::Receiver | Role::Indexer | Role::Analyzer | Role::Dashboard;
 
-Fix switchToCustomPatternFix()
+Fix makeCustomPatternFix()
 {
     return {Text::tr("Switch to Custom"),
             [](ClusterPlan &plan) { plan.pattern = Pattern::Custom; }};
@@ -75,7 +75,7 @@ void checkMissingNodes(const RuleInput &input, Issues &issues)
                    manualFix(Text::tr("Add the nodes of the cluster")));
 }
 
-void checkPlanIsStandalone(const RuleInput &input, Issues &issues)
+void checkForStandaloneServer(const RuleInput &input, Issues &issues)
 {
     if (isStandalone(input.plan))
         issues.add(u"nodes"_s, Text::tr("%1 is a standalone server").arg(nodeLabel(input.plan, 0)),
@@ -94,7 +94,7 @@ void checkSingleNodeCluster(const RuleInput &input, Issues &issues)
 /// Reports a cluster with fewer than two well-known members (the nodes that a starting node
 /// contacts to join). If the only one is down, starting nodes form a separate cluster
 /// (facts: clustering, members).
-void checkWellKnownMemberCount(const RuleInput &input, Issues &issues)
+void checkTooFewWellKnownMembers(const RuleInput &input, Issues &issues)
 {
     const std::optional<Role> role = input.plan.cluster.wellKnownMembers;
     if (!role || input.plan.nodes.size() < 2 || input.plan.nodesWith(*role).size() > 1)
@@ -122,7 +122,7 @@ void checkProductSupportsVault(const RuleInput &input, Issues &issues)
 
 /// Reports the files on analyzer nodes whose passwords stay in plain text although Secure Vault is
 /// enabled. Spark cannot read encrypted passwords (facts: vault, spark).
-void checkPasswordsOutsideVault(const RuleInput &input, Issues &issues)
+void checkPasswordsLeftUnencrypted(const RuleInput &input, Issues &issues)
 {
     if (!input.plan.cluster.usesSecureVault || input.profile == nullptr ||
         !input.profile->traits.hasCipherTool)
@@ -187,7 +187,7 @@ void checkOneRolePerNode(const RuleInput &input, Issues &issues)
             issues.add(nodePlanKey(i, "roles"_L1),
                        Text::tr("%1 has several roles").arg(nodeLabel(input.plan, i)),
                        Text::tr("In a fully distributed cluster, each node has one role."),
-                       switchToCustomPatternFix());
+                       makeCustomPatternFix());
 }
 
 /// Reports roles that only one node has, because high availability needs two nodes per role
@@ -259,10 +259,10 @@ void checkMinimumHaNodeCount(const RuleInput &input, Issues &issues)
         issues.add(u"pattern"_s,
                    Text::tr("Minimum high availability needs exactly two nodes; this plan has %1")
                        .arg(count),
-                   {}, switchToCustomPatternFix());
+                   {}, makeCustomPatternFix());
 }
 
-void checkMinimumHaRoles(const RuleInput &input, Issues &issues)
+void checkHaNodesHaveAllRoles(const RuleInput &input, Issues &issues)
 {
     if (input.plan.pattern != Pattern::MinimumHa)
         return;
@@ -271,8 +271,8 @@ void checkMinimumHaRoles(const RuleInput &input, Issues &issues)
             issues.add(nodePlanKey(i, "roles"_L1),
                        Text::tr("%1 does not have all four roles").arg(nodeLabel(input.plan, i)),
                        Text::tr("In minimum high availability, each node has all roles."),
-                       nodeFix(Text::tr("Give it all four roles"), i,
-                               [](NodePlan &node) { node.roles = kAllRoles; }));
+                       makeNodeFix(Text::tr("Give it all four roles"), i,
+                                   [](NodePlan &node) { node.roles = kAllRoles; }));
 }
 
 void checkSplitBrainRisk(const RuleInput &input, Issues &issues)
@@ -303,8 +303,8 @@ void checkPortOffsetBelowDefault(const RuleInput &input, Issues &issues)
             Text::tr(
                 "The product pack has port offset %1, so that both servers can run on one host.")
                 .arg(defaultOffset),
-            nodeFix(Text::tr("Use port offset %1").arg(defaultOffset), i,
-                    [defaultOffset](NodePlan &node) { node.portOffset = defaultOffset; }));
+            makeNodeFix(Text::tr("Use port offset %1").arg(defaultOffset), i,
+                        [defaultOffset](NodePlan &node) { node.portOffset = defaultOffset; }));
     }
 }
 
@@ -317,7 +317,7 @@ void checkMissingClusterDomain(const RuleInput &input, Issues &issues)
                     [](ClusterPlan &plan) { plan.cluster.domain = u"wso2.das.domain"_s; }});
 }
 
-void checkSpacesInDomain(const RuleInput &input, Issues &issues)
+void checkSpacesInClusterDomain(const RuleInput &input, Issues &issues)
 {
     const QString domain = input.plan.cluster.domain.trimmed();
     if (std::ranges::any_of(domain, [](QChar c) { return c.isSpace(); }))
@@ -366,7 +366,7 @@ void checkLoadBalancerNamePointsToNode(const RuleInput &input, Issues &issues)
                    manualFix(Text::tr("Use the name and address of the load balancer")));
 }
 
-Fix recommendedFailoverFix()
+Fix makeFailoverTimeFix()
 {
     return {Text::tr("Fail over after %1 seconds").arg(kRecommendedFailoverSeconds),
             [](ClusterPlan &plan) { plan.cluster.failoverSeconds = kRecommendedFailoverSeconds; }};
@@ -377,7 +377,7 @@ void checkNegativeFailoverTime(const RuleInput &input, Issues &issues)
     if (input.plan.cluster.failoverSeconds < 0)
         issues.add(u"cluster/failoverSeconds"_s,
                    Text::tr("The failover time is not a number of seconds"), {},
-                   recommendedFailoverFix());
+                   makeFailoverTimeFix());
 }
 
 /// Reports a cluster that needs ten minutes or more to remove a failed node. Ten minutes is the
@@ -393,7 +393,7 @@ void checkTooLongFailoverTime(const RuleInput &input, Issues &issues)
                             : Text::tr("A failover takes ten minutes or more"),
                Text::tr("If the host of the active receiver fails, no events are stored for that "
                         "long."),
-               recommendedFailoverFix());
+               makeFailoverTimeFix());
 }
 
 void checkTooShortFailoverTime(const RuleInput &input, Issues &issues)
@@ -403,7 +403,7 @@ void checkTooShortFailoverTime(const RuleInput &input, Issues &issues)
     if (seconds > 0 && seconds < kMinSafeFailoverSeconds)
         issues.add(u"cluster/failoverSeconds"_s, Text::tr("The failover time is very short"),
                    Text::tr("A pause of Java that is longer than this time splits the cluster."),
-                   recommendedFailoverFix());
+                   makeFailoverTimeFix());
 }
 
 constexpr Rule kClusterRules[] = {
@@ -412,12 +412,13 @@ constexpr Rule kClusterRules[] = {
      "clustering, patterns"},
     {"source.missing", Severity::Hint, checkMissingProductPack, "versions, product packs"},
     {"cluster.nodes.missing", Severity::Error, checkMissingNodes, "clustering, roles"},
-    {"cluster.standalone", Severity::Hint, checkPlanIsStandalone, "clustering, members"},
+    {"cluster.standalone", Severity::Hint, checkForStandaloneServer, "clustering, members"},
     {"cluster.member.single", Severity::Warning, checkSingleNodeCluster, "clustering, members"},
-    {"cluster.members.single", Severity::Warning, checkWellKnownMemberCount, "clustering, members"},
+    {"cluster.members.single", Severity::Warning, checkTooFewWellKnownMembers,
+     "clustering, members"},
     {"cluster.members.many", Severity::Hint, checkTooManyWellKnownMembers, "clustering, members"},
     {"cluster.vault.no-tool", Severity::Error, checkProductSupportsVault, "vault, ciphertool.sh"},
-    {"cluster.vault.executors", Severity::Hint, checkPasswordsOutsideVault, "vault, spark"},
+    {"cluster.vault.executors", Severity::Hint, checkPasswordsLeftUnencrypted, "vault, spark"},
     {"cluster.role.missing", Severity::Error, checkMissingRoles, "clustering, roles"},
     {"node.roles.missing", Severity::Error, checkNodesWithoutRole, "clustering, roles"},
     {"pattern.fully-distributed.one-role", Severity::Error, checkOneRolePerNode,
@@ -430,13 +431,13 @@ constexpr Rule kClusterRules[] = {
      "event processing, two receivers"},
     {"cluster.indexer.too-many", Severity::Warning, checkTooManyIndexers, "event store, shards"},
     {"pattern.minimum-ha.nodes", Severity::Error, checkMinimumHaNodeCount, "clustering, patterns"},
-    {"pattern.minimum-ha.roles", Severity::Error, checkMinimumHaRoles, "clustering, patterns"},
+    {"pattern.minimum-ha.roles", Severity::Error, checkHaNodesHaveAllRoles, "clustering, patterns"},
     {"pattern.minimum-ha.split-brain", Severity::Hint, checkSplitBrainRisk,
      "clustering, split brain"},
     {"node.offset.below-stock", Severity::Warning, checkPortOffsetBelowDefault,
      "ports, port offset"},
     {"cluster.domain.empty", Severity::Error, checkMissingClusterDomain, "clustering, domain"},
-    {"cluster.domain.blanks", Severity::Warning, checkSpacesInDomain, "clustering, domain"},
+    {"cluster.domain.blanks", Severity::Warning, checkSpacesInClusterDomain, "clustering, domain"},
     {"cluster.public-name.invalid", Severity::Error, checkInvalidLoadBalancerName,
      "clients, public name"},
     {"cluster.public-name.node", Severity::Warning, checkLoadBalancerNamePointsToNode,

@@ -82,18 +82,18 @@ bool isHostUsedInAnyJdbcUrl(const ConnectionRuleContext &context)
                                &Database::url);
 }
 
-const QLatin1StringView kConnectorJ5Class{"com.mysql.jdbc.Driver"};
-const QLatin1StringView kConnectorJ8DriverClassName{"com.mysql.cj.jdbc.Driver"};
+const QLatin1StringView kMySql5DriverClass{"com.mysql.jdbc.Driver"};
+const QLatin1StringView kMySql8DriverClass{"com.mysql.cj.jdbc.Driver"};
 const QLatin1StringView kMariaDbDriverClass{"org.mariadb.jdbc.Driver"};
 
-Fix driverClassFix(const ConnectionRuleContext &context, QLatin1StringView driverClass)
+Fix makeDriverClassFix(const ConnectionRuleContext &context, QLatin1StringView driverClass)
 {
     return context.fix(
         Text::tr("Use %1").arg(driverClass),
         [driverClass](DatabaseConnection &changed) { changed.driverClass = driverClass; });
 }
 
-void checkUnsupportedServerType(const ConnectionRuleContext &context)
+void checkUnsupportedDatabaseType(const ConnectionRuleContext &context)
 {
     if (const QString scheme = unsupportedJdbcScheme(context.input.plan, context.connection);
         !scheme.isEmpty())
@@ -213,12 +213,13 @@ void checkMissingDatabaseUser(const ConnectionRuleContext &context)
 /// separates parameters with semicolons, and a value in braces may contain one.
 QString urlOptionsWithoutPasswords(const DatabaseConnection &connection)
 {
-    static const QRegularExpression sqlServerOption(uR"((?:=\s*\{(?:[^}]|\}\})*\}|[^;])+)"_s);
+    static const QRegularExpression sqlServerOptionPattern(
+        uR"((?:=\s*\{(?:[^}]|\}\})*\}|[^;])+)"_s);
     const bool isSqlServer = connection.type->name == "sqlserver"_L1;
     QStringList options = isSqlServer ? QStringList() : connection.urlOptions.split(u'&');
     if (isSqlServer) {
         for (const QRegularExpressionMatch &match :
-             sqlServerOption.globalMatch(connection.urlOptions))
+             sqlServerOptionPattern.globalMatch(connection.urlOptions))
             options.append(match.captured());
     }
     const qsizetype removedCount = options.removeIf(isPasswordOption);
@@ -279,8 +280,8 @@ void checkUrlOptionsLeadingSeparator(const ConnectionRuleContext &context)
                      Text::tr("The URL parameters start with \"%1\"").arg(options.first(1)),
                      Text::tr("DAS Setup adds the \"?\" itself."),
                      context.fix(Text::tr("Remove it"), [](DatabaseConnection &changed) {
-                         static const QRegularExpression leadingSeparators(u"\\A[\\s?&]+"_s);
-                         changed.urlOptions.remove(leadingSeparators);
+                         static const QRegularExpression leadingSeparatorsPattern(u"\\A[\\s?&]+"_s);
+                         changed.urlOptions.remove(leadingSeparatorsPattern);
                      }));
 }
 
@@ -298,9 +299,9 @@ void checkMalformedUrlOptions(const ConnectionRuleContext &context)
 {
     if (context.connection.urlOptions.isEmpty())
         return;
-    static const QRegularExpression leadingSeparators(u"\\A[\\s?&]+"_s);
+    static const QRegularExpression leadingSeparatorsPattern(u"\\A[\\s?&]+"_s);
     QString options = context.connection.urlOptions;
-    options.remove(leadingSeparators).replace("&amp;"_L1, "&"_L1);
+    options.remove(leadingSeparatorsPattern).replace("&amp;"_L1, "&"_L1);
     static const QRegularExpression keyValuePattern(u"\\A[\\w.]+=[^\\s?#&]*\\z"_s);
     for (const QString &option : options.trimmed().split(u'&')) {
         if (isPasswordOption(option) || keyValuePattern.match(option).hasMatch())
@@ -323,7 +324,7 @@ void checkRewriteBatchedStatements(const ConnectionRuleContext &context)
     if (context.input.profile == nullptr ||
         hasWideEventTables(*context.input.profile) != forWideEventTables ||
         context.driver().isConnectorJ8OrLater() ||
-        context.connection.driverClass == kConnectorJ8DriverClassName ||
+        context.connection.driverClass == kMySql8DriverClass ||
         urlOption(context.connection.urlOptions, option).toLower() != "true"_L1)
         return;
     context.addIssue(
@@ -355,7 +356,7 @@ void checkMariaDbDriverVersion(const ConnectionRuleContext &context)
         context.fix(Text::tr("Use MySQL Connector/J, which also supports MariaDB"),
                     [](DatabaseConnection &changed) {
                         changed.driverJar.clear();
-                        changed.driverClass = kConnectorJ5Class;
+                        changed.driverClass = kMySql5DriverClass;
                     }));
 }
 
@@ -380,7 +381,7 @@ void checkMariaDbUrlOptions(const ConnectionRuleContext &context)
 
 /// Returns the server type to which the connection's driver class belongs, or
 /// nullptr if the class is unknown.
-const DatabaseType *serverTypeOfDriverClass(const ConnectionRuleContext &context)
+const DatabaseType *databaseTypeForDriverClass(const ConnectionRuleContext &context)
 {
     const QString name = context.connection.driverClass.trimmed();
     for (const DatabaseType &type : databaseTypes())
@@ -389,47 +390,46 @@ const DatabaseType *serverTypeOfDriverClass(const ConnectionRuleContext &context
     return nullptr;
 }
 
-void checkDriverClassMatchesServer(const ConnectionRuleContext &context)
+void checkDriverMatchesDatabaseType(const ConnectionRuleContext &context)
 {
-    const DatabaseType &connectionType = *context.connection.type;
+    const DatabaseType &databaseType = *context.connection.type;
     // Skip the check if the user has entered JDBC URLs for a different type of database server than
     // the one selected. The configured driver class is then unused, because DAS Setup takes the
     // default class for those URLs.
-    if (requiredJdbcDriverType(context.input.plan, context.connection) != &connectionType)
+    if (requiredJdbcDriverType(context.input.plan, context.connection) != &databaseType)
         return;
-    if (const DatabaseType *type = serverTypeOfDriverClass(context);
-        type != nullptr && type != &connectionType)
-        context.addIssue(
-            "driverClass"_L1,
-            Text::tr("%1 is the driver class of %2, not of %3")
-                .arg(context.connection.driverClass, type->title, connectionType.title),
-            {}, driverClassFix(context, connectionType.driverClassNames.front()));
+    if (const DatabaseType *type = databaseTypeForDriverClass(context);
+        type != nullptr && type != &databaseType)
+        context.addIssue("driverClass"_L1,
+                         Text::tr("%1 is the driver class of %2, not of %3")
+                             .arg(context.connection.driverClass, type->title, databaseType.title),
+                         {}, makeDriverClassFix(context, databaseType.driverClassNames.front()));
 }
 
 void checkUnknownDriverClass(const ConnectionRuleContext &context)
 {
     const QString name = context.connection.driverClass.trimmed();
-    if (name.isEmpty() || serverTypeOfDriverClass(context) != nullptr ||
+    if (name.isEmpty() || databaseTypeForDriverClass(context) != nullptr ||
         requiredJdbcDriverType(context.input.plan, context.connection) != context.connection.type ||
         name.contains("mariadb"_L1, Qt::CaseInsensitive))
         return;
     context.addIssue("driverClass"_L1, Text::tr("%1 is not a class of Connector/J").arg(name),
                      Text::tr("Use %1, or %2 from Connector/J 8 on.")
-                         .arg(kConnectorJ5Class, kConnectorJ8DriverClassName),
-                     driverClassFix(context, context.driver().isConnectorJ8OrLater()
-                                                 ? kConnectorJ8DriverClassName
-                                                 : kConnectorJ5Class));
+                         .arg(kMySql5DriverClass, kMySql8DriverClass),
+                     makeDriverClassFix(context, context.driver().isConnectorJ8OrLater()
+                                                     ? kMySql8DriverClass
+                                                     : kMySql5DriverClass));
 }
 
 void checkDeprecatedDriverClass(const ConnectionRuleContext &context)
 {
     if (context.driver().isConnectorJ8OrLater() &&
-        context.connection.driverClass == kConnectorJ5Class)
+        context.connection.driverClass == kMySql5DriverClass)
         context.addIssue("driverClass"_L1,
                          Text::tr("The driver class has another name from Connector/J 8 on"),
                          Text::tr("Use %1. The old name still works, but logs a warning.")
-                             .arg(kConnectorJ8DriverClassName),
-                         driverClassFix(context, kConnectorJ8DriverClassName));
+                             .arg(kMySql8DriverClass),
+                         makeDriverClassFix(context, kMySql8DriverClass));
 }
 
 void checkDriverClassIsInJar(const ConnectionRuleContext &context)
@@ -437,12 +437,12 @@ void checkDriverClassIsInJar(const ConnectionRuleContext &context)
     const JarInfo jar = context.driver();
     const QString name = driverClassForUrl(context.connection, context.connection.url).trimmed();
     const bool isMariaDb = jar.kind == JarKind::MariaDbDriver;
-    if ((jar.isConnectorJBefore8() && name == kConnectorJ8DriverClassName) ||
+    if ((jar.isConnectorJBefore8() && name == kMySql8DriverClass) ||
         (isMariaDb && name.startsWith("com.mysql."_L1)))
         context.addIssue(
             "driverClass"_L1, Text::tr("%1 does not contain the class %2").arg(jar.name(), name),
             Text::tr("No datasource could connect."),
-            driverClassFix(context, isMariaDb ? kMariaDbDriverClass : kConnectorJ5Class));
+            makeDriverClassFix(context, isMariaDb ? kMariaDbDriverClass : kMySql5DriverClass));
 }
 
 void checkMissingDriverJar(const ConnectionRuleContext &context)
@@ -496,7 +496,7 @@ constexpr Rule kConnectionRules[] = {
      "databases, several hosts"},
     {"database.encryption.unset", Severity::Warning, checkEachConnection<checkSqlServerEncryption>,
      "databases, sql server"},
-    {"database.unsupported", Severity::Hint, checkEachConnection<checkUnsupportedServerType>,
+    {"database.unsupported", Severity::Hint, checkEachConnection<checkUnsupportedDatabaseType>,
      "databases, servers"},
     {"mysql.port.range", Severity::Error, checkEachConnection<checkDatabasePortRange>,
      "databases, jdbc url"},
@@ -523,7 +523,7 @@ constexpr Rule kConnectionRules[] = {
     {"mysql.driver.mariadb-options", Severity::Warning,
      checkEachMySqlConnection<checkMariaDbUrlOptions>, "databases, mariadb driver"},
     {"database.driver-class.other", Severity::Error,
-     checkEachConnection<checkDriverClassMatchesServer>, "databases, drivers"},
+     checkEachConnection<checkDriverMatchesDatabaseType>, "databases, drivers"},
     {"mysql.driver-class.unknown", Severity::Warning,
      checkEachMySqlConnection<checkUnknownDriverClass>, "databases, drivers"},
     {"mysql.driver-class.old-name", Severity::Warning,

@@ -7,7 +7,7 @@ namespace das {
 
 namespace {
 
-Fix defaultDatabaseNameFix(const SharedDatabase &database)
+Fix makeDefaultDatabaseNameFix(const SharedDatabase &database)
 {
     return {Text::tr("Use %1").arg(database.defaultDatabaseName), [&database](ClusterPlan &plan) {
                 (plan.databases.*database.member).name = database.defaultDatabaseName;
@@ -33,7 +33,7 @@ void checkMissingDatabaseNames(const RuleInput &input, Issues &issues)
                             ? Text::tr("API Manager and all nodes share it, so it must be on %1.")
                             : Text::tr("All nodes share it, so it must be on %1."))
                            .arg(input.plan.connection().type->title),
-                       defaultDatabaseNameFix(database));
+                       makeDefaultDatabaseNameFix(database));
 }
 
 void checkMissingEventStoreDatabase(const RuleInput &input, Issues &issues)
@@ -45,7 +45,7 @@ void checkMissingEventStoreDatabase(const RuleInput &input, Issues &issues)
                 database.planKeyOfDatabaseName(),
                 Text::tr("The database of the event store is missing"),
                 Text::tr("By default, it is a file on each node that other nodes cannot read."),
-                defaultDatabaseNameFix(database));
+                makeDefaultDatabaseNameFix(database));
 }
 
 void checkInvalidDatabaseNames(const RuleInput &input, Issues &issues)
@@ -58,7 +58,7 @@ void checkInvalidDatabaseNames(const RuleInput &input, Issues &issues)
         issues.add(database.planKeyOfDatabaseName(),
                    Text::tr("\"%1\" is not a valid database name").arg(name),
                    Text::tr("Use at most 64 letters, digits, underscores, hyphens and $."),
-                   defaultDatabaseNameFix(database));
+                   makeDefaultDatabaseNameFix(database));
     }
 }
 

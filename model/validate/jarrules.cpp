@@ -101,13 +101,13 @@ Fix missingDriverFix(const RuleInput &input, const DatabaseConnection &connectio
     return {Text::tr("Use %1").arg(jar->path),
             [name = connection.name, path = jar->path,
              isConnectorJ8OrLater = jar->isConnectorJ8OrLater()](ClusterPlan &plan) {
-                const auto changedConnection =
+                const auto connectionToFix =
                     std::ranges::find(plan.connections, name, &DatabaseConnection::name);
-                if (changedConnection == plan.connections.end())
+                if (connectionToFix == plan.connections.end())
                     return;
-                changedConnection->driverJar = path;
-                changedConnection->driverClass =
-                    changedConnection->type->driverClassNames[isConnectorJ8OrLater ? 1 : 0];
+                connectionToFix->driverJar = path;
+                connectionToFix->driverClass =
+                    connectionToFix->type->driverClassNames[isConnectorJ8OrLater ? 1 : 0];
             }};
 }
 

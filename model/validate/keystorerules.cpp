@@ -12,10 +12,10 @@ namespace {
 
 const QString kKeystoreSettingKey = u"security/keystore"_s;
 
-using KeystoreDefects = QList<KeystoreProblem>;
+using KeystoreProblems = QList<KeystoreProblem>;
 /// A function that checks a keystore for one kind of problem.
 using KeystoreProblemFinder =
-    KeystoreDefects (*)(const RuleInput &input, const KeystoreInspectionResult &inspectedKeystore);
+    KeystoreProblems (*)(const RuleInput &input, const KeystoreInspectionResult &inspectedKeystore);
 
 QString keyPairCreationAdvice()
 {
@@ -24,28 +24,28 @@ QString keyPairCreationAdvice()
     return Text::tr("Run `das-setup keys` to create a key pair for this cluster");
 }
 
-QString defaultKeyRiskText()
+QString defaultPrivateKeyWarning()
 {
     return Text::tr(
         "Anyone with a product pack could decrypt the traffic or impersonate a server.");
 }
 
-KeystoreDefects findKeystoreStartupProblems(const RuleInput & /*input*/,
-                                            const KeystoreInspectionResult &inspectedKeystore)
+KeystoreProblems findKeystoreStartupProblems(const RuleInput & /*input*/,
+                                             const KeystoreInspectionResult &inspectedKeystore)
 {
     return findKeystoreProblems(inspectedKeystore);
 }
 
-KeystoreDefects findSecureVaultKeyProblems(const RuleInput &input,
-                                           const KeystoreInspectionResult &inspectedKeystore)
+KeystoreProblems findSecureVaultKeyProblems(const RuleInput &input,
+                                            const KeystoreInspectionResult &inspectedKeystore)
 {
-    const std::optional<KeystoreProblem> defect = findSecureVaultKeyProblem(inspectedKeystore);
-    return defect && input.plan.cluster.usesSecureVault ? KeystoreDefects{*defect}
-                                                        : KeystoreDefects();
+    const std::optional<KeystoreProblem> problem = findSecureVaultKeyProblem(inspectedKeystore);
+    return problem && input.plan.cluster.usesSecureVault ? KeystoreProblems{*problem}
+                                                         : KeystoreProblems();
 }
 
-KeystoreDefects findKeystoreFormatProblems(const RuleInput & /*input*/,
-                                           const KeystoreInspectionResult &inspectedKeystore)
+KeystoreProblems findKeystoreFormatProblems(const RuleInput & /*input*/,
+                                            const KeystoreInspectionResult &inspectedKeystore)
 {
     if (!inspectedKeystore.isPkcs12)
         return {};
@@ -56,8 +56,8 @@ KeystoreDefects findKeystoreFormatProblems(const RuleInput & /*input*/,
          Text::tr("With this keystore in the plan, run `das-setup keys` to convert it to JKS")}};
 }
 
-KeystoreDefects findCertificateExpiryProblems(const RuleInput & /*input*/,
-                                              const KeystoreInspectionResult &inspectedKeystore)
+KeystoreProblems findCertificateExpiryProblems(const RuleInput & /*input*/,
+                                               const KeystoreInspectionResult &inspectedKeystore)
 {
     const QDateTime now = QDateTime::currentDateTimeUtc();
     if (!inspectedKeystore.certificate ||
@@ -72,8 +72,8 @@ KeystoreDefects findCertificateExpiryProblems(const RuleInput & /*input*/,
              renewalInstruction(*inspectedKeystore.certificate)}};
 }
 
-KeystoreDefects findMissingHostNameProblems(const RuleInput &input,
-                                            const KeystoreInspectionResult &inspectedKeystore)
+KeystoreProblems findMissingHostNameProblems(const RuleInput &input,
+                                             const KeystoreInspectionResult &inspectedKeystore)
 {
     const QStringList names =
         inspectedKeystore.certificate
@@ -87,8 +87,8 @@ KeystoreDefects findMissingHostNameProblems(const RuleInput &input,
              renewalInstruction(*inspectedKeystore.certificate)}};
 }
 
-KeystoreDefects findSkippedKeystoreChecks(const RuleInput & /*input*/,
-                                          const KeystoreInspectionResult &inspectedKeystore)
+KeystoreProblems findSkippedKeystoreChecks(const RuleInput & /*input*/,
+                                           const KeystoreInspectionResult &inspectedKeystore)
 {
     if (inspectedKeystore.keyHasKeystorePassword ||
         !findKeystoreProblems(inspectedKeystore).isEmpty())
@@ -104,15 +104,16 @@ KeystoreDefects findSkippedKeystoreChecks(const RuleInput & /*input*/,
 }
 
 template <KeystoreProblemFinder findProblems>
-void checkPlannedKeystore(const RuleInput &input, Issues &issues)
+void checkKeystoreOfPlan(const RuleInput &input, Issues &issues)
 {
     if (!hasKeystoreFile(input.plan) || !input.packs.keystore)
         return;
-    for (const KeystoreProblem &defect : findProblems(input, *input.packs.keystore))
-        issues.add(kKeystoreSettingKey, defect.message, defect.consequence, manualFix(defect.fix));
+    for (const KeystoreProblem &problem : findProblems(input, *input.packs.keystore))
+        issues.add(kKeystoreSettingKey, problem.message, problem.consequence,
+                   manualFix(problem.fix));
 }
 
-void checkKeyPairIsCreated(const RuleInput &input, Issues &issues)
+void checkKeyPairNotYetCreated(const RuleInput &input, Issues &issues)
 {
     if (input.plan.security.keystore == kNewKeystorePathPlaceholder)
         issues.add(kKeystoreSettingKey, Text::tr("The cluster's key pair is not created yet"), {},
@@ -121,13 +122,14 @@ void checkKeyPairIsCreated(const RuleInput &input, Issues &issues)
 
 /// Returns the inspection result for the installation folder of the node at `index`. Returns
 /// nullptr if the folder was not inspected or contains another product.
-const PackInspectionResult *inspectedNodeFolder(const RuleInput &input, qsizetype index)
+const PackInspectionResult *nodeInspectionResult(const RuleInput &input, qsizetype index)
 {
     const auto home =
         input.packs.homes.constFind(input.plan.nodes[index].currentConfigurationPath());
-    const bool isInspected = input.profile != nullptr && home != input.packs.homes.constEnd() &&
-                             home->productId == input.profile->id;
-    return isInspected ? &*home : nullptr;
+    const bool holdsPlannedProduct = input.profile != nullptr &&
+                                     home != input.packs.homes.constEnd() &&
+                                     home->productId == input.profile->id;
+    return holdsPlannedProduct ? &*home : nullptr;
 }
 
 /// Runs `findProblems` on each node's installation folder, and adds one issue per keystore problem,
@@ -135,41 +137,41 @@ const PackInspectionResult *inspectedNodeFolder(const RuleInput &input, qsizetyp
 /// will replace those of the nodes.
 void addKeystoreIssuesForNodes(
     const RuleInput &input, Issues &issues,
-    const std::function<KeystoreDefects(const PackInspectionResult &)> &findProblems)
+    const std::function<KeystoreProblems(const PackInspectionResult &)> &findProblems)
 {
     if (!input.plan.security.keystore.isEmpty())
         return;
     struct ProblemWithAffectedNodes {
-        KeystoreProblem defect;
+        KeystoreProblem problem;
         qsizetype firstNodeIndex = 0;
         QStringList nodes = {};
     };
     QList<ProblemWithAffectedNodes> problemsWithNodes;
     for (qsizetype i = 0; i < input.plan.nodes.size(); ++i) {
-        const PackInspectionResult *home = inspectedNodeFolder(input, i);
-        for (const KeystoreProblem &defect :
-             home == nullptr ? KeystoreDefects() : findProblems(*home)) {
+        const PackInspectionResult *home = nodeInspectionResult(input, i);
+        for (const KeystoreProblem &problem :
+             home == nullptr ? KeystoreProblems() : findProblems(*home)) {
             auto matchingProblem = std::ranges::find_if(
-                problemsWithNodes, [&defect](const ProblemWithAffectedNodes &candidate) {
-                    return candidate.defect.message == defect.message;
+                problemsWithNodes, [&problem](const ProblemWithAffectedNodes &candidate) {
+                    return candidate.problem.message == problem.message;
                 });
             if (matchingProblem == problemsWithNodes.end())
-                matchingProblem = problemsWithNodes.insert(matchingProblem, {defect, i});
+                matchingProblem = problemsWithNodes.insert(matchingProblem, {problem, i});
             matchingProblem->nodes.append(nodeLabel(input.plan, i));
         }
     }
-    for (const auto &[defect, firstNodeIndex, nodes] : std::as_const(problemsWithNodes))
+    for (const auto &[problem, firstNodeIndex, nodes] : std::as_const(problemsWithNodes))
         issues.add(nodePlanKey(firstNodeIndex, "home"_L1),
-                   Text::tr("%1 (on %2)").arg(defect.message, joinFirstFewNames(nodes)),
-                   defect.consequence, manualFix(defect.fix));
+                   Text::tr("%1 (on %2)").arg(problem.message, joinFirstFewNames(nodes)),
+                   problem.consequence, manualFix(problem.fix));
 }
 
 void checkInstalledKeystores(const RuleInput &input, Issues &issues)
 {
     addKeystoreIssuesForNodes(input, issues, [&input](const PackInspectionResult &home) {
         const InstalledKeystore &keystore = home.keystore;
-        KeystoreDefects defects = findKeystoreProblems(keystore.inspection) +
-                                  findKeystoreFormatProblems(input, keystore.inspection);
+        KeystoreProblems defects = findKeystoreProblems(keystore.inspection) +
+                                   findKeystoreFormatProblems(input, keystore.inspection);
         if (keystore.inspection.isPkcs12 && !keystore.inspection.keyAliases && defects.size() == 1)
             defects.append({Text::tr("The contents of the keystore are not checked"),
                             Text::tr("Its password is in Secure Vault, or has stayed on the node."),
@@ -195,7 +197,7 @@ void checkInstalledVaultKeys(const RuleInput &input, Issues &issues)
 {
     addKeystoreIssuesForNodes(input, issues, [&input](const PackInspectionResult &home) {
         return home.keystore.isVaultEncrypted
-                   ? KeystoreDefects()
+                   ? KeystoreProblems()
                    : findSecureVaultKeyProblems(input, home.keystore.inspection);
     });
 }
@@ -207,22 +209,22 @@ void checkInstalledCertificates(const RuleInput &input, Issues &issues)
     });
 }
 
-bool hasDefaultKey(const KeystoreInspectionResult &inspectedKeystore)
+bool hasDefaultPrivateKey(const KeystoreInspectionResult &inspectedKeystore)
 {
     return inspectedKeystore.certificate && inspectedKeystore.certificate->isWso2Default;
 }
 
 /// Returns true if a node will be installed from a product pack that still has WSO2's default
 /// private key.
-bool installsDefaultKey(const RuleInput &input)
+bool installsDefaultPrivateKey(const RuleInput &input)
 {
     const std::optional<PackInspectionResult> &pack = input.packs.source;
     if (!pack || !pack->isUsable() ||
-        (pack->keystore.inspection.certificate && !hasDefaultKey(pack->keystore.inspection)))
+        (pack->keystore.inspection.certificate && !hasDefaultPrivateKey(pack->keystore.inspection)))
         return false;
     for (qsizetype i = 0; i < input.plan.nodes.size(); ++i) {
         const NodePlan &node = input.plan.nodes[i];
-        if (inspectedNodeFolder(input, i) == nullptr && node.snapshot.isEmpty() &&
+        if (nodeInspectionResult(input, i) == nullptr && node.snapshot.isEmpty() &&
             node.templateNodeId.isEmpty())
             return true;
     }
@@ -232,46 +234,46 @@ bool installsDefaultKey(const RuleInput &input)
 void checkDefaultPrivateKey(const RuleInput &input, Issues &issues)
 {
     const QString message = Text::tr("The nodes will have WSO2's default private key");
-    if (input.plan.security.keystore.isEmpty() && installsDefaultKey(input))
-        issues.add(kKeystoreSettingKey, message, defaultKeyRiskText(),
+    if (input.plan.security.keystore.isEmpty() && installsDefaultPrivateKey(input))
+        issues.add(kKeystoreSettingKey, message, defaultPrivateKeyWarning(),
                    manualFix(keyPairCreationAdvice()));
     if (hasKeystoreFile(input.plan) &&
-        hasDefaultKey(input.packs.keystore.value_or(KeystoreInspectionResult())))
+        hasDefaultPrivateKey(input.packs.keystore.value_or(KeystoreInspectionResult())))
         issues.add(
-            kKeystoreSettingKey, message, defaultKeyRiskText(),
+            kKeystoreSettingKey, message, defaultPrivateKeyWarning(),
             manualFix(Text::tr("Remove this keystore from the plan, and create a key pair")));
     addKeystoreIssuesForNodes(input, issues, [](const PackInspectionResult &home) {
-        if (!hasDefaultKey(home.keystore.inspection))
-            return KeystoreDefects();
-        return KeystoreDefects{{Text::tr("The server still has WSO2's default private key"),
-                                defaultKeyRiskText(), keyPairCreationAdvice()}};
+        if (!hasDefaultPrivateKey(home.keystore.inspection))
+            return KeystoreProblems();
+        return KeystoreProblems{{Text::tr("The server still has WSO2's default private key"),
+                                 defaultPrivateKeyWarning(), keyPairCreationAdvice()}};
     });
 }
 
 void checkDefaultKeystorePassword(const RuleInput &input, Issues &issues)
 {
     addKeystoreIssuesForNodes(input, issues, [](const PackInspectionResult &home) {
-        if (!home.hasDefaultKeystorePassword || hasDefaultKey(home.keystore.inspection))
-            return KeystoreDefects();
-        return KeystoreDefects{{Text::tr("The keystore still has the default password, wso2carbon"),
-                                Text::tr("Only the file permissions protect the key."),
-                                keyPairCreationAdvice()}};
+        if (!home.hasDefaultKeystorePassword || hasDefaultPrivateKey(home.keystore.inspection))
+            return KeystoreProblems();
+        return KeystoreProblems{
+            {Text::tr("The keystore still has the default password, wso2carbon"),
+             Text::tr("Only the file permissions protect the key."), keyPairCreationAdvice()}};
     });
 }
 
 constexpr Rule kKeystoreRules[] = {
-    {"keystore.pending", Severity::Error, checkKeyPairIsCreated, "vault, keystore"},
-    {"keystore.unusable", Severity::Error, checkPlannedKeystore<findKeystoreStartupProblems>,
+    {"keystore.pending", Severity::Error, checkKeyPairNotYetCreated, "vault, keystore"},
+    {"keystore.unusable", Severity::Error, checkKeystoreOfPlan<findKeystoreStartupProblems>,
      "vault, own keystore"},
-    {"keystore.vault", Severity::Error, checkPlannedKeystore<findSecureVaultKeyProblems>,
+    {"keystore.vault", Severity::Error, checkKeystoreOfPlan<findSecureVaultKeyProblems>,
      "vault, key for the vault"},
-    {"keystore.format", Severity::Warning, checkPlannedKeystore<findKeystoreFormatProblems>,
+    {"keystore.format", Severity::Warning, checkKeystoreOfPlan<findKeystoreFormatProblems>,
      "vault, own keystore"},
-    {"keystore.expiry", Severity::Warning, checkPlannedKeystore<findCertificateExpiryProblems>,
+    {"keystore.expiry", Severity::Warning, checkKeystoreOfPlan<findCertificateExpiryProblems>,
      "vault, keystore"},
-    {"keystore.names", Severity::Warning, checkPlannedKeystore<findMissingHostNameProblems>,
+    {"keystore.names", Severity::Warning, checkKeystoreOfPlan<findMissingHostNameProblems>,
      "vault, certificate names"},
-    {"keystore.untested", Severity::Hint, checkPlannedKeystore<findSkippedKeystoreChecks>,
+    {"keystore.untested", Severity::Hint, checkKeystoreOfPlan<findSkippedKeystoreChecks>,
      "vault, own keystore"},
     {"pack.key", Severity::Warning, checkDefaultPrivateKey, "vault, keystore"},
     {"pack.key-password", Severity::Hint, checkDefaultKeystorePassword, "vault, keystore"},

@@ -108,9 +108,9 @@ void checkInvalidNodeId(const ClusterPlan &plan, qsizetype index, Issues &issues
 
 void checkDuplicateNodeIds(const RuleInput &input, Issues &issues)
 {
-    const auto isAlwaysConflict = [](const NodePlan &, const NodePlan &) { return true; };
+    const auto matchAnyNodePair = [](const NodePlan &, const NodePlan &) { return true; };
     forEachDuplicateNodeValue(
-        input.plan, &NodePlan::id, isAlwaysConflict,
+        input.plan, &NodePlan::id, matchAnyNodePair,
         [&](qsizetype /*earlierNodeIndex*/, qsizetype index) {
             const QString id = input.plan.nodes[index].id;
             static const QRegularExpression trailingDigitsPattern(u"\\d+\\z"_s);
@@ -119,8 +119,8 @@ void checkDuplicateNodeIds(const RuleInput &input, Issues &issues)
                 input.plan, index, idWithoutDigits.isEmpty() ? u"node2"_s : idWithoutDigits + u'2');
             issues.add(nodePlanKey(index, "id"_L1), Text::tr("Two nodes have the name %1").arg(id),
                        Text::tr("Their bundles would have the same name."),
-                       nodeFix(Text::tr("Rename the second one to %1").arg(newId), index,
-                               [newId](NodePlan &node) { node.id = newId; }));
+                       makeNodeFix(Text::tr("Rename the second one to %1").arg(newId), index,
+                                   [newId](NodePlan &node) { node.id = newId; }));
         });
 }
 
@@ -175,8 +175,8 @@ void checkNodeAddressIsIp(const ClusterPlan &plan, qsizetype index, Issues &issu
     });
     Fix fix = manualFix(Text::tr("Enter the IPv4 address of the node"));
     if (hostEntry != plan.hosts.end())
-        fix = nodeFix(Text::tr("Use %1").arg(hostEntry->address), index,
-                      [address = hostEntry->address](NodePlan &node) { node.ip = address; });
+        fix = makeNodeFix(Text::tr("Use %1").arg(hostEntry->address), index,
+                          [address = hostEntry->address](NodePlan &node) { node.ip = address; });
     issues.add(nodePlanKey(index, "ip"_L1), Text::tr("\"%1\" is not an IP address").arg(ip),
                Text::tr("Use IP addresses for all nodes, or DNS names for all."), fix);
 }
@@ -188,14 +188,14 @@ void checkMissingNodeHostNames(const ClusterPlan &plan, qsizetype index, Issues 
         issues.add(nodePlanKey(index, "hostName"_L1),
                    Text::tr("The host name of %1 is missing").arg(nodeLabel(plan, index)),
                    Text::tr("Users and clients reach the node by this name."),
-                   nodeFix(Text::tr("Use its address"), index,
-                           [](NodePlan &changed) { changed.hostName = changed.ip; }));
+                   makeNodeFix(Text::tr("Use its address"), index,
+                               [](NodePlan &changed) { changed.hostName = changed.ip; }));
     if (node.managementHostName.isEmpty())
         issues.add(
             nodePlanKey(index, "managementHostName"_L1),
             Text::tr("The management host name of %1 is missing").arg(nodeLabel(plan, index)),
             Text::tr("It is the host name of the management console."),
-            nodeFix(Text::tr("Use its host name"), index, [](NodePlan &changed) {
+            makeNodeFix(Text::tr("Use its host name"), index, [](NodePlan &changed) {
                 changed.managementHostName =
                     changed.hostName.isEmpty() ? changed.ip : changed.hostName;
             }));
@@ -216,7 +216,7 @@ void checkInvalidNodeHostNames(const ClusterPlan &plan, qsizetype index, Issues 
 
 /// Returns an automatic correction that stores `name` in the plan as the load balancer's host name.
 /// Dashboard nodes that used `name` as their own host name get their IP address instead.
-Fix useAsLoadBalancerNameFix(const QString &name)
+Fix makeLoadBalancerNameFix(const QString &name)
 {
     return {Text::tr("Use %1 as the public name of a load balancer").arg(name),
             [name](ClusterPlan &plan) {
@@ -249,7 +249,7 @@ void checkDuplicateNodeHostNames(const RuleInput &input, Issues &issues)
                            .arg(nodeLabel(plan, earlierNodeIndex), nodeLabel(plan, index), name),
                        Text::tr("DAS Setup leaves this name out of the hosts files."),
                        couldBeLoadBalancerName
-                           ? useAsLoadBalancerNameFix(name)
+                           ? makeLoadBalancerNameFix(name)
                            : manualFix(Text::tr("Keep it if it is the name of a load balancer. "
                                                 "Otherwise enter the node's own name")));
         });
@@ -309,21 +309,21 @@ void checkDuplicateInstallationFolder(const ClusterPlan &plan, qsizetype index, 
                manualFix(Text::tr("Enter a different folder for each node")));
 }
 
-Fix suggestedDatabaseNameFix(const ClusterPlan &plan, qsizetype index)
+Fix makeSuggestedDatabaseNameFix(const ClusterPlan &plan, qsizetype index)
 {
     const QString name = suggestLocalDatabaseName(plan, index);
-    return nodeFix(Text::tr("Use %1").arg(name), index,
-                   [name](NodePlan &node) { node.database = name; });
+    return makeNodeFix(Text::tr("Use %1").arg(name), index,
+                       [name](NodePlan &node) { node.database = name; });
 }
 
-void checkMissingLocalDatabase(const ClusterPlan &plan, qsizetype index, Issues &issues)
+void checkMissingLocalRegistryDatabase(const ClusterPlan &plan, qsizetype index, Issues &issues)
 {
     if (plan.nodes[index].database.isEmpty() && plan.nodes[index].databaseUrl.isEmpty() &&
         !plan.databases.local.isEmbedded)
         issues.add(nodePlanKey(index, "database"_L1),
                    Text::tr("The database of %1 is missing").arg(nodeLabel(plan, index)),
                    Text::tr("Each node needs its own database for the local registry."),
-                   suggestedDatabaseNameFix(plan, index));
+                   makeSuggestedDatabaseNameFix(plan, index));
 }
 
 void checkInvalidLocalDatabaseName(const ClusterPlan &plan, qsizetype index, Issues &issues)
@@ -333,7 +333,7 @@ void checkInvalidLocalDatabaseName(const ClusterPlan &plan, qsizetype index, Iss
         issues.add(nodePlanKey(index, "database"_L1),
                    Text::tr("\"%1\" is not a valid database name").arg(name),
                    Text::tr("Use at most 64 letters, digits, underscores, hyphens and $."),
-                   suggestedDatabaseNameFix(plan, index));
+                   makeSuggestedDatabaseNameFix(plan, index));
 }
 
 void checkDuplicateLocalDatabase(const ClusterPlan &plan, qsizetype index, Issues &issues)
@@ -350,7 +350,7 @@ void checkDuplicateLocalDatabase(const ClusterPlan &plan, qsizetype index, Issue
                    .arg(nodeLabel(plan, conflictingNodeIndex), nodeLabel(plan, index),
                         plan.nodes[index].database),
                Text::tr("Each node needs its own database for the local registry."),
-               suggestedDatabaseNameFix(plan, index));
+               makeSuggestedDatabaseNameFix(plan, index));
 }
 
 void checkLocalDatabaseNameClash(const ClusterPlan &plan, qsizetype index, Issues &issues)
@@ -369,7 +369,7 @@ void checkLocalDatabaseNameClash(const ClusterPlan &plan, qsizetype index, Issue
                Text::tr("%1 uses the shared database %2 for its local registry")
                    .arg(nodeLabel(plan, index), name),
                Text::tr("Its data would mix with the data that all nodes share."),
-               suggestedDatabaseNameFix(plan, index));
+               makeSuggestedDatabaseNameFix(plan, index));
 }
 
 void checkPasswordInLocalDatabaseUrl(const ClusterPlan &plan, qsizetype index, Issues &issues)
@@ -379,7 +379,7 @@ void checkPasswordInLocalDatabaseUrl(const ClusterPlan &plan, qsizetype index, I
         issues.add(nodePlanKey(index, "databaseUrl"_L1),
                    Text::tr("The URL parameters contain a password"),
                    Text::tr("It would be visible in the plan and in logs."),
-                   nodeFix(Text::tr("Remove it"), index, [urlWithoutPassword](NodePlan &node) {
+                   makeNodeFix(Text::tr("Remove it"), index, [urlWithoutPassword](NodePlan &node) {
                        node.databaseUrl = urlWithoutPassword;
                    }));
 }
@@ -392,7 +392,7 @@ void checkUnknownTemplateNode(const ClusterPlan &plan, qsizetype index, Issues &
         issues.add(nodePlanKey(index, "like"_L1),
                    Text::tr("%1 takes the settings of %2, which is not another node")
                        .arg(nodeLabel(plan, index), node.templateNodeId),
-                   {}, nodeFix(Text::tr("Remove it"), index, [](NodePlan &changed) {
+                   {}, makeNodeFix(Text::tr("Remove it"), index, [](NodePlan &changed) {
                        changed.templateNodeId.clear();
                    }));
 }
@@ -413,7 +413,7 @@ void checkInvalidHeapSize(const ClusterPlan &plan, qsizetype index, Issues &issu
 
 /// Reports a new node in an existing cluster that is not set to copy the configuration of another
 /// node. The new node would lack the cluster's keystores, jars and custom settings.
-void checkMissingTemplateNode(const RuleInput &input, Issues &issues)
+void checkNewNodeLacksTemplate(const RuleInput &input, Issues &issues)
 {
     const auto inspectionResultForNode = [&input](const NodePlan &node) {
         return input.packs.homes.value(node.currentConfigurationPath());
@@ -439,10 +439,10 @@ void checkMissingTemplateNode(const RuleInput &input, Issues &issues)
         issues.add(nodePlanKey(i, "like"_L1),
                    Text::tr("%1 would start from the original files").arg(nodeLabel(input.plan, i)),
                    Text::tr("It would lack the keystores, user stores and jars of the others."),
-                   nodeFix(Text::tr("Take the settings of %1").arg(suggestedNodeId), i,
-                           [suggestedNodeId](NodePlan &changed) {
-                               changed.templateNodeId = suggestedNodeId;
-                           }));
+                   makeNodeFix(Text::tr("Take the settings of %1").arg(suggestedNodeId), i,
+                               [suggestedNodeId](NodePlan &changed) {
+                                   changed.templateNodeId = suggestedNodeId;
+                               }));
     }
 }
 
@@ -476,9 +476,9 @@ constexpr Rule kNodeRules[] = {
      "launcher, heap size"},
     {"node.like.unknown", Severity::Error, checkEachNode<checkUnknownTemplateNode>,
      "files, own files of a node"},
-    {"node.like.missing", Severity::Warning, checkMissingTemplateNode,
+    {"node.like.missing", Severity::Warning, checkNewNodeLacksTemplate,
      "files, own files of a node"},
-    {"node.database.missing", Severity::Error, checkEachNode<checkMissingLocalDatabase>,
+    {"node.database.missing", Severity::Error, checkEachNode<checkMissingLocalRegistryDatabase>,
      "registry, local registry"},
     {"node.database.invalid", Severity::Error, checkEachNode<checkInvalidLocalDatabaseName>,
      "databases, jdbc url"},

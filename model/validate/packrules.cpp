@@ -14,7 +14,7 @@ namespace {
 
 /// The contents of a product pack or installation folder, together with the name and the setting
 /// path (such as "nodes/1/home") to use when reporting its issues.
-struct InspectedPackOrHome {
+struct InspectedProductFiles {
     const PackInspectionResult &contents;
     QString planKey;
     /// The name to use in messages, such as "The product pack" or "The installation folder of
@@ -28,9 +28,9 @@ struct InspectedPackOrHome {
 
 /// Returns the inspected contents of the product pack and of each node's installation folder. A
 /// pack or folder is omitted if it is unusable, or if its product is not the one in the plan.
-std::vector<InspectedPackOrHome> inspectedPacksAndHomes(const RuleInput &input)
+std::vector<InspectedProductFiles> allInspectedProductFiles(const RuleInput &input)
 {
-    std::vector<InspectedPackOrHome> packs;
+    std::vector<InspectedProductFiles> packs;
     if (input.profile == nullptr)
         return packs;
     const auto addIfMatchesProduct = [&](const PackInspectionResult &inspectionResult,
@@ -83,7 +83,7 @@ void checkPackMatchesProduct(const RuleInput &input, Issues &issues)
 
 void checkIncompleteProductPack(const RuleInput &input, Issues &issues)
 {
-    for (const InspectedPackOrHome &pack : inspectedPacksAndHomes(input))
+    for (const InspectedProductFiles &pack : allInspectedProductFiles(input))
         if (!pack.isInstallationFolder() && !pack.contents.missingFiles.isEmpty())
             issues.add(pack.planKey,
                        Text::tr("%1 is missing in the product pack")
@@ -94,7 +94,7 @@ void checkIncompleteProductPack(const RuleInput &input, Issues &issues)
 
 /// Reports installation folders in which the plan's product is missing or incomplete. This is only
 /// a warning, because node bundles can still be created without the folder.
-void checkInstallationHasProduct(const RuleInput &input, Issues &issues)
+void checkProductIsInstalled(const RuleInput &input, Issues &issues)
 {
     for (qsizetype i = 0; i < input.plan.nodes.size(); ++i) {
         const auto home =
@@ -122,7 +122,7 @@ void checkInstallationHasProduct(const RuleInput &input, Issues &issues)
 void checkDuplicateIndexNodeIds(const RuleInput &input, Issues &issues)
 {
     QHash<QByteArray, qsizetype> nodeIndexByIndexerId;
-    for (const InspectedPackOrHome &pack : inspectedPacksAndHomes(input)) {
+    for (const InspectedProductFiles &pack : allInspectedProductFiles(input)) {
         if (!pack.contents.nodeId)
             continue;
         const QString detail = Text::tr("Indexers treat nodes with the same ID as one node.");
@@ -156,7 +156,7 @@ void checkDuplicateIndexNodeIds(const RuleInput &input, Issues &issues)
 /// running server, or a product pack that is no longer freshly unpacked.
 void checkForServerPidFile(const RuleInput &input, Issues &issues)
 {
-    for (const InspectedPackOrHome &pack : inspectedPacksAndHomes(input)) {
+    for (const InspectedProductFiles &pack : allInspectedProductFiles(input)) {
         if (!pack.contents.processId || (pack.isInstallationFolder() && !pack.contents.isRunning))
             continue;
         if (pack.contents.isRunning)
@@ -175,9 +175,9 @@ void checkForServerPidFile(const RuleInput &input, Issues &issues)
 
 /// Reports a hazelcast.xml file, which overrides the cluster members in axis2.xml
 /// (facts: clustering, hazelcast.xml).
-void checkHazelcastXmlOverride(const RuleInput &input, Issues &issues)
+void checkHazelcastXmlOverridesPlan(const RuleInput &input, Issues &issues)
 {
-    for (const InspectedPackOrHome &pack : inspectedPacksAndHomes(input))
+    for (const InspectedProductFiles &pack : allInspectedProductFiles(input))
         if (!pack.contents.hazelcastXml.isEmpty())
             issues.add(pack.planKey,
                        Text::tr("%1 has a hazelcast.xml, which overrides the members of this plan")
@@ -190,7 +190,7 @@ void checkHazelcastXmlOverride(const RuleInput &input, Issues &issues)
 /// and each datasource name may occur only once (facts: files, datasource files).
 void checkConflictingDatasourceFiles(const RuleInput &input, Issues &issues)
 {
-    for (const InspectedPackOrHome &pack : inspectedPacksAndHomes(input))
+    for (const InspectedProductFiles &pack : allInspectedProductFiles(input))
         for (const InvalidDatasourceFile &invalidFile : pack.contents.invalidDatasourceFiles)
             issues.add(
                 pack.planKey,
@@ -206,11 +206,11 @@ void checkConflictingDatasourceFiles(const RuleInput &input, Issues &issues)
                     "Remove it, or rename it so that it does not end in -datasources.xml")));
 }
 
-void checkMissingRecordStoreQueries(const RuleInput &input, Issues &issues)
+void checkMissingRecordInsertSql(const RuleInput &input, Issues &issues)
 {
     const QString server =
         input.plan.connectionForDatabase(input.plan.databases.processedData).type->title;
-    for (const InspectedPackOrHome &pack : inspectedPacksAndHomes(input))
+    for (const InspectedProductFiles &pack : allInspectedProductFiles(input))
         if (!pack.contents.databasesWithoutInsertSql.filter(server, Qt::CaseInsensitive).isEmpty())
             issues.add(
                 pack.planKey,
@@ -235,12 +235,12 @@ void checkMissingMembershipSettings(const RuleInput &input, Issues &issues)
         return node.snapshot.isEmpty() && node.templateNodeId.isEmpty() &&
                input.packs.homes.value(node.folderOnThisComputer()).editedFiles.isEmpty();
     };
-    for (const InspectedPackOrHome &pack : inspectedPacksAndHomes(input)) {
-        const bool isUsedToConfigureNode =
+    for (const InspectedProductFiles &pack : allInspectedProductFiles(input)) {
+        const bool providesNodeConfiguration =
             pack.isInstallationFolder()
                 ? input.plan.nodes[pack.nodeIndex].templateNodeId.isEmpty()
                 : std::ranges::any_of(input.plan.nodes, startsFromProductPack);
-        if (isUsedToConfigureNode && pack.contents.editedFiles.filter(u"axis2.xml"_s).isEmpty())
+        if (providesNodeConfiguration && pack.contents.editedFiles.filter(u"axis2.xml"_s).isEmpty())
             issues.add(
                 pack.planKey,
                 Text::tr("%1 lacks the cluster's membership settings in axis2.xml").arg(pack.name),
@@ -268,11 +268,11 @@ void checkQuorumServerMissingFromPlan(const RuleInput &input, Issues &issues)
 /// (facts: registry, changed mounts).
 void checkIgnoredConfigRegistryDatabase(const RuleInput &input, Issues &issues)
 {
-    const auto wasStartedWithSingleRegistryDatabase = [](const PackInspectionResult &home) {
+    const auto hasRunWithCombinedRegistries = [](const PackInspectionResult &home) {
         return home.usesOneRemoteInstanceForBothRegistries && (home.nodeId || home.processId);
     };
     if (input.plan.databases.configRegistry.isPlanned() &&
-        std::ranges::any_of(input.packs.homes, wasStartedWithSingleRegistryDatabase))
+        std::ranges::any_of(input.packs.homes, hasRunWithCombinedRegistries))
         issues.add(u"databases/configRegistry/name"_s,
                    Text::tr("Nodes that have run keep their config registry in the old database"),
                    Text::tr("The local registry remembers the mount."),
@@ -283,8 +283,8 @@ void checkIgnoredConfigRegistryDatabase(const RuleInput &input, Issues &issues)
 /// configuration turns purging on.
 void checkEventsAreNeverPurged(const RuleInput &input, Issues &issues)
 {
-    const std::vector<InspectedPackOrHome> packs = inspectedPacksAndHomes(input);
-    const auto isPurgingOff = [](const InspectedPackOrHome &pack) {
+    const std::vector<InspectedProductFiles> packs = allInspectedProductFiles(input);
+    const auto isPurgingOff = [](const InspectedProductFiles &pack) {
         return pack.contents.isPurgingOff;
     };
     if (input.plan.eventStore.eventRetentionDays == 0 && !packs.empty() &&
@@ -299,9 +299,9 @@ void checkEventsAreNeverPurged(const RuleInput &input, Issues &issues)
 /// may send the alert emails after a failover (facts: event processing, alerts).
 void checkReceiverMailSettingsMatch(const RuleInput &input, Issues &issues)
 {
-    const InspectedPackOrHome *firstReceiver = nullptr;
-    const std::vector<InspectedPackOrHome> packs = inspectedPacksAndHomes(input);
-    for (const InspectedPackOrHome &pack : packs) {
+    const InspectedProductFiles *firstReceiver = nullptr;
+    const std::vector<InspectedProductFiles> packs = allInspectedProductFiles(input);
+    for (const InspectedProductFiles &pack : packs) {
         if (!pack.isInstallationFolder() ||
             !input.plan.nodes[pack.nodeIndex].roles.testFlag(Role::Receiver))
             continue;
@@ -322,25 +322,26 @@ void checkReceiverMailSettingsMatch(const RuleInput &input, Issues &issues)
 /// folders are skipped, because they are expected to be configured.
 void checkPreconfiguredProductPack(const RuleInput &input, Issues &issues)
 {
-    for (const InspectedPackOrHome &pack : inspectedPacksAndHomes(input)) {
+    for (const InspectedProductFiles &pack : allInspectedProductFiles(input)) {
         if (pack.isInstallationFolder() ||
             (pack.contents.editedFiles.isEmpty() && !pack.contents.containsNodeBundle))
             continue;
-        const QString changeSummary = pack.contents.editedFiles.isEmpty()
-                                          ? Text::tr("it contains a das-setup folder")
-                                          : joinFirstFewNames(pack.contents.editedFiles);
-        issues.add(pack.planKey,
-                   Text::tr("The product pack was configured before: %1").arg(changeSummary),
-                   Text::tr("Every node would get these settings, unless the plan changes them."),
-                   manualFix(Text::tr(
-                       "Use the original pack. For installed nodes, import their snapshots")));
+        const QString packModificationsText = pack.contents.editedFiles.isEmpty()
+                                                  ? Text::tr("it contains a das-setup folder")
+                                                  : joinFirstFewNames(pack.contents.editedFiles);
+        issues.add(
+            pack.planKey,
+            Text::tr("The product pack was configured before: %1").arg(packModificationsText),
+            Text::tr("Every node would get these settings, unless the plan changes them."),
+            manualFix(
+                Text::tr("Use the original pack. For installed nodes, import their snapshots")));
     }
 }
 
 /// Returns true if a node gets its jar files from this product pack or installation folder. Missing
 /// jars need to be reported only in that case. A new node that is set up as a copy of another node
 /// gets its jars from the other node instead.
-bool suppliesJarsToNode(const RuleInput &input, const InspectedPackOrHome &pack)
+bool suppliesJarsToNode(const RuleInput &input, const InspectedProductFiles &pack)
 {
     if (pack.isInstallationFolder())
         return input.plan.nodes[pack.nodeIndex].templateNodeId.isEmpty() ||
@@ -352,9 +353,9 @@ bool suppliesJarsToNode(const RuleInput &input, const InspectedPackOrHome &pack)
 }
 
 /// A group of product packs or installation folders that lack the same jars.
-struct MissingJarGroup {
+struct PacksLackingSameJars {
     QString missingJarsText;
-    QList<const InspectedPackOrHome *> packs;
+    QList<const InspectedProductFiles *> packs;
 
     bool hasSinglePack() const { return packs.size() == 1; }
     /// Returns the plan setting on which to report the missing jars. If only one installation
@@ -370,7 +371,7 @@ struct MissingJarGroup {
     QString describePacks(const ClusterPlan &plan) const
     {
         QStringList nodes;
-        for (const InspectedPackOrHome *pack : packs)
+        for (const InspectedProductFiles *pack : packs)
             nodes.append(pack->isInstallationFolder() ? nodeLabel(plan, pack->nodeIndex)
                                                       : pack->name);
         return hasSinglePack()
@@ -381,18 +382,19 @@ struct MissingJarGroup {
 
 /// Groups the installation folders that lack the same jars, so that one issue can name them all. A
 /// product pack that lacks jars gets a group of its own.
-QList<MissingJarGroup>
-groupByMissingJars(const RuleInput &input, const std::vector<InspectedPackOrHome> &packs,
-                   const std::function<QString(const InspectedPackOrHome &)> &describeMissingJars)
+QList<PacksLackingSameJars>
+groupByMissingJars(const RuleInput &input, const std::vector<InspectedProductFiles> &packs,
+                   const std::function<QString(const InspectedProductFiles &)> &describeMissingJars)
 {
-    QList<MissingJarGroup> groups;
-    for (const InspectedPackOrHome &pack : packs) {
+    QList<PacksLackingSameJars> groups;
+    for (const InspectedProductFiles &pack : packs) {
         const QString missingJarsText =
             suppliesJarsToNode(input, pack) ? describeMissingJars(pack) : QString();
-        const auto existingGroup = std::ranges::find_if(groups, [&](const MissingJarGroup &group) {
-            return group.missingJarsText == missingJarsText &&
-                   group.packs.first()->isInstallationFolder() == pack.isInstallationFolder();
-        });
+        const auto existingGroup =
+            std::ranges::find_if(groups, [&](const PacksLackingSameJars &group) {
+                return group.missingJarsText == missingJarsText &&
+                       group.packs.first()->isInstallationFolder() == pack.isInstallationFolder();
+            });
         if (missingJarsText.isEmpty())
             continue;
         if (existingGroup == groups.end())
@@ -406,13 +408,13 @@ groupByMissingJars(const RuleInput &input, const std::vector<InspectedPackOrHome
 void checkDriversMissingFromPacks(const RuleInput &input, Issues &issues)
 {
     for (const DatabaseConnection &connection : connectionsWithoutDriver(input.plan)) {
-        const std::vector<InspectedPackOrHome> packs = inspectedPacksAndHomes(input);
-        const auto describeMissingDriver = [&](const InspectedPackOrHome &pack) {
+        const std::vector<InspectedProductFiles> packs = allInspectedProductFiles(input);
+        const auto describeMissingDriver = [&](const InspectedProductFiles &pack) {
             const bool hasDriver =
                 pack.contents.driverJarByDatabaseType.contains(connection.type->name);
             return hasDriver ? QString() : QString(connection.type->title);
         };
-        for (const MissingJarGroup &group :
+        for (const PacksLackingSameJars &group :
              groupByMissingJars(input, packs, describeMissingDriver)) {
             issues.add(
                 group.planKey(connectionPlanKey(connection, "driverJar"_L1)),
@@ -435,11 +437,12 @@ void checkSvnClientMissingFromPacks(const RuleInput &input, Issues &issues)
     if (input.plan.deploymentSync.kind != DeploymentSyncKind::Svn)
         return;
     const QStringList &jars = input.plan.deploymentSync.clientJars;
-    const std::vector<InspectedPackOrHome> packs = inspectedPacksAndHomes(input);
-    const auto describeMissingSvnJars = [&](const InspectedPackOrHome &pack) {
+    const std::vector<InspectedProductFiles> packs = allInspectedProductFiles(input);
+    const auto describeMissingSvnJars = [&](const InspectedProductFiles &pack) {
         return jarFileNames(missingSvnJars(jars + pack.contents.installedJarNames)).join(u", "_s);
     };
-    for (const MissingJarGroup &group : groupByMissingJars(input, packs, describeMissingSvnJars)) {
+    for (const PacksLackingSameJars &group :
+         groupByMissingJars(input, packs, describeMissingSvnJars)) {
         issues.add(group.planKey(u"deploymentSync/clientJars"_s),
                    (group.hasSinglePack() ? Text::tr("%1 needs SVN client libraries")
                                           : Text::tr("%1 need SVN client libraries"))
@@ -454,13 +457,14 @@ constexpr Rule kPackRules[] = {
     {"pack.unusable", Severity::Error, checkUnusableProductPack, "versions, product packs"},
     {"pack.product", Severity::Error, checkPackMatchesProduct, "versions, product packs"},
     {"pack.incomplete", Severity::Error, checkIncompleteProductPack, "versions, product packs"},
-    {"pack.home", Severity::Warning, checkInstallationHasProduct, "versions, product packs"},
+    {"pack.home", Severity::Warning, checkProductIsInstalled, "versions, product packs"},
     {"pack.node-id", Severity::Warning, checkDuplicateIndexNodeIds, "event store, node id"},
     {"pack.pid", Severity::Warning, checkForServerPidFile, "launcher, process id"},
-    {"pack.hazelcast", Severity::Warning, checkHazelcastXmlOverride, "clustering, hazelcast.xml"},
+    {"pack.hazelcast", Severity::Warning, checkHazelcastXmlOverridesPlan,
+     "clustering, hazelcast.xml"},
     {"pack.datasources", Severity::Warning, checkConflictingDatasourceFiles,
      "files, datasource files"},
-    {"pack.store-queries", Severity::Warning, checkMissingRecordStoreQueries,
+    {"pack.store-queries", Severity::Warning, checkMissingRecordInsertSql,
      "databases, older settings"},
     {"pack.membership", Severity::Warning, checkMissingMembershipSettings, "clustering, members"},
     {"pack.quorum", Severity::Hint, checkQuorumServerMissingFromPlan, "clustering, split brain"},

@@ -74,26 +74,26 @@ QList<int> distinctPortNumbers(const QList<PortCollision> &collisions)
     return portNumbers;
 }
 
-Fix makeFixAssigningFreeClusterPort(const RuleInput &input, qsizetype index)
+Fix makeFreeClusterPortFix(const RuleInput &input, qsizetype index)
 {
     const std::optional<int> port =
         PortAllocator(input.plan, input.profile).findFreeClusterPort(index);
     if (!port)
         return manualFix(Text::tr("Choose a free port"));
-    return nodeFix(
+    return makeNodeFix(
         Text::tr("Use port %1 for %2").arg(QString::number(*port), nodeLabel(input.plan, index)),
         index, [value = *port](NodePlan &node) { node.port = value; });
 }
 
-Fix makeFixAssigningFreePortOffset(const RuleInput &input, qsizetype index)
+Fix makeFreePortOffsetFix(const RuleInput &input, qsizetype index)
 {
     const std::optional<int> offset =
         PortAllocator(input.plan, input.profile).findFreePortOffset(index);
     if (!offset)
         return manualFix(Text::tr("Move the nodes to different hosts"));
-    return nodeFix(Text::tr("Use port offset %1 for %2")
-                       .arg(QString::number(*offset), nodeLabel(input.plan, index)),
-                   index, [value = *offset](NodePlan &node) { node.portOffset = value; });
+    return makeNodeFix(Text::tr("Use port offset %1 for %2")
+                           .arg(QString::number(*offset), nodeLabel(input.plan, index)),
+                       index, [value = *offset](NodePlan &node) { node.portOffset = value; });
 }
 
 void checkClusterPortRange(const RuleInput &input, Issues &issues)
@@ -102,8 +102,7 @@ void checkClusterPortRange(const RuleInput &input, Issues &issues)
         if (!isValidPortNumber(input.plan.nodes[i].port))
             issues.add(nodePlanKey(i, "port"_L1),
                        Text::tr("%1 is not a valid port").arg(input.plan.nodes[i].port),
-                       Text::tr("Enter a port from 1 to 65535."),
-                       makeFixAssigningFreeClusterPort(input, i));
+                       Text::tr("Enter a port from 1 to 65535."), makeFreeClusterPortFix(input, i));
 }
 
 /// Reports nodes on one host that have the same Hazelcast port. Different port offsets do not help,
@@ -121,7 +120,7 @@ void checkDuplicateClusterPorts(const RuleInput &input, Issues &issues)
                                 QString::number(nodes[j].port)),
                        Text::tr("Hazelcast would move one of them to another port, where other "
                                 "nodes cannot find it."),
-                       makeFixAssigningFreeClusterPort(input, j));
+                       makeFreeClusterPortFix(input, j));
             break;
         }
     }
@@ -146,7 +145,7 @@ void checkPortOffsetRange(const RuleInput &input, Issues &issues)
             node.portOffset < 0
                 ? Text::tr("The port offset must be 0 or more.")
                 : Text::tr("A port would become %1. The highest port is 65535.").arg(highestPort),
-            nodeFix(
+            makeNodeFix(
                 Text::tr("Use port offset %1").arg(suggestedOffset), i,
                 [suggestedOffset](NodePlan &changed) { changed.portOffset = suggestedOffset; }));
     }
@@ -166,8 +165,8 @@ void checkPortCollisionsWithinNode(const RuleInput &input, Issues &issues)
                    Text::tr("%1 opens %2 twice")
                        .arg(nodeLabel(input.plan, i), joinPortNumbers(portNumbers)),
                    Text::tr("Two of its services use this port."),
-                   involvesClusterPort ? makeFixAssigningFreeClusterPort(input, i)
-                                       : makeFixAssigningFreePortOffset(input, i));
+                   involvesClusterPort ? makeFreeClusterPortFix(input, i)
+                                       : makeFreePortOffsetFix(input, i));
     }
 }
 
@@ -194,9 +193,9 @@ QString collisionMessage(const ClusterPlan &plan, qsizetype firstNodeIndex,
 }
 
 /// Reports the ports that two nodes on the same host would both open. Port numbers are added to
-/// `reportedPorts` as they are reported, so that no collision is reported twice.
+/// `portsAlreadyReported` as they are reported, so that no collision is reported twice.
 void checkPortCollisionsBetweenTwoNodes(const RuleInput &input, qsizetype leftNodeIndex,
-                                        qsizetype rightNodeIndex, QSet<int> &reportedPorts,
+                                        qsizetype rightNodeIndex, QSet<int> &portsAlreadyReported,
                                         Issues &issues)
 {
     QList<PortCollision> leftNodeHazelcastCollisions;
@@ -208,11 +207,11 @@ void checkPortCollisionsBetweenTwoNodes(const RuleInput &input, qsizetype leftNo
             leftNodeHazelcastCollisions.append(collision);
         else if (isHazelcastPort(*collision.right))
             rightNodeHazelcastCollisions.append(collision);
-        else if (!reportedPorts.contains(collision.number()))
+        else if (!portsAlreadyReported.contains(collision.number()))
             portOffsetCollisions.append(collision);
     }
     for (const int number : distinctPortNumbers(portOffsetCollisions))
-        reportedPorts.insert(number);
+        portsAlreadyReported.insert(number);
     // The port offset does not apply to the Hazelcast port, so a collision of that port can only be
     // resolved by choosing another Hazelcast port.
     const auto reportClusterPortCollisions = [&](const QList<PortCollision> &collisions,
@@ -223,7 +222,7 @@ void checkPortCollisionsBetweenTwoNodes(const RuleInput &input, qsizetype leftNo
                 collisionMessage(input.plan, leftNodeIndex, rightNodeIndex, collisions),
                 Text::tr("No other service on the host may use the cluster port. The port offset "
                          "does not change it."),
-                makeFixAssigningFreeClusterPort(input, nodeIndex));
+                makeFreeClusterPortFix(input, nodeIndex));
     };
     reportClusterPortCollisions(leftNodeHazelcastCollisions, leftNodeIndex);
     reportClusterPortCollisions(rightNodeHazelcastCollisions, rightNodeIndex);
@@ -234,7 +233,7 @@ void checkPortCollisionsBetweenTwoNodes(const RuleInput &input, qsizetype leftNo
             Text::tr("Both run on %1. The second one would fail to start. Nodes on one host "
                      "need different port offsets.")
                 .arg(joinPortNumbers(distinctPortNumbers(portOffsetCollisions))),
-            makeFixAssigningFreePortOffset(input, rightNodeIndex));
+            makeFreePortOffsetFix(input, rightNodeIndex));
 }
 
 /// Reports port collisions between nodes on the same host. If three nodes open the same port, the
@@ -243,10 +242,10 @@ void checkPortCollisionsBetweenNodes(const RuleInput &input, Issues &issues)
 {
     const QList<NodePlan> &nodes = input.plan.nodes;
     for (qsizetype j = 1; j < nodes.size(); ++j) {
-        QSet<int> reportedPorts;
+        QSet<int> portsAlreadyReported;
         for (qsizetype i = 0; i < j; ++i) {
             if (areOnSameHost(nodes[i], nodes[j]))
-                checkPortCollisionsBetweenTwoNodes(input, i, j, reportedPorts, issues);
+                checkPortCollisionsBetweenTwoNodes(input, i, j, portsAlreadyReported, issues);
         }
     }
 }

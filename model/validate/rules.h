@@ -85,7 +85,7 @@ std::span<const Rule> eventStoreRules();
 /// Returns the rules about the contents of the JDBC driver jars and the SVN client libraries.
 std::span<const Rule> jarRules();
 /// Returns the rules about the deployment synchronizer.
-std::span<const Rule> syncRules();
+std::span<const Rule> deploymentSyncRules();
 /// Returns the validation rules for the number of Spark masters, and for the symbolic link that
 /// gives Spark the same installation path on every node.
 std::span<const Rule> sparkRules();

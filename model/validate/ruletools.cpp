@@ -36,7 +36,7 @@ QString joinFirstFewNames(const QStringList &names)
     return joinNamesUpTo(names, names.size() == 4 ? 4 : 3);
 }
 
-Fix nodeFix(QString label, qsizetype index, std::function<void(NodePlan &)> apply)
+Fix makeNodeFix(QString label, qsizetype index, std::function<void(NodePlan &)> apply)
 {
     return {std::move(label), [index, apply = std::move(apply)](ClusterPlan &plan) {
                 if (index < plan.nodes.size())

@@ -20,7 +20,7 @@ QString nodeLabel(const ClusterPlan &plan, qsizetype index);
 QString joinFirstFewNames(const QStringList &names);
 /// Returns an automatic correction that modifies the node at `index` by calling `apply`. The
 /// correction does nothing if that node no longer exists.
-Fix nodeFix(QString label, qsizetype index, std::function<void(NodePlan &)> apply);
+Fix makeNodeFix(QString label, qsizetype index, std::function<void(NodePlan &)> apply);
 /// Returns a fix that only instructs the user and cannot be applied automatically.
 Fix manualFix(QString label);
 /// Returns a fix for an issue about a relative `path`. Applying the fix prepends "/" and passes the

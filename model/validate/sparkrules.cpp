@@ -47,7 +47,7 @@ void checkSingleSparkMaster(const RuleInput &input, Issues &issues)
                    makeFixForSparkMasterCount(2));
 }
 
-void checkSparkLinkIsAbsolute(const RuleInput &input, Issues &issues)
+void checkSparkSymlinkIsAbsolute(const RuleInput &input, Issues &issues)
 {
     const QString link = input.plan.spark.symbolicLink.trimmed();
     if (!link.isEmpty() && !isAbsolutePath(link))
@@ -61,7 +61,7 @@ void checkSparkLinkIsAbsolute(const RuleInput &input, Issues &issues)
 /// Reports analyzer nodes that are installed in different folders while the setting
 /// spark/symbolicLink is empty. Spark needs the same path on every analyzer, which a symbolic link
 /// to the installation folder provides (facts: spark, settings).
-void checkMissingSparkLink(const RuleInput &input, Issues &issues)
+void checkMissingSparkSymlink(const RuleInput &input, Issues &issues)
 {
     if (haveDifferentHomePaths(input.plan.nodesWith(Role::Analyzer)) &&
         input.plan.spark.symbolicLink.isEmpty())
@@ -98,7 +98,7 @@ void checkAnalyzersNeedExtraSymlinks(const RuleInput &input, Issues &issues)
     }
 }
 
-void checkSparkLinkIsNotInstallPath(const RuleInput &input, Issues &issues)
+void checkSparkSymlinkIsNotInstallPath(const RuleInput &input, Issues &issues)
 {
     const QString link = QDir::cleanPath(input.plan.spark.symbolicLink);
     if (input.plan.spark.symbolicLink.isEmpty() ||
@@ -112,7 +112,7 @@ void checkSparkLinkIsNotInstallPath(const RuleInput &input, Issues &issues)
                 [](ClusterPlan &plan) { plan.spark.symbolicLink = kDefaultSparkLinkPath; }});
 }
 
-void checkSparkLinkOnSharedHost(const RuleInput &input, Issues &issues)
+void checkSparkSymlinkClashOnHost(const RuleInput &input, Issues &issues)
 {
     if (input.plan.spark.symbolicLink.isEmpty())
         return;
@@ -133,12 +133,13 @@ constexpr Rule kSparkRules[] = {
     {"spark.master-count.too-many", Severity::Error, checkTooManySparkMasters, "spark, masters"},
     {"spark.master-count.too-few", Severity::Error, checkTooFewSparkMasters, "spark, masters"},
     {"spark.master-count.single", Severity::Hint, checkSingleSparkMaster, "spark, masters"},
-    {"spark.symbolic-link.not-absolute", Severity::Error, checkSparkLinkIsAbsolute,
+    {"spark.symbolic-link.not-absolute", Severity::Error, checkSparkSymlinkIsAbsolute,
      "spark, symbolic link"},
-    {"spark.symbolic-link.missing", Severity::Error, checkMissingSparkLink, "spark, symbolic link"},
-    {"spark.symbolic-link.is-home", Severity::Error, checkSparkLinkIsNotInstallPath,
+    {"spark.symbolic-link.missing", Severity::Error, checkMissingSparkSymlink,
      "spark, symbolic link"},
-    {"spark.symbolic-link.shared", Severity::Warning, checkSparkLinkOnSharedHost,
+    {"spark.symbolic-link.is-home", Severity::Error, checkSparkSymlinkIsNotInstallPath,
+     "spark, symbolic link"},
+    {"spark.symbolic-link.shared", Severity::Warning, checkSparkSymlinkClashOnHost,
      "spark, symbolic link"},
     {"spark.home.different", Severity::Hint, checkAnalyzersNeedExtraSymlinks,
      "spark, different folders"},

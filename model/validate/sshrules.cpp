@@ -21,30 +21,30 @@ void checkSshPort(const RuleInput &input, Issues &issues)
 
 /// Returns true if `name` is safe to pass to ssh, sudo and Ansible. An unsafe name could be read as
 /// a command-line option, as several arguments, or as an Ansible template expression.
-bool isSafeSshName(const QString &name)
+bool isSafeSshArgument(const QString &name)
 {
     return !name.startsWith(u'-') && std::ranges::none_of(name, [](QChar c) {
         return c.isSpace() || isControlOrBidiCharacter(c) || c == u'{' || c == u'}';
     });
 }
 
-void checkSshNames(const RuleInput &input, Issues &issues)
+void checkSshUserAndHostNames(const RuleInput &input, Issues &issues)
 {
-    const auto checkName = [&issues](const QString &planKey, const QString &name) {
-        if (!isSafeSshName(name))
+    const auto reportIfUnsafe = [&issues](const QString &planKey, const QString &name) {
+        if (!isSafeSshArgument(name))
             issues.add(
                 planKey, Text::tr("\"%1\" is not a valid name for SSH").arg(oneLine(name)),
                 Text::tr("It could be mistaken for an option or an Ansible template."),
                 manualFix(Text::tr("Enter a name without spaces, braces or a leading hyphen")));
     };
-    checkName(u"ssh/user"_s, input.plan.ssh.user);
-    checkName(u"ssh/jumpHost"_s, input.plan.ssh.jumpHost);
-    checkName(u"ssh/owner"_s, input.plan.ssh.owner);
+    reportIfUnsafe(u"ssh/user"_s, input.plan.ssh.user);
+    reportIfUnsafe(u"ssh/jumpHost"_s, input.plan.ssh.jumpHost);
+    reportIfUnsafe(u"ssh/owner"_s, input.plan.ssh.owner);
 }
 
 constexpr Rule kSshRules[] = {
     {"ssh.port.range", Severity::Error, checkSshPort, "launcher, ssh settings"},
-    {"ssh.name.invalid", Severity::Error, checkSshNames, "launcher, ssh settings"},
+    {"ssh.name.invalid", Severity::Error, checkSshUserAndHostNames, "launcher, ssh settings"},
 };
 
 } // namespace

@@ -32,7 +32,7 @@ void addIssueForAffectedNodes(const RuleInput &input, Issues &issues, Predicate 
         issues.add(planKey, message.arg(joinFirstFewNames(nodes)), detail, manualFix(fix));
 }
 
-Fix customAdminPasswordFix()
+Fix makeCustomAdminPasswordFix()
 {
     return {Text::tr("Set security/ownAdminLogin, so that a password is generated"),
             [](ClusterPlan &plan) { plan.security.hasCustomAdminPassword = true; }};
@@ -56,7 +56,7 @@ void checkPlanKeepsDefaultAdminPassword(const RuleInput &input, Issues &issues)
                    Text::tr("The plan keeps the default administrator password, admin"),
                    Text::tr("Anyone can sign in to the management console, unless you supply "
                             "admin.password with every deployment."),
-                   customAdminPasswordFix());
+                   makeCustomAdminPasswordFix());
 }
 
 /// Reports existing nodes whose user-mgt.xml contains the default administrator password. This is

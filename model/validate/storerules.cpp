@@ -63,7 +63,7 @@ void checkDuplicateQuorumHosts(const RuleInput &input, Issues &issues)
                         }});
 }
 
-void checkEvenZooKeeperCount(const RuleInput &input, Issues &issues)
+void checkZooKeeperCountIsOdd(const RuleInput &input, Issues &issues)
 {
     const qsizetype zooKeeperServerCount = input.plan.eventStore.zookeeperQuorum.size();
     if (usesHBase(input) && zooKeeperServerCount > 0 && zooKeeperServerCount % 2 == 0)
@@ -180,36 +180,35 @@ void checkDfsDataDirIsAbsolute(const RuleInput &input, Issues &issues)
 /// Reports short Hadoop host names, such as "hadoop1", that are missing from the plan's hosts
 /// table. Fully qualified names are not reported, because DNS usually resolves them
 /// (facts: clustering, host names).
-void checkHadoopHostsInHostsTable(const RuleInput &input, Issues &issues)
+void checkUnlistedHadoopHostNames(const RuleInput &input, Issues &issues)
 {
     if (!usesHBase(input))
         return;
     const EventStorePlan &store = input.plan.eventStore;
-    QSet<QString> hostNamesToSkip;
+    QSet<QString> listedOrReportedHosts;
     for (const HostEntry &host : input.plan.hosts)
-        hostNamesToSkip.insert(host.name);
+        listedOrReportedHosts.insert(host.name);
     const auto reportMissingHostsEntry = [&](const QString &planKey, const QString &name,
                                              const QString &instruction) {
         if (name.isEmpty() || name.contains(u'.') || !isHostName(name) ||
-            hostNamesToSkip.contains(name))
+            listedOrReportedHosts.contains(name))
             return;
-        hostNamesToSkip.insert(name); // Report each host name only once.
+        listedOrReportedHosts.insert(name); // Report each host name only once.
         issues.add(
             planKey, Text::tr("Enter the IP address of %1").arg(name),
             Text::tr("Every node must resolve every Hadoop host, through DNS or its hosts file."),
             manualFix(instruction));
     };
-    const QString addHostInstruction = Text::tr("Add it under Host names, or to DNS");
+    const QString missingHostAdvice = Text::tr("Add it under Host names, or to DNS");
     reportMissingHostsEntry(u"eventStore/hbaseMaster"_s,
-                            hostFromEndpoint(store.hbaseMaster.trimmed()), addHostInstruction);
+                            hostFromEndpoint(store.hbaseMaster.trimmed()), missingHostAdvice);
     for (const QString &name : store.zookeeperQuorum)
-        reportMissingHostsEntry(u"eventStore/zookeeperQuorum"_s, name.trimmed(),
-                                addHostInstruction);
+        reportMissingHostsEntry(u"eventStore/zookeeperQuorum"_s, name.trimmed(), missingHostAdvice);
     const QUrl hdfs(store.hdfs.trimmed());
     if (usesHdfs(input))
         reportMissingHostsEntry(
             u"eventStore/hdfs"_s, hdfs.host(),
-            hdfs.port() > 0 ? addHostInstruction
+            hdfs.port() > 0 ? missingHostAdvice
                             : Text::tr("Add it under Host names. For an HA nameservice, enter "
                                        "the active NameNode as hdfs://host:port"));
 }
@@ -235,10 +234,10 @@ void checkHostsTableDuplicates(const RuleInput &input, Issues &issues)
 {
     for (qsizetype j = 1; j < input.plan.hosts.size(); ++j) {
         const QString name = input.plan.hosts[j].name;
-        const auto currentEntry = input.plan.hosts.begin() + j;
-        if (std::find_if(input.plan.hosts.begin(), currentEntry, [&name](const HostEntry &host) {
-                return host.name == name;
-            }) == currentEntry)
+        const auto currentHostEntry = input.plan.hosts.begin() + j;
+        if (std::find_if(input.plan.hosts.begin(), currentHostEntry,
+                         [&name](const HostEntry &host) { return host.name == name; }) ==
+            currentHostEntry)
             continue;
         issues.add(u"hosts/"_s + name, Text::tr("%1 is listed twice under Host names").arg(name),
                    Text::tr("Only the first line would be used."),
@@ -314,14 +313,14 @@ constexpr Rule kEventStoreRules[] = {
     {"hbase.quorum.empty", Severity::Error, checkEmptyZooKeeperQuorum, "event store, hbase"},
     {"hbase.quorum.invalid", Severity::Error, checkInvalidQuorumHosts, "event store, hbase"},
     {"hbase.quorum.duplicate", Severity::Warning, checkDuplicateQuorumHosts, "event store, hbase"},
-    {"hbase.quorum.even", Severity::Hint, checkEvenZooKeeperCount, "event store, hbase"},
+    {"hbase.quorum.even", Severity::Hint, checkZooKeeperCountIsOdd, "event store, hbase"},
     {"hbase.zookeeper-port.range", Severity::Error, checkZooKeeperPortRange, "event store, hbase"},
     {"hbase.master.format", Severity::Error, checkHBaseMasterFormat, "event store, hbase"},
     {"hdfs.missing", Severity::Error, checkMissingHdfsUrl, "event store, hdfs"},
     {"hdfs.format", Severity::Error, checkHdfsUrlFormat, "event store, hdfs"},
     {"hdfs.unused", Severity::Hint, checkUnusedHdfsSettings, "event store, hdfs"},
     {"hdfs.data-dir.not-absolute", Severity::Error, checkDfsDataDirIsAbsolute, "event store, hdfs"},
-    {"hosts.unlisted", Severity::Warning, checkHadoopHostsInHostsTable, "clustering, host names"},
+    {"hosts.unlisted", Severity::Warning, checkUnlistedHadoopHostNames, "clustering, host names"},
     {"hosts.name.invalid", Severity::Error, checkInvalidHostEntryNames, "clustering, host names"},
     {"hosts.name.duplicate", Severity::Error, checkHostsTableDuplicates, "clustering, host names"},
     {"hosts.address.invalid", Severity::Error, checkInvalidHostEntryAddresses,

@@ -110,7 +110,7 @@ void checkMissingSvnUser(const RuleInput &input, Issues &issues)
 
 /// Returns a correction that selects the first receiver as the node that commits to Subversion. If
 /// there is no receiver, it selects the first node.
-Fix makeFixAssigningSvnCommitNode(const ClusterPlan &plan)
+Fix makeSvnCommitterFix(const ClusterPlan &plan)
 {
     const QList<NodePlan> receivers = plan.nodesWith(Role::Receiver);
     const QString id = receivers.isEmpty() ? plan.nodes.value(0).id : receivers.first().id;
@@ -125,7 +125,7 @@ void checkMissingSvnCommitter(const RuleInput &input, Issues &issues)
     if (usesSvn(input) && input.plan.deploymentSync.autoCommitNodeId.isEmpty())
         issues.add(u"deploymentSync/autoCommitNode"_s, Text::tr("No node commits"),
                    Text::tr("Exactly one node must commit. It is usually a receiver."),
-                   makeFixAssigningSvnCommitNode(input.plan));
+                   makeSvnCommitterFix(input.plan));
 }
 
 void checkUnknownSvnCommitter(const RuleInput &input, Issues &issues)
@@ -134,7 +134,7 @@ void checkUnknownSvnCommitter(const RuleInput &input, Issues &issues)
     if (usesSvn(input) && !committerNodeId.isEmpty() && input.plan.node(committerNodeId) == nullptr)
         issues.add(u"deploymentSync/autoCommitNode"_s,
                    Text::tr("The node %1 does not exist").arg(committerNodeId),
-                   Text::tr("No node would commit."), makeFixAssigningSvnCommitNode(input.plan));
+                   Text::tr("No node would commit."), makeSvnCommitterFix(input.plan));
 }
 
 void checkSvnCommitterIsReceiver(const RuleInput &input, Issues &issues)
@@ -148,10 +148,9 @@ void checkSvnCommitterIsReceiver(const RuleInput &input, Issues &issues)
     if (!usesSvn(input) || id.isEmpty() || input.plan.node(id) == nullptr || isReceiver ||
         receivers.isEmpty())
         return;
-    issues.add(u"deploymentSync/autoCommitNode"_s,
-               Text::tr("%1 commits and is not a receiver").arg(id),
-               Text::tr("Receivers start first, so use one of them."),
-               makeFixAssigningSvnCommitNode(input.plan));
+    issues.add(
+        u"deploymentSync/autoCommitNode"_s, Text::tr("%1 commits and is not a receiver").arg(id),
+        Text::tr("Receivers start first, so use one of them."), makeSvnCommitterFix(input.plan));
 }
 
 /// Reports a plan without SVN client libraries. Nothing is synchronized without them, and the
@@ -197,7 +196,7 @@ constexpr Rule kSyncRules[] = {
 
 } // namespace
 
-std::span<const Rule> syncRules()
+std::span<const Rule> deploymentSyncRules()
 {
     return kSyncRules;
 }

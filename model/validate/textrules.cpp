@@ -21,7 +21,7 @@ bool isControlCharacter(QChar c)
 
 /// Calls `visit(planKey, text)` for every free-text value of the plan, including
 /// each item of a list.
-void forEachTextValue(const RuleInput &input, const auto &visitText)
+void forEachTextSetting(const RuleInput &input, const auto &visitText)
 {
     for (const PlanValue &planValue : input.values) {
         if (!planValue.isText())
@@ -55,7 +55,7 @@ Fix makeTextEditingFix(const QString &label, const QString &planKey, void (*chan
 /// it reads a configuration file (facts: files, values).
 void checkPlaceholdersInValues(const RuleInput &input, Issues &issues)
 {
-    forEachTextValue(input, [&](const QString &planKey, const QString &text) {
+    forEachTextSetting(input, [&](const QString &planKey, const QString &text) {
         if (text.contains("${"_L1))
             issues.add(planKey, Text::tr("\"%1\" contains ${").arg(text),
                        Text::tr("The server replaces ${name} with a system property."),
@@ -75,7 +75,7 @@ void checkPlaceholdersInValues(const RuleInput &input, Issues &issues)
 
 void checkControlCharacters(const RuleInput &input, Issues &issues)
 {
-    forEachTextValue(input, [&](const QString &planKey, const QString &text) {
+    forEachTextSetting(input, [&](const QString &planKey, const QString &text) {
         if (std::ranges::any_of(text, isControlCharacter) || !text.isValidUtf16())
             issues.add(
                 planKey,
@@ -92,7 +92,7 @@ void checkControlCharacters(const RuleInput &input, Issues &issues)
 /// Reports leading or trailing whitespace, which the products do not trim (facts: files, values).
 void checkSurroundingWhitespace(const RuleInput &input, Issues &issues)
 {
-    forEachTextValue(input, [&](const QString &planKey, const QString &text) {
+    forEachTextSetting(input, [&](const QString &planKey, const QString &text) {
         if (text.trimmed() != text && std::ranges::none_of(text, isControlCharacter))
             issues.add(planKey, Text::tr("\"%1\" starts or ends with a space").arg(text),
                        Text::tr("The servers treat spaces as part of the value."),
@@ -120,7 +120,7 @@ QString findIpv6Address(const QString &text)
 template <bool forNodeSettings>
 void checkIpv6Addresses(const RuleInput &input, Issues &issues)
 {
-    forEachTextValue(input, [&](const QString &planKey, const QString &text) {
+    forEachTextSetting(input, [&](const QString &planKey, const QString &text) {
         // IPv6 is allowed in the SSH settings, which the WSO2 servers never use.
         if (planKey.startsWith("ssh/"_L1))
             return;
@@ -186,13 +186,13 @@ private:
     QStringList m_knownKeys;
 };
 
-void checkMistypedKeys(const RuleInput &input, Issues &issues)
+void checkMistypedPlanKeys(const RuleInput &input, Issues &issues)
 {
     MistypedKeyFinder::check({}, input.plan, issues);
 }
 
 constexpr Rule kTextRules[] = {
-    {"key.mistyped", Severity::Warning, checkMistypedKeys, "files, values"},
+    {"key.mistyped", Severity::Warning, checkMistypedPlanKeys, "files, values"},
     {"text.placeholder", Severity::Error, checkPlaceholdersInValues, "files, values"},
     {"text.control-character", Severity::Error, checkControlCharacters, "files, values"},
     {"text.blanks", Severity::Error, checkSurroundingWhitespace, "files, values"},

@@ -17,11 +17,22 @@ namespace das {
 namespace {
 
 /// Returns the rule tables of all topics, in the order in which they run.
-std::array<std::span<const Rule>, 14> ruleTables()
+std::array<std::span<const Rule>, 14> allRuleTables()
 {
-    return {clusterRules(),          nodeRules(),       portRules(), connectionRules(), jarRules(),
-            databaseRules(),         eventStoreRules(), syncRules(), sparkRules(),      packRules(),
-            insecureDefaultsRules(), keystoreRules(),   sshRules(),  textRules()};
+    return {clusterRules(),
+            nodeRules(),
+            portRules(),
+            connectionRules(),
+            jarRules(),
+            databaseRules(),
+            eventStoreRules(),
+            deploymentSyncRules(),
+            sparkRules(),
+            packRules(),
+            insecureDefaultsRules(),
+            keystoreRules(),
+            sshRules(),
+            textRules()};
 }
 
 /// Returns the position of each setting in the plan file, for sorting issues. The keys are paths
@@ -102,14 +113,14 @@ JarInfo RuleInput::jar(const QString &path) const
 
 bool RuleInput::areInstalledJarsKnown() const
 {
-    const auto containsProduct = [this](const PackInspectionResult &inspection) {
+    const auto containsPlannedProduct = [this](const PackInspectionResult &inspection) {
         return inspection.isUsable() && inspection.productId == plan.product;
     };
-    if (packs.source && containsProduct(*packs.source))
+    if (packs.source && containsPlannedProduct(*packs.source))
         return true;
     return !plan.nodes.isEmpty() && std::ranges::all_of(plan.nodes, [&](const NodePlan &node) {
         const auto home = packs.homes.constFind(node.currentConfigurationPath());
-        return home != packs.homes.constEnd() && containsProduct(*home);
+        return home != packs.homes.constEnd() && containsPlannedProduct(*home);
     });
 }
 
@@ -119,7 +130,7 @@ QList<Issue> validate(const ClusterPlan &plan, const ProductProfile *profile,
     const RuleInput input{plan, profile, effectivePortsPerNode(plan, profile), packs,
                           allPlanValues(plan)};
     Issues issues;
-    for (const std::span<const Rule> table : ruleTables()) {
+    for (const std::span<const Rule> table : allRuleTables()) {
         for (const Rule &rule : table) {
             issues.m_ruleId = QLatin1StringView(rule.id);
             issues.m_severity = rule.severity;
@@ -136,7 +147,7 @@ QList<Issue> validate(const ClusterPlan &plan, const ProductProfile *profile,
 QStringList ruleIds()
 {
     QStringList ids;
-    for (const std::span<const Rule> table : ruleTables())
+    for (const std::span<const Rule> table : allRuleTables())
         for (const Rule &rule : table)
             ids.append(QLatin1StringView(rule.id));
     return ids;
@@ -144,7 +155,7 @@ QStringList ruleIds()
 
 const ProductFact *documentationForRule(const QString &ruleId)
 {
-    for (const std::span<const Rule> table : ruleTables())
+    for (const std::span<const Rule> table : allRuleTables())
         for (const Rule &rule : table)
             if (ruleId == QLatin1StringView(rule.id))
                 return findProductFact(QString::fromLatin1(rule.documentationSection));
