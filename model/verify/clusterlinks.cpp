@@ -18,7 +18,7 @@ ClusterMembershipGraph::ClusterMembershipGraph(const ClusterPlan &plan,
                                                const ProcessObservations &processes)
     : m_nodeLogs(nodes),
       m_processObservations(processes),
-      m_lastMemberLogLines(nodes.size())
+      m_lastJoinOrLeaveLines(nodes.size())
 {
     mapAddressesToNodes(plan);
     for (qsizetype a = 0; a < m_nodeLogs.size(); ++a)
@@ -27,28 +27,30 @@ ClusterMembershipGraph::ClusterMembershipGraph(const ClusterPlan &plan,
     inferMembershipFromLoggedDepartures();
     inferMembershipFromStoppedNodeLogs();
     for (qsizetype a = 0; a < m_nodeLogs.size(); ++a)
-        m_clusterIdByNode.append(hasServerStopped(a) || isReportedGoneByOtherNode(a) ? -1 : a);
-    mergeClusters();
+        m_clusterIdByNode.append(hasServerStopped(a) || isPresumedCrashed(a) ? -1 : a);
+    groupNodesIntoClusters();
 }
 
 bool ClusterMembershipGraph::areInSameCluster(qsizetype a, qsizetype b) const
 {
-    if (isDown(a) || isDown(b) || findLeaveLine(a, b) != nullptr || findLeaveLine(b, a) != nullptr)
+    if (isDown(a) || isDown(b) || findMemberLeftLine(a, b) != nullptr ||
+        findMemberLeftLine(b, a) != nullptr)
         return false;
-    return m_clusterIdByNode[a] == m_clusterIdByNode[b] || findJoinLine(a, b) != nullptr ||
-           findJoinLine(b, a) != nullptr ||
-           m_nodePairsInferredInSameCluster.contains(NodePair(a, b));
+    return m_clusterIdByNode[a] == m_clusterIdByNode[b] || findMemberJoinedLine(a, b) != nullptr ||
+           findMemberJoinedLine(b, a) != nullptr || m_inferredClusterPeers.contains(NodePair(a, b));
 }
 
-const LoggedClusterMember *ClusterMembershipGraph::findLeaveLine(qsizetype a, qsizetype b) const
+const LoggedClusterMember *ClusterMembershipGraph::findMemberLeftLine(qsizetype a,
+                                                                      qsizetype b) const
 {
-    const LoggedClusterMember *line = findLastMembershipLine(a, b);
+    const LoggedClusterMember *line = findLastJoinOrLeaveLine(a, b);
     return line != nullptr && !line->isInCluster ? line : nullptr;
 }
 
-const LoggedClusterMember *ClusterMembershipGraph::findJoinLine(qsizetype a, qsizetype b) const
+const LoggedClusterMember *ClusterMembershipGraph::findMemberJoinedLine(qsizetype a,
+                                                                        qsizetype b) const
 {
-    const LoggedClusterMember *line = findLastMembershipLine(a, b);
+    const LoggedClusterMember *line = findLastJoinOrLeaveLine(a, b);
     return line != nullptr && line->isInCluster ? line : nullptr;
 }
 
@@ -95,7 +97,7 @@ void ClusterMembershipGraph::collectMembershipLogLines(qsizetype a)
             indexOfNodeAtAddress >= 0 ? indexOfNodeAtAddress : findNodeByAddress(member.name);
         if (b < 0 || b == a)
             continue;
-        const LoggedClusterMember *&line = m_lastMemberLogLines[a][b];
+        const LoggedClusterMember *&line = m_lastJoinOrLeaveLines[a][b];
         if (line == nullptr || line->fact.time <= member.fact.time)
             line = &member;
     }
@@ -117,7 +119,7 @@ void ClusterMembershipGraph::inferMembershipFromSyncRequests()
             continue;
         for (const QString &id : m_nodeLogs[b]->receivedRequestIds) {
             if (const qsizetype a = senderByRequestId.value(id, b); a != b)
-                m_nodePairsInferredInSameCluster.insert(NodePair(a, b));
+                m_inferredClusterPeers.insert(NodePair(a, b));
         }
     }
 }
@@ -126,18 +128,18 @@ void ClusterMembershipGraph::inferMembershipFromSyncRequests()
 /// member. This matters when neither node has logged the other one joining.
 void ClusterMembershipGraph::inferMembershipFromLoggedDepartures()
 {
-    QHash<QString, qsizetype> firstNodeToLogDepartureByMemberId;
+    QHash<QString, qsizetype> witnessByDepartedMemberId;
     for (qsizetype a = 0; a < m_nodeLogs.size(); ++a) {
         if (!m_nodeLogs[a] || hasServerStopped(a))
             continue;
         for (const LoggedClusterMember &member : m_nodeLogs[a]->members) {
             if (member.isInCluster)
                 continue;
-            if (const qsizetype loggingNode = firstNodeToLogDepartureByMemberId.value(member.id, a);
+            if (const qsizetype loggingNode = witnessByDepartedMemberId.value(member.id, a);
                 loggingNode != a)
-                m_nodePairsInferredInSameCluster.insert(NodePair(a, loggingNode));
+                m_inferredClusterPeers.insert(NodePair(a, loggingNode));
             else
-                firstNodeToLogDepartureByMemberId.insert(member.id, a);
+                witnessByDepartedMemberId.insert(member.id, a);
         }
     }
 }
@@ -147,14 +149,14 @@ void ClusterMembershipGraph::inferMembershipFromLoggedDepartures()
 void ClusterMembershipGraph::inferMembershipFromStoppedNodeLogs()
 {
     for (qsizetype loggingNode = 0; loggingNode < m_nodeLogs.size(); ++loggingNode) {
-        QList<qsizetype> nodesLoggedAsJoined = m_lastMemberLogLines[loggingNode].keys();
-        nodesLoggedAsJoined.removeIf([&](qsizetype b) {
+        QList<qsizetype> joinedNodeIndexes = m_lastJoinOrLeaveLines[loggingNode].keys();
+        joinedNodeIndexes.removeIf([&](qsizetype b) {
             return !hasServerStopped(loggingNode) || hasServerStopped(b) ||
-                   findJoinLine(loggingNode, b) == nullptr;
+                   findMemberJoinedLine(loggingNode, b) == nullptr;
         });
-        for (qsizetype i = 1; i < nodesLoggedAsJoined.size(); ++i)
-            m_nodePairsInferredInSameCluster.insert(
-                NodePair(nodesLoggedAsJoined.first(), nodesLoggedAsJoined[i]));
+        for (qsizetype i = 1; i < joinedNodeIndexes.size(); ++i)
+            m_inferredClusterPeers.insert(
+                NodePair(joinedNodeIndexes.first(), joinedNodeIndexes[i]));
     }
 }
 
@@ -164,34 +166,34 @@ bool ClusterMembershipGraph::hasServerStopped(qsizetype a) const
     return (process && !process->isRunning) || (m_nodeLogs[a] && m_nodeLogs[a]->stopped.isKnown());
 }
 
-bool ClusterMembershipGraph::isReportedGoneByOtherNode(qsizetype a) const
+bool ClusterMembershipGraph::isPresumedCrashed(qsizetype a) const
 {
     for (qsizetype b = 0; b < m_nodeLogs.size(); ++b) {
         // Node `a` counts as down if node `b` logged that `a` left the cluster. The exception is
         // that `a` also logged that `b` left: then both are running, and the network between them
         // has failed.
-        if (b != a && !hasServerStopped(b) && findLeaveLine(b, a) != nullptr &&
-            findLeaveLine(a, b) == nullptr)
+        if (b != a && !hasServerStopped(b) && findMemberLeftLine(b, a) != nullptr &&
+            findMemberLeftLine(a, b) == nullptr)
             return true;
     }
     return false;
 }
 
 /// Assigns the same cluster to all nodes that are connected, directly or through other nodes.
-void ClusterMembershipGraph::mergeClusters()
+void ClusterMembershipGraph::groupNodesIntoClusters()
 {
-    const auto mergeClustersOfConnectedNodes = [this](qsizetype a, qsizetype b) {
+    const auto mergeIfInSameCluster = [this](qsizetype a, qsizetype b) {
         const qsizetype first = m_clusterIdByNode[a];
         const qsizetype second = m_clusterIdByNode[b];
         if (first >= 0 && second >= 0 && first != second && areInSameCluster(a, b))
             std::ranges::replace(m_clusterIdByNode, second, first);
     };
     for (qsizetype a = 0; a < m_nodeLogs.size(); ++a) {
-        for (const qsizetype b : m_lastMemberLogLines[a].keys())
-            mergeClustersOfConnectedNodes(a, b);
+        for (const qsizetype b : m_lastJoinOrLeaveLines[a].keys())
+            mergeIfInSameCluster(a, b);
     }
-    for (const auto &[a, b] : m_nodePairsInferredInSameCluster)
-        mergeClustersOfConnectedNodes(a, b);
+    for (const auto &[a, b] : m_inferredClusterPeers)
+        mergeIfInSameCluster(a, b);
 }
 
 /// Returns the last "Member joined" or "Member left" line that node `a` logged about node `b`.
@@ -200,18 +202,18 @@ void ClusterMembershipGraph::mergeClusters()
 /// Node `b` counts as restarted if its server started after the line was logged and has a new
 /// Hazelcast member ID. A new ID alone is not enough, because IDs also change when two clusters
 /// merge.
-const LoggedClusterMember *ClusterMembershipGraph::findLastMembershipLine(qsizetype a,
-                                                                          qsizetype b) const
+const LoggedClusterMember *ClusterMembershipGraph::findLastJoinOrLeaveLine(qsizetype a,
+                                                                           qsizetype b) const
 {
-    const LoggedClusterMember *line = m_lastMemberLogLines[a].value(b, nullptr);
+    const LoggedClusterMember *line = m_lastJoinOrLeaveLines[a].value(b, nullptr);
     if (line == nullptr || !m_nodeLogs[b])
         return line;
-    const LogFacts &other = *m_nodeLogs[b];
-    if (!other.first.isKnown() &&
+    const LogFacts &memberLog = *m_nodeLogs[b];
+    if (!memberLog.first.isKnown() &&
         m_processObservations.value(b)) // The new run has not logged anything yet.
         return nullptr;
-    const bool hasMemberIdChanged = other.localMemberId.value != line->id;
-    return hasMemberIdChanged && line->fact.time < other.run.time ? nullptr : line;
+    const bool hasMemberIdChanged = memberLog.localMemberId.value != line->id;
+    return hasMemberIdChanged && line->fact.time < memberLog.run.time ? nullptr : line;
 }
 
 } // namespace das

@@ -38,10 +38,10 @@ public:
     bool areInSameCluster(qsizetype a, qsizetype b) const;
     /// Returns the "Member left" line about node `b` in the log of node `a`. Returns nullptr if
     /// there is none, or if `b` has rejoined or restarted since.
-    const LoggedClusterMember *findLeaveLine(qsizetype a, qsizetype b) const;
+    const LoggedClusterMember *findMemberLeftLine(qsizetype a, qsizetype b) const;
     /// Returns the "Member joined" line about node `b` in the log of node `a`. Returns nullptr if
     /// there is none, or if `b` has left or restarted since.
-    const LoggedClusterMember *findJoinLine(qsizetype a, qsizetype b) const;
+    const LoggedClusterMember *findMemberJoinedLine(qsizetype a, qsizetype b) const;
     /// Returns the cluster members in the log of node `a` that are not nodes of the plan.
     QList<LoggedClusterMember> unplannedMembers(qsizetype a) const;
     /// Returns true if the server of node `a` has stopped or has presumably crashed. A crash is
@@ -69,19 +69,19 @@ private:
     void inferMembershipFromLoggedDepartures();
     void inferMembershipFromStoppedNodeLogs();
     bool hasServerStopped(qsizetype a) const;
-    bool isReportedGoneByOtherNode(qsizetype a) const;
-    void mergeClusters();
-    const LoggedClusterMember *findLastMembershipLine(qsizetype a, qsizetype b) const;
+    bool isPresumedCrashed(qsizetype a) const;
+    void groupNodesIntoClusters();
+    const LoggedClusterMember *findLastJoinOrLeaveLine(qsizetype a, qsizetype b) const;
 
     const QList<Result<LogFacts>> &m_nodeLogs;
     const ProcessObservations &m_processObservations;
     QHash<QString, qsizetype> m_nodeIndexByAddress;
     /// Element [a][b] is the last "Member joined" or "Member left" line that node `a` logged about
     /// node `b`. Both are indexes into the plan's nodes.
-    QList<QHash<qsizetype, const LoggedClusterMember *>> m_lastMemberLogLines;
+    QList<QHash<qsizetype, const LoggedClusterMember *>> m_lastJoinOrLeaveLines;
     /// Pairs of nodes that are known to be in one cluster from indirect evidence, such as a message
     /// that one node sent and the other received.
-    std::set<NodePair> m_nodePairsInferredInSameCluster;
+    std::set<NodePair> m_inferredClusterPeers;
     /// The cluster that each node belongs to, or -1 if the node is down. Nodes in the same cluster
     /// have the same value, which is the index of one of them.
     QList<qsizetype> m_clusterIdByNode;

@@ -9,18 +9,18 @@ namespace das {
 namespace {
 
 /// Returns the checks in the order in which their issues are shown.
-std::array<std::span<const LogCheck>, 4> allChecks()
+std::array<std::span<const LogCheck>, 4> allLogChecks()
 {
-    return {startChecks(), memberChecks(), indexChecks(), roleChecks()};
+    return {startupChecks(), memberChecks(), indexChecks(), roleChecks()};
 }
 
 void addLoggedErrors(const LogCheckInput &input, const QList<LoggedError> &errors,
                      bool isAnyNodeDown)
 {
     // Copied logs can be in different time zones, which differ by at most 26 hours.
-    constexpr qint64 kMaxZoneDifferenceSeconds = qint64(26) * 60 * 60;
+    constexpr qint64 kMaxTimeZoneDifferenceSeconds = qint64(26) * 60 * 60;
     const LogFacts &facts = input.facts();
-    ServerRunTimes times{.started = {},
+    ServerTimeline times{.started = {},
                          .now = secondsOfLogTime(facts.last.time),
                          .haveEventStoresStarted = facts.eventStoresStartedLine.isKnown()};
     if (facts.started.isKnown() || !facts.run.isKnown())
@@ -32,7 +32,7 @@ void addLoggedErrors(const LogCheckInput &input, const QList<LoggedError> &error
         process && !input.isDown())
         times.now += process->logAgeSeconds;
     else if (!input.isDown())
-        times.now = std::max(times.now, input.newestLogTime - kMaxZoneDifferenceSeconds);
+        times.now = std::max(times.now, input.newestLogTime - kMaxTimeZoneDifferenceSeconds);
     for (const LoggedError &error : errors) {
         // Skip errors that merely result from another node's outage. The node that is down gets the
         // issue instead.
@@ -41,13 +41,13 @@ void addLoggedErrors(const LogCheckInput &input, const QList<LoggedError> &error
     }
 }
 
-void checkNode(LogCheckInput input, bool isAnyNodeDown)
+void runLogChecksForNode(LogCheckInput input, bool isAnyNodeDown)
 {
     addLoggedErrors(input, input.facts().errors, isAnyNodeDown);
-    for (const std::span<const LogCheck> checks : allChecks()) {
+    for (const std::span<const LogCheck> checks : allLogChecks()) {
         for (const LogCheck &check : checks) {
             input.check = &check;
-            if (check.includesDownNodes || !input.isDown())
+            if (check.runsForDownNodes || !input.isDown())
                 check.run(input);
         }
     }
@@ -132,7 +132,7 @@ QList<NodeLogAssessment> evaluateClusterLogs(const ProductProfile &profile, cons
         nodeAssessment.members = input.otherNodeIds([&](const LogCheckInput &other) {
             return membershipGraph.areInSameCluster(index, other.index);
         });
-        checkNode(input, isAnyNodeDown);
+        runLogChecksForNode(input, isAnyNodeDown);
     }
     return nodeAssessments;
 }
@@ -140,7 +140,7 @@ QList<NodeLogAssessment> evaluateClusterLogs(const ProductProfile &profile, cons
 QStringList logCheckIds()
 {
     QStringList ids;
-    for (const std::span<const LogCheck> checks : allChecks()) {
+    for (const std::span<const LogCheck> checks : allLogChecks()) {
         for (const LogCheck &check : checks)
             ids.append(QString::fromLatin1(check.id));
     }

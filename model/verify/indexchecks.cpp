@@ -9,7 +9,7 @@ namespace das {
 namespace {
 
 /// All indexers log the new assignment of index shards within this time after it changes.
-constexpr qint64 kShardMappingLogDelaySeconds = 5;
+constexpr qint64 kMaxSecondsToLogShardMapping = 5;
 
 bool isIndexer(const LogCheckInput &input)
 {
@@ -44,7 +44,7 @@ IndexerGroupState currentIndexerGroupState(const LogCheckInput &input)
     }
     IndexerGroupState group;
     for (const auto &[age, facts] : logsByAge.asKeyValueRange()) {
-        if (age > logsByAge.firstKey() + kShardMappingLogDelaySeconds)
+        if (age > logsByAge.firstKey() + kMaxSecondsToLogShardMapping)
             break;
         group.logWithNewestShardMapping = logsByAge.first();
         for (const QList<ShardOwner> &owners : facts->shards) {
@@ -95,7 +95,7 @@ void checkIndexingMatchesRole(const LogCheckInput &input)
                        Text::tr("Restart it with the start command from the runbook"));
 }
 
-void checkIndexerIsInGroup(const LogCheckInput &input)
+void checkIndexerHasNotDroppedOut(const LogCheckInput &input)
 {
     if (!isIndexer(input) || input.facts().indexingMode.value == "No"_L1)
         return;
@@ -150,7 +150,7 @@ void checkShardsHaveOwners(const LogCheckInput &input)
 /// Reports index shards that are assigned to an indexer ID that no node of the plan has, as happens
 /// when an indexer is replaced (facts: event store, node id). The issue concerns the whole cluster,
 /// so it is added only to the first indexer.
-void checkShardOwnersArePlanned(const LogCheckInput &input)
+void checkShardOwnersAreInPlan(const LogCheckInput &input)
 {
     const auto isIndexerWithUnknownId = [](const LogCheckInput &node) {
         return isIndexer(node) && findIndexerId(node).isEmpty();
@@ -170,9 +170,9 @@ void checkShardOwnersArePlanned(const LogCheckInput &input)
 
 constexpr LogCheck kIndexChecks[] = {
     {"index.role", Severity::Error, checkIndexingMatchesRole},
-    {kDroppedIndexerIssueId.data(), Severity::Error, checkIndexerIsInGroup},
+    {kDroppedIndexerIssueId.data(), Severity::Error, checkIndexerHasNotDroppedOut},
     {kUnownedShardsIssueId.data(), Severity::Error, checkShardsHaveOwners, true},
-    {"index.former-owner", Severity::Warning, checkShardOwnersArePlanned},
+    {"index.former-owner", Severity::Warning, checkShardOwnersAreInPlan},
 };
 
 } // namespace

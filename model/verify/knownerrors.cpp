@@ -29,14 +29,14 @@ Severity readSeverity(StrictXmlReader &xml, const QDomElement &element)
 
 ErrorKind readErrorKind(StrictXmlReader &xml, const QDomElement &element)
 {
-    static const QHash<QString, ErrorKind> kinds{
+    static const QHash<QString, ErrorKind> errorKindByName{
         {u"fault"_s, ErrorKind::Fault},         {u"connection"_s, ErrorKind::Connection},
         {u"permanent"_s, ErrorKind::Permanent}, {u"traffic"_s, ErrorKind::Traffic},
         {u"sporadic"_s, ErrorKind::Sporadic},   {u"outage"_s, ErrorKind::Outage}};
     const QString name = element.attribute(u"kind"_s, u"fault"_s);
-    if (!kinds.contains(name))
+    if (!errorKindByName.contains(name))
         xml.recordError(element, u"there is no kind \"%1\""_s.arg(name));
-    return kinds.value(name);
+    return errorKindByName.value(name);
 }
 
 KnownError readKnownError(StrictXmlReader &xml, const QDomElement &element)
@@ -53,7 +53,7 @@ KnownError readKnownError(StrictXmlReader &xml, const QDomElement &element)
             .logger = element.attribute(u"logger"_s),
             .searchTexts = element.attribute(u"signs"_s).split(u'|'),
             .additionalRequiredText = element.attribute(u"also"_s),
-            .artifactPrefix = element.attribute(u"subject-after"_s),
+            .textBeforeArtifactName = element.attribute(u"subject-after"_s),
             .explanation = element.attribute(u"means"_s).toUtf8(),
             .fix = element.attribute(u"cure"_s).toUtf8(),
             .appliesOnlyDuringStart = xml.readBoolAttribute(element, u"until-started"_s)};

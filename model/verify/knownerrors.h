@@ -41,7 +41,7 @@ struct KnownError {
     QString additionalRequiredText;
     /// The text that precedes the name of a deployed artifact in the log message. If it is set,
     /// each affected artifact gets its own issue.
-    QString artifactPrefix;
+    QString textBeforeArtifactName;
     QByteArray explanation;              ///< The explanation for the user, in English.
     QByteArray fix;                      ///< The advice for the user, in English.
     bool appliesOnlyDuringStart = false; ///< True if the error is recognized only during startup.

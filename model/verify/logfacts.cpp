@@ -9,14 +9,14 @@ namespace {
 
 // These limits bound the memory that is used for the values extracted from one server log.
 constexpr qsizetype kMaxEntriesPerMap = 4096;
-constexpr qsizetype kMaxRequestIds = 256;
-constexpr qsizetype kMaxTextLength = 200;
+constexpr qsizetype kMaxSyncRequestIds = 256;
+constexpr qsizetype kMaxFactValueLength = 200;
 
 using Match = QRegularExpressionMatch;
 
 LogFact factFromEvent(const LogEvent &event, const QString &value)
 {
-    return {value.left(kMaxTextLength), event.time, event.place};
+    return {value.left(kMaxFactValueLength), event.time, event.place};
 }
 
 /// Inserts or replaces an entry, unless that would make the map too large.
@@ -30,11 +30,11 @@ void insertBounded(QMap<QString, T> &map, const QString &key, const T &value)
 void appendRequestId(QStringList &ids, const QString &id)
 {
     ids.append(id);
-    if (ids.size() > kMaxRequestIds)
+    if (ids.size() > kMaxSyncRequestIds)
         ids.removeFirst();
 }
 
-void recordRunStart(LogFacts &facts, const LogEvent &event, const Match &)
+void recordServerStart(LogFacts &facts, const LogEvent &event, const Match &)
 {
     facts = {};
     facts.run = facts.first = facts.last = factFromEvent(event, {});
@@ -58,7 +58,7 @@ void recordMemberChange(LogFacts &facts, const LogEvent &event, const Match &mat
         facts.groupLeader = {}; // The leader has left, and the log may never name the new one.
 }
 
-void recordGroupMemberLeft(LogFacts &facts, const LogEvent &, const Match &match)
+void forgetLeaderIfItLeft(LogFacts &facts, const LogEvent &, const Match &match)
 {
     if (facts.groupLeader.value == match.captured(1) + u':' + match.captured(2))
         facts.groupLeader = {};
@@ -75,13 +75,13 @@ void recordGroupLeader(LogFacts &facts, const LogEvent &event, const Match &matc
     facts.groupLeader = factFromEvent(event, match.captured(1) + u':' + match.captured(2));
 }
 
-void recordHaPeer(LogFacts &facts, const LogEvent &event, const Match &match)
+void recordEventSyncConnection(LogFacts &facts, const LogEvent &event, const Match &match)
 {
     insertBounded(facts.eventSyncConnections, match.captured(2),
                   factFromEvent(event, match.captured(1)));
 }
 
-void recordTaskServerWait(LogFacts &facts, const LogEvent &event, const Match &match)
+void recordWaitForTaskExecutors(LogFacts &facts, const LogEvent &event, const Match &match)
 {
     // If the server logs again that it is waiting for task servers, keep the first log line. Its
     // time shows how long the server has been waiting.
@@ -90,18 +90,18 @@ void recordTaskServerWait(LogFacts &facts, const LogEvent &event, const Match &m
                       factFromEvent(event, match.captured(1)));
 }
 
-void clearTaskServerWait(LogFacts &facts, const LogEvent &, const Match &match)
+void clearWaitForTaskExecutors(LogFacts &facts, const LogEvent &, const Match &match)
 {
     facts.awaitedTaskTypes.remove(match.captured(1));
 }
 
-void recordSentRequest(LogFacts &facts, const LogEvent &event, const Match &match)
+void recordSentSyncRequest(LogFacts &facts, const LogEvent &event, const Match &match)
 {
     facts.lastSentSyncRequestLine = factFromEvent(event, match.captured(1));
     appendRequestId(facts.sentRequestIds, match.captured(1));
 }
 
-void recordReceivedRequest(LogFacts &facts, const LogEvent &, const Match &match)
+void recordReceivedSyncRequest(LogFacts &facts, const LogEvent &, const Match &match)
 {
     appendRequestId(facts.receivedRequestIds, match.captured(1));
 }
@@ -109,14 +109,14 @@ void recordReceivedRequest(LogFacts &facts, const LogEvent &, const Match &match
 /// Handles the log line "Checking for leader of the Group". During startup, it means that the
 /// server is waiting for the leader of an analytics cluster group. Later it is ignored, because a
 /// running server logs it whenever a member leaves.
-void recordLeaderWait(LogFacts &facts, const LogEvent &event, const Match &)
+void recordWaitForGroupLeader(LogFacts &facts, const LogEvent &event, const Match &)
 {
     if (!facts.groupLeaderWaitLine.isKnown() && !facts.eventStoresStartedLine.isKnown() &&
         !facts.indexingMode.isKnown())
         facts.groupLeaderWaitLine = factFromEvent(event, {});
 }
 
-void clearLeaderWait(LogFacts &facts, const LogEvent &, const Match &)
+void clearWaitForGroupLeader(LogFacts &facts, const LogEvent &, const Match &)
 {
     facts.groupLeaderWaitLine = {};
 }
@@ -129,29 +129,30 @@ void recordShardMapping(LogFacts &facts, const LogEvent &event, const Match &mat
     facts.shardMappingLine = factFromEvent(event, {});
     facts.shards.clear();
     for (const Match &shardMatch : shardEntryPattern.globalMatch(match.captured(1))) {
-        QList<ShardOwner> &owners = facts.shards.emplaceBack();
+        QList<ShardOwner> &shardOwners = facts.shards.emplaceBack();
         for (const Match &found : owner.globalMatch(shardMatch.captured(1)))
-            owners.append({found.captured(1), found.captured(2) + found.captured(3)});
+            shardOwners.append({found.captured(1), found.captured(2) + found.captured(3)});
     }
 }
 
 void recordOpenPort(LogFacts &facts, const LogEvent &, const Match &match)
 {
-    static const QHash<QString, QString> portIds{{u"HTTPS"_s, u"https"_s},
-                                                 {u"Thrift"_s, u"thrift"_s},
-                                                 {u"Thrift SSL"_s, u"thrift.ssl"_s},
-                                                 {u"TCP"_s, u"binary"_s},
-                                                 {u"SSL"_s, u"binary.ssl"_s}};
-    facts.ports.insert(portIds[match.captured(1)], match.captured(2).toInt());
+    static const QHash<QString, QString> portIdByProtocol{{u"HTTPS"_s, u"https"_s},
+                                                          {u"Thrift"_s, u"thrift"_s},
+                                                          {u"Thrift SSL"_s, u"thrift.ssl"_s},
+                                                          {u"TCP"_s, u"binary"_s},
+                                                          {u"SSL"_s, u"binary.ssl"_s}};
+    facts.ports.insert(portIdByProtocol[match.captured(1)], match.captured(2).toInt());
 }
 
 /// Removes the recorded errors of an artifact, such as a Carbon application, when a later log line
 /// shows that the server has deployed or removed that artifact.
 void clearArtifactErrors(LogFacts &facts, const LogEvent &, const Match &match)
 {
-    const QString artifact = match.captured(1).section(u'/', -1);
-    facts.errors.removeIf(
-        [&artifact](const LoggedError &error) { return error.signature == artifact; });
+    const QString artifactFileName = match.captured(1).section(u'/', -1);
+    facts.errors.removeIf([&artifactFileName](const LoggedError &error) {
+        return error.signature == artifactFileName;
+    });
 }
 
 /// A regular expression that extracts information from a log line. If it matches, `handler` is
@@ -177,7 +178,7 @@ constexpr const char *kDataServiceLogger = "AnalyticsDataServiceImpl";
 /// Spark do not begin with ^, because carbon-analytics 1.3.25 and later put a prefix in brackets
 /// before Spark's messages.
 const LogLinePattern kLogLinePatterns[] = {
-    {"CarbonCoreActivator", "^Starting WSO2 Carbon", nullptr, recordRunStart},
+    {"CarbonCoreActivator", "^Starting WSO2 Carbon", nullptr, recordServerStart},
     {"StartupFinalizerServiceComponent", "^WSO2 Carbon started in (\\d+) sec", &LogFacts::started},
     {"StartupFinalizerServiceComponent AppDeployerServiceComponent",
      "^Waiting for required OSGi services: (.*?),?$", &LogFacts::awaitedServices},
@@ -189,9 +190,10 @@ const LogLinePattern kLogLinePatterns[] = {
     {"BinaryDataReceiver", "^Started Binary (TCP|SSL) Transport on port : (\\d+)", nullptr,
      recordOpenPort},
     {"ClusterGroupCommunicator TaskServiceImpl",
-     "^Waiting for (\\d+) \\[([^\\]]*)\\] task executor nodes", nullptr, recordTaskServerWait},
+     "^Waiting for (\\d+) \\[([^\\]]*)\\] task executor nodes", nullptr,
+     recordWaitForTaskExecutors},
     {"ClusterGroupCommunicator TaskServiceImpl", "^All task servers activated for \\[([^\\]]*)\\]",
-     nullptr, clearTaskServerWait},
+     nullptr, clearWaitForTaskExecutors},
 
     {"ClusterBuilder", "^Clustering has been disabled", &LogFacts::clusteringDisabledLine},
     {kHazelcastLogger, "^Loading hazelcast configuration from (.*)$", &LogFacts::configuration},
@@ -208,9 +210,9 @@ const LogLinePattern kLogLinePatterns[] = {
      "current leader = Member \\[([^\\]]*)\\]:(\\d+)",
      nullptr, recordGroupLeader},
     {"AnalyticsClusterManagerImpl", "^Checking for leader of the Group : __ANALYTICS", nullptr,
-     recordLeaderWait},
+     recordWaitForGroupLeader},
     {"AnalyticsClusterManagerImpl", "^Member Removed Event : Member \\[([^\\]]*)\\]:(\\d+)",
-     nullptr, recordGroupMemberLeft},
+     nullptr, forgetLeaderIfItLeft},
 
     {kSparkLogger, "Starting SPARK in the LOCAL mode", &LogFacts::sparkLocalModeLine},
     {kSparkLogger, "Started SPARK MASTER in (\\S+)", &LogFacts::sparkMasterStartedLine},
@@ -219,22 +221,22 @@ const LogLinePattern kLogLinePatterns[] = {
 
     {"ManagementModeConfigurationLoader",
      "^CEP started with clustering enabled, but SingleNode configuration given",
-     &LogFacts::singleNodeModeLine},
+     &LogFacts::eventProcessorStandaloneLine},
     {"HAManager", "^Became CEP HA (Active|Passive|Backup) Member", &LogFacts::haRole},
     // The active receiver stores the events of both receivers (facts: event store, who stores).
     {"CarbonEventSinkManagementService", "^This (has become|node will not) the leader",
      &LogFacts::eventStoringStatus},
     {"EventHandler", "^CEP sync publisher (initiated|disconnected) (?:to|from) Member '([^']*)'",
-     nullptr, recordHaPeer},
+     nullptr, recordEventSyncConnection},
 
     {kDataServiceLogger, "^Data purging is (?:enabled|disabled) in this node",
      &LogFacts::eventStoresStartedLine},
     {kDataServiceLogger, "^Current Node Data Purging: ", &LogFacts::eventStoresStartedLine},
-    {kDataServiceLogger, "^Data purging is ", nullptr, clearLeaderWait},
-    {kDataServiceLogger, "^Current Node Data Purging: ", nullptr, clearLeaderWait},
+    {kDataServiceLogger, "^Data purging is ", nullptr, clearWaitForGroupLeader},
+    {kDataServiceLogger, "^Current Node Data Purging: ", nullptr, clearWaitForGroupLeader},
     {kIndexerLogger, "^My Analytics Node ID: (\\S+)", &LogFacts::indexId},
-    {kIndexerLogger, "^My Analytics Node ID: ", nullptr, clearLeaderWait},
-    {kIndexerLogger, "^Indexing Initialized: ", nullptr, clearLeaderWait},
+    {kIndexerLogger, "^My Analytics Node ID: ", nullptr, clearWaitForGroupLeader},
+    {kIndexerLogger, "^Indexing Initialized: ", nullptr, clearWaitForGroupLeader},
     {kIndexerLogger, "^Indexing Initialized: CLUSTERED (.*)", nullptr, recordShardMapping},
     {kIndexerLogger, "^Indexing node left, current shard mapping: (.*)", nullptr,
      recordShardMapping},
@@ -249,10 +251,11 @@ const LogLinePattern kLogLinePatterns[] = {
     {"EmbeddedRegistryService", "^Configured Registry in (\\d+)ms", &LogFacts::registryStartedLine},
     {"EmbeddedRegistryService", "^Connected to mount at (.*) in \\d+ms", &LogFacts::mount},
     {"CarbonDeploymentSchedulerTask",
-     "^Sent \\[SynchronizeRepositoryRequest\\{.*messageId=([\\w-]+)", nullptr, recordSentRequest},
+     "^Sent \\[SynchronizeRepositoryRequest\\{.*messageId=([\\w-]+)", nullptr,
+     recordSentSyncRequest},
     {"SynchronizeRepositoryRequest",
      "^Received \\[SynchronizeRepositoryRequest\\{.*messageId=([\\w-]+)", nullptr,
-     recordReceivedRequest},
+     recordReceivedSyncRequest},
 };
 
 struct CompiledLogLinePattern {
@@ -273,7 +276,7 @@ PatternsByLogger compilePatternsByLogger()
 }
 
 /// Returns the fixed text with which the pattern of `row` begins. It may be empty.
-QByteArray fixedPatternPrefix(const LogLinePattern &row)
+QByteArray literalPrefixOfPattern(const LogLinePattern &row)
 {
     const std::string_view pattern(row.pattern + (*row.pattern == '^' ? 1 : 0));
     return {pattern.data(),
@@ -283,12 +286,12 @@ QByteArray fixedPatternPrefix(const LogLinePattern &row)
 /// Returns, for each logging Java class, the literal texts with which its patterns in
 /// kLogLinePatterns begin. They allow a fast pre-filter: a log message that contains none of them
 /// is skipped without being decoded.
-QHash<QByteArray, QByteArrayList> fixedTextsByLogger()
+QHash<QByteArray, QByteArrayList> literalPrefixesByLogger()
 {
     QHash<QByteArray, QByteArrayList> parts;
     for (const LogLinePattern &row : kLogLinePatterns) {
         for (const QByteArray &logger : QByteArray(row.loggers).split(' '))
-            parts[logger].append(fixedPatternPrefix(row));
+            parts[logger].append(literalPrefixOfPattern(row));
     }
     // Disable the pre-filter for the logging classes in knownerrors.xml, by adding an empty text
     // that matches every message. The pre-filter sees only the first line, but the text of a known
@@ -320,7 +323,7 @@ void collectFactsFromPatterns(LogFacts &facts, const LogEvent &event, const QStr
     }
 }
 
-void collectError(LogFacts &facts, const LogEvent &event)
+void recordIfError(LogFacts &facts, const LogEvent &event)
 {
     const KnownError *known =
         findKnownError(event, facts.started.isKnown() && event.time >= facts.started.time);
@@ -340,7 +343,7 @@ bool storesEvents(const LogFacts &facts)
 
 bool mayBeRelevantLogEvent(const LogLineFields &head)
 {
-    static const QHash<QByteArray, QByteArrayList> parts = fixedTextsByLogger();
+    static const QHash<QByteArray, QByteArrayList> parts = literalPrefixesByLogger();
     if (head.level >= LogLevel::Warn)
         return true;
     const std::string_view name = head.logger.substr(head.logger.rfind('.') + 1);
@@ -356,7 +359,8 @@ QStringList relevantLogSearchTexts()
     constexpr qsizetype kMinSearchTextLength = 12;
     QStringList texts;
     for (const LogLinePattern &row : kLogLinePatterns) {
-        if (const QByteArray text = fixedPatternPrefix(row); text.size() >= kMinSearchTextLength)
+        if (const QByteArray text = literalPrefixOfPattern(row);
+            text.size() >= kMinSearchTextLength)
             texts.append(QString::fromLatin1(text));
         else
             texts += QString::fromLatin1(row.loggers).split(u' ');
@@ -384,7 +388,7 @@ void updateFactsFromLogEvent(LogFacts &facts, const LogEvent &event)
         facts.first = factFromEvent(event, {});
     facts.last = factFromEvent(event, {});
     collectFactsFromPatterns(facts, event, className(event.logger));
-    collectError(facts, event);
+    recordIfError(facts, event);
 }
 
 } // namespace das

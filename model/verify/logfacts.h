@@ -75,7 +75,7 @@ struct LogFacts {
 
     /// The log line that says that the event processor runs in single-node mode although
     /// clustering is enabled.
-    LogFact singleNodeModeLine;
+    LogFact eventProcessorStandaloneLine;
     LogFact haRole; ///< The high-availability role: "Active", "Passive" or "Backup".
     /// The last line that says whether this receiver stores events. See storesEvents().
     LogFact eventStoringStatus;

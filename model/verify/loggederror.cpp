@@ -18,13 +18,13 @@ using namespace std::chrono_literals;
 constexpr qsizetype kMaxDistinctErrors = 20;
 /// The maximum number of characters of a log line that are shown to the user. It is large because
 /// the cause of an error often comes at the end of the line.
-constexpr qsizetype kMaxQuoteLength = 400;
+constexpr qsizetype kMaxLogExcerptLength = 400;
 /// If an error message is longer than this, it is truncated and shown after its root cause instead
 /// of before it.
 constexpr qsizetype kMaxMessagePrefixLength = 160;
 /// Repetitions of a logged error that are at most this far apart count as one burst. Only longer
 /// pauses are used to estimate how often the error recurs.
-constexpr std::chrono::seconds kMaxPauseWithinBurst = 20s;
+constexpr std::chrono::seconds kMaxGapInErrorBurst = 20s;
 /// The time that a receiver needs after its startup to deploy its event stores. Errors about
 /// incoming events are expected until then (facts: logs, lost events).
 constexpr std::chrono::seconds kArtifactDeploymentDelay = 30s;
@@ -49,20 +49,21 @@ QString innermostCause(const LogEvent &event)
 /// exception type. Words with digits, such as IDs, are left out.
 QString errorSignature(const LogEvent &event)
 {
-    static const QRegularExpression wordWithDigit(uR"([\w-]*\d[\w-]*)"_s);
+    static const QRegularExpression wordWithDigitPattern(uR"([\w-]*\d[\w-]*)"_s);
     const QString exception = event.continuationLines.section(u'\n', 0, 0).section(u':', 0, 0);
-    return event.logger + u' ' + event.message.left(kMaxQuoteLength).remove(wordWithDigit) + u' ' +
-           exception.left(kMaxMessagePrefixLength).remove(wordWithDigit);
+    return event.logger + u' ' +
+           event.message.left(kMaxLogExcerptLength).remove(wordWithDigitPattern) + u' ' +
+           exception.left(kMaxMessagePrefixLength).remove(wordWithDigitPattern);
 }
 
 /// Returns the name of the deployed artifact that the logged error `event` is about. Returns an
 /// empty string if the knownerrors.xml entry `row` does not say where to find such a name.
 QString affectedArtifact(const KnownError &row, const LogEvent &event)
 {
-    if (row.artifactPrefix.isEmpty())
+    if (row.textBeforeArtifactName.isEmpty())
         return {};
     const QString text = event.message + u'\n' + event.continuationLines;
-    return text.section(row.artifactPrefix, 1)
+    return text.section(row.textBeforeArtifactName, 1)
         .left(kMaxMessagePrefixLength)
         .simplified()
         .section(u' ', 0, 0);
@@ -82,46 +83,47 @@ void dropRarestErrorIfFull(QList<LoggedError> &errors)
 
 /// Returns for how long an error must be absent before it counts as ended. An error that recurs
 /// regularly, such as that of a nightly script, must be absent for several of its intervals.
-std::chrono::seconds quietTimeUntilResolved(const LoggedError &error)
+std::chrono::seconds errorFreeTimeUntilResolved(const LoggedError &error)
 {
-    constexpr int kMissedRecurrencesUntilResolved = 3;
+    constexpr int kErrorFreeIntervalsUntilResolved = 3;
     const bool isOutage = error.kind() == ErrorKind::Outage;
-    const auto [shorter, longer] = std::minmax(error.lastPauseSeconds, error.previousPauseSeconds);
+    const auto [shorter, longer] =
+        std::minmax(error.lastRepeatIntervalSeconds, error.previousRepeatIntervalSeconds);
     if (shorter == 0 || longer > 2 * shorter)
         return isOutage ? 2min : 30min;
     return std::clamp<std::chrono::seconds>(
-        std::chrono::seconds(kMissedRecurrencesUntilResolved * longer), isOutage ? 2min : 10min,
+        std::chrono::seconds(kErrorFreeIntervalsUntilResolved * longer), isOutage ? 2min : 10min,
         26h);
 }
 
 /// Returns true if the error has recurred often enough to matter. A user who mistypes a password
 /// twice must not make the cluster appear faulty.
-bool isRepeated(const LoggedError &error)
+bool isRecurringError(const LoggedError &error)
 {
     constexpr int kMinOccurrencesOfRepeatedError = 3;
     return error.count >= kMinOccurrencesOfRepeatedError ||
-           (error.known == nullptr && error.lastPauseSeconds > 0 &&
-            std::chrono::seconds(error.lastPauseSeconds) <= 1h);
+           (error.known == nullptr && error.lastRepeatIntervalSeconds > 0 &&
+            std::chrono::seconds(error.lastRepeatIntervalSeconds) <= 1h);
 }
 
-bool isErrorStillCurrent(const LoggedError &error, const ServerRunTimes &times)
+bool isErrorStillCurrent(const LoggedError &error, const ServerTimeline &times)
 {
     const qint64 last = secondsOfLogTime(error.last.time);
-    const auto lastOccurredDuringStartupOrWithin = [&](std::chrono::seconds delay) {
+    const auto endedSoonAfterStartup = [&](std::chrono::seconds delay) {
         return !times.started || last <= *times.started + delay.count();
     };
-    const bool isRecent = times.now - last <= quietTimeUntilResolved(error).count();
+    const bool isRecent = times.now - last <= errorFreeTimeUntilResolved(error).count();
     switch (error.kind()) {
     case ErrorKind::Fault:
-        return isRecent || lastOccurredDuringStartupOrWithin(0s);
+        return isRecent || endedSoonAfterStartup(0s);
     case ErrorKind::Connection:
-        return isRecent || (lastOccurredDuringStartupOrWithin(0s) && !times.haveEventStoresStarted);
+        return isRecent || (endedSoonAfterStartup(0s) && !times.haveEventStoresStarted);
     case ErrorKind::Permanent:
         return true;
     case ErrorKind::Traffic:
-        return isRecent && !lastOccurredDuringStartupOrWithin(kArtifactDeploymentDelay);
+        return isRecent && !endedSoonAfterStartup(kArtifactDeploymentDelay);
     case ErrorKind::Sporadic:
-        return isRecent && isRepeated(error) && !lastOccurredDuringStartupOrWithin(0s);
+        return isRecent && isRecurringError(error) && !endedSoonAfterStartup(0s);
     case ErrorKind::Outage:
         break;
     }
@@ -148,12 +150,12 @@ QString quoteLogText(QString text)
     static const QRegularExpression secret(
         uR"(((?:password|passwd|pwd|secret(?:_?key)?|token)(?:["']?\s*[=:>]\s*|\s+(?=["'])))(?!(?:YES|NO)\))(?:"[^"]*"?|'[^']*'?|\{[^}]*\}?|[^\s&;<]+))"_s,
         QRegularExpression::CaseInsensitiveOption);
-    static const QRegularExpression authorization(uR"((Authorization\W+\w+ )\S+)"_s);
-    static const QRegularExpression userInUrl(uR"((://|jdbc:oracle:\w+:)\S+@)"_s);
+    static const QRegularExpression authorizationHeaderPattern(uR"((Authorization\W+\w+ )\S+)"_s);
+    static const QRegularExpression credentialsInUrlPattern(uR"((://|jdbc:oracle:\w+:)\S+@)"_s);
     text.replace(secret, u"\\1***"_s)
-        .replace(authorization, u"\\1***"_s)
-        .replace(userInUrl, u"\\1***@"_s);
-    text.truncate(kMaxQuoteLength);
+        .replace(authorizationHeaderPattern, u"\\1***"_s)
+        .replace(credentialsInUrlPattern, u"\\1***@"_s);
+    text.truncate(kMaxLogExcerptLength);
     std::ranges::replace_if(
         text, [](QChar c) { return c.category() == QChar::Other_Control; }, u' ');
     return text;
@@ -187,14 +189,14 @@ void addLoggedError(QList<LoggedError> &errors, const KnownError *known, const L
     }
     const qint64 secondsSinceLastOccurrence =
         secondsOfLogTime(event.time) - secondsOfLogTime(entry->last.time);
-    if (secondsSinceLastOccurrence > kMaxPauseWithinBurst.count())
-        entry->previousPauseSeconds =
-            std::exchange(entry->lastPauseSeconds, secondsSinceLastOccurrence);
+    if (secondsSinceLastOccurrence > kMaxGapInErrorBurst.count())
+        entry->previousRepeatIntervalSeconds =
+            std::exchange(entry->lastRepeatIntervalSeconds, secondsSinceLastOccurrence);
     ++entry->count;
     entry->last = event;
 }
 
-Issue toIssue(const LoggedError &error, const ServerRunTimes &times)
+Issue toIssue(const LoggedError &error, const ServerTimeline &times)
 {
     Issue issue{.id = u"log.errors"_s,
                 .message = Text::tr("The log has an error that DAS Setup does not know"),

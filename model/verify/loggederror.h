@@ -17,9 +17,9 @@ struct LoggedError {
     LogEvent last = {};
     /// The most recent pause between two occurrences of the error, in seconds. Pauses of up to 20
     /// seconds are ignored, and the value is 0 if there was no longer one.
-    qint64 lastPauseSeconds = 0;
+    qint64 lastRepeatIntervalSeconds = 0;
     /// The second most recent pause between two occurrences of the error, in seconds.
-    qint64 previousPauseSeconds = 0;
+    qint64 previousRepeatIntervalSeconds = 0;
 
     ErrorKind kind() const { return known == nullptr ? ErrorKind::Sporadic : known->kind; }
     /// Returns the last message and its innermost cause in one line, without passwords.
@@ -38,7 +38,7 @@ void addLoggedError(QList<LoggedError> &errors, const KnownError *known, const L
 
 /// The times that decide whether a logged error is still current, in seconds as returned by
 /// secondsOfLogTime().
-struct ServerRunTimes {
+struct ServerTimeline {
     /// The time at which the server finished starting. It is 0 if that was before the log begins,
     /// and empty while the server is still starting.
     std::optional<qint64> started;
@@ -49,6 +49,6 @@ struct ServerRunTimes {
 
 /// Converts a logged error into an issue for the user, which says when it first and last occurred.
 /// An error that is no longer current (see ErrorKind) is only a warning.
-Issue toIssue(const LoggedError &error, const ServerRunTimes &times);
+Issue toIssue(const LoggedError &error, const ServerTimeline &times);
 
 } // namespace das

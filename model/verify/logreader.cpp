@@ -41,7 +41,7 @@ bool startsWithPattern(std::string_view text, std::string_view shape)
 
 /// Returns true for a line that Java prints to the console when it cannot start (facts: logs,
 /// java).
-bool isJavaFailure(std::string_view line)
+bool isJvmStartupError(std::string_view line)
 {
     return line.starts_with("-Djava.endorsed.dirs=") ||
            line.starts_with("Error occurred during initialization of VM") ||
@@ -53,17 +53,17 @@ bool isJavaFailure(std::string_view line)
 /// name after the timestamp.
 std::optional<LogLineFields> parseFirstLineOfEvent(std::string_view line)
 {
-    if (isJavaFailure(line))
+    if (isJvmStartupError(line))
         return LogLineFields{LogLevel::Fatal, {}, "java", line};
     constexpr std::string_view time("[0000-00-00 00:00:00,000] ");
     const std::string_view head = line.substr(0, kMaxLinePrefixLength);
-    size_t timeStart = 0;
+    size_t timestampOffset = 0;
     if (head.starts_with("TID: ["))
-        timeStart = head.find("] ", head.find("] [") + 3) + 2;
-    if (!startsWithPattern(head.substr(timeStart), time))
+        timestampOffset = head.find("] ", head.find("] [") + 3) + 2;
+    if (!startsWithPattern(head.substr(timestampOffset), time))
         return std::nullopt;
     // The level and the logger follow the time, as in "INFO {org.example.Type} - ".
-    const size_t place = timeStart + time.size();
+    const size_t place = timestampOffset + time.size();
     for (size_t name = head.find('{', place); name != kNotFoundPosition;
          name = head.find('{', name + 1)) {
         const std::string_view textBeforeLogger = head.substr(place, name - place);
@@ -75,7 +75,7 @@ std::optional<LogLineFields> parseFirstLineOfEvent(std::string_view line)
             continue;
         const size_t end = head.find('}', name);
         if (end != kNotFoundPosition && end > name + 1 && head.substr(end).starts_with("} - "))
-            return LogLineFields{level->level, head.substr(timeStart + 1, time.size() - 3),
+            return LogLineFields{level->level, head.substr(timestampOffset + 1, time.size() - 3),
                                  head.substr(name + 1, end - name - 1), line.substr(end + 4)};
     }
     return std::nullopt;
@@ -86,10 +86,10 @@ std::optional<LogLineFields> parseFirstLineOfEvent(std::string_view line)
 bool removeLoggerSuffix(std::string_view &message, std::string_view logger)
 {
     const std::string end = " {" + std::string(logger) + '}';
-    const bool hasSuffix = message.ends_with(end);
-    if (hasSuffix)
+    const bool endsWithLoggerName = message.ends_with(end);
+    if (endsWithLoggerName)
         message.remove_suffix(end.size());
-    return hasSuffix;
+    return endsWithLoggerName;
 }
 
 LogEvent decodeLogEvent(LogLineFields head, const FileLocation &place,
@@ -124,13 +124,14 @@ bool isContainerNameCharacter(char c)
 std::string_view takeContainerName(std::string_view &line)
 {
     constexpr std::string_view podPrefix("[pod/");
-    const bool isPod = line.starts_with(podPrefix);
-    const auto *const nameEnd = isPod ? std::ranges::find(line, ']')
-                                      : std::ranges::find_if_not(line, isContainerNameCharacter);
+    const bool hasPodPrefix = line.starts_with(podPrefix);
+    const auto *const nameEnd = hasPodPrefix
+                                    ? std::ranges::find(line, ']')
+                                    : std::ranges::find_if_not(line, isContainerNameCharacter);
     const auto *const end = std::find_if_not(nameEnd, line.end(), [](char c) { return c == ' '; });
-    const std::string_view name(line.begin() + (isPod ? podPrefix.size() : 0), nameEnd);
+    const std::string_view name(line.begin() + (hasPodPrefix ? podPrefix.size() : 0), nameEnd);
     const std::string_view textAfterName(end, line.end());
-    if (name.empty() || !textAfterName.starts_with(isPod ? "] " : "| "))
+    if (name.empty() || !textAfterName.starts_with(hasPodPrefix ? "] " : "| "))
         return {};
     line = textAfterName.substr(2);
     return name;
@@ -150,7 +151,7 @@ void removeContainerTimestamp(std::string_view &line)
         line.remove_prefix(end + 1);
 }
 
-std::string withoutColours(std::string_view line)
+std::string withoutAnsiColours(std::string_view line)
 {
     static const QRegularExpression colour(u"\\x1b\\[[\\d;]*m"_s);
     // Converting through Latin-1 preserves all bytes, whatever the real encoding of the line is.
@@ -158,21 +159,21 @@ std::string withoutColours(std::string_view line)
 }
 
 /// A line of the server without the decorations that terminals and container tools add.
-struct UndecoratedLine {
+struct StrippedLogLine {
     std::string_view text;
     std::string_view container; ///< The container's name, if the line had one.
 };
 
 /// Removes the carriage return, the colours, and the container's name and timestamp from `line`.
 /// The result may point into `buffer`.
-UndecoratedLine stripLineDecorations(std::string_view line, std::string &buffer)
+StrippedLogLine stripLineDecorations(std::string_view line, std::string &buffer)
 {
     if (line.ends_with('\r'))
         line.remove_suffix(1);
     if (line.starts_with("TID: [") || line.starts_with('\t'))
         return {line, {}};
     if (line.find('\x1b') != kNotFoundPosition)
-        line = buffer = withoutColours(line);
+        line = buffer = withoutAnsiColours(line);
     const std::string_view container = takeContainerName(line);
     removeContainerTimestamp(line);
     return {line, container};
@@ -209,18 +210,18 @@ void LogReader::skipToLine(qint64 line, const LogEventHandler &handleEvent)
 
 void LogReader::feed(QByteArrayView bytes, const LogEventHandler &handleEvent)
 {
-    std::string_view remaining(bytes.begin(), bytes.end());
-    while (!remaining.empty()) {
-        const size_t end = remaining.find('\n');
+    std::string_view unreadBytes(bytes.begin(), bytes.end());
+    while (!unreadBytes.empty()) {
+        const size_t end = unreadBytes.find('\n');
         const std::string_view lineFragment =
-            remaining.substr(0, std::min(end, kMaxLineLength - m_incompleteLine.size()));
+            unreadBytes.substr(0, std::min(end, kMaxLineLength - m_incompleteLine.size()));
         if (end == kNotFoundPosition || !m_incompleteLine.empty())
             m_incompleteLine += lineFragment;
         if (end == kNotFoundPosition)
             return;
         processLine(m_incompleteLine.empty() ? lineFragment : m_incompleteLine, handleEvent);
         m_incompleteLine.clear();
-        remaining.remove_prefix(end + 1);
+        unreadBytes.remove_prefix(end + 1);
     }
 }
 
@@ -249,36 +250,36 @@ void LogReader::processLine(std::string_view line, const LogEventHandler &handle
     if (++m_lineCount == 1 && line.starts_with(byteOrderMark))
         line.remove_prefix(byteOrderMark.size());
     std::string buffer;
-    const UndecoratedLine undecorated = stripLineDecorations(line, buffer);
-    if (const std::optional<LogLineFields> head = parseFirstLineOfEvent(undecorated.text)) {
+    const StrippedLogLine strippedLine = stripLineDecorations(line, buffer);
+    if (const std::optional<LogLineFields> head = parseFirstLineOfEvent(strippedLine.text)) {
         if (m_pendingEventPassesFilter)
             handleEvent(pendingEvent());
         m_pendingEventPassesFilter =
             m_firstLineNumber == 0 || m_filter == nullptr || m_filter(*head);
         m_firstLineNumber = m_lineCount;
-        m_firstLineText = undecorated.text;
+        m_firstLineText = strippedLine.text;
         m_eventContinuationLines.clear();
         m_isInStackTrace = false;
-        recordContainer(undecorated.container);
+        recordContainerName(strippedLine.container);
     } else if (m_pendingEventPassesFilter) {
-        const bool isStackFrameLine = isStackFrame(undecorated.text);
+        const bool isStackFrameLine = isStackFrame(strippedLine.text);
         if (m_eventContinuationLines.size() < kMaxContinuationLinesLength &&
             !(isStackFrameLine && m_isInStackTrace))
             m_eventContinuationLines +=
-                QString::fromUtf8(undecorated.text)
+                QString::fromUtf8(strippedLine.text)
                     .left(kMaxContinuationLinesLength - m_eventContinuationLines.size()) +
                 u'\n';
         m_isInStackTrace = isStackFrameLine;
     }
 }
 
-void LogReader::recordContainer(std::string_view container)
+void LogReader::recordContainerName(std::string_view container)
 {
     const QLatin1StringView name(container.data(), qsizetype(container.size()));
     if (m_firstContainerName.isEmpty())
         m_firstContainerName = name;
     else if (m_firstContainerName != name)
-        m_secondContainerName = name;
+        m_otherContainerName = name;
 }
 
 } // namespace das

@@ -81,12 +81,12 @@ public:
     qint64 lineCount() const { return m_lineCount; }
     /// If the input mixes the output of several containers, as `docker compose logs` can, returns
     /// the name of a container other than the first. Otherwise returns an empty string.
-    const QString &secondContainerName() const { return m_secondContainerName; }
+    const QString &otherContainerName() const { return m_otherContainerName; }
 
 private:
     void processLine(std::string_view line, const LogEventHandler &handleEvent);
     LogEvent pendingEvent() const;
-    void recordContainer(std::string_view container);
+    void recordContainerName(std::string_view container);
 
     LogFilter m_filter;
     QString m_file;
@@ -102,7 +102,7 @@ private:
 
     QString
         m_firstContainerName; ///< The name of the Docker or Kubernetes container that logged first.
-    QString m_secondContainerName;
+    QString m_otherContainerName;
 };
 
 } // namespace das

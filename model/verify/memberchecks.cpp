@@ -27,7 +27,7 @@ void checkClusteringIsOn(const LogCheckInput &input)
 {
     if (input.facts().clusteringDisabledLine.isKnown() && !isStandalone(input.plan))
         input.addIssue(input.facts().clusteringDisabledLine.place, Text::tr("Clustering is off"),
-                       compareWithPlanHint());
+                       configurationMismatchAdvice());
 }
 
 void checkHazelcastConfiguration(const LogCheckInput &input)
@@ -47,7 +47,7 @@ void checkMembershipScheme(const LogCheckInput &input)
         input.addIssue(
             input.facts().scheme.place,
             Text::tr("The membership scheme is %1 instead of wka").arg(input.facts().scheme.value),
-            compareWithPlanHint());
+            configurationMismatchAdvice());
 }
 
 void checkClusterDomain(const LogCheckInput &input)
@@ -56,7 +56,7 @@ void checkClusterDomain(const LogCheckInput &input)
         input.addIssue(input.facts().domain.place,
                        Text::tr("The cluster domain is %1 instead of %2")
                            .arg(input.facts().domain.value, input.plan.cluster.domain),
-                       compareWithPlanHint());
+                       configurationMismatchAdvice());
 }
 
 /// Returns true if the log has the warning that the node's cluster address (localMemberHost in
@@ -91,7 +91,7 @@ void checkHazelcastHostMatchesPlan(const LogCheckInput &input)
         input.addIssue(input.facts().localMemberAddress.place,
                        Text::tr("Hazelcast announces this node at %1 instead of %2")
                            .arg(host, input.node().ip),
-                       compareWithPlanHint());
+                       configurationMismatchAdvice());
 }
 
 /// Reports a node that has left the cluster according to the other nodes' logs, although its server
@@ -103,10 +103,10 @@ void checkNodeLeftClusterUnexpectedly(const LogCheckInput &input)
         return;
     const qsizetype nodeThatLoggedDeparture =
         input.findFirstNode([&input](const LogCheckInput &other) {
-            return input.membershipGraph.findLeaveLine(other.index, input.index) != nullptr;
+            return input.membershipGraph.findMemberLeftLine(other.index, input.index) != nullptr;
         });
     const LogFact &memberLeftLine =
-        input.membershipGraph.findLeaveLine(nodeThatLoggedDeparture, input.index)->fact;
+        input.membershipGraph.findMemberLeftLine(nodeThatLoggedDeparture, input.index)->fact;
     const QString time = memberLeftLine.time.left(kLogTimeLength);
     if (process)
         input.addIssue(
@@ -124,12 +124,13 @@ void checkNetworkPartition(const LogCheckInput &input)
 {
     const auto isRunningButDisconnected = [&input](const LogCheckInput &other) {
         return !other.isDown() &&
-               input.membershipGraph.findLeaveLine(input.index, other.index) != nullptr;
+               input.membershipGraph.findMemberLeftLine(input.index, other.index) != nullptr;
     };
     const qsizetype first = input.findFirstNode(isRunningButDisconnected);
     if (first < 0)
         return;
-    const LogFact &memberLeftLine = input.membershipGraph.findLeaveLine(input.index, first)->fact;
+    const LogFact &memberLeftLine =
+        input.membershipGraph.findMemberLeftLine(input.index, first)->fact;
     input.addIssue(memberLeftLine.place,
                    Text::tr("It lost the connection to %1 at %2")
                        .arg(input.otherNodeIds(isRunningButDisconnected).join(u", "_s),
@@ -139,7 +140,7 @@ void checkNetworkPartition(const LogCheckInput &input)
 
 /// Returns true if the node's log may omit cluster members. Only WSO2's built-in membership schemes
 /// are known to log every member that joins.
-bool isLoggedMemberListUnreliable(const LogCheckInput &input)
+bool logMayOmitMembers(const LogCheckInput &input)
 {
     static const QStringList schemesThatLogMembers{u""_s, u"wka"_s, u"multicast"_s, u"aws"_s};
     return !input.isDown() && !input.isStarting() &&
@@ -154,9 +155,9 @@ void checkMissingMembers(const LogCheckInput &input)
     const QStringList nodes = input.otherNodeIds([&input](const LogCheckInput &other) {
         return other.logCoversWholeStartup() && !other.isDown() &&
                !input.membershipGraph.areInSameCluster(input.index, other.index) &&
-               input.membershipGraph.findLeaveLine(input.index, other.index) == nullptr;
+               input.membershipGraph.findMemberLeftLine(input.index, other.index) == nullptr;
     });
-    if (!nodes.isEmpty() && !input.anyNodeMatches(isLoggedMemberListUnreliable))
+    if (!nodes.isEmpty() && !input.anyNodeMatches(logMayOmitMembers))
         input.addIssue(
             input.facts().localMemberAddress.place,
             Text::tr("Not in one cluster with %1").arg(nodes.join(u", "_s)),
@@ -176,12 +177,12 @@ void checkUnplannedMembers(const LogCheckInput &input)
 /// Returns true if nodes `a` and `b` each started a separate Hazelcast cluster as its coordinator,
 /// but the two clusters have since merged. A merge is assumed if each node logged the other one
 /// joining after it became coordinator.
-bool haveClustersMerged(const LogCheckInput &a, const LogCheckInput &b)
+bool hasSplitBrainHealed(const LogCheckInput &a, const LogCheckInput &b)
 {
     const LoggedClusterMember *secondNodeJoinedLine =
-        a.membershipGraph.findJoinLine(a.index, b.index);
+        a.membershipGraph.findMemberJoinedLine(a.index, b.index);
     const LoggedClusterMember *firstNodeJoinedLine =
-        a.membershipGraph.findJoinLine(b.index, a.index);
+        a.membershipGraph.findMemberJoinedLine(b.index, a.index);
     return firstNodeJoinedLine != nullptr && secondNodeJoinedLine != nullptr &&
            secondNodeJoinedLine->fact.time >= a.facts().electedAsCoordinatorLine.time &&
            firstNodeJoinedLine->fact.time >= b.facts().electedAsCoordinatorLine.time;
@@ -196,7 +197,7 @@ void checkSingleCoordinator(const LogCheckInput &input)
     if (!isCoordinator(input))
         return;
     const QStringList conflictingNodeIds = input.otherNodeIds([&](const LogCheckInput &other) {
-        return isCoordinator(other) && !haveClustersMerged(input, other);
+        return isCoordinator(other) && !hasSplitBrainHealed(input, other);
     });
     if (!conflictingNodeIds.isEmpty())
         input.addIssue(
@@ -261,7 +262,7 @@ std::span<const LogCheck> memberChecks()
     return kMemberChecks;
 }
 
-QString compareWithPlanHint()
+QString configurationMismatchAdvice()
 {
     return Text::tr("Compare the node's files with the plan: das-setup diff");
 }

@@ -35,19 +35,19 @@ Result<> NodeLog::readFile(const QString &path)
     if (const QFileInfo info(file); info.exists() && !info.isFile() && !info.isDir())
         return fail(Text::tr("the log is a pipe or a device, not a file"), path);
     beginFile(path);
-    QByteArray piece(kLogReadChunkBytes, Qt::Uninitialized);
+    QByteArray readBuffer(kLogReadChunkBytes, Qt::Uninitialized);
     qint64 size = -1;
     if (file.open(QIODevice::ReadOnly | QIODevice::Unbuffered)) {
-        while ((size = file.read(piece.data(), piece.size())) > 0)
-            feed(QByteArrayView(piece.constData(), size));
+        while ((size = file.read(readBuffer.data(), readBuffer.size())) > 0)
+            feed(QByteArrayView(readBuffer.constData(), size));
     }
     if (size < 0)
         return fail(Text::tr("the log cannot be read: %1").arg(file.errorString()), path);
-    if (m_reader.secondContainerName().isEmpty())
+    if (m_reader.otherContainerName().isEmpty())
         return {};
     return fail(
         Text::tr("the log contains several containers, such as %1; save each in a separate file")
-            .arg(m_reader.secondContainerName()),
+            .arg(m_reader.otherContainerName()),
         path);
 }
 
@@ -81,15 +81,15 @@ QString localLogPath(const ProductProfile &profile, const NodePlan &node)
 
 Result<LogFacts> readLog(const QStringList &files)
 {
-    const qsizetype newest = files.size() - 1;
-    qsizetype first = newest;
+    const qsizetype newestFileIndex = files.size() - 1;
+    qsizetype first = newestFileIndex;
     for (; first > 0; --first) {
         NodeLog log;
         if (const Result<> read = log.readFile(files[first]); !read)
             return tl::unexpected(read.error());
         if (!log.facts().run.isKnown())
             continue;
-        if (first == newest)
+        if (first == newestFileIndex)
             return log.facts();
         break;
     }

@@ -24,7 +24,7 @@ void checkSparkIsClustered(const LogCheckInput &input)
     if (isAnalyzer(input) && input.facts().sparkLocalModeLine.isKnown() &&
         !input.otherNodeIds(isAnalyzer).isEmpty())
         input.addIssue(input.facts().sparkLocalModeLine.place,
-                       Text::tr("Spark runs only on this node"), compareWithPlanHint());
+                       Text::tr("Spark runs only on this node"), configurationMismatchAdvice());
 }
 
 void checkSparkStarted(const LogCheckInput &input)
@@ -49,14 +49,14 @@ void checkSparkClientRuns(const LogCheckInput &input)
         return;
     int sparkMasterCount = 0;
     for (qsizetype other = 0; other < input.nodes.size(); ++other) {
-        const LogCheckInput analyzer = input.forNode(other);
-        if (!isAnalyzer(analyzer) || analyzer.isDown())
+        const LogCheckInput analyzerInput = input.forNode(other);
+        if (!isAnalyzer(analyzerInput) || analyzerInput.isDown())
             continue;
-        if (other < input.index || !analyzer.logCoversWholeStartup() ||
-            analyzer.facts().sparkClientStartedLine.isKnown() ||
-            analyzer.facts().sparkLocalModeLine.isKnown())
+        if (other < input.index || !analyzerInput.logCoversWholeStartup() ||
+            analyzerInput.facts().sparkClientStartedLine.isKnown() ||
+            analyzerInput.facts().sparkLocalModeLine.isKnown())
             return;
-        sparkMasterCount += analyzer.facts().sparkMasterStartedLine.isKnown() ? 1 : 0;
+        sparkMasterCount += analyzerInput.facts().sparkMasterStartedLine.isKnown() ? 1 : 0;
     }
     input.addIssue(input.facts().sparkMasterStartedLine.place,
                    Text::tr("Spark cannot run scripts; %1 of %2 masters are running")
@@ -92,17 +92,17 @@ void checkSparkOnlyOnAnalyzers(const LogCheckInput &input)
 
 void checkHaModeIsOn(const LogCheckInput &input)
 {
-    if (input.facts().singleNodeModeLine.isKnown() && isHaWorker(input))
+    if (input.facts().eventProcessorStandaloneLine.isKnown() && isHaWorker(input))
         input.addIssue(
-            input.facts().singleNodeModeLine.place,
+            input.facts().eventProcessorStandaloneLine.place,
             Text::tr("Event processing is not in HA mode: every result is published twice"),
-            compareWithPlanHint());
+            configurationMismatchAdvice());
 }
 
 void checkHighAvailabilityStarted(const LogCheckInput &input)
 {
     if (input.logCoversWholeStartup() && !input.facts().haRole.isKnown() &&
-        !input.facts().singleNodeModeLine.isKnown() && isHaWorker(input))
+        !input.facts().eventProcessorStandaloneLine.isKnown() && isHaWorker(input))
         input.addIssue(
             input.facts().started.place, Text::tr("Event processing did not start in HA mode"),
             Text::tr("Compare event-processor.xml with the plan (das-setup diff), and find errors "
@@ -180,7 +180,8 @@ void checkRegistryMounted(const LogCheckInput &input)
     if (input.logCoversWholeStartup() && input.facts().registryStartedLine.isKnown() &&
         !input.facts().mount.isKnown() && !isStandalone(input.plan))
         input.addIssue(input.facts().registryStartedLine.place,
-                       Text::tr("The shared registry is not mounted"), compareWithPlanHint());
+                       Text::tr("The shared registry is not mounted"),
+                       configurationMismatchAdvice());
 }
 
 bool isPlannedSvnCommitNode(const LogCheckInput &input)

@@ -8,13 +8,13 @@ namespace {
 
 /// A starting server counts as stuck if it waits longer than this for the leader of its cluster
 /// group. For comparison, a normal wait took 3 seconds even on a heavily loaded host.
-constexpr qint64 kMaxLeaderWaitSeconds = 90;
+constexpr qint64 kGroupLeaderTimeoutSeconds = 90;
 /// A starting server counts as stuck if it waits longer than this for OSGi services or for the
 /// other nodes that run scheduled tasks. The limit must allow the slowest of those nodes to start.
-constexpr qint64 kMaxServiceWaitSeconds = 300;
+constexpr qint64 kStartupDependencyTimeoutSeconds = 300;
 /// A server counts as stuck if its startup takes longer than this. The slowest observed startup
 /// took 200 seconds, on a host with a load average of 47.
-constexpr qint64 kMaxStartSeconds = 900;
+constexpr qint64 kMaxStartupSeconds = 900;
 
 void checkLogExists(const LogCheckInput &input)
 {
@@ -71,7 +71,7 @@ bool isStuckWaitingForGroupLeader(const LogCheckInput &input)
            input.anyNodeMatches([](const LogCheckInput &node) {
                const LogFact &wait = node.facts().groupLeaderWaitLine;
                return node.isStarting() && wait.isKnown() &&
-                      node.ageInSeconds(wait) > kMaxLeaderWaitSeconds;
+                      node.ageInSeconds(wait) > kGroupLeaderTimeoutSeconds;
            });
 }
 
@@ -81,17 +81,17 @@ bool isStartupStuck(const LogCheckInput &input)
     if (!input.isStarting() || !input.hasLogEntries())
         return false;
     const auto hasExceededWaitLimit = [&input](const LogFact &wait) {
-        return wait.isKnown() && input.ageInSeconds(wait) > kMaxServiceWaitSeconds;
+        return wait.isKnown() && input.ageInSeconds(wait) > kStartupDependencyTimeoutSeconds;
     };
     return isStuckWaitingForGroupLeader(input) ||
-           input.ageInSeconds(facts.run) > kMaxStartSeconds ||
+           input.ageInSeconds(facts.run) > kMaxStartupSeconds ||
            hasExceededWaitLimit(facts.awaitedServices) ||
            std::ranges::any_of(facts.awaitedTaskTypes, hasExceededWaitLimit);
 }
 
 /// Adds an issue that names the OSGi services or task servers that the starting server is waiting
 /// for. Returns false if it waits for neither.
-bool reportAwaitedServices(const LogCheckInput &input)
+bool reportWhatStartupAwaits(const LogCheckInput &input)
 {
     const LogFacts &facts = input.facts();
     if (!facts.awaitedTaskTypes.isEmpty()) {
@@ -113,7 +113,7 @@ void checkStartNotStuck(const LogCheckInput &input)
             Text::tr("The start is stuck, because the cluster has lost the flag for which every "
                      "starting node waits"),
             Text::tr("Stop all nodes, then start them. Restarting only this node does not help"));
-    else if (isStartupStuck(input) && !reportAwaitedServices(input))
+    else if (isStartupStuck(input) && !reportWhatStartupAwaits(input))
         input.addIssue(input.facts().last.place,
                        Text::tr("The start that began at %1 is stuck")
                            .arg(input.facts().run.time.left(kLogTimeLength)),
@@ -122,7 +122,7 @@ void checkStartNotStuck(const LogCheckInput &input)
 
 void checkStartFinished(const LogCheckInput &input)
 {
-    if (input.isStarting() && !isStartupStuck(input) && !reportAwaitedServices(input))
+    if (input.isStarting() && !isStartupStuck(input) && !reportWhatStartupAwaits(input))
         input.addIssue(input.facts().run.place, Text::tr("The server is still starting"),
                        Text::tr("Wait a few minutes, then check again"));
 }
@@ -138,7 +138,7 @@ constexpr LogCheck kStartChecks[] = {
 
 } // namespace
 
-std::span<const LogCheck> startChecks()
+std::span<const LogCheck> startupChecks()
 {
     return kStartChecks;
 }

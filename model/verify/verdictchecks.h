@@ -14,7 +14,7 @@ struct LogCheck { // NOLINT(clang-analyzer-optin.performance.Padding): the order
     const char *id;
     Severity severity;
     void (*run)(const LogCheckInput &input);
-    bool includesDownNodes = false; ///< True if the check also runs for a node that is down.
+    bool runsForDownNodes = false; ///< True if the check also runs for a node that is down.
 };
 
 /// The input of a log check: the parsed logs and process states of all nodes, and the `index` of
@@ -65,7 +65,7 @@ struct LogCheckInput {
 
 /// Returns the checks that a node's log exists and is complete, and that its server has finished
 /// starting and has not stopped (facts: logs, start).
-std::span<const LogCheck> startChecks();
+std::span<const LogCheck> startupChecks();
 /// Returns the checks that the nodes have formed one Hazelcast cluster, as planned (facts: logs,
 /// members).
 std::span<const LogCheck> memberChecks();
@@ -81,6 +81,6 @@ std::span<const LogCheck> roleChecks();
 Issue taskServerWaitIssue(const LogFacts &facts);
 
 /// Returns the advice to show when a node's configuration may differ from the plan.
-QString compareWithPlanHint();
+QString configurationMismatchAdvice();
 
 } // namespace das
