@@ -44,7 +44,7 @@ QStringList customUserStoresAt(const QString &path, const ProductProfile &profil
 
 DeploymentChangeCalculator::DeploymentChangeCalculator(const DeploymentInput &input)
     : m_input(input),
-      m_calculator(*input.profile, input.plan, input.secrets)
+      m_nodeChangeCalculator(*input.profile, input.plan, input.secrets)
 {
 }
 
@@ -54,7 +54,7 @@ Result<NodeChanges> DeploymentChangeCalculator::changesFor(const NodeSource &nod
                                       ? changesForInstallationFolder(nodeSource.node)
                                       : changesForPack(nodeSource);
     if (changes && changes->refusalReason.isEmpty())
-        changes->refusalReason = userStoreRefusalReason(nodeSource);
+        changes->refusalReason = userStoreMismatchReason(nodeSource);
     if (changes && !changes->refusalReason.isEmpty() && !m_input.isPreview)
         return fail(changes->refusalReason);
     if (changes && std::ranges::any_of(changes->files, replacesAdminPassword))
@@ -64,29 +64,29 @@ Result<NodeChanges> DeploymentChangeCalculator::changesFor(const NodeSource &nod
 
 /// Returns the reason to refuse a new node that would lack the custom user stores of an existing
 /// node, or an empty string if the node may be deployed.
-QString DeploymentChangeCalculator::userStoreRefusalReason(const NodeSource &nodeSource)
+QString DeploymentChangeCalculator::userStoreMismatchReason(const NodeSource &nodeSource)
 {
     const ProductProfile &profile = *m_input.profile;
     if (!nodeSource.node.templateNodeId.isEmpty())
         return {};
-    if (!m_nodeWithUserStores) {
+    if (!m_firstNodeWithCustomUserStore) {
         const auto nodeWithUserStores =
             std::ranges::find_if(m_input.plan.nodes, [&profile](const NodePlan &node) {
                 return !customUserStoresAt(node.currentConfigurationPath(), profile).isEmpty();
             });
-        m_nodeWithUserStores =
+        m_firstNodeWithCustomUserStore =
             nodeWithUserStores == m_input.plan.nodes.end() ? NodePlan() : *nodeWithUserStores;
     }
-    if (m_nodeWithUserStores->id.isEmpty() ||
+    if (m_firstNodeWithCustomUserStore->id.isEmpty() ||
         hasEditedSettings(nodeSource.node.currentConfigurationPath(), profile))
         return {};
     const QStringList userStores =
-        customUserStoresAt(m_nodeWithUserStores->currentConfigurationPath(), profile);
+        customUserStoresAt(m_firstNodeWithCustomUserStore->currentConfigurationPath(), profile);
     if (userStores == customUserStoresAt(nodeSource.path, profile))
         return {};
     return Text::tr("%1 would lack the user stores of %2 (%3). Choose the node whose settings it "
                     "takes (\"like\")")
-        .arg(nodeSource.node.id, m_nodeWithUserStores->id, userStores.join(u", "_s));
+        .arg(nodeSource.node.id, m_firstNodeWithCustomUserStore->id, userStores.join(u", "_s));
 }
 
 Result<NodeChanges> DeploymentChangeCalculator::changesForInstallationFolder(const NodePlan &node)
@@ -102,7 +102,7 @@ Result<NodeChanges> DeploymentChangeCalculator::changesForInstallationFolder(con
     m_pack.reset();
     return openPackOfProduct(*m_input.profile, node.folderOnThisComputer())
         .and_then([&](const auto &home) {
-            return computeInstallationFolderChanges(m_calculator, node, *home);
+            return computeInstallationFolderChanges(m_nodeChangeCalculator, node, *home);
         });
 }
 
@@ -115,9 +115,9 @@ Result<NodeChanges> DeploymentChangeCalculator::changesForPack(const NodeSource 
             return tl::unexpected(pack.error());
         m_packPath = nodeSource.path;
         m_pack = std::move(*pack);
-        m_calculator.setPack(*m_pack);
+        m_nodeChangeCalculator.setPack(*m_pack);
     }
-    return m_calculator.changesFor(nodeSource.node);
+    return m_nodeChangeCalculator.changesFor(nodeSource.node);
 }
 
 Result<std::optional<Error>> findProductMismatch(const PackSource &pack,
@@ -174,14 +174,14 @@ bool needsUnpacking(const NodePlan &node)
 QList<NodeSource> currentNodeSources(const DeploymentInput &input)
 {
     QList<NodeSource> nodeSources = bundleSources(input);
-    std::optional<PreviousInstallationFinder> previousHomeFinder;
+    std::optional<PreviousInstallationFinder> previousInstallationFinder;
     if (input.profile != nullptr)
-        previousHomeFinder.emplace(*input.profile, input.plan);
+        previousInstallationFinder.emplace(*input.profile, input.plan);
     for (auto &[node, path] : nodeSources) {
         if (needsUnpacking(node))
             continue;
-        if (previousHomeFinder && node.localFolder.isEmpty())
-            node.localFolder = previousHomeFinder->previousInstallationFolderOf(node);
+        if (previousInstallationFinder && node.localFolder.isEmpty())
+            node.localFolder = previousInstallationFinder->previousInstallationFolderOf(node);
         const bool prefersFolderOverSnapshot =
             node.snapshot.isEmpty() || !node.localFolder.isEmpty();
         if (prefersFolderOverSnapshot ? QFileInfo(node.folderOnThisComputer()).isDir()

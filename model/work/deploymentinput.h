@@ -92,17 +92,17 @@ public:
 private:
     Result<NodeChanges> changesForInstallationFolder(const NodePlan &node);
     Result<NodeChanges> changesForPack(const NodeSource &nodeSource);
-    QString userStoreRefusalReason(const NodeSource &nodeSource);
+    QString userStoreMismatchReason(const NodeSource &nodeSource);
 
     const DeploymentInput &m_input;
-    NodeChangeCalculator m_calculator;
+    NodeChangeCalculator m_nodeChangeCalculator;
     /// Caches the most recently opened product pack or snapshot, so that the next node can reuse
     /// it.
     std::unique_ptr<PackSource> m_pack;
     QString m_packPath; ///< The path of the most recently opened product pack or snapshot.
     /// Caches the first node that has a custom user store, such as LDAP. It holds a
     /// default-constructed NodePlan if the search found no such node.
-    std::optional<NodePlan> m_nodeWithUserStores;
+    std::optional<NodePlan> m_firstNodeWithCustomUserStore;
 };
 
 /// Processes the changes of the node at `index`, possibly in parallel with other nodes. The

@@ -126,11 +126,11 @@ QStringList hostNamesMissingFromCertificate(const ServerCertificate &certificate
         // A certificate from a certificate authority (CA) may omit two kinds of names that CAs do
         // not certify. It may always omit IP addresses. It may omit "localhost" if the plan has a
         // load balancer name, which the servers then use instead.
-        const bool isOptionalInCaCertificate =
+        const bool caCertificateMayOmitName =
             name.contains(address) ||
             (name == "localhost"_L1 && !plan.cluster.loadBalancerHostName.isEmpty());
         return certificate.isValidFor(name) || name == "127.0.0.1"_L1 ||
-               (isOptionalInCaCertificate && !certificate.isSelfSigned());
+               (caCertificateMayOmitName && !certificate.isSelfSigned());
     });
     return names;
 }
@@ -149,11 +149,12 @@ QString certificateImportCommand(const ClusterPlan &plan, const QString &certifi
 Result<KeyPair> ensureKeyPairExists(const ClusterPlan &plan, const QString &planFile,
                                     const QString &password, CertificateRenewal renewal)
 {
-    const auto saveBesidePlan = [&planFile](const QByteArray &keystore) {
+    const auto saveKeystoreNextToPlan = [&planFile](const QByteArray &keystore) {
         return saveKeyPair(unusedKeystorePath(planFile), keystore);
     };
     if (!hasKeystoreFile(plan))
-        return generateKeystore(validCertificateNames(plan), password).and_then(saveBesidePlan);
+        return generateKeystore(validCertificateNames(plan), password)
+            .and_then(saveKeystoreNextToPlan);
     const Result<ClusterKey> key = readClusterKey(plan, {{kKeystorePasswordName, password}});
     if (!key)
         return tl::unexpected(key.error());
@@ -163,7 +164,7 @@ Result<KeyPair> ensureKeyPairExists(const ClusterPlan &plan, const QString &plan
         keystore = renewedKeystore(plan, *keystore, password);
     return keystore.and_then([&](const QByteArray &bytes) {
         if (key->inspection.isPkcs12)
-            return saveBesidePlan(bytes);
+            return saveKeystoreNextToPlan(bytes);
         return bytes == key->bytes ? exportCertificate(plan.security.keystore, bytes)
                                    : saveKeyPair(plan.security.keystore, bytes);
     });

@@ -23,8 +23,8 @@ using PasswordValuesByName = QMap<QString, QSet<QString>>;
 
 /// Adds to `foundPasswords` the passwords that an installation folder has for the plan's database
 /// and Subversion users.
-void collectFolderPasswords(PasswordValuesByName &foundPasswords, const NodePlan &node,
-                            const PackSource &folder, const DeploymentInput &input)
+void collectInstalledPasswords(PasswordValuesByName &foundPasswords, const NodePlan &node,
+                               const PackSource &folder, const DeploymentInput &input)
 {
     const ClusterPlan &plan = input.plan;
     PackFiles files(folder, *input.profile);
@@ -61,7 +61,7 @@ Secrets readInstalledPasswords(const DeploymentInput &input)
         if (path.isEmpty() || path != node.folderOnThisComputer())
             continue;
         if (const Result<std::unique_ptr<PackSource>> folder = openPack(path))
-            collectFolderPasswords(foundPasswords, node, **folder, input);
+            collectInstalledPasswords(foundPasswords, node, **folder, input);
     }
     Secrets secrets;
     for (const auto &[name, values] : foundPasswords.asKeyValueRange()) {
@@ -72,10 +72,10 @@ Secrets readInstalledPasswords(const DeploymentInput &input)
 }
 
 /// Tests whether the nodes' configuration files can be computed without some of the passwords.
-class PasswordSufficiencyCheck {
+class RequiredPasswordCheck {
 public:
     /// `input` must contain all passwords, because it serves as the reference for comparisons.
-    PasswordSufficiencyCheck(DeploymentInput input, const QList<NodeSource> &sources)
+    RequiredPasswordCheck(DeploymentInput input, const QList<NodeSource> &sources)
         : m_input(std::move(input)),
           m_sources(sources)
     {
@@ -85,7 +85,7 @@ public:
     /// Returns true if the passwords in `secrets` suffice to compute the configuration files of all
     /// nodes. If a node is refused even with all passwords, and for the same reason, that refusal
     /// does not count as a missing password.
-    bool isSufficient(const Secrets &secrets) const
+    bool hasAllRequiredPasswords(const Secrets &secrets) const
     {
         DeploymentInput inputWithFewerPasswords = m_input;
         inputWithFewerPasswords.secrets = secrets;
@@ -112,7 +112,7 @@ private:
 /// Returns true if DAS Setup has already deployed to one of the installation folders. No password
 /// may be omitted in that case: a repeated deployment regenerates the files from their originals,
 /// so an omitted password would be reset.
-bool hasDeployedFolder(const QList<NodeSource> &sources)
+bool wasAnyNodeDeployedBefore(const QList<NodeSource> &sources)
 {
     return std::ranges::any_of(sources, [](const NodeSource &source) {
         return !source.path.isEmpty() && source.path == source.node.folderOnThisComputer() &&
@@ -183,15 +183,15 @@ DeploymentPasswords choosePasswords(const DeploymentInput &input, const QList<No
     const auto isPasswordInstalledOrReplaced = [&](const QString &name) {
         return installedPasswords.contains(name) || replacedNames.contains(name);
     };
-    const PasswordSufficiencyCheck sufficiencyCheck(inputWithAllPasswords, sources);
-    const bool mayOmitPasswords = !hasDeployedFolder(sources);
+    const RequiredPasswordCheck requiredPasswordCheck(inputWithAllPasswords, sources);
+    const bool mayOmitPasswords = !wasAnyNodeDeployedBefore(sources);
     for (const QStringList &passwordGroup : {databaseSecretNames, QStringList(kSvnPasswordName)}) {
         Secrets remainingPasswords = chosenPasswords.secrets;
         for (const QString &name : passwordGroup)
             remainingPasswords.remove(name);
         if (mayOmitPasswords && remainingPasswords != chosenPasswords.secrets &&
             std::ranges::none_of(passwordGroup, isPasswordInstalledOrReplaced) &&
-            sufficiencyCheck.isSufficient(remainingPasswords))
+            requiredPasswordCheck.hasAllRequiredPasswords(remainingPasswords))
             chosenPasswords.secrets = remainingPasswords;
     }
     for (const QString &name : inputWithAllPasswords.secrets.keys()) {
