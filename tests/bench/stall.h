@@ -23,8 +23,8 @@ inline double threadCpuTimeMs()
 /// for which the event loop was blocked, in milliseconds of CPU time.
 inline double measureLongestStallMs(const std::function<void()> &action)
 {
-    constexpr double kIdleThresholdMs = 0.2;
-    constexpr int kIdlePeriodMs = 10;
+    constexpr double kMinBusyTimeMs = 0.2;
+    constexpr int kRequiredIdleTimeMs = 10;
     double longestStallMs = 0;
     QElapsedTimer idleTimer;
     const auto runAndMeasureStall = [&](const std::function<void()> &work) {
@@ -33,12 +33,13 @@ inline double measureLongestStallMs(const std::function<void()> &action)
         QCoreApplication::processEvents(); // This is one iteration of the event loop.
         const double stallDurationMs = threadCpuTimeMs() - before;
         longestStallMs = std::max(longestStallMs, stallDurationMs);
-        if (stallDurationMs > kIdleThresholdMs)
+        if (stallDurationMs > kMinBusyTimeMs)
             idleTimer.start();
     };
     idleTimer.start();
     runAndMeasureStall(action);
-    while (idleTimer.elapsed() < kIdlePeriodMs || !QThreadPool::globalInstance()->waitForDone(0)) {
+    while (idleTimer.elapsed() < kRequiredIdleTimeMs ||
+           !QThreadPool::globalInstance()->waitForDone(0)) {
         runAndMeasureStall([] {});
         QThread::usleep(500);
     }

@@ -82,10 +82,10 @@ int main(int argc, char *argv[])
         return 1;
     }
     SetupWizard wizard(session);
-    QEventLoop loopUntilOpened;
-    QObject::connect(&wizard, &SetupWizard::opened, &loopUntilOpened, &QEventLoop::quit);
+    QEventLoop wizardStartupLoop;
+    QObject::connect(&wizard, &SetupWizard::opened, &wizardStartupLoop, &QEventLoop::quit);
     wizard.show();
-    loopUntilOpened.exec();
+    wizardStartupLoop.exec();
     for (const QString &page : arguments.sliced(2)) {
         wizard.goToStep(page);
         test::measureLongestStallMs([] {});
