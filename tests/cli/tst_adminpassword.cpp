@@ -28,14 +28,14 @@ private slots:
         qunsetenv(kAdminPasswordVariable);
     }
 
-    void supplied_password_reaches_the_files_of_each_product_data()
+    void admin_password_is_written_to_each_products_configuration_data()
     {
         QTest::addColumn<QString>("product");
         for (const ProductProfile &profile : builtInProfiles())
             QTest::newRow(qPrintable(profile.id)) << profile.id;
     }
 
-    void supplied_password_reaches_the_files_of_each_product()
+    void admin_password_is_written_to_each_products_configuration()
     {
         QFETCH(QString, product);
         qputenv(kAdminPasswordVariable, kPassword);
@@ -48,8 +48,10 @@ private slots:
         QVERIFY(!(diff.out + diff.err + deployment.out + deployment.err).contains(kPassword));
         QVERIFY(!deployment.err.contains("management console"));
         QVERIFY(pair.file(kUserManagementXml, u"node2"_s).contains(kPasswordElement));
-        const QByteArray dataApiConfig = pair.file(u"analytics/analytics-data-config.xml"_s);
-        QVERIFY(dataApiConfig.isEmpty() || dataApiConfig.contains(kPasswordElement));
+        const QByteArray analyticsDataConfigXml =
+            pair.file(u"analytics/analytics-data-config.xml"_s);
+        QVERIFY(analyticsDataConfigXml.isEmpty() ||
+                analyticsDataConfigXml.contains(kPasswordElement));
         const QByteArray vaultProperties = pair.file(u"security/cipher-text.properties"_s);
         QCOMPARE(vaultProperties.contains("AdminUser.Password=[" + kPassword),
                  pair.plan.cluster.usesSecureVault);
@@ -97,7 +99,7 @@ private slots:
         }
     }
 
-    void deployed_folders_keep_their_password_without_the_secret()
+    void deployed_admin_password_is_kept_if_none_is_supplied()
     {
         LocalPair pair;
         qputenv(kAdminPasswordVariable, kPassword);

@@ -30,7 +30,7 @@ private slots:
                  int(ExitDone));
     }
 
-    void passwords_are_neither_needed_nor_written()
+    void ansible_export_neither_needs_nor_contains_passwords()
     {
         const QByteArray passwords[] = {"mysql-Passw0rd-7f3a", "svn-Passw0rd-91c2"};
         const auto exportPlaybooks = [this] {
@@ -87,7 +87,7 @@ private slots:
                  runWithoutAnsible.err.constData());
     }
 
-    void invalid_calls_write_nothing()
+    void invalid_ansible_command_writes_no_files()
     {
         test::samplePlanWithHomes(m_folder.path()); // The product pack of this plan does not exist.
         const CliRun runWithoutPack = runCliCommand(

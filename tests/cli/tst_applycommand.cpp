@@ -34,7 +34,7 @@ private slots:
         qputenv("DAS_SETUP_MYSQL_PASSWORD", "db-secret");
         qputenv("DAS_SETUP_SVN_PASSWORD", "svn-secret");
         m_plan = test::samplePlanWithHomes(m_folder->path());
-        m_filesAtTestStart = test::snapshotTree(homesFolder());
+        m_filesAtTestStart = test::snapshotTree(installationsFolder());
     }
 
     void cleanup()
@@ -52,13 +52,13 @@ private slots:
         QCOMPARE(runCliCommand({u"diff"_s, planFile()}).exitCode, int(ExitDone));
     }
 
-    void local_folders_are_used_in_place_of_the_folders_on_the_hosts()
+    void local_deploy_uses_the_local_folder_of_each_node()
     {
         for (NodePlan &node : m_plan.nodes)
             node.localFolder = std::exchange(node.home, u"/opt/on-the-host/"_s + node.id);
         QVERIFY(writeFile(planFile(), planToJson(m_plan), kPublicFileMode));
         QCOMPARE(runCliCommand({u"deploy"_s, planFile(), u"--local"_s}).exitCode, int(ExitDone));
-        QVERIFY(test::snapshotTree(homesFolder()) != m_filesAtTestStart);
+        QVERIFY(test::snapshotTree(installationsFolder()) != m_filesAtTestStart);
         QCOMPARE(runCliCommand({u"diff"_s, planFile()}).exitCode, int(ExitDone));
         QCOMPARE(runCliCommand({u"undo"_s, planFile(), u"--local"_s}).exitCode, int(ExitDone));
         QCOMPARE(runCliCommand({u"diff"_s, planFile()}).exitCode, int(ExitIssuesFound));
@@ -67,12 +67,13 @@ private slots:
     void second_apply_changes_nothing()
     {
         QCOMPARE(runApply().exitCode, int(ExitDone));
-        const test::FolderSnapshot afterFirstApply = test::snapshotTree(homesFolder());
+        const test::FolderSnapshot filesAfterFirstApply = test::snapshotTree(installationsFolder());
         const CliRun secondRun = runApply();
         QCOMPARE(secondRun.exitCode, int(ExitDone));
         QVERIFY(secondRun.out.isEmpty());
-        QCOMPARE(test::firstDifference(test::snapshotTree(homesFolder()), afterFirstApply),
-                 QString());
+        QCOMPARE(
+            test::firstDifference(test::snapshotTree(installationsFolder()), filesAfterFirstApply),
+            QString());
         QCOMPARE(backupFolders(u"receiver1"_s).size(), 1);
     }
 
@@ -119,18 +120,20 @@ private slots:
         QVERIFY_OK(writeFile(planFile(), planToJson(m_plan), kPublicFileMode));
         const CliRun run = runApply();
         QVERIFY(run.exitCode == ExitUsage || run.exitCode == ExitFailure);
-        QCOMPARE(test::firstDifference(test::snapshotTree(homesFolder()), m_filesAtTestStart),
-                 QString());
+        QCOMPARE(
+            test::firstDifference(test::snapshotTree(installationsFolder()), m_filesAtTestStart),
+            QString());
     }
 
-    void restore_recovers_bytes_modes_and_times()
+    void restore_recovers_file_contents_permissions_and_timestamps()
     {
         QCOMPARE(runApply().exitCode, int(ExitDone));
         const CliRun run = runRestore({});
         QVERIFY2(run.exitCode == ExitDone, run.err.constData());
         QVERIFY(run.out.contains(home(u"receiver1"_s).toUtf8() + "/repository/conf/carbon.xml\n"));
-        QCOMPARE(test::firstDifference(test::snapshotTree(homesFolder()), m_filesAtTestStart),
-                 QString());
+        QCOMPARE(
+            test::firstDifference(test::snapshotTree(installationsFolder()), m_filesAtTestStart),
+            QString());
         const CliRun secondRun = runRestore({});
         QCOMPARE(secondRun.exitCode, int(ExitDone));
         QVERIFY(secondRun.err.contains("Nothing to restore"));
@@ -142,51 +145,53 @@ private slots:
         const QString carbonXmlPath = home(u"analyzer1"_s) + u"/repository/conf/carbon.xml"_s;
         const QByteArray editedContent = readFile(carbonXmlPath).value() + "<!-- by hand -->\n";
         QVERIFY_OK(writeFile(carbonXmlPath, editedContent, kPublicFileMode));
-        const test::FolderSnapshot snapshotBefore = test::snapshotTree(homesFolder());
+        const test::FolderSnapshot snapshotBefore = test::snapshotTree(installationsFolder());
 
         const CliRun refusedRun = runRestore({});
         QCOMPARE(refusedRun.exitCode, int(ExitIssuesFound));
         QVERIFY2(refusedRun.out.contains("-<!-- by hand -->"), refusedRun.out.constData());
         QVERIFY(!refusedRun.out.contains("secret"));
-        QCOMPARE(test::firstDifference(test::snapshotTree(homesFolder()), snapshotBefore),
+        QCOMPARE(test::firstDifference(test::snapshotTree(installationsFolder()), snapshotBefore),
                  QString());
 
         QCOMPARE(runRestore({u"--force"_s}).exitCode, int(ExitDone));
-        QCOMPARE(test::firstDifference(test::snapshotTree(homesFolder()), m_filesAtTestStart),
-                 QString());
-        const QString keptCopyPath =
+        QCOMPARE(
+            test::firstDifference(test::snapshotTree(installationsFolder()), m_filesAtTestStart),
+            QString());
+        const QString editedFileBackupPath =
             backupFolders(u"analyzer1"_s).first() + u"/written/repository/conf/carbon.xml"_s;
-        QCOMPARE(readFile(keptCopyPath).value_or(QByteArray()), editedContent);
+        QCOMPARE(readFile(editedFileBackupPath).value_or(QByteArray()), editedContent);
     }
 
     void applying_a_changed_plan_gives_the_same_files_as_a_first_deployment()
     {
-        const QByteArray firstPlan = readFile(planFile()).value();
+        const QByteArray firstPlanJson = readFile(planFile()).value();
         m_plan.deploymentSync.kind = DeploymentSyncKind::None;
         m_plan.cluster.domain = u"another.domain"_s;
-        const QByteArray secondPlan = planToJson(m_plan);
+        const QByteArray secondPlanJson = planToJson(m_plan);
         const auto applyAndSnapshot = [this](const QByteArray &plan) {
             if (!writeFile(planFile(), plan, kPublicFileMode) || runApply().exitCode != ExitDone)
                 return test::FolderSnapshot();
-            return test::withoutModificationTimes(test::snapshotTree(homesFolder()));
+            return test::withoutModificationTimes(test::snapshotTree(installationsFolder()));
         };
-        const test::FolderSnapshot secondPlanSnapshot = applyAndSnapshot(secondPlan);
+        const test::FolderSnapshot secondPlanSnapshot = applyAndSnapshot(secondPlanJson);
         QCOMPARE(runRestore({}).exitCode, int(ExitDone));
         QVERIFY(!secondPlanSnapshot.isEmpty());
-        const test::FolderSnapshot firstPlanSnapshot = applyAndSnapshot(firstPlan);
+        const test::FolderSnapshot firstPlanSnapshot = applyAndSnapshot(firstPlanJson);
         QVERIFY(!test::firstDifference(firstPlanSnapshot, secondPlanSnapshot).isEmpty());
-        QCOMPARE(test::firstDifference(applyAndSnapshot(secondPlan), secondPlanSnapshot),
+        QCOMPARE(test::firstDifference(applyAndSnapshot(secondPlanJson), secondPlanSnapshot),
                  QString());
         QCOMPARE(runCliCommand({u"diff"_s, planFile()}).exitCode, int(ExitDone));
         // Each restore undoes one deployment, and the last one restores the original files.
         QCOMPARE(runRestore({}).exitCode, int(ExitDone));
-        QCOMPARE(
-            test::firstDifference(test::withoutModificationTimes(test::snapshotTree(homesFolder())),
-                                  firstPlanSnapshot),
-            QString());
-        QCOMPARE(runRestore({}).exitCode, int(ExitDone));
-        QCOMPARE(test::firstDifference(test::snapshotTree(homesFolder()), m_filesAtTestStart),
+        QCOMPARE(test::firstDifference(
+                     test::withoutModificationTimes(test::snapshotTree(installationsFolder())),
+                     firstPlanSnapshot),
                  QString());
+        QCOMPARE(runRestore({}).exitCode, int(ExitDone));
+        QCOMPARE(
+            test::firstDifference(test::snapshotTree(installationsFolder()), m_filesAtTestStart),
+            QString());
     }
 
     void manual_edit_survives_later_deployments()
@@ -203,10 +208,10 @@ private slots:
         }
     }
 
-    void each_node_is_changed_based_on_its_own_existing_files()
+    void changes_are_computed_from_each_nodes_own_files()
     {
-        const QString axis2 = u"/repository/conf/axis2/axis2.xml"_s;
-        const QString editedFile = home(u"indexer2"_s) + axis2;
+        const QString axis2XmlPath = u"/repository/conf/axis2/axis2.xml"_s;
+        const QString editedFile = home(u"indexer2"_s) + axis2XmlPath;
         QVERIFY_OK(writeFile(editedFile, readFile(editedFile).value() + "<!-- by hand -->",
                              kPublicFileMode));
         // This node differs only by an additional file in its datasources folder.
@@ -217,7 +222,7 @@ private slots:
         QCOMPARE(run.exitCode, int(ExitDone));
         QCOMPARE(run.err.count("old-datasources.xml"), 1);
         for (const NodePlan &node : std::as_const(m_plan.nodes))
-            QCOMPARE(readFile(node.home + axis2).value().contains("by hand"),
+            QCOMPARE(readFile(node.home + axis2XmlPath).value().contains("by hand"),
                      node.id == u"indexer2"_s);
     }
 
@@ -246,37 +251,37 @@ private slots:
         const QByteArray planWithoutVault = readFile(planFile()).value();
         QCOMPARE(runApply().exitCode, int(ExitDone));
         const test::FolderSnapshot snapshotWithoutVault =
-            test::withoutModificationTimes(test::snapshotTree(homesFolder()));
+            test::withoutModificationTimes(test::snapshotTree(installationsFolder()));
         m_plan.cluster.usesSecureVault = true;
         QVERIFY_OK(writeFile(planFile(), planToJson(m_plan), kPublicFileMode));
         QCOMPARE(runApply().exitCode, int(ExitDone));
         QVERIFY(!test::firstDifference(
-                     test::withoutModificationTimes(test::snapshotTree(homesFolder())),
+                     test::withoutModificationTimes(test::snapshotTree(installationsFolder())),
                      snapshotWithoutVault)
                      .isEmpty());
         QVERIFY_OK(writeFile(planFile(), planWithoutVault, kPublicFileMode));
         const CliRun run = runApply();
         QVERIFY2(run.exitCode == ExitDone, run.err.constData());
-        QCOMPARE(
-            test::firstDifference(test::withoutModificationTimes(test::snapshotTree(homesFolder())),
-                                  snapshotWithoutVault),
-            QString());
+        QCOMPARE(test::firstDifference(
+                     test::withoutModificationTimes(test::snapshotTree(installationsFolder())),
+                     snapshotWithoutVault),
+                 QString());
     }
 
     void no_node_is_restored_if_one_backup_is_damaged()
     {
         QCOMPARE(runApply().exitCode, int(ExitDone));
-        const test::FolderSnapshot snapshotBefore = test::snapshotTree(homesFolder());
+        const test::FolderSnapshot snapshotBefore = test::snapshotTree(installationsFolder());
         const QString backupCopy =
             backupFolders(u"dashboard"_s).first() + u"/files/repository/conf/carbon.xml"_s;
         QVERIFY_OK(writeFile(backupCopy, {}, kPublicFileMode));
         const CliRun run = runRestore({});
         QCOMPARE(run.exitCode, int(ExitFailure));
         QVERIFY2(run.err.contains(backupCopy.toUtf8() + ": is damaged"), run.err.constData());
-        QCOMPARE(
-            test::firstDifference(test::withoutModificationTimes(test::snapshotTree(homesFolder())),
-                                  test::withoutModificationTimes(snapshotBefore)),
-            QString());
+        QCOMPARE(test::firstDifference(
+                     test::withoutModificationTimes(test::snapshotTree(installationsFolder())),
+                     test::withoutModificationTimes(snapshotBefore)),
+                 QString());
         QCOMPARE(runCliCommand({u"restore"_s, home(u"receiver1"_s)}).exitCode, int(ExitDone));
     }
 
@@ -295,7 +300,7 @@ private slots:
         QVERIFY(backups[1][u"files"_s].toArray().contains(u"repository/conf/carbon.xml"_s));
     }
 
-    void backups_are_as_private_as_the_originals()
+    void backups_keep_restrictive_file_permissions()
     {
         const QString datasources =
             home(u"receiver1"_s) + u"/repository/conf/datasources/master-datasources.xml"_s;
@@ -346,7 +351,7 @@ private slots:
                  int(ExitDone)); // The backup of the last deployment remains.
     }
 
-    void files_with_passwords_are_private_until_restore()
+    void password_files_get_mode_0600_and_restore_reverts_it()
     {
         const auto fileMode = [this](const QString &path) {
             struct stat status {};
@@ -384,20 +389,22 @@ private slots:
         const CliRun run = runApply();
         QCOMPARE(run.exitCode, int(ExitFailure));
         QVERIFY2(run.err.contains("another das-setup"), run.err.constData());
-        QCOMPARE(test::firstDifference(test::snapshotTree(homesFolder()), m_filesAtTestStart),
-                 QString());
+        QCOMPARE(
+            test::firstDifference(test::snapshotTree(installationsFolder()), m_filesAtTestStart),
+            QString());
     }
 
-    void running_server_needs_confirmation()
+    void changing_a_running_server_requires_the_yes_option()
     {
         const test::StandInServer server(home(u"analyzer2"_s));
-        m_filesAtTestStart = test::snapshotTree(homesFolder());
+        m_filesAtTestStart = test::snapshotTree(installationsFolder());
         const CliRun refusedRun = runApply();
         QCOMPARE(refusedRun.exitCode, int(ExitUsage));
         QVERIFY2(refusedRun.err.contains("running server") && refusedRun.err.contains("--yes"),
                  refusedRun.err.constData());
-        QCOMPARE(test::firstDifference(test::snapshotTree(homesFolder()), m_filesAtTestStart),
-                 QString());
+        QCOMPARE(
+            test::firstDifference(test::snapshotTree(installationsFolder()), m_filesAtTestStart),
+            QString());
         QCOMPARE(runCliCommand({u"apply"_s, planFile(), u"--yes"_s}).exitCode, int(ExitDone));
         // The installation folder is up to date now, so there is nothing to confirm.
         QCOMPARE(runApply().exitCode, int(ExitDone));
@@ -418,22 +425,22 @@ private slots:
         m_plan.cluster.domain = u"another.domain"_s;
         QVERIFY_OK(writeFile(planFile(), planToJson(m_plan), kPublicFileMode));
         QCOMPARE(runApply().exitCode, int(ExitDone));
-        const QString axis2 = home(u"indexer1"_s) + u"/repository/conf/axis2/axis2.xml"_s;
-        QVERIFY_OK(
-            writeFile(axis2, readFile(axis2).value() + "<!-- by hand -->\n", kPublicFileMode));
+        const QString axis2XmlPath = home(u"indexer1"_s) + u"/repository/conf/axis2/axis2.xml"_s;
+        QVERIFY_OK(writeFile(axis2XmlPath, readFile(axis2XmlPath).value() + "<!-- by hand -->\n",
+                             kPublicFileMode));
         const CliRun runAfterEdit = runCliCommand(
             {u"diff"_s, planFile(), u"--sides"_s, u"--node"_s, u"indexer1"_s, u"--json"_s});
         QCOMPARE(runAfterEdit.exitCode, int(ExitIssuesFound));
-        QStringList comparedVersionPairs;
+        QStringList diffFromToLabels;
         QString diffs;
         for (const QJsonValue &value : QJsonDocument::fromJson(runAfterEdit.out).array()) {
             if (!value[u"path"_s].toString().endsWith(u"axis2.xml"_s))
                 continue;
-            comparedVersionPairs.append(value[u"from"_s].toString() + u" to "_s +
-                                        value[u"to"_s].toString());
+            diffFromToLabels.append(value[u"from"_s].toString() + u" to "_s +
+                                    value[u"to"_s].toString());
             diffs += value[u"diff"_s].toString();
         }
-        QCOMPARE(comparedVersionPairs, QStringList({u"stock to written"_s, u"written to now"_s}));
+        QCOMPARE(diffFromToLabels, QStringList({u"stock to written"_s, u"written to now"_s}));
         QVERIFY(diffs.contains(u"+<!-- by hand -->"_s));
         QVERIFY(diffs.contains(u"another.domain"_s));
         // The value from the first deployment appears in none of the diffs.
@@ -462,8 +469,8 @@ private slots:
 
 private:
     QString path(const QString &name) const { return m_folder->filePath(name); }
-    QString homesFolder() const { return path(u"homes"_s); }
-    QString home(const QString &node) const { return homesFolder() + u'/' + node; }
+    QString installationsFolder() const { return path(u"homes"_s); }
+    QString home(const QString &node) const { return installationsFolder() + u'/' + node; }
     QString planFile() const { return test::samplePlanPath(m_folder->path()); }
     CliRun runApply() const { return runCliCommand({u"apply"_s, planFile()}); }
 

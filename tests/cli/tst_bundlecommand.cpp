@@ -112,7 +112,7 @@ private slots:
                  int(ExitDone));
     }
 
-    void second_run_gives_the_same_bytes()
+    void repeated_bundle_command_writes_identical_files()
     {
         const QString plan = writeSample();
         QCOMPARE(runCliCommand({u"bundle"_s, plan, u"--out"_s, path(u"one"_s)}).exitCode,
@@ -155,11 +155,11 @@ private slots:
         QVERIFY(!(run.out + run.err).contains("-secret"));
         for (const QByteArray &bytes : snapshotTree(path(u"out/cluster"_s)))
             QVERIFY(!bytes.contains("-secret"));
-        QProcess unzipListing;
-        unzipListing.start(u"unzip"_s, {u"-Z1"_s, path(u"out/receiver1.zip"_s)});
-        QVERIFY(unzipListing.waitForFinished());
+        QProcess unzipProcess;
+        unzipProcess.start(u"unzip"_s, {u"-Z1"_s, path(u"out/receiver1.zip"_s)});
+        QVERIFY(unzipProcess.waitForFinished());
         QStringList filesWithPassword;
-        for (const QByteArray &entry : unzipListing.readAllStandardOutput().trimmed().split('\n')) {
+        for (const QByteArray &entry : unzipProcess.readAllStandardOutput().trimmed().split('\n')) {
             if (readZipEntry(path(u"out/receiver1.zip"_s), QString::fromUtf8(entry))
                     .replace("--with-secrets", "")
                     .contains("-secret"))
@@ -311,7 +311,7 @@ private slots:
         QVERIFY(!QFileInfo::exists(path(u"out"_s)));
     }
 
-    void previously_used_product_pack_causes_warnings()
+    void product_pack_with_leftover_files_causes_warnings()
     {
         QVERIFY(!writeSample().isEmpty());
         QVERIFY(unzip(path(u"wso2das-3.0.0-sample.zip"_s), path(u"pack"_s)));
@@ -344,18 +344,18 @@ private slots:
         // If the folder of the product pack is also a node's installation folder, the warning about
         // its leftover files names that node.
         plan.nodes[1].home = root;
-        const QString planFileWithHome = savePlan(plan);
-        const QByteArray homeWarning =
+        const QString planFileWithInstallation = savePlan(plan);
+        const QByteArray installationFolderWarning =
             "warning  pack.datasources  nodes/1/home  The installation folder of node2: "
             "the server also loads old-datasources.xml";
-        const QByteArray checkOutput = runCliCommand({u"check"_s, planFileWithHome}).out;
-        QVERIFY2(checkOutput.contains(homeWarning), checkOutput.constData());
-        const CliRun nodeDiff =
-            runCliCommand({u"diff"_s, u"--node"_s, u"node2"_s, planFileWithHome});
-        QVERIFY2(nodeDiff.err.contains(homeWarning), nodeDiff.err.constData());
-        QVERIFY2(!nodeDiff.err.contains("  source  "), nodeDiff.err.constData());
-        QVERIFY(!runCliCommand({u"bundle"_s, planFileWithHome, u"--out"_s, path(u"out"_s)})
-                     .err.contains(homeWarning));
+        const QByteArray checkOutput = runCliCommand({u"check"_s, planFileWithInstallation}).out;
+        QVERIFY2(checkOutput.contains(installationFolderWarning), checkOutput.constData());
+        const CliRun nodeDiffRun =
+            runCliCommand({u"diff"_s, u"--node"_s, u"node2"_s, planFileWithInstallation});
+        QVERIFY2(nodeDiffRun.err.contains(installationFolderWarning), nodeDiffRun.err.constData());
+        QVERIFY2(!nodeDiffRun.err.contains("  source  "), nodeDiffRun.err.constData());
+        QVERIFY(!runCliCommand({u"bundle"_s, planFileWithInstallation, u"--out"_s, path(u"out"_s)})
+                     .err.contains(installationFolderWarning));
     }
 
     void check_reports_an_unusable_pack()

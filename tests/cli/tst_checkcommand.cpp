@@ -192,20 +192,20 @@ void TestCheckCommand::missing_pack_is_a_warning()
 {
     QCOMPARE(run({u"sample"_s, u"--out"_s, m_folder.path()}).exitCode, int(ExitDone));
     const QString plan = m_folder.filePath(u"sample.dasplan"_s);
-    const Run withPack = run({u"check"_s, plan});
-    QVERIFY(!withPack.out.contains("source.missing"));
-    QVERIFY(withPack.err.endsWith("Next: das-setup test " + plan.toUtf8() + '\n'));
+    const Run runWithPack = run({u"check"_s, plan});
+    QVERIFY(!runWithPack.out.contains("source.missing"));
+    QVERIFY(runWithPack.err.endsWith("Next: das-setup test " + plan.toUtf8() + '\n'));
     QVERIFY(QFile::remove(m_folder.filePath(u"wso2das-3.0.0-sample.zip"_s)));
-    const Run withoutPack = run({u"check"_s, plan});
-    QVERIFY2(withoutPack.out.startsWith("warning  source.missing  source  "),
-             withoutPack.out.constData());
-    QVERIFY(!withoutPack.err.contains("Next:"));
+    const Run runWithoutPack = run({u"check"_s, plan});
+    QVERIFY2(runWithoutPack.out.startsWith("warning  source.missing  source  "),
+             runWithoutPack.out.constData());
+    QVERIFY(!runWithoutPack.err.contains("Next:"));
 }
 
 void TestCheckCommand::mistyped_keys_in_the_plan_file_are_reported()
 {
-    const auto checkPlanWithReplacement = [this](const QByteArray &text,
-                                                 const QByteArray &replacement) {
+    const auto checkOutputAfterEditingPlan = [this](const QByteArray &text,
+                                                    const QByteArray &replacement) {
         const QString path = m_folder.filePath(u"mistyped.dasplan"_s);
         QByteArray json = planToJson(samplePlan(Pattern::MinimumHa, u"wso2das-3.1.0"_s));
         if (!writeFile(path, json.replace(text, replacement), kPublicFileMode))
@@ -213,31 +213,33 @@ void TestCheckCommand::mistyped_keys_in_the_plan_file_are_reported()
         const Run result = run({u"check"_s, path});
         return QByteArray(result.out + result.err);
     };
-    QVERIFY(checkPlanWithReplacement(R"("host":)", R"("hostname":)")
+    QVERIFY(checkOutputAfterEditingPlan(R"("host":)", R"("hostname":)")
                 .contains(R"(connections/main/hostname: unknown key. Did you mean "host"?)"));
     QVERIFY(
-        checkPlanWithReplacement(R"("portOffset":)", R"("heapsize": "4g", "portOffset":)")
+        checkOutputAfterEditingPlan(R"("portOffset":)", R"("heapsize": "4g", "portOffset":)")
             .contains(
                 R"(nodes/1/heapsize  The unknown key "heapsize" is ignored. Did you mean "heapSize"?)"));
-    QVERIFY(checkPlanWithReplacement(R"("port": 4000,)", "").contains("nodes/0/port: is missing"));
+    QVERIFY(
+        checkOutputAfterEditingPlan(R"("port": 4000,)", "").contains("nodes/0/port: is missing"));
 }
 
 void TestCheckCommand::explain_command_describes_every_validation_rule()
 {
-    const Run listRun = run({u"explain"_s});
-    QCOMPARE(listRun.exitCode, int(ExitDone));
-    QVERIFY(listRun.out.contains("\ncluster.receiver.too-many\tevent processing, two receivers\n"));
-    const Run singleRuleRun = run({u"explain"_s, u"cluster.receiver.too-many"_s});
-    QCOMPARE(singleRuleRun.exitCode, int(ExitDone));
-    QVERIFY2(singleRuleRun.out.startsWith(
+    const Run listAllRulesRun = run({u"explain"_s});
+    QCOMPARE(listAllRulesRun.exitCode, int(ExitDone));
+    QVERIFY(listAllRulesRun.out.contains(
+        "\ncluster.receiver.too-many\tevent processing, two receivers\n"));
+    const Run explainOneRuleRun = run({u"explain"_s, u"cluster.receiver.too-many"_s});
+    QCOMPARE(explainOneRuleRun.exitCode, int(ExitDone));
+    QVERIFY2(explainOneRuleRun.out.startsWith(
                  "Two receivers\n\nThe high availability (HA) mode has one active"),
-             singleRuleRun.out.constData());
-    QVERIFY(singleRuleRun.out.contains("\nRead: "));
+             explainOneRuleRun.out.constData());
+    QVERIFY(explainOneRuleRun.out.contains("\nRead: "));
     const Run json = run({u"explain"_s, u"--json"_s});
-    QCOMPARE(QJsonDocument::fromJson(json.out).array().size(), listRun.out.count('\n'));
-    const Run unknownRuleRun = run({u"explain"_s, u"receiver"_s});
-    QCOMPARE(unknownRuleRun.exitCode, int(ExitUsage));
-    QVERIFY(unknownRuleRun.err.contains("das-setup explain"));
+    QCOMPARE(QJsonDocument::fromJson(json.out).array().size(), listAllRulesRun.out.count('\n'));
+    const Run explainUnknownRuleRun = run({u"explain"_s, u"receiver"_s});
+    QCOMPARE(explainUnknownRuleRun.exitCode, int(ExitUsage));
+    QVERIFY(explainUnknownRuleRun.err.contains("das-setup explain"));
 }
 
 QTEST_GUILESS_MAIN(TestCheckCommand)

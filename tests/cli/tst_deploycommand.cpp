@@ -85,7 +85,7 @@ class TestDeployCommand : public QObject {
 
     /// Deploys, makes receiver2 unreachable at the step that matches `pattern`, verifies the
     /// failure, and makes the host reachable again.
-    void deployAndLoseHostAt(const QByteArray &pattern) const
+    void deployWithHostOutageAt(const QByteArray &pattern) const
     {
         createFile(u"lose"_s, pattern + '\n');
         const test::CliRun failedRun = run(u"deploy"_s);
@@ -98,7 +98,7 @@ class TestDeployCommand : public QObject {
 
     /// Makes the simulated server of receiver1 misbehave during its next `count` starts. `fault`
     /// selects the misbehaviour; see StandInJava::injectServerFailure().
-    void injectFaultIntoNextStarts(const QString &fault, int count) const
+    void simulateServerStartupFault(const QString &fault, int count) const
     {
         QVERIFY_OK(writeFile(m_plan.nodes[0].home + u'/' + fault, QByteArray::number(count),
                              kPublicFileMode));
@@ -170,7 +170,7 @@ private slots:
                  (checkRun.out + checkRun.err).constData());
     }
 
-    void queued_host_check_gets_the_current_time()
+    void queued_host_check_is_sent_a_fresh_timestamp()
     {
         const test::FakeNodes nodes;
         DeploymentInput deploymentInput{m_plan, {}, {}, profileById(m_plan.product)};
@@ -187,10 +187,12 @@ private slots:
         // This callback blocks the deployment until the clock has advanced by a second. Host checks
         // that start afterwards must then be given a later --time argument than the first one.
         const auto waitForNextClockSecond = [&] {
-            const qint64 firstTime = timeArgumentSentToNode(deploymentInput.plan.nodes.first());
-            const bool hasTimePassed = QTest::qWaitFor(
-                [firstTime] { return QDateTime::currentSecsSinceEpoch() > firstTime; });
-            return hasTimePassed ? StopRequest::None : StopRequest::Now;
+            const qint64 firstNodeTimestamp =
+                timeArgumentSentToNode(deploymentInput.plan.nodes.first());
+            const bool hasClockAdvanced = QTest::qWaitFor([firstNodeTimestamp] {
+                return QDateTime::currentSecsSinceEpoch() > firstNodeTimestamp;
+            });
+            return hasClockAdvanced ? StopRequest::None : StopRequest::Now;
         };
         QVERIFY_OK(deploy(deploymentInput,
                           {.kind = DeploymentKind::Check, .stopRequest = waitForNextClockSecond}));
@@ -209,20 +211,20 @@ private slots:
     void host_lost_before_installation_leaves_both_nodes_unchanged()
     {
         QFETCH(QByteArray, pattern);
-        deployAndLoseHostAt(pattern);
+        deployWithHostOutageAt(pattern);
         QVERIFY(!hasDatabaseUser(0, "first") && !hasDatabaseUser(1, "first"));
         QCOMPARE(m_fakeJava.runningServerCount(), 0);
     }
 
     void first_node_keeps_running_if_the_second_host_is_lost_at_server_start()
     {
-        deployAndLoseHostAt("node.sh\" start --");
+        deployWithHostOutageAt("node.sh\" start --");
         QCOMPARE(m_fakeJava.startedServerFolders(), QStringList{m_plan.nodes[0].home});
     }
 
-    void deployment_fails_if_a_host_is_lost_while_unlocking()
+    void deployment_fails_if_a_host_disconnects_during_lock_release()
     {
-        deployAndLoseHostAt("node.sh\" unlock --");
+        deployWithHostOutageAt("node.sh\" unlock --");
         QCOMPARE(m_fakeJava.runningServerCount(), 2);
     }
 
@@ -257,12 +259,12 @@ private slots:
     {
         QFETCH(QByteArray, pattern);
         m_plan.connection().user = u"second"_s;
-        deployAndLoseHostAt(pattern);
+        deployWithHostOutageAt(pattern);
         QVERIFY(hasDatabaseUser(0, "first") && hasDatabaseUser(1, "first"));
         QCOMPARE(m_fakeJava.startStopHistory().size(), 2);
     }
 
-    void lock_of_another_computer_is_taken_only_with_take_over()
+    void foreign_deployment_lock_requires_the_take_over_option()
     {
         QVERIFY(QDir(m_folder.filePath(u"data/das-setup/runs"_s)).removeRecursively());
         const test::CliRun refusedRun =
@@ -314,7 +316,7 @@ private slots:
 
     void indexer_that_drops_out_of_the_indexer_group_is_restarted()
     {
-        injectFaultIntoNextStarts(u"dropouts"_s, 1);
+        simulateServerStartupFault(u"dropouts"_s, 1);
         const test::CliRun successfulRun = deployWithDatabaseUser(u"fourth"_s);
         QVERIFY2(successfulRun.exitCode == ExitDone &&
                      successfulRun.out.contains("dropped out of the group"),
@@ -324,7 +326,7 @@ private slots:
 
     void indexer_that_never_rejoins_is_reported_and_keeps_its_new_files()
     {
-        injectFaultIntoNextStarts(u"dropouts"_s, 9);
+        simulateServerStartupFault(u"dropouts"_s, 9);
         const test::CliRun failedRun = deployWithDatabaseUser(u"fifth"_s);
         QVERIFY2(failedRun.exitCode == ExitIssuesFound &&
                      failedRun.out.contains("failed      receiver1  It is still not in the group"),
@@ -335,16 +337,16 @@ private slots:
 
     void resumed_deployment_restarts_the_indexer_again()
     {
-        injectFaultIntoNextStarts(u"dropouts"_s, 0);
+        simulateServerStartupFault(u"dropouts"_s, 0);
         const test::CliRun successfulRun = deployWithDatabaseUser(u"fifth"_s);
         QVERIFY2(successfulRun.exitCode == ExitDone,
                  (successfulRun.out + successfulRun.err).constData());
         QCOMPARE(m_firstNodeStartCount, 1);
     }
 
-    void node_keeps_its_new_files_if_the_cluster_blocks_its_start()
+    void node_is_not_rolled_back_if_it_awaits_a_cluster_leader()
     {
-        injectFaultIntoNextStarts(u"leaderless-starts"_s, 1);
+        simulateServerStartupFault(u"leaderless-starts"_s, 1);
         const QByteArray settings = readFile(m_folder.filePath(u"settings.yml"_s)).value();
         createFile(u"settings.yml"_s,
                    QByteArray(settings).replace("das_timeout: 60", "das_timeout: 30"));
