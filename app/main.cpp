@@ -116,7 +116,7 @@ int main(int argc, char *argv[])
     QApplication::setApplicationDisplayName(u"DAS Setup"_s);
     QApplication::setApplicationVersion(QStringLiteral(DAS_SETUP_VERSION));
     QApplication::setDesktopFileName(u"das-setup-wizard"_s);
-    das::applyDesktopLook();
+    das::applyStyleAndPalette();
     das::applySavedLanguage();
 
     const das::Command command = das::wizardCommand();

@@ -15,7 +15,7 @@ void runAnsible(CommandContext &context)
     if (const Result<> deployable = checkAnsibleSupport(work->plan); !deployable)
         return context.reportError(ExitUsage, deployable.error());
     const std::optional<PackInspectionResults> packs =
-        inspectNodeSources(bundleSources(*work), *work, context);
+        inspectNodeSources(nodeSourcesForBundles(*work), *work, context);
     if (!packs || !fetchMissingJars(*work, context))
         return;
     printPackWarnings(*work, *packs, context);

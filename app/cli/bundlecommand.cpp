@@ -21,10 +21,10 @@ void runBundle(CommandContext &context)
         return;
     const bool wantsFullBundles = context.hasFlag(u"--full"_s);
     if (const Result<> packIsZipResult =
-            wantsFullBundles ? checkSourceIsNotFolder(work->source) : Result<>();
+            wantsFullBundles ? checkPackIsNotFolder(work->source) : Result<>();
         !packIsZipResult)
         return context.reportError(ExitUsage, packIsZipResult.error());
-    const QList<NodeSource> nodeSources = bundleSources(*work);
+    const QList<NodeSource> nodeSources = nodeSourcesForBundles(*work);
     if (!loadPlanSecrets(*work, allNodesHavePasswords(nodeSources, *work->profile), context))
         return;
     const std::optional<PackInspectionResults> packs =

@@ -55,7 +55,7 @@ void printSqlForAdministrators(const DeploymentInput &work, const CommandContext
                 .arg(connection.type->title, connection.host, file,
                      createDatabasesCommand(planForDatabaseServer, file).trimmed()));
         context.printMessage(Text::tr("To create the tables as well, run %1 of `das-setup bundle`")
-                                 .arg(kDatabasesScript));
+                                 .arg(kDatabaseScriptFileName));
         context.printMultilineText(createDatabasesSql(*work.profile, planForDatabaseServer));
     }
 }

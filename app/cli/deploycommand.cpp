@@ -121,8 +121,8 @@ bool confirmFolderMoves(const DeploymentReview &review, CommandContext &context)
 bool confirmChanges(const DeploymentReview &review, DeploymentKind kind, CommandContext &context)
 {
     const bool isUndo = kind == DeploymentKind::Undo;
-    if (!review.risks.isEmpty())
-        context.printMessage(review.risks);
+    if (!review.eventLossWarning.isEmpty())
+        context.printMessage(review.eventLossWarning);
     if (context.hasFlag(u"--yes"_s) || (!isUndo && review.removedNodeCount == 0))
         return true;
     for (const NodeProgress &node : review.nodes) {
@@ -205,7 +205,7 @@ void runDeployment(DeploymentKind kind, CommandContext &context)
     const std::optional<DeploymentInput> work = loadDeploymentInput(kind, context);
     if (!work)
         return;
-    const Result<SshAccess> access = plannedSshAccess(work->plan, context);
+    const Result<SshAccess> access = sshAccessFromPlan(work->plan, context);
     if (!access)
         return context.reportError(ExitUsage, access.error());
     const Interruption interruption;
@@ -280,7 +280,7 @@ QStringList foldersOfLastDeployment(const QStringList &folders)
     const Result<LocalDeployment> deployment = lastDeployment(folders);
     const auto exists = [](const QString &folder) { return QFileInfo(folder).isDir(); };
     if (!deployment || deployment->sets.isEmpty() || !std::ranges::all_of(folders, exists) ||
-        !interruptedHomes(folders).value_or(folders).isEmpty())
+        !foldersWithInterruptedDeployment(folders).value_or(folders).isEmpty())
         return folders;
     QStringList changedFolders = folders;
     changedFolders.removeIf([&deployment](const QString &folder) {

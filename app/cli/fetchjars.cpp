@@ -12,9 +12,9 @@ namespace {
 
 /// Returns the path of a manually downloaded jar that replaces `jar`. If there is none, fails with
 /// `downloadError` and the address of the download page.
-Result<QString> findManuallyDownloadedJar(const JarSource &jar, const Error &downloadError)
+Result<QString> findManuallyDownloadedJar(const JarDownloadInfo &jar, const Error &downloadError)
 {
-    const JarSource replacement = jarForManualDownload(jar);
+    const JarDownloadInfo replacement = jarForManualDownload(jar);
     if (replacement.mavenCoordinates.isEmpty()) {
         const QList<JarInfo> localJars = scanForJars({}).discoveredJars;
         const auto found = std::ranges::find(localJars, QString(replacement.name), &JarInfo::name);
@@ -28,7 +28,7 @@ Result<QString> findManuallyDownloadedJar(const JarSource &jar, const Error &dow
 Result<> downloadMissingJars(ClusterPlan &plan, const PackInspectionResults &packs,
                              const CommandContext &context)
 {
-    const QList<JarSource> jars = missingJars(plan, packs);
+    const QList<JarDownloadInfo> jars = missingJars(plan, packs);
     if (!std::ranges::all_of(jars, isJarDownloaded))
         context.printMessage(
             Text::tr("Downloading the missing jars with Maven. This can take a few minutes."));
@@ -68,7 +68,8 @@ bool fetchMissingJars(DeploymentInput &work, CommandContext &context)
     if (!context.hasFlag(u"--fetch-jars"_s))
         return true;
     const std::optional<PackInspectionResults> packs = inspectNodeSources(
-        work.source.isEmpty() ? currentNodeSources(work) : bundleSources(work), work, context);
+        work.source.isEmpty() ? currentNodeSources(work) : nodeSourcesForBundles(work), work,
+        context);
     if (!packs)
         return false;
     if (const Result<> downloadResult = downloadMissingJars(work.plan, *packs, context);

@@ -109,13 +109,13 @@ std::optional<ImportedCluster> importOverSsh(const QStringList &addresses, const
 
 std::optional<ImportedCluster> importFromPaths(const QStringList &paths, CommandContext &context)
 {
-    const auto opened = openHomes(paths, context.text(u"--product"_s));
+    const auto opened = openInstallations(paths, context.text(u"--product"_s));
     if (!opened) {
-        context.reportError(opened.error().isPathRejected ? ExitUsage : ExitFailure,
+        context.reportError(opened.error().isInvalidInputPath ? ExitUsage : ExitFailure,
                             opened.error().error);
-        if (!opened.error().candidates.isEmpty())
+        if (!opened.error().candidateProductIds.isEmpty())
             context.printMessage(Text::tr("Choose the product: --product %1")
-                                     .arg(opened.error().candidates.join(u" | "_s)));
+                                     .arg(opened.error().candidateProductIds.join(u" | "_s)));
         return std::nullopt;
     }
     const Result<ImportedCluster> imported = importHomes(*opened);

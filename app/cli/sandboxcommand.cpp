@@ -70,7 +70,7 @@ Result<> waitForInterruption(Sandbox &sandbox, const Interruption &interruption,
                             plan, shellQuoted(shortSandboxPath(sandbox.secretsFile()))));
     context.streams.out.flush();
     while (!interruption.isStopRequested()) {
-        if (const Result<> running = sandbox.checkServers(); !running)
+        if (const Result<> running = sandbox.checkDatabaseAndSvnRunning(); !running)
             return running;
         QThread::msleep(100);
     }

@@ -245,7 +245,7 @@ bool loadPlanSecrets(DeploymentInput &work, bool arePasswordsOptional, CommandCo
 {
     QStringList requiredNames;
     QStringList optionalNames{kAdminPasswordName};
-    for (const QString &name : missingSecrets(work.plan, {})) {
+    for (const QString &name : missingRequiredPasswordNames(work.plan, {})) {
         const bool isOptional = arePasswordsOptional && !isGeneratedPassword(work.plan, name);
         if (name != kAdminPasswordName)
             (isOptional ? optionalNames : requiredNames).append(name);

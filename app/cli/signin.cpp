@@ -35,7 +35,7 @@ QList<CommandOption> signInOptions()
             secretsOption()};
 }
 
-Result<SshAccess> plannedSshAccess(const ClusterPlan &plan, const CommandContext &context)
+Result<SshAccess> sshAccessFromPlan(const ClusterPlan &plan, const CommandContext &context)
 {
     ClusterPlan planWithSshOverrides = plan;
     if (const QString user = context.text(u"--user"_s); !user.isEmpty())
@@ -44,7 +44,7 @@ Result<SshAccess> plannedSshAccess(const ClusterPlan &plan, const CommandContext
         planWithSshOverrides.ssh.owner = owner;
     return readSshPassword(planWithSshOverrides, context)
         .map([&planWithSshOverrides](const QString &password) {
-            SshAccess access = plannedSshAccess(planWithSshOverrides);
+            SshAccess access = sshAccessFromPlan(planWithSshOverrides);
             access.password = password;
             return access;
         });

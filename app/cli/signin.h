@@ -14,7 +14,7 @@ QList<CommandOption> signInOptions();
 
 /// Returns the plan's SSH settings, overridden by the command line options. Fails if the secrets
 /// file cannot be used.
-Result<SshAccess> plannedSshAccess(const ClusterPlan &plan, const CommandContext &context);
+Result<SshAccess> sshAccessFromPlan(const ClusterPlan &plan, const CommandContext &context);
 
 /// Returns the callbacks that ask on the terminal for passwords and whether to trust SSH host keys.
 /// The callbacks keep a reference to `context`, which must outlive them.

@@ -79,13 +79,13 @@ Result<MonitorOptions> readMonitorOptions(const ClusterPlan &plan, const Command
 {
     const QString file = context.text(u"--settings"_s);
     const Result<SshAccess> access =
-        plannedSshAccess(plan, context).and_then([&file](const SshAccess &planned) {
+        sshAccessFromPlan(plan, context).and_then([&file](const SshAccess &planned) {
             return withAnsibleSettings(planned, file);
         });
     Result<HostSettings> settings = readHostSettings(file);
     if (!access || !settings)
         return tl::unexpected(access ? settings.error() : access.error());
-    settings->areOnThisComputer = areNodesOnThisComputer(plan, *access);
+    settings->areNodesInstalledLocally = areNodesOnThisComputer(plan, *access);
     return MonitorOptions{*access, *settings, terminalSignInCallbacks(context)};
 }
 
@@ -207,7 +207,7 @@ void runStatus(CommandContext &context)
 /// folders. If it cannot, the command only reads log files.
 bool canInspectNodes(const DeploymentInput &work, const MonitorOptions &options)
 {
-    if (!options.settings.areOnThisComputer)
+    if (!options.settings.areNodesInstalledLocally)
         return options.access != SshAccess();
     return std::ranges::all_of(work.plan.nodes, [](const NodePlan &node) {
         return QFileInfo::exists(node.folderOnThisComputer() + u"/bin/version.txt"_s);

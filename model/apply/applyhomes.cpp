@@ -116,7 +116,7 @@ Result<> storeFileInBackup(BackupSet &backup, const FileToDeploy &file)
                       : copyFile(*targetPath, backup.contentBeforeDeploymentPath(fileRecord));
         !copyResult || fileRecord.after.isEmpty())
         return copyResult;
-    return createFileWithOwnerOf(isNewFile ? ownerReferenceFilePath(backup.home) : *targetPath,
+    return createFileWithOwnerOf(isNewFile ? fileToCopyOwnerFrom(backup.home) : *targetPath,
                                  modeWithGroupReadIfNeeded(*targetPath, file.mode),
                                  backup.contentAfterDeploymentPath(fileRecord),
                                  qUncompress(file.compressedContent));

@@ -128,7 +128,7 @@ QString backupFolder(const QString &home)
     return home + u"/das-setup-backup"_s;
 }
 
-QString ownerReferenceFilePath(const QString &home)
+QString fileToCopyOwnerFrom(const QString &home)
 {
     return home + u"/bin/version.txt"_s;
 }
@@ -204,7 +204,7 @@ Result<> markDeploymentFinished(const QList<BackupSet> &backups)
 
 Result<> writeMetadataFile(const BackupSet &backup, const QString &name, const QByteArray &text)
 {
-    return createFileWithOwnerOf(ownerReferenceFilePath(backup.home), kOwnerOnlyFileMode,
+    return createFileWithOwnerOf(fileToCopyOwnerFrom(backup.home), kOwnerOnlyFileMode,
                                  backup.folder() + u'/' + name, text);
 }
 

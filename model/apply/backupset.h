@@ -77,7 +77,7 @@ QString backupFolder(const QString &home);
 
 /// Returns the path of bin/version.txt. Every installation has this file, so new files copy their
 /// owner from it.
-QString ownerReferenceFilePath(const QString &home);
+QString fileToCopyOwnerFrom(const QString &home);
 
 /// Returns the backups of an installation folder, oldest first. Fails if one cannot be read.
 Result<QList<BackupSet>> listBackups(const QString &home);

@@ -104,7 +104,7 @@ Result<HomeLock> HomeLock::acquire(const QString &home)
     const QString ownLockFileName = lockFileNameForProcess(::getpid());
     Result<> lockResult = createFoldersWithOwner(lockFolder, home, kPrivateFolderMode);
     if (lockResult)
-        lockResult = createFileWithOwnerOf(ownerReferenceFilePath(home), 0600,
+        lockResult = createFileWithOwnerOf(fileToCopyOwnerFrom(home), 0600,
                                            lockFolder + u'/' + ownLockFileName, {});
     if (lockResult)
         lockResult = checkFileOwnerMatchesFolder(home, lockFolder + u'/' + ownLockFileName);

@@ -61,10 +61,10 @@ Result<LocalDeployment> lastDeployment(const QStringList &homes)
     return latestDeployment;
 }
 
-Result<QList<RestoredFile>> filesToRestore(const BackupSet &backup)
+Result<QList<FileToRestore>> filesToRestore(const BackupSet &backup)
 {
     const FolderOwnerScope actAsFolderOwner({backup.home});
-    QList<RestoredFile> files;
+    QList<FileToRestore> files;
     for (const BackupFileRecord &file : backup.files) {
         const Result<QString> currentHash =
             resolveTargetPath(backup.home, file.path).and_then(hashOfFile);
@@ -78,7 +78,7 @@ Result<QList<RestoredFile>> filesToRestore(const BackupSet &backup)
     return files;
 }
 
-Result<FileChange> restoredFileChange(const QString &home, const RestoredFile &file)
+Result<FileChange> restoredFileChange(const QString &home, const FileToRestore &file)
 {
     const FolderOwnerScope actAsFolderOwner({home});
     const auto readIfPresent = [](const QString &hash, const QString &path) -> Result<QByteArray> {
@@ -100,7 +100,7 @@ Result<FileChange> restoredFileChange(const QString &home, const RestoredFile &f
 
 Result<QStringList> undoDeployment(const QList<BackupSet> &backups,
                                    EditedFilePolicy editedFilePolicy,
-                                   decltype(&restoreHomes) restoreFolders)
+                                   decltype(&restoreInstallationFolders) restoreFolders)
 {
     QStringList homes;
     for (const BackupSet &backupSet : backups) {

@@ -22,7 +22,7 @@ struct LocalDeployment {
 Result<LocalDeployment> lastDeployment(const QStringList &homes);
 
 /// A file that changes when a backup is restored.
-struct RestoredFile {
+struct FileToRestore {
     /// Describes the change that the restore makes: `before` is the file's current hash, and
     /// `after` is the hash of the restored content.
     BackupFileRecord file;
@@ -32,23 +32,23 @@ struct RestoredFile {
     /// True if the file was edited after the deployment.
     bool isEdited = false;
 
-    bool operator==(const RestoredFile &) const = default;
+    bool operator==(const FileToRestore &) const = default;
 };
 
 /// Returns the files that restoring `backup` would change. Fails if a file cannot be read.
-Result<QList<RestoredFile>> filesToRestore(const BackupSet &backup);
+Result<QList<FileToRestore>> filesToRestore(const BackupSet &backup);
 
 /// Returns the current and the restored content of `file` for a preview. Fails if either cannot be
 /// read.
-Result<FileChange> restoredFileChange(const QString &home, const RestoredFile &file);
+Result<FileChange> restoredFileChange(const QString &home, const FileToRestore &file);
 
 /// Undoes a deployment by restoring its `backups`. Returns the restored installation folders.
 ///
 /// Fails without changing anything if a folder has been deployed to or restored since `backups`
 /// were read. With EditedFilePolicy::Refuse, it also fails if a user has edited a deployed file.
 /// The function `restoreFolders` is called to restore the folders.
-Result<QStringList> undoDeployment(const QList<BackupSet> &backups,
-                                   EditedFilePolicy editedFilePolicy,
-                                   decltype(&restoreHomes) restoreFolders = restoreHomes);
+Result<QStringList>
+undoDeployment(const QList<BackupSet> &backups, EditedFilePolicy editedFilePolicy,
+               decltype(&restoreInstallationFolders) restoreFolders = restoreInstallationFolders);
 
 } // namespace das

@@ -219,7 +219,8 @@ Result<QList<BackupSet>> lockAndFindBackupsToRestore(const QStringList &homes,
 
 } // namespace
 
-Result<RestoreOutcome> restoreHomes(const QStringList &homes, EditedFilePolicy editedFilePolicy)
+Result<RestoreOutcome> restoreInstallationFolders(const QStringList &homes,
+                                                  EditedFilePolicy editedFilePolicy)
 {
     const FolderOwnerScope actAsFolderOwner(homes);
     // Declare the locks after the FolderOwnerScope, so that they are released before the thread
@@ -266,7 +267,7 @@ Result<QStringList> removeRestoredBackups(const QStringList &homes)
 Result<QStringList> recoverInterruptedDeployments(const QStringList &homes)
 {
     const FolderOwnerScope actAsFolderOwner(homes);
-    const Result<QStringList> interruptedFolderPaths = interruptedHomes(homes);
+    const Result<QStringList> interruptedFolderPaths = foldersWithInterruptedDeployment(homes);
     if (!interruptedFolderPaths)
         return interruptedFolderPaths;
     QStringList partlyDeployedFolders;
@@ -285,7 +286,7 @@ Result<QStringList> recoverInterruptedDeployments(const QStringList &homes)
         }
     }
     const Result<RestoreOutcome> outcome =
-        restoreHomes(partlyDeployedFolders, EditedFilePolicy::Refuse);
+        restoreInstallationFolders(partlyDeployedFolders, EditedFilePolicy::Refuse);
     if (!outcome)
         return tl::unexpected(outcome.error());
     if (!outcome->edited.isEmpty()) {
@@ -300,7 +301,7 @@ Result<QStringList> recoverInterruptedDeployments(const QStringList &homes)
     return recoveredFolders;
 }
 
-Result<QStringList> interruptedHomes(const QStringList &homes)
+Result<QStringList> foldersWithInterruptedDeployment(const QStringList &homes)
 {
     QStringList interruptedFolderPaths;
     for (const QString &home : homes) {

@@ -43,7 +43,8 @@ enum class EditedFilePolicy : quint8 {
 /// file operation fails.
 ///
 /// If a deployment was interrupted, the function instead undoes that deployment in all its folders.
-Result<RestoreOutcome> restoreHomes(const QStringList &homes, EditedFilePolicy edited);
+Result<RestoreOutcome> restoreInstallationFolders(const QStringList &homes,
+                                                  EditedFilePolicy edited);
 
 /// Deletes the backups of undone deployments, which are no longer needed but contain passwords.
 /// Returns their paths. Fails if a folder is locked or a backup cannot be read or deleted.
@@ -56,6 +57,6 @@ Result<QStringList> recoverInterruptedDeployments(const QStringList &homes);
 
 /// Returns the installation folders in `homes` in which a deployment or restore was interrupted.
 /// Fails if a backup cannot be read.
-Result<QStringList> interruptedHomes(const QStringList &homes);
+Result<QStringList> foldersWithInterruptedDeployment(const QStringList &homes);
 
 } // namespace das

@@ -27,7 +27,7 @@ Result<std::vector<HomeLock>> lockInstallationFolders(const QStringList &homes)
         if (!lock)
             return tl::unexpected(lock.error());
         locks.push_back(std::move(*lock));
-        const Result<QStringList> interruptedHomePaths = interruptedHomes({home});
+        const Result<QStringList> interruptedHomePaths = foldersWithInterruptedDeployment({home});
         if (!interruptedHomePaths)
             return tl::unexpected(interruptedHomePaths.error());
         if (!interruptedHomePaths->isEmpty())

@@ -30,7 +30,7 @@ QString knownTruststorePassword(const QByteArray &truststore, PackFiles &files)
     if (isStrippedOfPrivateKeys(truststore))
         return configuredPassword == kDefaultKeystorePassword ? configuredPassword : QString();
     for (const QString &password : {configuredPassword, QString(kDefaultKeystorePassword)}) {
-        if (hasJksPassword(truststore, password))
+        if (isJksPasswordCorrect(truststore, password))
             return password;
     }
     return {};
@@ -43,8 +43,8 @@ Result<> addCertificateToTruststore(const ProductProfile &profile, const PackSou
                                     NodeChanges &changes)
 {
     const QString location = files.value(u"truststore.location"_s).text;
-    const QString path = pathOfKeystoreLocation(profile, location);
-    const QString keystorePath = pathOfKeystoreLocation(profile, kKeystoreLocation);
+    const QString path = relativeKeystorePath(profile, location);
+    const QString keystorePath = relativeKeystorePath(profile, kInstalledKeystoreLocation);
     if (path == keystorePath)
         // The keystore doubles as the truststore, so it already contains the certificate.
         return {};
@@ -123,7 +123,7 @@ Result<ClusterKey> readClusterKey(const ClusterPlan &plan, const Secrets &secret
 
 QStringList deployedKeystorePaths(const ProductProfile &profile)
 {
-    const QString keystore = pathOfKeystoreLocation(profile, kKeystoreLocation);
+    const QString keystore = relativeKeystorePath(profile, kInstalledKeystoreLocation);
     return {keystore, keystore.section(u'/', 0, -2) + u"/client-truststore.jks"_s};
 }
 
@@ -143,7 +143,7 @@ bool isKeystoreEditApplicable(const EditOp &op, const QString &path, DocumentKin
 Result<> addKeystoreFiles(const ProductProfile &profile, const PackSource &pack,
                           const ClusterKey &key, const Secrets &secrets, NodeChanges &changes)
 {
-    const QString path = pathOfKeystoreLocation(profile, kKeystoreLocation);
+    const QString path = relativeKeystorePath(profile, kInstalledKeystoreLocation);
     const Result<std::optional<PackFile>> installed = pack.read(path);
     if (!installed)
         return tl::unexpected(installed.error());

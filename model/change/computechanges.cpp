@@ -39,10 +39,10 @@ QList<FileEdits> collectEditsPerFile(const ProductProfile &profile,
             continue;
         const auto editsForSameFile = std::ranges::find(files, file.path, &FileEdits::path);
         if (editsForSameFile == files.end())
-            files.append({file.path, file.kind, file.optional, expandEdits(file, templateVariables),
-                          file.isCreatedIfMissing});
+            files.append({file.path, file.kind, file.optional,
+                          expandEditRules(file, templateVariables), file.isCreatedIfMissing});
         else
-            editsForSameFile->ops.append(expandEdits(file, templateVariables));
+            editsForSameFile->ops.append(expandEditRules(file, templateVariables));
     }
     return files;
 }
@@ -65,7 +65,8 @@ QString missingFileNote(const FileEdits &file, bool startCommandReplacesFile)
             .arg(file.path);
     QStringList settingAssignments;
     for (const EditOp &op : file.ops)
-        settingAssignments.append(op.location + (op.location == kHeapOption ? QString() : u"="_s) +
+        settingAssignments.append(op.location +
+                                  (op.location == kMaxHeapJavaOption ? QString() : u"="_s) +
                                   (op.secret ? kMaskedPassword : op.value));
     return Text::tr("%1 is missing from the product pack; set on the node: %2")
         .arg(file.path, settingAssignments.join(u", "_s));
@@ -103,7 +104,8 @@ Result<QList<FileChange>> jarsToCopy(const ProductProfile &profile,
 {
     QList<FileChange> files;
     for (const FileCopyRule &copyRule : profile.copyRules) {
-        for (const TextMap &jarVariables : templateVariables.lists.value(copyRule.loopListName)) {
+        for (const TextMap &jarVariables :
+             templateVariables.lists.value(copyRule.forEachListName)) {
             if (isRedundantDownloadedDriver(jarVariables[u"item.path"_s], profile, pack))
                 continue;
             const QString path =
@@ -302,7 +304,7 @@ Result<NodeChanges> NodeChangeCalculator::changesFor(const NodePlan &node)
          hasEditedSettings(node.folderOnThisComputer(), m_profile)))
         return changesFromTemplateNode(m_profile, m_plan, node, m_secrets, m_packReader);
     return applyEdits(node).map([&](NodeChanges changes) {
-        if (keepsMembershipSettings && !m_installedSettings->hasMemberDiscovery)
+        if (keepsMembershipSettings && !m_installedSettings->isClusterMembershipConfigured)
             changes.refusalReason =
                 Text::tr(
                     "%1 would not join: the plan keeps the membership settings of axis2.xml, which "
@@ -335,7 +337,7 @@ Result<NodeChanges> NodeChangeCalculator::applyEdits(const NodePlan &node)
                 .and_then([&] { return prepareKeystoreEdits(templateVariables); });
         !validationResult)
         return tl::unexpected(validationResult.error());
-    const QStringList roleSystemProperties = roleRestrictionProperties(m_profile, node.roles);
+    const QStringList roleSystemProperties = javaPropertiesForRoles(m_profile, node.roles);
     NodeChanges changes;
     changes.nodeId = node.id;
     if (dynamic_cast<const Snapshot *>(&m_packReader.pack()) != nullptr)
@@ -357,7 +359,7 @@ Result<NodeChanges> NodeChangeCalculator::applyEdits(const NodePlan &node)
     changes.files.append(*m_jarsToCopy);
     if (const Result<> addResult = addKeystoreChanges(changes); !addResult)
         return tl::unexpected(addResult.error());
-    if (m_plan.cluster.usesSecureVault && m_installedSettings->hasCipherToolRun) {
+    if (m_plan.cluster.usesSecureVault && m_installedSettings->areVaultPasswordsEncrypted) {
         addPlainTextSecretsNote(m_profile, m_packReader, changes);
     } else if (m_plan.cluster.usesSecureVault) {
         if (const Result<> vaultResult = addPasswordsToVault(m_profile, m_packReader, changes);
@@ -387,7 +389,7 @@ Result<> NodeChangeCalculator::prepareKeystoreEdits(TemplateVariables &templateV
     }
     templateVariables.flags[u"keystore.isPlanned"_s] =
         m_clusterKey->inspection.certificate.has_value();
-    templateVariables.texts[u"keystore.location"_s] = kKeystoreLocation;
+    templateVariables.texts[u"keystore.location"_s] = kInstalledKeystoreLocation;
     templateVariables.texts[u"keystore.alias"_s] = m_clusterKey->inspection.alias;
     return {};
 }
@@ -513,7 +515,7 @@ QList<NodeChanges> predictStartScriptChanges(const ProductProfile &profile, cons
 {
     QList<NodeChanges> changesPerNode;
     for (const NodePlan &node : plan.nodes) {
-        const QStringList roleSystemProperties = roleRestrictionProperties(profile, node.roles);
+        const QStringList roleSystemProperties = javaPropertiesForRoles(profile, node.roles);
         NodeChanges &changes = changesPerNode.emplaceBack();
         changes.nodeId = node.id;
         if (roleSystemProperties.isEmpty())
@@ -528,7 +530,7 @@ QList<NodeChanges> predictStartScriptChanges(const ProductProfile &profile, cons
     return changesPerNode;
 }
 
-QStringList missingSecrets(const ClusterPlan &plan, const Secrets &secrets)
+QStringList missingRequiredPasswordNames(const ClusterPlan &plan, const Secrets &secrets)
 {
     QStringList missingPasswordNames;
     if (!secrets.contains(kDatabasePasswordName))

@@ -94,7 +94,7 @@ QList<NodeChanges> predictStartScriptChanges(const ProductProfile &profile,
 /// Returns the names of the mandatory passwords that are missing from `secrets`. The names are
 /// defined in plan/secrets.h. NodeChangeCalculator::changesFor() may require more passwords,
 /// depending on the node's existing files.
-QStringList missingSecrets(const ClusterPlan &plan, const Secrets &secrets);
+QStringList missingRequiredPasswordNames(const ClusterPlan &plan, const Secrets &secrets);
 
 /// Returns the names of the passwords that are optional because a node may already have them.
 QStringList optionalSecretNames(const ClusterPlan &plan);

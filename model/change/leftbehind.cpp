@@ -112,8 +112,8 @@ QStringList notesAboutKeptSettings(const ProductProfile &profile,
         !purgedTablesMatchPlan)
         notes.append(Text::tr("analytics-config.xml has its own list of tables to purge, which is "
                               "not changed"));
-    if (templateVariables.satisfies(u"!eventStore.keepDays"_s) && installedSettings.isPurgingOn &&
-        purgedTablesMatchPlan)
+    if (templateVariables.satisfies(u"!eventStore.keepDays"_s) &&
+        installedSettings.isEventPurgingEnabled && purgedTablesMatchPlan)
         notes.append(Text::tr("Purging stays on and deletes old events; to stop it, set "
                               "purging-enable to false in analytics-config.xml of all nodes"));
     return notes;
@@ -161,7 +161,8 @@ QStringList staleSettingNotes(const ProductProfile &profile, const PackSource &p
             notes.append(Text::tr("The password of %1 stays in %2; set a new one there")
                              .arg(datasource.name, datasource.variable));
     }
-    if (!installedSettings.hasMemberDiscovery || installedSettings.hasPlaceholderMemberHost ||
+    if (!installedSettings.isClusterMembershipConfigured ||
+        installedSettings.isLocalMemberHostPlaceholder ||
         installedSettings.address == "127.0.0.1"_L1 || installedSettings.address.isEmpty() ||
         installedSettings.address == templateVariables.texts.value(u"node.ip"_s))
         return notes;

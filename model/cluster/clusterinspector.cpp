@@ -36,7 +36,7 @@ NodeOutput runOnThisComputer(const RemoteCommand &command, const CancelCheck &is
                            QString::fromUtf8(shell.readAllStandardError()));
 }
 
-SshAccess plannedSshAccess(const ClusterPlan &plan)
+SshAccess sshAccessFromPlan(const ClusterPlan &plan)
 {
     return {.user = plan.ssh.user,
             .port = plan.ssh.port,
@@ -72,7 +72,7 @@ ClusterInspector::ClusterInspector(const DeploymentInput &work, const HostSettin
       m_isCancelled(std::move(isCancelled)),
       m_scripts(*work.profile, work.plan)
 {
-    const QStringList ansibleHostNames = ansibleHosts(work.plan);
+    const QStringList ansibleHostNames = inventoryHostNames(work.plan);
     for (qsizetype i = 0; i < ansibleHostNames.size(); ++i) {
         m_nodes.insert(work.plan.nodes[i].id, work.plan.nodes[i]);
         m_ansibleHostNameByNode.insert(work.plan.nodes[i].id, ansibleHostNames[i]);
@@ -205,7 +205,7 @@ RemoteCommand ClusterInspector::remoteCommand(const QString &name, const QByteAr
 QList<NodeOutput> ClusterInspector::runScripts(const QList<RemoteCommand> &commands)
 {
     QList<NodeOutput> outputs;
-    if (m_settings.areOnThisComputer) {
+    if (m_settings.areNodesInstalledLocally) {
         for (const RemoteCommand &command : commands)
             outputs.append(runOnThisComputer(command, m_isCancelled));
         return outputs;

@@ -10,7 +10,7 @@
 namespace das {
 
 /// Returns the SSH settings from the `ssh` section of the plan.
-SshAccess plannedSshAccess(const ClusterPlan &plan);
+SshAccess sshAccessFromPlan(const ClusterPlan &plan);
 
 /// The exit code and output of one invocation of the helper script node.sh on a node.
 struct NodeOutput {

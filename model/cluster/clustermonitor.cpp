@@ -15,7 +15,7 @@ namespace {
 /// computer.
 DeploymentInput withLocalInstallationFolders(DeploymentInput work, const HostSettings &settings)
 {
-    if (settings.areOnThisComputer) {
+    if (settings.areNodesInstalledLocally) {
         for (NodePlan &node : work.plan.nodes)
             node.home = node.folderOnThisComputer();
     }

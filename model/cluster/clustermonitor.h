@@ -8,7 +8,7 @@ namespace das {
 struct MonitorOptions {
     SshAccess access = {};
     /// Host settings such as JAVA_HOME and the timeout. The caller must initialize
-    /// `settings.areOnThisComputer` by calling areNodesOnThisComputer().
+    /// `settings.areNodesInstalledLocally` by calling areNodesOnThisComputer().
     HostSettings settings = {};
     SignInCallbacks signIn = {};
     CancelCheck isCancelled = [] { return false; };

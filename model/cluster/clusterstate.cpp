@@ -16,9 +16,10 @@ bool wasFolderRenamed(const KnownNode &known, const ClusterPlan &plan, const Clu
     return std::ranges::any_of(plan.nodes, [&](const NodePlan &node) {
         const NodeState *nodeState = state.find(node.id);
         return node.ip == known.address && nodeState != nullptr &&
-               std::ranges::any_of(nodeState->history.identities, [&](const NodeIdentity &place) {
-                   return known.hasAddressAndFolder(place.address, place.home);
-               });
+               std::ranges::any_of(nodeState->history.previousNodeIdentities,
+                                   [&](const NodeIdentity &place) {
+                                       return known.hasAddressAndFolder(place.address, place.home);
+                                   });
     });
 }
 

@@ -40,7 +40,7 @@ bool isLogOfEarlierRun(const NodeState &state, const LogFacts &log)
     // of the process. The log file's age alone is not enough, because a new process appends a few
     // lines before it logs its start.
     const qint64 secondsSinceLoggedStart =
-        state.logAgeSeconds + secondsOfLogTime(log.last.time) - secondsOfLogTime(log.first.time);
+        state.logAgeSeconds + logTimeToSeconds(log.last.time) - logTimeToSeconds(log.first.time);
     return secondsSinceLoggedStart > maxSecondsSinceProcessStart && mayNotHaveLoggedYet(state);
 }
 
@@ -104,7 +104,7 @@ void addFailoverDetails(const LogFacts &log, NodeDiagnosis &node)
         node.details.append(Text::tr("%1 of %2 index shards as of %3")
                                 .arg(shardCount)
                                 .arg(log.shards.size())
-                                .arg(log.shardMappingLine.time.left(kLogTimeLength)));
+                                .arg(log.shardOwnersLogLine.time.left(kLogTimeLength)));
 }
 
 QDateTime timeOfLastLine(const Result<LogFacts> &log)

@@ -115,8 +115,8 @@ StatusMark markForEventStepOutcome(TestEventStepOutcome outcome)
     return StatusMark::Unknown;
 }
 
-TopologyState observedTopologyState(const ClusterPlan &plan, const ClusterDiagnosis &diagnosis,
-                                    const QList<TestEventStep> &eventSteps)
+TopologyState topologyStateForDiagnosis(const ClusterPlan &plan, const ClusterDiagnosis &diagnosis,
+                                        const QList<TestEventStep> &eventSteps)
 {
     TopologyState state;
     const QStringList diagramBoxIds = nodeBoxIds(plan);

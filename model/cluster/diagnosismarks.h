@@ -23,7 +23,7 @@ StatusMark markForEventStepOutcome(TestEventStepOutcome outcome);
 /// Returns the status icons of the topology diagram for a running cluster. A node that is missing
 /// from `diagnosis` is shown as unknown. External services get no icon, because a diagnosis does
 /// not contact them. The arrows show the results of `eventSteps`, the steps of a test event.
-TopologyState observedTopologyState(const ClusterPlan &plan, const ClusterDiagnosis &diagnosis,
-                                    const QList<TestEventStep> &eventSteps);
+TopologyState topologyStateForDiagnosis(const ClusterPlan &plan, const ClusterDiagnosis &diagnosis,
+                                        const QList<TestEventStep> &eventSteps);
 
 } // namespace das

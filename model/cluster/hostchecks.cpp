@@ -60,7 +60,7 @@ void checkSparkExecutors(const QList<ExitedSparkExecutor> &executors, QList<Issu
         executorToReport->cause.contains("Keystore was tampered with"_L1);
     issues.append({.id = u"spark.executors"_s,
                    .message = Text::tr("Spark's executors keep ending, so scripts fail or hang"),
-                   .detail = quoteLogText(executorToReport->cause),
+                   .detail = redactedLogExcerpt(executorToReport->cause),
                    .fix = {lacksTruststore
                                ? Text::tr("Deploy the plan again, which links the other analyzers' "
                                           "installation folders to this one")
@@ -90,7 +90,7 @@ void checkCertificate(const ServerCertificate &certificate, const QDateTime &now
     issues.append({.id = u"host.certificate"_s,
                    .severity = Severity::Warning,
                    .message = message.arg(expiryTime.date().toString(Qt::ISODate)),
-                   .fix = {renewalInstruction(certificate)}});
+                   .fix = {certificateRenewalAdvice(certificate)}});
 }
 
 void checkForManuallyEditedFiles(const NodeState &state, QList<Issue> &issues)

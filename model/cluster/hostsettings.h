@@ -19,7 +19,7 @@ struct HostSettings {
     bool installsService = true;
     /// True if the nodes are installed on this computer and are inspected without SSH. The caller
     /// sets this member; it is not read from the settings file.
-    bool areOnThisComputer = false;
+    bool areNodesInstalledLocally = false;
     int freeMegabytes = 1024;
     /// The path of the hosts file, or empty to leave that file unchanged.
     QString hostsFile = u"/etc/hosts"_s;

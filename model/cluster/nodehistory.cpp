@@ -53,8 +53,8 @@ QList<Record> historyEntriesOfNode(const QList<Record> &entries, NodeIdentity id
 
 void addHistoryEntry(const Record &entry, NodeHistory &history)
 {
-    if (!history.identities.contains(parseNodeIdentity(entry)))
-        history.identities.append(parseNodeIdentity(entry));
+    if (!history.previousNodeIdentities.contains(parseNodeIdentity(entry)))
+        history.previousNodeIdentities.append(parseNodeIdentity(entry));
     const QString finished = recordValue(entry, "finished"_L1);
     history.lastFinishedDeploymentId = std::max(history.lastFinishedDeploymentId, finished);
     for (const auto &[key, value] : entry) {
@@ -173,9 +173,9 @@ void addBackup(const BackupFromStatusOutput &reported, const Record &record,
     backup.previousHome = recordValue(record, "from"_L1);
     backup.needsRestart = recordValue(record, "restart"_L1) != "no"_L1;
     const bool hasNodeIdentityField = !recordValue(record, "own"_L1).isEmpty();
-    backup.belongsToOtherCluster = hasNodeIdentityField &&
-                                   !parseNodeIdentity(record).isSameNodeAs(identity) &&
-                                   !history.identities.contains(parseNodeIdentity(record));
+    backup.belongsToOtherCluster =
+        hasNodeIdentityField && !parseNodeIdentity(record).isSameNodeAs(identity) &&
+        !history.previousNodeIdentities.contains(parseNodeIdentity(record));
     history.isDamaged =
         history.isDamaged || (reported.hasDeploymentRecord && !hasNodeIdentityField);
     history.backups.append(backup);
@@ -248,7 +248,7 @@ NodeHistory readNodeHistory(const QList<KeyValueLine> &lines, const NodeIdentity
             legacyClusterJson.isEmpty())
             history.isDamaged = true;
     }
-    history.lastBackupChangesPassword =
+    history.lastDeploymentChangedPassword =
         !valuesForKey(lines, "backup_changes_password"_L1).isEmpty();
     return history;
 }

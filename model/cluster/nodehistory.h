@@ -84,10 +84,10 @@ struct NodeHistory {
     /// The identities (cluster domain, address and folder) that this node had in earlier
     /// deployments. There are several if, for example, its folder was renamed. The list is empty if
     /// this cluster was never deployed to the node.
-    QList<NodeIdentity> identities = {};
+    QList<NodeIdentity> previousNodeIdentities = {};
     /// True if the deployment that made the newest backup changed a database password, but kept the
     /// database user and URL.
-    bool lastBackupChangesPassword = false;
+    bool lastDeploymentChangedPassword = false;
     /// True if part of the deployment history on the node cannot be parsed.
     bool isDamaged = false;
 

@@ -41,7 +41,7 @@ QString inventoryHostNameForStep(qsizetype index)
 /// file with the arguments. They are passed as files because Ansible could evaluate text in a
 /// variable as a template.
 Result<QString> writeStepFiles(const AnsibleStep &step, const QString &prefix,
-                               const SshConnection &connection, Zip &previousBundleZip)
+                               const SshConnection &connection, InMemoryZip &previousBundleZip)
 {
     const QString bundle = prefix + u".zip"_s;
     const QString stepFile = prefix + u".json"_s;
@@ -50,7 +50,7 @@ Result<QString> writeStepFiles(const AnsibleStep &step, const QString &prefix,
                              {u"pack"_s, step.pack},
                              {u"needs_terminal"_s, connection.sudoNeedsTerminal}};
     return createZipInMemory(step.bundle, previousBundleZip)
-        .and_then([&](const Zip &zip) {
+        .and_then([&](const InMemoryZip &zip) {
             previousBundleZip = zip;
             return writeFile(bundle, zip.bytes, kPrivateFileMode);
         })
@@ -91,7 +91,7 @@ Result<> writeBatchFiles(const QList<AnsibleStep> &steps, const SshSession &ssh,
     YAML::Emitter yaml;
     yaml << YAML::BeginMap << YAML::Key << "all" << YAML::Value << YAML::BeginMap << YAML::Key
          << "hosts" << YAML::Value << YAML::BeginMap;
-    Zip previousBundleZip;
+    InMemoryZip previousBundleZip;
     for (qsizetype i = 0; i < steps.size(); ++i) {
         const SshConnection connection = ssh.connectionTo(steps[i].host);
         const Result<QString> stepFile = writeStepFiles(

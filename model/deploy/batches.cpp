@@ -85,7 +85,7 @@ struct NodeActionDetailsVisitor {
                 action.keepsInstallationFolder ? DeploymentStep::Removed
                                                : DeploymentStep::Restored};
     }
-    NodeActionDetails operator()(const HoldClientsUntilActive & /*action*/) const
+    NodeActionDetails operator()(const HoldClientsUntilReceiverIsActive & /*action*/) const
     {
         return {{u"standby"_s}, {}};
     }
@@ -199,8 +199,8 @@ Result<QList<NodeOutput>> runStepsInParallel(DeploymentRun &run, const StepBatch
         steps.first().arguments.insert(1, u"--close-event-ports"_s);
         if (const QString partner = findPartnerReceiver(run, batch.first().node);
             !partner.isEmpty())
-            steps.append(createAnsibleStep(run, partner,
-                                           actionDetails({partner, HoldClientsUntilActive{}})));
+            steps.append(createAnsibleStep(
+                run, partner, actionDetails({partner, HoldClientsUntilReceiverIsActive{}})));
     }
     return runAnsibleSteps(run, steps);
 }
@@ -264,7 +264,7 @@ void recordStepResult(DeploymentRun &run, const NodeStep &step, const NodeOutput
                        Text::tr("its server did not start to hand its index shards back: the next "
                                 "indexer that you add takes them over"));
     for (const QString &file : valuesForKey(lines, "update_notes"_L1))
-        appendSentence(run.result.warning, step.node + u": "_s + updateNotesMessage(file));
+        appendSentence(run.result.warning, step.node + u": "_s + readUpdateNotesHint(file));
     NodeState state = *run.state.find(step.node);
     state.isInstalled = state.isInstalled || details.installsFiles;
     if (details.progressAfterAction == DeploymentStep::Starting || details.startsServer)
@@ -310,8 +310,8 @@ bool areFailoverNodesRunning(DeploymentRun &run, const NodeStep &step)
     const auto *restartAction = std::get_if<RestartServer>(&step.action);
     if (restartAction == nullptr)
         return true;
-    run.inspect(restartAction->takeoverNodeIds);
-    for (const QString &takeoverNode : restartAction->takeoverNodeIds) {
+    run.inspect(restartAction->failoverNodeIds);
+    for (const QString &takeoverNode : restartAction->failoverNodeIds) {
         if (const NodeState &state = *run.state.find(takeoverNode);
             !state.failure && !state.isRunning())
             run.fail(step.node,

@@ -353,7 +353,7 @@ QString eventLossWarning(const DeploymentRun &run)
 
 Result<> reviewChanges(DeploymentRun &run)
 {
-    applyPlannedActions(run.result.nodes, run.schedule.announcements);
+    applyPlannedActions(run.result.nodes, run.schedule.plannedActionMessages);
     run.clusterStateWhenScheduled = run.state;
     run.showActivity({}, {});
     if (run.work.isPreview && !run.isUndo()) {
@@ -367,7 +367,7 @@ Result<> reviewChanges(DeploymentRun &run)
         return {};
     }
     DeploymentReview review{run.result.nodes, 0, run.schedule.stopsServers};
-    review.risks = eventLossWarning(run);
+    review.eventLossWarning = eventLossWarning(run);
     for (const PendingChanges &pending : std::as_const(run.pending)) {
         for (const PendingFileChange &file : pending.files)
             review.files[pending.bundle.nodeId].append(file.path);
@@ -557,7 +557,7 @@ Result<DeploymentResult> deploy(const DeploymentInput &work, const DeploymentOpt
     Result<HostSettings> settings = readHostSettings(options.settingsFile);
     if (!access || !settings)
         return tl::unexpected(access ? settings.error() : access.error());
-    settings->areOnThisComputer = options.kind == DeploymentKind::CheckLocally;
+    settings->areNodesInstalledLocally = options.kind == DeploymentKind::CheckLocally;
     DeploymentRun run(work, options, *access, *settings);
     run.work.isPreview = options.kind != DeploymentKind::Deploy;
     Result<> finished =

@@ -37,7 +37,7 @@ struct DeploymentReview {
     QMap<QString, QStringList> files = {};
     /// A warning for the user about the events that may be lost while servers are stopped. It is
     /// empty if no server stops.
-    QString risks = {};
+    QString eventLossWarning = {};
     QStringList nodesMovingToNewFolder =
         {}; ///< The nodes that move to another installation folder.
 };

@@ -13,7 +13,7 @@ namespace {
 QList<QList<ShardOwner>> latestLoggedShardOwners(const ClusterState &state)
 {
     const auto logRecencyRank = [](const NodeState &node) {
-        return std::pair(node.isRunning(), node.log->shardMappingLine.time);
+        return std::pair(node.isRunning(), node.log->shardOwnersLogLine.time);
     };
     const NodeState *nodeWithNewestLog = nullptr;
     for (const NodeState &node : state.nodes) {

@@ -112,7 +112,7 @@ Result<> moveNodeToNewFolder(const DeploymentInput &work, const LocalFolderChang
     if (!output)
         return tl::unexpected(output.error());
     for (const QString &file : valuesForKey(*output, "update_notes"_L1))
-        notes.append(node.id + u": "_s + updateNotesMessage(file));
+        notes.append(node.id + u": "_s + readUpdateNotesHint(file));
     const FolderOwnerScope actAsFolderOwner({node.home});
     const QList<BackupSet> backups = listAppliedBackups(node.home);
     return backups.isEmpty()
@@ -182,7 +182,7 @@ Result<> checkNodeHasNotMoved(const QString &home)
     const Result<RecognisedPack> recognisedPack =
         openPack(home).and_then([](const auto &pack) { return recognisePack(*pack, {}); });
     const QString folderMovedTo = recognisedPack && recognisedPack->profile != nullptr
-                                      ? findFolderMovedTo(*recognisedPack->profile, home)
+                                      ? findRelocatedInstallation(*recognisedPack->profile, home)
                                       : QString();
     if (folderMovedTo.isEmpty())
         return {};
@@ -252,7 +252,7 @@ Result<RestoreOutcome> undoLocally(const QStringList &homes, EditedFilePolicy ed
             !checked)
             return tl::unexpected(checked.error());
     }
-    Result<RestoreOutcome> outcome = restoreHomes(unmovedFolders, editedFilePolicy);
+    Result<RestoreOutcome> outcome = restoreInstallationFolders(unmovedFolders, editedFilePolicy);
     if (!outcome || !outcome->edited.isEmpty())
         return outcome;
     for (const auto &[home, move] : undoInfoByMovedFolder.asKeyValueRange()) {

@@ -40,8 +40,8 @@ Result<LocalDeploymentResult> deployLocally(const DeploymentInput &work,
 /// Undoes the last deployment to the installation folders `homes`. If that deployment moved a node,
 /// the node moves back, and the result lists its previous folder.
 ///
-/// Fails in the same cases as restoreHomes(). Also fails if a node that must move back is running,
-/// or if a node has moved out of one of `homes`.
+/// Fails in the same cases as restoreInstallationFolders(). Also fails if a node that must move
+/// back is running, or if a node has moved out of one of `homes`.
 Result<RestoreOutcome> undoLocally(const QStringList &homes, EditedFilePolicy editedFilePolicy);
 
 } // namespace das

@@ -28,10 +28,10 @@ void NodeProgress::fail(const NodeFailure &failure)
     } else if (!facts.awaitedTaskTypes.isEmpty()) {
         // The server's start is blocked until more nodes join to run its scheduled tasks. Report
         // that as the cause, because any earlier errors in the log did not stop the server.
-        const Issue waiting = taskServerWaitIssue(facts);
+        const Issue waiting = tooFewTaskExecutorsIssue(facts);
         message = waiting.message;
         remedy = waiting.fix.label;
-    } else if (!facts.unknownErrors.isEmpty() && !facts.groupLeaderWaitLine.isKnown()) {
+    } else if (!facts.unknownErrors.isEmpty() && !facts.waitingForLeaderLogLine.isKnown()) {
         message = facts.unknownErrors.last().text();
     }
 }
@@ -53,10 +53,10 @@ QList<NodeProgress> initialProgress(const ClusterPlan &plan)
 }
 
 void applyPlannedActions(QList<NodeProgress> &nodes,
-                         const QList<PlannedActionMessage> &announcements)
+                         const QList<PlannedActionMessage> &plannedActionMessages)
 {
     QList<NodeProgress> nodesInDeploymentOrder;
-    for (const auto &[name, turn, text] : announcements) {
+    for (const auto &[name, turn, text] : plannedActionMessages) {
         const qsizetype index = std::ranges::find(nodes, name, &NodeProgress::node) - nodes.begin();
         nodesInDeploymentOrder.append(index < nodes.size() ? nodes.takeAt(index)
                                                            : NodeProgress{.node = name});

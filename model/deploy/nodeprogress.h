@@ -52,6 +52,6 @@ QList<NodeProgress> initialProgress(const ClusterPlan &plan);
 /// Sorts `nodes` into the deployment order given by `announcements`, the planned action of each
 /// node. Adds an entry for each announced node that `nodes` lacks.
 void applyPlannedActions(QList<NodeProgress> &nodes,
-                         const QList<PlannedActionMessage> &announcements);
+                         const QList<PlannedActionMessage> &plannedActionMessages);
 
 } // namespace das

@@ -265,7 +265,7 @@ Result<QList<PendingChanges>> pendingChanges(const DeploymentInput &work, const 
 {
     DeploymentChangeCalculator changes(work);
     QList<PendingChanges> pendingChangesPerNode;
-    for (const NodeSource &source : bundleSources(work)) {
+    for (const NodeSource &source : nodeSourcesForBundles(work)) {
         const NodeState *nodeState = state.find(source.node.id);
         if (nodeState == nullptr)
             continue;

@@ -43,7 +43,7 @@ DiagramElementState diagramStateForNode(const NodeProgress &node)
 
 } // namespace
 
-TopologyState progressTopologyState(const ClusterPlan &plan, const QList<NodeProgress> &nodes)
+TopologyState topologyStateForProgress(const ClusterPlan &plan, const QList<NodeProgress> &nodes)
 {
     TopologyState state;
     const QStringList boxIds = nodeBoxIds(plan);

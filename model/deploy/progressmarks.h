@@ -7,6 +7,6 @@ namespace das {
 
 /// Returns the status icons of the topology diagram during a deployment. A node is shown as passed
 /// only once it has joined the cluster.
-TopologyState progressTopologyState(const ClusterPlan &plan, const QList<NodeProgress> &nodes);
+TopologyState topologyStateForProgress(const ClusterPlan &plan, const QList<NodeProgress> &nodes);
 
 } // namespace das

@@ -55,19 +55,19 @@ public:
     {
         m_lastDeploymentPosition += nodes.isEmpty() ? 0 : 1;
         for (const QString &node : nodes)
-            m_schedule.announcements.append({node, m_lastDeploymentPosition, text});
+            m_schedule.plannedActionMessages.append({node, m_lastDeploymentPosition, text});
     }
 
     void describeUntouchedServer(const QString &node, const QString &text)
     {
-        m_schedule.announcements.append({node, 0, text});
+        m_schedule.plannedActionMessages.append({node, 0, text});
     }
 
     void replaceActionDescription(const QString &node, const QString &text)
     {
         const auto found =
-            std::ranges::find(m_schedule.announcements, node, &PlannedActionMessage::node);
-        if (found == m_schedule.announcements.end())
+            std::ranges::find(m_schedule.plannedActionMessages, node, &PlannedActionMessage::node);
+        if (found == m_schedule.plannedActionMessages.end())
             describeNextStep({node}, text);
         else
             found->text = text;
@@ -174,7 +174,7 @@ public:
             addBatch(m_nodesInStartOrder, [](const QString &) { return LockNode{}; });
             m_schedule.batches += changes;
         }
-        std::ranges::stable_sort(m_schedule.announcements, {},
+        std::ranges::stable_sort(m_schedule.plannedActionMessages, {},
                                  &PlannedActionMessage::positionInDeploymentOrder);
         return std::move(m_schedule);
     }
@@ -292,7 +292,7 @@ Result<NodesByAction> groupNodesByAction(ScheduleBuilder &builder,
             nodes.replacesPassword =
                 nodes.replacesPassword ||
                 std::ranges::any_of(pending.files, &PendingFileChange::replacesPassword) ||
-                (isRestartOverdue(state) && state.history.lastBackupChangesPassword);
+                (isRestartOverdue(state) && state.history.lastDeploymentChangedPassword);
         } else if (!pending.files.isEmpty() || !state.isHostPrepared ||
                    std::ranges::any_of(state.history.backups, &AppliedBackup::isInterrupted)) {
             nodes.nodesToUpdateWithoutRestart.append(node);
@@ -411,9 +411,10 @@ void describeAdminPasswordChange(Schedule &schedule,
         if (!pending.replacesAdminPassword)
             continue;
         const auto existingMessage = std::ranges::find(
-            schedule.announcements, pending.bundle.nodeId, &PlannedActionMessage::node);
-        if (existingMessage == schedule.announcements.end())
-            schedule.announcements.append({pending.bundle.nodeId, 0, adminPasswordChangeAdvice()});
+            schedule.plannedActionMessages, pending.bundle.nodeId, &PlannedActionMessage::node);
+        if (existingMessage == schedule.plannedActionMessages.end())
+            schedule.plannedActionMessages.append(
+                {pending.bundle.nodeId, 0, adminPasswordChangeAdvice()});
         else
             existingMessage->text += u". "_s + adminPasswordChangeAdvice();
     }
@@ -432,7 +433,7 @@ QList<KnownNode> findNodesToRemove(ScheduleBuilder &builder, const QList<KnownNo
                 node.displayName(),
                 Text::tr("is no longer in the plan, but cannot be reached. If its server still "
                          "runs, stop it there"));
-        else if (nodeState->history.identities.isEmpty())
+        else if (nodeState->history.previousNodeIdentities.isEmpty())
             builder.describeUntouchedServer(
                 node.displayName(), Text::tr("is not part of this cluster, and stays as it is"));
         else
@@ -533,7 +534,7 @@ NodesByUndoAction groupNodesForUndo(ScheduleBuilder &builder, const ClusterState
                    std::ranges::any_of(backups, &AppliedBackup::needsRestart)) {
             nodes.nodesToRestart.append(node);
             nodes.restoresDatabasePassword =
-                nodes.restoresDatabasePassword || nodeState.history.lastBackupChangesPassword;
+                nodes.restoresDatabasePassword || nodeState.history.lastDeploymentChangedPassword;
         } else {
             nodes.nodesToRestoreWithoutRestart.append(node);
             builder.describeUntouchedServer(node,

@@ -26,7 +26,7 @@ struct StopServer {};
 /// Stops the server, changes its files and starts it, as one job on the host.
 struct RestartServer {
     /// The nodes that take over this node's roles during the restart.
-    QStringList takeoverNodeIds = {};
+    QStringList failoverNodeIds = {};
     /// Selects which files the server gets during the restart. Empty means the new files. A backup
     /// name means that all changes after that backup are undone, and "-" undoes all changes.
     QString restoreTo = {};
@@ -52,10 +52,11 @@ struct RemoveNode {
 /// An action that holds back the clients of the standby event receiver until that node has become
 /// active. The deployment runs it on demand while the active receiver restarts, and only if the
 /// user allows the event ports to be closed temporarily.
-struct HoldClientsUntilActive {};
+struct HoldClientsUntilReceiverIsActive {};
 
-using NodeAction = std::variant<LockNode, InstallFiles, StartServer, StopServer, RestartServer,
-                                RejoinIndexer, RestoreFiles, RemoveNode, HoldClientsUntilActive>;
+using NodeAction =
+    std::variant<LockNode, InstallFiles, StartServer, StopServer, RestartServer, RejoinIndexer,
+                 RestoreFiles, RemoveNode, HoldClientsUntilReceiverIsActive>;
 
 /// Returns the `restoreTo` member of `action`, which names the newest backup that is not undone.
 /// Returns an empty string if the action restores no files.
@@ -84,7 +85,7 @@ struct Schedule {
         {}; ///< The batches in order. The list is empty if there is nothing to do.
     /// The planned action of each node for display, in deployment order. Empty for a first
     /// deployment, in which all nodes simply start in order.
-    QList<PlannedActionMessage> announcements = {};
+    QList<PlannedActionMessage> plannedActionMessages = {};
     QList<KnownNode> removedNodes = {}; ///< The nodes that this deployment removes.
     QString deployment = {};            ///< The ID of the deployment. Empty for an undo.
     bool resumesDeployment = false; ///< True if the schedule continues an unfinished deployment.

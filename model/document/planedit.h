@@ -34,7 +34,8 @@ enum class EditVerb : quint8 {
     /// Makes the XML fragments in `items` the only child elements of the element at `location`,
     /// which is added if it is missing.
     SetChildren,
-    /// Sets an option of the java command in a shell script. `location` is "-Dname" or kHeapOption.
+    /// Sets an option of the java command in a shell script. `location` is "-Dname" or
+    /// kMaxHeapJavaOption.
     JavaOption,
 };
 
@@ -50,7 +51,7 @@ enum class EditEffect : quint8 {
 };
 
 /// Java's option for the maximum heap size. Its value follows directly, without an equals sign.
-inline constexpr QLatin1StringView kHeapOption{"-Xmx"};
+inline constexpr QLatin1StringView kMaxHeapJavaOption{"-Xmx"};
 
 /// Describes one change to one file. Plain values are passed unescaped; the editor escapes them.
 struct EditOp {

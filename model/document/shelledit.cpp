@@ -283,7 +283,7 @@ Result<QList<TextEdit>> planHeapSizeEdit(const SourceText &source, const EditOp 
 
 Result<QList<TextEdit>> planJavaOptionEdit(const SourceText &source, const EditOp &op)
 {
-    if (op.location == kHeapOption)
+    if (op.location == kMaxHeapJavaOption)
         return planHeapSizeEdit(source, op);
     static const QRegularExpression systemPropertyRegex(u"\\A-D[A-Za-z0-9_.-]+\\z"_s);
     if (!systemPropertyRegex.match(op.location).hasMatch())
@@ -377,7 +377,7 @@ Result<QString> currentShellValue(const SourceText &source, const EditOp &op)
     const Result<JavaCommand> command = findJavaCommand(source);
     if (!command)
         return tl::unexpected(command.error());
-    if (op.location == kHeapOption)
+    if (op.location == kMaxHeapJavaOption)
         return spanTextOrEmpty(source, findHeapSizeSpan(source, *command, op.location));
     return findJavaOption(source, *command, op.location).map(settingTextOrEmpty);
 }

@@ -74,7 +74,7 @@ QByteArray fileHashPlaceholder(const QString &path)
 Secrets passwordPlaceholders(const ClusterPlan &plan)
 {
     Secrets placeholders;
-    for (const QString &name : missingSecrets(plan, {}) + optionalSecretNames(plan))
+    for (const QString &name : missingRequiredPasswordNames(plan, {}) + optionalSecretNames(plan))
         placeholders.insert(name, kPasswordPlaceholderTemplate.arg(name));
     return placeholders;
 }
@@ -103,10 +103,11 @@ QList<BundleFile> bundleWithPlaceholders(NodeBundles &bundles, const NodePlan &n
 
 class AnsibleExport {
 public:
-    AnsibleExport(const DeploymentInput &work, const QString &folder, ForeignExportPolicy otherPlan)
+    AnsibleExport(const DeploymentInput &work, const QString &folder,
+                  ForeignExportPolicy foreignExportPolicy)
         : m_profile(*work.profile),
           m_plan(work.plan),
-          m_stagedOutput(folder, work, otherPlan),
+          m_stagedOutput(folder, work, foreignExportPolicy),
           m_bundles(m_profile, m_plan)
     {
         stagePlaybooksAndVariables();
@@ -125,7 +126,7 @@ public:
         work.secrets = passwordPlaceholders(m_plan);
         DeploymentChangeCalculator newNodeChangeCalculator(work);
         DeploymentChangeCalculator importedNodeChangeCalculator(inputForImportedNodes);
-        const QList<NodeSource> nodeSources = bundleSources(work);
+        const QList<NodeSource> nodeSources = nodeSourcesForBundles(work);
         for (qsizetype i = 0; i < m_inventoryHostNames.size() && m_stagedOutput.check(); ++i) {
             const NodePlan &node = m_plan.nodes[i];
             if (progress && !progress(int(i)))
@@ -186,7 +187,7 @@ private:
 
     void stageClusterWideFiles()
     {
-        for (BundleFile file : clusterFolderFiles(m_profile, m_plan, m_changes)) {
+        for (BundleFile file : clusterWideFiles(m_profile, m_plan, m_changes)) {
             if (file.path == u"RUNBOOK.md"_s)
                 file.bytes.insert(file.bytes.indexOf("\n\n") + 1, kAnsibleNoteForRunbook);
             add(u"cluster/"_s + file.path, file.bytes);
@@ -197,7 +198,7 @@ private:
     Result<> stageNode(const NodePlan &node, const QString &host, const NodeChanges &changes)
     {
         QList<BundleFile> files = bundleWithPlaceholders(m_bundles, node, changes);
-        Result<Zip> zip = createZipInMemory(files, m_previousNodeZip);
+        Result<InMemoryZip> zip = createZipInMemory(files, m_previousNodeZip);
         if (!zip)
             return tl::unexpected(zip.error());
         m_previousNodeZip = std::move(*zip);
@@ -215,11 +216,11 @@ private:
 
     const ProductProfile &m_profile;
     const ClusterPlan &m_plan;
-    QStringList m_inventoryHostNames = ansibleHosts(m_plan);
+    QStringList m_inventoryHostNames = inventoryHostNames(m_plan);
     StagedFolder m_stagedOutput;
     NodeBundles m_bundles;
     NodeDiffCache m_diffCache;
-    Zip m_previousNodeZip;
+    InMemoryZip m_previousNodeZip;
     QList<NodeChanges> m_changes;
 };
 
@@ -253,11 +254,12 @@ Result<> writeAnsibleStepRunnerFiles(const QString &folder)
 }
 
 Result<ExportResult> writeAnsible(const DeploymentInput &work, const QString &folder,
-                                  const ProgressCallback &progress, ForeignExportPolicy otherPlan)
+                                  const ProgressCallback &progress,
+                                  ForeignExportPolicy foreignExportPolicy)
 {
     if (const Result<> supported = checkAnsibleSupport(work.plan); !supported)
         return tl::unexpected(supported.error());
-    AnsibleExport ansibleExport(work, folder, otherPlan);
+    AnsibleExport ansibleExport(work, folder, foreignExportPolicy);
     return ansibleExport.stageBundles(work, progress).and_then([&] {
         return ansibleExport.place();
     });

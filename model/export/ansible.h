@@ -19,9 +19,10 @@ Result<> checkAnsibleSupport(const ClusterPlan &plan);
 ///
 /// No passwords are written; the playbook reads them from the Ansible vault file. Existing settings
 /// and vault files of the same plan are kept. A failed or cancelled export leaves nothing behind.
-Result<ExportResult> writeAnsible(const DeploymentInput &work, const QString &folder,
-                                  const ProgressCallback &progress = {},
-                                  ForeignExportPolicy otherPlan = ForeignExportPolicy::Refuse);
+Result<ExportResult>
+writeAnsible(const DeploymentInput &work, const QString &folder,
+             const ProgressCallback &progress = {},
+             ForeignExportPolicy foreignExportPolicy = ForeignExportPolicy::Refuse);
 
 /// Writes the Ansible files that run one command of the node script (node.sh) on many hosts:
 /// ansible.cfg, step.yml and two plugins. Creates `folder` if necessary. The caller adds the

@@ -85,7 +85,7 @@ struct InventoryHost {
 /// Returns the hosts in their start order. Nodes without a role come last.
 QList<InventoryHost> hostsInStartOrder(const ClusterPlan &plan)
 {
-    const QStringList hosts = ansibleHosts(plan);
+    const QStringList hosts = inventoryHostNames(plan);
     QHash<QString, QString> hostByNodeId;
     for (qsizetype i = 0; i < hosts.size(); ++i)
         hostByNodeId.insert(plan.nodes[i].id, hosts[i]);
@@ -187,7 +187,7 @@ void addConnectionVariables(YAML::Emitter &yaml, const SshPlan &ssh)
 
 } // namespace
 
-QStringList ansibleHosts(const ClusterPlan &plan)
+QStringList inventoryHostNames(const ClusterPlan &plan)
 {
     QStringList hosts;
     QSet<QString> reservedNames;

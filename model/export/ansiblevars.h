@@ -11,7 +11,7 @@ namespace das {
 
 /// Returns the inventory name of each node, in the order of the plan. The name is the node's ID,
 /// unless Ansible would read that as a pattern or a group. Names are unique, ignoring case.
-QStringList ansibleHosts(const ClusterPlan &plan);
+QStringList inventoryHostNames(const ClusterPlan &plan);
 
 /// Returns inventory.yml, with the plan's SSH settings and the hosts in their start order. Each
 /// role has a group, such as das_receiver. The group das_first contains the node that starts first.

@@ -76,7 +76,7 @@ public:
             return copyZipWithFiles(m_pack->zip,
                                     m_bundles.filesForNode(node, changes, m_pack->topFolder), path,
                                     isCancelled);
-        Result<Zip> zip =
+        Result<InMemoryZip> zip =
             createZipInMemory(m_bundles.filesForNode(node, changes), m_previousNodeZip);
         if (!zip)
             return tl::unexpected(zip.error());
@@ -87,7 +87,7 @@ public:
 private:
     const std::optional<ProductPackZip> &m_pack;
     NodeBundles m_bundles;
-    Zip m_previousNodeZip;
+    InMemoryZip m_previousNodeZip;
 };
 
 /// The data that is still needed after all node bundles have been written. The runbook describes
@@ -132,7 +132,7 @@ QStringList collectNodeNotes(const QList<NodeChanges> &changes)
 
 Result<ExportResult> writeBundles(const DeploymentInput &work, const QString &folder,
                                   const ProgressCallback &progress, BundleKind kind,
-                                  ForeignExportPolicy otherPlan)
+                                  ForeignExportPolicy foreignExportPolicy)
 {
     std::optional<ProductPackZip> pack;
     if (kind == BundleKind::WholePack) {
@@ -147,7 +147,7 @@ Result<ExportResult> writeBundles(const DeploymentInput &work, const QString &fo
             return tl::unexpected(opened.error());
         pack = *opened;
     }
-    StagedFolder stage(folder, work, otherPlan);
+    StagedFolder stage(folder, work, foreignExportPolicy);
     if (const Result<> ready = stage.check(); !ready)
         return tl::unexpected(ready.error());
     const QList<NodePlan> &nodes = work.plan.nodes;
@@ -179,7 +179,7 @@ Result<ExportResult> writeBundles(const DeploymentInput &work, const QString &fo
             });
         };
     };
-    const Result<> written = forEachNode(work, bundleSources(work), newTask, progress);
+    const Result<> written = forEachNode(work, nodeSourcesForBundles(work), newTask, progress);
     isIntegrityCheckCancelled = !written;
     const Result<> packIntegrityResult =
         packIntegrityFuture.valid() ? packIntegrityFuture.get() : Result<>();
@@ -192,7 +192,7 @@ Result<ExportResult> writeBundles(const DeploymentInput &work, const QString &fo
         !unchanged)
         return tl::unexpected(unchanged.error());
     for (const BundleFile &file :
-         clusterFolderFiles(*work.profile, work.plan, bundlesSummary.changes))
+         clusterWideFiles(*work.profile, work.plan, bundlesSummary.changes))
         stage.add(kClusterFolderName + u'/' + file.path, file.bytes, kPublicFileMode);
     stage.markFilesAsOutdated({}, u"*.zip"_s); // Any other zip is the bundle of a removed node.
     stage.markFilesAsOutdated(kClusterFolderName + u'/', kCreationSqlFilePattern);

@@ -59,8 +59,8 @@ QList<BundleFile> nodeBundle(const ProductProfile &profile, const ClusterPlan &p
                              const std::optional<QString> &topFolder = {});
 
 /// Returns the files of an export's folder cluster/, such as the runbook and the SQL scripts.
-QList<BundleFile> clusterFolderFiles(const ProductProfile &profile, const ClusterPlan &plan,
-                                     const QList<NodeChanges> &changes);
+QList<BundleFile> clusterWideFiles(const ProductProfile &profile, const ClusterPlan &plan,
+                                   const QList<NodeChanges> &changes);
 
 /// The result of an export: the paths of the written files, and notes for the administrator.
 struct ExportResult {
@@ -80,9 +80,9 @@ enum class BundleKind : quint8 { ChangedFiles, WholePack };
 ///
 /// BundleKind::WholePack fails if the product pack is not a zip, or if a node's files come from a
 /// snapshot (an imported copy of its configuration).
-Result<ExportResult> writeBundles(const DeploymentInput &work, const QString &folder,
-                                  const ProgressCallback &progress = {},
-                                  BundleKind kind = BundleKind::ChangedFiles,
-                                  ForeignExportPolicy otherPlan = ForeignExportPolicy::Refuse);
+Result<ExportResult>
+writeBundles(const DeploymentInput &work, const QString &folder,
+             const ProgressCallback &progress = {}, BundleKind kind = BundleKind::ChangedFiles,
+             ForeignExportPolicy foreignExportPolicy = ForeignExportPolicy::Refuse);
 
 } // namespace das

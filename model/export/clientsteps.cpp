@@ -342,7 +342,7 @@ RunbookStep trustCertificateStep(const ClusterPlan &plan)
 
 } // namespace
 
-QList<RunbookStep> clientSteps(const ProductProfile &profile, const ClusterPlan &plan)
+QList<RunbookStep> publisherSetupSteps(const ProductProfile &profile, const ClusterPlan &plan)
 {
     QList<RunbookStep> steps;
     if (plan.nodesWith(Role::Receiver).isEmpty())

@@ -13,7 +13,7 @@ inline constexpr QLatin1StringView kCertificateFileName{"certificate.pem"};
 
 /// Returns the settings that the product's event publishers need, ready to paste (facts: clients,
 /// products). The list is empty if the plan has no receiver.
-QList<RunbookStep> clientSteps(const ProductProfile &profile, const ClusterPlan &plan);
+QList<RunbookStep> publisherSetupSteps(const ProductProfile &profile, const ClusterPlan &plan);
 
 /// Returns the URL of the first node's management console, or an empty string if the plan has no
 /// nodes (facts: clients, web pages).

@@ -100,7 +100,7 @@ QByteArray portsCsv(const ProductProfile &profile, const ClusterPlan &plan)
         csvLine({u"from"_s, u"to"_s, u"port"_s, u"why"_s, u"from addresses"_s, u"to addresses"_s}) +
         firewallRulesForNodePorts(profile, plan);
     const FirewallEndpoint allNodesEndpoint = firewallEndpointForNodes(plan, plan.nodes);
-    for (const NetworkEndpoint &service : serviceEndpoints(profile, plan)) {
+    for (const NetworkEndpoint &service : externalServiceEndpoints(profile, plan)) {
         if (!service.host.isEmpty() && allNodesEndpoint.addresses != QStringList(service.host))
             csv += firewallRuleCsvLine(allNodesEndpoint, {service.host, {service.host}},
                                        service.port, service.purpose);
@@ -119,19 +119,19 @@ QByteArray topologyDrawingSvg(const ProductProfile &profile, const ClusterPlan &
 
 } // namespace
 
-QList<BundleFile> clusterFolderFiles(const ProductProfile &profile, const ClusterPlan &originalPlan,
-                                     const QList<NodeChanges> &changes)
+QList<BundleFile> clusterWideFiles(const ProductProfile &profile, const ClusterPlan &originalPlan,
+                                   const QList<NodeChanges> &changes)
 {
     const EnglishTextScope englishTextScope;
-    const ClusterPlan plan = withConnectionsForUrls(originalPlan);
+    const ClusterPlan plan = withConnectionsAddedFromJdbcUrls(originalPlan);
     const TopologyState state = topologyState(plan, validate(originalPlan, &profile));
     QList<BundleFile> files{{u"RUNBOOK.md"_s, runbook(profile, plan, changes).toUtf8()}};
     for (const DatabaseConnection &connection : plan.connections)
         files.append(
             {creationSqlFileName(plan, connection),
              createDatabasesSql(profile, planForSingleDatabaseServer(plan, connection)).toUtf8()});
-    files.append({kDatabasesScript, databasesScript(profile, plan).toUtf8()});
-    if (const QString clients = clientsDocument(profile, plan); !clients.isEmpty())
+    files.append({kDatabaseScriptFileName, databaseCreationScript(profile, plan).toUtf8()});
+    if (const QString clients = clientSetupMarkdown(profile, plan); !clients.isEmpty())
         files.append({u"clients.md"_s, clients.toUtf8()});
     const auto firstNodeWithCertificate = std::ranges::find_if(
         changes, [](const NodeChanges &node) { return !node.certificatePem.isEmpty(); });

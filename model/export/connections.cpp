@@ -55,10 +55,11 @@ QList<NetworkEndpoint> regionServerAndDataNodeEndpoints(const ProductProfile &pr
 
 } // namespace
 
-QList<NetworkEndpoint> serviceEndpoints(const ProductProfile &profile, const ClusterPlan &plan)
+QList<NetworkEndpoint> externalServiceEndpoints(const ProductProfile &profile,
+                                                const ClusterPlan &plan)
 {
     QList<NetworkEndpoint> connections;
-    const ClusterPlan planWithUrlConnections = withConnectionsForUrls(plan);
+    const ClusterPlan planWithUrlConnections = withConnectionsAddedFromJdbcUrls(plan);
     for (const DatabaseConnection &connection : planWithUrlConnections.connections) {
         for (const DatabaseHost &host : hostsInFailoverOrder(connection))
             connections.append({host.name, QString::number(host.port),

@@ -18,7 +18,8 @@ struct NetworkEndpoint {
 };
 
 /// Returns the external services to which every node connects: databases, Hadoop and Subversion.
-QList<NetworkEndpoint> serviceEndpoints(const ProductProfile &profile, const ClusterPlan &plan);
+QList<NetworkEndpoint> externalServiceEndpoints(const ProductProfile &profile,
+                                                const ClusterPlan &plan);
 
 /// Returns the ports of other nodes to which `node` connects. These are the cluster ports that both
 /// nodes open: HA between receivers, Spark between analyzers, and Hazelcast between all nodes

@@ -28,7 +28,7 @@ QString tableCreationCommands(const ProductProfile &profile, const ClusterPlan &
         return strictModeCommands + u'\n';
     const DatabaseConnection &connection = plan.connection();
     const DatabaseHost host = hostsInFailoverOrder(connection).first();
-    return QString(connection.type->strictModeWorkaround->shellTemplateForChoosingScript)
+    return QString(connection.type->strictModeWorkaround->serverVersionSwitchTemplate)
         .arg(shellQuoted(host.name), QString::number(host.port), shellQuoted(connection.user),
              nonStrictModeCommands, strictModeCommands);
 }
@@ -73,7 +73,7 @@ QString commandsForDatabaseServer(const ProductProfile &profile, ClusterPlan pla
 
 } // namespace
 
-QString databasesScript(const ProductProfile &profile, const ClusterPlan &plan)
+QString databaseCreationScript(const ProductProfile &profile, const ClusterPlan &plan)
 {
     const QString folder = profile.analyticsFolder();
     QString script = u"#!/bin/sh\n"
@@ -93,7 +93,7 @@ QString databasesScript(const ProductProfile &profile, const ClusterPlan &plan)
                      "    stty echo 2>/dev/null || :\n"
                      "    echo >&2\n"
                      "}\n"_s.arg(folder.isEmpty() ? QString() : u'/' + folder);
-    const ClusterPlan planWithUrlConnections = withConnectionsForUrls(plan);
+    const ClusterPlan planWithUrlConnections = withConnectionsAddedFromJdbcUrls(plan);
     for (const DatabaseConnection &connection : planWithUrlConnections.connections) {
         if (unsupportedJdbcScheme(planWithUrlConnections, connection).isEmpty())
             script += commandsForDatabaseServer(

@@ -5,10 +5,10 @@
 
 namespace das {
 
-inline const QString kDatabasesScript = u"databases.sh"_s;
+inline const QString kDatabaseScriptFileName = u"databases.sh"_s;
 
 /// Returns databases.sh, which creates all databases of the plan, and their tables from the SQL
 /// scripts of a product pack. The script asks once for the password of each database server.
-QString databasesScript(const ProductProfile &profile, const ClusterPlan &plan);
+QString databaseCreationScript(const ProductProfile &profile, const ClusterPlan &plan);
 
 } // namespace das

@@ -39,7 +39,7 @@ QString sqlCommentOnTableCreation(const DatabaseType &type, const ProductProfile
         return u"tables: "_s + defaultScriptPath;
     return QString(defaultScriptPath == strictModeScriptPath
                        ? type.strictModeWorkaround->sqlCommentOnDisablingStrictMode
-                       : type.strictModeWorkaround->sqlCommentOnScriptChoice)
+                       : type.strictModeWorkaround->whichScriptToRunComment)
         .replace(u"{older}"_s, defaultScriptPath)
         .replace(u"{newer}"_s, strictModeScriptPath);
 }
@@ -203,7 +203,7 @@ int connectionPoolCount(const ProductProfile *profile, const ClusterPlan &plan)
 QString createDatabasesSql(const ProductProfile &profile, const ClusterPlan &plan)
 {
     const EnglishTextScope englishTextScope;
-    const ClusterPlan planWithUrlConnections = withConnectionsForUrls(plan);
+    const ClusterPlan planWithUrlConnections = withConnectionsAddedFromJdbcUrls(plan);
     QStringList parts;
     for (const DatabaseConnection &connection : planWithUrlConnections.connections) {
         if (const QString scheme = unsupportedJdbcScheme(planWithUrlConnections, connection);

@@ -101,7 +101,7 @@ QString serviceName(const NodePlan &node)
     return name;
 }
 
-QString markdownText(const QString &text)
+QString escapedMarkdown(const QString &text)
 {
     const QString line = oneLine(text);
     QString escapedText;
@@ -115,7 +115,7 @@ QString markdownText(const QString &text)
     return escapedText;
 }
 
-QString markdownCode(const QString &text)
+QString markdownInlineCode(const QString &text)
 {
     QString code = oneLine(text);
     QString backtickDelimiter =

@@ -24,10 +24,10 @@ QString shellQuotedInstallationFolder(const NodePlan &node);
 QString serviceName(const NodePlan &node);
 
 /// Escapes `text` so that Markdown shows it literally, in a paragraph or in a table cell.
-QString markdownText(const QString &text);
+QString escapedMarkdown(const QString &text);
 /// Returns `text` as Markdown inline code. Do not use it in a table cell if the text can contain
 /// "|", which would end the cell.
-QString markdownCode(const QString &text);
+QString markdownInlineCode(const QString &text);
 
 /// Returns the path of the server's log, relative to the installation folder (facts: logs, file).
 QString logFile(const ProductProfile &profile);

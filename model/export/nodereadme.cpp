@@ -56,7 +56,7 @@ QString wrapMarkdown(const QString &text)
 QString markdownCodeList(QStringList names)
 {
     for (QString &name : names)
-        name = markdownCode(name);
+        name = markdownInlineCode(name);
     return names.join(u", "_s);
 }
 
@@ -71,12 +71,12 @@ QString readmeIntroduction(const ProductProfile &profile, const ClusterPlan &pla
                            const NodePlan &node)
 {
     const QStringList roles = roleNames(node.roles);
-    return u"# %1\n\n"_s.arg(markdownText(node.id)) +
+    return u"# %1\n\n"_s.arg(escapedMarkdown(node.id)) +
            wrapMarkdown(u"This bundle sets up %1 on %2 (%3) for the cluster %4. It contains "
                         "**passwords**: keep it private, and delete it once the "
-                        "node runs."_s.arg(profile.title, markdownText(node.ip),
+                        "node runs."_s.arg(profile.title, escapedMarkdown(node.ip),
                                            roles.isEmpty() ? u"no role"_s : roles.join(u", "_s),
-                                           markdownCode(plan.cluster.domain)));
+                                           markdownInlineCode(plan.cluster.domain)));
 }
 
 QString requiredDatabasesMarkdown(const ClusterPlan &plan, const NodePlan &node)
@@ -126,7 +126,7 @@ QString startOrderListItem(const ClusterPlan &plan, const NodePlan &node)
     } else {
         text =
             u"- %1 starts first. Start this node right after it, while it is still starting."_s.arg(
-                markdownCode(first));
+                markdownInlineCode(first));
     }
     return wrapMarkdown(text);
 }
@@ -139,7 +139,7 @@ QString missingJarsInstructions(const ProductProfile &profile, const ClusterPlan
     for (const DatabaseConnection &connection : plan.connections) {
         if (connection.driverJar.isEmpty())
             hints.append(wrapMarkdown(u"- Copy %3 to `%1`. Its driver class must be %2.%4"_s.arg(
-                profile.driverFolder, markdownCode(connection.driverClass),
+                profile.driverFolder, markdownInlineCode(connection.driverClass),
                 jdbcDriverDisplayName(plan, connection),
                 requiredJdbcDriverType(plan, connection) == connection.type
                     ? QString(connection.type->driverVersionAdvice)
@@ -172,7 +172,7 @@ QString networkRequirementsText(const ProductProfile &profile, const ClusterPlan
 /// own -DdisableMl=false (facts: launcher, flags).
 QString disableMachineLearnerNote(const ProductProfile &profile, const NodePlan &node)
 {
-    if (!roleRestrictionProperties(profile, node.roles).contains(u"disableMl"_s))
+    if (!javaPropertiesForRoles(profile, node.roles).contains(u"disableMl"_s))
         return {};
     return wrapMarkdown(u"- To turn the machine learner off, change `NODE_PARAMS` in `%1`."_s.arg(
         profile.launcher));
@@ -191,7 +191,7 @@ QString beforeFirstStartSection(const ProductProfile &profile, const ClusterPlan
                 "ones.\n"_s;
     text += disableMachineLearnerNote(profile, node);
     for (const QString &note : changes.notes)
-        text += wrapMarkdown(u"- Note: "_s + markdownText(note));
+        text += wrapMarkdown(u"- Note: "_s + escapedMarkdown(note));
     return text;
 }
 
@@ -230,7 +230,7 @@ QString productUpdateInstructions(const NodePlan &node, const FolderMove &move)
                         "start it. It gets the settings, node ID, index and applications of %1, "
                         "which remains for `undo`. Update one node at a time. Run as the "
                         "server's user, or as root if a service or a symbolic link must change "
-                        "too:"_s.arg(markdownCode(move.from), markdownCode(move.to))) +
+                        "too:"_s.arg(markdownInlineCode(move.from), markdownInlineCode(move.to))) +
            u"\n```sh\numask 077; unzip -q %1 -d %2 && cd %2\n"_s.arg(
                shellQuoted(node.id + u".zip"_s), shellQuoted(node.id)) +
            nodeScriptCommandWithComment(node, u"check"_s, u"checks whether this host is ready"_s) +
@@ -245,7 +245,7 @@ QString installationInstructions(const NodePlan &node, const NodeChanges &change
 {
     if (const std::optional<FolderMove> move = plannedFolderMove(node))
         return productUpdateInstructions(node, *move);
-    const QString folder = node.home.isEmpty() ? u"`$DAS_HOME`"_s : markdownCode(node.home);
+    const QString folder = node.home.isEmpty() ? u"`$DAS_HOME`"_s : markdownInlineCode(node.home);
     QString preparationStepText =
         u"Unpack the product pack as %1, but do not start it."_s.arg(folder);
     if (topFolder)

@@ -87,7 +87,7 @@ QString symlinkListShellFunction(const ClusterPlan &plan, const NodePlan &node)
     // can provide. Other nodes do not need the link (facts: spark, settings).
     if (node.roles.testFlag(Role::Analyzer) && !plan.spark.symbolicLink.isEmpty())
         lines.append(shellQuoted(plan.spark.symbolicLink) + u" server || return 1"_s);
-    for (const QString &home : requiredSparkLinkPaths(plan, node))
+    for (const QString &home : symlinkPathsForSpark(plan, node))
         lines.append(shellQuoted(home) + u" home || return 1"_s);
     return generateShellForEachFunction("each_link"_L1, "LINK KIND"_L1, lines);
 }
@@ -215,7 +215,7 @@ NodeScripts::NodeScripts(const ProductProfile &profile, const ClusterPlan &plan)
     : m_profile(profile),
       m_plan(plan),
       m_ports(plan, &profile),
-      m_serviceEndpoints(serviceEndpoints(profile, plan)),
+      m_serviceEndpoints(externalServiceEndpoints(profile, plan)),
       m_clusterShellVariables(productShellVariables(profile) +
                               folderMoveShellVariables(profile, plan) +
                               clusterShellVariables(profile, plan))

@@ -34,11 +34,11 @@ QString introductionWithNodeTable(const ProductProfile &profile, const ClusterPl
         "path of the plan file. The server's user is the Linux user who owns the installation "
         "folder (DAS_HOME) and runs the server.\n\n"
         "| node | address | roles | installation folder |\n"
-        "| --- | --- | --- | --- |\n"_s.arg(profile.title, markdownCode(plan.cluster.domain));
+        "| --- | --- | --- | --- |\n"_s.arg(profile.title, markdownInlineCode(plan.cluster.domain));
     for (const NodePlan &node : plan.nodes) {
-        table += u"| %1 | %2 | %3 | %4 |\n"_s.arg(markdownText(node.id), markdownText(node.ip),
-                                                  roleNames(node.roles).join(u", "_s),
-                                                  markdownText(node.home));
+        table += u"| %1 | %2 | %3 | %4 |\n"_s.arg(
+            escapedMarkdown(node.id), escapedMarkdown(node.ip), roleNames(node.roles).join(u", "_s),
+            escapedMarkdown(node.home));
     }
     return table;
 }
@@ -50,7 +50,7 @@ QString packUpdateNotice(const ClusterPlan &plan)
     QStringList idsOfNodesToUpdate;
     for (const NodePlan &node : plan.nodes) {
         if (plannedFolderMove(node))
-            idsOfNodesToUpdate.append(markdownText(node.id));
+            idsOfNodesToUpdate.append(escapedMarkdown(node.id));
     }
     if (idsOfNodesToUpdate.isEmpty())
         return {};
@@ -73,18 +73,19 @@ QString databaseRequirements(const ProductProfile &profile, const ClusterPlan &p
             continue;
         const QString connectionLimitText =
             unsupportedJdbcScheme(plan, connection).isEmpty()
-                ? markdownCode(connection.type->connectionLimitSettingName)
+                ? markdownInlineCode(connection.type->connectionLimitSettingName)
                 : u"the connection limit"_s;
-        lines += u"- %1 on %2, reachable from every node, for the user %3. Each node uses %4"
-                 ", with about %5 connections per database%6. For %7 nodes, set %8 above "_s.arg(
-                     databaseServerDisplayName(plan, connection),
-                     markdownText(serverAddressText(connection)), markdownCode(connection.user),
-                     databases == 1 ? u"1 database"_s : u"%1 databases"_s.arg(databases),
-                     QString::number(kConnectionsPerPool),
-                     poolCount > databases ? u", plus as many for the index data"_s : QString(),
-                     QString::number(plan.nodes.size()), connectionLimitText) +
-                 QString::number(poolCount * kConnectionsPerPool * plan.nodes.size()) +
-                 u". Spark on the analyzers needs some more connections.\n"_s;
+        lines +=
+            u"- %1 on %2, reachable from every node, for the user %3. Each node uses %4"
+            ", with about %5 connections per database%6. For %7 nodes, set %8 above "_s.arg(
+                databaseServerDisplayName(plan, connection),
+                escapedMarkdown(serverAddressText(connection)), markdownInlineCode(connection.user),
+                databases == 1 ? u"1 database"_s : u"%1 databases"_s.arg(databases),
+                QString::number(kConnectionsPerPool),
+                poolCount > databases ? u", plus as many for the index data"_s : QString(),
+                QString::number(plan.nodes.size()), connectionLimitText) +
+            QString::number(poolCount * kConnectionsPerPool * plan.nodes.size()) +
+            u". Spark on the analyzers needs some more connections.\n"_s;
     }
     return lines;
 }
@@ -106,11 +107,12 @@ QString hadoopRequirements(const ProductProfile &profile, const ClusterPlan &pla
     QString lines =
         u"- HBase 1.1.2 to 2.6, with its ZooKeeper at %1 (port %2). Start it first. Every "
         "node must resolve the names of all HBase hosts, including region servers.\n"_s.arg(
-            markdownText(plan.eventStore.zookeeperQuorum.join(u", "_s)),
+            escapedMarkdown(plan.eventStore.zookeeperQuorum.join(u", "_s)),
             QString::number(plan.eventStore.zookeeperPort));
     if (profile.traits.hasAnalyticsFileSystem)
-        lines += u"- HDFS (Hadoop 2.6.0 or later) at %1. Wait until it has left safe mode. Section "
-                 "2 creates its index folder `/_data`.\n"_s.arg(markdownText(plan.eventStore.hdfs));
+        lines +=
+            u"- HDFS (Hadoop 2.6.0 or later) at %1. Wait until it has left safe mode. Section "
+            "2 creates its index folder `/_data`.\n"_s.arg(escapedMarkdown(plan.eventStore.hdfs));
     return lines;
 }
 
@@ -125,7 +127,7 @@ QString subversionRequirement(const ClusterPlan &plan)
     return u"- Subversion 1.7 or later at %1. For a new cluster the folder must be **empty**. The "
            "Subversion user of the plan needs permission to commit. Only %2 commits. Every node "
            "needs the two SVN client libraries; an `svn` command does not replace them.\n"_s.arg(
-               markdownText(url), markdownText(plan.deploymentSync.autoCommitNodeId));
+               escapedMarkdown(url), escapedMarkdown(plan.deploymentSync.autoCommitNodeId));
 }
 
 QString loadBalancerRequirement(const ClusterPlan &plan)
@@ -133,7 +135,7 @@ QString loadBalancerRequirement(const ClusterPlan &plan)
     if (plan.cluster.loadBalancerHostName.isEmpty())
         return {};
     return u"- A load balancer at %1, port 443, configured as in `clients.md`. The dashboards "
-           "work only through it.\n"_s.arg(markdownText(plan.cluster.loadBalancerHostName));
+           "work only through it.\n"_s.arg(escapedMarkdown(plan.cluster.loadBalancerHostName));
 }
 
 /// Returns the section that says which events the servers delete (facts: event store, purging).
@@ -221,7 +223,7 @@ QString markdownCommandBlocks(const ClusterPlan &plan, const QList<NodeCommand> 
         const QList<NodeCommand> &group = commandsByTemplate[pattern];
         QStringList nodes;
         for (const NodeCommand &command : group)
-            nodes.append(markdownText(command.node));
+            nodes.append(escapedMarkdown(command.node));
         const bool isOnEveryNode = group.size() > 2 && group.size() == plan.nodes.size();
         if (!group.first().node.isEmpty())
             text += u"\nOn %1:\n"_s.arg(isOnEveryNode ? u"every node"_s : nodes.join(u", "_s));
@@ -238,9 +240,9 @@ QString subsectionsForSteps(const ClusterPlan &plan, const QList<RunbookStep> &s
     for (const RunbookStep &step : steps) {
         if (std::ranges::find(topics, step.topic) == topics.end())
             continue;
-        text += u"\n### %1\n"_s.arg(markdownText(step.title));
+        text += u"\n### %1\n"_s.arg(escapedMarkdown(step.title));
         if (!step.note.isEmpty())
-            text += u'\n' + markdownText(step.note) + u'\n';
+            text += u'\n' + escapedMarkdown(step.note) + u'\n';
         text += markdownCommandBlocks(plan, step.commands);
         if (step.commands.isEmpty())
             text += u"\n```\n"_s + step.text.trimmed() + u"\n```\n"_s;
@@ -260,12 +262,12 @@ QString databasesTable(const ClusterPlan &plan)
             if (database.user != connection.user && !connection.type->usesUserSchemasAsDatabases)
                 purposeText += u", user "_s + database.user;
             const QString creationNote = tableCreationNote(database.tables);
-            table +=
-                u"| %1 | %2 | %3 |\n"_s.arg(markdownCode(database.name), markdownText(purposeText),
-                                            database.tables == TableCreationMethod::CreatedAtRuntime
-                                                ? u"created by the server"_s
-                                            : creationNote.isEmpty() ? u"from the pack's script"_s
-                                                                     : creationNote);
+            table += u"| %1 | %2 | %3 |\n"_s.arg(
+                markdownInlineCode(database.name), escapedMarkdown(purposeText),
+                database.tables == TableCreationMethod::CreatedAtRuntime
+                    ? u"created by the server"_s
+                : creationNote.isEmpty() ? u"from the pack's script"_s
+                                         : creationNote);
         }
     }
     return table;
@@ -340,8 +342,8 @@ QString manualStartSubsection(const ProductProfile &profile, const ClusterPlan &
         const bool startScriptSetsRoles =
             nodeChanges != changes.end() && nodeChanges->areRolesSetInStartScript;
         text += u"- %1: %2\n"_s.arg(
-            markdownText(node.id),
-            markdownCode(startCommandLine(profile, node, startScriptSetsRoles)));
+            escapedMarkdown(node.id),
+            markdownInlineCode(startCommandLine(profile, node, startScriptSetsRoles)));
     }
     return text;
 }
@@ -410,7 +412,8 @@ QString logCheckSection(const ProductProfile &profile, const ClusterPlan &plan)
         "joined |\n"
         "| `WSO2 Carbon started in N sec` | every node | the server has started |\n"
         "| `Started Spark CLIENT in the cluster` | analyzers | Spark can run scripts |\n"_s.arg(
-            logOptionsForStatusCommand(plan), logFile(profile), markdownText(plan.cluster.domain),
+            logOptionsForStatusCommand(plan), logFile(profile),
+            escapedMarkdown(plan.cluster.domain),
             plan.cluster.membership == Membership::WellKnownAddresses ? u"wka"_s : u"SCHEME"_s);
     if (plan.nodesWith(Role::Receiver).size() > 1)
         text +=
@@ -540,17 +543,17 @@ QString runbook(const ProductProfile &profile, const ClusterPlan &plan,
            undoSection(plan) + certificateRenewalSection();
 }
 
-QString clientsDocument(const ProductProfile &profile, const ClusterPlan &plan)
+QString clientSetupMarkdown(const ProductProfile &profile, const ClusterPlan &plan)
 {
     const EnglishTextScope english;
     const QList<RunbookStep> steps =
-        clientSteps(profile, plan) + loadBalancerSetupSteps(profile, plan);
+        publisherSetupSteps(profile, plan) + loadBalancerSetupSteps(profile, plan);
     return steps.isEmpty()
                ? QString()
                : u"# Clients of %1\n\n"
                  "This document explains how to connect clients to the cluster %2. If you use "
                  "your own keystores, the clients and the nodes must trust each other's "
-                 "certificates.\n"_s.arg(profile.title, markdownCode(plan.cluster.domain)) +
+                 "certificates.\n"_s.arg(profile.title, markdownInlineCode(plan.cluster.domain)) +
                      clientSignInText(plan) +
                      subsectionsForSteps(plan, steps, {RunbookTopic::Clients});
 }

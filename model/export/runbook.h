@@ -1,7 +1,7 @@
 #pragma once
 
 /// \file
-/// Generates RUNBOOK.md and clients.md, which clusterFolderFiles() adds to every export.
+/// Generates RUNBOOK.md and clients.md, which clusterWideFiles() adds to every export.
 
 #include "change/nodechanges.h"
 #include "plan/clusterplan.h"
@@ -19,6 +19,6 @@ QString runbook(const ProductProfile &profile, const ClusterPlan &plan,
 
 /// Returns clients.md, which explains how to connect event publishers and a load balancer to the
 /// cluster. Returns an empty string if the plan needs neither.
-QString clientsDocument(const ProductProfile &profile, const ClusterPlan &plan);
+QString clientSetupMarkdown(const ProductProfile &profile, const ClusterPlan &plan);
 
 } // namespace das

@@ -55,7 +55,7 @@ RunbookStep createDatabasesStep(const ClusterPlan &plan)
             u"Run this command once, in the folder that contains this runbook. The host "
             "needs the %1 client, and an installation folder from which the script reads "
             "the table definitions."_s.arg(databaseServerDisplayName(plan, plan.connection())),
-            {{{}, u"sh %1 %2"_s.arg(kDatabasesScript, home)}}};
+            {{{}, u"sh %1 %2"_s.arg(kDatabaseScriptFileName, home)}}};
 }
 
 RunbookStep installBundlesStep(const ClusterPlan &plan)
@@ -190,7 +190,7 @@ QList<RunbookStep> runbookSteps(const ProductProfile &profile, const ClusterPlan
                       startStepNote(plan, group, std::exchange(isFirstGroupToStart, false)),
                       commandsForNodes(group, startCommand)});
     steps.append(createSystemdServicesStep(plan));
-    steps += clientSteps(profile, plan);
+    steps += publisherSetupSteps(profile, plan);
     steps.removeIf(
         [](const RunbookStep &step) { return step.commands.isEmpty() && step.text.isEmpty(); });
     return steps;
@@ -227,7 +227,7 @@ QStringList sparkSymlinkCommands(const ProductProfile &profile, const ClusterPla
                                                   (folder.isEmpty() ? QString() : u'/' + folder),
                                               shellQuoted(plan.spark.symbolicLink)));
     }
-    for (const QString &home : requiredSparkLinkPaths(plan, node))
+    for (const QString &home : symlinkPathsForSpark(plan, node))
         commands.append(u"link=%1; mkdir -p \"${link%/*}/\" && ln -sT %2 \"$link\""_s.arg(
             shellQuoted(home), shellQuotedInstallationFolder(node)));
     return commands;

@@ -20,7 +20,7 @@ Result<QString> writeSamplePack(const QString &folder, const QString &fileName)
             return tl::unexpected(file.error());
         files.append({topFolder + u'/' + path, (*file)->bytes, (*file)->mode});
     }
-    const Result<Zip> zip = createZipInMemory(files);
+    const Result<InMemoryZip> zip = createZipInMemory(files);
     if (!zip)
         return tl::unexpected(zip.error());
     if (!QDir().mkpath(folder))

@@ -46,7 +46,7 @@ QJsonObject planIdentity(const DeploymentInput &work)
         addresses.append(node.ip);
     QJsonObject owner{{u"domain"_s, work.plan.cluster.domain}, {u"nodes"_s, addresses}};
     if (work.planFile.isEmpty())
-        owner.insert(u"draft"_s, work.draftId);
+        owner.insert(u"draft"_s, work.unsavedPlanId);
     else
         owner.insert(u"file"_s, QFileInfo(work.planFile).absoluteFilePath());
     return owner;
@@ -197,7 +197,7 @@ FolderCreationGuard::~FolderCreationGuard()
 }
 
 StagedFolder::StagedFolder(const QString &target, const DeploymentInput &work,
-                           ForeignExportPolicy otherPlan)
+                           ForeignExportPolicy foreignExportPolicy)
     : m_targetFolder(QDir::cleanPath(QFileInfo(target).absoluteFilePath())),
       m_targetFolderGuard(m_targetFolder),
       m_stagingFolder(m_targetFolder + u"/.das-setup-XXXXXX"_s),
@@ -217,7 +217,7 @@ StagedFolder::StagedFolder(const QString &target, const DeploymentInput &work,
         recordedPlanIdentity(readExportFileList(m_targetFolder));
     if (!m_state || previousPlanIdentity.isEmpty() || isSamePlan(owner, previousPlanIdentity))
         return;
-    m_replacesExportOfOtherPlan = otherPlan == ForeignExportPolicy::Replace;
+    m_replacesExportOfOtherPlan = foreignExportPolicy == ForeignExportPolicy::Replace;
     if (m_replacesExportOfOtherPlan)
         return;
     const QString file = previousPlanIdentity[u"file"_s].toString();

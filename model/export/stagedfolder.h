@@ -54,7 +54,7 @@ class StagedFolder {
 public:
     /// Creates `target` if it does not exist. Call check() to find out whether that succeeded.
     StagedFolder(const QString &target, const DeploymentInput &work,
-                 ForeignExportPolicy otherPlan = ForeignExportPolicy::Refuse);
+                 ForeignExportPolicy foreignExportPolicy = ForeignExportPolicy::Refuse);
 
     /// Returns the first error that occurred while preparing the folder or in add().
     const Result<> &check() const { return m_state; }

@@ -30,7 +30,7 @@ QByteArray modificationStamp(const QString &path)
 
 } // namespace
 
-Result<> checkSourceIsNotFolder(const QString &source)
+Result<> checkPackIsNotFolder(const QString &source)
 {
     if (!QFileInfo(source).isDir())
         return {};
@@ -41,7 +41,7 @@ Result<> checkSourceIsNotFolder(const QString &source)
 
 Result<ProductPackZip> openProductPackZip(const QString &source)
 {
-    if (const Result<> usable = checkSourceIsNotFolder(source); !usable)
+    if (const Result<> usable = checkPackIsNotFolder(source); !usable)
         return tl::unexpected(usable.error());
     return findZipTopFolder(source).map([&](const QString &folder) {
         return ProductPackZip{source, folder, QFileInfo(source).size()};

@@ -19,7 +19,7 @@ struct ProductPackZip {
 
 /// Fails if the product pack at `source` is an unpacked folder. Bundles that contain the whole
 /// product are made by copying the pack's zip, so they need the zip file.
-Result<> checkSourceIsNotFolder(const QString &source);
+Result<> checkPackIsNotFolder(const QString &source);
 
 Result<ProductPackZip> openProductPackZip(const QString &source);
 

@@ -45,8 +45,8 @@ Result<ZipArchive> openZipFromBytes(const QByteArray &bytes, zip_error_t *error)
 ///
 /// Also returns nullptr for an empty file. With libzip 1.10 and later, copying an empty entry gives
 /// other bytes than adding it, which would make the zip irreproducible.
-ZipSource reuseCompressedEntry(const Zip &previous, zip_t *previousArchive, const BundleFile &file,
-                               zip_t *archive)
+ZipSource reuseCompressedEntry(const InMemoryZip &previous, zip_t *previousArchive,
+                               const BundleFile &file, zip_t *archive)
 {
     const auto found = std::ranges::find(previous.files, file.path, &BundleFile::path);
     if (file.bytes.isEmpty() || found == previous.files.end() || found->bytes != file.bytes)
@@ -60,7 +60,7 @@ ZipSource reuseCompressedEntry(const Zip &previous, zip_t *previousArchive, cons
 
 } // namespace
 
-Result<Zip> createZipInMemory(const QList<BundleFile> &files, const Zip &previous)
+Result<InMemoryZip> createZipInMemory(const QList<BundleFile> &files, const InMemoryZip &previous)
 {
     zip_error_t error;
     zip_error_init(&error);
@@ -86,7 +86,7 @@ Result<Zip> createZipInMemory(const QList<BundleFile> &files, const Zip &previou
         return zipFailure(zip_get_error(archive.get()));
     static_cast<void>(archive.release()); // zip_close() has freed the archive.
     return readZipSource(target.get()).map([&files](const QByteArray &bytes) {
-        return Zip{files, bytes};
+        return InMemoryZip{files, bytes};
     });
 }
 

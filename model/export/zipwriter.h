@@ -5,7 +5,7 @@
 namespace das {
 
 /// A zip archive in memory, together with the files from which it was created.
-struct Zip {
+struct InMemoryZip {
     QList<BundleFile> files;
     QByteArray bytes;
 };
@@ -13,6 +13,7 @@ struct Zip {
 /// Creates a zip of `files` in the given order, with their Unix modes. The same input always gives
 /// the same bytes. Files that `previous` also contains are copied from it without compressing them
 /// again.
-Result<Zip> createZipInMemory(const QList<BundleFile> &files, const Zip &previous = {});
+Result<InMemoryZip> createZipInMemory(const QList<BundleFile> &files,
+                                      const InMemoryZip &previous = {});
 
 } // namespace das

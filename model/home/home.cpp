@@ -159,11 +159,11 @@ void readClusterMembers(PackFiles &files, Home &home)
             scheme == "wka"_L1 && ipRangeOrVariablePattern.match(endpoint).hasMatch();
         home.names.members.insert(endpoint, member.place().line);
     }
-    home.names.hasMemberDiscovery = home.isClustered || home.hasCustomMemberDiscovery;
+    home.names.isClusterMembershipConfigured = home.isClustered || home.hasCustomMemberDiscovery;
     home.names.address = files.value(u"clustering.host"_s).text;
     // Container images use 127.0.0.1 as a placeholder for the cluster address, and replace it with
     // the real address when the container starts (facts: clustering, members).
-    home.names.hasPlaceholderMemberHost =
+    home.names.isLocalMemberHostPlaceholder =
         home.isClustered && home.hasCustomMemberDiscovery && home.names.address == "127.0.0.1"_L1;
 }
 
@@ -183,7 +183,7 @@ void readEventProcessorMode(PackFiles &files, Home &home)
                                        isModeEnabled};
         hasSeenHaModeElement |= isHighAvailabilityMode(name);
         if (isModeEnabled && !hasSeenHaModeElement && isUsableInXmlPath(name))
-            home.names.enabledModesBeforeHaMode.append(name);
+            home.names.modesOverridingHighAvailability.append(name);
     }
     home.isHaWorker = isHighAvailabilityMode(home.eventProcessorMode.text) &&
                       files.value(u"ha.worker"_s).text != "false"_L1;
@@ -196,7 +196,7 @@ void readEventProcessorMode(PackFiles &files, Home &home)
 
 void readEventPurgingSettings(PackFiles &files, Home &home)
 {
-    home.names.isPurgingOn = files.value(u"purging.enabled"_s).text == "true"_L1;
+    home.names.isEventPurgingEnabled = files.value(u"purging.enabled"_s).text == "true"_L1;
     for (const ConfigElement &table :
          files.xmlDocument(u"analytics/analytics-config.xml"_s)
              .findAll(u"/analytics-dataservice-configuration/analytics-data-purging/"
@@ -278,7 +278,7 @@ void collectRecordStoreNames(Home &home)
             home.names.hdfsDatasourceName = source->name;
         else if (eventStoreDatasource == nullptr || source->url.isEmpty() ||
                  source->url != eventStoreDatasource->url)
-            home.names.separatelyConfiguredRecordStores.insert(store);
+            home.names.recordStoresWithOwnDatabase.insert(store);
     }
 }
 
@@ -334,14 +334,14 @@ Home readHome(PackFiles &files, const ProductProfile &profile)
     if (home.isClustered && files.value(u"spark.master"_s).text == "local"_L1)
         home.names.embeddedSparkMasterValue = u"local"_s;
     const QString offset = files.value(u"launcher.offset"_s).text;
-    home.names.hasPortOffsetOption = offset == QString::number(offset.toInt());
+    home.names.launcherSetsPortOffset = offset == QString::number(offset.toInt());
     home.names.hostName = files.value(u"server.hostName"_s).text;
     home.names.proxyPort = files.value(u"balancer.port"_s).text;
     home.names.hasSvnVaultAlias = files.value(u"vault.sync"_s).exists;
     const QString cipherTextPath = profile.configuration + u"/security/cipher-text.properties"_s;
     const ConfigDocument &cipherTextFile =
         files.document(cipherTextPath, DocumentKind::CipherText, true);
-    home.names.hasCipherToolRun = isEncrypted(cipherTextFile.source);
+    home.names.areVaultPasswordsEncrypted = isEncrypted(cipherTextFile.source);
     return home;
 }
 

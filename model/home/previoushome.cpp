@@ -58,7 +58,7 @@ QString FolderMove::description() const
         .arg(from, to);
 }
 
-QString updateNotesMessage(const QString &file)
+QString readUpdateNotesHint(const QString &file)
 {
     return Text::tr("Some files differ between the node and the new pack. Read %1").arg(file);
 }
@@ -84,7 +84,7 @@ std::optional<FolderMove> plannedFolderMove(const NodePlan &node)
     return FolderMove{from, node.home};
 }
 
-QString findFolderMovedTo(const ProductProfile &profile, const QString &home)
+QString findRelocatedInstallation(const ProductProfile &profile, const QString &home)
 {
     if (!QFileInfo::exists(home + kRedirectMarkerPath))
         return {};
@@ -120,11 +120,11 @@ QString PreviousInstallationFinder::previousInstallationFolderOf(const NodePlan 
         return {};
     if (isUsedInstallationFolder(m_profile, node.home) ||
         QFileInfo::exists(node.home + kRedirectMarkerPath))
-        return findFolderMovedTo(m_profile, node.home);
+        return findRelocatedInstallation(m_profile, node.home);
     for (const QString &candidate : candidateFoldersFor(node, origin.home)) {
         if (!isInstallationOfNode(node, candidate))
             continue;
-        const QString folderMovedTo = findFolderMovedTo(m_profile, candidate);
+        const QString folderMovedTo = findRelocatedInstallation(m_profile, candidate);
         return folderMovedTo.isEmpty() ? QFileInfo(candidate).canonicalFilePath() : folderMovedTo;
     }
     return {};

@@ -25,7 +25,7 @@ struct FolderMove {
 
 /// Returns a message that asks the user to read `file`. After a product update, that file lists how
 /// the node's files differ from those of the new product pack.
-QString updateNotesMessage(const QString &file);
+QString readUpdateNotesHint(const QString &file);
 
 /// The host and the installation folder from which a node's configuration was saved to a file.
 struct SnapshotOrigin {
@@ -45,7 +45,7 @@ std::optional<FolderMove> plannedFolderMove(const NodePlan &node);
 
 /// Returns the installation folder to which the node in `home` has moved, or an empty string if it
 /// has not moved.
-QString findFolderMovedTo(const ProductProfile &profile, const QString &home);
+QString findRelocatedInstallation(const ProductProfile &profile, const QString &home);
 
 /// Finds a node's old installation folder on this computer after the user has entered a new folder
 /// in the plan, as for a product update. Each folder is read only once. The profile and the plan

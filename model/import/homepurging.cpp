@@ -56,7 +56,8 @@ void importEventPurgingSettings(ImportState &state)
         settingValuesOnPurgingNodes(state, u"purging.enabled"_s);
     state.resolveByMajority(purgingEnabledValues, issueId, Text::tr("the use of purging"));
     NodeValues retentionDays = settingValuesOnPurgingNodes(state, u"purging.days"_s);
-    retentionDays.removeIf([](const NodeValue &value) { return !value.home->names.isPurgingOn; });
+    retentionDays.removeIf(
+        [](const NodeValue &value) { return !value.home->names.isEventPurgingEnabled; });
     const QString retentionSettingName = Text::tr("the number of days to keep events");
     const ConfigValue majorityRetentionDays =
         state.resolveByMajority(retentionDays, issueId, retentionSettingName);
@@ -67,7 +68,7 @@ void importEventPurgingSettings(ImportState &state)
     // now.
     const QStringList tablesToPurge = plannedPurgedTables(state.profile);
     const auto hasPlannedPurgingSettings = [&](const ImportedInstallation &home) {
-        return home.names.isPurgingOn && home.names.purgedTables == tablesToPurge &&
+        return home.names.isEventPurgingEnabled && home.names.purgedTables == tablesToPurge &&
                home.settingValue(u"purging.days"_s).text == majorityRetentionDays.text &&
                home.settingValue(u"purging.schedule"_s).exists;
     };

@@ -197,7 +197,7 @@ void importSettings(ImportState &state)
             node.heapSize.clear();
         // Some container images set the cluster address only at startup. In that case, take the
         // node's IP address from its high-availability settings.
-        if (home.names.hasPlaceholderMemberHost && home.isHaWorker)
+        if (home.names.isLocalMemberHostPlaceholder && home.isHaWorker)
             node.ip = home.settingValue(u"ha.eventSync"_s).text;
     }
 }

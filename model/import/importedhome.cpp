@@ -64,7 +64,7 @@ bool ImportedInstallation::isSettingUnused(const QString &settingId) const
         return !parentSettingValue->exists;
     // The port offset in the configuration file is unused if a Java option overrides it. Spark
     // settings are unused on nodes that are not analyzers (facts: spark, settings).
-    return (settingId == "server.offset"_L1 && names.hasPortOffsetOption) ||
+    return (settingId == "server.offset"_L1 && names.launcherSetsPortOffset) ||
            (settingIdPrefix == "store"_L1 && !settingValue(settingId).exists) ||
            (settingIdPrefix == "ha"_L1 && !isHaWorker) ||
            (settingIdPrefix == "spark"_L1 && !roles.testFlag(Role::Analyzer));

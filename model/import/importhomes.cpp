@@ -172,8 +172,8 @@ QStringList installationFoldersIn(const QString &path)
     return folders.isEmpty() || isInstallationFolder(path) ? QStringList(path) : folders;
 }
 
-tl::expected<OpenedInstallations, InstallationOpenError> openHomes(const QStringList &paths,
-                                                                   const QString &product)
+tl::expected<OpenedInstallations, InstallationOpenError> openInstallations(const QStringList &paths,
+                                                                           const QString &product)
 {
     OpenedInstallations opened;
     QSet<QString> seenPaths;

@@ -3,8 +3,8 @@
 /// \file
 /// Builds a plan from the installation folders of an existing cluster.
 ///
-/// Call openHomes() and then importHomes(). The callers are the `import` command, the wizard's
-/// start page and the import over SSH in model/remote.
+/// Call openInstallations() and then importHomes(). The callers are the `import` command, the
+/// wizard's start page and the import over SSH in model/remote.
 #include "pack/packsource.h"
 #include "plan/issue.h"
 #include "profile/productprofile.h"
@@ -32,9 +32,9 @@ struct InstallationOpenError {
     Error error;
     /// True if the path was rejected, for example because it contains no supported product. False
     /// if the import failed because of an error while reading the files.
-    bool isPathRejected = false;
+    bool isInvalidInputPath = false;
     /// The IDs of the possible products, if the files do not identify a single one.
-    QStringList candidates;
+    QStringList candidateProductIds;
 };
 
 /// Returns the installation folders directly below the parent folder `path`, without symbolic links
@@ -45,8 +45,8 @@ QStringList installationFoldersIn(const QString &path);
 ///
 /// `product` is the expected product ID, or empty to detect it. Fails if a path cannot be read or
 /// is listed twice, or if the product is unknown, unexpected or not the same for all paths.
-tl::expected<OpenedInstallations, InstallationOpenError> openHomes(const QStringList &paths,
-                                                                   const QString &product = {});
+tl::expected<OpenedInstallations, InstallationOpenError>
+openInstallations(const QStringList &paths, const QString &product = {});
 
 /// One row of the import summary: a setting that was found, and whether the plan contains it.
 struct ImportSummaryRow {

@@ -66,7 +66,7 @@ void reportRemainingFileChanges(ImportState &state)
     DeploymentInput input{state.plan, {}, {}, &state.profile};
     input.isPreview = true;
     const QList<NodeSource> sources = currentNodeSources(input);
-    input.secrets = choosePasswords(input, sources, {}).secrets;
+    input.secrets = selectDeploymentPasswords(input, sources, {}).secrets;
     DeploymentChangeCalculator changeCalculator(input);
     for (const ImportedInstallation &home : std::as_const(state.homes)) {
         // Ignore a node whose changes cannot be computed, because a deployment would fail too and

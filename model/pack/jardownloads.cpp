@@ -17,7 +17,7 @@ namespace das {
 
 namespace {
 
-Result<QByteArray> readVerifiedJar(const JarSource &jar, const QString &path)
+Result<QByteArray> readVerifiedJar(const JarDownloadInfo &jar, const QString &path)
 {
     Result<QByteArray> bytes = readRegularFile(path);
     if (bytes && sha256HexDigest(*bytes) != jar.sha256)
@@ -25,16 +25,16 @@ Result<QByteArray> readVerifiedJar(const JarSource &jar, const QString &path)
     return bytes;
 }
 
-QString downloadedJarPath(const JarSource &jar)
+QString downloadedJarPath(const JarDownloadInfo &jar)
 {
     return jarDownloadFolder() + u'/' + jar.name;
 }
 
 /// Returns a pom.xml with which `mvn dependency:copy` copies `jars` into the folder of that file.
-QByteArray pomXmlForDownloading(const QList<JarSource> &jars)
+QByteArray pomXmlForDownloading(const QList<JarDownloadInfo> &jars)
 {
     QString artifactItemsXml;
-    for (const JarSource &jar : jars) {
+    for (const JarDownloadInfo &jar : jars) {
         const QStringList coordinates = QString(jar.mavenCoordinates).split(u':');
         artifactItemsXml += u"<artifactItem><groupId>%1</groupId><artifactId>%2</artifactId>"
                             "<version>%3</version></artifactItem>"_s.arg(
@@ -51,7 +51,7 @@ QByteArray pomXmlForDownloading(const QList<JarSource> &jars)
 
 /// Runs Maven to download `jars` into `folder`, and returns whether it succeeded. Fails if Maven is
 /// not installed or cannot reach its repository, or if the folder cannot be written.
-Result<bool> runMaven(const QList<JarSource> &jars, const QTemporaryDir &folder,
+Result<bool> runMaven(const QList<JarDownloadInfo> &jars, const QTemporaryDir &folder,
                       const ProgressCallback &progress)
 {
     const QString mavenExecutable = QStandardPaths::findExecutable(u"mvn"_s);
@@ -88,7 +88,7 @@ Result<bool> runMaven(const QList<JarSource> &jars, const QTemporaryDir &folder,
 
 /// Verifies the jar that Maven has put into `folder`, stores it in jarDownloadFolder() and returns
 /// its path. `mavenResult` is the result of runMaven().
-Result<QString> storeDownloadedJar(const JarSource &jar, const QTemporaryDir &folder,
+Result<QString> storeDownloadedJar(const JarDownloadInfo &jar, const QTemporaryDir &folder,
                                    const Result<bool> &mavenResult)
 {
     if (!mavenResult) {
@@ -110,7 +110,7 @@ Result<QString> storeDownloadedJar(const JarSource &jar, const QTemporaryDir &fo
 
 /// Returns true if the plan is configured for another JDBC driver than `jar`: a connection for
 /// which `jar` is the recommended driver has a non-default driver class.
-bool conflictsWithDriverClass(const ClusterPlan &plan, const JarSource &jar)
+bool conflictsWithDriverClass(const ClusterPlan &plan, const JarDownloadInfo &jar)
 {
     return std::ranges::any_of(plan.connections, [&jar](const DatabaseConnection &connection) {
         return connection.type->recommendedDriver.name == jar.name &&
@@ -146,14 +146,14 @@ PackInspectionResults inspectPacksIgnoringJars(const ClusterPlan &plan, const QS
 
 } // namespace
 
-bool needsJars(const ClusterPlan &plan)
+bool needsThirdPartyJars(const ClusterPlan &plan)
 {
     return !plan.source.endsWith(kSamplePackFileName);
 }
 
-QList<JarSource> missingJars(const ClusterPlan &plan, const PackInspectionResults &packs)
+QList<JarDownloadInfo> missingJars(const ClusterPlan &plan, const PackInspectionResults &packs)
 {
-    if (!needsJars(plan))
+    if (!needsThirdPartyJars(plan))
         return {};
     QList<PackInspectionResult> packInspections = packs.homes.values();
     const auto startsFromExistingInstallation = [&packs](const NodePlan &node) {
@@ -166,7 +166,7 @@ QList<JarSource> missingJars(const ClusterPlan &plan, const PackInspectionResult
     const auto isMissingFromAnyPack = [&packInspections](const auto &lacksJar) {
         return packInspections.isEmpty() || std::ranges::any_of(packInspections, lacksJar);
     };
-    QList<JarSource> jars;
+    QList<JarDownloadInfo> jars;
     for (const DatabaseConnection &connection : connectionsWithoutDriver(plan)) {
         if (isMissingFromAnyPack([&](const PackInspectionResult &pack) {
                 return !pack.driverJarByDatabaseType.contains(connection.type->name);
@@ -176,7 +176,7 @@ QList<JarSource> missingJars(const ClusterPlan &plan, const PackInspectionResult
     if (plan.deploymentSync.kind != DeploymentSyncKind::Svn)
         return jars;
     const QStringList &svnClientJars = plan.deploymentSync.clientJars;
-    for (const JarSource &jar : missingSvnJars(svnClientJars)) {
+    for (const JarDownloadInfo &jar : missingSvnJars(svnClientJars)) {
         if (isMissingFromAnyPack([&](const PackInspectionResult &pack) {
                 return jarFileNames(missingSvnJars(svnClientJars + pack.installedJarNames))
                     .contains(jar.name);
@@ -186,19 +186,20 @@ QList<JarSource> missingJars(const ClusterPlan &plan, const PackInspectionResult
     return jars;
 }
 
-JarSource jarForManualDownload(const JarSource &jar)
+JarDownloadInfo jarForManualDownload(const JarDownloadInfo &jar)
 {
     return jar.page.isEmpty() ? kSvnKitBundleJar : jar;
 }
 
-bool isJarDownloaded(const JarSource &jar)
+bool isJarDownloaded(const JarDownloadInfo &jar)
 {
     return readVerifiedJar(jar, downloadedJarPath(jar)).has_value();
 }
 
-QList<Result<QString>> downloadJars(const QList<JarSource> &jars, const ProgressCallback &progress)
+QList<Result<QString>> downloadJars(const QList<JarDownloadInfo> &jars,
+                                    const ProgressCallback &progress)
 {
-    QList<JarSource> jarsToDownload = jars;
+    QList<JarDownloadInfo> jarsToDownload = jars;
     jarsToDownload.removeIf(isJarDownloaded);
     const QTemporaryDir folder;
     const auto reportOverallProgress = [&](int count) {
@@ -209,7 +210,7 @@ QList<Result<QString>> downloadJars(const QList<JarSource> &jars, const Progress
                                          : runMaven(jarsToDownload, folder, reportOverallProgress);
     const QStringList fileNamesToDownload = jarFileNames(jarsToDownload);
     QList<Result<QString>> paths;
-    for (const JarSource &jar : jars)
+    for (const JarDownloadInfo &jar : jars)
         paths.append(fileNamesToDownload.contains(jar.name)
                          ? storeDownloadedJar(jar, folder, mavenResult)
                          : Result<QString>(downloadedJarPath(jar)));
@@ -218,16 +219,16 @@ QList<Result<QString>> downloadJars(const QList<JarSource> &jars, const Progress
 
 QStringList addDownloadedJars(ClusterPlan &plan, const QString &packPath)
 {
-    QList<JarSource> jars = missingJars(plan, {});
-    jars.removeIf([&plan](const JarSource &jar) {
+    QList<JarDownloadInfo> jars = missingJars(plan, {});
+    jars.removeIf([&plan](const JarDownloadInfo &jar) {
         return conflictsWithDriverClass(plan, jar) || !isJarDownloaded(jar);
     });
     if (jars.isEmpty())
         return {};
     const QStringList missingJarNames = jarFileNames(
         missingJars(plan, inspectPacksIgnoringJars(plan, packPath, jarFileNames(jars))));
-    jars.removeIf([&](const JarSource &jar) { return !missingJarNames.contains(jar.name); });
-    for (const JarSource &jar : std::as_const(jars))
+    jars.removeIf([&](const JarDownloadInfo &jar) { return !missingJarNames.contains(jar.name); });
+    for (const JarDownloadInfo &jar : std::as_const(jars))
         addJarToPlan(plan, downloadedJarPath(jar));
     return jarFileNames(jars);
 }

@@ -12,20 +12,21 @@ inline const QString kSamplePackFileName = u"sample-without-server.zip"_s;
 
 /// Returns true if the plan's nodes need JDBC drivers and SVN client libraries. They do not if the
 /// plan uses the sample pack, which contains no server.
-bool needsJars(const ClusterPlan &plan);
+bool needsThirdPartyJars(const ClusterPlan &plan);
 
 /// Returns the JDBC drivers and SVN client libraries that the nodes need but that are neither in
 /// the plan nor in the product pack or installation folders.
-QList<JarSource> missingJars(const ClusterPlan &plan, const PackInspectionResults &packs);
+QList<JarDownloadInfo> missingJars(const ClusterPlan &plan, const PackInspectionResults &packs);
 
 /// Downloads the `jars` that are not in jarDownloadFolder() yet, and returns the path or the error
 /// of each jar, in the same order. One run of Maven does the download, so the user's mirrors and
 /// proxies apply. A jar fails if Maven is missing or fails, if its SHA-256 hash is wrong, or if
 /// `progress` cancels the download.
-QList<Result<QString>> downloadJars(const QList<JarSource> &jars, const ProgressCallback &progress);
+QList<Result<QString>> downloadJars(const QList<JarDownloadInfo> &jars,
+                                    const ProgressCallback &progress);
 
 /// Returns true if `jar` is in jarDownloadFolder() and has the right SHA-256 hash.
-bool isJarDownloaded(const JarSource &jar);
+bool isJarDownloaded(const JarDownloadInfo &jar);
 
 /// Adds the jars from jarDownloadFolder() that the plan needs and lacks, and returns their file
 /// names. A jar is not added if the nodes get an equivalent one from the product pack at
@@ -38,7 +39,7 @@ QStringList addDownloadedJars(ClusterPlan &plan, const QString &packPath);
 /// Returns the jar that the user should download in place of `jar` if Maven is not available.
 /// WSO2's all-in-one SVNKit jar replaces SVNKit and its dependencies. Any other jar is returned
 /// unchanged.
-JarSource jarForManualDownload(const JarSource &jar);
+JarDownloadInfo jarForManualDownload(const JarDownloadInfo &jar);
 
 /// Adds the jar at `path` to the plan. A JDBC driver is assigned to each connection of its database
 /// type that has no driver yet. Any other jar is added as a Subversion client library.

@@ -87,7 +87,7 @@ QStringList findLocalJars(const JarSearchPaths &searchPaths)
         // DAS Setup downloads, because other versions may need a newer Java.
         const bool isRecommendedVersion =
             (type != nullptr && jar.name() == type->recommendedDriver.name) ||
-            std::ranges::find(kSvnKitMavenJars, jar.name(), &JarSource::name) !=
+            std::ranges::find(kSvnKitMavenJars, jar.name(), &JarDownloadInfo::name) !=
                 kSvnKitMavenJars.end();
         if ((jar.kind != JarKind::Other || isRecommendedVersion) && !paths.contains(path))
             paths.append(path);
@@ -108,16 +108,16 @@ QStringList findLocalJars(const JarSearchPaths &searchPaths)
 
 } // namespace
 
-QList<JarSource> missingSvnJars(const QStringList &jars)
+QList<JarDownloadInfo> missingSvnJars(const QStringList &jars)
 {
     const auto jarNameWithoutVersion = [](const QString &path) {
         static const QRegularExpression version(u"([-_][0-9].*|\\.jar)\\z"_s);
         return path.section(u'/', -1).remove(version);
     };
-    QList<JarSource> missingSvnLibraries;
+    QList<JarDownloadInfo> missingSvnLibraries;
     if (std::ranges::none_of(jars, isSvnKitBundle))
         missingSvnLibraries = {kSvnKitMavenJars.begin(), kSvnKitMavenJars.end()};
-    missingSvnLibraries.removeIf([&](const JarSource &svnKitJar) {
+    missingSvnLibraries.removeIf([&](const JarDownloadInfo &svnKitJar) {
         return std::ranges::find(jars, jarNameWithoutVersion(svnKitJar.name),
                                  jarNameWithoutVersion) != jars.end();
     });
@@ -128,10 +128,10 @@ QList<JarSource> missingSvnJars(const QStringList &jars)
     return missingSvnLibraries;
 }
 
-QStringList jarFileNames(const QList<JarSource> &jars)
+QStringList jarFileNames(const QList<JarDownloadInfo> &jars)
 {
     QStringList names;
-    for (const JarSource &jar : jars)
+    for (const JarDownloadInfo &jar : jars)
         names.append(jar.name);
     return names;
 }

@@ -24,44 +24,44 @@ struct ClusterPlan;
 enum class JarKind : quint8 { Other, ConnectorJ, MariaDbDriver, SvnKit, Trilead };
 
 /// WSO2's OSGi bundle that contains SVNKit and its dependencies.
-inline constexpr JarSource kSvnKitBundleJar{
+inline constexpr JarDownloadInfo kSvnKitBundleJar{
     "svnkit-all-1.8.7.wso2v1.jar"_L1,
     {},
     {},
     "https://product-dist.wso2.com/tools/svnkit-all-1.8.7.wso2v1.jar"_L1};
 /// The Maven artifacts that together can replace WSO2's SVNKit bundle.
 inline constexpr std::array kSvnKitMavenJars{
-    JarSource{"svnkit-1.8.9.jar"_L1,
-              "org.tmatesoft.svnkit:svnkit:1.8.9"_L1,
-              "2149b9ca91ecac53b130de15c537cc9480b35d6663fab17a77d1273c5738b35b"_L1,
-              {}},
-    JarSource{"svnkit-javahl16-1.8.9.jar"_L1,
-              "org.tmatesoft.svnkit:svnkit-javahl16:1.8.9"_L1,
-              "df6303593c364f2dc830e0942d5b80bce8d21bc3bae62dd6a0fdb2af83784d6b"_L1,
-              {}},
-    JarSource{"sqljet-1.1.10.jar"_L1,
-              "org.tmatesoft.sqljet:sqljet:1.1.10"_L1,
-              "df7463424e3560f5e8c8003e1816c0a6ea6e84673921ca5af05b90b0892b3c97"_L1,
-              {}},
-    JarSource{"sequence-library-1.0.3.jar"_L1,
-              "de.regnis.q.sequence:sequence-library:1.0.3"_L1,
-              "cb876d3b370b227ed9852a5a874427dce24a0df3e2f7409a11edfbcc5c4243a8"_L1,
-              {}},
-    JarSource{"antlr-runtime-3.4.jar"_L1,
-              "org.antlr:antlr-runtime:3.4"_L1,
-              "5b7cf53b7b30b034023f58030c8147c433f2bee0fe7dec8fae6bebf3708c5a63"_L1,
-              {}}};
-inline constexpr JarSource kTrileadSshJar{
+    JarDownloadInfo{"svnkit-1.8.9.jar"_L1,
+                    "org.tmatesoft.svnkit:svnkit:1.8.9"_L1,
+                    "2149b9ca91ecac53b130de15c537cc9480b35d6663fab17a77d1273c5738b35b"_L1,
+                    {}},
+    JarDownloadInfo{"svnkit-javahl16-1.8.9.jar"_L1,
+                    "org.tmatesoft.svnkit:svnkit-javahl16:1.8.9"_L1,
+                    "df6303593c364f2dc830e0942d5b80bce8d21bc3bae62dd6a0fdb2af83784d6b"_L1,
+                    {}},
+    JarDownloadInfo{"sqljet-1.1.10.jar"_L1,
+                    "org.tmatesoft.sqljet:sqljet:1.1.10"_L1,
+                    "df7463424e3560f5e8c8003e1816c0a6ea6e84673921ca5af05b90b0892b3c97"_L1,
+                    {}},
+    JarDownloadInfo{"sequence-library-1.0.3.jar"_L1,
+                    "de.regnis.q.sequence:sequence-library:1.0.3"_L1,
+                    "cb876d3b370b227ed9852a5a874427dce24a0df3e2f7409a11edfbcc5c4243a8"_L1,
+                    {}},
+    JarDownloadInfo{"antlr-runtime-3.4.jar"_L1,
+                    "org.antlr:antlr-runtime:3.4"_L1,
+                    "5b7cf53b7b30b034023f58030c8147c433f2bee0fe7dec8fae6bebf3708c5a63"_L1,
+                    {}}};
+inline constexpr JarDownloadInfo kTrileadSshJar{
     "trilead-ssh2-1.0.0-build215.jar"_L1, "com.trilead:trilead-ssh2:1.0.0-build215"_L1,
     "b87252c3ff5c52c2e4582d95fd2e97089c0e489aee06790226a822fbf56de9a7"_L1,
     "https://svnkit.com/download.php"_L1};
 
 /// Returns the SVN client libraries that are missing from `jars`, a list of paths or file names.
 /// Any version of a library is accepted.
-QList<JarSource> missingSvnJars(const QStringList &jars);
+QList<JarDownloadInfo> missingSvnJars(const QStringList &jars);
 
 /// Returns the file names of `jars`.
-QStringList jarFileNames(const QList<JarSource> &jars);
+QStringList jarFileNames(const QList<JarDownloadInfo> &jars);
 
 /// Returns the folder in which the wizard and the command line store downloaded jars.
 QString jarDownloadFolder();

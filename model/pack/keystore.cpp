@@ -327,7 +327,7 @@ bool isSameKeystore(const QByteArray &first, const QByteArray &second)
            (first == second || isStrippedOfPrivateKeys(first) || isStrippedOfPrivateKeys(second));
 }
 
-bool hasJksPassword(const QByteArray &keystore, const QString &password)
+bool isJksPasswordCorrect(const QByteArray &keystore, const QString &password)
 {
     return keystore.size() >= kJksHeaderSize + kJksChecksumSize &&
            keystore.endsWith(jksChecksum(keystore.chopped(kJksChecksumSize), password));

@@ -80,7 +80,7 @@ bool isStrippedOfPrivateKeys(const QByteArray &keystore);
 bool isSameKeystore(const QByteArray &first, const QByteArray &second);
 
 /// Returns true if `password` is the password of the JKS keystore, by verifying its final checksum.
-bool hasJksPassword(const QByteArray &keystore, const QString &password);
+bool isJksPasswordCorrect(const QByteArray &keystore, const QString &password);
 
 /// Returns true if a Java client that uses `truststore` would trust `certificate`. The truststore
 /// must contain either the certificate itself, or the certificate of its issuer marked as a

@@ -54,7 +54,7 @@ void readPkcs12Entries(const QByteArray &keystore, const QString &password,
 void verifyJksStoreAndKeyPasswords(const QByteArray &keystore, const QString &password,
                                    KeystoreInspectionResult &inspection)
 {
-    if (!hasJksPassword(keystore, password)) {
+    if (!isJksPasswordCorrect(keystore, password)) {
         inspection.problem = wrongKeystorePasswordMessage();
         return;
     }
@@ -96,7 +96,7 @@ QString plainTextPasswordOrEmpty(const ConfigValue &value)
 std::optional<PackFile> readKeystoreAt(const PackSource &pack, const ProductProfile &profile,
                                        const QString &location)
 {
-    const QString path = pathOfKeystoreLocation(profile, location);
+    const QString path = relativeKeystorePath(profile, location);
     return path.isEmpty() ? std::nullopt : pack.read(path).value_or(std::nullopt);
 }
 
@@ -104,7 +104,7 @@ QStringList configFilesUsingDifferentKeystore(const ProductProfile &profile, Pac
                                               const QString &location)
 {
     const auto normalizeLocation = [&profile](const QString &text) {
-        const QString path = pathOfKeystoreLocation(profile, text);
+        const QString path = relativeKeystorePath(profile, text);
         return path.isEmpty() ? text.trimmed() : path;
     };
     QStringList names;
@@ -233,7 +233,7 @@ bool isVaultEncrypted(const ProductProfile &profile, PackFiles &files)
     return isEncrypted(files.document(path, DocumentKind::CipherText, true).source);
 }
 
-QString pathOfKeystoreLocation(const ProductProfile &profile, const QString &location)
+QString relativeKeystorePath(const ProductProfile &profile, const QString &location)
 {
     const QString path = QDir::cleanPath(location.trimmed().remove("${carbon.home}/"_L1));
     if (!isSafeRelativePath(path))

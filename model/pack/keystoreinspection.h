@@ -94,11 +94,11 @@ bool isVaultEncrypted(const ProductProfile &profile, PackFiles &files);
 
 /// The path of the keystore that DAS Setup installs on each node, in the form that WSO2's
 /// configuration files use. WSO2's default keystore has the same path.
-inline constexpr QLatin1StringView kKeystoreLocation{
+inline constexpr QLatin1StringView kInstalledKeystoreLocation{
     "${carbon.home}/repository/resources/security/wso2carbon.jks"};
 
 /// Converts the location of a keystore in a configuration file into a path that is relative to the
 /// installation folder. Returns an empty string if the keystore is outside that folder.
-QString pathOfKeystoreLocation(const ProductProfile &profile, const QString &location);
+QString relativeKeystorePath(const ProductProfile &profile, const QString &location);
 
 } // namespace das

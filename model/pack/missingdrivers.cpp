@@ -41,9 +41,9 @@ bool looksLikeDriverFor(const DatabaseType &type, const QString &jarName)
 bool couldBeDriverOfUnknownDatabase(const QString &jarName)
 {
     const JarKind kind = identifyJarByFileName(jarName).kind;
-    const bool isSvnLibrary =
-        kind == JarKind::SvnKit || kind == JarKind::Trilead ||
-        std::ranges::find(kSvnKitMavenJars, jarName, &JarSource::name) != kSvnKitMavenJars.end();
+    const bool isSvnLibrary = kind == JarKind::SvnKit || kind == JarKind::Trilead ||
+                              std::ranges::find(kSvnKitMavenJars, jarName,
+                                                &JarDownloadInfo::name) != kSvnKitMavenJars.end();
     return !isSvnLibrary && databaseTypeOfJar(jarName) == nullptr;
 }
 

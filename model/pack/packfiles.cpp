@@ -165,11 +165,11 @@ QStringList PackFiles::editedFiles()
     const TemplateVariables variables = templateVariablesFor(m_profile, {}, node);
     QStringList paths;
     for (const EditRule &setting : m_profile.settingRules) {
-        if (!setting.shippedValuePattern || paths.contains(setting.path))
+        if (!setting.originalValuePattern || paths.contains(setting.path))
             continue;
         const ConfigValue configuredValue = value(setting, variables);
         const QString text = configuredValue.text.trimmed();
-        const QString shippedValue = fillPlaceholders(*setting.shippedValuePattern, variables);
+        const QString shippedValue = fillPlaceholders(*setting.originalValuePattern, variables);
         const bool isShippedValue = shippedValue.endsWith(u'*')
                                         ? text.startsWith(shippedValue.chopped(1))
                                         : text == shippedValue;

@@ -146,11 +146,11 @@ PackInspectionResult inspectPackFiles(const PackSource &pack, const ProductProfi
     inspection.nodeId = readNodeIdFile(pack, profile);
     inspection.processId = readPidFile(pack, profile);
     inspection.isRunning = serverProcessId(pack, profile) != 0;
-    const QString hazelcastXml = profile.configuration + u"/etc/hazelcast.xml"_s;
-    if (profile.traits.readsHazelcastXml && containsFile(pack, hazelcastXml))
-        inspection.hazelcastXml = hazelcastXml;
+    const QString hazelcastConfigPath = profile.configuration + u"/etc/hazelcast.xml"_s;
+    if (profile.traits.readsHazelcastXml && containsFile(pack, hazelcastConfigPath))
+        inspection.hazelcastConfigPath = hazelcastConfigPath;
     inspection.invalidDatasourceFiles = findInvalidDatasourceFiles(files, profile);
-    inspection.databasesWithoutInsertSql = findDatabaseTypesLackingInsertQuery(files);
+    inspection.databaseTypesLackingInsertQuery = findDatabaseTypesLackingInsertQuery(files);
     inspection.mailSenderAndHost = mailSenderAndHost(files);
     inspection.isQuorumEnabled = files.value(u"quorum.enabled"_s).text == "true"_L1;
     inspection.isPurgingOff = files.value(u"purging.enabled"_s).text != "true"_L1;

@@ -60,12 +60,12 @@ struct PackInspectionResult {
     bool isRunning = false;
     /// The path of hazelcast.xml, the optional configuration file of the clustering library
     /// Hazelcast. Empty if the file does not exist or this product version ignores it.
-    QString hazelcastXml;
+    QString hazelcastConfigPath;
     /// The datasource files that are invalid or repeat a datasource.
     QList<InvalidDatasourceFile> invalidDatasourceFiles;
     /// The database types for which the server's rdbms-config.xml defines no SQL statement to
     /// insert or merge records. The server cannot store events in such a database.
-    QStringList databasesWithoutInsertSql;
+    QStringList databaseTypesLackingInsertQuery;
     /// The e-mail sender and SMTP host, as in "das@a.example, smtp.a.example". Empty if the sender
     /// is not configured.
     QString mailSenderAndHost;

@@ -249,7 +249,7 @@ struct SparkPlan {
 
 struct EventProcessorPlan {
     /// True if the event processor saves its state to disk (facts: event processing, state).
-    bool persistence = true;
+    bool persistsState = true;
     QJsonObject unknownKeys;
 
     bool operator==(const EventProcessorPlan &) const = default;

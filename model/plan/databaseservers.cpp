@@ -149,7 +149,7 @@ QString jdbcSchemeIfDriverUnknown(const ClusterPlan &plan, const DatabaseConnect
 
 } // namespace
 
-ClusterPlan withConnectionsForUrls(const ClusterPlan &plan)
+ClusterPlan withConnectionsAddedFromJdbcUrls(const ClusterPlan &plan)
 {
     return planWithAllConnections(plan).plan;
 }

@@ -9,7 +9,7 @@ namespace das {
 /// that appear only in a JDBC URL. The host of each connection is filled in from its URL.
 ///
 /// Use the result to describe the servers to users, not to generate configuration files.
-ClusterPlan withConnectionsForUrls(const ClusterPlan &plan);
+ClusterPlan withConnectionsAddedFromJdbcUrls(const ClusterPlan &plan);
 
 /// Everything needed to connect to one database server: a copy of the plan that contains only this
 /// server's connection and databases, and the passwords for signing in.

@@ -68,7 +68,7 @@ struct StrictModeWorkaround {
     /// A comment for the generated SQL file that explains which of WSO2's two table scripts suits
     /// which MySQL version. The placeholders {newer} and {older} are replaced with the script
     /// paths.
-    QLatin1StringView sqlCommentOnScriptChoice;
+    QLatin1StringView whichScriptToRunComment;
     /// The text of an SQL comment that tells the administrator to turn off MySQL's strict mode. It
     /// is used if the product pack has no script that works in strict mode. {older} is replaced
     /// with the script path.
@@ -76,11 +76,11 @@ struct StrictModeWorkaround {
     /// A shell `case` statement that queries the server's version and runs one of two commands.
     /// Fill it in with QString::arg(): %1 host, %2 port, %3 user, %4 the command for MySQL up to
     /// 5.6 and MariaDB, and %5 the command for newer MySQL servers.
-    QLatin1StringView shellTemplateForChoosingScript;
+    QLatin1StringView serverVersionSwitchTemplate;
 };
 
 /// Describes where to download a jar that the product packs do not include.
-struct JarSource {
+struct JarDownloadInfo {
     /// The file name of the jar.
     QLatin1StringView name;
     /// The Maven coordinates as "group:name:version". Empty if the jar is not available from Maven.
@@ -113,7 +113,7 @@ struct DatabaseType {
     /// The prefix of the file name of the driver jar, such as "mysql-connector".
     QLatin1StringView driverJarPrefix;
     /// The download source of the recommended driver, which works with all supported products.
-    JarSource recommendedDriver;
+    JarDownloadInfo recommendedDriver;
     /// Optional advice on which JDBC driver version to install. It appears in the README that is
     /// generated for each node.
     QLatin1StringView driverVersionAdvice;

@@ -117,7 +117,7 @@ public:
         }
     }
 
-    void visitHostTable(QLatin1StringView key, QList<HostEntry> &entries)
+    void visitHostEntries(QLatin1StringView key, QList<HostEntry> &entries)
     {
         const JsonNode *node = findValue(key, KeyPresence::Optional);
         if (node == nullptr)

@@ -61,7 +61,7 @@ public:
                 writeMember(setting.key, QJsonValue::fromVariant(currentValue));
         }
     }
-    void visitHostTable(QLatin1StringView name, const QList<HostEntry> &entries)
+    void visitHostEntries(QLatin1StringView name, const QList<HostEntry> &entries)
     {
         writeKey(name);
         m_writer.StartObject();

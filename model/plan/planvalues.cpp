@@ -28,7 +28,7 @@ public:
         for (const Setting &setting : settingDescriptions(section))
             visitValue(m_planKeyPrefix + setting.key, setting, &section);
     }
-    void visitHostTable(QLatin1StringView key, auto &entries)
+    void visitHostEntries(QLatin1StringView key, auto &entries)
     {
         for (auto &entry : entries)
             visitValue(key + u'/' + entry.name, kHostAddressSetting, &entry);

@@ -332,7 +332,7 @@ constexpr Setting kSparkSettings[]{
 
 constexpr Setting kEventProcessorSettings[]{
     {.key = "persistence"_L1,
-     .accessor = kStructMemberAccessor<&EventProcessorPlan::persistence>,
+     .accessor = kStructMemberAccessor<&EventProcessorPlan::persistsState>,
      .presence = Optional,
      .label = QT_TRANSLATE_NOOP("das", "Persist event-processing stat&e"),
      .help = QT_TRANSLATE_NOOP("das", "Sets persistence in event-processor.xml of the receivers. "

@@ -59,7 +59,7 @@ std::span<const Setting> settingDescriptions(const NodePlan &);
 void visitVersionIndependentSections(auto &visitor, auto &plan)
 {
     visitor.visitObject("eventStore"_L1, plan.eventStore);
-    visitor.visitHostTable("hosts"_L1, plan.hosts);
+    visitor.visitHostEntries("hosts"_L1, plan.hosts);
     visitor.visitObject("deploymentSync"_L1, plan.deploymentSync);
     visitor.visitObject("cluster"_L1, plan.cluster);
     visitor.visitObject("spark"_L1, plan.spark);
@@ -77,7 +77,7 @@ void visitVersionIndependentSections(auto &visitor, auto &plan)
 /// - visitObject() for a nested struct
 /// - visitNamedObjects() for structs keyed by name
 /// - visitList() for an array of structs
-/// - visitHostTable() for the hosts table
+/// - visitHostEntries() for the hosts table
 template <typename Section>
 void visitPlanSection(auto &visitor, Section &section)
 {

@@ -9,7 +9,7 @@ bool runsSparkWorker(const ClusterPlan &plan, const NodePlan &node)
     return node.roles.testFlag(Role::Analyzer) && !isExternalSparkUrl(plan.spark.master);
 }
 
-QStringList requiredSparkLinkPaths(const ClusterPlan &plan, const NodePlan &node)
+QStringList symlinkPathsForSpark(const ClusterPlan &plan, const NodePlan &node)
 {
     if (!runsSparkWorker(plan, node))
         return {};

@@ -15,6 +15,6 @@ bool runsSparkWorker(const ClusterPlan &plan, const NodePlan &node);
 /// The Spark driver sends its own file paths to the executors on all analyzer nodes. Each analyzer
 /// therefore needs a link at the installation path of every other analyzer, unless that path
 /// already exists on its host (facts: spark, different folders).
-QStringList requiredSparkLinkPaths(const ClusterPlan &plan, const NodePlan &node);
+QStringList symlinkPathsForSpark(const ClusterPlan &plan, const NodePlan &node);
 
 } // namespace das

@@ -86,10 +86,10 @@ DatabasePreparation databasePreparationStep(const DeploymentInput &work)
         if (const QList<ClusterPlan> plansForAdministrator =
                 serverPlansNeedingAdministrator(work.plan);
             !plansForAdministrator.isEmpty())
-            return fail(
-                Text::tr("An administrator must create the databases of %1, with %2 from "
-                         "the bundles. Then deploy again without creating databases")
-                    .arg(plansForAdministrator.first().connection().type->title, kDatabasesScript));
+            return fail(Text::tr("An administrator must create the databases of %1, with %2 from "
+                                 "the bundles. Then deploy again without creating databases")
+                            .arg(plansForAdministrator.first().connection().type->title,
+                                 kDatabaseScriptFileName));
         return preparationResult->databasesWithNewTables.isEmpty()
                    ? QString()
                    : Text::tr("created the tables of %n databases", nullptr,

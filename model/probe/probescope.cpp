@@ -40,7 +40,7 @@ ProbeScope databaseTestScope(const ProbeInput &input)
     }
     scope.secrets = input.secrets;
     scope.secrets.remove(kSvnPasswordName);
-    const ClusterPlan planWithUrlConnections = withConnectionsForUrls(input.plan);
+    const ClusterPlan planWithUrlConnections = withConnectionsAddedFromJdbcUrls(input.plan);
     for (const DatabaseConnection &connection : planWithUrlConnections.connections)
         scope.addresses.insert(plannedAddressesOfHosts({connection.host}, input.plan));
     return scope;

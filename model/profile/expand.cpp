@@ -65,15 +65,15 @@ QString fillPlaceholders(const QString &text, const TemplateVariables &variables
     return substitutePlaceholders(splitAtPlaceholders(text), variables, {}, false);
 }
 
-QList<EditOp> expandEdits(const FileEditRules &file, const TemplateVariables &variables)
+QList<EditOp> expandEditRules(const FileEditRules &file, const TemplateVariables &variables)
 {
     QList<EditOp> ops;
     for (const EditRule &editRule : file.edits) {
         if (!variables.satisfies(editRule.condition))
             continue;
         const QList<TextMap> variablesPerIteration =
-            variables.lists.value(editRule.loopListName, {TextMap()});
-        if (editRule.op.verb == EditVerb::SetChildren && editRule.loopListName.isEmpty()) {
+            variables.lists.value(editRule.forEachListName, {TextMap()});
+        if (editRule.op.verb == EditVerb::SetChildren && editRule.forEachListName.isEmpty()) {
             // This edit rule replaces the children of an XML element with a fixed list. The rule's
             // value contains the new child elements, one per line.
             EditOp &op = ops.emplaceBack(editRule.op);

@@ -67,7 +67,7 @@ struct InstalledSettings {
     QString configMountInstanceId;
     /// The names of the analytics record stores, such as "EVENT_STORE_WO", that the user has moved
     /// to a database of their own. A deployment leaves these stores unchanged.
-    QSet<QString> separatelyConfiguredRecordStores;
+    QSet<QString> recordStoresWithOwnDatabase;
     /// The address that the node announces to the cluster (localMemberHost in axis2.xml).
     QString address;
     /// The line number in axis2.xml of each well-known member, keyed by "host:port".
@@ -75,12 +75,12 @@ struct InstalledSettings {
     /// The names of the enabled <mode> elements that precede the high-availability mode in
     /// event-processor.xml. The server uses the first enabled mode, so these must be disabled to
     /// turn on high availability.
-    QStringList enabledModesBeforeHaMode;
+    QStringList modesOverridingHighAvailability;
     /// True if axis2.xml already defines how the node finds other cluster members: clustering is
     /// enabled, or a custom membership scheme is configured.
-    bool hasMemberDiscovery = false;
+    bool isClusterMembershipConfigured = false;
     /// True if ciphertool.sh has already encrypted the passwords in Secure Vault.
-    bool hasCipherToolRun = false;
+    bool areVaultPasswordsEncrypted = false;
     bool hasSvnVaultAlias = false;
     AdministratorInfo administrator;
     /// The taskServerCount in tasks-config.xml, or -1 if it is not set.
@@ -90,7 +90,7 @@ struct InstalledSettings {
     /// The proxyPort of Tomcat's HTTPS connector, or an empty string if it is not set.
     QString proxyPort;
     /// True if analytics-config.xml turns purging on (facts: event store, purging).
-    bool isPurgingOn = false;
+    bool isEventPurgingEnabled = false;
     /// The regular expressions for the names of the tables that are purged if purging is on.
     QStringList purgedTables;
 
@@ -98,11 +98,11 @@ struct InstalledSettings {
 
     /// True if the node's address in axis2.xml is a placeholder that is filled in at startup, as is
     /// common in containers.
-    bool hasPlaceholderMemberHost = false;
+    bool isLocalMemberHostPlaceholder = false;
     /// True if the event processor runs in distributed mode on Apache Storm.
     bool usesStorm = false;
     /// True if the launcher passes -DportOffset, which overrides the port offset in carbon.xml.
-    bool hasPortOffsetOption = false;
+    bool launcherSetsPortOffset = false;
     /// True if the node already runs the event processor as a high-availability (HA) worker.
     bool isHighAvailabilityWorker = false;
     /// True if the node is a presenter in high-availability mode, which means that it displays

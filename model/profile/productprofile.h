@@ -24,7 +24,7 @@ struct EditRule {
     QString condition;
     /// The name of a list in TemplateVariables::lists. If set, the rule is applied once for each
     /// list item.
-    QString loopListName;
+    QString forEachListName;
 
     // The path and format of the configuration file that contains the setting.
 
@@ -39,7 +39,7 @@ struct EditRule {
     bool ignoresSurroundingWhitespace = false;
     /// The value with which WSO2 ships the setting, if it is known. A trailing "*" is a wildcard
     /// (facts: files, original settings).
-    std::optional<QString> shippedValuePattern;
+    std::optional<QString> originalValuePattern;
     /// The ID of the issue to report, such as "import.ha.host", if an imported node has an
     /// unexpected value for this setting.
     QString issueId;
@@ -66,7 +66,7 @@ struct FileCopyRule {
     QString id;
     /// The name of the template variable that lists the files to copy, such as
     /// "database.driverJars".
-    QString loopListName;
+    QString forEachListName;
     /// The destination folder, relative to the installation folder.
     QString destinationFolder;
     /// The untranslated reason for the copy, which is shown to the user.

@@ -137,7 +137,7 @@ private:
             readImportedSetting(element);
         else
             m_xml.recordError(element, u"unknown element <%1>"_s.arg(name));
-        m_xml.checkEmpty(element);
+        m_xml.checkElementIsEmpty(element);
     }
 
     void readTraits(const QDomElement &element)
@@ -206,7 +206,7 @@ private:
         m_xml.checkAttributes(element, {u"id"_s, u"for-each"_s, u"to"_s, u"why"_s});
         m_profile.copyRules.append(
             {.id = readUniqueId(element),
-             .loopListName = readForEachListName(element),
+             .forEachListName = readForEachListName(element),
              .destinationFolder = withPathPlaceholdersFilled(element.attribute(u"to"_s)),
              .reason = element.attribute(u"why"_s)});
     }
@@ -220,7 +220,7 @@ private:
         setting.op.secret = m_xml.readBoolAttribute(element, u"secret"_s);
         setting.op.defaultValue = optionalAttribute(element, u"default"_s);
         setting.ignoresSurroundingWhitespace = m_xml.readBoolAttribute(element, u"trimmed"_s);
-        setting.shippedValuePattern = optionalAttribute(element, u"stock"_s);
+        setting.originalValuePattern = optionalAttribute(element, u"stock"_s);
         setting.issueId = element.attribute(u"issue"_s);
         setting.displayName = element.attribute(u"what"_s);
         return setting;
@@ -289,9 +289,9 @@ private:
         edit.kind = file.kind;
         edit.isOptional = file.optional;
         edit.condition = readCondition(element, u"when"_s);
-        edit.loopListName = readForEachListName(element);
+        edit.forEachListName = readForEachListName(element);
         if (!takesXmlFragment)
-            m_xml.checkEmpty(element);
+            m_xml.checkElementIsEmpty(element);
         checkPlaceholders(element, edit);
         checkXmlPathSyntax(element, edit);
         file.edits.append(edit);
@@ -365,7 +365,7 @@ private:
             edit.op.location + edit.op.value + edit.op.precedingSiblingPath;
         for (const QString &name : placeholdersIn(textWithPlaceholders)) {
             if (!exampleVariables.texts.contains(name) &&
-                !exampleVariables.lists.value(edit.loopListName).value(0).contains(name))
+                !exampleVariables.lists.value(edit.forEachListName).value(0).contains(name))
                 m_xml.recordError(element, u"there is no fact \"%1\""_s.arg(name));
         }
     }

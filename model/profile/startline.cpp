@@ -29,7 +29,7 @@ bool hasAllRoles(Roles roles)
 
 } // namespace
 
-QStringList roleRestrictionProperties(const ProductProfile &profile, Roles roles)
+QStringList javaPropertiesForRoles(const ProductProfile &profile, Roles roles)
 {
     if (hasAllRoles(roles) || !launcherOptionForRole(profile, roles).isEmpty())
         return {};
@@ -62,7 +62,7 @@ QStringList launcherOptions(const ProductProfile &profile, const NodePlan &node,
         return {option};
     QStringList options;
     if (!areRolesSetInStartScript) {
-        for (const QString &flag : roleRestrictionProperties(profile, node.roles))
+        for (const QString &flag : javaPropertiesForRoles(profile, node.roles))
             options.append(u"-D"_s + flag + u"=true"_s);
     }
     return options;

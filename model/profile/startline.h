@@ -10,7 +10,7 @@ namespace das {
 /// Returns the Java system properties, such as "disableIndexing", that restrict a server to `roles`
 /// when set to true. The list is empty if the node has all roles, or if an option of the start
 /// script such as -receiverNode is used instead (facts: launcher, flags).
-QStringList roleRestrictionProperties(const ProductProfile &profile, Roles roles);
+QStringList javaPropertiesForRoles(const ProductProfile &profile, Roles roles);
 
 /// Returns the address to put in the environment variable SPARK_LOCAL_IP, or an empty string if the
 /// node does not need it. The variable keeps Spark from binding to an interface such as docker0.

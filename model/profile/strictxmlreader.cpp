@@ -110,7 +110,7 @@ void StrictXmlReader::checkAttributes(const QDomElement &element, const QStringL
     }
 }
 
-void StrictXmlReader::checkEmpty(const QDomElement &element)
+void StrictXmlReader::checkElementIsEmpty(const QDomElement &element)
 {
     for (const QDomElement &child : children(element))
         recordError(child, u"unknown element <%1>"_s.arg(child.tagName()));

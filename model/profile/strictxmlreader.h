@@ -42,7 +42,7 @@ public:
     void checkAttributes(const QDomElement &element, const QStringList &requiredNames,
                          const QStringList &optionalNames = {});
     /// Checks that `element` contains neither text nor elements.
-    void checkEmpty(const QDomElement &element);
+    void checkElementIsEmpty(const QDomElement &element);
 
     /// Records an error at the line of `node`. For an element, that is where its start tag ends.
     void recordError(const QDomNode &node, const QString &message);

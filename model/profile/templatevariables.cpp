@@ -80,22 +80,22 @@ void addInstallationVariables(TemplateVariables &variables,
     variables.flags.insert({
         {u"tasks.isTooHigh"_s, installedSettings.taskServerCount < 0 ||
                                    installedSettings.taskServerCount > plannedTaskServerCount},
-        {u"node.hasAddressOfStart"_s, installedSettings.hasPlaceholderMemberHost},
+        {u"node.hasAddressOfStart"_s, installedSettings.isLocalMemberHostPlaceholder},
         {u"node.isPresenter"_s, installedSettings.isPresenter},
         {u"node.usesStorm"_s, installedSettings.usesStorm},
-        {u"node.hasOffsetOption"_s, installedSettings.hasPortOffsetOption},
+        {u"node.hasOffsetOption"_s, installedSettings.launcherSetsPortOffset},
         {u"node.isInHa"_s, installedSettings.isHighAvailabilityWorker},
-        {u"vault.isEncrypted"_s, installedSettings.hasCipherToolRun},
+        {u"vault.isEncrypted"_s, installedSettings.areVaultPasswordsEncrypted},
         {u"eventsWo.isOpen"_s,
-         !installedSettings.separatelyConfiguredRecordStores.contains(u"EVENT_STORE_WO"_s)},
+         !installedSettings.recordStoresWithOwnDatabase.contains(u"EVENT_STORE_WO"_s)},
         {u"indexStaging.isOpen"_s,
-         !installedSettings.separatelyConfiguredRecordStores.contains(u"INDEX_STAGING_STORE"_s)},
+         !installedSettings.recordStoresWithOwnDatabase.contains(u"INDEX_STAGING_STORE"_s)},
         {u"fileSystem.isOpen"_s,
-         !installedSettings.separatelyConfiguredRecordStores.contains(u"analytics-file-system"_s)},
+         !installedSettings.recordStoresWithOwnDatabase.contains(u"analytics-file-system"_s)},
     });
     QList<TextMap> &eventProcessorModesToDisable =
         variables.lists[u"eventProcessor.modesBeforeHa"_s];
-    for (const QString &mode : installedSettings.enabledModesBeforeHaMode)
+    for (const QString &mode : installedSettings.modesOverridingHighAvailability)
         eventProcessorModesToDisable.append({{u"item.name"_s, mode}});
 }
 
@@ -133,7 +133,7 @@ void addDeploymentSyncVariables(TemplateVariables &variables, const ClusterPlan 
 {
     const bool isSvnPasswordInVault =
         plan.cluster.usesSecureVault &&
-        (!installedSettings.hasCipherToolRun || installedSettings.hasSvnVaultAlias);
+        (!installedSettings.areVaultPasswordsEncrypted || installedSettings.hasSvnVaultAlias);
     variables.texts[u"sync.enabled"_s] =
         valueToText(plan.deploymentSync.kind == DeploymentSyncKind::Svn);
     variables.texts[u"svn.password"_s] =
@@ -303,7 +303,7 @@ TemplateVariables TemplateVariableBuilder::forNode(const NodePlan &node) const
     variables.flags[u"cluster.listsMembers"_s] =
         isMemberListComplete(m_plan, node, m_installedSettings.members);
     QList<TextMap> &flags = variables.lists[u"launcher.flags"_s];
-    for (const QString &flag : roleRestrictionProperties(m_profile, node.roles))
+    for (const QString &flag : javaPropertiesForRoles(m_profile, node.roles))
         flags.append({{u"item.name"_s, flag}});
     // List the well-known cluster members. A node does not list itself, except in WSO2's "minimum
     // high availability" deployment pattern.
@@ -332,7 +332,7 @@ const TemplateVariables &exampleTemplateVariables()
         plan.deploymentSync.clientJars = QStringList{u"svnkit-all.jar"_s, u"other.jar"_s};
         plan.nodes.emplaceBack().id = u"other"_s;
         InstalledSettings installedSettings;
-        installedSettings.enabledModesBeforeHaMode = QStringList{u"Single"_s};
+        installedSettings.modesOverridingHighAvailability = QStringList{u"Single"_s};
         NodePlan node;
         node.roles = Role::Dashboard | Role::Indexer;
         return TemplateVariableBuilder({}, plan, {}, installedSettings).forNode(node);

@@ -76,7 +76,7 @@ QString fillPlaceholders(const QString &text, const TemplateVariables &variables
 ///
 /// Values inside XML fragments are escaped here. All other values remain plain text, because the
 /// editor for the file's format escapes them.
-QList<EditOp> expandEdits(const FileEditRules &file, const TemplateVariables &variables);
+QList<EditOp> expandEditRules(const FileEditRules &file, const TemplateVariables &variables);
 
 /// Adds the template variables for all datasources and registry mounts, such as "users.url". The
 /// "vault.*" variables must already be in `variables`, because they decide where passwords are

@@ -174,7 +174,7 @@ Result<ImportedCluster> RemoteImport::import(const QString &folder, const QStrin
             !written)
             return tl::unexpected(written.error());
     }
-    auto opened = openHomes(files + paths, product);
+    auto opened = openInstallations(files + paths, product);
     // Use the in-memory copies of the nodes' configuration instead of those that were just read
     // back from disk. The saved copies lack some files that the import compares between the nodes.
     for (qsizetype i = 0; opened && i < m_snapshots.size(); ++i)

@@ -93,7 +93,7 @@ Result<> Sandbox::startNodes()
     return {};
 }
 
-Result<> Sandbox::checkServers()
+Result<> Sandbox::checkDatabaseAndSvnRunning()
 {
     return m_databaseServer.checkIsRunning().and_then(
         [this] { return m_subversionServer.checkIsRunning(); });
@@ -163,7 +163,7 @@ Result<> Sandbox::addMissingJarsToPlan()
     m_packContainsServer = hasServerStartupJars(**pack);
     if (!m_packContainsServer)
         return {};
-    const QList<JarSource> jars =
+    const QList<JarDownloadInfo> jars =
         missingJars(m_work.plan, {inspectPackFiles(**pack, *m_work.profile), {}});
     if (!std::ranges::all_of(jars, isJarDownloaded))
         m_options.reportStep(

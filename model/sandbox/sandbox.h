@@ -43,7 +43,7 @@ public:
     /// Starts the servers of the nodes, one after the other. Deploy the plan first.
     Result<> startNodes();
     /// Fails if the database server or the Subversion server has ended.
-    Result<> checkServers();
+    Result<> checkDatabaseAndSvnRunning();
 
     const DeploymentInput &work() const { return m_work; }
     QString secretsFile() const { return m_options.folder + u"/secrets.json"_s; }

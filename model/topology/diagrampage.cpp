@@ -35,12 +35,12 @@ DiagramHeading diagramHeading(const QString &planName, const ClusterPlan &plan,
                       deploymentPatternTitle(plan.pattern)};
     if (!plan.nodes.isEmpty())
         parts.append(Text::tr("%n nodes", nullptr, int(plan.nodes.size())));
-    if (state.errors > 0)
-        parts.append(Text::tr("%n errors", nullptr, state.errors));
-    if (state.warnings > 0)
-        parts.append(Text::tr("%n warnings", nullptr, state.warnings));
-    if (state.hints > 0)
-        parts.append(Text::tr("%n hints", nullptr, state.hints));
+    if (state.errorCount > 0)
+        parts.append(Text::tr("%n errors", nullptr, state.errorCount));
+    if (state.warningCount > 0)
+        parts.append(Text::tr("%n warnings", nullptr, state.warningCount));
+    if (state.hintCount > 0)
+        parts.append(Text::tr("%n hints", nullptr, state.hintCount));
     parts.removeAll(QString());
     return {planName, parts.join(", "_L1)};
 }

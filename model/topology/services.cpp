@@ -106,7 +106,7 @@ QList<TopologyService> topologyServices(const ClusterPlan &plan, const ProductPr
                                         const TopologyState &state)
 {
     QList<TopologyService> services;
-    const ClusterPlan expandedPlan = withConnectionsForUrls(plan);
+    const ClusterPlan expandedPlan = withConnectionsAddedFromJdbcUrls(plan);
     for (const DatabaseConnection &connection : expandedPlan.connections)
         services.append(databaseService(planForSingleDatabaseServer(expandedPlan, connection),
                                         databaseCardId(expandedPlan, connection.name), state));

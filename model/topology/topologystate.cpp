@@ -45,7 +45,8 @@ StatusMark markForSeverity(Severity severity)
 
 QString databaseCardId(const ClusterPlan &plan, const QString &connection)
 {
-    const QList<DatabaseConnection> allConnections = withConnectionsForUrls(plan).connections;
+    const QList<DatabaseConnection> allConnections =
+        withConnectionsAddedFromJdbcUrls(plan).connections;
     const auto found = std::ranges::find(allConnections, connection, &DatabaseConnection::name);
     const bool isSecondaryConnection =
         found != allConnections.begin() && found != allConnections.end();
@@ -56,7 +57,8 @@ QString eventStoreBoxId(const ClusterPlan &plan)
 {
     if (plan.eventStore.kind == EventStoreKind::HBase)
         return kHBaseCardId;
-    return databaseCardId(plan, withConnectionsForUrls(plan).databases.eventStore.connection);
+    return databaseCardId(plan,
+                          withConnectionsAddedFromJdbcUrls(plan).databases.eventStore.connection);
 }
 
 QString boxIdForPlanKey(const QString &where, const ClusterPlan &plan)
@@ -89,7 +91,7 @@ QStringList nodeBoxIds(const ClusterPlan &plan)
 TopologyState topologyState(const ClusterPlan &plan, const QList<Issue> &issues)
 {
     TopologyState state;
-    const ClusterPlan allConnections = withConnectionsForUrls(plan);
+    const ClusterPlan allConnections = withConnectionsAddedFromJdbcUrls(plan);
     for (const DatabaseConnection &connection : allConnections.connections)
         state.elements[databaseCardId(plan, connection.name)].mark = StatusMark::Unknown;
     for (const QLatin1StringView service : {kHBaseCardId, kHdfsCardId, kSubversionCardId})
@@ -97,9 +99,9 @@ TopologyState topologyState(const ClusterPlan &plan, const QList<Issue> &issues)
     for (const QString &host : plan.eventStore.zookeeperQuorum)
         state.elements[zooKeeperServerKey(host)].mark = StatusMark::Unknown;
 
-    state.errors = int(std::ranges::count(issues, Severity::Error, &Issue::severity));
-    state.warnings = int(std::ranges::count(issues, Severity::Warning, &Issue::severity));
-    state.hints = int(std::ranges::count(issues, Severity::Hint, &Issue::severity));
+    state.errorCount = int(std::ranges::count(issues, Severity::Error, &Issue::severity));
+    state.warningCount = int(std::ranges::count(issues, Severity::Warning, &Issue::severity));
+    state.hintCount = int(std::ranges::count(issues, Severity::Hint, &Issue::severity));
     const QStringList nodeIds = nodeBoxIds(plan);
     for (const Issue &issue : issues) {
         const QString box = findBoxIdForPlanSetting(issue.where, plan, nodeIds);

@@ -39,9 +39,9 @@ struct TopologyState {
     /// zooKeeperServerKey() of a ZooKeeper server.
     QMap<QString, DiagramElementState> elements;
     // The numbers of issues in the whole plan.
-    int errors = 0;
-    int warnings = 0;
-    int hints = 0;
+    int errorCount = 0;
+    int warningCount = 0;
+    int hintCount = 0;
 
     DiagramElementState element(const QString &id) const { return elements.value(id); }
 };

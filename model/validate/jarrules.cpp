@@ -94,7 +94,7 @@ Fix missingDriverFix(const RuleInput &input, const DatabaseConnection &connectio
 {
     const JarInfo *jar = findDriverOnThisComputer(input, *connection.type);
     if (jar == nullptr) {
-        const JarSource &source = connection.type->recommendedDriver;
+        const JarDownloadInfo &source = connection.type->recommendedDriver;
         return manualFix(Text::tr("Download %1 (%2) with --fetch-jars")
                              .arg(source.name, source.mavenCoordinates));
     }
@@ -119,7 +119,7 @@ Fix missingSvnClientFix(const RuleInput &input)
             jars.append(jar->path);
     }
     const QList<JarInfo> &jarsOnThisComputer = input.packs.jars.discoveredJars;
-    for (const JarSource &missingJar : missingSvnJars(jars)) {
+    for (const JarDownloadInfo &missingJar : missingSvnJars(jars)) {
         const auto matchingJar =
             std::ranges::find(jarsOnThisComputer, QString(missingJar.name), &JarInfo::name);
         if (matchingJar == jarsOnThisComputer.end())

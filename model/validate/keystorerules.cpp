@@ -69,7 +69,7 @@ KeystoreProblems findCertificateExpiryProblems(const RuleInput & /*input*/,
     return {{message.arg(expiryTime.date().toString(Qt::ISODate)),
              Text::tr("Browsers warn about an expired certificate, and clients that trust only its "
                       "issuer cannot send events."),
-             renewalInstruction(*inspectedKeystore.certificate)}};
+             certificateRenewalAdvice(*inspectedKeystore.certificate)}};
 }
 
 KeystoreProblems findMissingHostNameProblems(const RuleInput &input,
@@ -84,7 +84,7 @@ KeystoreProblems findMissingHostNameProblems(const RuleInput &input,
     return {{Text::tr("The certificate lacks these names: %1").arg(joinFirstFewNames(names)),
              Text::tr("HTTPS clients refuse a server whose certificate lacks its name. Dashboards "
                       "stay empty without the name by which the server calls itself."),
-             renewalInstruction(*inspectedKeystore.certificate)}};
+             certificateRenewalAdvice(*inspectedKeystore.certificate)}};
 }
 
 KeystoreProblems findSkippedKeystoreChecks(const RuleInput & /*input*/,

@@ -178,12 +178,12 @@ void checkForServerPidFile(const RuleInput &input, Issues &issues)
 void checkHazelcastXmlOverridesPlan(const RuleInput &input, Issues &issues)
 {
     for (const InspectedProductFiles &pack : allInspectedProductFiles(input))
-        if (!pack.contents.hazelcastXml.isEmpty())
+        if (!pack.contents.hazelcastConfigPath.isEmpty())
             issues.add(pack.planKey,
                        Text::tr("%1 has a hazelcast.xml, which overrides the members of this plan")
                            .arg(pack.name),
                        Text::tr("The server then ignores the network settings in axis2.xml."),
-                       manualFix(Text::tr("Remove %1").arg(pack.contents.hazelcastXml)));
+                       manualFix(Text::tr("Remove %1").arg(pack.contents.hazelcastConfigPath)));
 }
 
 /// Reports invalid or duplicate datasource files. The WSO2 server loads every *-datasources.xml,
@@ -211,7 +211,8 @@ void checkMissingRecordInsertSql(const RuleInput &input, Issues &issues)
     const QString server =
         input.plan.connectionForDatabase(input.plan.databases.processedData).type->title;
     for (const InspectedProductFiles &pack : allInspectedProductFiles(input))
-        if (!pack.contents.databasesWithoutInsertSql.filter(server, Qt::CaseInsensitive).isEmpty())
+        if (!pack.contents.databaseTypesLackingInsertQuery.filter(server, Qt::CaseInsensitive)
+                 .isEmpty())
             issues.add(
                 pack.planKey,
                 u"%1: %2"_s.arg(

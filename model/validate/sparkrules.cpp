@@ -84,7 +84,7 @@ void checkAnalyzersNeedExtraSymlinks(const RuleInput &input, Issues &issues)
         return;
     for (qsizetype i = 0; i < input.plan.nodes.size(); ++i) {
         const NodePlan &node = input.plan.nodes[i];
-        const QStringList linkPaths = requiredSparkLinkPaths(input.plan, node);
+        const QStringList linkPaths = symlinkPathsForSpark(input.plan, node);
         if (node.home.isEmpty() || linkPaths.isEmpty())
             continue;
         issues.add(

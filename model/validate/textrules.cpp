@@ -172,7 +172,7 @@ public:
         for (qsizetype i = 0; i < sections.size(); ++i)
             check(m_path + key + u"/%1/"_s.arg(i), sections[i], m_issues);
     }
-    void visitHostTable(QLatin1StringView key, const auto & /*entries*/)
+    void visitHostEntries(QLatin1StringView key, const auto & /*entries*/)
     {
         m_knownKeys.append(key);
     }

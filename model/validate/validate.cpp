@@ -138,7 +138,7 @@ QList<Issue> validate(const ClusterPlan &plan, const ProductProfile *profile,
         }
     }
     issues.removeMisleadingIpv6Issues();
-    if (!needsJars(plan))
+    if (!needsThirdPartyJars(plan))
         issues.m_issues.removeIf(reportsMissingJar);
     std::ranges::stable_sort(issues.m_issues, isIssueOrderedBefore);
     return issues.m_issues;

@@ -111,13 +111,13 @@ void ClusterMembershipGraph::inferMembershipFromSyncRequests()
     for (qsizetype a = 0; a < m_nodeLogs.size(); ++a) {
         if (!m_nodeLogs[a])
             continue;
-        for (const QString &id : m_nodeLogs[a]->sentRequestIds)
+        for (const QString &id : m_nodeLogs[a]->sentSyncRequestIds)
             senderByRequestId.insert(id, a);
     }
     for (qsizetype b = 0; b < m_nodeLogs.size() && !senderByRequestId.isEmpty(); ++b) {
         if (!m_nodeLogs[b])
             continue;
-        for (const QString &id : m_nodeLogs[b]->receivedRequestIds) {
+        for (const QString &id : m_nodeLogs[b]->receivedSyncRequestIds) {
             if (const qsizetype a = senderByRequestId.value(id, b); a != b)
                 m_inferredClusterPeers.insert(NodePair(a, b));
         }
@@ -163,7 +163,8 @@ void ClusterMembershipGraph::inferMembershipFromStoppedNodeLogs()
 bool ClusterMembershipGraph::hasServerStopped(qsizetype a) const
 {
     const std::optional<ProcessObservation> process = m_processObservations.value(a);
-    return (process && !process->isRunning) || (m_nodeLogs[a] && m_nodeLogs[a]->stopped.isKnown());
+    return (process && !process->isRunning) ||
+           (m_nodeLogs[a] && m_nodeLogs[a]->shutdownLogLine.isKnown());
 }
 
 bool ClusterMembershipGraph::isPresumedCrashed(qsizetype a) const

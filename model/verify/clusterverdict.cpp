@@ -21,10 +21,10 @@ void addLoggedErrors(const LogCheckInput &input, const QList<LoggedError> &error
     constexpr qint64 kMaxTimeZoneDifferenceSeconds = qint64(26) * 60 * 60;
     const LogFacts &facts = input.facts();
     ServerTimeline times{.started = {},
-                         .now = secondsOfLogTime(facts.last.time),
+                         .now = logTimeToSeconds(facts.last.time),
                          .haveEventStoresStarted = facts.eventStoresStartedLine.isKnown()};
     if (facts.started.isKnown() || !facts.run.isKnown())
-        times.started = secondsOfLogTime(facts.started.time);
+        times.started = logTimeToSeconds(facts.started.time);
     // Advance the current time only for a running server. For a stopped server, it remains the time
     // of the last log line. Its last errors then still count as recent, which matters because they
     // may explain why it stopped.
@@ -75,8 +75,8 @@ qint64 LogCheckInput::ageInSeconds(const LogFact &fact) const
 {
     const std::optional<ProcessObservation> observed = process();
     const qint64 now =
-        observed ? secondsOfLogTime(facts().last.time) + observed->logAgeSeconds : newestLogTime;
-    return now - secondsOfLogTime(fact.time);
+        observed ? logTimeToSeconds(facts().last.time) + observed->logAgeSeconds : newestLogTime;
+    return now - logTimeToSeconds(fact.time);
 }
 
 QStringList LogCheckInput::otherNodeIds(const Predicate &predicate) const
@@ -118,7 +118,7 @@ QList<NodeLogAssessment> evaluateClusterLogs(const ProductProfile &profile, cons
     bool isAnyNodeDown = false;
     for (qsizetype index = 0; index < nodes.size(); ++index) {
         if (nodes[index])
-            newestLogTime = std::max(newestLogTime, secondsOfLogTime(nodes[index]->last.time));
+            newestLogTime = std::max(newestLogTime, logTimeToSeconds(nodes[index]->last.time));
         isAnyNodeDown = isAnyNodeDown || membershipGraph.isDown(index);
     }
     QList<NodeLogAssessment> nodeAssessments(nodes.size());

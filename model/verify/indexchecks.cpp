@@ -40,7 +40,7 @@ IndexerGroupState currentIndexerGroupState(const LogCheckInput &input)
     for (qsizetype i = 0; i < input.nodes.size(); ++i) {
         if (const LogCheckInput node = input.forNode(i);
             node.isLive() && !node.facts().shards.isEmpty())
-            logsByAge.insert(node.ageInSeconds(node.facts().shardMappingLine), &node.facts());
+            logsByAge.insert(node.ageInSeconds(node.facts().shardOwnersLogLine), &node.facts());
     }
     IndexerGroupState group;
     for (const auto &[age, facts] : logsByAge.asKeyValueRange()) {
@@ -102,9 +102,9 @@ void checkIndexerHasNotDroppedOut(const LogCheckInput &input)
     if (const IndexerGroupState group = currentIndexerGroupState(input);
         hasDroppedOutOfIndexerGroup(input, group))
         input.addIssue(
-            group.logWithNewestShardMapping->shardMappingLine.place,
+            group.logWithNewestShardMapping->shardOwnersLogLine.place,
             Text::tr("The indexer runs, but has dropped out of the group of indexers (as of %1)")
-                .arg(group.logWithNewestShardMapping->shardMappingLine.time.left(kLogTimeLength)),
+                .arg(group.logWithNewestShardMapping->shardOwnersLogLine.time.left(kLogTimeLength)),
             Text::tr("Restart this indexer"));
 }
 
@@ -138,12 +138,12 @@ void checkShardsHaveOwners(const LogCheckInput &input)
     if (const qsizetype count =
             group.logWithNewestShardMapping == nullptr ? 0 : countUnownedShards(input, group))
         input.addIssue(
-            group.logWithNewestShardMapping->shardMappingLine.place,
+            group.logWithNewestShardMapping->shardOwnersLogLine.place,
             Text::tr("Searches miss events. Index shards without a running owner: %1 of %2 (as "
                      "of %3)")
                 .arg(count)
                 .arg(group.logWithNewestShardMapping->shards.size())
-                .arg(group.logWithNewestShardMapping->shardMappingLine.time.left(kLogTimeLength)),
+                .arg(group.logWithNewestShardMapping->shardOwnersLogLine.time.left(kLogTimeLength)),
             Text::tr("Start or restart the indexers, one after another"));
 }
 
@@ -162,7 +162,7 @@ void checkShardOwnersAreInPlan(const LogCheckInput &input)
     QStringList ids = unplannedShardOwnerIds(input, group).values();
     ids.sort();
     if (!ids.isEmpty())
-        input.addIssue(group.logWithNewestShardMapping->shardMappingLine.place,
+        input.addIssue(group.logWithNewestShardMapping->shardOwnersLogLine.place,
                        Text::tr("Copies of the index belong to a node ID that no node has: %1")
                            .arg(ids.join(u", "_s)),
                        Text::tr("Give this ID to the indexer that has replaced the former one"));

@@ -46,7 +46,7 @@ KnownError readKnownError(StrictXmlReader &xml, const QDomElement &element)
     xml.checkAttributes(
         element, {u"id"_s, u"signs"_s, u"means"_s, u"cure"_s},
         {u"severity"_s, u"kind"_s, u"logger"_s, u"also"_s, u"subject-after"_s, u"until-started"_s});
-    xml.checkEmpty(element);
+    xml.checkElementIsEmpty(element);
     return {.id = element.attribute(u"id"_s),
             .severity = readSeverity(xml, element),
             .kind = readErrorKind(xml, element),

@@ -98,12 +98,12 @@ void clearWaitForTaskExecutors(LogFacts &facts, const LogEvent &, const Match &m
 void recordSentSyncRequest(LogFacts &facts, const LogEvent &event, const Match &match)
 {
     facts.lastSentSyncRequestLine = factFromEvent(event, match.captured(1));
-    appendRequestId(facts.sentRequestIds, match.captured(1));
+    appendRequestId(facts.sentSyncRequestIds, match.captured(1));
 }
 
 void recordReceivedSyncRequest(LogFacts &facts, const LogEvent &, const Match &match)
 {
-    appendRequestId(facts.receivedRequestIds, match.captured(1));
+    appendRequestId(facts.receivedSyncRequestIds, match.captured(1));
 }
 
 /// Handles the log line "Checking for leader of the Group". During startup, it means that the
@@ -111,14 +111,14 @@ void recordReceivedSyncRequest(LogFacts &facts, const LogEvent &, const Match &m
 /// running server logs it whenever a member leaves.
 void recordWaitForGroupLeader(LogFacts &facts, const LogEvent &event, const Match &)
 {
-    if (!facts.groupLeaderWaitLine.isKnown() && !facts.eventStoresStartedLine.isKnown() &&
+    if (!facts.waitingForLeaderLogLine.isKnown() && !facts.eventStoresStartedLine.isKnown() &&
         !facts.indexingMode.isKnown())
-        facts.groupLeaderWaitLine = factFromEvent(event, {});
+        facts.waitingForLeaderLogLine = factFromEvent(event, {});
 }
 
 void clearWaitForGroupLeader(LogFacts &facts, const LogEvent &, const Match &)
 {
-    facts.groupLeaderWaitLine = {};
+    facts.waitingForLeaderLogLine = {};
 }
 
 /// Parses a shard mapping such as "{0={ID=Member [10.0.0.5]:4000 this, ID=null}, 1={...}}".
@@ -126,7 +126,7 @@ void recordShardMapping(LogFacts &facts, const LogEvent &event, const Match &mat
 {
     static const QRegularExpression shardEntryPattern(uR"(\d+=\{([^{}]*)\})"_s);
     static const QRegularExpression owner(uR"(([^\s=,]+)=(?:null|Member \[([^\]]*)\](:\d+)))"_s);
-    facts.shardMappingLine = factFromEvent(event, {});
+    facts.shardOwnersLogLine = factFromEvent(event, {});
     facts.shards.clear();
     for (const Match &shardMatch : shardEntryPattern.globalMatch(match.captured(1))) {
         QList<ShardOwner> &shardOwners = facts.shards.emplaceBack();
@@ -181,10 +181,10 @@ const LogLinePattern kLogLinePatterns[] = {
     {"CarbonCoreActivator", "^Starting WSO2 Carbon", nullptr, recordServerStart},
     {"StartupFinalizerServiceComponent", "^WSO2 Carbon started in (\\d+) sec", &LogFacts::started},
     {"StartupFinalizerServiceComponent AppDeployerServiceComponent",
-     "^Waiting for required OSGi services: (.*?),?$", &LogFacts::awaitedServices},
-    {"CarbonServerManager", "^Waiting for required (.*)$", &LogFacts::awaitedServices},
-    {"CarbonServerManager", "^Shutdown hook triggered", &LogFacts::stopped},
-    {"CarbonServerManager", "^Halting JVM", &LogFacts::stopped},
+     "^Waiting for required OSGi services: (.*?),?$", &LogFacts::awaitedOsgiServices},
+    {"CarbonServerManager", "^Waiting for required (.*)$", &LogFacts::awaitedOsgiServices},
+    {"CarbonServerManager", "^Shutdown hook triggered", &LogFacts::shutdownLogLine},
+    {"CarbonServerManager", "^Halting JVM", &LogFacts::shutdownLogLine},
     {"HttpsTransportListener", "^(HTTPS) port *: (\\d+)", nullptr, recordOpenPort},
     {"ThriftDataReceiver", "^(Thrift|Thrift SSL) port : (\\d+)", nullptr, recordOpenPort},
     {"BinaryDataReceiver", "^Started Binary (TCP|SSL) Transport on port : (\\d+)", nullptr,
@@ -225,7 +225,7 @@ const LogLinePattern kLogLinePatterns[] = {
     {"HAManager", "^Became CEP HA (Active|Passive|Backup) Member", &LogFacts::haRole},
     // The active receiver stores the events of both receivers (facts: event store, who stores).
     {"CarbonEventSinkManagementService", "^This (has become|node will not) the leader",
-     &LogFacts::eventStoringStatus},
+     &LogFacts::storesEventsLogLine},
     {"EventHandler", "^CEP sync publisher (initiated|disconnected) (?:to|from) Member '([^']*)'",
      nullptr, recordEventSyncConnection},
 
@@ -337,7 +337,7 @@ void recordIfError(LogFacts &facts, const LogEvent &event)
 
 bool storesEvents(const LogFacts &facts)
 {
-    return facts.eventStoringStatus.value != "node will not"_L1 &&
+    return facts.storesEventsLogLine.value != "node will not"_L1 &&
            (!facts.haRole.isKnown() || facts.haRole.value == "Active"_L1);
 }
 
@@ -378,8 +378,8 @@ void updateFactsFromLogEvent(LogFacts &facts, const LogEvent &event)
     // A log event has no timestamp only if it is the JVM's message that Java could not start.
     if (event.time.isEmpty()) {
         facts = {};
-        facts.stopped = factFromEvent(event, {});
-    } else if (facts.stopped.isKnown() && facts.stopped.time.isEmpty()) {
+        facts.shutdownLogLine = factFromEvent(event, {});
+    } else if (facts.shutdownLogLine.isKnown() && facts.shutdownLogLine.time.isEmpty()) {
         // The log continues after a message that Java could not start. That message must have come
         // from another process, so forget that the server was recorded as stopped.
         facts = {};

@@ -47,11 +47,11 @@ struct LogFacts {
     LogFact last;    ///< The newest line of the log.
     LogFact run;     ///< The line "Starting WSO2 Carbon...". It is unknown if the log begins later.
     LogFact started; ///< The line "WSO2 Carbon started". Its value is the startup time in seconds.
-    LogFact stopped;
-    LogFact awaitedServices; ///< The OSGi services that the startup last waited for.
+    LogFact shutdownLogLine;
+    LogFact awaitedOsgiServices; ///< The OSGi services that the startup last waited for.
     /// Set while the server's startup waits for the leader of an analytics cluster group (facts:
     /// clustering, lost leader flag).
-    LogFact groupLeaderWaitLine;
+    LogFact waitingForLeaderLogLine;
     QMap<QString, int> ports; ///< The ports that the server has opened, by EffectivePort::id.
 
     LogFact clusteringDisabledLine;
@@ -78,7 +78,7 @@ struct LogFacts {
     LogFact eventProcessorStandaloneLine;
     LogFact haRole; ///< The high-availability role: "Active", "Passive" or "Backup".
     /// The last line that says whether this receiver stores events. See storesEvents().
-    LogFact eventStoringStatus;
+    LogFact storesEventsLogLine;
     /// The connections over which this receiver forwards events to the other receiver, by
     /// "host:port". Each value is "initiated" or "disconnected".
     QMap<QString, LogFact> eventSyncConnections;
@@ -86,16 +86,16 @@ struct LogFacts {
     LogFact eventStoresStartedLine;
     LogFact indexingMode;            ///< The value is "No" if this node does not index.
     LogFact indexId;                 ///< The index node ID of this node.
-    LogFact shardMappingLine;        ///< The last log line that lists the index shards' owners.
+    LogFact shardOwnersLogLine;      ///< The last log line that lists the index shards' owners.
     QList<QList<ShardOwner>> shards; ///< The owners of each shard, as this node last saw them.
     LogFact registryStartedLine;
     LogFact mount; ///< The last mounted registry.
     /// The last log line in which this node asks the other nodes to synchronize their artifacts.
     LogFact lastSentSyncRequestLine;
     /// The IDs of the latest artifact synchronization requests that the node has sent.
-    QStringList sentRequestIds;
+    QStringList sentSyncRequestIds;
     /// The IDs of the latest artifact synchronization requests that the node has received.
-    QStringList receivedRequestIds;
+    QStringList receivedSyncRequestIds;
     /// A starting server waits until enough servers have joined to run each type of scheduled task.
     /// This map contains the task types that it still waits for, with the required number of
     /// servers.

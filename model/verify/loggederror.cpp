@@ -42,7 +42,7 @@ QString innermostCause(const LogEvent &event)
     const QString reason = last.captured(2);
     if (!last.hasMatch() || (!reason.isEmpty() && event.message.contains(reason)))
         return {};
-    return quoteLogText(last.captured(1));
+    return redactedLogExcerpt(last.captured(1));
 }
 
 /// Returns a key for grouping repetitions of an error: the logging class, the message and the
@@ -108,7 +108,7 @@ bool isRecurringError(const LoggedError &error)
 
 bool isErrorStillCurrent(const LoggedError &error, const ServerTimeline &times)
 {
-    const qint64 last = secondsOfLogTime(error.last.time);
+    const qint64 last = logTimeToSeconds(error.last.time);
     const auto endedSoonAfterStartup = [&](std::chrono::seconds delay) {
         return !times.started || last <= *times.started + delay.count();
     };
@@ -143,7 +143,7 @@ QString errorDetailText(const LoggedError &error)
 
 } // namespace
 
-QString quoteLogText(QString text)
+QString redactedLogExcerpt(QString text)
 {
     // Matches secrets such as password=x, and Spark's form password "x". MySQL's harmless "(using
     // password: YES)" is excluded.
@@ -163,7 +163,7 @@ QString quoteLogText(QString text)
 
 QString LoggedError::text() const
 {
-    const QString message = quoteLogText(last.message);
+    const QString message = redactedLogExcerpt(last.message);
     const QString cause = innermostCause(last);
     if (cause.isEmpty())
         return message;
@@ -188,7 +188,7 @@ void addLoggedError(QList<LoggedError> &errors, const KnownError *known, const L
         entry = std::prev(errors.end());
     }
     const qint64 secondsSinceLastOccurrence =
-        secondsOfLogTime(event.time) - secondsOfLogTime(entry->last.time);
+        logTimeToSeconds(event.time) - logTimeToSeconds(entry->last.time);
     if (secondsSinceLastOccurrence > kMaxGapInErrorBurst.count())
         entry->previousRepeatIntervalSeconds =
             std::exchange(entry->lastRepeatIntervalSeconds, secondsSinceLastOccurrence);

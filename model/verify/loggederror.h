@@ -29,7 +29,7 @@ struct LoggedError {
 };
 
 /// Returns a text from a log as one line of limited length, with its passwords masked.
-QString quoteLogText(QString text);
+QString redactedLogExcerpt(QString text);
 
 /// Records an occurrence of an error in `errors`, which has one entry for each distinct error.
 /// `known` is the matching entry of knownerrors.xml, or null. Unknown errors count as the same if
@@ -37,7 +37,7 @@ QString quoteLogText(QString text);
 void addLoggedError(QList<LoggedError> &errors, const KnownError *known, const LogEvent &event);
 
 /// The times that decide whether a logged error is still current, in seconds as returned by
-/// secondsOfLogTime().
+/// logTimeToSeconds().
 struct ServerTimeline {
     /// The time at which the server finished starting. It is 0 if that was before the log begins,
     /// and empty while the server is still starting.

@@ -181,7 +181,7 @@ StrippedLogLine stripLineDecorations(std::string_view line, std::string &buffer)
 
 } // namespace
 
-qint64 secondsOfLogTime(QStringView time)
+qint64 logTimeToSeconds(QStringView time)
 {
     constexpr qint64 kSecondsPerDay = qint64(24) * 60 * 60;
     if (time.size() < kLogTimeLength)

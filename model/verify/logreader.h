@@ -35,7 +35,7 @@ struct LogEvent {
 
 /// Converts LogEvent::time to seconds since 1970, as if it were UTC. A log does not state its time
 /// zone, so use only differences. Returns 0 for an empty time.
-qint64 secondsOfLogTime(QStringView time);
+qint64 logTimeToSeconds(QStringView time);
 
 /// The undecoded parts of the first line of an event.
 struct LogLineFields {

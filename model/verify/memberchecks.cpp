@@ -99,7 +99,8 @@ void checkHazelcastHostMatchesPlan(const LogCheckInput &input)
 void checkNodeLeftClusterUnexpectedly(const LogCheckInput &input)
 {
     const std::optional<ProcessObservation> process = input.process();
-    if (!input.isDown() || input.facts().stopped.isKnown() || (process && !process->isRunning))
+    if (!input.isDown() || input.facts().shutdownLogLine.isKnown() ||
+        (process && !process->isRunning))
         return;
     const qsizetype nodeThatLoggedDeparture =
         input.findFirstNode([&input](const LogCheckInput &other) {

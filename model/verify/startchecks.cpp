@@ -50,11 +50,12 @@ void checkServerNotStopped(const LogCheckInput &input)
     const std::optional<ProcessObservation> process = input.process();
     const LogFacts &facts = input.facts();
     const bool isProcessKnownToRun = process && process->isRunning;
-    if (facts.stopped.isKnown() && isProcessKnownToRun)
-        input.addIssue(facts.stopped.place, Text::tr("The server is shutting down"),
+    if (facts.shutdownLogLine.isKnown() && isProcessKnownToRun)
+        input.addIssue(facts.shutdownLogLine.place, Text::tr("The server is shutting down"),
                        Text::tr("Wait until it has stopped, then start it"));
-    else if (facts.stopped.isKnown() || (process && !isProcessKnownToRun && !input.hasLogEntries()))
-        input.addIssue(facts.stopped.place, Text::tr("The server is stopped"),
+    else if (facts.shutdownLogLine.isKnown() ||
+             (process && !isProcessKnownToRun && !input.hasLogEntries()))
+        input.addIssue(facts.shutdownLogLine.place, Text::tr("The server is stopped"),
                        Text::tr("Start it"));
     else if (process && !isProcessKnownToRun)
         input.addIssue(
@@ -67,9 +68,9 @@ void checkServerNotStopped(const LogCheckInput &input)
 
 bool isStuckWaitingForGroupLeader(const LogCheckInput &input)
 {
-    return input.isStarting() && input.facts().groupLeaderWaitLine.isKnown() &&
+    return input.isStarting() && input.facts().waitingForLeaderLogLine.isKnown() &&
            input.anyNodeMatches([](const LogCheckInput &node) {
-               const LogFact &wait = node.facts().groupLeaderWaitLine;
+               const LogFact &wait = node.facts().waitingForLeaderLogLine;
                return node.isStarting() && wait.isKnown() &&
                       node.ageInSeconds(wait) > kGroupLeaderTimeoutSeconds;
            });
@@ -85,7 +86,7 @@ bool isStartupStuck(const LogCheckInput &input)
     };
     return isStuckWaitingForGroupLeader(input) ||
            input.ageInSeconds(facts.run) > kMaxStartupSeconds ||
-           hasExceededWaitLimit(facts.awaitedServices) ||
+           hasExceededWaitLimit(facts.awaitedOsgiServices) ||
            std::ranges::any_of(facts.awaitedTaskTypes, hasExceededWaitLimit);
 }
 
@@ -95,21 +96,21 @@ bool reportWhatStartupAwaits(const LogCheckInput &input)
 {
     const LogFacts &facts = input.facts();
     if (!facts.awaitedTaskTypes.isEmpty()) {
-        const Issue waiting = taskServerWaitIssue(facts);
+        const Issue waiting = tooFewTaskExecutorsIssue(facts);
         input.addIssue(waiting.place, waiting.message, waiting.fix.label);
-    } else if (facts.awaitedServices.isKnown()) {
-        input.addIssue(facts.awaitedServices.place,
-                       Text::tr("The server waits for %1").arg(facts.awaitedServices.value),
+    } else if (facts.awaitedOsgiServices.isKnown()) {
+        input.addIssue(facts.awaitedOsgiServices.place,
+                       Text::tr("The server waits for %1").arg(facts.awaitedOsgiServices.value),
                        Text::tr("Find the first error above this line"));
     }
-    return !facts.awaitedTaskTypes.isEmpty() || facts.awaitedServices.isKnown();
+    return !facts.awaitedTaskTypes.isEmpty() || facts.awaitedOsgiServices.isKnown();
 }
 
 void checkStartNotStuck(const LogCheckInput &input)
 {
     if (isStuckWaitingForGroupLeader(input))
         input.addIssue(
-            input.facts().groupLeaderWaitLine.place,
+            input.facts().waitingForLeaderLogLine.place,
             Text::tr("The start is stuck, because the cluster has lost the flag for which every "
                      "starting node waits"),
             Text::tr("Stop all nodes, then start them. Restarting only this node does not help"));
@@ -143,7 +144,7 @@ std::span<const LogCheck> startupChecks()
     return kStartChecks;
 }
 
-Issue taskServerWaitIssue(const LogFacts &facts)
+Issue tooFewTaskExecutorsIssue(const LogFacts &facts)
 {
     const LogFact &waiting = facts.awaitedTaskTypes.first();
     return {.id = {},

@@ -25,7 +25,7 @@ struct LogCheckInput {
     const QList<Result<LogFacts>> &nodes;
     const ProcessObservations &processes;
     const ClusterMembershipGraph &membershipGraph;
-    qint64 newestLogTime; ///< The time of the newest line of any log; see secondsOfLogTime().
+    qint64 newestLogTime; ///< The time of the newest line of any log; see logTimeToSeconds().
     QList<Issue> &issues; ///< The list to which the checks add this node's issues.
     qsizetype index = 0;
     const LogCheck *check = nullptr; ///< The running check, whose ID and severity addIssue() uses.
@@ -78,7 +78,7 @@ std::span<const LogCheck> roleChecks();
 /// Returns the issue to report if a server cannot finish starting because too few nodes have
 /// registered to run scheduled tasks (facts: clustering, task servers). `facts.awaitedTaskTypes`
 /// must not be empty. The issue's ID is left empty.
-Issue taskServerWaitIssue(const LogFacts &facts);
+Issue tooFewTaskExecutorsIssue(const LogFacts &facts);
 
 /// Returns the advice to show when a node's configuration may differ from the plan.
 QString configurationMismatchAdvice();

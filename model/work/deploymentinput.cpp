@@ -151,7 +151,7 @@ Result<std::unique_ptr<PackSource>> openPackOfProduct(const ProductProfile &prof
     return pack;
 }
 
-QList<NodeSource> bundleSources(const DeploymentInput &input)
+QList<NodeSource> nodeSourcesForBundles(const DeploymentInput &input)
 {
     QList<NodeSource> nodeSources;
     for (const NodePlan &node : input.plan.nodes)
@@ -173,7 +173,7 @@ bool needsUnpacking(const NodePlan &node)
 
 QList<NodeSource> currentNodeSources(const DeploymentInput &input)
 {
-    QList<NodeSource> nodeSources = bundleSources(input);
+    QList<NodeSource> nodeSources = nodeSourcesForBundles(input);
     std::optional<PreviousInstallationFinder> previousInstallationFinder;
     if (input.profile != nullptr)
         previousInstallationFinder.emplace(*input.profile, input.plan);

@@ -32,7 +32,7 @@ struct DeploymentInput {
     /// node that a deployment would refuse.
     bool isPreview = false;
     /// A temporary ID that identifies the plan while it is unsaved and so has no file path.
-    QString draftId = {};
+    QString unsavedPlanId = {};
 };
 
 /// Returns the error to show if `pack` does not contain the product of `profile`, or nullopt if it
@@ -61,7 +61,7 @@ bool needsUnpacking(const NodePlan &node);
 
 /// Returns the source from which each node's bundle is computed: the node's snapshot if it has one,
 /// and otherwise the product pack.
-QList<NodeSource> bundleSources(const DeploymentInput &input);
+QList<NodeSource> nodeSourcesForBundles(const DeploymentInput &input);
 /// Returns where to read each node's current files. This is the node's installation folder if it is
 /// on this computer. Otherwise it is the node's snapshot (a saved copy of its configuration) or the
 /// product pack. A snapshot takes precedence over NodePlan::home, unless that folder was deployed

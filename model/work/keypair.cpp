@@ -170,7 +170,7 @@ Result<KeyPair> ensureKeyPairExists(const ClusterPlan &plan, const QString &plan
     });
 }
 
-QString renewalInstruction(const ServerCertificate &certificate)
+QString certificateRenewalAdvice(const ServerCertificate &certificate)
 {
     if (certificate.isWso2Default)
         return Text::tr("Run `das-setup keys` to create a key pair for this cluster");

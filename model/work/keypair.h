@@ -61,6 +61,6 @@ Result<KeyPair> ensureKeyPairExists(const ClusterPlan &plan, const QString &plan
                                     const QString &password, CertificateRenewal renewal);
 
 /// Returns instructions for replacing a certificate that is about to expire or lacks a host name.
-QString renewalInstruction(const ServerCertificate &certificate);
+QString certificateRenewalAdvice(const ServerCertificate &certificate);
 
 } // namespace das

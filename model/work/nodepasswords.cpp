@@ -124,7 +124,7 @@ bool wasAnyNodeDeployedBefore(const QList<NodeSource> &sources)
 /// names.
 QStringList addPasswordPlaceholders(Secrets &secrets, const ClusterPlan &plan)
 {
-    QStringList names = databasePasswordNames(plan) + missingSecrets(plan, {});
+    QStringList names = databasePasswordNames(plan) + missingRequiredPasswordNames(plan, {});
     names.removeDuplicates();
     names.removeIf([&secrets](const QString &name) { return secrets.contains(name); });
     for (const QString &name : std::as_const(names))
@@ -156,8 +156,9 @@ std::optional<QString> deployedAdminPassword(const DeploymentInput &input)
     return std::nullopt;
 }
 
-DeploymentPasswords choosePasswords(const DeploymentInput &input, const QList<NodeSource> &sources,
-                                    const QStringList &replacedNames)
+DeploymentPasswords selectDeploymentPasswords(const DeploymentInput &input,
+                                              const QList<NodeSource> &sources,
+                                              const QStringList &replacedNames)
 {
     Secrets installedPasswords = readInstalledPasswords(input);
     for (const QString &name : replacedNames)
@@ -197,11 +198,11 @@ DeploymentPasswords choosePasswords(const DeploymentInput &input, const QList<No
     for (const QString &name : inputWithAllPasswords.secrets.keys()) {
         if (installedPasswords.contains(name) || !chosenPasswords.secrets.contains(name)) {
             chosenPasswords.missing.removeAll(name);
-            chosenPasswords.kept.append(name);
+            chosenPasswords.unchangedPasswordNames.append(name);
         }
         if (installedPasswords.contains(name) &&
             input.secrets.value(name, installedPasswords[name]) != installedPasswords[name])
-            chosenPasswords.keptDespiteDifferentEntry.append(name);
+            chosenPasswords.ignoredPasswordNames.append(name);
     }
     return chosenPasswords;
 }

@@ -14,10 +14,10 @@ struct DeploymentPasswords {
     /// which may be used for a preview but not for a deployment.
     Secrets secrets;
     QStringList missing; ///< The names of the passwords that the user must still enter.
-    QStringList kept;    ///< The names of the passwords that the nodes keep.
+    QStringList unchangedPasswordNames; ///< The names of the passwords that the nodes keep.
     /// The names of the passwords that stay unchanged on the nodes although the user has entered a
     /// different value.
-    QStringList keptDespiteDifferentEntry;
+    QStringList ignoredPasswordNames;
 };
 
 /// Returns the administrator's password that an earlier deployment wrote into an installation
@@ -30,7 +30,8 @@ std::optional<QString> deployedAdminPassword(const DeploymentInput &input);
 /// `input.secrets` contains the passwords that the user has entered. If the nodes can keep a
 /// password that they already have, the entered one is ignored unless `replacedNames` lists it. An
 /// entered administrator's password is always used.
-DeploymentPasswords choosePasswords(const DeploymentInput &input, const QList<NodeSource> &sources,
-                                    const QStringList &replacedNames);
+DeploymentPasswords selectDeploymentPasswords(const DeploymentInput &input,
+                                              const QList<NodeSource> &sources,
+                                              const QStringList &replacedNames);
 
 } // namespace das

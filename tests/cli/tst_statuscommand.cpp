@@ -62,7 +62,7 @@ class TestStatusCommand : public QObject {
     {
         return std::make_unique<ClusterMonitor>(
             DeploymentInput{m_plan, {}, {}, profileById(m_plan.product)},
-            MonitorOptions{.settings = {.areOnThisComputer = true}});
+            MonitorOptions{.settings = {.areNodesInstalledLocally = true}});
     }
 
     static LogFacts refreshAndGetLogFacts(ClusterMonitor &monitor)

@@ -169,7 +169,7 @@ private slots:
         ClusterPlan plan;
         for (const QString &id : ids)
             plan.nodes.emplaceBack().id = id;
-        QCOMPARE(ansibleHosts(plan), hosts);
+        QCOMPARE(inventoryHostNames(plan), hosts);
     }
 
     void values_with_braces_are_tagged_unsafe_data()
@@ -234,7 +234,7 @@ private slots:
         // Other users must not read the exported zip files, because the configuration files in them
         // may contain passwords.
         QVERIFY_OK(writeExport());
-        for (const QString &host : ansibleHosts(m_plan))
+        for (const QString &host : inventoryHostNames(m_plan))
             QCOMPARE(QFileInfo(outputFolder() + u"/bundles/"_s + host + u".zip"_s).permissions() &
                          (QFile::ReadGroup | QFile::ReadOther),
                      QFile::Permissions());

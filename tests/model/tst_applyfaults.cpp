@@ -233,7 +233,7 @@ private:
 
     static FolderSnapshot productFiles(const QString &home)
     {
-        return BundleScriptFixture::productFilesIn(home);
+        return BundleScriptFixture::snapshotProductFiles(home);
     }
     bool installationFilesMatch(const FolderSnapshot &expected) const
     {

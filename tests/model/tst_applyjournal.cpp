@@ -54,7 +54,7 @@ private slots:
         // The second installation no longer modifies the start script, so that script returns to
         // its original content. The jars from the first installation stay in place.
         FolderSnapshot expected = filesAfterFirstInstall;
-        expected[m_fixture->config].content = "changed again\n";
+        expected[m_fixture->carbonXmlPath].content = "changed again\n";
         expected[m_fixture->launcher] = m_originalFiles[m_fixture->launcher];
         QCOMPARE(test::firstDifference(productFiles(), expected), QString());
         QVERIFY(install().output.contains(u"is up to date"_s));
@@ -68,7 +68,7 @@ private slots:
     void second_bundle_refuses_to_overwrite_edited_files()
     {
         QCOMPARE(install().exitCode, 0);
-        for (const QString &path : {m_fixture->config, m_fixture->launcher}) {
+        for (const QString &path : {m_fixture->carbonXmlPath, m_fixture->launcher}) {
             regenerateBundleWithNewConfig();
             const QByteArray installedContent = readFile(m_fixture->home + u'/' + path).value();
             BundleScriptFixture::createFile(m_fixture->home + u'/' + path, "by hand");
@@ -176,10 +176,10 @@ private slots:
     {
         m_fixture->changes.files.first().mode = 0600;
         m_fixture->regenerateBundle();
-        BundleScriptFixture::createFile(m_fixture->home + u'/' + m_fixture->config, "changed\n",
-                                        0644);
+        BundleScriptFixture::createFile(m_fixture->home + u'/' + m_fixture->carbonXmlPath,
+                                        "changed\n", 0644);
         QCOMPARE(install().exitCode, 0);
-        QCOMPARE(productFiles()[m_fixture->config].mode & 0777U, 0600U);
+        QCOMPARE(productFiles()[m_fixture->carbonXmlPath].mode & 0777U, 0600U);
     }
 
     void backup_in_the_oldest_format_is_restored()
@@ -210,13 +210,13 @@ private:
     ScriptRun undo() const { return run(u"undo"_s); }
     FolderSnapshot productFiles() const
     {
-        return BundleScriptFixture::productFilesIn(m_fixture->home);
+        return BundleScriptFixture::snapshotProductFiles(m_fixture->home);
     }
 
     void regenerateBundleWithNewConfig() const
     {
         m_fixture->changes.files = {
-            {m_fixture->config, "stock\n", "changed again\n", 0644, false, false, {}}};
+            {m_fixture->carbonXmlPath, "stock\n", "changed again\n", 0644, false, false, {}}};
         m_fixture->regenerateBundle();
     }
 

@@ -141,7 +141,7 @@ private slots:
                               [this] { std::ignore = deployToInstallationFolders(changes(), {}); });
              faultPoint += kFaultInjectionInterval) {
             const Result<RestoreOutcome> restored =
-                restoreHomes(homePaths(changes()), EditedFilePolicy::Refuse);
+                restoreInstallationFolders(homePaths(changes()), EditedFilePolicy::Refuse);
             QVERIFY_OK(restored);
             QVERIFY(restored->edited.isEmpty());
             QVERIFY2(
@@ -170,7 +170,7 @@ private slots:
             QVERIFY2(
                 hasDeployedFiles(),
                 qPrintable(u"killed at call %1: %2"_s.arg(faultPoint).arg(m_firstFileDifference)));
-            QVERIFY_OK(restoreHomes(homePaths(changes()), EditedFilePolicy::Refuse));
+            QVERIFY_OK(restoreInstallationFolders(homePaths(changes()), EditedFilePolicy::Refuse));
             QVERIFY2(
                 hasOriginalFiles(),
                 qPrintable(u"killed at call %1: %2"_s.arg(faultPoint).arg(m_firstFileDifference)));
@@ -183,11 +183,12 @@ private slots:
     {
         QVERIFY_OK(deployToInstallationFolders(changes(), {}));
         const auto restore = [this] {
-            std::ignore = restoreHomes(homePaths(changes()), EditedFilePolicy::Refuse);
+            std::ignore =
+                restoreInstallationFolders(homePaths(changes()), EditedFilePolicy::Refuse);
         };
         for (int faultPoint = 1; runUntilKilled(InjectedFault::Kill, faultPoint, restore);
              faultPoint += kFaultInjectionInterval) {
-            QVERIFY_OK(restoreHomes(homePaths(changes()), EditedFilePolicy::Refuse));
+            QVERIFY_OK(restoreInstallationFolders(homePaths(changes()), EditedFilePolicy::Refuse));
             QVERIFY2(
                 hasOriginalFiles(),
                 qPrintable(u"killed at call %1: %2"_s.arg(faultPoint).arg(m_firstFileDifference)));
@@ -202,7 +203,7 @@ private slots:
         test::injectFaultAtCall(InjectedFault::None, 0);
         QVERIFY_OK(deployToInstallationFolders(changes(), {}));
         QCOMPARE(test::crashUnsafeRenameCount(), 0);
-        QVERIFY_OK(restoreHomes(homePaths(changes()), EditedFilePolicy::Refuse));
+        QVERIFY_OK(restoreInstallationFolders(homePaths(changes()), EditedFilePolicy::Refuse));
         QCOMPARE(test::crashUnsafeRenameCount(), 0);
     }
 
@@ -228,7 +229,8 @@ private slots:
                 // If the deployment reports success despite the fault, all files must be new.
                 QVERIFY2(hasDeployedFiles(),
                          qPrintable(QString::number(faultPoint) + m_firstFileDifference));
-                QVERIFY_OK(restoreHomes(homePaths(changes()), EditedFilePolicy::Refuse));
+                QVERIFY_OK(
+                    restoreInstallationFolders(homePaths(changes()), EditedFilePolicy::Refuse));
             } else {
                 ++failureCount;
                 QVERIFY(!deploymentResult.error().message.isEmpty());

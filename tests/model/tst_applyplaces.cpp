@@ -75,8 +75,9 @@ private slots:
         QVERIFY2(applied.error().text().contains(path(u"mounted/home"_s)),
                  qPrintable(applied.error().text()));
         QCOMPARE(test::firstDifference(snapshot(), before), QString());
-        QCOMPARE(interruptedHomes({path(u"mounted/home"_s), path(u"home"_s)}).value(),
-                 QStringList());
+        QCOMPARE(
+            foldersWithInterruptedDeployment({path(u"mounted/home"_s), path(u"home"_s)}).value(),
+            QStringList());
     }
 
     void read_only_home_is_refused_before_any_home_is_changed()
@@ -104,7 +105,8 @@ private slots:
             QVERIFY(file.open(QIODevice::ReadOnly));
             QCOMPARE(file.readAll(), qUncompress(home.files.first().compressedContent));
         }
-        QVERIFY_OK(restoreHomes({homes[0].home, homes[1].home}, EditedFilePolicy::Refuse));
+        QVERIFY_OK(
+            restoreInstallationFolders({homes[0].home, homes[1].home}, EditedFilePolicy::Refuse));
         QCOMPARE(test::firstDifference(snapshot(), before), QString());
     }
 
@@ -119,7 +121,8 @@ private slots:
         createFile(path(u"other/conf/carbon.xml"_s), originalContent());
         const test::FolderSnapshot before = snapshot();
         QVERIFY_OK(deployToInstallationFolders(changes(u"other"_s), {}));
-        QVERIFY_OK(restoreHomes({path(u"other"_s), path(u"home"_s)}, EditedFilePolicy::Refuse));
+        QVERIFY_OK(restoreInstallationFolders({path(u"other"_s), path(u"home"_s)},
+                                              EditedFilePolicy::Refuse));
         QCOMPARE(test::firstDifference(snapshot(), before), QString());
         ::umount(mountPoint.constData());
     }

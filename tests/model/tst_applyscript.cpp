@@ -100,9 +100,10 @@ private slots:
     {
         const ScriptRun installRun = install();
         QVERIFY2(installRun.exitCode == 0, qPrintable(installRun.output));
-        QCOMPARE(fileContent(m_fixture->home + u'/' + m_fixture->config), QByteArray("changed\n"));
-        QCOMPARE(fileMode(m_fixture->home + u'/' + m_fixture->config), 0640U);
-        QCOMPARE(fileOwner(m_fixture->home + u'/' + m_fixture->config),
+        QCOMPARE(fileContent(m_fixture->home + u'/' + m_fixture->carbonXmlPath),
+                 QByteArray("changed\n"));
+        QCOMPARE(fileMode(m_fixture->home + u'/' + m_fixture->carbonXmlPath), 0640U);
+        QCOMPARE(fileOwner(m_fixture->home + u'/' + m_fixture->carbonXmlPath),
                  BundleScriptFixture::kInstallationOwnerUid);
         QCOMPARE(fileMode(m_fixture->home + u'/' + m_fixture->launcher), 0755U);
         QCOMPARE(fileContent(m_fixture->home + u'/' + m_fixture->jar), QByteArray("j\0r", 3));
@@ -134,10 +135,11 @@ private slots:
             return install().exitCode;
         };
         QCOMPARE(install().exitCode, 0);
-        BundleScriptFixture::createFile(m_fixture->home + u'/' + m_fixture->config, "edited\n");
+        BundleScriptFixture::createFile(m_fixture->home + u'/' + m_fixture->carbonXmlPath,
+                                        "edited\n");
         QCOMPARE(installFileChange("edited\n", "edited, changed\n"), 0);
         QCOMPARE(installFileChange("stock\n", "changed again\n"), 2);
-        QCOMPARE(fileContent(m_fixture->home + u'/' + m_fixture->config),
+        QCOMPARE(fileContent(m_fixture->home + u'/' + m_fixture->carbonXmlPath),
                  QByteArray("edited, changed\n"));
     }
 
@@ -155,7 +157,8 @@ private slots:
         QCOMPARE(install().exitCode, 0);
         verifyCheckExitCode(u"install"_s, 0);
         verifyCheckExitCode(u"undo"_s, 1);
-        BundleScriptFixture::createFile(m_fixture->home + u'/' + m_fixture->config, "edited");
+        BundleScriptFixture::createFile(m_fixture->home + u'/' + m_fixture->carbonXmlPath,
+                                        "edited");
         verifyCheckExitCode(u"install"_s, 2);
         verifyCheckExitCode(u"undo"_s, 2);
     }
@@ -177,14 +180,15 @@ private slots:
         QVERIFY2(undoRun.exitCode == 0, qPrintable(undoRun.output));
         QCOMPARE(snapshotWithoutBackups(), before);
         QVERIFY(!QFileInfo::exists(m_fixture->home + u'/' + m_fixture->jar));
-        QCOMPARE(fileOwner(m_fixture->home + u'/' + m_fixture->config),
+        QCOMPARE(fileOwner(m_fixture->home + u'/' + m_fixture->carbonXmlPath),
                  BundleScriptFixture::kInstallationOwnerUid);
         const ScriptRun secondUndo = undo();
         QCOMPARE(secondUndo.exitCode, 0);
         QVERIFY2(secondUndo.output.contains(u"no backup to restore"_s),
                  qPrintable(secondUndo.output));
         QCOMPARE(install().exitCode, 0);
-        QCOMPARE(fileContent(m_fixture->home + u'/' + m_fixture->config), QByteArray("changed\n"));
+        QCOMPARE(fileContent(m_fixture->home + u'/' + m_fixture->carbonXmlPath),
+                 QByteArray("changed\n"));
     }
 
     void missing_folder_is_created_for_a_new_file_and_removed_on_undo_data() { addShellRows(); }
@@ -206,12 +210,13 @@ private slots:
     {
         m_fixture->changes.files.first().mode = 0600;
         m_fixture->regenerateBundle();
-        QVERIFY(QFile::setPermissions(m_fixture->home + u'/' + m_fixture->config, kPublicFileMode));
+        QVERIFY(QFile::setPermissions(m_fixture->home + u'/' + m_fixture->carbonXmlPath,
+                                      kPublicFileMode));
         QCOMPARE(install().exitCode, 0);
-        QCOMPARE(fileMode(m_fixture->home + u'/' + m_fixture->config), 0600U);
+        QCOMPARE(fileMode(m_fixture->home + u'/' + m_fixture->carbonXmlPath), 0600U);
         QCOMPARE(fileMode(m_fixture->home + u'/' + m_fixture->launcher), 0755U);
         QCOMPARE(undo().exitCode, 0);
-        QCOMPARE(fileMode(m_fixture->home + u'/' + m_fixture->config), 0644U);
+        QCOMPARE(fileMode(m_fixture->home + u'/' + m_fixture->carbonXmlPath), 0644U);
     }
 
     void refusal_names_the_file_and_touches_nothing_data()
@@ -225,7 +230,7 @@ private slots:
         for (const QStringList &shell : {dash, busybox}) {
             const QByteArray name = shell.first().toUtf8();
             QTest::addRow("%s: edited file", name.constData())
-                << shell << u"home/"_s + m_fixture->config << QByteArray("edited")
+                << shell << u"home/"_s + m_fixture->carbonXmlPath << QByteArray("edited")
                 << u"it was edited"_s;
             QTest::addRow("%s: other file where a new one goes", name.constData())
                 << shell << u"home/"_s + m_fixture->jar << QByteArray("other")
@@ -235,7 +240,7 @@ private slots:
                 << QByteArray("WSO2 Data Analytics Server v3.1.0")
                 << u"contains \"WSO2 Data Analytics Server v3.1.0\", but this bundle is for"_s;
             QTest::addRow("%s: damaged bundle", name.constData())
-                << shell << u"bundle/"_s + m_fixture->config << QByteArray("x")
+                << shell << u"bundle/"_s + m_fixture->carbonXmlPath << QByteArray("x")
                 << u"unzip the bundle again"_s;
         }
     }
@@ -283,15 +288,18 @@ private slots:
     void undo_of_an_edited_file_needs_force()
     {
         QCOMPARE(install().exitCode, 0);
-        BundleScriptFixture::createFile(m_fixture->home + u'/' + m_fixture->config, "edited");
+        BundleScriptFixture::createFile(m_fixture->home + u'/' + m_fixture->carbonXmlPath,
+                                        "edited");
         const QStringList before = snapshot(m_fixture->home);
         const ScriptRun refusedRun = undo();
         QCOMPARE(refusedRun.exitCode, 2);
-        QVERIFY2(refusedRun.output.contains(m_fixture->config), qPrintable(refusedRun.output));
+        QVERIFY2(refusedRun.output.contains(m_fixture->carbonXmlPath),
+                 qPrintable(refusedRun.output));
         QCOMPARE(snapshot(m_fixture->home), before);
         const ScriptRun forcedRun = undo({u"--force"_s});
         QVERIFY2(forcedRun.exitCode == 0, qPrintable(forcedRun.output));
-        QCOMPARE(fileContent(m_fixture->home + u'/' + m_fixture->config), QByteArray("stock\n"));
+        QCOMPARE(fileContent(m_fixture->home + u'/' + m_fixture->carbonXmlPath),
+                 QByteArray("stock\n"));
         QCOMPARE(snapshot(m_fixture->home).filter(u"carbon.xml 644 edited"_s).size(), 1);
     }
 
@@ -358,7 +366,7 @@ private slots:
         QVERIFY(QFile::remove(link));
         QCOMPARE(install().exitCode, 0);
         QVERIFY(removeLinkAndRecordInBackup(m_fixture->home, link));
-        QVERIFY_OK(restoreHomes({m_fixture->home}, EditedFilePolicy::Refuse));
+        QVERIFY_OK(restoreInstallationFolders({m_fixture->home}, EditedFilePolicy::Refuse));
         QVERIFY(QFileInfo(link).isSymLink());
     }
 
@@ -379,7 +387,7 @@ private slots:
         QCOMPARE(failedRun.exitCode, 3);
         QVERIFY2(failedRun.output.contains(link), qPrintable(failedRun.output));
         QVERIFY(QDir(unrelatedFolder).isEmpty());
-        QVERIFY(fileContent(m_fixture->home + u'/' + m_fixture->config) != "stock\n");
+        QVERIFY(fileContent(m_fixture->home + u'/' + m_fixture->carbonXmlPath) != "stock\n");
     }
 
     void missing_permission_for_a_link_is_reported_with_a_command_for_root()
@@ -446,7 +454,8 @@ private slots:
         const ScriptRun restored = undo();
         QVERIFY2(restored.exitCode == 0, qPrintable(restored.output));
         QCOMPARE(snapshot(parentFolder), before);
-        QCOMPARE(fileContent(m_fixture->home + u'/' + m_fixture->config), QByteArray("changed\n"));
+        QCOMPARE(fileContent(m_fixture->home + u'/' + m_fixture->carbonXmlPath),
+                 QByteArray("changed\n"));
     }
 
     void restore_removes_all_links_and_their_folders_data() { addShellRows(); }
@@ -460,7 +469,7 @@ private slots:
         addAnalyzer(parentFolder + u"/analyzer2/das"_s);
         QCOMPARE(install().exitCode, 0);
         QVERIFY(QFileInfo(parentFolder + u"/analyzer2/das"_s).isSymLink());
-        QVERIFY_OK(restoreHomes({m_fixture->home}, EditedFilePolicy::Refuse));
+        QVERIFY_OK(restoreInstallationFolders({m_fixture->home}, EditedFilePolicy::Refuse));
         QCOMPARE(snapshot(parentFolder), QStringList());
     }
 
@@ -502,10 +511,10 @@ private slots:
         addAnalyzer(u"/srv/second"_s);
         addAnalyzer(u"/srv/third"_s);
         m_fixture->node.ip = m_fixture->plan.nodes.first().ip;
-        QCOMPARE(requiredSparkLinkPaths(m_fixture->plan, m_fixture->node),
+        QCOMPARE(symlinkPathsForSpark(m_fixture->plan, m_fixture->node),
                  QStringList{u"/srv/third"_s});
         m_fixture->plan.spark.master = u"spark://spark.example.com:7077"_s;
-        QCOMPARE(requiredSparkLinkPaths(m_fixture->plan, m_fixture->node), QStringList());
+        QCOMPARE(symlinkPathsForSpark(m_fixture->plan, m_fixture->node), QStringList());
     }
 
     void symbolic_link_is_created_only_on_spark_nodes()

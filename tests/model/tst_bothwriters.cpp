@@ -91,7 +91,8 @@ class TestBothWriters : public QObject {
         QFETCH_GLOBAL(const bool, scriptRestores);
         if (scriptRestores)
             return runScript(u"undo"_s);
-        const auto restored = restoreHomes({m_fixture->home}, EditedFilePolicy::Refuse);
+        const auto restored =
+            restoreInstallationFolders({m_fixture->home}, EditedFilePolicy::Refuse);
         if (!restored)
             return restored.error().text();
         return restored->edited.isEmpty() ? QString() : restored->edited.first().path;
@@ -105,10 +106,10 @@ class TestBothWriters : public QObject {
         return exitCode == 0;
     }
 
-    QString configFilePath() const { return m_fixture->home + u'/' + m_fixture->config; }
+    QString configFilePath() const { return m_fixture->home + u'/' + m_fixture->carbonXmlPath; }
     FolderSnapshot filesInsideHome() const
     {
-        return BundleScriptFixture::productFilesIn(m_fixture->home);
+        return BundleScriptFixture::snapshotProductFiles(m_fixture->home);
     }
     FolderSnapshot filesOutsideHome() const
     {
@@ -158,7 +159,7 @@ private slots:
         // The setup commands of this test case may have changed the permissions of the
         // configuration file. A real deployment would read and keep them, so copy them into the
         // prepared change.
-        if (const uint mode = homeFilesBefore.value(m_fixture->config).mode; S_ISREG(mode))
+        if (const uint mode = homeFilesBefore.value(m_fixture->carbonXmlPath).mode; S_ISREG(mode))
             m_fixture->changes.files.first().mode = int(mode & 0777U);
         m_fixture->regenerateBundle();
 
@@ -169,8 +170,8 @@ private slots:
         } else {
             QCOMPARE(error, QString());
             QCOMPARE(readFile(configFilePath()).value_or(QByteArray()), QByteArray("changed\n"));
-            QCOMPARE(filesInsideHome().value(m_fixture->config).mode,
-                     homeFilesBefore.value(m_fixture->config).mode);
+            QCOMPARE(filesInsideHome().value(m_fixture->carbonXmlPath).mode,
+                     homeFilesBefore.value(m_fixture->carbonXmlPath).mode);
             QCOMPARE(restore(), QString());
         }
         QCOMPARE(test::firstDifference(filesInsideHome(), homeFilesBefore), QString());
@@ -206,7 +207,7 @@ private slots:
         QCOMPARE(install(), QString());
         QVERIFY(runInRepositoryFolder("echo edited >conf/carbon.xml"));
         const FolderSnapshot before = filesInsideHome();
-        QVERIFY(restore().contains(m_fixture->config));
+        QVERIFY(restore().contains(m_fixture->carbonXmlPath));
         QCOMPARE(test::firstDifference(filesInsideHome(), before), QString());
     }
 
@@ -216,7 +217,7 @@ private slots:
     {
         QVERIFY(runInRepositoryFolder("mv conf ../../outside; ln -s ../../outside/conf ."));
         const auto file = openPack(m_fixture->home).and_then([this](const auto &pack) {
-            return pack->read(m_fixture->config);
+            return pack->read(m_fixture->carbonXmlPath);
         });
         QVERIFY(!file);
         QCOMPARE(file.error().file, m_fixture->home + u"/repository/conf"_s);

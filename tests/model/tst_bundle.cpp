@@ -89,7 +89,7 @@ private slots:
         const Result<ExportResult> written = writeBundles(m_input, outputFolder);
         QVERIFY_OK(written);
         QCOMPARE(written->paths.size(),
-                 m_plan.nodes.size() + clusterFolderFiles(profile(), m_plan, m_changes).size());
+                 m_plan.nodes.size() + clusterWideFiles(profile(), m_plan, m_changes).size());
         for (const NodePlan &node : m_plan.nodes)
             QCOMPARE(fileMode(outputFolder + u'/' + node.id + u".zip"_s), 0600U);
         for (const QString &path : written->paths)
@@ -384,7 +384,7 @@ private slots:
             runbook(profile(), plan, {}).toUtf8() +
             bundleFileContent(nodeBundle(profile(), plan, plan.nodes.first(), {}),
                               u"das-setup/README.md"_s) +
-            bundleFileContent(clusterFolderFiles(profile(), plan, {}), u"ports.csv"_s);
+            bundleFileContent(clusterWideFiles(profile(), plan, {}), u"ports.csv"_s);
         QVERIFY(texts.contains("- DB2 on "));
         QVERIFY(texts.contains("- Copy DB2 JDBC to "));
         for (const QByteArray &line : texts.split('\n'))
@@ -394,7 +394,7 @@ private slots:
 
     void passwords_appear_only_in_the_product_files()
     {
-        QList<BundleFile> files = clusterFolderFiles(profile(), m_plan, m_changes);
+        QList<BundleFile> files = clusterWideFiles(profile(), m_plan, m_changes);
         for (const NodeChanges &changes : m_changes) {
             QList<BundleFile> filesInDasSetupFolder =
                 nodeBundle(profile(), m_plan, *m_plan.node(changes.nodeId), changes);
@@ -412,7 +412,7 @@ private slots:
     void runbook_verifies_the_log_of_every_node()
     {
         const QByteArray runbook =
-            bundleFileContent(clusterFolderFiles(profile(), m_plan, m_changes), u"RUNBOOK.md"_s);
+            bundleFileContent(clusterWideFiles(profile(), m_plan, m_changes), u"RUNBOOK.md"_s);
         QVERIFY(
             runbook.contains("das-setup status PLAN \\\n  --logs receiver1=receiver1.log \\\n"));
         QCOMPARE(runbook.count("  --logs "), m_plan.nodes.size());
@@ -435,14 +435,14 @@ private slots:
     void runbook_starts_the_nodes_in_order()
     {
         const QByteArray runbook =
-            bundleFileContent(clusterFolderFiles(profile(), m_plan, m_changes), u"RUNBOOK.md"_s);
+            bundleFileContent(clusterWideFiles(profile(), m_plan, m_changes), u"RUNBOOK.md"_s);
         const qsizetype receivers = runbook.indexOf("### Start the receivers");
         const qsizetype analyzers = runbook.indexOf("### Start the analyzers");
         const qsizetype indexers = runbook.indexOf("### Start the indexers");
         QVERIFY2(receivers > 0 && receivers < analyzers && analyzers < indexers,
                  runbook.constData());
         const QByteArray script =
-            bundleFileContent(clusterFolderFiles(profile(), m_plan, m_changes), u"databases.sh"_s);
+            bundleFileContent(clusterWideFiles(profile(), m_plan, m_changes), u"databases.sh"_s);
         QVERIFY(script.contains("sql_mode=''"));
         QVERIFY(!script.contains("mysql5.7.sql"));
     }
@@ -452,7 +452,7 @@ private slots:
         ClusterPlan plan = m_plan;
         plan.nodes[1].portOffset = 1;
         const auto portsCsv = [](const ClusterPlan &cluster) {
-            return bundleFileContent(clusterFolderFiles(profile(), cluster, {}), u"ports.csv"_s);
+            return bundleFileContent(clusterWideFiles(profile(), cluster, {}), u"ports.csv"_s);
         };
         const QByteArray csv = portsCsv(m_plan);
         QVERIFY(csv.startsWith(R"("from","to","port","why",)"));

@@ -19,7 +19,8 @@ const QString kOldServerUrl = u"jdbc:mysql://192.0.2.53:3306/reports"_s;
 
 InMemoryHomes twoNodeHomes()
 {
-    return InMemoryHomes(test::samplePlanWithGuidePaths(Pattern::MinimumHa, u"wso2das-3.1.0"_s));
+    return InMemoryHomes(
+        test::samplePlanWithWso2GuideHomes(Pattern::MinimumHa, u"wso2das-3.1.0"_s));
 }
 
 } // namespace
@@ -33,7 +34,7 @@ private slots:
     void presenter_node_stays_in_ha_mode()
     {
         InMemoryHomes homes(
-            test::samplePlanWithGuidePaths(Pattern::FullyDistributed, u"wso2das-3.1.0"_s));
+            test::samplePlanWithWso2GuideHomes(Pattern::FullyDistributed, u"wso2das-3.1.0"_s));
         const QString file = u"repository/conf/event-processor.xml"_s;
         const qsizetype node = homes.plan.nodes.size() - 1;
         homes.edit(

@@ -280,7 +280,7 @@ private slots:
         QFETCH(const QStringList, shell);
         m_fixture->plan.nodes[1].port = m_dummyTcpListener.serverPort();
         m_fixture->regenerateBundle();
-        m_fixture->addServerLauncher();
+        m_fixture->addFakeStartScript();
         const QByteArray testPid = QByteArray::number(QCoreApplication::applicationPid());
         BundleScriptFixture::createFile(m_fixture->home + u"/wso2carbon.pid"_s, testPid + '\n');
         m_fixture->chownInstallationFolder(0);
@@ -304,7 +304,7 @@ private slots:
         m_fixture->plan.nodes[1].port = firstNodeServer.serverPort();
         firstNodeServer.close();
         m_fixture->regenerateBundle();
-        m_fixture->addServerLauncher();
+        m_fixture->addFakeStartScript();
         m_fixture->chownInstallationFolder(0);
         QProcess start;
         start.start(u"sh"_s, m_fixture->arguments(u"start"_s));

@@ -21,7 +21,7 @@ namespace {
 QStringList clientStepTexts(const ClusterPlan &plan)
 {
     QStringList texts;
-    for (const RunbookStep &step : clientSteps(*profileById(plan.product), plan))
+    for (const RunbookStep &step : publisherSetupSteps(*profileById(plan.product), plan))
         texts.append(step.text);
     return texts;
 }
@@ -74,7 +74,7 @@ private slots:
     {
         const ClusterPlan plan = samplePlan(Pattern::MinimumHa, u"wso2ei-6.1.1"_s);
         QString joinedStepTexts;
-        for (const RunbookStep &step : clientSteps(*profileById(plan.product), plan))
+        for (const RunbookStep &step : publisherSetupSteps(*profileById(plan.product), plan))
             joinedStepTexts += step.note + step.text;
         QVERIFY(joinedStepTexts.contains("MessageFlowStatisticsPublisher.xml"_L1));
         QVERIFY(joinedStepTexts.contains(" conf/synapse.properties"_L1));
@@ -130,7 +130,7 @@ private slots:
             ++productCount;
             const ClusterPlan plan = twoNodePlan(profile.id);
             const QString joinedStepTexts = clientStepTexts(plan).join(QString());
-            const QString notes = clientsDocument(profile, plan);
+            const QString notes = clientSetupMarkdown(profile, plan);
             for (const QString &line : lines) {
                 QVERIFY2(joinedStepTexts.contains(line),
                          qPrintable(line + u" is not in\n"_s + joinedStepTexts));
@@ -147,11 +147,11 @@ private slots:
     {
         ClusterPlan plan = twoNodePlan(u"wso2ei-6.1.1"_s);
         const ProductProfile &profile = *profileById(plan.product);
-        QVERIFY(!clientsDocument(profile, plan).contains("nginx"_L1));
+        QVERIFY(!clientSetupMarkdown(profile, plan).contains("nginx"_L1));
         plan.cluster.loadBalancerHostName = u"das.example.com"_s;
         QCOMPARE(dashboardUrl(profile, plan), u"https://das.example.com/portal"_s);
         QCOMPARE(consoleUrl(profile, plan), u"https://10.0.0.1:9444/carbon/admin/login.jsp"_s);
-        const QString notes = clientsDocument(profile, plan);
+        const QString notes = clientSetupMarkdown(profile, plan);
         for (const QString &line :
              {u"\n    server 10.0.0.1:9444;\n    server 10.0.0.2:9444;\n"_s,
               u"\n    server_name das.example.com;\n"_s,
@@ -159,7 +159,7 @@ private slots:
             QVERIFY2(notes.contains(line), qPrintable(line));
         for (NodePlan &node : plan.nodes)
             node.roles.setFlag(Role::Dashboard, false);
-        QVERIFY(!clientsDocument(profile, plan).contains("nginx"_L1));
+        QVERIFY(!clientSetupMarkdown(profile, plan).contains("nginx"_L1));
     }
 
     void load_balancers_publish_only_the_dashboards_data()
@@ -211,7 +211,7 @@ private slots:
         plan.nodes[1].ip = u"127.0.0.3"_s;
         plan.nodes[0].portOffset = plan.nodes[1].portOffset = nodePort - 9443;
         const int port = test::findFreePort();
-        QString lines = clientsDocument(*profileById(plan.product), plan);
+        QString lines = clientSetupMarkdown(*profileById(plan.product), plan);
         lines = lines.sliced(lines.indexOf(u'\n' + firstWord) + 1);
         lines.truncate(lines.indexOf("```"_L1));
         lines.replace(QRegularExpression(u"/etc/(nginx|haproxy)"_s), balancer.folder())

@@ -379,7 +379,7 @@ private slots:
         cluster.add(u"dashboard"_s, u"INFO"_s, u"a.IndexNodeCoordinator"_s,
                     u"Indexing node left, current shard mapping: {0={index-indexer1=null}}"_s);
         const QByteArray staleLog = cluster.log(u"dashboard"_s);
-        cluster.wait(1min);
+        cluster.advanceClock(1min);
         cluster.logShardMapping();
         cluster.replaceInLog(u"dashboard"_s, cluster.log(u"dashboard"_s), staleLog);
         QCOMPARE(errorsAndWarnings(verdictsFromLogs(sevenNodePlan(), cluster)), QStringList());
@@ -407,7 +407,7 @@ private slots:
         cluster.replaceInLog(u"dashboard"_s, log.sliced(end), {});
         QCOMPARE(errorsAndWarnings(verdictsFromLogs(sevenNodePlan(), cluster)),
                  QStringList{u"dashboard start.unfinished"_s});
-        cluster.wait(2min);
+        cluster.advanceClock(2min);
         cluster.add(u"receiver1"_s, u"INFO"_s, u"a.DataBridge"_s, u"user admin connected"_s);
         const QList<NodeLogAssessment> verdicts = verdictsFromLogs(sevenNodePlan(), cluster);
         QCOMPARE(errorsAndWarnings(verdicts), QStringList{u"dashboard start.stuck"_s});
@@ -478,7 +478,7 @@ private slots:
         cluster.startAll();
         for (const int pause : pauses) {
             cluster.add(u"dashboard"_s, u"ERROR"_s, u"a.B"_s, text);
-            cluster.wait(std::chrono::minutes(pause));
+            cluster.advanceClock(std::chrono::minutes(pause));
         }
         cluster.add(u"dashboard"_s, u"INFO"_s, u"a.DataBridge"_s, u"user admin connected"_s);
         const QList<Issue> issues = verdictsFromLogs(sevenNodePlan(), cluster).last().issues;
@@ -495,7 +495,7 @@ private slots:
         cluster.add(u"dashboard"_s, u"ERROR"_s, u"a.B"_s, u"Communications link failure"_s);
         cluster.add(u"dashboard"_s, u"INFO"_s, u"a.StartupFinalizerServiceComponent"_s,
                     u"WSO2 Carbon started in 42 sec"_s);
-        cluster.wait(1000h);
+        cluster.advanceClock(1000h);
         cluster.add(u"receiver1"_s, u"INFO"_s, u"a.DataBridge"_s, u"user admin connected"_s);
         QCOMPARE(verdictsFromLogs(sevenNodePlan(), cluster).last().issues.at(0).severity,
                  Severity::Warning);
@@ -519,7 +519,7 @@ private slots:
             QCOMPARE(issues.size(), 2);
             QVERIFY(issues[0].id == "port.thrift"_L1 && issues[0].severity == Severity::Error);
             QVERIFY(issues[1].id == "events.dropped"_L1 && issues[1].severity == Severity::Warning);
-            cluster.wait(1000h);
+            cluster.advanceClock(1000h);
             cluster.add(u"receiver2"_s, u"INFO"_s, u"a.DataBridge"_s, u"user admin connected"_s);
         }
     }
@@ -571,7 +571,7 @@ private:
             });
         addFaultRow("start does not finish", {u"indexer1 start.stuck"_s}, [](LogCluster &cluster) {
             cluster.replaceInLog(u"indexer1"_s, "WSO2 Carbon started in 42 sec", "x");
-            cluster.wait(1h);
+            cluster.advanceClock(1h);
             cluster.add(u"indexer1"_s, u"INFO"_s, u"a.B"_s, u"x"_s);
         });
         addFaultRow("Java is too new", {u"indexer1 java.too-new"_s, u"indexer1 start.stopped"_s},

@@ -114,7 +114,7 @@ private slots:
         QCOMPARE(master.contains(u"<username>userdb<"_s), expectedType.usesUserSchemasAsDatabases);
         const Result<NodeChanges> second =
             computeChanges(*homes.opened.profile, plan, plan.nodes.first(),
-                           test::kInstalledPasswords, *homes.opened.homes.front().pack);
+                           test::kPasswordsInConfigFiles, *homes.opened.homes.front().pack);
         QVERIFY_OK(second);
         QCOMPARE(second->files.size(), 0);
     }
@@ -141,8 +141,8 @@ private slots:
         ClusterPlan plan = samplePlan(Pattern::MinimumHa, tree);
         changeDatabaseType(plan.connection(),
                            databaseTypeNamed(QLatin1StringView(type.toLatin1())));
-        const Result<NodeChanges> changes =
-            computeChanges(profile, plan, plan.nodes.first(), test::kInstalledPasswords, **pack);
+        const Result<NodeChanges> changes = computeChanges(profile, plan, plan.nodes.first(),
+                                                           test::kPasswordsInConfigFiles, **pack);
         QVERIFY_OK(changes);
         const test::OverlayPack home(**pack, *changes);
         for (const QString &name : {u"rdbms-config.xml"_s, u"spark/spark-jdbc-config.xml"_s}) {
@@ -166,7 +166,7 @@ private slots:
             QCOMPARE(home.read(path)->value().bytes, expected);
         }
         const Result<NodeChanges> changesOnSecondRun =
-            computeChanges(profile, plan, plan.nodes.first(), test::kInstalledPasswords, home);
+            computeChanges(profile, plan, plan.nodes.first(), test::kPasswordsInConfigFiles, home);
         QVERIFY_OK(changesOnSecondRun);
         QCOMPARE(changesOnSecondRun->files.size(), 0);
     }
@@ -213,7 +213,7 @@ private slots:
             ClusterPlan plan = planWithDatabaseType(QString::fromLatin1(type));
             plan.connection().host.clear();
             plan.connection().url = url;
-            return databasesScript(profile, plan);
+            return databaseCreationScript(profile, plan);
         };
         QVERIFY(scriptFor("mysql", u"jdbc:mysql:loadbalance://a.example:3307,b/{database}"_s)
                     .contains("\nmysql -h a.example -P 3307 "_L1));
@@ -227,7 +227,7 @@ private slots:
                  qPrintable(scriptForUrlWithoutHost));
         ClusterPlan plan = planWithDatabaseType(u"mysql"_s);
         plan.databases.metrics.url = u"jdbc:mysql://m.example:3308/metering"_s;
-        QVERIFY(databasesScript(profile, plan).contains("\nmysql -h m.example -P 3308 "_L1));
+        QVERIFY(databaseCreationScript(profile, plan).contains("\nmysql -h m.example -P 3308 "_L1));
     }
 
     void database_is_owned_by_its_own_user()

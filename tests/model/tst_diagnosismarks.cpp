@@ -26,7 +26,7 @@ NodeDiagnosis nodeWithState(ServerState state, std::optional<Severity> severity 
 /// arrows: to the receivers, to the event store and to the index.
 QList<StatusMark> diagramArrowStatuses(const QList<TestEventStep> &eventSteps)
 {
-    const TopologyState state = observedTopologyState(twoNodePlan(), {}, eventSteps);
+    const TopologyState state = topologyStateForDiagnosis(twoNodePlan(), {}, eventSteps);
     return {state.element(kPublisherToReceiverArrowId).mark,
             state.element(kReceiverToStoreArrowId).mark,
             state.element(kStoreToIndexerArrowId).mark};
@@ -69,7 +69,7 @@ private slots:
     void marks_are_unknown_without_a_diagnosis()
     {
         QCOMPARE(clusterStatusMark({}), StatusMark::Unknown);
-        const TopologyState state = observedTopologyState(twoNodePlan(), {}, {});
+        const TopologyState state = topologyStateForDiagnosis(twoNodePlan(), {}, {});
         QCOMPARE(state.element(u"node:node2"_s).mark, StatusMark::Unknown);
         QCOMPARE(state.element(kDatabaseCardId).mark, StatusMark::None);
     }
@@ -103,7 +103,7 @@ private slots:
     {
         const auto statusMarkForProgress = [](NodeProgress node) {
             node.node = u"node1"_s;
-            return progressTopologyState(twoNodePlan(), {node}).element(u"node:node1"_s).mark;
+            return topologyStateForProgress(twoNodePlan(), {node}).element(u"node:node1"_s).mark;
         };
         QCOMPARE(statusMarkForProgress({.step = DeploymentStep::Started}), StatusMark::Unknown);
         QCOMPARE(statusMarkForProgress({.step = DeploymentStep::Started, .activity = u"joins"_s}),

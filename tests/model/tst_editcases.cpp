@@ -42,7 +42,8 @@ private slots:
             QVERIFY_ERROR(source, editCase->error);
             return;
         }
-        const Result<SourceText> edited = test::applyOps(editCase->kind, *source, editCase->ops);
+        const Result<SourceText> edited =
+            test::applyEditOperations(editCase->kind, *source, editCase->ops);
         if (!editCase->error.isEmpty()) {
             QVERIFY_ERROR(edited, editCase->error);
             QCOMPARE(edited.error().file, u"a/file"_s);

@@ -157,7 +157,8 @@ private slots:
             const test::ZipDifference difference = test::compareZips(zip, fullPackPath);
             QCOMPARE(difference.changedEntryNames, changed);
             QCOMPARE(difference.addedEntryNames, added);
-            QVERIFY(added.filter(kDriverJarName).size() == 1 && difference.hasSameOrderAndComment);
+            QVERIFY(added.filter(kDriverJarName).size() == 1 &&
+                    difference.keepsEntryOrderAndZipComment);
             QVERIFY(runUnzip({u"-t"_s, fullPackPath}).contains("No errors detected"));
         }
     }
@@ -191,7 +192,7 @@ private slots:
         QVERIFY_OK(writeFullPacks(zip));
         const test::ZipDifference difference =
             test::compareZips(zip, outputFolder() + u"/receiver1.zip"_s);
-        QVERIFY(difference.hasSameOrderAndComment);
+        QVERIFY(difference.keepsEntryOrderAndZipComment);
         QCOMPARE(difference.changedEntryNames.size() + difference.addedEntryNames.size(),
                  changesForPack(zip).first().files.size() + 4);
         QVERIFY(runUnzip({u"-p"_s, outputFolder() + u"/receiver1.zip"_s,

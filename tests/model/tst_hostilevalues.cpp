@@ -59,7 +59,7 @@ Result<> writeGeneratedFiles(const ClusterPlan &plan, const Secrets &secrets, co
             return written;
         changes.append(*nodeChanges);
     }
-    QList<BundleFile> files = clusterFolderFiles(profile, plan, changes);
+    QList<BundleFile> files = clusterWideFiles(profile, plan, changes);
     files += {{u"inventory.yml"_s, ansibleInventory(plan)},
               {u"all.yml"_s, ansibleGroupVars(profile, plan)},
               {u"vault.yml"_s, ansibleVault(plan)}};
@@ -134,7 +134,7 @@ private slots:
         const Secrets secrets{{kDatabasePasswordName, u"db-secret"_s},
                               {kSvnPasswordName, u"svn-secret"_s}};
         const auto planWithFieldValue = [&](const QString &value) {
-            return test::samplePlanWithValue(textField, value, folder.path());
+            return test::samplePlanWithFieldValue(textField, value, folder.path());
         };
         const QString baselineOutputFolder = folder.filePath(u"reference"_s);
         QVERIFY_OK(
@@ -220,8 +220,8 @@ private slots:
     void hostile_password_is_refused_or_written_unchanged()
     {
         const QTemporaryDir folder;
-        const ClusterPlan plan =
-            test::samplePlanWithValue(test::planTextFields().first(), u"10.0.0.1"_s, folder.path());
+        const ClusterPlan plan = test::samplePlanWithFieldValue(test::planTextFields().first(),
+                                                                u"10.0.0.1"_s, folder.path());
         const QString baselineOutputFolder = folder.filePath(u"reference"_s);
         QVERIFY_OK(writeGeneratedFiles(
             plan, {{kDatabasePasswordName, kHarmlessValue}, {kSvnPasswordName, kHarmlessValue}},

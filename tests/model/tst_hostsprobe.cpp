@@ -59,7 +59,7 @@ class TestHostsProbe : public QObject {
 private slots:
     void initTestCase()
     {
-        if (m_network.enter())
+        if (m_network.enterNamespaces())
             return;
         DAS_SKIP_UNPRIVILEGED("no right to make namespaces");
     }

@@ -32,7 +32,7 @@ constexpr qsizetype kAnalyzer2Index = 3;
 ClusterPlan sevenNodePlan()
 {
     ClusterPlan plan =
-        test::samplePlanWithGuidePaths(Pattern::FullyDistributed, u"wso2das-3.0.0"_s);
+        test::samplePlanWithWso2GuideHomes(Pattern::FullyDistributed, u"wso2das-3.0.0"_s);
     plan.connection().urlOptions.clear();
     return plan;
 }
@@ -115,7 +115,7 @@ private slots:
     void non_default_values_are_imported()
     {
         QFETCH(QString, product);
-        ClusterPlan plan = test::samplePlanWithGuidePaths(Pattern::MinimumHa, product);
+        ClusterPlan plan = test::samplePlanWithWso2GuideHomes(Pattern::MinimumHa, product);
         plan.connection().host = u"db.example.org"_s;
         plan.connection().port = 3307;
         plan.connection().user = u"das & co"_s;
@@ -126,7 +126,7 @@ private slots:
         plan.deploymentSync.autoCommitNodeId = plan.nodes[1].id;
         plan.cluster.domain = u"wso2.\u00e4\u20ac"_s;
         plan.spark.symbolicLink = u"/srv/a b/c"_s;
-        plan.eventProcessor.persistence = !profileById(product)->traits.supportsHaPersistence;
+        plan.eventProcessor.persistsState = !profileById(product)->traits.supportsHaPersistence;
         plan.nodes[0].port = 4010;
         plan.nodes[0].portOffset += 2;
         InMemoryHomes homes(plan, u"other values"_s);
@@ -591,7 +591,8 @@ private slots:
     void mistakes_in_the_two_node_guide_are_reported()
     {
         const QString confFolder = u"wso2/analytics/conf/"_s;
-        InMemoryHomes homes(test::samplePlanWithGuidePaths(Pattern::MinimumHa, u"wso2ei-6.2.0"_s));
+        InMemoryHomes homes(
+            test::samplePlanWithWso2GuideHomes(Pattern::MinimumHa, u"wso2ei-6.2.0"_s));
         for (qsizetype node = 0; node < homes.edited.size(); ++node) {
             homes.edit(node, confFolder + u"event-processor.xml"_s,
                        u"name=\"Single\" enable=\"false\""_s, u"name=\"Single\" enable=\"true\""_s);
@@ -647,7 +648,8 @@ private slots:
 
     void missing_spark_link_is_only_a_warning()
     {
-        ClusterPlan plan = test::samplePlanWithGuidePaths(Pattern::MinimumHa, u"wso2ei-6.2.0"_s);
+        ClusterPlan plan =
+            test::samplePlanWithWso2GuideHomes(Pattern::MinimumHa, u"wso2ei-6.2.0"_s);
         plan.spark.symbolicLink.clear();
         const auto imported = importHomes(InMemoryHomes(plan, u"copies"_s).opened);
         QVERIFY_OK(imported);
@@ -661,7 +663,7 @@ private slots:
     void undetectable_roles_are_reported()
     {
         const InMemoryHomes homes(
-            test::samplePlanWithGuidePaths(Pattern::Custom, u"wso2das-3.1.0"_s));
+            test::samplePlanWithWso2GuideHomes(Pattern::Custom, u"wso2das-3.1.0"_s));
         const auto imported = importHomes(homes.opened);
         QVERIFY_OK(imported);
         const auto unknownRoleIssueCount =

@@ -178,10 +178,11 @@ private slots:
             return writeFile(m_folder->filePath(u"mvn"_s), "#!/bin/sh\n" + line,
                              kPublicFileMode | QFile::ExeOwner);
         };
-        const JarSource jar{"a-1.jar"_L1,
-                            "g:a:1"_L1,
-                            "ba7816bf8f01cfea414140de5dae2223b00361a396177a9cb410ff61f20015ad"_L1,
-                            {}};
+        const JarDownloadInfo jar{
+            "a-1.jar"_L1,
+            "g:a:1"_L1,
+            "ba7816bf8f01cfea414140de5dae2223b00361a396177a9cb410ff61f20015ad"_L1,
+            {}};
         const auto downloadPathOrError = [&jar](bool isCancelled = false) {
             const Result<QString> path =
                 downloadJars({jar}, [=](int) { return !isCancelled; }).constFirst();
@@ -291,7 +292,7 @@ private slots:
         for (const DatabaseType &type : databaseTypes()) {
             ClusterPlan plan = samplePlan(Pattern::Custom, u"wso2das-3.1.0"_s);
             changeDatabaseType(plan.connection(), type);
-            for (const JarSource &jar : missingJars(plan, {}))
+            for (const JarDownloadInfo &jar : missingJars(plan, {}))
                 addJarToPlan(plan, u"/jars/"_s + jar.name);
             QCOMPARE(plan.connection().driverJar, u"/jars/"_s + type.recommendedDriver.name);
             QCOMPARE(plan.deploymentSync.clientJars.size(), 6);
@@ -327,7 +328,7 @@ private:
         if (!manifest.isEmpty())
             bytes = createZipInMemory(
                         {{u"META-INF/MANIFEST.MF"_s, manifest}, {u"com/x/Y.class"_s, "x"}})
-                        .value_or(Zip())
+                        .value_or(InMemoryZip())
                         .bytes;
         if (!writeFile(path, bytes, kPublicFileMode))
             qFatal("cannot write a jar");

@@ -69,7 +69,7 @@ private slots:
         QVERIFY2(areOutsideFilesUnchanged(),
                  qPrintable(applied ? QString() : applied.error().text()));
         const Result<RestoreOutcome> restored =
-            restoreHomes({m_fixture->home}, EditedFilePolicy::Replace);
+            restoreInstallationFolders({m_fixture->home}, EditedFilePolicy::Replace);
         QVERIFY2(areOutsideFilesUnchanged(),
                  qPrintable(restored ? QString() : restored.error().text()));
         QCOMPARE(::geteuid(), 0U);

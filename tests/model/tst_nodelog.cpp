@@ -81,12 +81,12 @@ private slots:
         QTest::newRow("OSGi services")
             << infoLogLine(u"a.AppDeployerServiceComponent"_s,
                            u"Waiting for required OSGi services: a.B,c.D,"_s)
-            << &LogFacts::awaitedServices << u"a.B,c.D"_s;
+            << &LogFacts::awaitedOsgiServices << u"a.B,c.D"_s;
         QTest::newRow("delayed") << infoLogLine(u"a.CarbonServerManager"_s,
                                                 u"Waiting for required Listener: https"_s)
-                                 << &LogFacts::awaitedServices << u"Listener: https"_s;
+                                 << &LogFacts::awaitedOsgiServices << u"Listener: https"_s;
         QTest::newRow("stopped") << infoLogLine(u"a.CarbonServerManager"_s, u"Halting JVM"_s)
-                                 << &LogFacts::stopped << QString();
+                                 << &LogFacts::shutdownLogLine << QString();
         QTest::newRow("no clustering")
             << infoLogLine(u"a.ClusterBuilder"_s, u"Clustering has been disabled"_s)
             << &LogFacts::clusteringDisabledLine << QString();
@@ -137,7 +137,7 @@ private slots:
             << infoLogLine(
                    u"a.CarbonEventSinkManagementService"_s,
                    u"This has become the leader, hence this will be storing the incoming events."_s)
-            << &LogFacts::eventStoringStatus << u"has become"_s;
+            << &LogFacts::storesEventsLogLine << u"has become"_s;
         QTest::newRow("indexing, 3.0.0")
             << infoLogLine(u"a.AnalyticsDataIndexer"_s, u"Analytics Indexing Mode: CLUSTERED"_s)
             << &LogFacts::indexingMode << u"CLUSTERED"_s;
@@ -364,8 +364,8 @@ private slots:
         const LogFacts facts = parseLogFacts(log);
         QVERIFY(facts.members.size() < 5'000);
         QVERIFY(facts.awaitedTaskTypes.size() < 5'000);
-        QVERIFY(facts.receivedRequestIds.size() < 500);
-        QCOMPARE(facts.receivedRequestIds.last(), u"19999"_s);
+        QVERIFY(facts.receivedSyncRequestIds.size() < 500);
+        QCOMPARE(facts.receivedSyncRequestIds.last(), u"19999"_s);
     }
 
     /// The log has 200 MB of routine messages and stack traces, like that of a busy node.

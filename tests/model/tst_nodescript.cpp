@@ -43,7 +43,7 @@ class TestNodeScript : public QObject {
 
     QByteArray configFileContent() const
     {
-        return readFile(m_fixture->home + u'/' + m_fixture->config).value_or(QByteArray());
+        return readFile(m_fixture->home + u'/' + m_fixture->carbonXmlPath).value_or(QByteArray());
     }
 
     /// Creates a tar archive of the installation folder. Returns the options with which node.sh
@@ -175,7 +175,7 @@ private slots:
 
     void restart_restores_the_old_files_if_the_server_fails_with_the_new_ones()
     {
-        m_fixture->addServerLauncher();
+        m_fixture->addFakeStartScript();
         const QString launcher = m_fixture->home + u"/bin/wso2server.sh"_s;
         BundleScriptFixture::createFile(launcher, "! grep changed repository/conf/* || exit 1\n" +
                                                       readFile(launcher).value_or(QByteArray()));

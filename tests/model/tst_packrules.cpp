@@ -62,7 +62,7 @@ PackInspectionResult inspectionWithoutIssues()
 
 ClusterPlan planWithCustomPattern()
 {
-    return test::samplePlanWithGuidePaths(Pattern::Custom, kProductId);
+    return test::samplePlanWithWso2GuideHomes(Pattern::Custom, kProductId);
 }
 
 /// Returns a line such as "warning pack.node-id source" for each issue.
@@ -174,7 +174,7 @@ void TestPackRules::traces_of_earlier_use_are_found()
     QFETCH(QString, found);
     const PackInspectionResult inspection = FakePack({{file, "7"}}).inspect(product);
     QCOMPARE(inspection.nodeId.has_value(), found == u"id"_s);
-    QCOMPARE(!inspection.hazelcastXml.isEmpty(), found == u"hazelcast"_s);
+    QCOMPARE(!inspection.hazelcastConfigPath.isEmpty(), found == u"hazelcast"_s);
     QCOMPARE(inspection.processId.has_value(), found == u"pid"_s);
     QCOMPARE(inspection.containsNodeBundle, found == u"bundle"_s);
 }
@@ -473,9 +473,9 @@ void TestPackRules::each_trace_of_earlier_use_gives_an_issue_data()
                                      "<rdbms-configuration><database "
                                      "name='h2'><recordMergeQuery/></database><database "
                                      "name='mysql'/></rdbms-configuration>"}});
-               packs.source->databasesWithoutInsertSql =
-                   pack.inspect(kProductId).databasesWithoutInsertSql;
-               QCOMPARE(packs.source->databasesWithoutInsertSql, {u"mysql"_s});
+               packs.source->databaseTypesLackingInsertQuery =
+                   pack.inspect(kProductId).databaseTypesLackingInsertQuery;
+               QCOMPARE(packs.source->databaseTypesLackingInsertQuery, {u"mysql"_s});
            });
     addRow("existing membership scheme is not in the pack", {u"warning pack.membership source"_s},
            u"membership"_s, [](ClusterPlan &plan, PackInspectionResults &) {
@@ -483,7 +483,7 @@ void TestPackRules::each_trace_of_earlier_use_gives_an_issue_data()
            });
     addRow("member that only serves the quorum", {u"hint pack.quorum cluster/domain"_s},
            u"quorum"_s, [addInspectionForNode](ClusterPlan &plan, PackInspectionResults &packs) {
-               plan = test::samplePlanWithGuidePaths(Pattern::MinimumHa, plan.product);
+               plan = test::samplePlanWithWso2GuideHomes(Pattern::MinimumHa, plan.product);
                addInspectionForNode(plan, packs, 0).isQuorumEnabled = true;
            });
     addRow("a config registry for nodes that have run",
@@ -498,8 +498,9 @@ void TestPackRules::each_trace_of_earlier_use_gives_an_issue_data()
            {u"warning pack.hazelcast source"_s, u"warning pack.hazelcast nodes/0/home"_s},
            u"hazelcast.xml"_s,
            [addInspectionForNode](ClusterPlan &plan, PackInspectionResults &packs) {
-               packs.source->hazelcastXml = u"repository/conf/etc/hazelcast.xml"_s;
-               addInspectionForNode(plan, packs, 0).hazelcastXml = packs.source->hazelcastXml;
+               packs.source->hazelcastConfigPath = u"repository/conf/etc/hazelcast.xml"_s;
+               addInspectionForNode(plan, packs, 0).hazelcastConfigPath =
+                   packs.source->hazelcastConfigPath;
            });
     addRow("copies of data sources",
            {u"warning pack.datasources source"_s, u"warning pack.datasources source"_s,

@@ -17,14 +17,14 @@ const QString kSettingDiffersIssueId = u"import.setting.differs"_s;
 
 ClusterPlan makePlan(Pattern pattern, const QString &product = u"wso2das-3.1.0"_s)
 {
-    return test::samplePlanWithGuidePaths(pattern, product);
+    return test::samplePlanWithWso2GuideHomes(pattern, product);
 }
 
 /// Returns the differences as "LINE MESSAGE", one per line.
 QString reportedDifferences(const InMemoryHomes &homes)
 {
     QStringList lines;
-    for (const Issue &issue : homes.importIssues(kSettingDiffersIssueId))
+    for (const Issue &issue : homes.importAndGetIssues(kSettingDiffersIssueId))
         lines.append(u"%1 %2"_s.arg(QString::number(issue.place.line), issue.message));
     return lines.join(u'\n');
 }
@@ -133,7 +133,7 @@ private slots:
                 homes.edited[node]->files[kConfFolder + u"own.properties"_s] +=
                     "a." + QByteArray::number(i) + '=' + QByteArray::number(node) + '\n';
         }
-        QCOMPARE(homes.importIssues(kSettingDiffersIssueId).size(), 6);
+        QCOMPARE(homes.importAndGetIssues(kSettingDiffersIssueId).size(), 6);
         QVERIFY(reportedDifferences(homes).endsWith("more settings differ from those of node1"_L1));
     }
 };

@@ -158,7 +158,7 @@ void TestPlanJson::keys_are_written_in_a_fixed_order()
 void TestPlanJson::version_1_plan_gets_one_connection_named_mysql()
 {
     ClusterPlan plan =
-        test::samplePlanWithGuidePaths(Pattern::FullyDistributed, u"wso2das-3.0.0"_s);
+        test::samplePlanWithWso2GuideHomes(Pattern::FullyDistributed, u"wso2das-3.0.0"_s);
     plan.cluster.failoverSeconds = 0;
     plan.connection().name = u"mysql"_s;
     plan.connection().urlOptions.clear();

@@ -311,7 +311,7 @@ private slots:
         QFETCH(const QString, product);
         QFETCH(const int, variantIndex);
         ClusterPlan plan =
-            test::samplePlanWithGuidePaths(planVariants()[variantIndex].pattern, product);
+            test::samplePlanWithWso2GuideHomes(planVariants()[variantIndex].pattern, product);
         planVariants()[variantIndex].customize(plan);
         const InMemoryHomes homes(plan, QString::fromLatin1(planVariants()[variantIndex].name));
         const Result<ImportedCluster> imported = importHomes(homes.opened);
@@ -322,7 +322,7 @@ private slots:
         for (std::size_t i = 0; i < homes.opened.homes.size(); ++i) {
             const Result<NodeChanges> changes = computeChanges(
                 *homes.opened.profile, imported->plan, imported->plan.nodes[qsizetype(i)],
-                test::kInstalledPasswords, *homes.opened.homes[i].pack);
+                test::kPasswordsInConfigFiles, *homes.opened.homes[i].pack);
             QVERIFY_OK(changes);
             for (const FileChange &file : changes->files)
                 QVERIFY2(file.changes.isEmpty(), qPrintable(file.changes.first().editId));

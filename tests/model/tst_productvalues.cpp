@@ -351,7 +351,7 @@ void TestProductValues::persistence_can_be_disabled()
     QFETCH(QStringList, enabled);
     const StandInPack pack(product);
     ClusterPlan plan = samplePlan(Pattern::MinimumHa, product);
-    plan.eventProcessor.persistence = false;
+    plan.eventProcessor.persistsState = false;
     const Result<NodeChanges> changes = changesForNode(plan, plan.nodes.first(), pack);
     QVERIFY_OK(changes);
     const QString file = pack.configurationFolder() + u"/event-processor.xml"_s;

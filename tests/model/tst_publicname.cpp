@@ -37,7 +37,7 @@ void addTomcatAndPortalConfigs(InMemoryHomes &homes)
 
 ClusterPlan makePlan(Pattern pattern, const QString &product = u"wso2das-3.1.0"_s)
 {
-    return test::samplePlanWithGuidePaths(pattern, product);
+    return test::samplePlanWithWso2GuideHomes(pattern, product);
 }
 
 } // namespace
@@ -101,7 +101,7 @@ private slots:
         homes.plan.cluster.loadBalancerHostName = kPublicHostName;
         homes.deploy();
         QCOMPARE(importHomes(homes.opened)->plan.cluster.loadBalancerHostName, kPublicHostName);
-        QVERIFY(homes.importIssues(u"import.balancer"_s).isEmpty());
+        QVERIFY(homes.importAndGetIssues(u"import.balancer"_s).isEmpty());
     }
 
     void imported_load_balancer_keeps_its_settings_until_the_user_asks()
@@ -111,9 +111,9 @@ private slots:
         homes.replaceOnAllNodes(kCarbonXml, u"<HostName>[^<]*"_s,
                                 u"<HostName>"_s + kPublicHostName);
         homes.replaceOnAllNodes(kTomcatConfig, u"SSL"_s, uR"(proxyPort="8443" SSL)"_s);
-        QCOMPARE(homes.importIssues(u"import.balancer.proxy-port"_s).size(), 2);
-        QCOMPARE(homes.importIssues(u"import.balancer.portal"_s).size(), 2);
-        QVERIFY(homes.importIssues(u"node.host-name"_s).isEmpty());
+        QCOMPARE(homes.importAndGetIssues(u"import.balancer.proxy-port"_s).size(), 2);
+        QCOMPARE(homes.importAndGetIssues(u"import.balancer.portal"_s).size(), 2);
+        QVERIFY(homes.importAndGetIssues(u"node.host-name"_s).isEmpty());
         homes.plan = importHomes(homes.opened)->plan;
         QCOMPARE(homes.plan.cluster.loadBalancerHostName, kPublicHostName);
         QCOMPARE(homes.changes(0)->files.size(), 0);

@@ -19,7 +19,7 @@ const QString kApiManagerProductId = u"wso2am-analytics-2.1.0"_s;
 
 ClusterPlan twoNodePlan(const QString &product)
 {
-    return test::samplePlanWithGuidePaths(Pattern::MinimumHa, product);
+    return test::samplePlanWithWso2GuideHomes(Pattern::MinimumHa, product);
 }
 
 /// Gives all nodes purging settings as an administrator would write them.
@@ -96,7 +96,7 @@ private slots:
         InMemoryHomes homes(twoNodePlan(kDasProductId));
         writePurgingSettings(homes, u"true"_s, purgedTablesXml(u"RAW_.*"_s));
         QCOMPARE(importHomes(homes.opened)->plan.eventStore.eventRetentionDays, 0);
-        QVERIFY(homes.importIssues(u"import.purging"_s).isEmpty());
+        QVERIFY(homes.importAndGetIssues(u"import.purging"_s).isEmpty());
         homes.plan.eventStore.eventRetentionDays = 30;
         QCOMPARE(homes.changes(0)->notes.filter(u"own list of tables"_s).size(), 1);
         homes.deploy();
@@ -133,7 +133,7 @@ private slots:
         writePurgingSettings(homes, u"true"_s, tables);
         if (!editOfSecondNode.isEmpty())
             homes.edit(1, kAnalyticsConfig, editOfSecondNode[0], editOfSecondNode[1]);
-        const QList<Issue> issues = homes.importIssues(u"import."_s);
+        const QList<Issue> issues = homes.importAndGetIssues(u"import."_s);
         QCOMPARE(issues.size(), editOfSecondNode.isEmpty() ? 2 : 1);
         QCOMPARE(issues.last().id, issueId);
         QCOMPARE(issues.last().place.file, homes.edited[1]->describe(kAnalyticsConfig));

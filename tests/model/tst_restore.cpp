@@ -54,7 +54,7 @@ private slots:
     {
         deployCarbonXml("one\n", false);
         deployCarbonXml("two\n", false);
-        QVERIFY_OK(restoreHomes({homes().last()}, EditedFilePolicy::Refuse));
+        QVERIFY_OK(restoreInstallationFolders({homes().last()}, EditedFilePolicy::Refuse));
         QCOMPARE(lastBackups().size(), 1);
         QCOMPARE(lastBackups().first().home, homes().first());
     }
@@ -96,7 +96,7 @@ private slots:
         createFile(backup.contentBeforeDeploymentPath(backup.files.first()), "damaged\n");
         QVERIFY_ERROR(undoDeployment(lastBackups(), EditedFilePolicy::Refuse), u"is damaged"_s);
         QCOMPARE(test::firstDifference(snapshotFolders(), filesAfterFirstDeployment), QString());
-        QCOMPARE(interruptedHomes(homes()).value(), QStringList());
+        QCOMPARE(foldersWithInterruptedDeployment(homes()).value(), QStringList());
     }
 
     void root_that_cannot_become_the_owner_changes_nothing()
@@ -106,7 +106,7 @@ private slots:
         deployCarbonXml("one\n", false);
         const uid_t owner = 54321;
         QCOMPARE(::chown(qPrintable(homes().first()), owner, owner), 0);
-        QCOMPARE(::chown(qPrintable(ownerReferenceFilePath(homes().first())), owner, owner), 0);
+        QCOMPARE(::chown(qPrintable(fileToCopyOwnerFrom(homes().first())), owner, owner), 0);
         // Drops CAP_SETUID and then restores the files. Linux capabilities are per thread, so the
         // other tests are not affected.
         const auto restoreWithoutSetuid = [this]() -> Result<RestoreOutcome> {
@@ -115,7 +115,7 @@ private slots:
             ::syscall(SYS_capget, &header, capabilities.data());
             capabilities[0].effective &= ~CAP_TO_MASK(CAP_SETUID);
             ::syscall(SYS_capset, &header, capabilities.data());
-            return restoreHomes({homes().first()}, EditedFilePolicy::Refuse);
+            return restoreInstallationFolders({homes().first()}, EditedFilePolicy::Refuse);
         };
         QVERIFY_ERROR(std::async(std::launch::async, restoreWithoutSetuid).get(),
                       u"cannot switch to the owner"_s);

@@ -65,7 +65,8 @@ class TestSchedule : public QObject {
     {
         const KnownNode formerNode{id, u"192.0.2.99"_s, u"/opt/das"_s};
         m_input.formerNodes = {formerNode};
-        m_state.nodes.append({.node = formerNode.displayName(), .history = {.identities = {{}}}});
+        m_state.nodes.append(
+            {.node = formerNode.displayName(), .history = {.previousNodeIdentities = {{}}}});
         return formerNode;
     }
 
@@ -121,9 +122,10 @@ private slots:
         changeFileOnAllNodes({u"carbon.xml"_s});
         QCOMPARE(describeBatches(currentSchedule()),
                  u"lock r1 r2 i1, restart i1, restart r2, restart r1"_s);
-        QCOMPARE(std::get<RestartServer>(currentSchedule().batches[2][0].action).takeoverNodeIds,
+        QCOMPARE(std::get<RestartServer>(currentSchedule().batches[2][0].action).failoverNodeIds,
                  QStringList{u"r1"_s});
-        QVERIFY(currentSchedule().announcements[0].text.contains("no other node takes over"_L1));
+        QVERIFY(currentSchedule().plannedActionMessages[0].text.contains(
+            "no other node takes over"_L1));
     }
 
     void new_node_joins_without_a_restart()
@@ -265,7 +267,7 @@ private slots:
     {
         for (const qsizetype node : {0, 1}) {
             addBackupOfSecondDeployment(node);
-            m_state.nodes[node].history.lastBackupChangesPassword = true;
+            m_state.nodes[node].history.lastDeploymentChangedPassword = true;
         }
         QCOMPARE(describeBatches(scheduleUndo(m_plan, m_state, true)),
                  u"lock r1 r2 i1, stop r1 r2, restore r1 r2, start r1 r2"_s);

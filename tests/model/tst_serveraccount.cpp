@@ -39,7 +39,7 @@ private slots:
     void init()
     {
         m_node = std::make_unique<BundleScriptFixture>();
-        m_node->addServerLauncher();
+        m_node->addFakeStartScript();
     }
 
     void server_is_started_as_the_owner_of_its_installation_folder_data()
@@ -90,7 +90,7 @@ private slots:
             ::chown(qPrintable(m_node->home + u"/bin/wso2server.sh"_s), kDaemonUid, kDaemonUid), 0);
         const QDir backups(m_node->home + u"/das-setup-backup"_s);
         const QString backup = backups.filePath(backups.entryList({u"*Z-*"_s}).first());
-        BundleScriptFixture::createFile(backup + u"/files/"_s + m_node->config, "damaged");
+        BundleScriptFixture::createFile(backup + u"/files/"_s + m_node->carbonXmlPath, "damaged");
         const test::StandInServer server(m_node->home);
         const ScriptRun job = run(u"stop"_s, {u"--undo"_s});
         QVERIFY2(job.output.contains("belongs to another user"_L1), qPrintable(job.output));

@@ -87,7 +87,7 @@ struct FakeClusterFixture {
     TestEventResult send() const
     {
         HostSettings settings;
-        settings.areOnThisComputer = true;
+        settings.areNodesInstalledLocally = true;
         ClusterMonitor monitor(
             {plan, {}, {}, profileById(plan.product)},
             {.settings = settings, .isCancelled = [this] { return isCancelled; }});

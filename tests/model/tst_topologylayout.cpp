@@ -384,7 +384,7 @@ private slots:
                               makeIssue(Severity::Warning, where)});
         QCOMPARE(state.element(box).mark, StatusMark::Error);
         QCOMPARE(state.element(box).issue, u"message of "_s + where);
-        QCOMPARE(state.errors + state.warnings + state.hints, 3);
+        QCOMPARE(state.errorCount + state.warningCount + state.hintCount, 3);
         const TopologyDiagram diagram =
             layoutTopology(sevenNodePlan(), profileById(u"wso2das-3.0.0"), state);
         QVERIFY(iconNamesInBox(diagram, box).contains(u"error"_s));

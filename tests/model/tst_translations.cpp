@@ -237,10 +237,10 @@ private slots:
         const ClusterPlan plan = samplePlan(Pattern::FullyDistributed, u"wso2das-3.0.0"_s);
         const ProductProfile *profile = profileById(plan.product);
         QVERIFY(profile != nullptr);
-        const QList<BundleFile> english = clusterFolderFiles(*profile, plan, {});
+        const QList<BundleFile> english = clusterWideFiles(*profile, plan, {});
         const QString sql = createDatabasesSql(*profile, plan);
         useLanguage(u"de"_s);
-        const QList<BundleFile> germanBundleFiles = clusterFolderFiles(*profile, plan, {});
+        const QList<BundleFile> germanBundleFiles = clusterWideFiles(*profile, plan, {});
         const QString germanSql = createDatabasesSql(*profile, plan);
         const QString textTranslatedAfterExport =
             QCoreApplication::translate("profile", "Thrift events");

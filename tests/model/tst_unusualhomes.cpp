@@ -394,7 +394,7 @@ private slots:
         QFETCH(const int, setupIndex);
         const HandEditedConfiguration &handEditedConfiguration =
             handEditedConfigurations()[setupIndex];
-        ClusterPlan sample = test::samplePlanWithGuidePaths(Pattern::MinimumHa, product);
+        ClusterPlan sample = test::samplePlanWithWso2GuideHomes(Pattern::MinimumHa, product);
         // Start without JDBC URL parameters, because each test case adds its own.
         sample.connection().urlOptions.clear();
         InMemoryHomes homes(sample);
@@ -415,7 +415,7 @@ private slots:
         QStringList changed;
         for (qsizetype node = 0; node < plan->nodes.size(); ++node) {
             const Result<NodeChanges> changes = computeChanges(
-                *homes.opened.profile, *plan, plan->nodes[node], test::kInstalledPasswords,
+                *homes.opened.profile, *plan, plan->nodes[node], test::kPasswordsInConfigFiles,
                 *homes.opened.homes[std::size_t(node)].pack);
             QVERIFY_OK(changes);
             for (const FileChange &file : changes->files)
@@ -428,7 +428,8 @@ private slots:
 
     void new_node_on_db2_gets_a_db2_validation_query()
     {
-        ClusterPlan plan = test::samplePlanWithGuidePaths(Pattern::MinimumHa, u"wso2das-3.1.0"_s);
+        ClusterPlan plan =
+            test::samplePlanWithWso2GuideHomes(Pattern::MinimumHa, u"wso2das-3.1.0"_s);
         plan.connection().url = u"jdbc:db2://db.example:50000/{database}"_s;
         const InMemoryHomes homes(plan, u"on DB2"_s);
         const QByteArray file = homes.bytes(0, u"repository/conf/"_s + kMasterDatasources);
@@ -437,7 +438,8 @@ private slots:
 
     void two_nodes_without_ha_mode_import_with_one_receiver()
     {
-        InMemoryHomes homes(test::samplePlanWithGuidePaths(Pattern::MinimumHa, u"wso2das-3.1.0"_s));
+        InMemoryHomes homes(
+            test::samplePlanWithWso2GuideHomes(Pattern::MinimumHa, u"wso2das-3.1.0"_s));
         for (const qsizetype node : {0, 1})
             homes.edited[node]->files.remove(u"repository/conf/event-processor.xml"_s);
         const Result<ImportedCluster> imported = importHomes(homes.opened);
@@ -461,7 +463,8 @@ private slots:
         QFETCH(const int, pattern);
         QFETCH(const int, node);
         QFETCH(const bool, isCertain);
-        InMemoryHomes homes(test::samplePlanWithGuidePaths(Pattern(pattern), u"wso2das-3.1.0"_s));
+        InMemoryHomes homes(
+            test::samplePlanWithWso2GuideHomes(Pattern(pattern), u"wso2das-3.1.0"_s));
         homes.edit(node, u"repository/conf/axis2/axis2.xml"_s, u"localMemberHost.>[^<]*"_s,
                    u"localMemberHost\">192.0.2.99"_s);
         const Result<ImportedCluster> imported = importHomes(homes.opened);
@@ -478,7 +481,7 @@ private slots:
     {
         for (const bool isCopied : {false, true}) {
             InMemoryHomes homes(
-                test::samplePlanWithGuidePaths(Pattern::MinimumHa, u"wso2das-3.1.0"_s));
+                test::samplePlanWithWso2GuideHomes(Pattern::MinimumHa, u"wso2das-3.1.0"_s));
             const QString wrongAddress = isCopied ? homes.plan.nodes[0].ip : u"127.0.0.1"_s;
             homes.edit(1, u"repository/conf/axis2/axis2.xml"_s, u"localMemberHost.>[^<]*"_s,
                        u"localMemberHost\">"_s + wrongAddress);
@@ -491,7 +494,8 @@ private slots:
 
     void node_on_another_database_server_gives_one_error_listing_all_locations()
     {
-        InMemoryHomes homes(test::samplePlanWithGuidePaths(Pattern::MinimumHa, u"wso2das-3.1.0"_s));
+        InMemoryHomes homes(
+            test::samplePlanWithWso2GuideHomes(Pattern::MinimumHa, u"wso2das-3.1.0"_s));
         for (const QString &file : {kMasterDatasources, kMetricsDatasources, kAnalyticsDatasources})
             homes.edit(1, u"repository/conf/"_s + file, u"192\\.0\\.2\\.53"_s, u"192.0.2.60"_s);
         const Result<ImportedCluster> imported = importHomes(homes.opened);
@@ -504,7 +508,8 @@ private slots:
 
     void value_missing_in_one_home_is_taken_from_the_other()
     {
-        ClusterPlan plan = test::samplePlanWithGuidePaths(Pattern::MinimumHa, u"wso2das-3.1.0"_s);
+        ClusterPlan plan =
+            test::samplePlanWithWso2GuideHomes(Pattern::MinimumHa, u"wso2das-3.1.0"_s);
         plan.registry = {u"/_system/nodes"_s, RegistryMountMode::HideExisting, {}};
         InMemoryHomes homes(plan, u"virtual"_s);
         homes.edit(
@@ -519,7 +524,8 @@ private slots:
 
     void storm_mode_mixed_with_ha_mode_is_an_error()
     {
-        InMemoryHomes homes(test::samplePlanWithGuidePaths(Pattern::MinimumHa, u"wso2das-3.1.0"_s));
+        InMemoryHomes homes(
+            test::samplePlanWithWso2GuideHomes(Pattern::MinimumHa, u"wso2das-3.1.0"_s));
         const QString eventProcessorFile = u"repository/conf/event-processor.xml"_s;
         homes.edit(1, eventProcessorFile, u"\"HA\" enable=\"true"_s, u"\"HA\" enable=\"false"_s);
         homes.edit(1, eventProcessorFile, u"\"Distributed\" enable=\"false"_s,
@@ -532,7 +538,8 @@ private slots:
 
     void different_shard_count_is_an_error()
     {
-        InMemoryHomes homes(test::samplePlanWithGuidePaths(Pattern::MinimumHa, u"wso2das-3.1.0"_s));
+        InMemoryHomes homes(
+            test::samplePlanWithWso2GuideHomes(Pattern::MinimumHa, u"wso2das-3.1.0"_s));
         homes.edit(1, u"repository/conf/analytics/analytics-config.xml"_s, u"<shardCount>6"_s,
                    u"<shardCount>8"_s);
         QCOMPARE(issueTexts(*importHomes(homes.opened), Severity::Error),
@@ -541,7 +548,8 @@ private slots:
 
     void port_offset_from_a_system_property_is_an_error_instead_of_0()
     {
-        InMemoryHomes homes(test::samplePlanWithGuidePaths(Pattern::MinimumHa, u"wso2das-3.1.0"_s));
+        InMemoryHomes homes(
+            test::samplePlanWithWso2GuideHomes(Pattern::MinimumHa, u"wso2das-3.1.0"_s));
         homes.edit(1, u"repository/conf/carbon.xml"_s, u"<Offset>0"_s, u"<Offset>${port.offset}"_s);
         const Result<ImportedCluster> imported = importHomes(homes.opened);
         QVERIFY_OK(imported);
@@ -556,7 +564,7 @@ private slots:
     void product_is_recognised_despite_a_custom_server_name()
     {
         InMemoryHomes homes(
-            test::samplePlanWithGuidePaths(Pattern::MinimumHa, u"wso2is-analytics-5.4.0"_s));
+            test::samplePlanWithWso2GuideHomes(Pattern::MinimumHa, u"wso2is-analytics-5.4.0"_s));
         homes.edited[0]->files.insert(u"bin/version.txt"_s,
                                       "WSO2 Identity Server Analytics v5.4.0-SNAPSHOT\n");
         homes.edit(0, u"repository/conf/carbon.xml"_s, u"<Name>[^<]*"_s, u"<Name>Ours"_s);
@@ -569,7 +577,7 @@ private slots:
     void low_port_offset_is_reported_only_for_integrator_packs()
     {
         for (const QString &product : {u"wso2ei-6.1.1"_s, u"wso2is-analytics-5.5.0"_s}) {
-            ClusterPlan plan = test::samplePlanWithGuidePaths(Pattern::MinimumHa, product);
+            ClusterPlan plan = test::samplePlanWithWso2GuideHomes(Pattern::MinimumHa, product);
             plan.nodes[0].portOffset = 0;
             QCOMPARE(std::ranges::count(validate(plan, profileById(product)),
                                         u"node.offset.below-stock"_s, &Issue::id),
@@ -579,7 +587,8 @@ private slots:
 
     void standalone_server_has_no_error()
     {
-        InMemoryHomes homes(test::samplePlanWithGuidePaths(Pattern::MinimumHa, u"wso2das-3.1.0"_s));
+        InMemoryHomes homes(
+            test::samplePlanWithWso2GuideHomes(Pattern::MinimumHa, u"wso2das-3.1.0"_s));
         homes.edited[0]->files.remove(u"repository/conf/axis2/axis2.xml"_s);
         homes.opened.homes.pop_back();
         // The server still has high-availability mode on, so the import reports its disabled
@@ -597,7 +606,7 @@ private slots:
             QVERIFY2(issue.severity != Severity::Error, qPrintable(issue.id));
         const Result<NodeChanges> changes =
             computeChanges(*homes.opened.profile, imported->plan, imported->plan.nodes[0],
-                           test::kInstalledPasswords, *homes.edited[0]);
+                           test::kPasswordsInConfigFiles, *homes.edited[0]);
         QVERIFY_OK(changes);
         for (const FileChange &file : changes->files)
             QVERIFY2(file.changes.isEmpty(), qPrintable(file.path));
@@ -606,7 +615,7 @@ private slots:
     void third_member_of_an_ha_pair_is_left_unchanged()
     {
         ClusterPlan plan =
-            test::samplePlanWithGuidePaths(Pattern::MinimumHa, u"wso2is-analytics-5.5.0"_s);
+            test::samplePlanWithWso2GuideHomes(Pattern::MinimumHa, u"wso2is-analytics-5.5.0"_s);
         NodePlan thirdNode = plan.nodes.last();
         thirdNode.id = u"third"_s;
         thirdNode.ip = u"192.0.2.23"_s;
@@ -630,7 +639,7 @@ private slots:
         QCOMPARE(imported->plan.nodes.size(), 2);
         const Result<NodeChanges> changes =
             computeChanges(*homes.opened.profile, imported->plan, imported->plan.nodes[0],
-                           test::kInstalledPasswords, *homes.edited[0]);
+                           test::kPasswordsInConfigFiles, *homes.edited[0]);
         QVERIFY_OK(changes);
         for (const FileChange &file : changes->files)
             QVERIFY2(file.changes.isEmpty(), qPrintable(file.path));

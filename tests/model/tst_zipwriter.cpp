@@ -53,11 +53,11 @@ private slots:
     void same_input_gives_same_bytes()
     {
         QFETCH(QByteArray, timeZone);
-        const Result<Zip> first = createZipInMemory(sampleFiles());
+        const Result<InMemoryZip> first = createZipInMemory(sampleFiles());
         QVERIFY_OK(first);
         qputenv("TZ", timeZone);
         ::tzset();
-        const Result<Zip> second = createZipInMemory(sampleFiles());
+        const Result<InMemoryZip> second = createZipInMemory(sampleFiles());
         QVERIFY_OK(second);
         QCOMPARE(second->bytes, first->bytes);
     }
@@ -65,13 +65,13 @@ private slots:
     void reusing_the_previous_zip_gives_the_same_bytes()
     {
         QList<BundleFile> files = sampleFiles();
-        const Result<Zip> freshZip = createZipInMemory(files);
+        const Result<InMemoryZip> freshZip = createZipInMemory(files);
         QVERIFY_OK(freshZip);
         files[0].bytes = "another\n";
         files.swapItemsAt(1, 2);
-        const Result<Zip> previousZip = createZipInMemory(files);
+        const Result<InMemoryZip> previousZip = createZipInMemory(files);
         QVERIFY_OK(previousZip);
-        const Result<Zip> rebuiltZip = createZipInMemory(sampleFiles(), *previousZip);
+        const Result<InMemoryZip> rebuiltZip = createZipInMemory(sampleFiles(), *previousZip);
         QVERIFY_OK(rebuiltZip);
         QCOMPARE(rebuiltZip->bytes, freshZip->bytes);
     }
@@ -80,7 +80,7 @@ private slots:
     {
         const QTemporaryDir folder;
         const QString path = folder.filePath(u"a.zip"_s);
-        const Result<Zip> zip = createZipInMemory(sampleFiles());
+        const Result<InMemoryZip> zip = createZipInMemory(sampleFiles());
         QVERIFY_OK(zip);
         QVERIFY_OK(writeFile(path, zip->bytes, kPrivateFileMode));
         const QString listing = runTool(u"unzip"_s, {u"-Z"_s, u"-T"_s, path});
@@ -95,7 +95,7 @@ private slots:
     void files_are_read_back_as_written()
     {
         const QTemporaryDir folder;
-        const Result<Zip> zip = createZipInMemory(sampleFiles());
+        const Result<InMemoryZip> zip = createZipInMemory(sampleFiles());
         QVERIFY_OK(zip);
         QVERIFY_OK(writeFile(folder.filePath(u"a.zip"_s), zip->bytes, kPrivateFileMode));
         const auto pack = openPack(folder.filePath(u"a.zip"_s));

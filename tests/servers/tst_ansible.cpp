@@ -55,7 +55,7 @@ class TestAnsible : public QObject {
                                  "-o UserKnownHostsFile=" +
                                  path(u"known"_s).toUtf8() + '\n');
         auto server = m_cluster.servers.begin();
-        for (const QString &host : ansibleHosts(m_plan))
+        for (const QString &host : inventoryHostNames(m_plan))
             writeHostVariables(host, *server++);
         const auto toYamlString = [](QString text) {
             return (u'\'' + text.replace(u'\'', u"''"_s) + u"'\n"_s).toUtf8();

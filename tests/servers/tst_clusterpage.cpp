@@ -108,7 +108,7 @@ class TestClusterPage : public QObject {
     Result<> startServer(const QString &node) const
     {
         return controlServer({m_plan, {}, {}, profileById(m_plan.product)},
-                             {.settings = {.areOnThisComputer = true}}, node,
+                             {.settings = {.areNodesInstalledLocally = true}}, node,
                              ServerControlCommand::Start);
     }
     int serverProcessIdForNode(const QString &node) const
@@ -124,9 +124,9 @@ class TestClusterPage : public QObject {
 private slots:
     void initTestCase()
     {
-        if (!m_network.enter())
+        if (!m_network.enterNamespaces())
             DAS_SKIP_UNPRIVILEGED("this user may not create a network namespace");
-        applyDesktopLook();
+        applyStyleAndPalette();
         m_plan = test::samplePlanWithHomes(m_folder.path());
         qputenv("DAS_SETUP_MYSQL_PASSWORD", "s3cret");
         qputenv("DAS_SETUP_SVN_PASSWORD", "s3cret");
@@ -165,12 +165,12 @@ private slots:
     void declined_host_key_leaves_the_node_unreachable()
     {
         const test::FakeNodes nodes;
-        nodes.setUnknownKey(remoteHaPairPlan().nodes[1].ip, "SHA256:abc");
+        nodes.setUnknownHostKey(remoteHaPairPlan().nodes[1].ip, "SHA256:abc");
         ClusterPageFixture page(remoteHaPairPlan());
         page.driver.dialogs().shouldAcceptQuestions = false;
         page.driver.click(u"checkClusterButton"_s);
         QVERIFY(page.waitForNodeState(u"node2"_s, u"Unreachable"_s));
-        QCOMPARE(page.driver.dialogs().confirmations.size(), 1);
+        QCOMPARE(page.driver.dialogs().confirmationQuestions.size(), 1);
         page.view->selectCard(u"node:node2"_s);
         QVERIFY(!page.driver.find(u"controlServerButton"_s)->isEnabled());
 
@@ -286,7 +286,7 @@ private slots:
         page.driver.click(u"controlServerButton"_s);
         QCOMPARE(page.label(u"indexer2"_s), u"indexer2, Starting"_s);
         QVERIFY(page.waitForNodeState(u"indexer2"_s, u"Running"_s));
-        QCOMPARE(page.driver.dialogs().shownTexts, QStringList());
+        QCOMPARE(page.driver.dialogs().shownDialogTexts, QStringList());
     }
 
     void restart_asks_for_confirmation()
@@ -297,7 +297,7 @@ private slots:
         page.view->selectCard(u"node:dashboard"_s);
         page.driver.dialogs().shouldAcceptQuestions = false;
         page.driver.click(u"controlServerButton"_s);
-        QCOMPARE(page.driver.dialogs().confirmations, QStringList{u"Restart dashboard?"_s});
+        QCOMPARE(page.driver.dialogs().confirmationQuestions, QStringList{u"Restart dashboard?"_s});
         QVERIFY(page.label(u"dashboard"_s).contains("Running"_L1));
 
         page.driver.dialogs().shouldAcceptQuestions = true;
@@ -310,7 +310,7 @@ private slots:
     {
         const Result<QString> log =
             readServerLog({m_plan, {}, {}, profileById(m_plan.product)},
-                          {.settings = {.areOnThisComputer = true}}, u"dashboard"_s, 1);
+                          {.settings = {.areNodesInstalledLocally = true}}, u"dashboard"_s, 1);
         QVERIFY(log);
         QVERIFY2(log->contains("WSO2 Carbon started"_L1) && !log->contains(u'\n'),
                  qPrintable(*log));

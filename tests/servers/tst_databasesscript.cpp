@@ -36,7 +36,7 @@ class TestDatabasesScript : public QObject {
         const QString name = plan.connection().type->tableScriptBaseName + u".sql"_s;
         for (const QString &script : {name, u"metrics/"_s + name})
             createFile(scriptsFolder + script, "CREATE TABLE t (id INT);\n");
-        for (const BundleFile &file : clusterFolderFiles(profile, plan, {}))
+        for (const BundleFile &file : clusterWideFiles(profile, plan, {}))
             createFile(folder.filePath(u"cluster/"_s + file.path), file.bytes);
 
         QProcess script;

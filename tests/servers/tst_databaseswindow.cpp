@@ -47,7 +47,7 @@ class TestDatabasesWindow : public QObject {
     bool hasTestPassedAndFoundTables()
     {
         const QList<ProbeReport> reports = connectionTests().reports({kDatabaseProbeName});
-        return connectionTests().counts({kDatabaseProbeName}).notPassedCount == 0 &&
+        return connectionTests().counts({kDatabaseProbeName}).untestedOrFailedCount == 0 &&
                std::ranges::any_of(reports, [](const ProbeReport &report) {
                    return report.facts.value(u"tableCounts"_s)[u"regdb"_s].toInt() == 2;
                });

@@ -74,9 +74,9 @@ class TestDatabaseWrites : public QObject {
 
     void applyOfferedFix()
     {
-        const Fix fix =
-            planFixForDatabaseTest(m_lastCheckReport.facts.value(kSuggestedFixJsonKey).toString(),
-                                   m_lastCheckReport.target);
+        const Fix fix = fixSuggestedByDatabaseTest(
+            m_lastCheckReport.facts.value(kSuggestedFixJsonKey).toString(),
+            m_lastCheckReport.target);
         QVERIFY(fix.apply);
         fix.apply(m_plan);
     }
@@ -349,7 +349,7 @@ private slots:
         expected.databases.users.url =
             u"jdbc:postgresql://pool:6432/um?ssl=true&prepareThreshold=0"_s;
         expected.nodes.first().databaseUrl += u"?prepareThreshold=0"_s;
-        planFixForDatabaseTest(kPrepareThresholdFixId, u"pool:6432"_s).apply(m_plan);
+        fixSuggestedByDatabaseTest(kPrepareThresholdFixId, u"pool:6432"_s).apply(m_plan);
         QVERIFY(m_plan == expected);
     }
 };

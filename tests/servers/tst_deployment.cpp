@@ -62,7 +62,7 @@ private slots:
         DAS_NEEDS_PROGRAM("mariadbd");
         if (::geteuid() != 0 && !qEnvironmentVariableIsSet("DAS_REQUIRE_SERVERS"))
             QSKIP("only root can start the SSH hosts");
-        if (!m_network.enter())
+        if (!m_network.enterNamespaces())
             DAS_SKIP_UNPRIVILEGED("no network of its own may be made here");
         m_network.writeHostsFile("127.0.0.1 localhost database svn.example.com\n");
         m_cluster.start(

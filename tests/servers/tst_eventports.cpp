@@ -129,7 +129,7 @@ private slots:
     {
         DAS_NEEDS_PROGRAM("nft");
         DAS_NEEDS_PROGRAM("iptables");
-        if (!m_network.enter())
+        if (!m_network.enterNamespaces())
             DAS_SKIP_UNPRIVILEGED("no network of its own may be made here");
     }
 
@@ -138,7 +138,7 @@ private slots:
         m_fixture = std::make_unique<BundleScriptFixture>(QDir::tempPath(), 1);
         m_fixture->node.roles = Role::Receiver;
         m_fixture->regenerateBundle();
-        m_fixture->addServerLauncher();
+        m_fixture->addFakeStartScript();
         BundleScriptFixture::createFile(m_fixture->home + u"/repository/logs/wso2carbon.log"_s, {});
         BundleScriptFixture::createFile(
             m_fixture->home + u"/repository/deployment/server/eventsink/ORDERS.xml"_s, {});

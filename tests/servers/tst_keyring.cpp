@@ -79,7 +79,7 @@ void TestKeyring::initTestCase()
 {
     DAS_NEEDS_PROGRAM("dbus-daemon");
     DAS_NEEDS_PROGRAM("gnome-keyring-daemon");
-    m_session.applyToCurrentProcess();
+    m_session.exportEnvironmentVariables();
     qunsetenv("DBUS_SESSION_BUS_ADDRESS");
     QVERIFY(m_session.start());
 }

@@ -52,7 +52,7 @@ void TestKeyringPasswords::initTestCase()
     DAS_NEEDS_PROGRAM("dbus-daemon");
     DAS_NEEDS_PROGRAM("gnome-keyring-daemon");
     QVERIFY(m_session.start());
-    m_session.applyToCurrentProcess();
+    m_session.exportEnvironmentVariables();
     QProcess sampleCommandProcess;
     sampleCommandProcess.start(QStringLiteral(DAS_SETUP_PROGRAM),
                                {u"sample"_s, u"--out"_s, m_session.path(u"cluster"_s)});

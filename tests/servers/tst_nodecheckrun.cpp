@@ -54,7 +54,7 @@ private slots:
         DAS_NEEDS_PROGRAM("sshd");
         if (::geteuid() != 0 && !qEnvironmentVariableIsSet("DAS_REQUIRE_SERVERS"))
             QSKIP("only root can start the SSH hosts");
-        if (!m_network.enter() || !test::NetworkSandbox::addLoopbackAddress("10.0.0.1"))
+        if (!m_network.enterNamespaces() || !test::NetworkSandbox::addLoopbackAddress("10.0.0.1"))
             DAS_SKIP_UNPRIVILEGED("no network of its own may be made here");
         m_cluster.start({u"receiver1"_s});
         ClusterPlan &plan = m_cluster.plan;

@@ -89,7 +89,7 @@ void TestPasswordLeaks::initTestCase()
     DAS_NEEDS_PROGRAM("dbus-daemon");
     DAS_NEEDS_PROGRAM("gnome-keyring-daemon");
     QVERIFY(m_leakChecker.session().start() && m_leakChecker.session().startKeyring());
-    m_leakChecker.session().applyToCurrentProcess();
+    m_leakChecker.session().exportEnvironmentVariables();
     QVERIFY2(m_mariaDb.start(), m_mariaDb.output().constData());
     QVERIFY(m_mariaDb.execute({u"CREATE USER das@'127.0.0.1' IDENTIFIED BY "_s +
                                    toSqlString(PasswordLeakChecker::kOldPasswords.mysqlPassword()),

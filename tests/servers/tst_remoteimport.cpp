@@ -72,7 +72,7 @@ private slots:
         DAS_NEEDS_PROGRAM("sshd");
         if (::geteuid() != 0 && !qEnvironmentVariableIsSet("DAS_REQUIRE_SERVERS"))
             QSKIP("only root can start the SSH hosts");
-        if (!m_network.enter())
+        if (!m_network.enterNamespaces())
             DAS_SKIP_UNPRIVILEGED("no network of its own may be made here");
         qputenv(kDatabasePasswordVariable, "db-Passw0rd");
         qputenv(kSvnPasswordVariable, "svn-Passw0rd");

@@ -79,7 +79,7 @@ private slots:
         DAS_NEEDS_PROGRAM("sshd");
         if (::geteuid() != 0 && !qEnvironmentVariableIsSet("DAS_REQUIRE_SERVERS"))
             QSKIP("only root can start the SSH hosts");
-        if (!m_network.enter())
+        if (!m_network.enterNamespaces())
             DAS_SKIP_UNPRIVILEGED("no network of its own may be made here");
         m_network.writeHostsFile("127.0.0.1 localhost\n");
         m_cluster.start({u"receiver1"_s, u"analyzer1"_s});

@@ -74,8 +74,8 @@ private slots:
         QTRY_COMPARE_WITH_TIMEOUT(user.connectionTests().counts().runningCount, 0,
                                   kSandboxTimeoutMs);
         QCOMPARE(user.connectionTests().counts(probeNames).targetCount, 2);
-        QCOMPARE(user.connectionTests().counts(probeNames).notPassedCount, 0);
-        QCOMPARE(user.connectionTests().counts(probeNames).warnedCount, 0);
+        QCOMPARE(user.connectionTests().counts(probeNames).untestedOrFailedCount, 0);
+        QCOMPARE(user.connectionTests().counts(probeNames).passedWithWarningsCount, 0);
         QList<Issue> issues = driver.session().issues();
         // The sandbox uses the default key of its product pack, so ignore the warning about that
         // key.
@@ -96,7 +96,7 @@ private slots:
         QTRY_VERIFY(!driver.wizard().isNavigationBlocked());
         driver.saveScreenshot(u"sandbox-deployed"_s);
         QVERIFY(user.clickCount <= 8);
-        QCOMPARE(driver.dialogs().shownTexts, QStringList());
+        QCOMPARE(driver.dialogs().shownDialogTexts, QStringList());
 
         const int databasePort = user.plan().connection().port;
         user.click(u"sandboxBannerButton"_s);

@@ -54,17 +54,17 @@ private slots:
     {
         DAS_NEEDS_ZOOKEEPER();
         m_port = test::findFreePort();
-        QByteArray serverLines;
+        QByteArray ensembleConfigLines;
         QList<int> electionPorts;
         for (int id = 1; id <= kMemberCount; ++id) {
             electionPorts.append(test::findFreePort());
-            serverLines += "server." + QByteArray::number(id) +
-                           "=127.0.0.1:" + QByteArray::number(test::findFreePort()) + ':' +
-                           QByteArray::number(electionPorts.last()) + '\n';
+            ensembleConfigLines += "server." + QByteArray::number(id) +
+                                   "=127.0.0.1:" + QByteArray::number(test::findFreePort()) + ':' +
+                                   QByteArray::number(electionPorts.last()) + '\n';
         }
         for (int id = 1; id <= kMemberCount; ++id) {
             ZooKeeperServer &member = m_members[size_t(id - 1)];
-            QVERIFY2(member.start({id, m_port, serverLines, electionPorts.at(id - 1)}),
+            QVERIFY2(member.start({id, m_port, ensembleConfigLines, electionPorts.at(id - 1)}),
                      member.output().constData());
             m_quorumHosts.append(member.host());
         }

@@ -37,12 +37,12 @@ struct BundleScriptFixture {
         node.id = QStringLiteral("receiver's 1");
         node.roles = Role::Analyzer;
         changes.nodeId = node.id;
-        changes.files = {{config, "stock\n", "changed\n", 0644, false, false, {}},
+        changes.files = {{carbonXmlPath, "stock\n", "changed\n", 0644, false, false, {}},
                          {launcher, "#!/bin/sh\n", "#!/bin/sh\n:\n", 0755, false, false, {}},
                          {jar, {}, QByteArray("j\0r", 3), 0644, true, true, {}}};
         createFile(home + QStringLiteral("/bin/version.txt"),
                    "WSO2 Data Analytics Server v3.0.0\r\n");
-        createFile(home + u'/' + config, "stock\n", 0640);
+        createFile(home + u'/' + carbonXmlPath, "stock\n", 0640);
         createFile(home + u'/' + launcher, "#!/bin/sh\n", 0755);
         chownInstallationFolder(ownerUid);
         // Allow the owner of the installation folder to enter the temporary folder above it.
@@ -80,7 +80,7 @@ struct BundleScriptFixture {
 
     /// Returns a snapshot of an installation folder without its modification times, its backups
     /// and its copy of node.sh.
-    static FolderSnapshot productFilesIn(const QString &installation)
+    static FolderSnapshot snapshotProductFiles(const QString &installation)
     {
         FolderSnapshot tree = withoutModificationTimes(snapshotTree(installation));
         tree.removeIf([](FolderSnapshot::iterator entry) {
@@ -91,7 +91,7 @@ struct BundleScriptFixture {
 
     /// Adds a fake start script that writes its user ID to the file "started-as". The simulated
     /// server logs a successful start, and runs until it is stopped or "started-as" is deleted.
-    void addServerLauncher() const
+    void addFakeStartScript() const
     {
         createFile(home + QStringLiteral("/bin/wso2server.sh"),
                    "[ ! -e wso2carbon.pid ] || exit 1\n"
@@ -144,7 +144,7 @@ struct BundleScriptFixture {
         return {hasExitedNormally ? process.exitCode() : -1, QString::fromUtf8(process.readAll())};
     }
 
-    const QString config = QStringLiteral("repository/conf/carbon.xml");
+    const QString carbonXmlPath = QStringLiteral("repository/conf/carbon.xml");
     const QString launcher = QStringLiteral("bin/run it's.sh");
     const QString jar = QStringLiteral("repository/components/lib/driver $1.jar");
     QTemporaryDir folder;

@@ -147,7 +147,8 @@ Result<EditCase> readEditCase(const QString &path)
     return reader.testCase;
 }
 
-Result<SourceText> applyOps(DocumentKind kind, const SourceText &source, const QList<EditOp> &ops)
+Result<SourceText> applyEditOperations(DocumentKind kind, const SourceText &source,
+                                       const QList<EditOp> &ops)
 {
     Result<SourceText> text = source;
     for (const EditOp &op : ops) {

@@ -25,6 +25,7 @@ Result<EditCase> readEditCase(const QString &path);
 
 /// Applies the edit operations `ops` to `source` in order and returns the edited text. Fails as
 /// soon as one operation fails.
-Result<SourceText> applyOps(DocumentKind kind, const SourceText &source, const QList<EditOp> &ops);
+Result<SourceText> applyEditOperations(DocumentKind kind, const SourceText &source,
+                                       const QList<EditOp> &ops);
 
 } // namespace das::test

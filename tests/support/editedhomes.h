@@ -52,7 +52,7 @@ private:
 };
 
 /// The database and Subversion passwords that are stored in the simulated installation folders.
-inline const Secrets kInstalledPasswords{
+inline const Secrets kPasswordsInConfigFiles{
     {kDatabasePasswordName, QStringLiteral("db-secret")},
     {QStringLiteral("connections.metrics.password"), QStringLiteral("db-secret")},
     {kSvnPasswordName, QStringLiteral("svn-secret")}};
@@ -108,7 +108,8 @@ struct InMemoryHomes {
     }
 
     /// Computes the changes that the plan would make to the files of the node at index `node`.
-    Result<NodeChanges> changes(qsizetype node, const Secrets &secrets = kInstalledPasswords) const
+    Result<NodeChanges> changes(qsizetype node,
+                                const Secrets &secrets = kPasswordsInConfigFiles) const
     {
         return computeChanges(*opened.profile, plan, plan.nodes[node], secrets, *edited[node]);
     }
@@ -127,7 +128,7 @@ struct InMemoryHomes {
     }
 
     /// Imports the nodes, and returns the issues whose IDs start with `prefix`.
-    QList<Issue> importIssues(const QString &prefix) const
+    QList<Issue> importAndGetIssues(const QString &prefix) const
     {
         QList<Issue> issues = importHomes(opened).value().issues;
         issues.removeIf([&prefix](const Issue &issue) { return !issue.id.startsWith(prefix); });
@@ -142,7 +143,8 @@ struct InMemoryHomes {
         QMap<QString, QByteArray> &files = filesByPlanAndNode[name + plan.product + u'/' + node.id];
         if (!files.isEmpty())
             return files;
-        const auto changes = computeChanges(*opened.profile, plan, node, kInstalledPasswords, pack);
+        const auto changes =
+            computeChanges(*opened.profile, plan, node, kPasswordsInConfigFiles, pack);
         if (!changes)
             qFatal("%s", qPrintable(changes.error().text()));
         for (const FileChange &file : changes->files)

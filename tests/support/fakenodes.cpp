@@ -119,7 +119,7 @@ FakeNodes::~FakeNodes()
     qputenv("PATH", m_originalPathVariable);
 }
 
-void FakeNodes::expectDeployment(const DeploymentInput &work) const
+void FakeNodes::prepareForDeployment(const DeploymentInput &work) const
 {
     DeploymentChangeCalculator changes(work);
     for (const NodePlan &node : work.plan.nodes) {
@@ -140,27 +140,28 @@ void FakeNodes::simulateServersNeedingRestart(const ClusterPlan &plan) const
         writeStateFile(node.ip, u"installed"_s, "yes");
         writeStateFile(node.ip, u"server"_s, "server=old");
         writeStateFile(node.ip, u"member"_s, "member=" + node.endpoint().toUtf8());
-        addStatus(node.ip, "backup_record=server=old");
+        appendStatusOutput(node.ip, "backup_record=server=old");
     }
 }
 
 void FakeNodes::addFormerNode(const ClusterPlan &plan, const KnownNode &node) const
 {
     const NodePlan &firstNode = plan.nodes.first();
-    addStatus(firstNode.ip, "history=" + nodeIdentityLine(plan, firstNode.ip, firstNode.home) +
-                                "history=node=" + node.toHistoryRecord().toUtf8());
-    addStatus(node.address, "history=" + nodeIdentityLine(plan, node.address, node.home));
+    appendStatusOutput(firstNode.ip,
+                       "history=" + nodeIdentityLine(plan, firstNode.ip, firstNode.home) +
+                           "history=node=" + node.toHistoryRecord().toUtf8());
+    appendStatusOutput(node.address, "history=" + nodeIdentityLine(plan, node.address, node.home));
 }
 
-void FakeNodes::addStatus(const QString &address, const QByteArray &lines) const
+void FakeNodes::appendStatusOutput(const QString &address, const QByteArray &lines) const
 {
     const Result<QByteArray> existingStatusOutput =
         readFile(m_folder.filePath(address + u".status"_s));
     writeStateFile(address, u"status"_s, existingStatusOutput.value_or(QByteArray()) + lines);
 }
 
-void FakeNodes::setFailure(const QString &address, const QString &command,
-                           const QByteArray &output) const
+void FakeNodes::setCommandFailure(const QString &address, const QString &command,
+                                  const QByteArray &output) const
 {
     writeStateFile(address, command + u"-failure"_s, output);
 }
@@ -170,7 +171,7 @@ void FakeNodes::setSshError(const QString &address, const QByteArray &message) c
     writeStateFile(address, u"ssh-error"_s, message);
 }
 
-void FakeNodes::setUnknownKey(const QString &address, const QByteArray &fingerprint) const
+void FakeNodes::setUnknownHostKey(const QString &address, const QByteArray &fingerprint) const
 {
     writeStateFile(address, u"key"_s, fingerprint);
 }

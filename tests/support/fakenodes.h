@@ -18,19 +18,20 @@ public:
 
     /// Prepares the simulated nodes for the deployment `work`. After its installation step, each
     /// node then reports the checksums of the new files and a backup, as a real node would.
-    void expectDeployment(const DeploymentInput &work) const;
+    void prepareForDeployment(const DeploymentInput &work) const;
     /// Simulates servers that were started before the new files were installed, and so need a
-    /// restart. Call expectDeployment() first.
+    /// restart. Call prepareForDeployment() first.
     void simulateServersNeedingRestart(const ClusterPlan &plan) const;
     /// Simulates a node that belongs to the cluster, although `plan` no longer has it.
     void addFormerNode(const ClusterPlan &plan, const KnownNode &node) const;
     /// Adds `lines` to the output of `node.sh status`.
-    void addStatus(const QString &address, const QByteArray &lines) const;
+    void appendStatusOutput(const QString &address, const QByteArray &lines) const;
 
     /// Makes a command of node.sh print `output` and fail. An empty `output` ends the failure.
-    void setFailure(const QString &address, const QString &command, const QByteArray &output) const;
+    void setCommandFailure(const QString &address, const QString &command,
+                           const QByteArray &output) const;
     void setSshError(const QString &address, const QByteArray &message) const;
-    void setUnknownKey(const QString &address, const QByteArray &fingerprint) const;
+    void setUnknownHostKey(const QString &address, const QByteArray &fingerprint) const;
     /// Makes the host deny every sign-in that does not use `password`.
     void setSshPassword(const QString &address, const QByteArray &password) const;
     /// Makes sudo refuse every command that does not come with `password`.

@@ -6,7 +6,7 @@ namespace das::test {
 
 /// Returns the sample plan with installation folders as in WSO2's guide: /home/NODE/PRODUCT. When a
 /// test imports these folders, each node gets its name from the NODE part of the path.
-inline ClusterPlan samplePlanWithGuidePaths(Pattern clusterPattern, const QString &productId)
+inline ClusterPlan samplePlanWithWso2GuideHomes(Pattern clusterPattern, const QString &productId)
 {
     ClusterPlan plan = samplePlan(clusterPattern, productId);
     for (NodePlan &node : plan.nodes)

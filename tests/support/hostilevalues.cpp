@@ -190,8 +190,8 @@ const QList<PlanTextField> &planTextFields()
     return fields;
 }
 
-ClusterPlan samplePlanWithValue(const PlanTextField &field, const QString &value,
-                                const QString &folder)
+ClusterPlan samplePlanWithFieldValue(const PlanTextField &field, const QString &value,
+                                     const QString &folder)
 {
     ClusterPlan plan = samplePlan(Pattern::FullyDistributed, kSamplePackProductId);
     plan.connection().driverJar = u"mysql-connector-java-5.1.49.jar"_s;

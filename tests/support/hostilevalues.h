@@ -30,7 +30,7 @@ const QList<PlanTextField> &planTextFields();
 
 /// Returns a complete sample plan in which `field` contains `value`. Creates the plan's jar files
 /// in `folder`.
-ClusterPlan samplePlanWithValue(const PlanTextField &field, const QString &value,
-                                const QString &folder);
+ClusterPlan samplePlanWithFieldValue(const PlanTextField &field, const QString &value,
+                                     const QString &folder);
 
 } // namespace das::test

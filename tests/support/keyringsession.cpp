@@ -65,7 +65,7 @@ KeyringSession::~KeyringSession()
     stopProcess(m_bus);
 }
 
-void KeyringSession::applyToCurrentProcess() const
+void KeyringSession::exportEnvironmentVariables() const
 {
     for (const char *name : kDesktopEnvironmentVariables)
         qunsetenv(name);

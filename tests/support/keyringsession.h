@@ -23,7 +23,7 @@ public:
     void stopKeyring();
 
     /// Changes the environment of the current process, so that the process uses this session.
-    void applyToCurrentProcess() const;
+    void exportEnvironmentVariables() const;
 
     QString address() const;
     /// Returns the environment for child processes that should use this session.

@@ -52,7 +52,7 @@ int filePermissionBits(const QString &path)
                : 0;
 }
 
-bool isInPrivateFolder(const QString &path, const QString &folder)
+bool isInOwnerOnlyFolder(const QString &path, const QString &folder)
 {
     for (QString parentFolder = QFileInfo(path).path(); parentFolder.size() > folder.size();
          parentFolder = QFileInfo(parentFolder).path()) {
@@ -131,13 +131,14 @@ QList<FileWithPassword> findFilesWithPassword(const QString &folder,
         const bool isFile = iterator.fileInfo().isFile() && file.open(QIODevice::ReadOnly);
         if (containsPassword(name.toUtf8(), encodedPasswords) ||
             (isFile && containsPassword(file.readAll(), encodedPasswords)))
-            leakingFiles.append({name, filePermissionBits(path), isInPrivateFolder(path, folder)});
+            leakingFiles.append(
+                {name, filePermissionBits(path), isInOwnerOnlyFolder(path, folder)});
         if (!isFile || !name.endsWith(u".zip"_s))
             continue;
         for (FileWithPassword entry : findZipEntriesWithPassword(path, encodedPasswords)) {
             if ((filePermissionBits(path) & kGroupAndOtherBits) != 0)
                 leakingFiles.append(
-                    {name, filePermissionBits(path), isInPrivateFolder(path, folder)});
+                    {name, filePermissionBits(path), isInOwnerOnlyFolder(path, folder)});
             entry.path.prepend(name + u'!');
             leakingFiles.append(entry);
         }

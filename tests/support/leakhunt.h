@@ -19,7 +19,7 @@ struct FileWithPassword {
     QString path; ///< The relative path; a zip entry has the form "out/a.zip!conf/b.xml".
     int mode = 0; ///< The permission bits; for a zip entry, the bits that unzip would set.
     /// Whether the file is inside a subfolder that only its owner can access.
-    bool isInPrivateFolder = false;
+    bool isInOwnerOnlyFolder = false;
 };
 
 /// Returns the files and zip entries below `folder` that have one of `encodedPasswords` in their

@@ -42,7 +42,7 @@ public:
     void logShardMapping(const QStringList &droppedIndexers = {});
     /// Advances the simulated time that appears in the log timestamps. Writing a log line also
     /// advances it by one second.
-    void wait(std::chrono::seconds duration) { m_elapsedSeconds += int(duration.count()); }
+    void advanceClock(std::chrono::seconds duration) { m_elapsedSeconds += int(duration.count()); }
     void replaceInLog(const QString &node, const QByteArray &oldText, const QByteArray &newText);
     void removeLog(const QString &node) { m_logByNodeId.remove(node); }
     void addToNetwork(const QString &node, int networkId) { m_networkIdByNode[node] = networkId; }

@@ -54,7 +54,7 @@ bool NetworkSandbox::addLoopbackAddress(const QByteArray &address)
     return isAddressAdded;
 }
 
-bool NetworkSandbox::enter()
+bool NetworkSandbox::enterNamespaces()
 {
     if (::unshare(CLONE_NEWNS | CLONE_NEWNET) != 0 ||
         ::mount("none", "/", nullptr, MS_REC | MS_PRIVATE, nullptr) != 0 || !enableLoopback())

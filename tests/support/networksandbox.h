@@ -10,7 +10,7 @@ namespace das::test {
 class NetworkSandbox {
 public:
     /// Enters the namespaces. Returns false on failure, for example without root privileges.
-    bool enter();
+    bool enterNamespaces();
     /// Adds `address`, such as "10.0.0.1", to the loopback interface. Other addresses of the same
     /// subnet also become local. Returns false on failure.
     static bool addLoopbackAddress(const QByteArray &address);

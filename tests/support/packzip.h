@@ -15,7 +15,7 @@ struct ZipDifference {
     QStringList changedEntryNames;
     QStringList addedEntryNames;
     /// True if the order of the entries and the archive comment are unchanged.
-    bool hasSameOrderAndComment = false;
+    bool keepsEntryOrderAndZipComment = false;
 };
 /// Compares two zip files. Returns a default-constructed value if the comparison script fails.
 ZipDifference compareZips(const QString &originalZipPath, const QString &modifiedZipPath);

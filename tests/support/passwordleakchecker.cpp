@@ -142,7 +142,7 @@ void PasswordLeakChecker::verifyNoFileLeaks() const
          findFilesWithPassword(m_outputFolder.path(), m_encodedPasswords)) {
         const QByteArray name = file.path.toUtf8();
         QVERIFY2(isAllowedPasswordFile(file.path), name.constData());
-        QVERIFY2((file.mode & 0077) == 0 || file.isInPrivateFolder, name.constData());
+        QVERIFY2((file.mode & 0077) == 0 || file.isInOwnerOnlyFolder, name.constData());
     }
 }
 

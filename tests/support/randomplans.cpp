@@ -259,7 +259,7 @@ void randomizeClusterSettings(ClusterPlan &plan, const ProductProfile &profile,
         plan.spark.symbolicLink = chooser.isTrueOneTimeIn(3) ? QString() : u"/opt/das link"_s;
     }
     if (profile.traits.supportsHaPersistence && plan.nodesWith(Role::Receiver).size() >= 2)
-        plan.eventProcessor.persistence = chooser.isTrueOneTimeIn(2);
+        plan.eventProcessor.persistsState = chooser.isTrueOneTimeIn(2);
 }
 
 } // namespace

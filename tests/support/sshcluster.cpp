@@ -82,7 +82,8 @@ void SshCluster::enablePreDeploymentChecks()
     // The fake services never accept a connection, so their listen backlog must be large enough for
     // all connections of a test.
     constexpr int kListenBacklogSize = 1000;
-    for (const NetworkEndpoint &endpoint : serviceEndpoints(*profileById(plan.product), plan)) {
+    for (const NetworkEndpoint &endpoint :
+         externalServiceEndpoints(*profileById(plan.product), plan)) {
         const auto service = m_fakeServiceListeners.emplace_back(std::make_shared<QTcpServer>());
         service->setListenBacklogSize(kListenBacklogSize);
         // Two services may share a port. The second listen() then fails, which is harmless.

@@ -17,7 +17,7 @@ using namespace Qt::StringLiterals;
 void FakeDialogs::openFile(const QString &title, const QString & /*filter*/,
                            const QString & /*fileCategory*/, const PathCallback &answer)
 {
-    shownTexts.append(title);
+    shownDialogTexts.append(title);
     if (!path.isEmpty())
         answer(path);
 }
@@ -26,7 +26,7 @@ void FakeDialogs::saveFile(const QString &title, const QString & /*filter*/,
                            const QString & /*fileCategory*/, const QString & /*proposal*/,
                            const PathCallback &answer)
 {
-    shownTexts.append(title);
+    shownDialogTexts.append(title);
     if (!path.isEmpty())
         answer(path);
 }
@@ -34,34 +34,34 @@ void FakeDialogs::saveFile(const QString &title, const QString & /*filter*/,
 void FakeDialogs::chooseFolder(const QString &title, const QString & /*fileCategory*/,
                                const PathCallback &answer)
 {
-    shownTexts.append(title);
+    shownDialogTexts.append(title);
     if (!path.isEmpty())
         answer(path);
 }
 
 void FakeDialogs::askToSave(const QString &planName, const std::function<void(SaveAnswer)> &answer)
 {
-    shownTexts.append(planName);
+    shownDialogTexts.append(planName);
     answer(savePromptAnswer);
 }
 
 void FakeDialogs::ask(const QString &text, const QString & /*detail*/, const QString & /*yes*/,
                       const QString & /*no*/, const std::function<void(bool)> &answer)
 {
-    shownTexts.append(text);
+    shownDialogTexts.append(text);
     answer(shouldAcceptQuestions);
 }
 
 void FakeDialogs::confirm(const QString &text, const QString &detail, const QString &acceptText,
                           const QString &rejectText, const std::function<void(bool)> &callback)
 {
-    confirmations.append(text);
+    confirmationQuestions.append(text);
     ask(text, detail, acceptText, rejectText, callback);
 }
 
 void FakeDialogs::showText(const QString &text, const QString &detail)
 {
-    shownTexts.append(text + u": "_s + detail);
+    shownDialogTexts.append(text + u": "_s + detail);
 }
 
 void FakeDialogs::showHelp(const QString &title, const QString &text,
@@ -70,7 +70,7 @@ void FakeDialogs::showHelp(const QString &title, const QString &text,
     QStringList lines{title + u": "_s + text};
     for (const FieldHelp &field : fields)
         lines.append(field.label + u": "_s + field.text);
-    shownTexts.append(lines.join(u'\n'));
+    shownDialogTexts.append(lines.join(u'\n'));
 }
 
 TemporarySettings::TemporarySettings()

@@ -38,8 +38,9 @@ public:
     QString path; ///< The answer to file and folder dialogs. An empty path cancels the dialog.
     SaveAnswer savePromptAnswer = SaveAnswer::KeepEditing;
     bool shouldAcceptQuestions = true;
-    QStringList shownTexts;    ///< The titles or texts of all dialogs that were requested.
-    QStringList confirmations; ///< The texts of the questions that were asked with confirm().
+    QStringList shownDialogTexts; ///< The titles or texts of all dialogs that were requested.
+    QStringList
+        confirmationQuestions; ///< The texts of the questions that were asked with confirm().
 };
 
 /// Redirects the program's settings and data to a temporary folder. Create this object before any

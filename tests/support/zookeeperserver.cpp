@@ -71,7 +71,7 @@ bool ZooKeeperServer::start(const Member &member)
                                           m_process.path(u"data"_s).toUtf8() +
                                           "\nclientPortAddress=" + host().toUtf8() +
                                           "\nclientPort=" + QByteArray::number(member.port) + '\n' +
-                                          member.serverLines);
+                                          member.ensembleConfigLines);
     return m_process.start(u"java"_s,
                            {u"-Xmx96m"_s, u"-XX:+UseSerialGC"_s, u"-XX:TieredStopAtLevel=1"_s,
                             u"-cp"_s, u"/usr/share/java/zookeeper.jar"_s,

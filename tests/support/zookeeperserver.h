@@ -16,8 +16,9 @@ public:
     struct Member {
         int id = 1;
         int port = 0;
-        QByteArray serverLines; ///< A "server.N=..." line for each member; empty for standalone.
-        int readinessPort = 0;  ///< The port on 127.0.0.1 that start() waits for; 0 means `port`.
+        QByteArray
+            ensembleConfigLines; ///< A "server.N=..." line for each member; empty for standalone.
+        int readinessPort = 0;   ///< The port on 127.0.0.1 that start() waits for; 0 means `port`.
     };
 
     /// Starts the server and returns whether it accepts connections.

@@ -55,7 +55,7 @@ private slots:
         QVERIFY(box->isVisible());
         QVERIFY(box->isChecked());
         QTest::keyClick(box, Qt::Key_Space);
-        QVERIFY(!driver.session().plan().eventProcessor.persistence);
+        QVERIFY(!driver.session().plan().eventProcessor.persistsState);
     }
 
     void secure_vault_checkbox_changes_the_plan()

@@ -87,7 +87,7 @@ struct ConnectionPanelFixture {
 
     void goToPage(const QString &step)
     {
-        driver.session().markVisited(step);
+        driver.session().markStepVisited(step);
         driver.wizard().goToStep(step);
         QApplication::processEvents();
     }
@@ -286,7 +286,7 @@ private slots:
         QCOMPARE(fixture.driver.find<QPushButton>(createButtonName)->text(),
                  u"&Create 3 databases..."_s);
         fixture.driver.click(createButtonName);
-        QCOMPARE(fixture.driver.dialogs().shownTexts,
+        QCOMPARE(fixture.driver.dialogs().shownDialogTexts,
                  QStringList{u"Create 3 databases on 192.0.2.53?"_s});
         QCOMPARE(fixture.buttonText(), u"Test again"_s);
         fixture.driver.dialogs().shouldAcceptQuestions = true;
@@ -338,7 +338,7 @@ private slots:
         ConnectionPanelFixture fixture(
             u"event-store"_s,
             {fakeZooKeeperTest(u"zk1"_s, {{u"Session"_s, Failed, u"No session"_s}})});
-        fixture.driver.session().markVisited(u"review"_s);
+        fixture.driver.session().markStepVisited(u"review"_s);
         const QWidget *issuesButton =
             fixture.driver.wizard().findChild<SidePanel *>()->issuesButton();
         QCOMPARE(fixture.sidePanelStepSummary(u"event-store"_s), u"Not tested"_s);

@@ -75,7 +75,7 @@ private slots:
     {
         ConnectionTestsFixture fixture;
         QCOMPARE(fixture.counts().targetCount, 3);
-        QCOMPARE(fixture.counts().notPassedCount, 3);
+        QCOMPARE(fixture.counts().untestedOrFailedCount, 3);
         QCOMPARE(fixture.counts().failedCount, 0);
         QVERIFY(!fixture.counts().lastTestEndedAt.isValid());
         QVERIFY(fixture.tests().reports().isEmpty());
@@ -90,7 +90,7 @@ private slots:
         QCOMPARE(reports[0].title, u"Server"_s);
         QCOMPARE(reports[1].title, u"Sign-in"_s);
         QCOMPARE(reports[3].target, u"zk2:2181"_s);
-        QCOMPARE(fixture.counts().notPassedCount, 0);
+        QCOMPARE(fixture.counts().untestedOrFailedCount, 0);
         QVERIFY(fixture.counts().lastTestEndedAt.isValid());
     }
 
@@ -114,8 +114,8 @@ private slots:
     {
         ConnectionTestsFixture fixture;
         fixture.runTests({u"zookeeper"_s});
-        QCOMPARE(fixture.counts({u"zookeeper"_s}).notPassedCount, 0);
-        QCOMPARE(fixture.counts({u"databases"_s}).notPassedCount, 1);
+        QCOMPARE(fixture.counts({u"zookeeper"_s}).untestedOrFailedCount, 0);
+        QCOMPARE(fixture.counts({u"databases"_s}).untestedOrFailedCount, 1);
     }
 
     void failure_and_warning_counts_follow_the_test_results_data()
@@ -135,9 +135,9 @@ private slots:
         fixture.signInStatus = status;
         fixture.installFakeConnectionTests();
         fixture.runTests({u"databases"_s});
-        QTEST(fixture.counts({u"databases"_s}).notPassedCount, "notProved");
+        QTEST(fixture.counts({u"databases"_s}).untestedOrFailedCount, "notProved");
         QTEST(fixture.counts({u"databases"_s}).failedCount, "failed");
-        QTEST(fixture.counts({u"databases"_s}).warnedCount, "warned");
+        QTEST(fixture.counts({u"databases"_s}).passedWithWarningsCount, "warned");
     }
 
     void changing_an_input_makes_its_test_stale_data()
@@ -178,7 +178,7 @@ private slots:
         QTEST(fixture.counts({u"zookeeper"_s}).isStale, "zookeeper");
         const int expectedNotPassedCount = (fixture.counts({u"databases"_s}).isStale ? 1 : 0) +
                                            (fixture.counts({u"zookeeper"_s}).isStale ? 2 : 0);
-        QCOMPARE(fixture.counts().notPassedCount, expectedNotPassedCount);
+        QCOMPARE(fixture.counts().untestedOrFailedCount, expectedNotPassedCount);
     }
 
     void undo_makes_a_stale_test_valid_again()
@@ -191,7 +191,7 @@ private slots:
         QCOMPARE(fixture.tests().tests({u"databases"_s}).first().reports.size(), 2);
         fixture.session.undoStack().undo();
         QVERIFY(!fixture.counts().isStale);
-        QCOMPARE(fixture.counts().notPassedCount, 0);
+        QCOMPARE(fixture.counts().untestedOrFailedCount, 0);
     }
 
     void host_name_lookup_counts_as_not_passed_only_if_it_failed()
@@ -203,9 +203,9 @@ private slots:
                 fakeConnectionTest(u"hosts"_s, u"b"_s, u"nodes/1/ip"_s,
                                    {{u"Name"_s, ProbeStatus::Failed}})};
         });
-        QCOMPARE(fixture.counts().notPassedCount, 0);
+        QCOMPARE(fixture.counts().untestedOrFailedCount, 0);
         fixture.runTests();
-        QCOMPARE(fixture.counts().notPassedCount, 1);
+        QCOMPARE(fixture.counts().untestedOrFailedCount, 1);
     }
 
     void connection_tests_are_rebuilt_for_every_run()
@@ -231,7 +231,7 @@ private slots:
             editedPlan.eventStore.zookeeperQuorum.clear();
         });
         QTRY_COMPARE(fixture.counts().targetCount, 1);
-        QCOMPARE(fixture.counts().notPassedCount, 0);
+        QCOMPARE(fixture.counts().untestedOrFailedCount, 0);
     }
 
     void starting_another_plan_clears_the_results()
@@ -240,7 +240,7 @@ private slots:
         fixture.runTests();
         fixture.session.start(fixture.session.plan());
         QVERIFY(!fixture.counts().lastTestEndedAt.isValid());
-        QCOMPARE(fixture.counts().notPassedCount, 3);
+        QCOMPARE(fixture.counts().untestedOrFailedCount, 3);
     }
 
     void connection_test_does_not_start_without_its_password()
@@ -249,9 +249,9 @@ private slots:
         fixture.session.setSecrets({});
         QCOMPARE(fixture.tests().missingPasswordNames(), QStringList{u"mysql.password"_s});
         fixture.runTests();
-        QCOMPARE(fixture.counts({u"databases"_s}).notPassedCount, 1);
+        QCOMPARE(fixture.counts({u"databases"_s}).untestedOrFailedCount, 1);
         QVERIFY(!fixture.counts({u"databases"_s}).lastTestEndedAt.isValid());
-        QCOMPARE(fixture.counts({u"zookeeper"_s}).notPassedCount, 0);
+        QCOMPARE(fixture.counts({u"zookeeper"_s}).untestedOrFailedCount, 0);
     }
 
     void stopping_a_test_keeps_the_results_received_so_far()

@@ -228,7 +228,7 @@ void TestDatabasesPage::cancelled_jar_dialog_changes_nothing()
 {
     const PageFixture fixture;
     fixture.click("mysqlDriverJarButton");
-    QCOMPARE(fixture.dialogs.shownTexts.size(), 1);
+    QCOMPARE(fixture.dialogs.shownDialogTexts.size(), 1);
     QVERIFY(!fixture.session.isModified());
 }
 

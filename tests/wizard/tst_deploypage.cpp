@@ -160,7 +160,7 @@ private slots:
             QTRY_VERIFY_WITH_TIMEOUT(!fixture.page()->blocksNavigation(),
                                      test::kBackgroundWorkTimeoutMs);
         };
-        const QStringList &confirmationPrompts = fixture.driver.dialogs().confirmations;
+        const QStringList &confirmationPrompts = fixture.driver.dialogs().confirmationQuestions;
 
         fixture.driver.session().start(plan, true);
         createBundles(u"first"_s);
@@ -192,7 +192,7 @@ private slots:
         fixture.enterPasswords();
         QTRY_VERIFY(fixture.page()->isComplete());
         fixture.page()->validatePage();
-        QCOMPARE(fixture.driver.dialogs().confirmations.size(), 1);
+        QCOMPARE(fixture.driver.dialogs().confirmationQuestions.size(), 1);
         QTRY_COMPARE_WITH_TIMEOUT(fixture.headline(), u"7 bundles created"_s,
                                   test::kBackgroundWorkTimeoutMs);
         QVERIFY(QFileInfo::exists(fixture.path(u"receiver1.zip~"_s)));

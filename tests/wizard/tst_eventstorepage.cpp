@@ -234,8 +234,8 @@ void TestEventStorePage::missing_host_names_exclude_ip_addresses()
     plan.eventStore.zookeeperQuorum = {u"10.0.0.1"_s, u"zk1"_s};
     plan.eventStore.hbaseMaster = u"zk1:60000"_s;
     plan.eventStore.hdfs = u"hdfs://name:9000"_s;
-    QCOMPARE(unlistedHadoopHostNames(plan, false), QStringList({u"zk1"_s}));
-    QCOMPARE(unlistedHadoopHostNames(plan, true), QStringList({u"zk1"_s, u"name"_s}));
+    QCOMPARE(namesMissingFromHostsTable(plan, false), QStringList({u"zk1"_s}));
+    QCOMPARE(namesMissingFromHostsTable(plan, true), QStringList({u"zk1"_s, u"name"_s}));
 }
 
 void TestEventStorePage::paste_adds_and_updates_hosts()

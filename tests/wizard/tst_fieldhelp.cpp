@@ -23,14 +23,14 @@ struct WizardWithAllPagesVisited : test::WizardDriver {
         : test::WizardDriver(samplePlan(Pattern::FullyDistributed, u"wso2das-3.0.0"_s))
     {
         for (const QString &id : wizard().stepIds())
-            session().markVisited(id);
+            session().markStepVisited(id);
     }
 
     QString pressF1AndReadHelp()
     {
-        dialogs().shownTexts.clear();
+        dialogs().shownDialogTexts.clear();
         QTest::keyClick(&wizard(), Qt::Key_F1);
-        return dialogs().shownTexts.value(0);
+        return dialogs().shownDialogTexts.value(0);
     }
 };
 

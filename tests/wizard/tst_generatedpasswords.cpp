@@ -41,7 +41,7 @@ struct SecurityTabFixture {
     Result<> savePasswordsAndWait()
     {
         std::optional<Result<>> result;
-        passwords().saveThenCall([&result](const Result<> &saved) { result = saved; });
+        passwords().saveAsync([&result](const Result<> &saved) { result = saved; });
         return QTest::qWaitFor([&result] { return result.has_value(); }) ? *result
                                                                          : fail(u"no reply"_s);
     }

@@ -31,7 +31,7 @@ private slots:
 
         driver.dialogs().shouldAcceptQuestions = false;
         driver.click(u"downloadJarsButton"_s);
-        QTRY_VERIFY(driver.dialogs().shownTexts.join(u' ').contains("Downloads folder"_L1));
+        QTRY_VERIFY(driver.dialogs().shownDialogTexts.join(u' ').contains("Downloads folder"_L1));
         const QString jar = QDir::home().filePath(u"Downloads/postgresql-42.2.29.jar"_s);
         const auto zip = createZipInMemory(
             {{u"META-INF/MANIFEST.MF"_s, "Manifest-Version: 1.0\n"}, {u"org/A.class"_s, "x"}});

@@ -42,7 +42,7 @@ struct AllPagesDriver : test::WizardDriver {
     AllPagesDriver() : test::WizardDriver(planWithTwoDatabaseServers())
     {
         for (const QString &id : wizard().stepIds())
-            session().markVisited(id);
+            session().markStepVisited(id);
         wizard().resize(1400, 1000);
     }
 

@@ -74,7 +74,7 @@ private slots:
                  u"orders.jks"_s);
         const QString password =
             readSecretsFileOfPlan(session.filePath()).value().value(kKeystorePasswordName);
-        QVERIFY(hasJksPassword(readFile(fixture.path(u"orders.jks"_s)).value(), password));
+        QVERIFY(isJksPasswordCorrect(readFile(fixture.path(u"orders.jks"_s)).value(), password));
         QVERIFY(std::ranges::any_of(
             fixture.screen.page->findChildren<QLabel *>(), [](const QLabel *label) {
                 return label->isVisible() &&

@@ -45,7 +45,7 @@ public:
         wizard.resize(kDefaultWindowSize);
         wizard.show();
         for (const QString &id : wizard.stepIds()) {
-            session.markVisited(id);
+            session.markStepVisited(id);
             QVERIFY(wizard.goToStep(id));
             QTRY_VERIFY(wizard.page(id)->status().state != StepState::Running);
             QTest::qWait(0); // Let the layouts settle.
@@ -186,7 +186,7 @@ private slots:
         PageWalker pageWalker;
         WizardWindow window(pageWalker.session);
         window.wizard().show();
-        pageWalker.session.markVisited(u"nodes"_s);
+        pageWalker.session.markStepVisited(u"nodes"_s);
         QVERIFY(window.wizard().goToStep(u"nodes"_s));
         pageWalker.session.update(u"change"_s,
                                   [](ClusterPlan &plan) { plan.cluster.domain.clear(); });

@@ -142,7 +142,8 @@ private slots:
 
         fixture.driver.dialogs().shouldAcceptQuestions = false;
         fixture.driver.click(u"restoreButton"_s);
-        QCOMPARE(fixture.driver.dialogs().confirmations, QStringList{u"Restore 7 nodes?"_s});
+        QCOMPARE(fixture.driver.dialogs().confirmationQuestions,
+                 QStringList{u"Restore 7 nodes?"_s});
         QVERIFY(!fixture.page()->blocksNavigation());
 
         fixture.driver.dialogs().shouldAcceptQuestions = true;
@@ -289,7 +290,8 @@ private slots:
         fixture.initialSnapshot = test::snapshotTree(fixture.homesFolder());
         fixture.driver.dialogs().shouldAcceptQuestions = false;
         QVERIFY(!fixture.page()->validatePage());
-        QVERIFY(fixture.driver.dialogs().confirmations.value(0).contains(u"1 server is running"_s));
+        QVERIFY(fixture.driver.dialogs().confirmationQuestions.value(0).contains(
+            u"1 server is running"_s));
         QVERIFY(!fixture.page()->blocksNavigation());
         QCOMPARE(fixture.firstChangeSinceSnapshot(), QString());
         fixture.driver.dialogs().shouldAcceptQuestions = true;
@@ -358,7 +360,8 @@ private slots:
         QVERIFY(!fixture.page()->isComplete());
         fixture.driver.saveScreenshot(u"write-homes-interrupted"_s);
         fixture.driver.click(u"writeRemedyButton"_s);
-        QCOMPARE(fixture.driver.dialogs().confirmations, QStringList{u"Restore 7 nodes?"_s});
+        QCOMPARE(fixture.driver.dialogs().confirmationQuestions,
+                 QStringList{u"Restore 7 nodes?"_s});
         QTRY_COMPARE_WITH_TIMEOUT(fixture.headline(), u"7 nodes will be changed"_s,
                                   test::kBackgroundWorkTimeoutMs);
         QCOMPARE(fixture.firstChangeSinceSnapshot(), QString());
@@ -376,13 +379,13 @@ private slots:
         recordFoldersBeingDeployed(homes);
         LocalUndo restore;
         restore.offerRestoreAfterInterruption(fixture.driver.dialogs());
-        QVERIFY(fixture.driver.dialogs().confirmations.value(0).contains(u"7 nodes"_s));
+        QVERIFY(fixture.driver.dialogs().confirmationQuestions.value(0).contains(u"7 nodes"_s));
         QTRY_VERIFY(!restore.isRunning());
         QTRY_COMPARE_WITH_TIMEOUT(fixture.firstChangeSinceSnapshot(), QString(),
                                   test::kBackgroundWorkTimeoutMs);
-        fixture.driver.dialogs().shownTexts.clear();
+        fixture.driver.dialogs().shownDialogTexts.clear();
         restore.offerRestoreAfterInterruption(fixture.driver.dialogs());
-        QVERIFY(fixture.driver.dialogs().shownTexts.isEmpty());
+        QVERIFY(fixture.driver.dialogs().shownDialogTexts.isEmpty());
     }
 
     void deployment_in_progress_is_recorded_in_the_settings()

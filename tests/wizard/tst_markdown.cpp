@@ -75,11 +75,11 @@ private slots:
         QFETCH(const int, field);
         const PlanTextField &planField = test::planTextFields()[field];
         const QTemporaryDir folder;
-        const QStringList linesForHarmlessValue =
-            renderDocuments(test::samplePlanWithValue(planField, kHarmlessValue, folder.path()));
+        const QStringList linesForHarmlessValue = renderDocuments(
+            test::samplePlanWithFieldValue(planField, kHarmlessValue, folder.path()));
         for (const HostileValue &value : test::hostileValues()) {
             const ClusterPlan planWithHostileValue =
-                test::samplePlanWithValue(planField, value.value, folder.path());
+                test::samplePlanWithFieldValue(planField, value.value, folder.path());
             const QStringList actualLines = renderDocuments(planWithHostileValue);
             const bool isJarPath = QByteArrayView(planField.where).endsWith("Jar") ||
                                    QByteArrayView(planField.where).endsWith("Jars");
@@ -104,8 +104,8 @@ private slots:
             if (text.trimmed() != text || !text.isValidUtf16() ||
                 std::ranges::any_of(text, [](QChar c) { return !c.isPrint(); }))
                 continue;
-            const QString row =
-                u"| a |\n| --- |\n| %1 |\n\nb %2\n"_s.arg(markdownText(text), markdownCode(text));
+            const QString row = u"| a |\n| --- |\n| %1 |\n\nb %2\n"_s.arg(escapedMarkdown(text),
+                                                                          markdownInlineCode(text));
             QCOMPARE(renderedLines(row).filter(QRegularExpression(u"."_s)).join(u'\n'),
                      u"a\n%1\nb %1"_s.arg(text));
             ++checkedCount;

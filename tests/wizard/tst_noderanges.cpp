@@ -204,7 +204,7 @@ void TestNodeRanges::analyzers_on_different_hosts_get_the_same_installation_path
     nodeOnSameHost.id = u"analyzer2"_s;
     nodeOnSameHost.roles = Role::Analyzer;
     nodeOnSameHost.ip = firstAnalyzer.ip;
-    fillNamesFromTemplate(plan, firstAnalyzer, nodeOnSameHost);
+    deriveNamesFromTemplateNode(plan, firstAnalyzer, nodeOnSameHost);
     QCOMPARE(nodeOnSameHost.home, u"/home/analyzer2/das"_s);
 }
 

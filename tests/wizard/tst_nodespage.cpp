@@ -55,7 +55,7 @@ private:
     void showNodesPage(const ClusterPlan &plan)
     {
         m_driver = std::make_unique<test::WizardDriver>(plan);
-        m_driver->session().markVisited(u"nodes"_s);
+        m_driver->session().markStepVisited(u"nodes"_s);
         m_driver->wizard().goToStep(u"nodes"_s);
         table().setFocus();
     }

@@ -293,7 +293,7 @@ void TestPackChoice::traces_of_an_earlier_server_run_are_reported()
 
     // The warning about the product pack also appears in the window's list of all issues.
     // Activating it there opens the Product page.
-    driver.session().markVisited(u"nodes"_s);
+    driver.session().markStepVisited(u"nodes"_s);
     QVERIFY(driver.wizard().goToStep(u"nodes"_s));
     driver.click(u"allFindingsButton"_s);
     auto *list = driver.find<IssuesView>(u"allFindingsList"_s);

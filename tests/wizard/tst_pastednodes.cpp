@@ -97,10 +97,11 @@ void TestPastedNodes::column_meanings_are_detected_data()
 void TestPastedNodes::column_meanings_are_detected()
 {
     QFETCH(const QString, text);
-    QStringList targets;
-    for (const PasteTarget &target : detectPastedColumns(m_plan, parseClipboardCells(text)).targets)
-        targets.append(pasteTargetTitle(target));
-    QTEST(targets, "goals");
+    QStringList columnMappings;
+    for (const PastedColumnMapping &mapping :
+         detectPastedColumns(m_plan, parseClipboardCells(text)).columnMappings)
+        columnMappings.append(columnMappingTitle(mapping));
+    QTEST(columnMappings, "goals");
 }
 
 void TestPastedNodes::pasted_addresses_without_names_update_the_nodes_in_order()

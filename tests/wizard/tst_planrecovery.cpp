@@ -48,12 +48,12 @@ private slots:
         }
         PlanSession session;
         const PlanRecovery recovery(session, folder.path());
-        const std::optional<RecoveredPlan> abandonedPlan = recovery.findAbandonedPlan();
+        const std::optional<RecoveredPlan> abandonedPlan = recovery.findPlanLeftByCrash();
         QVERIFY(abandonedPlan.has_value());
         QCOMPARE(abandonedPlan->plan.cluster.domain, u"a"_s);
         QCOMPARE(abandonedPlan->filePath, u"/plans/orders.dasplan"_s);
         PlanRecovery::discard(*abandonedPlan);
-        QVERIFY(!recovery.findAbandonedPlan().has_value());
+        QVERIFY(!recovery.findPlanLeftByCrash().has_value());
     }
 
     void declining_to_discard_recovers_the_plan()
@@ -96,7 +96,7 @@ private slots:
         QVERIFY(writeFile(folder.filePath(u"recovery-1.json"_s), "{\"plan\":", kPrivateFileMode)
                     .has_value());
         PlanSession session;
-        QVERIFY(!PlanRecovery(session, folder.path()).findAbandonedPlan().has_value());
+        QVERIFY(!PlanRecovery(session, folder.path()).findPlanLeftByCrash().has_value());
     }
 
 private:

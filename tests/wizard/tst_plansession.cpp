@@ -364,12 +364,12 @@ private slots:
         const QTemporaryDir folder;
         const QString path = folder.filePath(u"a.dasplan"_s);
         PlanSession session;
-        session.markVisited(u"start"_s);
-        QVERIFY(session.isVisited(u"start"_s));
-        QVERIFY(!session.isVisited(u"cluster"_s));
+        session.markStepVisited(u"start"_s);
+        QVERIFY(session.isStepVisited(u"start"_s));
+        QVERIFY(!session.isStepVisited(u"cluster"_s));
         QVERIFY_OK(session.save(path));
         QVERIFY_OK(session.open(path));
-        QVERIFY(session.isVisited(u"cluster"_s));
+        QVERIFY(session.isStepVisited(u"cluster"_s));
     }
 
     void relative_path_is_resolved_against_the_plan_file()

@@ -215,7 +215,8 @@ private slots:
         driver.click(u"readClusterButton"_s);
         dropFolders(driver.find(u"homesList"_s)->parentWidget(), homePaths(m_plan));
         driver.click(u"readHomesButton"_s);
-        QTRY_COMPARE_WITH_TIMEOUT(driver.dialogs().shownTexts.size(), 1, kBackgroundWorkTimeoutMs);
+        QTRY_COMPARE_WITH_TIMEOUT(driver.dialogs().shownDialogTexts.size(), 1,
+                                  kBackgroundWorkTimeoutMs);
         QCOMPARE(driver.session().plan(), planBefore);
         QVERIFY(!driver.find(u"reading"_s)->isVisible());
     }

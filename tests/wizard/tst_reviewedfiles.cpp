@@ -124,7 +124,7 @@ public:
             if (usesSnapshots)
                 runShell(u"sh snapshot.sh homes/%1 >%1.snapshot"_s.arg(node.id));
         }
-        const auto openedInstallations = openHomes(paths);
+        const auto openedInstallations = openInstallations(paths);
         QVERIFY(openedInstallations);
         const ImportedCluster cluster = importHomes(*openedInstallations).value();
         ClusterPlan importedPlan = cluster.plan;

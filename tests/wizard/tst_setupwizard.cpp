@@ -142,7 +142,7 @@ private slots:
         driver.next();
         QCOMPARE(driver.step(), u"review"_s);
         QCOMPARE(nextButton->text(), u"&Next"_s);
-        QVERIFY(driver.session().isVisited(u"event-store"_s));
+        QVERIFY(driver.session().isStepVisited(u"event-store"_s));
     }
 
     void next_visits_every_page_in_order()
@@ -426,7 +426,7 @@ private slots:
         driver.wizard().close();
         QApplication::processEvents();
         QCOMPARE(driver.wizard().isVisible(), !closes);
-        QCOMPARE(!driver.dialogs().shownTexts.isEmpty(), isModified);
+        QCOMPARE(!driver.dialogs().shownDialogTexts.isEmpty(), isModified);
         QCOMPARE(QFile::exists(path), isSaved);
         QCOMPARE(driver.step(), u"a"_s);
     }
@@ -439,14 +439,14 @@ private slots:
         driver.wizard().files().save();
         driver.fill(u"aEdit"_s, u"typed"_s);
         driver.wizard().files().save();
-        QCOMPARE(driver.dialogs().shownTexts.filter(u"changed on disk"_s), QStringList());
+        QCOMPARE(driver.dialogs().shownDialogTexts.filter(u"changed on disk"_s), QStringList());
 
         const QByteArray externallyEditedContent = *readFile(path) + "\n";
         QVERIFY_OK(writeFile(path, externallyEditedContent, kPublicFileMode));
         driver.fill(u"aEdit"_s, u"more"_s);
         driver.dialogs().shouldAcceptQuestions = false;
         driver.wizard().files().save();
-        QCOMPARE(driver.dialogs().shownTexts.filter(u"a has changed on disk"_s).size(), 1);
+        QCOMPARE(driver.dialogs().shownDialogTexts.filter(u"a has changed on disk"_s).size(), 1);
         QCOMPARE(*readFile(path), externallyEditedContent);
         QVERIFY(driver.wizard().isWindowModified());
 
@@ -479,8 +479,8 @@ private slots:
         const QString path = driver.files().path(u"broken.dasplan"_s);
         QVERIFY_OK(writeFile(path, "{", kPublicFileMode));
         driver.wizard().files().open(path);
-        QCOMPARE(driver.dialogs().shownTexts.size(), 1);
-        QVERIFY(driver.dialogs().shownTexts.first().contains(u"broken.dasplan"_s));
+        QCOMPARE(driver.dialogs().shownDialogTexts.size(), 1);
+        QVERIFY(driver.dialogs().shownDialogTexts.first().contains(u"broken.dasplan"_s));
         QCOMPARE(driver.session().plan(), validPlan());
     }
 

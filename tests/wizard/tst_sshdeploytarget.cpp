@@ -55,7 +55,7 @@ public:
         driver.fill(u"writeSvnPasswordEdit"_s, u"svn-pass"_s);
         QTRY_VERIFY2_WITH_TIMEOUT(page()->isComplete(), qPrintable(page()->reasonNotReady()),
                                   test::kBackgroundWorkTimeoutMs);
-        nodes.expectDeployment(sessionDeploymentInput(driver.session()));
+        nodes.prepareForDeployment(deploymentInputFromSession(driver.session()));
     }
     void waitUntilNodesAreReady()
     {
@@ -71,7 +71,7 @@ public:
         if (QTest::qWaitFor([this] { return !page()->blocksNavigation(); },
                             test::kBackgroundWorkTimeoutMs))
             page()->validatePage();
-        return driver.dialogs().confirmations.value(0);
+        return driver.dialogs().confirmationQuestions.value(0);
     }
     /// Presses Next, accepts all questions, and waits for the given headline.
     void deployAndExpectHeadline(const QString &expectedHeadline)
@@ -143,7 +143,7 @@ private slots:
         QCOMPARE(fixture.cellIconName(0, NodeProgressModel::ConfiguredColumn), u"todo"_s);
         fixture.driver.saveScreenshot(u"rollout-not-reviewed"_s);
         fixture.driver.click(u"writeAlternativeButton"_s);
-        QVERIFY(fixture.driver.dialogs().shownTexts.last().contains(
+        QVERIFY(fixture.driver.dialogs().shownDialogTexts.last().contains(
             u"indexer1: repository/conf/carbon.xml"_s));
         fixture.deployAndExpectHeadline(u"7 nodes have joined the cluster"_s);
     }
@@ -175,7 +175,7 @@ private slots:
         fixture.driver.click(u"writeRemedyButton"_s);
         QTRY_COMPARE_WITH_TIMEOUT(fixture.headline(), u"7 nodes restored"_s,
                                   test::kBackgroundWorkTimeoutMs);
-        QCOMPARE(fixture.driver.dialogs().shownTexts.size(), 1);
+        QCOMPARE(fixture.driver.dialogs().shownDialogTexts.size(), 1);
         QVERIFY(!fixture.page()->validatePage()); // After the undo, Next deploys again.
         QTRY_VERIFY_WITH_TIMEOUT(!fixture.page()->blocksNavigation(),
                                  test::kBackgroundWorkTimeoutMs);
@@ -185,8 +185,8 @@ private slots:
     {
         WizardWithFakeNodes fixture;
         fixture.enterPasswords();
-        fixture.nodes.setUnknownKey(fixture.nodeAddress(u"receiver1"_s), "SHA256:first");
-        fixture.nodes.setUnknownKey(fixture.nodeAddress(u"receiver2"_s), "SHA256:second");
+        fixture.nodes.setUnknownHostKey(fixture.nodeAddress(u"receiver1"_s), "SHA256:first");
+        fixture.nodes.setUnknownHostKey(fixture.nodeAddress(u"receiver2"_s), "SHA256:second");
         fixture.driver.click(u"writeRemedyButton"_s);
         QTRY_COMPARE_WITH_TIMEOUT(fixture.headline(), u"2 unknown host keys"_s,
                                   test::kBackgroundWorkTimeoutMs);
@@ -217,7 +217,7 @@ private slots:
         emit fixture.driver.find<QTableView>(u"sshDeployTable"_s)
             ->activated(fixture.cell(4, NodeProgressModel::TextColumn));
         // The details dialog suggests ssh-add as the fix.
-        QVERIFY(fixture.driver.dialogs().shownTexts.last().contains(u"ssh-add"_s));
+        QVERIFY(fixture.driver.dialogs().shownDialogTexts.last().contains(u"ssh-add"_s));
         fixture.driver.click(u"writeAlternativeButton"_s);
         QTRY_COMPARE_WITH_TIMEOUT(fixture.headline(), u"5 nodes are ready"_s,
                                   test::kBackgroundWorkTimeoutMs);
@@ -255,18 +255,19 @@ private slots:
     {
         WizardWithFakeNodes fixture;
         fixture.enterPasswords();
-        fixture.nodes.setFailure(fixture.nodeAddress(u"analyzer1"_s), u"check"_s,
-                                 "failed=port 7077 is taken");
-        fixture.nodes.setFailure(fixture.nodeAddress(u"analyzer2"_s), u"check"_s, "failed=no Java");
+        fixture.nodes.setCommandFailure(fixture.nodeAddress(u"analyzer1"_s), u"check"_s,
+                                        "failed=port 7077 is taken");
+        fixture.nodes.setCommandFailure(fixture.nodeAddress(u"analyzer2"_s), u"check"_s,
+                                        "failed=no Java");
         fixture.driver.click(u"writeRemedyButton"_s);
         QTRY_COMPARE_WITH_TIMEOUT(fixture.headline(), u"2 nodes have issues"_s,
                                   test::kBackgroundWorkTimeoutMs);
         fixture.driver.saveScreenshot(u"rollout-not-ready"_s);
         emit fixture.driver.find<QTableView>(u"sshDeployTable"_s)
             ->activated(fixture.cell(2, NodeProgressModel::NodeColumn));
-        QCOMPARE(fixture.driver.dialogs().shownTexts.size(), 1);
+        QCOMPARE(fixture.driver.dialogs().shownDialogTexts.size(), 1);
         fixture.page()->validatePage();
-        QCOMPARE(fixture.driver.dialogs().shownTexts.size(), 2);
+        QCOMPARE(fixture.driver.dialogs().shownDialogTexts.size(), 2);
         QTRY_COMPARE_WITH_TIMEOUT(fixture.headline(), u"7 nodes have joined the cluster"_s,
                                   test::kBackgroundWorkTimeoutMs);
     }
@@ -288,7 +289,8 @@ private slots:
         QTRY_VERIFY(fixture.driver.find(u"restoreButton"_s)->isEnabled());
         fixture.driver.saveScreenshot(u"backups-rolled-out"_s);
         fixture.driver.click(u"restoreButton"_s);
-        QCOMPARE(fixture.driver.dialogs().confirmations, QStringList{u"Restore 7 nodes?"_s});
+        QCOMPARE(fixture.driver.dialogs().confirmationQuestions,
+                 QStringList{u"Restore 7 nodes?"_s});
         QTRY_COMPARE_WITH_TIMEOUT(fixture.headline(), u"7 nodes restored"_s,
                                   test::kBackgroundWorkTimeoutMs);
         tabs->setCurrentIndex(1);
@@ -301,9 +303,10 @@ private slots:
         fixture.enterPasswords();
         fixture.waitUntilNodesAreReady();
         const QString analyzerAddress = fixture.nodeAddress(u"analyzer1"_s);
-        fixture.nodes.setFailure(analyzerAddress, u"start"_s,
-                                 "error=The server has ended\nlog=TID: [-1] [] [2026-01-01 "
-                                 "10:00:00,000] ERROR {a.B} -  Address already in use {a.B}");
+        fixture.nodes.setCommandFailure(
+            analyzerAddress, u"start"_s,
+            "error=The server has ended\nlog=TID: [-1] [] [2026-01-01 "
+            "10:00:00,000] ERROR {a.B} -  Address already in use {a.B}");
         fixture.page()->validatePage();
         QTRY_COMPARE_WITH_TIMEOUT(fixture.headline(), u"analyzer1: A port is in use"_s,
                                   test::kBackgroundWorkTimeoutMs);
@@ -318,7 +321,7 @@ private slots:
         fixture.driver.saveScreenshot(u"rollout-failed"_s);
         fixture.driver.wizard().resize(1024, 700);
         fixture.driver.saveScreenshot(u"rollout-failed-1024x700"_s);
-        fixture.nodes.setFailure(analyzerAddress, u"start"_s, {});
+        fixture.nodes.setCommandFailure(analyzerAddress, u"start"_s, {});
         fixture.page()->validatePage();
         QTRY_COMPARE_WITH_TIMEOUT(fixture.headline(), u"7 nodes have joined the cluster"_s,
                                   test::kBackgroundWorkTimeoutMs);
@@ -357,11 +360,12 @@ private slots:
     {
         WizardWithFakeNodes fixture;
         const QString plan = fixture.path(u"sample.dasplan"_s);
-        QStringList &shownTexts = fixture.driver.dialogs().shownTexts;
+        QStringList &shownDialogTexts = fixture.driver.dialogs().shownDialogTexts;
         InterruptionMarker runningDeploymentMarker;
         runningDeploymentMarker.begin(plan);
         fixture.driver.wizard().offerRecovery();
-        QCOMPARE(shownTexts, QStringList()); // A deployment that is still running is not reported.
+        QCOMPARE(shownDialogTexts,
+                 QStringList()); // A deployment that is still running is not reported.
         runningDeploymentMarker.end();
 
         // Simulate a program that was killed during a deployment, which leaves this setting behind.
@@ -369,11 +373,11 @@ private slots:
         fixture.driver.session().start({});
         fixture.driver.wizard().goToStep(u"start"_s);
         fixture.driver.wizard().offerRecovery();
-        QCOMPARE(shownTexts, QStringList{u"DAS Setup closed during a deployment"_s});
+        QCOMPARE(shownDialogTexts, QStringList{u"DAS Setup closed during a deployment"_s});
         QCOMPARE(fixture.driver.session().filePath(), plan);
         QCOMPARE(fixture.driver.step(), u"write"_s);
         fixture.driver.wizard().offerRecovery();
-        QCOMPARE(shownTexts.size(), 1);
+        QCOMPARE(shownDialogTexts.size(), 1);
 
         QSettings().setValue(u"rollout/underWay"_s, plan);
         const ClusterPlan unsavedPlan = fixture.driver.session().plan();
@@ -400,7 +404,8 @@ private slots:
                     .toString()
                     .startsWith(u"restarts, because its files have changed"_s));
         fixture.driver.saveScreenshot(u"rollout-told"_s);
-        fixture.nodes.setFailure(fixture.nodeAddress(u"indexer2"_s), u"restart"_s, "error=no line");
+        fixture.nodes.setCommandFailure(fixture.nodeAddress(u"indexer2"_s), u"restart"_s,
+                                        "error=no line");
         fixture.page()->validatePage();
         QTRY_COMPARE_WITH_TIMEOUT(fixture.headline(), u"indexer2: no line"_s,
                                   test::kBackgroundWorkTimeoutMs);
@@ -423,8 +428,8 @@ private slots:
     {
         WizardWithFakeNodes fixture;
         fixture.enterPasswords();
-        fixture.nodes.addStatus(fixture.nodeAddress(u"indexer1"_s),
-                                "lock=1 admin@elsewhere, today");
+        fixture.nodes.appendStatusOutput(fixture.nodeAddress(u"indexer1"_s),
+                                         "lock=1 admin@elsewhere, today");
         QCOMPARE(fixture.confirmationTextAfterNodeCheck(), u"Replace the unfinished deployment?"_s);
         QVERIFY(!fixture.page()->blocksNavigation());
         fixture.deployAndExpectHeadline(u"7 nodes have joined the cluster"_s);
@@ -454,7 +459,7 @@ private slots:
         WizardWithFakeNodes fixture;
         fixture.enterPasswords();
         fixture.nodes.simulateServersNeedingRestart(fixture.plan());
-        DeploymentInput deploymentInput = sessionDeploymentInput(fixture.driver.session());
+        DeploymentInput deploymentInput = deploymentInputFromSession(fixture.driver.session());
         deploymentInput.plan.nodes.first().snapshot = fixture.path(u"receiver1.snapshot"_s);
         QVERIFY_OK(writeFile(deploymentInput.plan.nodes.first().snapshot, "das-setup-snapshot 1\n",
                              kPrivateFileMode));

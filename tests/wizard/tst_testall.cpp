@@ -92,7 +92,7 @@ struct ReviewPageFixture {
         driver.session().setSecrets(
             {{kDatabasePasswordName, u"s3cret"_s}, {kSvnPasswordName, u"s3cret"_s}});
         for (const QString &step : driver.wizard().stepIds())
-            driver.session().markVisited(step);
+            driver.session().markStepVisited(step);
         driver.wizard().resize(1180, 800);
         driver.wizard().goToStep(u"review"_s);
         view = driver.find<DiagramView>(u"topologyView"_s);

@@ -49,7 +49,7 @@ ClusterPlan planWithNodeCount(int count)
 struct ReviewPageFixture {
     explicit ReviewPageFixture(const ClusterPlan &plan) : driver(plan)
     {
-        driver.session().markVisited(u"review"_s);
+        driver.session().markStepVisited(u"review"_s);
         driver.wizard().resize(1180, 800);
         driver.wizard().goToStep(u"review"_s);
         view = driver.find<DiagramView>(u"topologyView"_s);
@@ -297,9 +297,9 @@ private slots:
         fixture.driver.dialogs().path = fixture.driver.files().path(u"missing/drawing.svg"_s);
         fixture.exportAs(u"svg"_s);
         // Two dialogs must have been shown: the file chooser, and then the export's error message.
-        QTRY_COMPARE(fixture.driver.dialogs().shownTexts.size(), 2);
-        QVERIFY2(fixture.driver.dialogs().shownTexts.last().contains("drawing.svg"_L1),
-                 qPrintable(fixture.driver.dialogs().shownTexts.last()));
+        QTRY_COMPARE(fixture.driver.dialogs().shownDialogTexts.size(), 2);
+        QVERIFY2(fixture.driver.dialogs().shownDialogTexts.last().contains("drawing.svg"_L1),
+                 qPrintable(fixture.driver.dialogs().shownDialogTexts.last()));
         QVERIFY(fixture.labelText(u"topologyExportLabel"_s).isEmpty());
         QVERIFY(fixture.driver.find(u"topologyExportButton"_s)->isEnabled());
     }

@@ -91,7 +91,7 @@ private slots:
         QCOMPARE(fileNameEdit->text(), u"orders.dasplan"_s);
     }
 
-    void initTestCase() { applyDesktopLook(); }
+    void initTestCase() { applyStyleAndPalette(); }
 
     void labels_dialogs_and_tool_tips_show_markup_literally()
     {

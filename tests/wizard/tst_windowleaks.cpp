@@ -167,7 +167,7 @@ void TestWindowLeaks::initTestCase()
                   QDir(m_root.filePath(u"sample"_s)).entryList({u"*.zip"_s}).value(0);
     m_user = std::make_unique<SimulatedUser>(plan);
     for (const QString &step : m_user->driver().wizard().stepIds())
-        m_user->driver().session().markVisited(step);
+        m_user->driver().session().markStepVisited(step);
     goTo(u"databases"_s);
     m_user->fill(u"mysqlPasswordEdit"_s, kMySqlPassword);
     goTo(u"deployment-synchronizer"_s);
@@ -210,7 +210,8 @@ void TestWindowLeaks::no_page_leaks_a_password()
         tab->setCurrentIndex(0);
     }
     m_user->press(Qt::Key_F1);
-    QVERIFY(!containsTestPassword(m_user->driver().dialogs().shownTexts.join(u'\n').toUtf8()));
+    QVERIFY(
+        !containsTestPassword(m_user->driver().dialogs().shownDialogTexts.join(u'\n').toUtf8()));
 }
 
 /// Presses Ctrl+C in every view, triggers every Copy button and action, and checks the clipboard.
@@ -367,7 +368,8 @@ void TestWindowLeaks::saving_and_recovery_leak_no_password()
     m_user->driver().dialogs().path = m_root.filePath(u"saved.dasplan/x"_s);
     m_user->press(Qt::Key_S, Qt::ControlModifier | Qt::ShiftModifier);
     verifyWindowsShowNoPassword();
-    QVERIFY(!containsTestPassword(m_user->driver().dialogs().shownTexts.join(u'\n').toUtf8()));
+    QVERIFY(
+        !containsTestPassword(m_user->driver().dialogs().shownDialogTexts.join(u'\n').toUtf8()));
 }
 
 /// Returns the files that contain a password. Fails the test if one of them is in an unexpected
@@ -383,7 +385,7 @@ QStringList TestWindowLeaks::verifyNoFileLeaks() const
          {m_root.path(), m_user->path(u"."_s), m_user->driver().files().path(u"."_s)}) {
         for (const test::FileWithPassword &file :
              test::findFilesWithPassword(folder, kTestPasswordEncodings)) {
-            const bool isPrivate = (file.mode & 0077) == 0 || file.isInPrivateFolder;
+            const bool isPrivate = (file.mode & 0077) == 0 || file.isInOwnerOnlyFolder;
             if (!isPrivate || !filesAllowedToHoldPasswords.match(file.path).hasMatch())
                 QTest::qFail(qPrintable(file.path), __FILE__, __LINE__);
             filesWithPassword.append(file.path);

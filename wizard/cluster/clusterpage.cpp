@@ -100,7 +100,7 @@ QString ClusterPage::helpText() const
 bool ClusterPage::goToNextItem(bool forward)
 {
     const QList<DiagramBox> &cards = m_diagramView->cards();
-    const TopologyState state = observedTopologyState(plan(), m_cluster->diagnosis(), {});
+    const TopologyState state = topologyStateForDiagnosis(plan(), m_cluster->diagnosis(), {});
     qsizetype index = m_diagramView->indexOfCard(m_diagramView->selectedCard().id);
     for (qsizetype attempt = 0; attempt < cards.size(); ++attempt) {
         index =
@@ -224,7 +224,7 @@ void ClusterPage::showClusterSummary()
 void ClusterPage::updateDiagram()
 {
     const std::optional<TestEventState> &event = m_cluster->latestEventTest();
-    TopologyState state = observedTopologyState(
+    TopologyState state = topologyStateForDiagnosis(
         plan(), m_cluster->diagnosis(), event ? event->result.eventSteps : QList<TestEventStep>());
     const QStringList boxIds = nodeBoxIds(plan());
     const QHash<QString, ServerControlCommand> &commands = m_cluster->runningCommands();

@@ -185,9 +185,9 @@ void ClusterPanel::updateCopyPasswordButton()
 void ClusterPanel::copyEventPublisherSettings()
 {
     QStringList parts;
-    for (const RunbookStep &step : clientSteps(*m_session.profile(), m_session.plan()))
+    for (const RunbookStep &step : publisherSetupSteps(*m_session.profile(), m_session.plan()))
         parts += {step.title, step.note, step.text};
-    copyWithFeedback(parts.join(u"\n\n"_s), *m_copyPublisherSettingsButton);
+    copyToClipboardWithFeedback(parts.join(u"\n\n"_s), *m_copyPublisherSettingsButton);
 }
 
 } // namespace das

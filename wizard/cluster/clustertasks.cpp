@@ -51,7 +51,7 @@ std::shared_ptr<ClusterTask> ClusterTasks::start(const Function &function)
     auto task = std::make_shared<ClusterTask>(*this);
     m_tasks.removeIf([](const std::weak_ptr<ClusterTask> &other) { return other.expired(); });
     m_tasks.append(task);
-    DeploymentInput work = sessionDeploymentInput(m_session);
+    DeploymentInput work = deploymentInputFromSession(m_session);
     work.secrets.clear(); // Passwords are not needed, because no task writes files to the nodes.
     m_threadPool.start([function, task, work, options = createMonitorOptions(*task)] {
         function(*task, work, options);
@@ -93,7 +93,7 @@ MonitorOptions ClusterTasks::createMonitorOptions(ClusterTask &task)
     if (options.access.password.isEmpty())
         options.access.password = m_sshPassword;
     options.access.sudoPassword = m_sudoPassword;
-    options.settings.areOnThisComputer = areNodesLocal();
+    options.settings.areNodesInstalledLocally = areNodesLocal();
     options.isCancelled = [&task] { return task.isCancelled(); };
     options.signIn.trustHostKeys = [this, &task](const QList<HostKey> &keys) {
         return task.ask<bool>(

@@ -146,10 +146,10 @@ QString ConnectionPanel::statusText(const ConnectionTestCounts &counts) const
 
 void ConnectionPanel::announceTestResult(const ConnectionTestCounts &counts)
 {
-    const QString resultText = counts.failedCount > 0    ? tr("The test failed.")
-                               : counts.warnedCount > 0  ? tr("Passed with warnings.")
-                               : counts.stoppedCount > 0 ? tr("Some tests were skipped.")
-                                                         : tr("All tests passed.");
+    const QString resultText = counts.failedCount > 0               ? tr("The test failed.")
+                               : counts.passedWithWarningsCount > 0 ? tr("Passed with warnings.")
+                               : counts.stoppedCount > 0            ? tr("Some tests were skipped.")
+                                                                    : tr("All tests passed.");
     m_statusLabel->setAccessibleName(m_statusLabel->text() + u' ' + resultText);
     announce(*m_statusLabel, m_statusLabel->accessibleName());
 }
@@ -163,7 +163,7 @@ void ConnectionPanel::applyFix(const ConnectionResultRow &row)
         showNote(tr("Copied: %1").arg(row.recommendedServerSetting));
     } else if (row.fixId == kCreateTablesFixId) {
         emit createTablesRequested();
-    } else if (const Fix fix = planFixForDatabaseTest(row.fixId, row.target); fix.apply) {
+    } else if (const Fix fix = fixSuggestedByDatabaseTest(row.fixId, row.target); fix.apply) {
         // Move the focus away from the fix button, which is about to disappear.
         m_testButton->setFocus();
         m_session.update(fix.label, fix.apply);

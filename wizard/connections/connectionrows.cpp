@@ -74,7 +74,7 @@ void setFixButtonFromReport(ConnectionResultRow &row, const ProbeReport &report)
         row.target = report.target;
         row.fixButtonText = row.fixId == kCreateTablesFixId
                                 ? Text::tr("Create tables...")
-                                : planFixForDatabaseTest(row.fixId, row.target).label;
+                                : fixSuggestedByDatabaseTest(row.fixId, row.target).label;
     }
 }
 

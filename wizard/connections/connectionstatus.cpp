@@ -28,7 +28,7 @@ QString serviceTitlesForPasswords(const ClusterPlan &plan, const QStringList &pa
 
 StepStatus statusWithPendingTests(const StepStatus &pageStatus, const ConnectionTestCounts &counts)
 {
-    if (pageStatus.state != StepState::Complete || counts.notPassedCount == 0)
+    if (pageStatus.state != StepState::Complete || counts.untestedOrFailedCount == 0)
         return pageStatus;
     if (counts.runningCount > 0)
         return {.summary = Text::tr("Testing"), .state = StepState::Running};

@@ -33,11 +33,11 @@ void addTestToCounts(ConnectionTestCounts &counts, const ConnectionTest &test, b
     // Count the servers that still need a successful test with their current settings. Host name
     // lookups (the "hosts" test) are an exception: they count only if they have failed.
     if (test.task.probe == "hosts"_L1 ? hasFailed : isStale || !test.hasPassed())
-        ++counts.notPassedCount;
+        ++counts.untestedOrFailedCount;
     if (hasFailed)
         ++counts.failedCount;
     else if (!isStale && worstReportStatus == ProbeStatus::Warned && test.hasPassed())
-        ++counts.warnedCount;
+        ++counts.passedWithWarningsCount;
 }
 
 } // namespace
@@ -196,7 +196,7 @@ void ConnectionTests::reportIssuesToSession()
     for (const ProbeReport &report : reports()) {
         if (report.status != ProbeStatus::Failed && report.status != ProbeStatus::Warned)
             continue;
-        const Fix suggestedPlanFix = planFixForDatabaseTest(
+        const Fix suggestedPlanFix = fixSuggestedByDatabaseTest(
             report.facts.value(kSuggestedFixJsonKey).toString(), report.target);
         issues.append(
             {.id = u"test."_s + report.probe,
@@ -205,7 +205,7 @@ void ConnectionTests::reportIssuesToSession()
              .message = report.summary,
              .fix = suggestedPlanFix.apply ? suggestedPlanFix : Fix{report.hint}});
     }
-    m_session.setTestIssues(issues);
+    m_session.setConnectionTestIssues(issues);
 }
 
 void ConnectionTests::invalidateTestCache()

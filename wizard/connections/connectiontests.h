@@ -42,11 +42,11 @@ struct ConnectionTestCounts {
     int targetCount = 0;
     /// The number of servers that have not passed a test with their current settings. Host name
     /// lookups are included only if they failed.
-    int notPassedCount = 0;
+    int untestedOrFailedCount = 0;
     /// The number of servers whose test has failed with the current settings.
     int failedCount = 0;
     /// The number of servers whose test passed with warnings.
-    int warnedCount = 0;
+    int passedWithWarningsCount = 0;
     int runningCount = 0;
     int stoppedCount = 0;
     /// Whether the settings of any server have changed since that server was tested.

@@ -194,7 +194,7 @@ DatabaseRow DatabaseModel::rowForSharedDatabase(const SharedDatabase &sharedData
     // Look up whether the connection test found this database. A database with a custom JDBC URL is
     // tested through an extra connection, so use a copy of the plan that has these extra
     // connections.
-    const ClusterPlan planWithUrlConnections = withConnectionsForUrls(plan);
+    const ClusterPlan planWithUrlConnections = withConnectionsAddedFromJdbcUrls(plan);
     const Database &testedDatabase = planWithUrlConnections.databases.*sharedDatabase.member;
     row.state =
         databaseExistenceState(ConnectionTests::of(m_session).tests({kDatabaseProbeName}),

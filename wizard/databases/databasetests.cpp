@@ -129,7 +129,7 @@ QList<ConnectionResultRow> databaseTestResultRows(const QList<ConnectionTest> &t
 {
     if (tests.size() == 1)
         return resultRowPerTestStep({withoutHiddenTestSteps(tests.first())});
-    const ClusterPlan planWithUrlConnections = withConnectionsForUrls(plan);
+    const ClusterPlan planWithUrlConnections = withConnectionsAddedFromJdbcUrls(plan);
     QList<ConnectionResultRow> rows;
     for (const ConnectionTest &test : tests) {
         const QString name = test.task.where.section(u'/', 1, 1);

@@ -122,7 +122,7 @@ void ServerRows::addTypeAndDriverRow()
     m_driverLabel = new ElidedLabel(1, ElidedLabel::TextColour::Secondary);
     m_driverLabel->setObjectName(u"databaseDriverLabel"_s);
     row->addField({}, m_driverLabel, connectionPlanKey("driverJar"_L1));
-    row->showIssuesAtField(connectionPlanKey("driverClass"_L1), m_driverLabel);
+    row->bindSettingIssuesToField(connectionPlanKey("driverClass"_L1), m_driverLabel);
     QPushButton *chooseDriverButton =
         row->addButtonAtEnd(tr("Choose &driver..."), u"mysqlDriverJarButton"_s);
     chooseDriverButton->setToolTip(
@@ -184,7 +184,7 @@ void ServerRows::addUrlRow()
              [this](ClusterPlan &plan) {
                  clearRedundantCustomUrl(connectionNamed(plan, m_connectionName));
              }});
-    m_urlRow->showIssuesAtField(connectionPlanKey("urlOptions"_L1), url);
+    m_urlRow->bindSettingIssuesToField(connectionPlanKey("urlOptions"_L1), url);
     QPushButton *useHostAndPortButton =
         m_urlRow->addButtonAtEnd(tr("Use host and po&rt"), u"leaveUrlButton"_s);
     connect(useHostAndPortButton, &QPushButton::clicked, this,

@@ -35,28 +35,28 @@ QString editedFilesStatusIcon(const BackupRow &home)
                                                     : u"warning"_s;
 }
 
-QString restoredPathsText(const QList<RestoredFile> &files)
+QString restoredPathsText(const QList<FileToRestore> &files)
 {
     QStringList paths;
-    for (const RestoredFile &file : files)
+    for (const FileToRestore &file : files)
         paths.append(file.file.path);
     return paths.join(u'\n');
 }
 
 } // namespace
 
-QString abbreviatedFileListText(const QList<RestoredFile> &files)
+QString abbreviatedFileListText(const QList<FileToRestore> &files)
 {
     QStringList names;
-    for (const RestoredFile &file : files)
+    for (const FileToRestore &file : files)
         names.append(QFileInfo(file.file.path).fileName());
     return joinNamesUpTo(names, 3);
 }
 
-QList<RestoredFile> editedFiles(const BackupRow &home)
+QList<FileToRestore> editedFiles(const BackupRow &home)
 {
-    QList<RestoredFile> files = home.files;
-    files.removeIf([](const RestoredFile &file) { return !file.isEdited; });
+    QList<FileToRestore> files = home.files;
+    files.removeIf([](const FileToRestore &file) { return !file.isEdited; });
     return files;
 }
 

@@ -10,7 +10,7 @@ struct BackupRow {
     QString node = {};
     QString home = {};
     /// The files that an undo would restore. Empty if the node was deployed over SSH.
-    QList<RestoredFile> files = {};
+    QList<FileToRestore> files = {};
     /// The time of the earliest edit to `files` after the deployment, as text. Empty if no file was
     /// edited.
     QString firstManualEditTimeText = {};
@@ -20,9 +20,9 @@ struct BackupRow {
 };
 
 /// Returns a short list of file names, such as "axis2.xml, carbon.xml and 7 more".
-QString abbreviatedFileListText(const QList<RestoredFile> &files);
+QString abbreviatedFileListText(const QList<FileToRestore> &files);
 /// Returns the node's files that were edited after the deployment.
-QList<RestoredFile> editedFiles(const BackupRow &home);
+QList<FileToRestore> editedFiles(const BackupRow &home);
 
 /// The table model of the Backups tab. It lists the nodes of the last deployment, each with a check
 /// box.

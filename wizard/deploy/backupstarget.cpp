@@ -26,7 +26,7 @@ namespace das {
 
 namespace {
 
-void showRestoredFile(DiffView &diff, const QString &home, const RestoredFile &file)
+void showRestoredFile(DiffView &diff, const QString &home, const FileToRestore &file)
 {
     const Result<FileChange> change = restoredFileChange(home, file);
     if (!change)
@@ -49,9 +49,9 @@ QDialog *newRestorePreview(const QList<BackupRow> &homes, QWidget *parent)
     files->setObjectName(u"wayBackFiles"_s);
     files->setAccessibleName(Text::tr("Files"));
     // Each file is paired with the path of its installation folder.
-    QList<std::pair<QString, RestoredFile>> listedFiles;
+    QList<std::pair<QString, FileToRestore>> listedFiles;
     for (const BackupRow &home : homes) {
-        for (const RestoredFile &file : home.files) {
+        for (const FileToRestore &file : home.files) {
             listedFiles.append({home.home, file});
             auto *item = new QListWidgetItem(
                 Text::tr("%1: %2").arg(home.node, QFileInfo(file.file.path).fileName()), files);

@@ -144,7 +144,7 @@ QString BundlesTarget::formatItemCount(int n) const
 void BundlesTarget::confirm(const std::function<void(bool)> &answer)
 {
     const bool hasFilesNotFromThisPlan =
-        containsForeignFiles(folder(), sessionDeploymentInput(session()), outputFileNames());
+        containsForeignFiles(folder(), deploymentInputFromSession(session()), outputFileNames());
     m_foreignFileOverwritePolicy =
         hasFilesNotFromThisPlan ? ForeignExportPolicy::Replace : ForeignExportPolicy::Refuse;
     if (!hasFilesNotFromThisPlan)
@@ -171,10 +171,10 @@ void BundlesTarget::start()
     const bool includesProductFiles =
         m_includeProductCheckBox->isChecked() && m_includeProductCheckBox->isEnabled();
     startWriting([work = changes().remoteDeploymentInput(), path = folder(),
-                  otherPlan = m_foreignFileOverwritePolicy,
+                  foreignExportPolicy = m_foreignFileOverwritePolicy,
                   kind = includesProductFiles ? BundleKind::WholePack : BundleKind::ChangedFiles](
                      const ProgressCallback &progress) -> Result<QStringList> {
-        return writeBundles(work, path, progress, kind, otherPlan)
+        return writeBundles(work, path, progress, kind, foreignExportPolicy)
             .map([](const ExportResult &written) { return written.paths; });
     });
     m_fields->setEnabled(false);
@@ -225,7 +225,7 @@ void BundlesTarget::prefillOutputFolder()
 {
     if (m_folder->text() != m_prefilledOutputFolder)
         return;
-    const QString defaultBundleFolder = session().defaultFolder() + u"/bundles"_s;
+    const QString defaultBundleFolder = session().defaultPlanFolder() + u"/bundles"_s;
     const QVariantMap folders = QSettings().value(kBundleFoldersSettingsKey).toMap();
     m_prefilledOutputFolder = folders.value(session().filePath(), defaultBundleFolder).toString();
     const QSignalBlocker blocker(m_folder);

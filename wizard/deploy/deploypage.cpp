@@ -371,7 +371,7 @@ void DeployPage::discardDeploymentResult()
 /// receives a password of which the user has no copy.
 void DeployPage::savePasswordsAndDeploy()
 {
-    GeneratedPasswords::of(session()).saveThenCall([page = QPointer(this)](const Result<> &saved) {
+    GeneratedPasswords::of(session()).saveAsync([page = QPointer(this)](const Result<> &saved) {
         if (page.isNull() || page->m_phase == DeployPhase::Writing)
             return;
         if (saved)

@@ -60,8 +60,8 @@ PlannedChanges &DeployTarget::changes() const
 QStringList DeployTarget::missingPasswords() const
 {
     return changes().state() == PlannedChanges::State::NotPossible
-               ? missingSecrets(plan(), m_session.secrets())
-               : changes().preview().bundlePasswords.missing;
+               ? missingRequiredPasswordNames(plan(), m_session.secrets())
+               : changes().preview().passwordsForNodeBundles.missing;
 }
 
 QString DeployTarget::formatItemCount(int itemCount) const

@@ -22,11 +22,11 @@ QString deploymentTimeText(const QDateTime &dateTime)
         .arg(dateTime.time().toString(u"HH:mm"_s));
 }
 
-BackupRow toBackupRow(const NodePlan &node, const QList<RestoredFile> &files)
+BackupRow toBackupRow(const NodePlan &node, const QList<FileToRestore> &files)
 {
     BackupRow home{.node = node.id, .home = node.folderOnThisComputer(), .files = files};
     QDateTime firstManualEditTimeText;
-    for (const RestoredFile &file : editedFiles(home)) {
+    for (const FileToRestore &file : editedFiles(home)) {
         const QFileInfo info(node.folderOnThisComputer() + u'/' + file.file.path);
         const QDateTime time = info.exists() ? info.lastModified() : QDateTime::currentDateTime();
         firstManualEditTimeText =
@@ -61,7 +61,7 @@ FoundBackups toFoundBackups(const LocalDeployment &deployment, const ClusterPlan
                                                  node.folderOnThisComputer(), &BackupSet::home);
         if (backupSet == backupsNotMatchedToNodes.end())
             continue;
-        if (const Result<QList<RestoredFile>> files = filesToRestore(*backupSet))
+        if (const Result<QList<FileToRestore>> files = filesToRestore(*backupSet))
             found.homes.append(toBackupRow(node, *files));
         else
             found.problem = files.error();
@@ -83,7 +83,7 @@ FoundBackups findBackups(const ClusterPlan &plan)
             !homes.contains(node.folderOnThisComputer()))
             homes.append(node.folderOnThisComputer());
     }
-    const Result<QStringList> interruptedFolders = interruptedHomes(homes);
+    const Result<QStringList> interruptedFolders = foldersWithInterruptedDeployment(homes);
     if (interruptedFolders && !interruptedFolders->isEmpty()) {
         found.problem = {Text::tr("An earlier deployment was interrupted. Restore it first: choose "
                                   "\"Into DAS_HOME folders\" on the other tab"),

@@ -16,7 +16,8 @@ namespace {
 
 Result<> inspectFolder(FolderInspection &inspection, const ProductProfile &profile)
 {
-    const Result<QStringList> interruptedFolders = interruptedHomes({inspection.changes.home});
+    const Result<QStringList> interruptedFolders =
+        foldersWithInterruptedDeployment({inspection.changes.home});
     if (!interruptedFolders)
         return tl::unexpected(interruptedFolders.error());
     inspection.isInterrupted = !interruptedFolders->isEmpty();

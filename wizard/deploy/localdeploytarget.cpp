@@ -132,7 +132,7 @@ void LocalDeployTarget::refresh()
     if (session().profile() == nullptr)
         return showFolderInspections({});
     m_inspectionState = InspectionState::Running;
-    m_watcher.setFuture(inspectNodeFoldersAsync(sessionDeploymentInput(session()),
+    m_watcher.setFuture(inspectNodeFoldersAsync(deploymentInputFromSession(session()),
                                                 state == Ready
                                                     ? Result<ClusterPreview>(changes().preview())
                                                     : tl::unexpected(changes().error())));
@@ -259,7 +259,7 @@ void LocalDeployTarget::start()
         homes.append(folder.changes.home);
     recordFoldersBeingDeployed(homes);
     m_fields->setEnabled(false);
-    startWriting([folders = m_foldersToWrite, work = sessionDeploymentInput(session()),
+    startWriting([folders = m_foldersToWrite, work = deploymentInputFromSession(session()),
                   notes = m_deploymentNotes](const ProgressCallback &progress) {
         return deployToLocalFolders(folders, work, progress, *notes);
     });

@@ -39,7 +39,8 @@ void LocalUndo::offerRestoreAfterInterruption(Dialogs &dialogs)
 {
     const QStringList foldersBeingDeployed =
         QSettings().value(kFoldersBeingWrittenSettingsKey).toStringList();
-    const QStringList homes = interruptedHomes(foldersBeingDeployed).value_or(foldersBeingDeployed);
+    const QStringList homes =
+        foldersWithInterruptedDeployment(foldersBeingDeployed).value_or(foldersBeingDeployed);
     if (homes.isEmpty())
         return clearFoldersBeingDeployed();
     dialogs.confirm(

@@ -96,7 +96,7 @@ void SshDeployTarget::refresh()
             session().secrets().contains(kDatabasePasswordName) ||
             changes().remoteDeploymentInput().secrets.contains(kDatabasePasswordName));
     if (canCheckNodes())
-        m_nodeCheck->update(sessionDeploymentInput(session()),
+        m_nodeCheck->update(deploymentInputFromSession(session()),
                             DeploymentState::of(session()).access());
     m_model->setRows(canCheckNodes() ? m_nodeCheck->nodes() : initialProgress(plan()));
 }
@@ -246,7 +246,7 @@ DeploymentOptions SshDeployTarget::takeOptionsForNextDeployment()
     // deploy anyway. Skip the checks in that case, so that they do not stop the deployment.
     options.skipsHostChecks = m_nodeCheck->countNodesNotReady() > 0;
     if (m_fields->createsDatabases()) {
-        DeploymentInput work = sessionDeploymentInput(session());
+        DeploymentInput work = deploymentInputFromSession(session());
         // Also pass on the passwords that will go into the nodes' configuration files, so that they
         // are tested when the deployment prepares the databases.
         if (m_kind != DeploymentKind::Undo)
@@ -292,11 +292,11 @@ DeploymentOptions SshDeployTarget::takeOptionsForNextDeployment()
 void SshDeployTarget::start()
 {
     m_progressDiagram->setDiagram(
-        layoutTopology(plan(), session().profile(), progressTopologyState(plan(), {})));
+        layoutTopology(plan(), session().profile(), topologyStateForProgress(plan(), {})));
     m_deploymentPhaseTitle = tr("Starting the deployment");
     m_fields->setEnabled(false);
     m_deploymentInProgressMarker.begin(session().filePath());
-    DeploymentInput work = m_kind == DeploymentKind::Undo ? sessionDeploymentInput(session())
+    DeploymentInput work = m_kind == DeploymentKind::Undo ? deploymentInputFromSession(session())
                                                           : changes().remoteDeploymentInput();
     const std::optional<ClusterPlan> planToRestore = std::exchange(m_planToRestore, std::nullopt);
     if (m_kind == DeploymentKind::Undo)
@@ -367,7 +367,7 @@ void SshDeployTarget::showNodeProgress(const QList<NodeProgress> &nodes)
 {
     m_model->setRows(nodes);
     m_progressDiagram->setDiagram(
-        layoutTopology(plan(), session().profile(), progressTopologyState(plan(), nodes)));
+        layoutTopology(plan(), session().profile(), topologyStateForProgress(plan(), nodes)));
     emit progressChanged(countNodesThatReachedStep(
         m_kind == DeploymentKind::Undo ? DeploymentStep::Restored : DeploymentStep::Joined));
 }
@@ -414,9 +414,9 @@ void SshDeployTarget::handleStoppedOrFailedDeployment(const DeploymentResult &re
             findUnreviewedFiles(filesShownToUser(), *m_pendingConfirmations.review);
         m_countOfNodesToRemove = m_pendingConfirmations.review->removedNodeCount;
         m_model->setRows(m_pendingConfirmations.review->nodes);
-        return emit finished(
-            DeployPhase::Stopped,
-            withWarning(pendingConfirmationMessage(), m_pendingConfirmations.review->risks));
+        return emit finished(DeployPhase::Stopped,
+                             withWarning(pendingConfirmationMessage(),
+                                         m_pendingConfirmations.review->eventLossWarning));
     }
     if (std::ranges::any_of(result.nodes, &NodeProgress::hasNewHostKey)) {
         // Offer the button "Check again" instead of "Restore all nodes". The user can trust the

@@ -92,9 +92,9 @@ QString PlanDrawing::testStatusText(const ConnectionTestCounts &counts) const
     QString text = connectionTestStatusLine(counts, counts.targetCount - counts.runningCount,
                                             counts.targetCount, tr("Nothing was changed."));
     if (const auto services = static_cast<int>(m_topologyServices.size());
-        text.isEmpty() && counts.notPassedCount > services)
+        text.isEmpty() && counts.untestedOrFailedCount > services)
         return tr("%1 to %2")
-            .arg(tr("%n connections", nullptr, counts.notPassedCount),
+            .arg(tr("%n connections", nullptr, counts.untestedOrFailedCount),
                  tr("%n services", nullptr, services));
     const QString servicesWithoutPassword =
         serviceTitlesForPasswords(m_session.plan(), m_connectionTests.missingPasswordNames());

@@ -46,7 +46,7 @@ QList<HadoopHost> hadoopHosts(const ClusterPlan &plan, bool includeNameNode)
     return hosts;
 }
 
-QStringList unlistedHadoopHostNames(const ClusterPlan &plan, bool includeNameNode)
+QStringList namesMissingFromHostsTable(const ClusterPlan &plan, bool includeNameNode)
 {
     QStringList missing;
     for (const HadoopHost &host : hadoopHosts(plan, includeNameNode)) {

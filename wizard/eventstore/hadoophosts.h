@@ -27,7 +27,7 @@ QList<HadoopHost> hadoopHosts(const ClusterPlan &plan, bool includeNameNode);
 
 /// Returns the ZooKeeper, HBase and HDFS host names for which the plan's hosts table has no entry
 /// yet. IP addresses and invalid names are skipped.
-QStringList unlistedHadoopHostNames(const ClusterPlan &plan, bool includeNameNode);
+QStringList namesMissingFromHostsTable(const ClusterPlan &plan, bool includeNameNode);
 
 /// Parses the lines of a hosts file, or spreadsheet rows with names and addresses in either order.
 ///

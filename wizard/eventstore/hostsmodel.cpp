@@ -39,7 +39,7 @@ bool HostsModel::setData(const QModelIndex &index, const QVariant &value, int ro
 
 QStringList HostsModel::missingHostNames() const
 {
-    return unlistedHadoopHostNames(m_session.plan(), usesHdfs(m_session.profile()));
+    return namesMissingFromHostsTable(m_session.plan(), usesHdfs(m_session.profile()));
 }
 
 void HostsModel::addHosts(const QStringList &names)

@@ -1,8 +1,8 @@
 #pragma once
 
 /// \file
-/// Declares the application's QStyle, which applyDesktopLook() installs at startup. Also declares a
-/// helper for drawing right-to-left text in custom-painted widgets.
+/// Declares the application's QStyle, which applyStyleAndPalette() installs at startup. Also
+/// declares a helper for drawing right-to-left text in custom-painted widgets.
 #include <QProxyStyle>
 
 namespace das {

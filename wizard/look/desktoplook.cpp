@@ -64,7 +64,7 @@ void applyColourScheme(const QString &schemeName)
 
 } // namespace
 
-void applyDesktopLook()
+void applyStyleAndPalette()
 {
     const QString schemeFromEnvironment = qEnvironmentVariable("DAS_SETUP_PALETTE");
     applyColourScheme(schemeFromEnvironment.isEmpty() ? savedColourScheme()

@@ -9,7 +9,7 @@ namespace das {
 ///
 /// The environment variable DAS_SETUP_PALETTE ("light" or "dark") overrides that choice and also
 /// fixes the font size, so that screenshots and tests look the same on every desktop.
-void applyDesktopLook();
+void applyStyleAndPalette();
 
 /// Returns the user's colour scheme: "light", "dark", or an empty string for the desktop's colours.
 QString savedColourScheme();

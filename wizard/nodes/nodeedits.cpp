@@ -120,7 +120,7 @@ int addNode(ClusterPlan &plan, const ProductProfile *profile, int row)
 QList<int> duplicateRows(ClusterPlan &plan, const ProductProfile *profile, const QList<int> &rows)
 {
     const ClusterPlan originalPlan = plan;
-    PortAllocator freePorts(originalPlan, profile);
+    PortAllocator portAllocator(originalPlan, profile);
     QList<int> addedRows;
     for (const int row : rows) {
         const NodePlan &originalNode = originalPlan.nodes[row];
@@ -132,8 +132,8 @@ QList<int> duplicateRows(ClusterPlan &plan, const ProductProfile *profile, const
         copy.home.clear();
         copy.localFolder.clear();
         copy.snapshot.clear();
-        fillNamesFromTemplate(plan, originalNode, copy);
-        freePorts.assignPorts(copy);
+        deriveNamesFromTemplateNode(plan, originalNode, copy);
+        portAllocator.assignPorts(copy);
         addedRows.append(rows.last() + 1 + static_cast<int>(addedRows.size()));
         // Insert the duplicated node into the plan right away, so that the next duplicate does not
         // get the same name.
@@ -174,11 +174,11 @@ void writeValuesDownColumn(ClusterPlan &plan, const ProductProfile *profile, int
     for (int i = 0; i < overwrittenRowCount; ++i)
         setCells(plan, {firstRow + i}, column, values[i]);
     const ClusterPlan planBeforeAddingNodes = plan;
-    PortAllocator freePorts(planBeforeAddingNodes, profile);
+    PortAllocator portAllocator(planBeforeAddingNodes, profile);
     for (const QString &value : values.sliced(overwrittenRowCount)) {
         NodePlan node = suggestedNode(plan, &plan.nodes.constLast());
         setCellText(node, column, value);
-        freePorts.assignPorts(node);
+        portAllocator.assignPorts(node);
         plan.nodes.append(node);
     }
 }

@@ -31,10 +31,10 @@ QString readQuotedCell(const QString &text, qsizetype &position)
     return cellContent;
 }
 
-std::optional<PasteTarget> columnMappingForHeader(const QString &title)
+std::optional<PastedColumnMapping> columnMappingForHeader(const QString &title)
 {
     // Common spreadsheet headers that are accepted in addition to the table's own column titles.
-    static const QHash<QString, PasteTarget> mappingByHeader{
+    static const QHash<QString, PastedColumnMapping> mappingByHeader{
         {u"role"_s, {.containsRoleNames = true}},
         {u"roles"_s, {.containsRoleNames = true}},
         {u"name"_s, {NodeColumn::Id}},
@@ -46,7 +46,7 @@ std::optional<PasteTarget> columnMappingForHeader(const QString &title)
         matchingHeader != mappingByHeader.end())
         return *matchingHeader;
     const std::optional<NodeColumn> column = findColumnByName(title);
-    return column ? std::optional(PasteTarget{column}) : std::nullopt;
+    return column ? std::optional(PastedColumnMapping{column}) : std::nullopt;
 }
 
 /// Returns whether the column has a non-empty cell and all non-empty cells satisfy `predicate`.
@@ -71,8 +71,8 @@ bool looksLikeYesOrNo(const QString &cell)
 
 /// Guesses what a pasted column contains, such as addresses or ports, by looking at its cells. A
 /// yes/no column is mapped to the first of `unusedRoleColumns`, which is removed from that list.
-PasteTarget guessColumnMapping(const ClusterPlan &plan, const PastedTable &paste, qsizetype column,
-                               QList<NodeColumn> &unusedRoleColumns)
+PastedColumnMapping guessColumnMapping(const ClusterPlan &plan, const PastedTable &paste,
+                                       qsizetype column, QList<NodeColumn> &unusedRoleColumns)
 {
     const auto allColumnCellsMatch = [&](const auto &predicate) {
         return allCellsMatch(paste, column, predicate);
@@ -97,23 +97,24 @@ PasteTarget guessColumnMapping(const ClusterPlan &plan, const PastedTable &paste
         ids.insert(node.id.toLower());
     if (allColumnCellsMatch([&ids](const QString &cell) { return ids.contains(cell.toLower()); }))
         return {NodeColumn::Id};
-    return paste.columnTitles.size() == 1 ? PasteTarget{NodeColumn::Address} : PasteTarget();
+    return paste.columnTitles.size() == 1 ? PastedColumnMapping{NodeColumn::Address}
+                                          : PastedColumnMapping();
 }
 
 /// Guesses from its cells which node property each pasted column contains, such as the address. No
 /// property is assigned to two columns.
-QList<PasteTarget> guessColumnMappings(const ClusterPlan &plan, const PastedTable &paste)
+QList<PastedColumnMapping> guessColumnMappings(const ClusterPlan &plan, const PastedTable &paste)
 {
-    QList<PasteTarget> targets(paste.columnTitles.size());
-    const auto assignMappingIfUnused = [&](qsizetype column, const PasteTarget &target) {
-        if (targets[column] == PasteTarget() && !targets.contains(target))
-            targets[column] = target;
+    QList<PastedColumnMapping> columnMappings(paste.columnTitles.size());
+    const auto assignMappingIfUnused = [&](qsizetype column, const PastedColumnMapping &mapping) {
+        if (columnMappings[column] == PastedColumnMapping() && !columnMappings.contains(mapping))
+            columnMappings[column] = mapping;
     };
     QList<NodeColumn> unusedRoleColumns{NodeColumn::Receiver, NodeColumn::Analyzer,
                                         NodeColumn::Indexer, NodeColumn::Dashboard};
-    for (qsizetype column = 0; column < targets.size(); ++column)
+    for (qsizetype column = 0; column < columnMappings.size(); ++column)
         assignMappingIfUnused(column, guessColumnMapping(plan, paste, column, unusedRoleColumns));
-    for (qsizetype column = 0; column < targets.size(); ++column) {
+    for (qsizetype column = 0; column < columnMappings.size(); ++column) {
         const bool isDnsName = allCellsMatch(paste, column, [](const QString &cell) {
             return isHostName(cell) && cell.contains(u'.');
         });
@@ -121,7 +122,7 @@ QList<PasteTarget> guessColumnMappings(const ClusterPlan &plan, const PastedTabl
             assignMappingIfUnused(column, {NodeColumn::Address});
         assignMappingIfUnused(column, {isDnsName ? NodeColumn::HostName : NodeColumn::Id});
     }
-    return targets;
+    return columnMappings;
 }
 
 /// Converts pasted spreadsheet rows to nodes, one row at a time. A row is skipped if it names a
@@ -165,17 +166,17 @@ private:
     /// empty string on success.
     QString copyCellsToNode(NodePlan &node, const QStringList &cells) const
     {
-        for (qsizetype i = 0; i < m_pastedTable.targets.size(); ++i) {
+        for (qsizetype i = 0; i < m_pastedTable.columnMappings.size(); ++i) {
             const QString text = cells.value(i);
-            const PasteTarget &target = m_pastedTable.targets[i];
-            if (text.isEmpty() || target == PasteTarget())
+            const PastedColumnMapping &mapping = m_pastedTable.columnMappings[i];
+            if (text.isEmpty() || mapping == PastedColumnMapping())
                 continue;
-            if (target.containsRoleNames) {
+            if (mapping.containsRoleNames) {
                 const std::optional<Roles> roles = parseRoles(text);
                 if (!roles)
                     return Text::tr("\"%1\" is not a role").arg(text);
                 node.roles = *roles;
-            } else if (const auto skipReason = setCellText(node, *target.column, text)) {
+            } else if (const auto skipReason = setCellText(node, *mapping.column, text)) {
                 return *skipReason;
             }
         }
@@ -228,7 +229,7 @@ private:
             node.id = u"node1"_s;
         while (m_nodeIndexById.contains(node.id.toLower()))
             node.id = incrementedName(node.id, 1);
-        fillNamesFromTemplate(m_planWithNewNodes, templateNode, node);
+        deriveNamesFromTemplateNode(m_planWithNewNodes, templateNode, node);
     }
 
     ClusterPlan m_planWithNewNodes; ///< A copy of the plan plus the nodes added by earlier rows.
@@ -265,10 +266,10 @@ void assignFreePortsToPastedNodes(const ClusterPlan &plan, const ProductProfile 
         else
             addressesOfOtherNodes.insert(planWithAssignedPorts.nodes[i].ip);
     }
-    PortAllocator freePorts(planWithAssignedPorts, profile);
+    PortAllocator portAllocator(planWithAssignedPorts, profile);
     for (PastedNode *pastedNode : nodesNeedingPorts) {
         NodePlan nodeWithFreePorts = pastedNode->node;
-        freePorts.assignPorts(nodeWithFreePorts);
+        portAllocator.assignPorts(nodeWithFreePorts);
         const bool keepsExistingPorts = !addressesOfOtherNodes.contains(nodeWithFreePorts.ip) &&
                                         pastedNode->index < plan.nodes.size();
         addressesOfOtherNodes.insert(nodeWithFreePorts.ip);
@@ -318,24 +319,25 @@ QList<QStringList> parseClipboardCells(const QString &text)
     return lines;
 }
 
-const QList<PasteTarget> &allColumnMappings()
+const QList<PastedColumnMapping> &allColumnMappings()
 {
-    static const QList<PasteTarget> targets = [] {
-        QList<PasteTarget> mappingsInMenuOrder{{}, {NodeColumn::Id}, {.containsRoleNames = true}};
+    static const QList<PastedColumnMapping> columnMappings = [] {
+        QList<PastedColumnMapping> mappingsInMenuOrder{
+            {}, {NodeColumn::Id}, {.containsRoleNames = true}};
         for (int i = 1; i < kNodeColumnCount; ++i) {
             if (static_cast<NodeColumn>(i) != NodeColumn::HttpsPort)
                 mappingsInMenuOrder.append({static_cast<NodeColumn>(i)});
         }
         return mappingsInMenuOrder;
     }();
-    return targets;
+    return columnMappings;
 }
 
-QString pasteTargetTitle(const PasteTarget &target)
+QString columnMappingTitle(const PastedColumnMapping &mapping)
 {
-    if (target.containsRoleNames)
+    if (mapping.containsRoleNames)
         return Text::tr("Roles");
-    return target.column ? columnTitle(*target.column) : Text::tr("Skip");
+    return mapping.column ? columnTitle(*mapping.column) : Text::tr("Skip");
 }
 
 PastedTable detectPastedColumns(const ClusterPlan &plan, QList<QStringList> cells)
@@ -357,13 +359,15 @@ PastedTable detectPastedColumns(const ClusterPlan &plan, QList<QStringList> cell
         paste.columnTitles.append(title.isEmpty() ? Text::tr("column %1").arg(i + 1) : title);
         if (!paste.hasTitleRow)
             continue;
-        const PasteTarget target = columnMappingForHeader(title).value_or(PasteTarget());
-        const bool isReadOnlyColumn = target.column == NodeColumn::HttpsPort;
-        paste.targets.append(isReadOnlyColumn || paste.targets.contains(target) ? PasteTarget()
-                                                                                : target);
+        const PastedColumnMapping mapping =
+            columnMappingForHeader(title).value_or(PastedColumnMapping());
+        const bool isReadOnlyColumn = mapping.column == NodeColumn::HttpsPort;
+        paste.columnMappings.append(isReadOnlyColumn || paste.columnMappings.contains(mapping)
+                                        ? PastedColumnMapping()
+                                        : mapping);
     }
     if (!paste.hasTitleRow)
-        paste.targets = guessColumnMappings(plan, paste);
+        paste.columnMappings = guessColumnMappings(plan, paste);
     // Choose whether the pasted rows update existing nodes or add new ones by default. They update
     // nodes if they contain node names, if there is one row per node, or if a node has no address
     // yet.

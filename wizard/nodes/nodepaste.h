@@ -21,19 +21,19 @@ QList<QStringList> parseClipboardCells(const QString &text);
 
 /// Specifies where the values of a pasted spreadsheet column go. They fill one column of the node
 /// table, or they set the node's roles from text such as "receiver, indexer". A default-constructed
-/// PasteTarget means that the pasted column is ignored.
-struct PasteTarget {
+/// PastedColumnMapping means that the pasted column is ignored.
+struct PastedColumnMapping {
     std::optional<NodeColumn> column = std::nullopt;
     bool containsRoleNames = false;
 
-    bool operator==(const PasteTarget &) const = default;
+    bool operator==(const PastedColumnMapping &) const = default;
 };
 /// Parses a list of role names such as "receiver, indexer". Returns std::nullopt if any word is not
 /// a role name.
 std::optional<Roles> parseRoles(const QString &text);
 /// Returns the choices offered for each pasted column: first "Skip", then the node properties.
-const QList<PasteTarget> &allColumnMappings();
-QString pasteTargetTitle(const PasteTarget &target);
+const QList<PastedColumnMapping> &allColumnMappings();
+QString columnMappingTitle(const PastedColumnMapping &mapping);
 
 /// The spreadsheet rows that the user pasted, and the user's choices for turning them into nodes.
 struct PastedTable {
@@ -44,11 +44,14 @@ struct PastedTable {
     /// The pasted cells without the title row.
     QList<QStringList> rows;
     /// The node property, such as the address, into which each pasted column is copied.
-    QList<PasteTarget> targets;
+    QList<PastedColumnMapping> columnMappings;
     /// Whether rows may update existing nodes. If false, every row adds a new node.
     bool updatesExistingNodes = true;
 
-    bool hasColumn(NodeColumn column) const { return targets.contains(PasteTarget{column}); }
+    bool hasColumn(NodeColumn column) const
+    {
+        return columnMappings.contains(PastedColumnMapping{column});
+    }
 };
 /// Detects whether the pasted `cells` start with a title row, and decides which node property each
 /// column contains. Without a title row, the properties are guessed from the cell contents.

@@ -270,7 +270,7 @@ void NodesPage::updateTabIcons()
         const std::optional<Severity> worstSeverity =
             tabIndex >= kSecurityTabIndex
                 ? worstSeverityInFormTab(tabIndex)
-                : m_model->worstSeverityIn(static_cast<NodeColumnSet>(tabIndex));
+                : m_model->worstSeverityInColumns(static_cast<NodeColumnSet>(tabIndex));
         const bool showsIcon = worstSeverity && *worstSeverity != Severity::Hint &&
                                tabIndex != m_tabBar->currentIndex();
         m_tabBar->setTabIcon(tabIndex,

@@ -184,7 +184,7 @@ QModelIndex NodeTableModel::cellForKey(const QString &planKey) const
     return cell(row, columnsForPlanKey(planKey).value(0, NodeColumn::Id));
 }
 
-std::optional<Severity> NodeTableModel::worstSeverityIn(NodeColumnSet columnSet) const
+std::optional<Severity> NodeTableModel::worstSeverityInColumns(NodeColumnSet columnSet) const
 {
     const QList<NodeColumn> columns = columnsInSet(columnSet);
     std::optional<Severity> worstSeverity;

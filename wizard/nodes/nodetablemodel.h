@@ -39,7 +39,7 @@ public:
     QModelIndex cellForKey(const QString &planKey) const;
     /// Returns the highest severity among the cells of `columnSet`, or std::nullopt if none has an
     /// issue.
-    std::optional<Severity> worstSeverityIn(NodeColumnSet columnSet) const;
+    std::optional<Severity> worstSeverityInColumns(NodeColumnSet columnSet) const;
 
     /// Updates the model from the session's current plan and issues.
     void syncWithSession();

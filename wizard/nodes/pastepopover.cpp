@@ -46,13 +46,13 @@ QStandardItem *newReadOnlyItem(const QString &text)
 }
 
 /// Returns whether the two nodes have different values for the property that `mapping` fills.
-bool pasteChangesNodeProperty(const PasteTarget &target, const NodePlan &pastedNode,
+bool pasteChangesNodeProperty(const PastedColumnMapping &mapping, const NodePlan &pastedNode,
                               const NodePlan &existingNode)
 {
-    if (target.containsRoleNames)
+    if (mapping.containsRoleNames)
         return pastedNode.roles != existingNode.roles;
-    return target.column &&
-           cellText(pastedNode, *target.column) != cellText(existingNode, *target.column);
+    return mapping.column &&
+           cellText(pastedNode, *mapping.column) != cellText(existingNode, *mapping.column);
 }
 
 /// Creates the cell that shows whether a pasted row is new, changed, unchanged or skipped.
@@ -170,15 +170,15 @@ QLayout *PastePopover::buildFooter()
 
 void PastePopover::setColumnMapping(int column, int comboBoxIndex)
 {
-    const PasteTarget newMapping = allColumnMappings().value(comboBoxIndex);
-    QList<PasteTarget> &targets = m_pastedTable.targets;
-    if (column < 1 || column > targets.size())
+    const PastedColumnMapping newMapping = allColumnMappings().value(comboBoxIndex);
+    QList<PastedColumnMapping> &columnMappings = m_pastedTable.columnMappings;
+    if (column < 1 || column > columnMappings.size())
         return;
     // A node property can come from only one pasted column. If another column was assigned to this
     // property, set that column to "Skip".
-    if (newMapping != PasteTarget())
-        std::ranges::replace(targets, newMapping, PasteTarget());
-    targets[column - 1] = newMapping;
+    if (newMapping != PastedColumnMapping())
+        std::ranges::replace(columnMappings, newMapping, PastedColumnMapping());
+    columnMappings[column - 1] = newMapping;
     refresh();
     m_table->setCurrentIndex(m_previewModel->index(0, column));
 }
@@ -208,12 +208,12 @@ void PastePopover::refresh()
 void PastePopover::appendColumnMappingRow(const QList<NodeColumn> &autoFilledColumns)
 {
     QStringList mappingTitles;
-    for (const PasteTarget &target : allColumnMappings())
-        mappingTitles.append(pasteTargetTitle(target));
+    for (const PastedColumnMapping &mapping : allColumnMappings())
+        mappingTitles.append(columnMappingTitle(mapping));
     QList<QStandardItem *> cells{newReadOnlyItem(tr("Column"))};
     applyMutedTextStyle(*cells.first());
-    for (const PasteTarget &target : std::as_const(m_pastedTable.targets)) {
-        auto *item = new QStandardItem(pasteTargetTitle(target));
+    for (const PastedColumnMapping &mapping : std::as_const(m_pastedTable.columnMappings)) {
+        auto *item = new QStandardItem(columnMappingTitle(mapping));
         item->setData(mappingTitles, CellDelegate::ChoicesRole);
         item->setFont(scaledFont(QApplication::font(), 1, QFont::DemiBold));
         cells.append(item);
@@ -235,13 +235,13 @@ void PastePopover::appendNodeRow(int row, const QList<NodeColumn> &autoFilledCol
     const bool isNewNode = pastedNode.index >= existingNodes.size();
     const bool isRowSkipped = !pastedNode.skipReason.isEmpty();
     QList<QStandardItem *> cells{newRowStatusItem(pastedNode, existingNodes)};
-    for (qsizetype i = 0; i < m_pastedTable.targets.size(); ++i) {
-        const PasteTarget &target = m_pastedTable.targets[i];
+    for (qsizetype i = 0; i < m_pastedTable.columnMappings.size(); ++i) {
+        const PastedColumnMapping &mapping = m_pastedTable.columnMappings[i];
         QStandardItem *item = newReadOnlyItem(m_pastedTable.rows[row].value(i));
         if (!isRowSkipped && !isNewNode &&
-            pasteChangesNodeProperty(target, pastedNode.node, existingNodes[pastedNode.index]))
+            pasteChangesNodeProperty(mapping, pastedNode.node, existingNodes[pastedNode.index]))
             item->setFont(scaledFont(QApplication::font(), 1, QFont::DemiBold));
-        if (target == PasteTarget() || isRowSkipped)
+        if (mapping == PastedColumnMapping() || isRowSkipped)
             applyMutedTextStyle(*item);
         cells.append(item);
     }

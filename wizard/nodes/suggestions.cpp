@@ -181,11 +181,12 @@ NodePlan suggestedNode(const ClusterPlan &plan, const NodePlan *templateNode)
     node.id = firstUnusedNodeId(plan, incrementedName(templateNode->id, 1));
     node.roles = templateNode->roles;
     node.heapSize = templateNode->heapSize;
-    fillNamesFromTemplate(plan, *templateNode, node);
+    deriveNamesFromTemplateNode(plan, *templateNode, node);
     return node;
 }
 
-void fillNamesFromTemplate(const ClusterPlan &plan, const NodePlan &templateNode, NodePlan &node)
+void deriveNamesFromTemplateNode(const ClusterPlan &plan, const NodePlan &templateNode,
+                                 NodePlan &node)
 {
     if (node.home.isEmpty() && node.roles.testFlag(Role::Analyzer))
         node.home = sharedAnalyzerFolderIfFree(plan, node.ip);

@@ -39,6 +39,7 @@ NodePlan suggestedNode(const ClusterPlan &plan, const NodePlan *templateNode);
 /// Fills in the empty host names, database name and installation folder of `node` by adapting those
 /// of the existing node `templateNode`: "db_node1" becomes "db_node2". A new analyzer reuses the
 /// folder of the other analyzers. The ID, roles and address of `node` must already be set.
-void fillNamesFromTemplate(const ClusterPlan &plan, const NodePlan &templateNode, NodePlan &node);
+void deriveNamesFromTemplateNode(const ClusterPlan &plan, const NodePlan &templateNode,
+                                 NodePlan &node);
 
 } // namespace das

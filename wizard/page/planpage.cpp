@@ -85,7 +85,7 @@ bool PlanPage::isComplete() const
 void PlanPage::initializePage()
 {
     reload();
-    m_session.markVisited(objectName().section(u'-', 1));
+    m_session.markStepVisited(objectName().section(u'-', 1));
 }
 
 bool PlanPage::focusField(const QString &planKey)
@@ -171,7 +171,7 @@ void PlanPage::keyPressEvent(QKeyEvent *event)
 {
     const bool isEnter = event->key() == Qt::Key_Return || event->key() == Qt::Key_Enter;
     if (isEnter && qobject_cast<PasswordField *>(focusWidget()) != nullptr &&
-        m_connectionPanel != nullptr && m_connectionPanel->counts().notPassedCount > 0)
+        m_connectionPanel != nullptr && m_connectionPanel->counts().untestedOrFailedCount > 0)
         return testConnections();
     QWizardPage::keyPressEvent(event);
 }

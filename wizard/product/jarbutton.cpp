@@ -68,7 +68,8 @@ void JarButton::onDownloadsFinished()
     QStringList downloadPageUrls;
     for (int i = 0; i < m_jarsBeingDownloaded.size(); ++i) {
         const Result<QString> path = m_downloadWatcher.resultAt(i);
-        const JarSource jarToDownloadManually = jarForManualDownload(m_jarsBeingDownloaded[i]);
+        const JarDownloadInfo jarToDownloadManually =
+            jarForManualDownload(m_jarsBeingDownloaded[i]);
         if (path) {
             paths.append(*path);
         } else if (!downloadPageUrls.contains(jarToDownloadManually.page)) {
@@ -94,7 +95,7 @@ void JarButton::onDownloadsFinished()
 void JarButton::addJarsToPlan(const QStringList &paths)
 {
     QStringList missingFileNames;
-    for (const JarSource &jar : missingJars(m_session.plan(), m_session.packs()))
+    for (const JarDownloadInfo &jar : missingJars(m_session.plan(), m_session.packs()))
         missingFileNames += {jar.name, jarForManualDownload(jar).name};
     m_session.update(tr("download of jars"), [&](ClusterPlan &plan) {
         for (const QString &path : paths) {

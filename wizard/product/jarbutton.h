@@ -31,7 +31,7 @@ private:
     PlanPage &m_page;
     PlanSession &m_session;
     /// The jars being downloaded from Maven, in the same order as the results of m_downloadWatcher.
-    QList<JarSource> m_jarsBeingDownloaded;
+    QList<JarDownloadInfo> m_jarsBeingDownloaded;
     /// The file names of the jars that the user was asked to download in a web browser. Each jar is
     /// added to the plan when it is found on this computer.
     QStringList m_manualDownloadFileNames;

@@ -46,11 +46,12 @@ Result<ClusterPreview> computeClusterPreview(DeploymentInput deploymentInput,
         return review;
     };
     ClusterPreview preview;
-    preview.passwords =
-        choosePasswords(deploymentInput, createChangeReview().sources(), replacedPasswords);
-    preview.bundlePasswords =
+    preview.passwords = selectDeploymentPasswords(deploymentInput, createChangeReview().sources(),
+                                                  replacedPasswords);
+    preview.passwordsForNodeBundles =
         productPackExists
-            ? choosePasswords(deploymentInput, bundleSources(deploymentInput), replacedPasswords)
+            ? selectDeploymentPasswords(deploymentInput, nodeSourcesForBundles(deploymentInput),
+                                        replacedPasswords)
             : preview.passwords;
     deploymentInput.secrets = preview.passwords.secrets;
     const ChangeReview review = createChangeReview();
@@ -60,12 +61,12 @@ Result<ClusterPreview> computeClusterPreview(DeploymentInput deploymentInput,
 
 } // namespace
 
-DeploymentInput sessionDeploymentInput(const PlanSession &session)
+DeploymentInput deploymentInputFromSession(const PlanSession &session)
 {
     DeploymentInput deploymentInput{session.plan(), session.secrets(),
                                     session.resolvePath(session.plan().source), session.profile(),
                                     session.filePath()};
-    deploymentInput.draftId = session.currentPlanId();
+    deploymentInput.unsavedPlanId = session.currentPlanId();
     for (DatabaseConnection &connection : deploymentInput.plan.connections)
         connection.driverJar = session.resolvePath(connection.driverJar);
     for (QString &jar : deploymentInput.plan.deploymentSync.clientJars)

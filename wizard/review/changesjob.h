@@ -14,7 +14,7 @@ class PlanSession;
 
 /// Collects the input for a deployment from `session`: the plan, with its file paths made absolute,
 /// and the passwords that the user has entered.
-DeploymentInput sessionDeploymentInput(const PlanSession &session);
+DeploymentInput deploymentInputFromSession(const PlanSession &session);
 
 /// The change that the next deployment will make to one file, and the diff that shows it.
 struct FilePreview {
@@ -45,7 +45,7 @@ struct ClusterPreview {
     /// The passwords for a deployment over SSH or with node bundles (zips for manual installation).
     /// They can differ from `passwords`, which may include passwords that were read from
     /// installation folders on this computer.
-    DeploymentPasswords bundlePasswords;
+    DeploymentPasswords passwordsForNodeBundles;
 
     int fileCount() const;
     int changedNodeCount() const;

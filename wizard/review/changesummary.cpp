@@ -81,7 +81,7 @@ void ChangeSummary::refresh()
     m_changePasswordButton->setText(isReplacingPasswords ? tr("Keep old &password")
                                                          : tr("Change &password..."));
     m_changePasswordButton->setVisible(isReplacingPasswords || wasDeployed ||
-                                       !preview.passwords.kept.isEmpty());
+                                       !preview.passwords.unchangedPasswordNames.isEmpty());
     QStringList values = changedSettingSummaryLines(preview);
     const auto uncomparedNodeCount = int(m_session.plan().nodes.size() - preview.nodes.size());
     if (uncomparedNodeCount > 0)
@@ -119,9 +119,10 @@ QStringList ChangeSummary::describePasswordChanges() const
     };
     const QStringList replacedPasswordNames = m_changes.replacedPasswords();
     addSentencePerPassword(replacedPasswordNames, tr("The nodes get the new %1 password."));
-    addSentencePerPassword(passwords.keptDespiteDifferentEntry,
+    addSentencePerPassword(passwords.ignoredPasswordNames,
                            tr("The nodes have another %1 password than you entered."));
-    if (!passwords.kept.isEmpty() && replacedPasswordNames.isEmpty() && passwords.missing.isEmpty())
+    if (!passwords.unchangedPasswordNames.isEmpty() && replacedPasswordNames.isEmpty() &&
+        passwords.missing.isEmpty())
         sentences.append(tr("The nodes keep their passwords."));
     if (m_changes.preview().fileCount() > 0 && !passwords.missing.isEmpty())
         sentences.append(

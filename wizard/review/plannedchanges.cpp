@@ -42,7 +42,7 @@ void PlannedChanges::request()
     if (m_state != State::Outdated)
         return;
     m_planFile = m_session.filePath();
-    const DeploymentInput input = sessionDeploymentInput(m_session);
+    const DeploymentInput input = deploymentInputFromSession(m_session);
     if (input.profile == nullptr)
         return setPreviewError({tr("Choose a supported product")}, u"product"_s);
     const auto hasExistingFiles = [](const NodeSource &source) { return !source.path.isEmpty(); };
@@ -69,9 +69,9 @@ void PlannedChanges::cancelPasswordReplacements()
 
 DeploymentInput PlannedChanges::remoteDeploymentInput() const
 {
-    DeploymentInput deploymentInput = sessionDeploymentInput(m_session);
+    DeploymentInput deploymentInput = deploymentInputFromSession(m_session);
     if (m_state == State::Ready)
-        deploymentInput.secrets = m_preview.bundlePasswords.secrets;
+        deploymentInput.secrets = m_preview.passwordsForNodeBundles.secrets;
     return deploymentInput;
 }
 

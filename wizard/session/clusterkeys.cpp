@@ -58,7 +58,8 @@ void ClusterKeys::createKeyPairIfMissing()
     };
     const QString password = m_session.secrets().value(kKeystorePasswordName);
     if (!m_createdKeystorePath.isEmpty() &&
-        hasJksPassword(readRegularFile(m_createdKeystorePath).value_or(QByteArray()), password))
+        isJksPasswordCorrect(readRegularFile(m_createdKeystorePath).value_or(QByteArray()),
+                             password))
         // This session has already created a keystore file, but the user has since removed its path
         // from the plan, for example with Undo. Reuse that file instead of creating another.
         storeKeystorePathInPlan(m_createdKeystorePath);
@@ -80,7 +81,7 @@ void ClusterKeys::createOrRenewKeystore(CertificateRenewal renewal)
     emit changed();
     // Save the keystore's password before creating the keystore. If the password were lost, nobody
     // could open the keystore.
-    passwords.saveThenCall([self = QPointer(this), renewal](const Result<> &saved) {
+    passwords.saveAsync([self = QPointer(this), renewal](const Result<> &saved) {
         if (!self.isNull() && saved)
             self->startKeytool(renewal);
         else if (!self.isNull())

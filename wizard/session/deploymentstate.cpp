@@ -38,7 +38,7 @@ bool DeploymentState::isRunning() const
 
 SshAccess DeploymentState::access() const
 {
-    SshAccess access = plannedSshAccess(m_session.plan());
+    SshAccess access = sshAccessFromPlan(m_session.plan());
     access.keyFile = m_session.resolvePath(access.keyFile);
     access.password = m_sshPassword;
     return access;

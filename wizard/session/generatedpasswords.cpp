@@ -21,7 +21,7 @@ bool isWrongKeystorePassword(const PlanSession &session, const QString &password
         return false;
     const Result<QByteArray> keystore =
         readRegularFile(session.resolvePath(session.plan().security.keystore));
-    return keystore && !isPkcs12(*keystore) && !hasJksPassword(*keystore, password);
+    return keystore && !isPkcs12(*keystore) && !isJksPasswordCorrect(*keystore, password);
 }
 
 } // namespace
@@ -58,10 +58,10 @@ void GeneratedPasswords::save()
 {
     // No error handling is needed here, because storageLocationMessage() tells the user if saving
     // has failed.
-    saveThenCall([](const Result<> & /*result*/) {});
+    saveAsync([](const Result<> & /*result*/) {});
 }
 
-void GeneratedPasswords::saveThenCall(const std::function<void(const Result<> &)> &onDone)
+void GeneratedPasswords::saveAsync(const std::function<void(const Result<> &)> &onDone)
 {
     const QStringList names = unsavedPasswordNames();
     if (names.isEmpty())
@@ -79,7 +79,7 @@ void GeneratedPasswords::saveThenCall(const std::function<void(const Result<> &)
         m_errorText = result ? QString() : result.error().text();
         emit changed();
         if (result)
-            saveThenCall(onDone);
+            saveAsync(onDone);
         else
             onDone(result);
     };

@@ -31,7 +31,7 @@ public:
     /// Saves the passwords like save(), and then calls `onDone` with the result. The call is
     /// immediate if the keyring is not involved. Fails if there is a password to save but the plan
     /// has no file yet.
-    void saveThenCall(const std::function<void(const Result<> &)> &onDone);
+    void saveAsync(const std::function<void(const Result<> &)> &onDone);
     /// Returns a sentence that says where the password `name` is saved, or why it is not.
     QString storageLocationMessage(const QString &name) const;
 

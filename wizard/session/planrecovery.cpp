@@ -55,7 +55,7 @@ PlanRecovery::~PlanRecovery()
     QFile::remove(recoveryFilePath());
 }
 
-std::optional<RecoveredPlan> PlanRecovery::findAbandonedPlan() const
+std::optional<RecoveredPlan> PlanRecovery::findPlanLeftByCrash() const
 {
     const QDir folder(m_recoveryFolder);
     const QStringList names = folder.entryList({u"recovery-*.json"_s}, QDir::Files, QDir::Time);

@@ -36,7 +36,7 @@ public:
 
     /// Returns the newest readable plan that a crashed program left behind, or nothing if none
     /// exists.
-    std::optional<RecoveredPlan> findAbandonedPlan() const;
+    std::optional<RecoveredPlan> findPlanLeftByCrash() const;
     /// Deletes the recovery file. Call this after the user has recovered or discarded the plan.
     static void discard(const RecoveredPlan &recoveredPlan);
     /// Writes the recovery file now, or deletes it if the plan is unmodified. A failure is only

@@ -336,7 +336,7 @@ void PlanSession::rename(const QString &clusterName)
     update(tr("change of the cluster name"), change, u"name"_s);
 }
 
-QString PlanSession::defaultFolder() const
+QString PlanSession::defaultPlanFolder() const
 {
     static const QRegularExpression unsafeCharacters(u"\\A\\.|[/\\\\\\p{Cc}]"_s);
     const QString folderName = m_filePath.isEmpty() ? name().replace(unsafeCharacters, u"-"_s)
@@ -447,7 +447,8 @@ Result<> PlanSession::save(const QString &path)
 /// the Deploy page, because the nodes may already use the current domain.
 bool PlanSession::shouldDomainFollowClusterName() const
 {
-    return !isVisited(u"write"_s) && m_plan.cluster.domain == clusteringDomainForName(m_plan.name);
+    return !isStepVisited(u"write"_s) &&
+           m_plan.cluster.domain == clusteringDomainForName(m_plan.name);
 }
 
 bool PlanSession::hasFileChangedOnDisk() const
@@ -455,14 +456,14 @@ bool PlanSession::hasFileChangedOnDisk() const
     return readRegularFile(m_filePath).value_or(m_savedFileContent) != m_savedFileContent;
 }
 
-bool PlanSession::isVisited(const QString &stepId) const
+bool PlanSession::isStepVisited(const QString &stepId) const
 {
     return m_areAllStepsVisited || m_visitedStepIds.contains(stepId);
 }
 
-void PlanSession::markVisited(const QString &stepId)
+void PlanSession::markStepVisited(const QString &stepId)
 {
-    if (isVisited(stepId))
+    if (isStepVisited(stepId))
         return;
     m_visitedStepIds.insert(stepId);
     emit visitedStepsChanged();

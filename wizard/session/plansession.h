@@ -62,7 +62,7 @@ public:
     void setImportIssues(const QList<Issue> &issues);
     /// Stores the failures and warnings of the connection tests. This function emits no signal,
     /// because the caller, ConnectionTests, emits its own changed() signal.
-    void setTestIssues(const QList<Issue> &issues) { m_connectionTestIssues = issues; }
+    void setConnectionTestIssues(const QList<Issue> &issues) { m_connectionTestIssues = issues; }
     /// Returns the issues about required fields of a new plan that are still empty. They are kept
     /// apart from the other issues, so that a new plan does not start out full of errors.
     const QList<Issue> &missingValueIssues() const;
@@ -105,7 +105,7 @@ public:
     /// domain, whose default is based on the name.
     void rename(const QString &clusterName);
     /// Returns the default folder for saving the plan file and the node bundles: ~/das-setup/NAME.
-    QString defaultFolder() const;
+    QString defaultPlanFolder() const;
     /// Returns whether the user started the plan from scratch, as opposed to opening, importing or
     /// recovering it.
     bool isNew() const { return !m_areAllStepsVisited; }
@@ -139,8 +139,8 @@ public:
 
     /// Returns whether the user has seen this wizard step. Always returns true for a plan that was
     /// opened, imported or recovered.
-    bool isVisited(const QString &stepId) const;
-    void markVisited(const QString &stepId);
+    bool isStepVisited(const QString &stepId) const;
+    void markStepVisited(const QString &stepId);
 
 signals:
     /// Emitted when any value of the plan changes, so that pages and diagrams can reload.

@@ -85,7 +85,7 @@ void SandboxRun::runInThread(QPromise<void> &promise, int runId, const QString &
         emit ready();
     });
     while (!promise.isCanceled()) {
-        if (const Result<> running = sandbox.checkServers(); !running)
+        if (const Result<> running = sandbox.checkDatabaseAndSvnRunning(); !running)
             return postToGuiThread(
                 [this, reason = running.error().text()] { setState(State::Failed, reason); });
         QThread::msleep(100);

@@ -27,7 +27,7 @@ constexpr int kMaxVisibleFolderRows = 7;
 
 Result<ImportedCluster> importFromFolders(const QStringList &homes)
 {
-    const auto opened = openHomes(homes);
+    const auto opened = openInstallations(homes);
     return opened ? importHomes(*opened) : tl::unexpected(opened.error().error);
 }
 

@@ -326,7 +326,7 @@ void StartPage::startSandbox()
     const QString folder = QDir::homePath() + u"/das-setup/sandbox-"_s;
     const std::optional<PackInspectionResult> &pack = session().packs().source;
     const QString packPath = session().resolvePath(plan().source);
-    if (pack && pack->isUsable() && QFileInfo(packPath).isFile() && needsJars(plan()))
+    if (pack && pack->isUsable() && QFileInfo(packPath).isFile() && needsThirdPartyJars(plan()))
         SandboxRun::of(session()).start(folder + pack->productId, packPath);
     else
         SandboxRun::of(session()).start(folder + u"sample"_s);

@@ -88,7 +88,7 @@ QToolButton *newToolButton(const QString &iconName, const QString &text, const Q
     return button;
 }
 
-void copyWithFeedback(const QString &text, QAbstractButton &button)
+void copyToClipboardWithFeedback(const QString &text, QAbstractButton &button)
 {
     QGuiApplication::clipboard()->setText(text);
     button.setIcon(icon(u"ok"_s));

@@ -34,7 +34,7 @@ void setFixButtonText(QAbstractButton &button, const QString &label);
 QToolButton *newToolButton(const QString &iconName, const QString &text, const QString &objectName);
 
 /// Puts `text` on the clipboard, and confirms this with a check mark on `button` for two seconds.
-void copyWithFeedback(const QString &text, QAbstractButton &button);
+void copyToClipboardWithFeedback(const QString &text, QAbstractButton &button);
 
 /// Creates a plain QTabBar. The caller switches the content when the current tab changes.
 QTabBar *newTabBar(const QString &objectName, const QString &accessibleName,

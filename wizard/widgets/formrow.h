@@ -88,7 +88,7 @@ public:
     QPushButton *addButtonAtEnd(const QString &text, const QString &objectName);
     /// Makes `field` also display the validation issues of the setting at the path `fieldKey`. The
     /// field must already be in this row.
-    void showIssuesAtField(const QString &fieldKey, QWidget *field)
+    void bindSettingIssuesToField(const QString &fieldKey, QWidget *field)
     {
         addBinding(fieldKey, field, kNoWidthLimit, {});
     }

@@ -67,12 +67,12 @@ void PlanFiles::startUnsavedPlan(const ClusterPlan &plan, const std::function<vo
 
 void PlanFiles::save()
 {
-    saveThenCall([] {}, m_session.filePath().isEmpty());
+    saveAsync([] {}, m_session.filePath().isEmpty());
 }
 
 void PlanFiles::saveAs()
 {
-    saveThenCall([] {}, true);
+    saveAsync([] {}, true);
 }
 
 void PlanFiles::saveAutomatically()
@@ -81,9 +81,10 @@ void PlanFiles::saveAutomatically()
         return;
     const bool hasPlanFile = !m_session.filePath().isEmpty();
     const QString path =
-        hasPlanFile ? m_session.filePath() : unusedPlanPath(m_session.defaultFolder());
+        hasPlanFile ? m_session.filePath() : unusedPlanPath(m_session.defaultPlanFolder());
     const QString folder = QFileInfo(path).path();
-    if (hasPlanFile && (folder != m_session.defaultFolder() || m_session.hasFileChangedOnDisk()))
+    if (hasPlanFile &&
+        (folder != m_session.defaultPlanFolder() || m_session.hasFileChangedOnDisk()))
         return;
     if (!hasPlanFile && !m_session.plan().source.isEmpty()) {
         // Store the product zip's path as an absolute path. A relative path refers to the working
@@ -104,13 +105,13 @@ void PlanFiles::offerToSave(const std::function<void()> &onDone)
         return onDone();
     m_dialogs->askToSave(m_session.name(), [this, onDone](SaveAnswer answer) {
         if (answer == SaveAnswer::Save)
-            saveThenCall(onDone, m_session.filePath().isEmpty());
+            saveAsync(onDone, m_session.filePath().isEmpty());
         else if (answer == SaveAnswer::CloseWithoutSaving)
             onDone();
     });
 }
 
-void PlanFiles::saveThenCall(const std::function<void()> &onDone, bool shouldAskForPath)
+void PlanFiles::saveAsync(const std::function<void()> &onDone, bool shouldAskForPath)
 {
     const auto save = [this, onDone](const QString &path) {
         if (const Result<> saved = m_session.save(path); !saved) {
@@ -162,7 +163,7 @@ bool PlanFiles::eventFilter(QObject * /*watched*/, QEvent *event)
 
 void PlanFiles::offerRecovery()
 {
-    const std::optional<RecoveredPlan> planLeftByCrash = m_crashRecovery.findAbandonedPlan();
+    const std::optional<RecoveredPlan> planLeftByCrash = m_crashRecovery.findPlanLeftByCrash();
     if (!planLeftByCrash)
         return;
     const QString name = planLeftByCrash->filePath.isEmpty()

@@ -43,7 +43,7 @@ signals:
     void opened();
 
 private:
-    void saveThenCall(const std::function<void()> &onDone, bool shouldAskForPath);
+    void saveAsync(const std::function<void()> &onDone, bool shouldAskForPath);
     void addToRecentPlans();
 
     PlanSession &m_session;

@@ -356,7 +356,7 @@ bool SetupWizard::validateCurrentPage()
     // Next can start a deployment, and the plan should be saved before that.
     m_planFiles->saveAutomatically();
     for (int id = currentId() + 1; id < m_pages->reviewPageIdIfSkipAllowed(currentId()); ++id)
-        m_session.markVisited(stepIds()[id]);
+        m_session.markStepVisited(stepIds()[id]);
     if (nextId() >= 0)
         m_pages->ensurePage(nextId()); // Create the next page, which QWizard is about to show.
     return QWizard::validateCurrentPage();

@@ -56,8 +56,8 @@ QList<Step> WizardPages::steps()
                   .isCurrent = id == m_wizard.currentId()};
         if (const PlanPage *page = m_pages[id]) {
             const StepStatus status = page->status();
-            step.status =
-                combineStatusWithIssues(status, m_session.isVisited(entry.id), issuesForStep(id));
+            step.status = combineStatusWithIssues(status, m_session.isStepVisited(entry.id),
+                                                  issuesForStep(id));
             const QList<Issue> missingValueIssues = page->missingValueIssues();
             if (step.status.state == StepState::Complete &&
                 countIssues(missingValueIssues).errors > 0)
@@ -109,7 +109,7 @@ int WizardPages::reviewPageIdIfSkipAllowed(int id) const
         const IssueCounts counts =
             countIssues(m_pages[id]->pageIssues() + m_pages[id]->missingValueIssues());
         if (counts.errors + counts.warnings > 0 ||
-            !missingSecrets(m_session.plan(), m_session.secrets()).isEmpty())
+            !missingRequiredPasswordNames(m_session.plan(), m_session.secrets()).isEmpty())
             break;
     }
     return -1;

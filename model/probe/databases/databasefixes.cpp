@@ -49,7 +49,7 @@ void turnOffPreparedStatements(ClusterPlan &plan, const QString &target)
 
 } // namespace
 
-Fix planFixForDatabaseTest(const QString &fixId, const QString &target)
+Fix fixSuggestedByDatabaseTest(const QString &fixId, const QString &target)
 {
     if (fixId == kUseInnoDbFixId)
         return {Text::tr("Use InnoDB"), [](ClusterPlan &plan) { plan.eventStore.innoDb = true; }};

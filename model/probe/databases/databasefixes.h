@@ -25,6 +25,6 @@ inline constexpr QLatin1StringView kCreateTablesFixId{"create-tables"};
 /// Returns the automatic fix with the ID `fixId`, such as "use-innodb", that a database test has
 /// suggested for the server `target` ("host:port"). Returns an empty Fix unless the fix is a change
 /// to the plan.
-Fix planFixForDatabaseTest(const QString &fixId, const QString &target);
+Fix fixSuggestedByDatabaseTest(const QString &fixId, const QString &target);
 
 } // namespace das
