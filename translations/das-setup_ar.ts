@@ -11342,7 +11342,7 @@ before: %2</source>
     </message>
 </context>
 <context>
-    <name>das::LocalUndo</name>
+    <name>das::LocalUndoController</name>
     <message>
         <source>and %1 more</source>
         <translation>و%1 أخرى</translation>

@@ -385,7 +385,7 @@
     </message>
 </context>
 <context>
-    <name>das::LocalUndo</name>
+    <name>das::LocalUndoController</name>
     <message numerus="yes">
         <source>The deployment to %n nodes was interrupted</source>
         <translation>

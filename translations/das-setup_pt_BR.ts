@@ -11142,7 +11142,7 @@ antes: %2</translation>
     </message>
 </context>
 <context>
-    <name>das::LocalUndo</name>
+    <name>das::LocalUndoController</name>
     <message>
         <source>and %1 more</source>
         <translation>e mais %1</translation>

@@ -11092,7 +11092,7 @@ before: %2</source>
     </message>
 </context>
 <context>
-    <name>das::LocalUndo</name>
+    <name>das::LocalUndoController</name>
     <message>
         <source>and %1 more</source>
         <translation>及另外 %1 个</translation>

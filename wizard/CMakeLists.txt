@@ -24,7 +24,7 @@ add_library(das_wizard STATIC
     deploy/deploytarget.cpp
     deploy/deploytargets.cpp
     deploy/foundbackups.cpp
-    deploy/localundo.cpp
+    deploy/localundocontroller.cpp
     deploy/homereviews.cpp
     deploy/localdeploytarget.cpp
     deploy/nodecheckrun.cpp
@@ -64,7 +64,7 @@ add_library(das_wizard STATIC
     nodes/suggestions.cpp
     page/dialogs.cpp
     page/planpage.cpp
-    product/packwatcher.cpp
+    product/folderscanner.cpp
     product/jarbutton.cpp
     product/packchoice.cpp
     product/packinspection.cpp

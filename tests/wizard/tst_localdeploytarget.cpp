@@ -1,6 +1,6 @@
 #include "deploy/deploymodel.h"
 #include "deploy/deploypage.h"
-#include "deploy/localundo.h"
+#include "deploy/localundocontroller.h"
 #include "support/clirun.h"
 #include "support/fileio.h"
 #include "support/resultmacros.h"
@@ -377,7 +377,7 @@ private slots:
         for (const NodePlan &node : fixture.plan.nodes)
             homes.append(node.home);
         recordFoldersBeingDeployed(homes);
-        LocalUndo restore;
+        LocalUndoController restore;
         restore.offerRestoreAfterInterruption(fixture.driver.dialogs());
         QVERIFY(fixture.driver.dialogs().confirmationQuestions.value(0).contains(u"7 nodes"_s));
         QTRY_VERIFY(!restore.isRunning());

@@ -3,7 +3,7 @@
 #include "deploy/backupsmodel.h"
 #include "deploy/homereviews.h"
 #include "deploy/localdeployment.h"
-#include "deploy/localundo.h"
+#include "deploy/localundocontroller.h"
 #include "review/diffview.h"
 #include "support/text.h"
 #include "widgets/controls.h"

@@ -1,7 +1,7 @@
 #include "deploy/localdeploytarget.h"
 
 #include "deploy/deploymodel.h"
-#include "deploy/localundo.h"
+#include "deploy/localundocontroller.h"
 #include "pack/packinspection.h"
 #include "review/plannedchanges.h"
 #include "widgets/controls.h"
@@ -97,7 +97,7 @@ LocalDeployTarget::LocalDeployTarget(PlanPage &page, PlanSession &session)
     : DeployTarget(page, session,
                    {u"homes"_s, tr("In&to DAS_HOME folders"),
                     tr("Changes installation folders on this computer.")}),
-      m_backupRestorer(new LocalUndo(this)),
+      m_backupRestorer(new LocalUndoController(this)),
       m_model(new DeployModel(tr("Node"), folderColumns(), this)),
       m_fields(new QWidget),
       m_table(newReadOnlyTable(m_model, u"homesTable"_s, tr("Nodes"), {14, 22, 7, 0, 13}, 3))
@@ -105,7 +105,7 @@ LocalDeployTarget::LocalDeployTarget(PlanPage &page, PlanSession &session)
     addFields();
     connect(m_table, &PlanTable::activated, this,
             [this](const QModelIndex &index) { chooseFolder(index.row()); });
-    connect(m_backupRestorer, &LocalUndo::finished, this, [this] {
+    connect(m_backupRestorer, &LocalUndoController::finished, this, [this] {
         changes().invalidate();
         emit deploymentResultOutdated();
     });

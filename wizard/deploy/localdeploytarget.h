@@ -8,7 +8,7 @@
 
 namespace das {
 
-class LocalUndo;
+class LocalUndoController;
 
 /// The deployment method that writes the reviewed changes into installation folders on this
 /// computer, as `das-setup deploy --local` does. The deployment fails if a file was edited after
@@ -48,7 +48,7 @@ private:
     void finishWriting(const Result<QStringList> &paths) override;
     QStringList foldersWithInterruptedDeployment() const;
 
-    LocalUndo *m_backupRestorer;
+    LocalUndoController *m_backupRestorer;
     DeployModel *m_model;
     QWidget *m_fields;
     PlanTable *m_table;

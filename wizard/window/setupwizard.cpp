@@ -2,8 +2,8 @@
 
 #include "connections/connectiontests.h"
 #include "deploy/interruptionmarker.h"
-#include "deploy/localundo.h"
-#include "product/packwatcher.h"
+#include "deploy/localundocontroller.h"
+#include "product/folderscanner.h"
 #include "session/deploymentstate.h"
 #include "session/startplan.h"
 #include "widgets/fieldhelp.h"
@@ -32,8 +32,8 @@ SetupWizard::SetupWizard(PlanSession &session, const QList<PageEntry> &pages)
       m_defaultDialogs(std::make_unique<Dialogs>(this)),
       m_dialogs(m_defaultDialogs.get()),
       m_planFiles(new PlanFiles(session, *m_dialogs, this)),
-      m_installationFolderWatcher(std::make_unique<PackWatcher>(session)),
-      m_localUndoController(new LocalUndo(this)),
+      m_installationFolderWatcher(std::make_unique<FolderScanner>(session)),
+      m_localUndoController(new LocalUndoController(this)),
       m_pages(new WizardPages(*this, session, pages)),
       m_stepModel(new StepModel(this))
 {

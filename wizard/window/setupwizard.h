@@ -14,8 +14,8 @@
 namespace das {
 
 class AllIssues;
-class LocalUndo;
-class PackWatcher;
+class LocalUndoController;
+class FolderScanner;
 class PlanFiles;
 class PlanPage;
 class SidePanel;
@@ -109,8 +109,8 @@ private:
     std::unique_ptr<Dialogs> m_defaultDialogs;
     Dialogs *m_dialogs;
     PlanFiles *m_planFiles;
-    std::unique_ptr<PackWatcher> m_installationFolderWatcher;
-    LocalUndo *m_localUndoController;
+    std::unique_ptr<FolderScanner> m_installationFolderWatcher;
+    LocalUndoController *m_localUndoController;
     WizardPages *m_pages;
     StepModel *m_stepModel;
     SidePanel *m_sidePanel = nullptr;

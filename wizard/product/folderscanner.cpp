@@ -1,4 +1,4 @@
-#include "product/packwatcher.h"
+#include "product/folderscanner.h"
 
 #include "session/plansession.h"
 
@@ -10,24 +10,24 @@ using namespace std::chrono_literals;
 
 namespace das {
 
-PackWatcher::PackWatcher(PlanSession &session, QObject *parent)
+FolderScanner::FolderScanner(PlanSession &session, QObject *parent)
     : QObject(parent),
       m_session(session)
 {
     m_scanDelayTimer.setSingleShot(true);
     m_scanDelayTimer.setInterval(500ms);
-    connect(&m_scanDelayTimer, &QTimer::timeout, this, &PackWatcher::startFolderAndJarScan);
+    connect(&m_scanDelayTimer, &QTimer::timeout, this, &FolderScanner::startFolderAndJarScan);
     connect(&m_scanWatcher, &QFutureWatcherBase::finished, this, [this] {
         if (!m_scanWatcher.isCanceled())
             m_session.setFolderAndJarScanResults(m_scanWatcher.result().homes,
                                                  m_scanWatcher.result().jars);
     });
     connect(&session, &PlanSession::planReplaced, this, [this] { m_lastScannedPaths.reset(); });
-    connect(&session, &PlanSession::planChanged, this, &PackWatcher::scheduleFolderScanIfNeeded);
+    connect(&session, &PlanSession::planChanged, this, &FolderScanner::scheduleFolderScanIfNeeded);
     scheduleFolderScanIfNeeded();
 }
 
-JarSearchPaths PackWatcher::pathsToScan() const
+JarSearchPaths FolderScanner::pathsToScan() const
 {
     const ClusterPlan &plan = m_session.plan();
     JarSearchPaths searchPaths{{}, m_session.resolvePath(plan.source), {}};
@@ -42,13 +42,13 @@ JarSearchPaths PackWatcher::pathsToScan() const
     return searchPaths;
 }
 
-void PackWatcher::scheduleFolderScanIfNeeded()
+void FolderScanner::scheduleFolderScanIfNeeded()
 {
     if (pathsToScan() != m_lastScannedPaths || m_session.plan().product != m_lastScannedProductId)
         m_scanDelayTimer.start();
 }
 
-void PackWatcher::startFolderAndJarScan()
+void FolderScanner::startFolderAndJarScan()
 {
     const QString downloadsFolder =
         QStandardPaths::writableLocation(QStandardPaths::DownloadLocation);

@@ -1,4 +1,4 @@
-#include "deploy/localundo.h"
+#include "deploy/localundocontroller.h"
 
 #include "deploy/localdeployment.h"
 
@@ -16,26 +16,27 @@ QString truncatedNameList(const QStringList &names)
 {
     QStringList listedNames = names.mid(0, kMaxFileNamesInMessage);
     if (names.size() > kMaxFileNamesInMessage)
-        listedNames.append(LocalUndo::tr("and %1 more").arg(names.size() - kMaxFileNamesInMessage));
+        listedNames.append(
+            LocalUndoController::tr("and %1 more").arg(names.size() - kMaxFileNamesInMessage));
     return listedNames.join(u'\n');
 }
 
 } // namespace
 
-LocalUndo::LocalUndo(QObject *parent) : QObject(parent)
+LocalUndoController::LocalUndoController(QObject *parent) : QObject(parent)
 {
     connect(&m_watcher, &QFutureWatcherBase::finished, this,
             [this] { handleRestoreOutcome(m_watcher.result()); });
 }
 
-void LocalUndo::start(const QStringList &homes, Dialogs &dialogs)
+void LocalUndoController::start(const QStringList &homes, Dialogs &dialogs)
 {
     m_foldersToRestore = homes;
     m_dialogs = &dialogs;
     run(EditedFilePolicy::Refuse);
 }
 
-void LocalUndo::offerRestoreAfterInterruption(Dialogs &dialogs)
+void LocalUndoController::offerRestoreAfterInterruption(Dialogs &dialogs)
 {
     const QStringList foldersBeingDeployed =
         QSettings().value(kFoldersBeingWrittenSettingsKey).toStringList();
@@ -53,12 +54,12 @@ void LocalUndo::offerRestoreAfterInterruption(Dialogs &dialogs)
         });
 }
 
-void LocalUndo::run(EditedFilePolicy edited)
+void LocalUndoController::run(EditedFilePolicy edited)
 {
     m_watcher.setFuture(QtConcurrent::run(undoLocally, m_foldersToRestore, edited));
 }
 
-void LocalUndo::handleRestoreOutcome(const Result<RestoreOutcome> &outcome)
+void LocalUndoController::handleRestoreOutcome(const Result<RestoreOutcome> &outcome)
 {
     if (outcome && !outcome->edited.isEmpty())
         return confirmReplacingEditedFiles(outcome->edited);
@@ -72,7 +73,7 @@ void LocalUndo::handleRestoreOutcome(const Result<RestoreOutcome> &outcome)
     emit finished(homes);
 }
 
-void LocalUndo::confirmReplacingEditedFiles(const QList<EditedFile> &files)
+void LocalUndoController::confirmReplacingEditedFiles(const QList<EditedFile> &files)
 {
     if (m_dialogs == nullptr)
         return emit finished({});

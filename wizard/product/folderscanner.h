@@ -18,11 +18,11 @@ class PlanSession;
 ///
 /// The scan is repeated when the plan's paths or product change, or when the Downloads folder
 /// changes. It runs in a worker thread, because a folder may be on a slow disk.
-class PackWatcher : public QObject {
+class FolderScanner : public QObject {
     Q_OBJECT
 
 public:
-    explicit PackWatcher(PlanSession &session, QObject *parent = nullptr);
+    explicit FolderScanner(PlanSession &session, QObject *parent = nullptr);
 
 private:
     JarSearchPaths pathsToScan() const;

@@ -10,11 +10,11 @@ namespace das {
 
 /// Restores the files that installation folders had before the last deployment. The work runs in a
 /// worker thread. The user is asked first if files were edited after the deployment.
-class LocalUndo : public QObject {
+class LocalUndoController : public QObject {
     Q_OBJECT
 
 public:
-    explicit LocalUndo(QObject *parent = nullptr);
+    explicit LocalUndoController(QObject *parent = nullptr);
 
     bool isRunning() const { return m_watcher.isRunning(); }
     /// Starts restoring the installation folders `homes`. Do not call this while isRunning() is
