@@ -214,7 +214,7 @@ private slots:
         const QString editedFile = home(u"indexer2"_s) + axis2XmlPath;
         QVERIFY_OK(writeFile(editedFile, readFile(editedFile).value() + "<!-- by hand -->",
                              kPublicFileMode));
-        // This node differs only by an additional file in its datasources folder.
+        // Give analyzer2 an additional datasource file. Its other files stay unchanged.
         const QString datasourcesFolder = home(u"analyzer2"_s) + u"/repository/conf/datasources/"_s;
         QVERIFY(QFile::copy(datasourcesFolder + u"master-datasources.xml"_s,
                             datasourcesFolder + u"old-datasources.xml"_s));

@@ -341,8 +341,8 @@ private slots:
             QVERIFY2(bundle.err.contains(line), bundle.err.constData());
         }
 
-        // If the folder of the product pack is also a node's installation folder, the warning about
-        // its leftover files names that node.
+        // The pack's folder contains the extra file old-datasources.xml. Make that folder the
+        // installation folder of node2. The warning about the extra file must then name node2.
         plan.nodes[1].home = root;
         const QString planFileWithInstallation = savePlan(plan);
         const QByteArray installationFolderWarning =

@@ -184,8 +184,9 @@ private slots:
             const QStringList arguments = nodes.lastArguments(node.ip, u"check"_s);
             return arguments.value(arguments.indexOf("--time"_L1) + 1).toLongLong();
         };
-        // This callback blocks the deployment until the clock has advanced by a second. Host checks
-        // that start afterwards must then be given a later --time argument than the first one.
+        // Each host check receives the current time as its --time argument. This callback pauses
+        // the deployment until the next second begins, so the last node must receive a later time
+        // than the first node.
         const auto waitForNextClockSecond = [&] {
             const qint64 firstNodeTimestamp =
                 timeArgumentSentToNode(deploymentInput.plan.nodes.first());
@@ -230,8 +231,8 @@ private slots:
 
     void each_deployment_has_started_ansible_only_once()
     {
-        // Three deployments of the earlier tests got far enough to run steps on the nodes. Each
-        // must have started Ansible once, not once per step.
+        // The earlier test functions ran three deployments that needed Ansible. Each deployment
+        // must have started Ansible only once, however many steps it had.
         QCOMPARE(readFile(m_folder.filePath(u"bin/ansible-starts"_s)).value_or(QByteArray()),
                  QByteArray("start\n").repeated(3));
     }

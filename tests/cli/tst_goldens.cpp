@@ -83,8 +83,8 @@ void addPerNodeDiffs(Outputs &outputs, const QByteArray &diff)
     }
 }
 
-/// Removes the files of the Ansible export that are unchanged copies from resources/ansible/, or
-/// that equal an output of `bundle` or `diff`, so that nothing is recorded twice.
+/// Removes duplicates from `outputs`. A file of the Ansible export is a duplicate if it equals its
+/// source in resources/ansible/, or an output of `das-setup bundle` or `das-setup diff`.
 void removeDuplicateOutputs(Outputs &outputs)
 {
     const QString ansibleSourceFolder = test::projectRootFolder() + u"/resources/ansible/"_s;

@@ -14,8 +14,8 @@ namespace {
 
 const QString kProgram = u"das-setup"_s;
 
-/// Translates each text of the command line to itself in angle brackets, which shows whether it is
-/// translatable.
+/// A fake translator that turns "text" into "<text>". Any output without angle brackets has
+/// bypassed translation.
 class BracketingTranslator : public QTranslator {
 public:
     QString translate(const char *context, const char *text, const char * /*what*/,

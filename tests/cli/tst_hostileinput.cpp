@@ -190,8 +190,8 @@ private slots:
         QVERIFY(!QFileInfo::exists(path(u"out"_s)));
     }
 
-    /// One folder serves as both the product pack and a node's installation folder, so that a
-    /// command meets the invalid configuration file whichever of the two it reads.
+    /// Some commands read carbon.xml from the product pack, and others from an installation folder.
+    /// The test plan uses one folder for both purposes, so one invalid file covers both cases.
     void invalid_configuration_file_fails_every_command_that_reads_it_data()
     {
         addHostileFileRows();
@@ -205,7 +205,8 @@ private slots:
         for (const QStringList &commandLine :
              offlineCommandLines(savePlan()) + QList<QStringList>{{u"import"_s, m_plan.source}}) {
             const CliRun run = runCliCommand(commandLine);
-            // Commands that do not need carbon.xml may succeed or report it as an issue.
+            // The listed commands can work without carbon.xml, so the test does not require them to
+            // fail.
             const bool readsCarbonXml =
                 !QStringList{u"check"_s, u"diagram"_s, u"report"_s, u"databases"_s, u"verify"_s}
                      .contains(commandLine.first());

@@ -144,8 +144,8 @@ private slots:
         QFETCH(QString, driverClass);
         QFETCH(QString, title);
         LocalPair pair;
-        // Change only the JDBC URL and the driver class. The connection keeps the type MySQL, which
-        // must not lead to advice about the MySQL driver.
+        // Set the JDBC URL and driver class of another database system, but leave the connection's
+        // type at MySQL. `das-setup check` must not give advice about the MySQL driver.
         DatabaseConnection &connection = pair.plan.connection();
         connection.url = u"jdbc:%1://192.0.2.53:1234/{database}"_s.arg(scheme);
         connection.driverClass = driverClass;

@@ -61,7 +61,8 @@ public:
 
     void removeStubProgram(const QString &name) const { QVERIFY(QFile::remove(programPath(name))); }
 
-    /// Adds Debian's package manager and an ordinary user. No package is installed.
+    /// Simulates a Debian system on which the user is not root and no package is installed. The
+    /// fake apt-get runs the shell code in `aptGetCommands`.
     void installAptStubs(const QByteArray &aptGetCommands) const
     {
         installStubProgram(u"apt-get"_s, aptGetCommands);

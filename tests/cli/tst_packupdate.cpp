@@ -59,8 +59,9 @@ CliRun runProgram(const QString &program, const QStringList &arguments)
     } while (false)
 #define VERIFY_OUTPUT(text) QVERIFY2(output().contains(text), output().constData())
 
-/// Tests product pack updates on the sample cluster in local folders. The node analyzer1 has
-/// already run, and moves to a folder with the updated pack.
+/// Tests moving a node from its old installation folder to a new one that contains an updated
+/// product pack. The tests move the sample node analyzer1, and simulate that its server has run
+/// before.
 class TestPackUpdate : public QObject {
     Q_OBJECT
 

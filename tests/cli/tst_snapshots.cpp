@@ -50,8 +50,8 @@ bool isWellFormedXml(const QByteArray &fragment)
     return decodeDocument(DocumentKind::Xml, "<a>" + fragment + "</a>", {}).has_value();
 }
 
-/// Returns a datasource file with `settings` inside its <configuration> element. That element is a
-/// useful test case, because the snapshot script does not mask all values in it.
+/// Returns a datasource file with `settings` inside its <configuration> element. In that element,
+/// snapshot.sh masks secrets but keeps other values, such as a plain JDBC URL.
 QByteArray wrapInDatasource(const QByteArray &settings)
 {
     return "<datasources-configuration><datasources><datasource><definition><configuration>" +
@@ -701,9 +701,9 @@ private slots:
         QVERIFY(readFile(path(u"indexer1"_s) + axis2Path).value().contains(">aws<"));
         QVERIFY(QDir(home(u"indexer1"_s)).removeRecursively());
         QVERIFY(runCliCommand({u"diff"_s, planFile()}).err.contains("pack.membership"));
-        // Edit carbon.xml in the product pack. The pack must not be mistaken for an already
-        // configured node because of this edit. Its axis2.xml still lacks the cluster's membership
-        // scheme ("aws"), so creating bundles must fail.
+        // The cluster uses the membership scheme "aws", but the product pack's axis2.xml does not,
+        // so creating bundles must fail. An unrelated edit of the pack's carbon.xml must not make
+        // the pack count as already configured.
         const QString carbonXmlPath = m_plan.source + kConfFolder + u"carbon.xml"_s;
         createFile(carbonXmlPath,
                    readFile(carbonXmlPath).value().replace("<Offset>0", "<Offset>1"));
@@ -804,7 +804,8 @@ private slots:
         const CliRun run = runCliCommand(applyArguments + QStringList{u"receiver2"_s});
         QVERIFY2(run.out.contains("axis2.xml") && !run.out.contains("datasources"),
                  (run.out + run.err).constData());
-        // The existing password is not reused for a different user.
+        // Change the Subversion user. The password in the node's files belongs to the old user, so
+        // the command must report a missing password.
         m_plan.deploymentSync.user = u"other"_s;
         savePlan();
         QVERIFY(runCliCommand(applyArguments + QStringList{u"indexer1"_s})
