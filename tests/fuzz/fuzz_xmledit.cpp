@@ -8,9 +8,9 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-/// Returns the XML path to edit, which is at or below `element`. A `editTargetChoice` of 1 selects
-/// the attribute `name`, 2 the child `name`, and 3 or more an existing attribute. Otherwise, the
-/// path selects `element` itself.
+/// Returns the XML path to edit. `editTargetChoice` selects the target: 1 is the attribute `name`
+/// of `element`, 2 is its child `name`, and 3, 4, ... are its existing attributes. Any other number
+/// selects `element` itself.
 XmlPath choosePathToEdit(const XmlIndex &index, int element, qsizetype editTargetChoice,
                          const QString &name)
 {
