@@ -61,7 +61,7 @@ private:
 } // namespace
 
 /// Runs "node.sh install" and "node.sh undo" with full disks, kills and power cuts. The
-/// installation folder must be entirely old or entirely new afterwards, as the script reports.
+/// installation folder must not be left with a mix of old and new files.
 class TestApplyFaults : public QObject {
     Q_OBJECT
 

@@ -51,8 +51,9 @@ private slots:
         regenerateBundleWithNewConfig();
         const ScriptRun secondRun = install();
         QVERIFY2(secondRun.exitCode == 0, qPrintable(secondRun.output));
-        // The second installation no longer modifies the start script, so that script returns to
-        // its original content. The jars from the first installation stay in place.
+        // The first bundle changed the start script, but the second bundle does not. The start
+        // script must therefore have its original content again. The jars of the first bundle
+        // remain.
         FolderSnapshot expected = filesAfterFirstInstall;
         expected[m_fixture->carbonXmlPath].content = "changed again\n";
         expected[m_fixture->launcher] = m_originalFiles[m_fixture->launcher];

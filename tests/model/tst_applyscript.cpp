@@ -350,8 +350,8 @@ private slots:
     void undo_recreates_a_symbolic_link_recorded_as_removed_data() { addShellRows(); }
     void undo_recreates_a_symbolic_link_recorded_as_removed()
     {
-        // Install once beforehand, so that the undo below is not that of the first deployment.
-        // Undoing the first deployment would remove the symbolic link instead of recreating it.
+        // Undoing a node's very first deployment removes the symbolic link. This test needs an undo
+        // that recreates the link, so it begins with an extra deployment.
         QCOMPARE(install().exitCode, 0);
         QCOMPARE(::chown(qPrintable(m_fixture->folder.path()),
                          BundleScriptFixture::kInstallationOwnerUid, 0),
@@ -448,7 +448,8 @@ private slots:
         }
         QCOMPARE(run(u"install"_s, {u"--check"_s}).exitCode, 0);
 
-        // Undo takes the links from the backup, so it must work even if the plan has no nodes.
+        // Remove all nodes from the plan. Undo must still delete the symbolic links, because it
+        // reads their paths from the backup.
         m_fixture->plan.nodes.clear();
         m_fixture->regenerateBundle();
         const ScriptRun restored = undo();

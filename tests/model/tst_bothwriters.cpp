@@ -156,9 +156,8 @@ private slots:
         QVERIFY(runInRepositoryFolder(scenario.setUpCommands));
         const FolderSnapshot homeFilesBefore = filesInsideHome();
         const FolderSnapshot outsideFilesBefore = filesOutsideHome();
-        // The setup commands of this test case may have changed the permissions of the
-        // configuration file. A real deployment would read and keep them, so copy them into the
-        // prepared change.
+        // A real deployment keeps the permissions of the file that it replaces. This test prepares
+        // its change by hand, so it must copy the current permissions of carbon.xml itself.
         if (const uint mode = homeFilesBefore.value(m_fixture->carbonXmlPath).mode; S_ISREG(mode))
             m_fixture->changes.files.first().mode = int(mode & 0777U);
         m_fixture->regenerateBundle();

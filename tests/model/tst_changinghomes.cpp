@@ -25,8 +25,8 @@ InMemoryHomes twoNodeHomes()
 
 } // namespace
 
-/// Tests that a change of the plan is either applied to manually edited installation folders or
-/// reported in a note.
+/// Tests changing the plan of a cluster whose files were edited by hand. DAS Setup must either
+/// apply the change to the files, or tell the user about it in NodeChanges::notes.
 class TestChangingHomes : public QObject {
     Q_OBJECT
 

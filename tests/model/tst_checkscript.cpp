@@ -251,8 +251,8 @@ private slots:
     void running_server_may_use_its_own_ports()
     {
         m_fixture->node.port = m_dummyTcpListener.serverPort();
-        // Let root own the installation folder. The check runs as that owner, and must be able to
-        // list the sockets of the fake server, which root starts.
+        // "node.sh check" runs as the owner of the installation folder. Make root the owner, so
+        // that the check can list the sockets of the fake server, which runs as root.
         m_fixture->chownInstallationFolder(0);
         {
             // The node's server is running, but another process (this test) listens on its port.

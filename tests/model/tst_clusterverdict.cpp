@@ -179,8 +179,8 @@ private slots:
         clusterWithDeadReceiver.kill(u"receiver1"_s);
         const QStringList missing =
             missingMembers(verdictsFromLogs(plan, clusterWithDeadReceiver), u"analyzer1"_s);
-        // Only the killed node is missing. The analyzers still count as one cluster, because
-        // receiver2 also logged that both have joined.
+        // Only the killed receiver1 is missing from analyzer1's cluster. analyzer2 is still a
+        // member, because the log of receiver2 shows that both analyzers have joined.
         QCOMPARE(missing, QStringList{u"receiver1"_s});
 
         cluster.partitionNetwork({u"analyzer2"_s, u"indexer2"_s, u"dashboard"_s});
@@ -446,7 +446,8 @@ private slots:
     void logged_error_becomes_a_warning_once_it_stops_recurring_data()
     {
         QTest::addColumn<QString>("text");
-        // For each item of this list, the test logs the error and then lets that many minutes pass.
+        // The test logs the error once per list item. The item is the number of minutes that pass
+        // after that error.
         QTest::addColumn<QList<int>>("pauses");
         QTest::addColumn<Severity>("severity");
         const QString databaseOutageMessage = u"Communications link failure"_s;

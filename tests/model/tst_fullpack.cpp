@@ -270,12 +270,13 @@ private slots:
     {
         const QString zip = m_folder->filePath(u"damaged.zip"_s);
         QVERIFY(QFile::copy(m_zipWithUnusualEntries, zip));
-        // Export once while the zip is intact. The cached result of that integrity check must not
-        // hide the damage that the test adds below.
+        // The exporter caches the result of its zip integrity check. Export the intact zip first,
+        // to verify that the cache does not hide later damage.
         QVERIFY_OK(writeFullPacks(zip));
         QVERIFY(QDir(outputFolder()).removeRecursively());
         QByteArray bytes = *readFile(m_zipWithUnusualEntries);
-        // Damage a file that is only copied and never edited, because that must be detected too.
+        // Damage a file that the export only copies and never edits. The export must still detect
+        // the damage.
         const QByteArray name = kTopFolder.toUtf8() + "stored.bin";
         const qsizetype content = bytes.indexOf(name) + name.size() + 100;
         bytes[content] = char(bytes[content] ^ 1);

@@ -151,8 +151,8 @@ private slots:
                 folder.filePath(u"case-"_s + QString::number(valuesAndOutputFolders.size()));
             const Result<> written = writeGeneratedFiles(plan, secrets, caseFolder);
             if (!written && !QFileInfo::exists(written.error().file)) {
-                // The export failed because this value cannot be a file name, so the test could not
-                // create the jar that the plan refers to.
+                // This test value is not a valid file name, so the test could not create a jar with
+                // that name. The export is then expected to fail on the missing jar.
                 QVERIFY(written.error().file.contains(value.value));
                 continue;
             }

@@ -319,8 +319,8 @@ private slots:
         QStringList newIssues = issueText(errorsAndWarnings);
         for (const QString &baselineIssue : baselineIssues)
             newIssues.removeOne(baselineIssue);
-        // The test row that misspells "dataSource" causes a second issue, because the edited node
-        // then differs from the other analyzer. Ignore that issue.
+        // In the data row "misspelled dataSource property", the import also reports that the two
+        // analyzers now have different settings. Ignore that second issue.
         newIssues.removeIf(
             [](const QString &texts) { return texts.contains("datasource is set"_L1); });
         QVERIFY2(newIssues.size() == 1, qPrintable(newIssues.join(u'\n')));
@@ -408,8 +408,8 @@ private slots:
         const auto imported = importHomes(homes.opened);
         QVERIFY_OK(imported);
         QCOMPARE(planToJson(imported->plan), planToJson(withoutUnimportableValues(plan)));
-        // The plan has no password for a local registry in an embedded H2 database. Removing that
-        // datasource's Secure Vault alias must therefore not cause an issue.
+        // The local registry is an embedded H2 database here, and the plan does not manage its
+        // password. The import must therefore accept that this password is not in Secure Vault.
         homes.replaceOnAllNodes(kMasterDatasources,
                                 u" svns:secretAlias=\"Datasources.WSO2_CARBON_DB[^\"]*\""_s,
                                 QString());

@@ -16,8 +16,8 @@ class TestKeystore : public QObject {
 
     QTemporaryDir m_folder;
 
-    /// Creates a keystore and returns its bytes, or nothing if keytool fails. As in the product
-    /// packs, it also contains the certificate of an authority.
+    /// Creates a keystore and returns its bytes, or an empty array if keytool fails. Like WSO2's
+    /// default keystore, it contains a CA certificate in addition to the server's key.
     QByteArray createKeystore(const QString &name, const QString &type,
                               const QString &subject) const
     {

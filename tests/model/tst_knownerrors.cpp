@@ -521,7 +521,8 @@ private slots:
         QCOMPARE(facts.unknownErrors.size(), 0);
     }
 
-    /// Carbon kernel 4.4.2 writes a message of several lines on one line (facts: logs, lines).
+    /// Carbon kernel 4.4.2 replaces the line breaks in a log message with underscores
+    /// (facts: logs, lines).
     void each_known_error_is_recognised_when_logged_on_one_line()
     {
         for (const LogSample &sample : kSamples) {

@@ -10,9 +10,9 @@ namespace das {
 
 using test::BundleScriptFixture;
 
-/// Tests that root never writes through a symbolic link that the owner of an installation folder
-/// has pointed at root's files. Each row replaces one path by such a link, and moves the files from
-/// that path to the link's target.
+/// Tests a symbolic link attack: the owner of an installation folder replaces a path in it with a
+/// link to root's files. A deployment that runs as root must not write through that link. Each data
+/// row replaces a different path.
 class TestLinksInHomes : public QObject {
     Q_OBJECT
 
@@ -73,7 +73,8 @@ private slots:
         QVERIFY2(areOutsideFilesUnchanged(),
                  qPrintable(restored ? QString() : restored.error().text()));
         QCOMPARE(::geteuid(), 0U);
-        // The process has root's permissions again.
+        // After the deployment and the restore, this process must be able to read root's files
+        // again.
         QVERIFY(readFile(m_fixture->folder.filePath(u"outside/folder/file"_s)));
     }
 

@@ -126,7 +126,8 @@ private slots:
         QTest::addColumn<QString>("packProductId"); // The product that the fake pack imitates.
         QTest::addColumn<QStringList>("files");
         QTest::addColumn<QString>("chosenProductId"); // The product ID that the user chose, if any.
-        // The recognised product ID, or the IDs of the candidates.
+        // The ID of the product that must be detected. If the pack is ambiguous, the IDs of all
+        // products that match.
         QTest::addColumn<QString>("expectedProductIds");
         const QString kernelVersionPrefix = u"bin/wso2carbon-version.txt=WSO2 Carbon Framework v"_s;
         const QString bundle = u"wso2/components/plugins/org.wso2.carbon.core_"_s;

@@ -412,7 +412,8 @@ void TestPackRules::each_trace_of_earlier_use_gives_an_issue_data()
                addInspectionForNode(plan, packs, 0).mailSenderAndHost =
                    u"das@a.example, smtp.a.example"_s;
                addInspectionForNode(plan, packs, 1);
-               addInspectionForNode(plan, packs, 2); // Only receivers are compared.
+               // This node is not a receiver, so its mail settings must be ignored.
+               addInspectionForNode(plan, packs, 2);
            });
     addRow("default password in configured folders", {u"hint pack.administrator nodes/0/home"_s},
            u"admin, on intake1, evaluation1"_s,
@@ -439,8 +440,8 @@ void TestPackRules::each_trace_of_earlier_use_gives_an_issue_data()
                                                                                        false};
                PackInspectionResult &defaultKeystore = addInspectionForNode(plan, packs, 1);
                defaultKeystore.keystore.inspection.certificate = {futureExpiry, true};
-               // This node's default keystore password gets no hint of its own, because the node
-               // already gets the warning about the default key.
+               // This node has both the default key and the default keystore password. Only the
+               // default key must be reported for it.
                defaultKeystore.hasDefaultKeystorePassword = true;
                addInspectionForNode(plan, packs, 2).hasDefaultKeystorePassword = true;
            });

@@ -130,7 +130,8 @@ private slots:
                                          (!sampleValue.isDouble() || isInt(sampleValue));
             QVERIFY2(hasExpectedType || !parsed,
                      qPrintable(u"taken: "_s + QString::fromUtf8(json)));
-            // Skip the comparison for empty database settings, because saving a plan omits them.
+            // Saving a plan omits empty database settings, so the saved JSON cannot be compared
+            // with the input.
             if (parsed && (sampleValue == QString() || sampleValue == QJsonObject()) &&
                 path.startsWith(u"databases/"_s))
                 continue;

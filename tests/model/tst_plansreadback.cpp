@@ -184,7 +184,8 @@ void appendFlattenedValues(const QString &key, const QJsonValue &value, QStringL
 /// gets that connection's name, so that equivalent plans compare equal.
 QStringList allPlanValues(ClusterPlan plan)
 {
-    plan.source.clear(); // An import cannot read the pack's path or the hosts table.
+    // An import cannot recover the product pack's path or the plan's /etc/hosts entries.
+    plan.source.clear();
     plan.hosts.clear();
     for (Database Databases::*const member :
          {&Databases::users, &Databases::registry, &Databases::configRegistry, &Databases::metrics,

@@ -233,9 +233,9 @@ void TestProductValues::configured_files_contain_the_expected_values_data()
                               isHBase ? "HBase" : "MySQL")
                     << pack << pattern << store << tables;
             };
-            // The names of the tables with the expected values in the start script. The list stays
-            // empty for WSO2's original product packs, because the test data omits their start
-            // scripts.
+            // Each name selects a table of values that the start script must contain. The list
+            // stays empty for WSO2's original product packs, because the test data lacks their
+            // start scripts.
             QStringList launcherTableNames;
             if (product == u"wso2das-3.0.0"_s && pack != product)
                 launcherTableNames.append(u"wso2das-3.0.0-launcher"_s);

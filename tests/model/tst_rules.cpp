@@ -690,9 +690,9 @@ void TestRules::rule_ids_are_unique()
     QCOMPARE(ids.removeDuplicates(), 0);
 }
 
-/// The node that commits to Subversion should be a receiver. Here, it is an analyzer that has the
-/// same ID as a receiver. Validation must not suggest switching to that receiver, because the plan
-/// would not change.
+/// Validation normally suggests a receiver as the node that commits to Subversion. In this plan,
+/// the committing node is an analyzer with the same ID as a receiver. The suggestion would set the
+/// same ID again, so it must not appear.
 void TestRules::svn_commit_node_with_the_id_of_a_receiver_is_accepted()
 {
     ClusterPlan plan = planWithoutIssues();

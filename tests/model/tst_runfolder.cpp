@@ -57,9 +57,9 @@ private slots:
     {
         const QTemporaryDir temporaryFolder(QDir::currentPath() + u"/runfolder-XXXXXX"_s);
         qputenv("TMPDIR", temporaryFolder.path().toLocal8Bit());
-        // UBSan needs free file descriptors when it first checks a C++ type, and this test is about
-        // to use them all up. Translate a text now, so that UBSan has already checked the
-        // translator's type when the error message is translated.
+        // This test uses up all file descriptors and then provokes a translated error message.
+        // UBSan needs a free descriptor the first time that it checks the translator's type.
+        // Translate a text now, so that this first check happens early.
         QCOMPARE(QCoreApplication::translate("das", "a text"), u"a text"_s);
         rlimit originalOpenFileLimit{};
         QCOMPARE(::getrlimit(RLIMIT_NOFILE, &originalOpenFileLimit), 0);

@@ -70,9 +70,9 @@ class TestSchedule : public QObject {
         return formerNode;
     }
 
-    /// Simulates an index shard whose owner has the index node ID `id`. `node` is the position of
-    /// the node that has this ID, or -1 if none has. An empty `address` means that the owner is not
-    /// a cluster member.
+    /// Adds a shard of the search index to the first node's simulated log. `id` is the index node
+    /// ID of the shard's owner. `node` is the owner's position in the node list, or -1 if no node
+    /// has that ID. An empty `address` means that the owner has left the cluster.
     void addShardOwner(qsizetype node, const QString &id, const QString &address = u"member"_s)
     {
         if (node >= 0)

@@ -80,8 +80,8 @@ private slots:
                  qPrintable(refusedRun.output));
     }
 
-    /// If "node.sh stop --undo" fails, it tries to start the server again. That start must also
-    /// refuse to run another user's files as root.
+    /// If "node.sh stop --undo" fails, it tries to start the server again. Here, the start script
+    /// belongs to another user, so node.sh must refuse to run it as root.
     void failed_job_does_not_restart_as_root_from_files_of_another_user()
     {
         m_node->chownInstallationFolder(kRootUid);

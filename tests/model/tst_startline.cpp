@@ -163,9 +163,9 @@ private slots:
         QTest::newRow("three of each")
             << QList<Roles>{kReceiver, kReceiver, kReceiver, kAnalyzer, kAnalyzer, kAnalyzer}
             << u"2"_s;
-        // The server waits at startup until taskServerCount nodes are up, so the count must be 1
-        // here. With 2, the first receiver would wait for an analyzer that is only started after
-        // it.
+        // A starting server waits until taskServerCount nodes offer each kind of task. Only one of
+        // these two receivers is an analyzer, and the other analyzer starts later. A count of 2
+        // would therefore block the first receiver.
         QTest::newRow("one analyzer among the receivers")
             << QList<Roles>{kReceiver | kAnalyzer, kReceiver, kAnalyzer} << u"1"_s;
         QTest::newRow("two analyzers among the receivers")

@@ -63,8 +63,8 @@ struct FakeClusterFixture {
                 std::make_unique<test::StandInReceiver>(node, tls, sharedServerState);
         }
         options.confirmDeployment = [](const QString &) { return true; };
-        // sendTestEvent() polls this callback before each attempt. The fake servers deploy their
-        // artifacts in it, so the test never has to wait for them.
+        // sendTestEvent() calls isCancelled before each attempt. The test uses that call to
+        // simulate that the servers have deployed their artifacts, so it never has to wait.
         options.isCancelled = [this] {
             simulateArtifactDeployment();
             return isCancelled;

@@ -23,8 +23,8 @@ namespace {
 struct HandEditedConfiguration {
     const char *name;
     void (*customize)(InMemoryHomes &homes, const QString &conf);
-    /// The ID of the error with which `import` announces that a deployment would change files.
-    /// Empty if nothing may change.
+    /// The ID of the error that the import must report, because a deployment would change this
+    /// configuration. Empty if the import must report no error.
     QLatin1StringView expectedErrorId = {};
 };
 
@@ -591,8 +591,8 @@ private slots:
             test::samplePlanWithWso2GuideHomes(Pattern::MinimumHa, u"wso2das-3.1.0"_s));
         homes.edited[0]->files.remove(u"repository/conf/axis2/axis2.xml"_s);
         homes.opened.homes.pop_back();
-        // The server still has high-availability mode on, so the import reports its disabled
-        // clustering as an error instead of treating it as standalone.
+        // Clustering is now off, but high-availability mode is still on. The import must report
+        // this contradiction as an error.
         QVERIFY(!issueTexts(*importHomes(homes.opened), Severity::Error).isEmpty());
         homes.edited[0]->files.remove(u"repository/conf/event-processor.xml"_s);
         const Result<ImportedCluster> imported = importHomes(homes.opened);
@@ -624,8 +624,8 @@ private slots:
         InMemoryHomes homes(plan, u"with a third"_s);
         const QString axis2 = u"repository/conf/axis2/axis2.xml"_s;
         homes.edited[2]->files = {{axis2, homes.bytes(2, axis2)}};
-        // The third server has only clustering configured. Without <static-quorum> in
-        // analytics-config.xml, it could be an unfinished node, so the import includes it.
+        // On the third server, only axis2.xml is configured. No node enables <static-quorum> yet,
+        // so the import takes that server for a half-configured node and adds it to the plan.
         QCOMPARE(importHomes(homes.opened)->plan.nodes.size(), 3);
 
         for (const qsizetype node : {0, 1})
