@@ -189,8 +189,8 @@ class PackBuilder:
                 | make_osgi_bundle('queue', '0.7.0', [self._compile('queue')]))
 
     def _event_bundles(self):
-        # Spark needs an SLF4J logging binding inside the server. Put the test's replacement into a nested jar, which Spark's
-        # executor processes do not load, because they already have a real binding.
+        # Inside the server, Spark needs the test's SLF4J logging binding. Spark's executor processes already have a binding.
+        # Put the test's binding into a nested jar, because the executors do not load nested jars.
         spark = [*map(read_zip, self.store.files('spark')), {'binder.jar': make_zip(self._compile('binder'))}]
         executors = map(read_zip, [*self.store.files('logging'), *self._kernel_files(EXECUTOR_LIBRARIES).values()])
         return (self._ready_made_bundles('event-bundles') | self._library('httpclient')

@@ -20,8 +20,8 @@ INDEXERS = ('indexer1', 'indexer2')
 EXECUTOR_CLASS = 'org.apache.spark.executor.CoarseGrainedExecutorBackend'
 # Only the analyzer that was elected Spark leader logs this message.
 LEADER_MESSAGE = 'Started Spark CLIENT'
-# The number of events in each named batch. One batch is sent to each receiver URL that the generated clients.md lists. The
-# sizes differ so that a mix-up changes the totals.
+# The number of events in each batch. The test sends one batch to each receiver URL in the generated clients.md. The sizes
+# differ, so that the totals reveal if one batch is counted in place of another.
 BATCH_SIZES = {'first': 500, 'second': 400, 'third': 300, 'fourth': 200}
 # Spark's default of 200 partitions would make each query take a minute.
 QUERY_SETUP = ('SET spark.sql.shuffle.partitions=4', 'CREATE TEMPORARY TABLE orders USING CarbonAnalytics OPTIONS (tableName "ORDERS")')
