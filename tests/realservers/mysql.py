@@ -10,7 +10,8 @@ DRIVERS = {'5.1.38': 'mysql-connector-java-5.1.38.jar', '5.1.49': 'mysql-connect
 DEFAULT_URL_OPTIONS = json.loads(world.run_das_setup('sample'))['connections']['main']['urlOptions']
 OPTIONS = {'no options': '', 'those of a new plan': DEFAULT_URL_OPTIONS, 'useSSL=false': 'useSSL=false',
            'useSSL=true, unchecked': 'useSSL=true&verifyServerCertificate=false'}
-# Record tables as the products create them. DAS uses the narrow form, and all other analytics products use the wide form.
+# The SQL statements for tables that store events. NARROW imitates the tables of DAS. WIDE has ten more columns, and imitates
+# the tables of the other analytics products.
 RECORDS = 'CREATE TABLE {} (record_id VARCHAR(128), {} data LONGBLOB, PRIMARY KEY(record_id)) ENGINE=MyISAM'
 NARROW = RECORDS.format('narrow', '')
 WIDE = RECORDS.format('wide', ''.join(f'c{i} VARCHAR(4000),' for i in range(10)))
@@ -80,8 +81,9 @@ def plan_for(server, name, driver, options, **changes):
 def compare_drivers(server, sources):
     for driver in DRIVERS:
         for number, (title, options) in enumerate(OPTIONS.items()):
-            # The connection test uses a plan for DAS 3.1.0, for which the databases were created. The real JDBC client needs
-            # generated configuration files, so it uses a plan for DAS 3.0.0, the version of the sample pack.
+            # Two plans are needed. das-setup's connection test gets a DAS 3.1.0 plan, because the databases were created for
+            # that version. The real JDBC client gets a DAS 3.0.0 plan, because its configuration is generated from the 3.0.0
+            # sample pack.
             test_result = world.test_connection(plan_for(server, f'{driver}-{number}', driver, options, product='wso2das-3.1.0'), 'mysql')
             server.clear_password_cache()
             world.print_row(server.title, f'Connector/J {driver}, {title}', test_result,

@@ -8,7 +8,8 @@ from xml.etree import ElementTree
 import mysql
 import world
 
-# Like the product's script, this one creates a table without a primary key.
+# Short imitations of the product's SQL scripts, by path. As in the real mysql.sql, the table REG_RESOURCE_TAG has no primary
+# key.
 SCRIPTS = {'dbscripts/mysql.sql': 'CREATE TABLE IF NOT EXISTS REG_PATH (ID INTEGER, PRIMARY KEY (ID))ENGINE INNODB;\n'
                                   'CREATE TABLE IF NOT EXISTS REG_RESOURCE_TAG (\nID INTEGER\n)ENGINE INNODB;\n'
                                   'CREATE TABLE UM_USER (ID INTEGER PRIMARY KEY)ENGINE INNODB;\n',
