@@ -265,7 +265,8 @@ private slots:
         m_cluster.addHost(copiedNode);
         m_plan.nodes = {copiedNode};
         m_plan.cluster.domain = u"copy.domain"_s;
-        // The copy needs its own Spark link, because both clusters run on this computer.
+        // Both clusters run on this computer, so the copy needs a different path for the symbolic
+        // link that Spark uses to find the installation folder.
         m_plan.spark.symbolicLink = m_cluster.path(u"links/copy"_s);
         m_plan.deploymentSync.autoCommitNodeId = copiedNode.id;
         m_plan.pattern = Pattern::Custom;

@@ -153,7 +153,8 @@ private slots:
         ClusterPlan plan = samplePlan(Pattern::MinimumHa, u"wso2das-3.1.0"_s);
         DatabaseConnection &secondConnection =
             plan.connections.emplaceBack(DatabaseConnection(plan.connection()));
-        // The connection deliberately has the same name as the shared database "users".
+        // Name the second connection "users", which is also the plan's key for the user database.
+        // The connection and that database must not be confused.
         secondConnection.name = plan.databases.metrics.connection = u"users"_s;
         secondConnection.host = u"further"_s;
         plan.databases.users.url = u"jdbc:mysql://own/um"_s;

@@ -170,8 +170,8 @@ private slots:
     {
         const QString home = m_cluster.plan.node(u"receiver2"_s)->home;
         m_cluster.java.injectServerFailure(u"alone"_s, home);
-        // Deploy twice. The node that has not joined must be reported both when the deployment
-        // starts its server and when that server is already running.
+        // The server of receiver2 does not join the cluster. The first deployment starts that
+        // server, and the second finds it running. Both deployments must report the problem.
         for (int i = 0; i < 2; ++i) {
             const test::CliRun splitBrainRun = runCommand();
             QCOMPARE(splitBrainRun.exitCode, int(ExitIssuesFound));

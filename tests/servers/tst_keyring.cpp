@@ -16,8 +16,8 @@ namespace {
 constexpr const char *kPassword = "p\xc3\xa4ss <&\"'> \\ word-5e1f";
 const QString kKeyringEntryName = u"mysql://das@127.0.0.1:3306"_s;
 
-/// Calls `sendRequest` with a reply callback, and waits for the keyring's reply. A second reply to
-/// the same request is reported as a denial.
+/// Calls `sendRequest` with a reply callback, and returns the keyring's reply. If the keyring
+/// wrongly replies more than once, returns KeyringReply::Denied instead.
 template <typename Request>
 KeyringReply waitForReply(const Request &sendRequest)
 {
@@ -105,8 +105,9 @@ void TestKeyring::bus_without_a_keyring_service_reports_no_keyring()
     QVERIFY(timer.elapsed() < 9000);
 }
 
-/// Without libsecret, QtKeychain uses KWallet, which has a plain-text fallback. This test runs the
-/// previous test and cleanupTestCase() in a process that cannot load libsecret.
+/// Without libsecret, QtKeychain uses KWallet, which has a plain-text fallback. This test repeats
+/// the "no keyring" test in a child process that cannot load libsecret. The child's
+/// cleanupTestCase() then searches the files for the password.
 void TestKeyring::without_libsecret_nothing_is_written_in_plain_text()
 {
     const QTemporaryDir libraryFolder;

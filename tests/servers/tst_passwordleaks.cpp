@@ -382,8 +382,9 @@ void TestPasswordLeaks::broken_input_files_do_not_leak_their_passwords()
     }
 }
 
-/// DAS Setup passes the keystore password to keytool in an environment variable, which other users
-/// cannot read. PasswordLeakChecker would report that as a leak, so this test does its own checks.
+/// DAS Setup passes the keystore password to keytool in an environment variable. This is safe,
+/// because other users cannot read the variable. PasswordLeakChecker would still report a leak, so
+/// this test does not use it.
 void TestPasswordLeaks::keystore_password_is_in_no_output_and_no_process_list()
 {
     DAS_NEEDS_PROGRAM("keytool");

@@ -514,7 +514,8 @@ private slots:
                 reply->sessionResults.first().rowsPerStatement.isEmpty());
     }
 
-    /// No real SQL Server is available, so this only tests that a faulty server fails in time.
+    /// No real Microsoft SQL Server is available. This test only verifies that the connection test
+    /// reports a faulty server within its timeout.
     void faulty_sql_server_fails_within_the_timeout_data()
     {
         QTest::addColumn<Fault>("fault");
