@@ -10,7 +10,8 @@
 static void useTestDataFolder()
 {
     const auto folder = std::filesystem::path(DAS_TEST_DATA_HOME) / program_invocation_short_name;
-    std::error_code ignoredError; // A process without privileges may be unable to remove it.
+    // A process without privileges may be unable to remove the folder.
+    std::error_code ignoredError;
     std::filesystem::remove_all(folder, ignoredError);
     qputenv("XDG_DATA_HOME", folder.c_str());
 }

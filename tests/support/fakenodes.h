@@ -22,12 +22,14 @@ public:
     /// Simulates servers that were started before the new files were installed, and so need a
     /// restart. Call prepareForDeployment() first.
     void simulateServersNeedingRestart(const ClusterPlan &plan) const;
-    /// Simulates a node that belongs to the cluster, although `plan` no longer has it.
+    /// Simulates a node that was deployed earlier and has since been removed from `plan`. The
+    /// deployment history of the plan's first node still lists `node`.
     void addFormerNode(const ClusterPlan &plan, const KnownNode &node) const;
     /// Adds `lines` to the output of `node.sh status`.
     void appendStatusOutput(const QString &address, const QByteArray &lines) const;
 
-    /// Makes a command of node.sh print `output` and fail. An empty `output` ends the failure.
+    /// Makes a command of node.sh print `output` and fail. Pass an empty `output` to let the
+    /// command succeed again.
     void setCommandFailure(const QString &address, const QString &command,
                            const QByteArray &output) const;
     void setSshError(const QString &address, const QByteArray &message) const;

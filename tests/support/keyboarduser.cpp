@@ -18,8 +18,8 @@ void KeyboardUser::planCluster(const WizardInputValues &inputValues)
 
         [&] { replaceFocusedText(u"Orders"_s); }, [&] { tabTo(u"sourceEdit"_s); },
         [&] { replaceFocusedText(inputValues.pack); }, [&] { advanceToPage(u"nodes"_s); },
-        // The product pack determines the product, and thereby the default installation folder of
-        // new nodes.
+        // Wait until the wizard has inspected the product pack. The default installation folder of
+        // new nodes depends on the detected product.
         [&] {
             QTRY_VERIFY_WITH_TIMEOUT(m_user.driver().session().packs().source.has_value(),
                                      kBackgroundWorkTimeoutMs);
