@@ -51,9 +51,8 @@ void KeyPairRows::addKeystoreRow(const PlanPage &page)
                           },
                       .write =
                           [](ClusterPlan &plan, const QString &text) {
-                              // If the user types a file name that equals the reserved word in
-                              // kNewKeystorePathPlaceholder, prefix "./". The plan would otherwise
-                              // read the name as a request to create a new keystore.
+                              // In the plan, the keystore path "new" means "create a keystore". If
+                              // the user types "new" as a file name, store "./new" instead.
                               plan.security.keystore =
                                   text == kNewKeystorePathPlaceholder ? u"./"_s + text : text;
                           }});

@@ -46,7 +46,8 @@ private:
     void addNodeBelowSelection();
     void duplicateSelectedNodes();
     void removeSelectedNodes();
-    /// Removes the selected nodes if their whole rows are selected, and otherwise clears the cells.
+    /// Handles the Delete key. If whole rows are selected, their nodes are removed. Otherwise, the
+    /// selected cells are cleared.
     void deleteSelection();
     /// Moves the selected rows up by one row if `direction` is -1, or down if it is 1.
     void moveSelectedNodes(int direction);

@@ -16,8 +16,8 @@ struct ColumnInfo {
     QLatin1StringView key;
     /// A typical long value, used to size the column.
     const char *widthSampleText = "";
-    /// The untranslated column header. If null, the column uses the label and help text that
-    /// model/plan/settings.cpp defines for `key`.
+    /// The untranslated column header. If it is null, the column uses the label and help text of
+    /// its plan setting (see model/plan/settings.cpp).
     const char *title = nullptr;
     const char *help = nullptr;
     std::optional<Role> role = std::nullopt;

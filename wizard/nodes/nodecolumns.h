@@ -28,14 +28,14 @@ enum class NodeColumn : quint8 {
     Database,
     Home,
     HeapSize,
-    /// The column for the ID of a template node, whose configuration files the node in this row
-    /// starts from. The plan file stores this ID under the key "like".
+    /// The "Settings from" column, which holds the ID of another node. A new node gets its
+    /// configuration, keystores and jars from that node. The key in the plan file is "like".
     TemplateNodeId
 };
 inline constexpr int kNodeColumnCount = 15;
 
-/// The sets of columns that the node table can show. Splitting the columns into two tabs avoids
-/// horizontal scrolling.
+/// The node table shows its columns on two tabs, to avoid horizontal scrolling. Each enumerator
+/// stands for the columns of one tab.
 enum class NodeColumnSet : quint8 { RolesAndPorts, NamesAndFolders };
 
 /// Returns the columns of `columnSet` in display order.

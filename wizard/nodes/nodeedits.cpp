@@ -150,8 +150,8 @@ void removeRows(ClusterPlan &plan, const QList<int> &rows)
 
 void moveRowsOneStep(ClusterPlan &plan, const QList<int> &rows, int direction)
 {
-    // A selected row does not move if it is at the edge of the table, or if only selected rows lie
-    // between it and the edge. This variable holds the index that such a row would have.
+    // The index of the next row that cannot move. At first, this is the row at the edge of the
+    // table. If that row is selected, it stays in place and blocks its neighbour, and so on.
     qsizetype blockedRowAtEdge = direction < 0 ? 0 : plan.nodes.size() - 1;
     for (const int row : direction < 0 ? rows : QList<int>(rows.crbegin(), rows.crend())) {
         if (row != blockedRowAtEdge)

@@ -11,8 +11,8 @@
 
 namespace das {
 
-/// Sets `column` to `text` in all `rows`. Names and paths are numbered from row to row, so "das1"
-/// yields "das1", "das2", "das3". Text that is invalid for the column is ignored.
+/// Writes `text` into `column` of all `rows`. In a column of names or paths, the text is
+/// incremented for each row: "das1", "das2", "das3". Invalid text is ignored.
 void setCells(ClusterPlan &plan, const QList<int> &rows, NodeColumn column, const QString &text);
 void setRole(ClusterPlan &plan, const QList<int> &rows, Role role, bool hasRole);
 /// Copies the value of the first row into the other `rows`. Addresses, names and numbers are

@@ -62,8 +62,8 @@ bool allCellsMatch(const PastedTable &paste, qsizetype column, const auto &predi
 bool looksLikeYesOrNo(const QString &cell)
 {
     bool isInteger = false;
-    // A column of the numbers 0 and 1 is more likely to hold port offsets than yes/no values, so
-    // integers are not accepted here.
+    // Do not treat integers as yes/no values. A pasted column of 0s and 1s is more likely to hold
+    // port offsets.
     cell.toInt(&isInteger);
     NodePlan nodeForValidatingText;
     return !isInteger && !setCellText(nodeForValidatingText, NodeColumn::Receiver, cell);
@@ -240,8 +240,8 @@ private:
     bool m_hasNodesWithoutAddress = false;
 };
 
-/// Chooses unused ports for the pasted nodes that are new or have just received their first
-/// address. Ports that the user pasted are kept.
+/// Assigns free ports to each pasted node that is new or had no address before the paste. Ports
+/// that the user pasted are kept.
 void assignFreePortsToPastedNodes(const ClusterPlan &plan, const ProductProfile *profile,
                                   const PastedTable &paste, QList<PastedNode> &pastedNodes)
 {
@@ -368,9 +368,9 @@ PastedTable detectPastedColumns(const ClusterPlan &plan, QList<QStringList> cell
     }
     if (!paste.hasTitleRow)
         paste.columnMappings = guessColumnMappings(plan, paste);
-    // Choose whether the pasted rows update existing nodes or add new ones by default. They update
-    // nodes if they contain node names, if there is one row per node, or if a node has no address
-    // yet.
+    // By default, the pasted rows update the existing nodes in three cases: the rows contain node
+    // names, there are as many rows as nodes, or a node still lacks an address. Otherwise, the rows
+    // are added as new nodes.
     paste.updatesExistingNodes =
         paste.hasColumn(NodeColumn::Id) || paste.rows.size() == plan.nodes.size() ||
         std::ranges::any_of(plan.nodes, [](const NodePlan &node) { return node.ip.isEmpty(); });

@@ -19,9 +19,9 @@ namespace das {
 /// the text has no tab, and may be quoted as in CSV. Empty rows are dropped.
 QList<QStringList> parseClipboardCells(const QString &text);
 
-/// Specifies where the values of a pasted spreadsheet column go. They fill one column of the node
-/// table, or they set the node's roles from text such as "receiver, indexer". A default-constructed
-/// PastedColumnMapping means that the pasted column is ignored.
+/// Says how one pasted spreadsheet column is used. It is either copied into a column of the node
+/// table, or read as role names such as "receiver, indexer". A default-constructed mapping ignores
+/// the pasted column.
 struct PastedColumnMapping {
     std::optional<NodeColumn> column = std::nullopt;
     bool containsRoleNames = false;
@@ -65,13 +65,14 @@ struct PastedNode {
     /// A message that explains why the row is skipped. Empty if the row is valid.
     QString skipReason = {};
 };
-/// Returns the node that each pasted row would produce, without changing the plan. Values that a
-/// new node lacks are generated.
+/// Returns the node that each pasted row would produce, without changing the plan. Missing values
+/// of a new node are generated.
 ///
-/// If `updatesExistingNodes` is set, a row with a node name overwrites the node of that name. Rows
-/// without a name overwrite the existing nodes from top to bottom, with two exceptions. A node is
-/// passed over if its roles differ from the pasted roles. A node that has an address is passed over
-/// if the plan also has nodes without one.
+/// If PastedTable::updatesExistingNodes is true, the rows overwrite existing nodes. A row with a
+/// node name overwrites the node of that name. A row without a name overwrites the first node that
+/// no earlier row has used. If the row lists roles, that node must have the same roles. If some
+/// nodes lack an address, only those nodes are candidates. A row that matches no node adds a new
+/// one.
 QList<PastedNode> convertRowsToNodes(const ClusterPlan &plan, const ProductProfile *profile,
                                      const PastedTable &paste);
 /// Updates or appends `nodes` in the plan, except for skipped rows. Returns the affected rows.

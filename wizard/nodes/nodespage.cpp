@@ -172,9 +172,9 @@ QWidget *NodesPage::buildToolbar()
         addToolButton(toolbarLayout, action, false);
     QToolButton *fillSeriesButton =
         addToolButton(toolbarLayout, m_nodeActions->fillSeriesAction(), false);
-    // Give the Fill button its own click handler, so that Ctrl+click can copy a value down without
-    // incrementing it. The button's QAction cannot test for the Ctrl key, because the action's
-    // shortcut, Ctrl+D, would then never increment.
+    // A click on the Fill button continues a series (das1, das2), and Ctrl+click repeats the first
+    // value. Test for Ctrl in the button's click handler and not in its QAction, because the
+    // action's shortcut, Ctrl+D, always has Ctrl pressed.
     disconnect(fillSeriesButton, nullptr, m_nodeActions->fillSeriesAction(), nullptr);
     connect(fillSeriesButton, &QToolButton::clicked, this, [this] {
         m_nodeActions->fillDown(QApplication::keyboardModifiers().testFlag(Qt::ControlModifier));

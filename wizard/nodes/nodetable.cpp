@@ -59,7 +59,8 @@ void NodeTable::setColumnSet(NodeColumnSet columnSet)
     const int row = currentIndex().row();
     const QList<int> rows = selectedRows();
     updateColumnVisibility();
-    // If the current cell is now hidden, move it to the ID column and keep the rows selected.
+    // Switching tabs may have hidden the column of the current cell. In that case, make the ID cell
+    // current and keep the same rows selected.
     if (row >= 0 && isColumnHidden(currentIndex().column())) {
         if (rows.size() > 1)
             selectRows(rows);
@@ -226,8 +227,8 @@ void NodeTable::buildHeaders()
 
 void NodeTable::onRowHeaderDragged(int /*logicalIndex*/, int from, int to)
 {
-    // Undo the move that QHeaderView has just made. rowDragged() reorders the nodes in the model,
-    // so the row would otherwise move twice.
+    // Revert the move that QHeaderView has just made. The receiver of rowDragged() reorders the
+    // nodes in the plan, so the row would otherwise move twice.
     {
         const QSignalBlocker blocker(verticalHeader());
         verticalHeader()->moveSection(to, from);

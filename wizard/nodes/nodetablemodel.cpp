@@ -23,9 +23,9 @@ bool isSubsequence(const QList<NodePlan> &subsequence, const QList<NodePlan> &fu
     return matchedNodeCount == subsequence.size();
 }
 
-/// Returns the index of the first node in `allNodes`, at or after `row`, that is also in
-/// `nodeSubset`. The nodes from `row` up to that index are the table rows to insert or remove.
-/// Returns the size of `allNodes` if there is no such node.
+/// Finds the end of a block of inserted or removed table rows that starts at `row`. Returns the
+/// index in `allNodes` of the next node that is also in `nodeSubset`, or the size of `allNodes` if
+/// there is none.
 ///
 /// `nodeSubset` must be a subsequence of `allNodes`, and both lists must be equal before `row`.
 int indexOfNextNodeInBothLists(const QList<NodePlan> &allNodes, const QList<NodePlan> &nodeSubset,

@@ -203,9 +203,9 @@ void deriveNamesFromTemplateNode(const ClusterPlan &plan, const NodePlan &templa
         node.home = incrementedFolder(templateNode.home, 1);
     node.templateNodeId =
         templateNode.snapshot.isEmpty() ? templateNode.templateNodeId : templateNode.id;
-    // Compute the values that are still empty, such as the host name, from this node's own ID and
-    // address. Incrementing the template's host name ("web1" to "web2") would be unsafe, because an
-    // unrelated host may have that name.
+    // Compute the remaining empty values, such as the host name, from the new node's ID and
+    // address. Do not increment the host name of `templateNode` ("web1" to "web2"), because "web2"
+    // may be an unrelated host.
     fillDerivedValues(plan, node);
 }
 
