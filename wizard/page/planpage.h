@@ -88,8 +88,8 @@ public:
     /// Returns this page's summary for the side panel's list of steps, such as "2 Spark masters".
     /// The summary does not include the page's validation issues.
     virtual StepStatus status() const = 0;
-    /// Returns a message that explains why the user cannot continue although the page has no
-    /// validation errors, such as an unsupported product pack. Returns an empty string otherwise.
+    /// Returns a message if something other than a validation error keeps the user from continuing,
+    /// such as an unsupported product pack. Returns an empty string otherwise.
     virtual QString reasonNotReady() const { return {}; }
     /// Focuses the field for the plan setting `planKey`, such as "cluster/domain". Returns false if
     /// the page has no such field.
@@ -130,8 +130,9 @@ signals:
     /// Asks the wizard to open the plan file at `path`. If `path` is empty, the user chooses a
     /// file.
     void openPlanRequested(const QString &path);
-    /// Asks the wizard to close the current plan and to edit the new, unsaved `plan` instead. The
-    /// wizard then calls `onPlanReplaced`, unless the user chooses to keep the current plan.
+    /// Asks the wizard to replace the current plan with `plan`, which has no file yet. The wizard
+    /// calls `onPlanReplaced` afterwards. If the user cancels, the current plan stays open and the
+    /// callback is not called.
     void newPlanRequested(const das::ClusterPlan &plan,
                           const std::function<void()> &onPlanReplaced);
 
@@ -156,7 +157,8 @@ protected:
     /// The caller must add the widget to a layout.
     IssueStrip *newIssueStrip(const QStringList &settingPathPrefixes, const QString &objectName);
 
-    /// Makes Enter in a password field start the connection tests, until they have passed.
+    /// Starts the connection tests when the user presses Enter in a password field. Once all tests
+    /// have passed, Enter has its normal effect.
     void keyPressEvent(QKeyEvent *event) override;
     void changeEvent(QEvent *event) override;
 
