@@ -71,12 +71,11 @@ private:
     /// Identifies what m_packView currently shows: the path of the product pack, a space, and the
     /// product ID. Comparing this text avoids rebuilding the view when nothing has changed.
     QString m_shownPackPathAndProductId;
-    /// Whether the plan switches to the product version that is detected in the pack. This is true
-    /// if the user has just chosen the pack, and false if the pack came with an opened plan.
+    /// If true, the product version that is detected in the pack is written into the plan. The flag
+    /// is set when the user chooses a pack, but not when a saved plan is opened.
     bool m_shouldUseDetectedProduct = false;
-    /// True while a saved plan is being opened. In that case, the wizard keeps the plan's product
-    /// version even if it detects a different version in the plan's product pack (the zip from
-    /// WSO2).
+    /// True while a plan is being opened. An opened plan keeps its product version, even if its
+    /// product pack (the zip from WSO2) contains a different version.
     bool m_isOpeningPlan = true;
 };
 

@@ -19,8 +19,8 @@ struct PackInspection {
     /// std::nullopt if the pack's path does not exist.
     std::optional<PackInspectionResult> result = {};
 
-    // The reason why the product pack (the zip from WSO2) was not recognised as a supported product
-    // version. It is empty if the pack was recognised.
+    /// Explains why the product pack (the zip from WSO2) is missing, unreadable or unsupported. The
+    /// issue is empty if the pack was recognised.
     Issue problem = {};
     StepStatus status = {};
     QString reasonNotReady = {};
@@ -28,10 +28,11 @@ struct PackInspection {
     QStringList candidateProductIds = {};
 };
 
-/// Opens the product pack at `path`, detects its product version and summarizes its files.
+/// Opens the product pack at `path`, detects its product version and summarizes its files. Call
+/// this function in a worker thread, because it reads files.
 ///
-/// If the version is ambiguous, `assumedProductId` is used unless it is empty. Errors are returned
-/// in PackInspection::problem. Call this function in a worker thread, because it reads files.
+/// If the files match several versions, a non-empty `assumedProductId` selects one. If the pack is
+/// missing, unreadable or not recognised, PackInspection::problem says so.
 PackInspection inspectPack(const QString &path, const QString &assumedProductId);
 
 /// Returns the product name without the version, such as "WSO2 Data Analytics Server".
