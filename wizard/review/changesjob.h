@@ -35,16 +35,16 @@ struct NodePreview {
 
 /// The changes that the next deployment will make to each node, in the order of the plan.
 ///
-/// The planned files of a node are compared with its current files. These come from its
-/// installation folder on this computer, from a saved copy, or from the product zip. A node is
-/// omitted if none of these sources exists.
+/// Computing a node's changes requires its current files. They are read from the node's
+/// installation folder on this computer, from an imported copy, or from the product zip. A node is
+/// omitted if none of the three is available.
 struct ClusterPreview {
     QList<NodePreview> nodes;
-    /// The passwords that were used to compute the file changes in `nodes`.
+    /// The passwords that were used to compute this preview.
     DeploymentPasswords passwords;
-    /// The passwords for a deployment over SSH or with node bundles (zips for manual installation).
-    /// They can differ from `passwords`, which may include passwords that were read from
-    /// installation folders on this computer.
+    /// The passwords to use when deploying over SSH or creating node bundles (zips for manual
+    /// installation). They are kept separately, because ClusterPreview::passwords may also contain
+    /// passwords that were read from installation folders on this computer.
     DeploymentPasswords passwordsForNodeBundles;
 
     int fileCount() const;
@@ -55,8 +55,10 @@ struct ClusterPreview {
 };
 
 /// Computes in a worker thread which files the next deployment will change. `replacedPasswords`
-/// lists the passwords that the user wants to overwrite on the nodes. Cancelling the future stops
-/// the computation before the next node.
+/// names the passwords that the user wants to overwrite on the nodes.
+///
+/// The result is an error if a file of the product pack or of a node cannot be read or edited.
+/// Cancelling the future stops the computation before the next node.
 QFuture<Result<ClusterPreview>> computePreviewAsync(const DeploymentInput &deploymentInput,
                                                     const QStringList &replacedPasswords);
 

@@ -51,8 +51,8 @@ QString valueDifferenceText(const Change &edit)
     return Text::tr("%1 → %2").arg(before.join(QString()), after.join(QString()));
 }
 
-/// Returns a short text for each setting or file that will change on a node that was configured
-/// before, such as "JDBC URL: db1 → db2".
+/// Returns a short text for each setting or file that will change on `node`, such as "JDBC URL: db1
+/// → db2".
 QStringList describeChanges(const NodePreview &node)
 {
     QStringList texts;

@@ -18,12 +18,13 @@ QString pendingChangesHeadline(const ClusterPreview &preview);
 /// says how many were omitted.
 QStringList changedSettingSummaryLines(const ClusterPreview &preview);
 
-/// Returns a sentence that tells the user whether running servers must restart for the pending
-/// changes to take effect. It is empty if only nodes that were never configured will change.
+/// Returns a sentence that says whether the pending changes require a restart of running servers.
+/// Nodes that are configured for the first time are ignored. Returns an empty string if no other
+/// node changes.
 QString restartRequirementText(const ClusterPreview &preview);
 
-/// Returns sentences that tell the user what the plan was compared with, such as "Compared with the
-/// last deployment from this computer."
+/// Returns sentences that name the baseline of the diffs, such as "Compared with the last
+/// deployment from this computer."
 QStringList describeDiffBaselines(const ClusterPreview &preview);
 
 } // namespace das

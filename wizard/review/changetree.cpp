@@ -19,7 +19,8 @@ bool isSettingChangeRow(const QModelIndex &index)
     return index.data(Model::KindRole).toInt() == int(Model::Kind::Change);
 }
 
-/// Draws several texts into one line, filling it from the left and right ends.
+/// Draws several texts side by side on one line. Each text is aligned to the left or right end of
+/// the space that is still free.
 class LinePainter {
 public:
     LinePainter(QPainter &painter, const QStyleOptionViewItem &option, const QRect &line)

@@ -19,9 +19,9 @@ public:
     void search(const QString &text);
     /// Selects the first file in the tree.
     void goToFirstFile();
-    /// Selects the first row of the next file in the tree, or a row of the previous file if
-    /// `forward` is false. The indexes `node` and `file` identify the current file. Returns false
-    /// if there is no further file.
+    /// Moves the selection to the next file in the tree, or to the previous file if `forward` is
+    /// false. `node` and `file` are the indexes of the current file's node and of that file within
+    /// the node. Returns false if there is no further file.
     bool selectAdjacentFile(int node, int file, bool forward);
 
 private:

@@ -8,8 +8,10 @@
 
 namespace das {
 
-/// The tree model of the pending changes. Grouped by node, its levels are node, file and change.
-/// Grouped by file, they are file and change, and identical changes of several nodes share a row.
+/// The tree model of the changes that the next deployment will make.
+///
+/// With Grouping::ByNode, the levels of the tree are node, file and change. With Grouping::ByFile,
+/// the levels are file and change, and a change that is identical on several nodes has one row.
 /// Texts are created on demand, because there can be very many rows.
 class ChangeTreeModel : public QAbstractItemModel {
     Q_OBJECT

@@ -122,7 +122,8 @@ void DiffView::setRows(const FileDiff &diff)
         if (line.startsWith(u'@'))
             addHeading(line, nextRow);
         else if (!m_changes.isEmpty() && !line.isEmpty() && !line.startsWith(u'\\'))
-            // The condition skips the file header and the "\ No newline at end of file" notes.
+            // Only lines inside a hunk get here. The diff's file header and its "\ No newline at
+            // end of file" notes are skipped.
             addLine(line, nextRow);
     }
 }

@@ -7,8 +7,9 @@
 
 namespace das {
 
-/// Holds the pending changes of the session's plan. The Review page shows them, and the Deploy page
-/// writes them. They are computed in a worker thread when a page requests them.
+/// Holds the file changes that the next deployment will make. The Review page shows the changes,
+/// and the Deploy page applies them. They are computed in a worker thread when a page calls
+/// request().
 class PlannedChanges : public QObject {
     Q_OBJECT
 
@@ -26,8 +27,8 @@ public:
     /// when the files of the nodes may have changed.
     void invalidate();
 
-    /// Makes the next deployment overwrite the password called `name` on the nodes with the value
-    /// that the user has entered. This is cancelled if the user edits the password again.
+    /// Makes the next deployment replace the password `name` on the nodes with the value that the
+    /// user has entered. Editing that password again cancels the replacement.
     void replacePassword(const QString &name);
     /// Cancels all password replacements, so that the nodes keep their passwords.
     void cancelPasswordReplacements();
@@ -36,8 +37,8 @@ public:
     State state() const { return m_state; }
     /// Returns the pending changes. They are empty unless the state is Ready.
     const ClusterPreview &preview() const { return m_preview; }
-    /// Returns the plan and passwords with which to create bundles or deploy over SSH. Until the
-    /// pending changes are computed, it contains only the passwords that the user has entered.
+    /// Returns the plan and the passwords for creating node bundles or deploying over SSH. Until
+    /// the state is Ready, the result has only the passwords that the user has entered.
     DeploymentInput remoteDeploymentInput() const;
     /// Returns why the changes cannot be computed. Valid if the state is NotPossible.
     const Error &error() const { return m_error; }

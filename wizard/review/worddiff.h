@@ -20,9 +20,9 @@ struct LineHighlights {
     bool operator==(const LineHighlights &) const = default;
 };
 
-/// Returns the ranges to highlight in the old and new version of a line: the differing part,
-/// extended to whole words. If the versions have less than a third in common, the ranges cover the
-/// whole lines, except for leading and trailing spaces.
+/// Compares the old and the new version of a line, and returns the range to highlight in each. A
+/// range covers the differing characters and is extended to whole words. If less than a third of
+/// the text is unchanged, both lines are highlighted entirely, apart from surrounding spaces.
 LineHighlights findChangedWords(const QString &before, const QString &after);
 
 } // namespace das
