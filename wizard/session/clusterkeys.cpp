@@ -60,8 +60,8 @@ void ClusterKeys::createKeyPairIfMissing()
     if (!m_createdKeystorePath.isEmpty() &&
         isJksPasswordCorrect(readRegularFile(m_createdKeystorePath).value_or(QByteArray()),
                              password))
-        // This session has already created a keystore file, but the user has since removed its path
-        // from the plan, for example with Undo. Reuse that file instead of creating another.
+        // A keystore file was already created for this plan, but its path was then removed from the
+        // plan, for example with Undo. Reuse the file instead of creating another.
         storeKeystorePathInPlan(m_createdKeystorePath);
     else if (!m_session.filePath().isEmpty() &&
              std::ranges::none_of(issues, isNodeOrPublicNameError))

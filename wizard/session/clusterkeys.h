@@ -22,20 +22,24 @@ public:
     /// Returns the instance for `session`, creating it on first use. The session owns it.
     static ClusterKeys &of(PlanSession &session);
 
-    /// Creates the cluster's key pair if the plan asks for one that does not exist yet. This is
-    /// postponed while the plan has no file or its nodes have errors, because the keystore is
-    /// stored next to the plan file and the certificate contains the names of the nodes.
+    /// Creates the cluster's key pair if the plan's keystore path is still the placeholder "new".
+    ///
+    /// Does nothing until the plan has been saved, because the keystore is stored next to the plan
+    /// file. Also does nothing while the nodes have validation errors, because the certificate
+    /// contains their names.
     void createKeyPairIfMissing();
-    /// Creates the cluster's keystore, or renews its certificate if `renewal` says so, by running
-    /// keytool in a worker thread. The keystore password is saved first, and the keystore's path is
-    /// stored in the plan afterwards.
+    /// Runs keytool in a worker thread to create the cluster's keystore. With
+    /// CertificateRenewal::Renew, the certificate of an existing keystore is renewed. On success,
+    /// the keystore's path is stored in the plan.
+    ///
+    /// The keystore password is saved first. If that step or keytool fails, errorText() says why.
     void createOrRenewKeystore(CertificateRenewal renewal);
 
     bool isBusy() const { return m_isBusy; }
     /// Returns why the last call of createOrRenewKeystore() has failed, or an empty string.
     const QString &errorText() const { return m_errorText; }
-    /// Returns a message if the cluster's key pair is not ready, which blocks a deployment. Returns
-    /// an empty string otherwise.
+    /// Returns why the cluster's key pair is not ready yet, or an empty string if it is ready or
+    /// not needed. A deployment cannot start until the string is empty.
     QString reasonNotReady() const;
 
 signals:

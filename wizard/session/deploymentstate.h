@@ -7,8 +7,8 @@
 
 namespace das {
 
-/// Tracks whether this program has deployed and started the cluster, in which case the user does
-/// not have to start it by hand.
+/// Records whether the last deployment left the cluster running. If so, the user does not have to
+/// start the servers by hand.
 class DeploymentState : public QObject {
     Q_OBJECT
 

@@ -146,8 +146,8 @@ void updateDerivedValues(const ClusterPlan &before, ClusterPlan &after,
     for (qsizetype i = 0; i < std::min(before.nodes.size(), after.nodes.size()); ++i) {
         const NodePlan &oldNode = before.nodes[i];
         NodePlan node = std::as_const(after).nodes[i];
-        // If nodes were added or removed, a different ID at the same index means a different node
-        // rather than a renamed one. Leave its values alone.
+        // Skip the node if its ID differs and the number of nodes has changed. The node was then
+        // not renamed: an insertion or removal has shifted another node to this index.
         if (node.id != oldNode.id && !isNodeCountUnchanged)
             continue;
         forEachDerivedNodeSetting([&](auto member, auto computeDefault) {

@@ -18,9 +18,9 @@ inline constexpr QLatin1StringView kDefaultClusteringDomain{"wso2.das.domain"};
 void fillDerivedValues(ClusterPlan &plan);
 /// Fills in the empty host names and installation folder of a node that is not yet in the plan.
 void fillDerivedValues(const ClusterPlan &plan, NodePlan &node);
-/// Recomputes the default values in `after`, which is an edited copy of `before`. Values that the
-/// user entered are kept. If `mayChangeInstallationFolders` is false, installation folders keep
-/// their paths even if those are defaults, because the folders may already exist.
+/// Updates the computed defaults, such as host names, after the plan was edited from `before` to
+/// `after`. Values that the user entered are kept. Pass false for `mayChangeInstallationFolders` if
+/// the nodes' installation folders may already exist; their paths then stay unchanged.
 void updateDerivedValues(const ClusterPlan &before, ClusterPlan &after,
                          bool mayChangeInstallationFolders);
 

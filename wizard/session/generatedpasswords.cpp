@@ -13,8 +13,8 @@ namespace das {
 
 namespace {
 
-/// Returns true if the plan has a JKS keystore that `password` does not open. Such a password must
-/// not replace the saved one, which may be the only copy.
+/// Returns true if the plan's JKS keystore cannot be opened with `password`. A wrong password must
+/// not be saved, because it could overwrite the only copy of the correct one.
 bool isWrongKeystorePassword(const PlanSession &session, const QString &password)
 {
     if (!hasKeystoreFile(session.plan()))
@@ -83,9 +83,9 @@ void GeneratedPasswords::saveAsync(const std::function<void(const Result<> &)> &
         else
             onDone(result);
     };
-    // Save the password in the secrets file instead of the keyring if there is no keyring, or if
-    // the file already holds this password. The file takes precedence when passwords are loaded, so
-    // its outdated value would otherwise be used.
+    // Use the secrets file if there is no keyring. Also use it if it already has an entry for this
+    // password: loading prefers the file, so an old entry there would hide a new one in the
+    // keyring.
     if (m_keyring == nullptr ||
         readSecretsFileOfPlan(m_planFile).value_or(Secrets()).contains(name))
         return finish({});
@@ -114,9 +114,9 @@ QString GeneratedPasswords::storageLocationMessage(const QString &name) const
 
 /// Loads the saved administrator or keystore password when the plan starts to need it.
 ///
-/// If no administrator password is saved, this function generates one for a new plan, or when the
-/// user has just asked for a custom password. It never generates one for an opened or imported
-/// plan, because that cluster may already have a password.
+/// If no administrator password is saved, one is generated in two cases: the plan is new, or the
+/// user has just turned on the custom password. Merely opening or importing a plan generates no
+/// password, because that cluster may already have one.
 void GeneratedPasswords::loadRequiredPasswords()
 {
     const bool isDifferentPlanOpen =

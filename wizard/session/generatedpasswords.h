@@ -28,9 +28,11 @@ public:
     void generate(const QString &name);
     /// Starts saving each password that has changed. Does nothing while the plan has no file.
     void save();
-    /// Saves the passwords like save(), and then calls `onDone` with the result. The call is
-    /// immediate if the keyring is not involved. Fails if there is a password to save but the plan
-    /// has no file yet.
+    /// Saves the passwords like save(), and then calls `onDone` with the result. If the keyring is
+    /// not used, `onDone` is called before this function returns.
+    ///
+    /// Fails if a password needs saving and the plan has no file yet. Also fails if the password
+    /// has to go into the secrets file and that file cannot be updated.
     void saveAsync(const std::function<void(const Result<> &)> &onDone);
     /// Returns a sentence that says where the password `name` is saved, or why it is not.
     QString storageLocationMessage(const QString &name) const;

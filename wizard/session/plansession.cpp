@@ -41,9 +41,9 @@ bool matchesSettingPrefix(QStringView settingPath, QStringView prefix)
     return true;
 }
 
-/// Returns `secrets` with the database passwords renamed to match the edited plan `after`. The
-/// password of the plan's first database connection is always called kDatabasePasswordName.
-/// Passwords must therefore be renamed when a different connection becomes the first.
+/// Returns `secrets` with its keys adjusted after the plan was edited from `before` to `after`. The
+/// password of the first database connection is always stored under the key kDatabasePasswordName.
+/// If another connection becomes the first, the passwords of both connections get new keys.
 Secrets withDatabasePasswordsRenamed(Secrets secrets, const ClusterPlan &before,
                                      const ClusterPlan &after)
 {
@@ -225,9 +225,9 @@ void PlanSession::setImportIssues(const QList<Issue> &issues)
     m_importIssues = issues;
     m_importIssues.removeIf([](const Issue &issue) { return !issue.id.startsWith("import."_L1); });
     m_importedPlan = m_plan;
-    // Issues of a node that was imported over SSH name their file as "HOST:FOLDER/PATH". Record
-    // each node's "HOST:FOLDER" in this copy of the plan, so that indexOfNodeOwningFile() can find
-    // the node to which an issue belongs.
+    // For a node imported over SSH, an issue gives its file as "HOST:FOLDER/PATH". Store
+    // "HOST:FOLDER" as the node's path in m_importedPlan, so that indexOfNodeOwningFile() can match
+    // the file to the node.
     for (NodePlan &node : m_importedPlan.nodes) {
         if (node.snapshot.isEmpty() || m_importIssues.isEmpty())
             continue;
@@ -426,9 +426,9 @@ Result<> PlanSession::save(const QString &path)
         return written;
     m_filePath = absolutePath;
     m_savedFileContent = bytes;
-    // Saving has copied the nodes' imported configuration files into the plan file's folder. Make
-    // the plan refer to these copies, because later deployments update the copies and not the
-    // originals.
+    // The configuration files imported from the nodes (snapshots) have just been copied next to the
+    // plan file. Point the open plan to the copies, because later deployments update only the
+    // copies.
     ClusterPlan planWithSavedSnapshotPaths = m_plan;
     for (qsizetype i = 0; i < planWithSavedSnapshotPaths.nodes.size(); ++i)
         planWithSavedSnapshotPaths.nodes[i].snapshot = resolvePath(savedPlan->nodes[i].snapshot);
@@ -442,9 +442,11 @@ Result<> PlanSession::save(const QString &path)
     return {};
 }
 
-/// Returns whether renaming the cluster should also change its Hazelcast clustering domain. Returns
-/// false if the user has edited the domain by hand. Also returns false once the user has visited
-/// the Deploy page, because the nodes may already use the current domain.
+/// Returns whether renaming the cluster should also change its Hazelcast clustering domain.
+///
+/// Returns false if the user has edited the domain by hand. Also returns false if the nodes may
+/// already use the domain: the user has visited the Deploy page, or the plan was opened, imported
+/// or recovered.
 bool PlanSession::shouldDomainFollowClusterName() const
 {
     return !isStepVisited(u"write"_s) &&
@@ -479,9 +481,8 @@ void PlanSession::rememberFilledInSettings()
 
 bool PlanSession::isMissingValueIssue(const Issue &issue) const
 {
-    // An issue counts as a missing value if the plan is new and the issue concerns a text field
-    // that the user has never filled in. Issues about the files inside the product zip are real
-    // errors and never count.
+    // Only a new plan has "missing value" issues. They concern text fields that the user has never
+    // filled in. An issue about the files inside the product zip is always an ordinary issue.
     if (m_areAllStepsVisited || m_shouldReportEmptyRequiredFields ||
         m_settingsEverFilledIn.contains(issue.where) || isPackContentRule(issue.id))
         return false;

@@ -74,8 +74,8 @@ public:
     QList<Issue> issuesForSettings(const QStringList &settingPrefixes) const;
     /// Suspends validation until resumeValidation() is called, so that the window appears sooner.
     void deferValidation() { m_isValidationDeferred = true; }
-    /// Returns whether validation is suspended to speed up the program's start. While it is,
-    /// callers should also put off slow work, such as loading the product profiles.
+    /// Returns whether validation is suspended to speed up the program's start. During that time,
+    /// callers should also postpone slow work, such as loading the product profiles.
     bool isValidationDeferred() const { return m_isValidationDeferred; }
     /// Resumes validation after deferValidation(), and emits issuesChanged(). Does nothing if
     /// validation is not deferred.
@@ -127,8 +127,9 @@ public:
     /// relative path is resolved against the folder of the plan file, if there is a plan file.
     QString resolvePath(const QString &path) const;
 
-    /// Replaces the plan, and clears the undo stack and the passwords. If `hasUnsavedChanges` is
-    /// true, the plan is marked as having unsaved changes.
+    /// Makes `plan` the current plan, and clears the undo stack and the passwords. `filePath` is
+    /// the plan's file, or empty if it has none. If `hasUnsavedChanges` is true, the plan starts
+    /// out as modified.
     void start(const ClusterPlan &plan, bool hasUnsavedChanges = false,
                const QString &filePath = {});
     /// Loads a plan file. Fails, and keeps the current plan, if the file cannot be read or parsed.
@@ -177,8 +178,8 @@ private:
     bool m_areAllStepsVisited = false;
     bool m_shouldRecomputeDefaults = true;
     int m_undoMergeGroupId = 0;
-    /// The paths of the text settings that the user has filled in at some time, such as
-    /// "cluster/domain". A new plan hides errors about empty fields, but not for these settings.
+    /// The paths of all text settings that have had a value at some time, such as "cluster/domain".
+    /// If the user clears one of these, its error is shown at once, even in a new plan.
     QSet<QString> m_settingsEverFilledIn;
     /// The jar path settings that the user has cleared, such as "connections/main/driverJar". They
     /// are remembered so that the automatic search for jars does not fill them in again.

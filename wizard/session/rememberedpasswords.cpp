@@ -94,8 +94,8 @@ void RememberedPasswords::syncKeyringEntriesWithPlan()
         const KeyringEntry previousEntry = m_entriesByPasswordName.value(name);
         if (key == previousEntry.key)
             continue;
-        // The user name or server has changed. If the password in the wizard was loaded from or
-        // saved to the keyring, it belongs to the previous user or server, so clear it.
+        // The user name or server has changed. A password that matches the old keyring entry
+        // belongs to the previous user or server, so clear that password in the wizard.
         if (previousEntry.storedPassword && previousEntry.storedPassword == passwordInSession(name))
             m_session.setSecret(name, std::nullopt);
         m_entriesByPasswordName.insert(name, {key});

@@ -37,7 +37,8 @@ public:
 
     void storeInKeyring(const QString &name);
     void removeFromKeyring(const QString &name);
-    /// Updates or deletes the keyring entry after the user has edited a remembered password.
+    /// Call this after the user has edited the password `name`. If the keyring holds that password,
+    /// its entry is updated, or deleted if the user has removed the password.
     void updateKeyringAfterEdit(const QString &name);
 
 signals:
