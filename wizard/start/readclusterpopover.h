@@ -38,8 +38,9 @@ protected:
     void dropEvent(QDropEvent *event) override;
 
 private:
-    /// The result of one attempt to import a cluster. If `cluster` is empty, the import is waiting
-    /// for an answer from the user, such as an SSH password. `remote` then holds the question.
+    /// The result of one attempt to import a cluster. If the import needs an answer from the user,
+    /// such as an SSH password, ImportAttempt::cluster is empty and ImportAttempt::remote holds the
+    /// question.
     struct ImportAttempt {
         RemoteImport remote;
         std::optional<Result<ImportedCluster>> cluster;

@@ -121,8 +121,8 @@ void StartPage::load(const ClusterPlan &plan)
         m_productChoice->load(plan);
     }
     if (m_recentPlansTable == nullptr && m_pack != nullptr)
-        // Describing the recent plans requires the product profiles, which are slow to load. They
-        // are already loaded at this point, because the widget m_pack is created only afterwards.
+        // The list of recent plans needs the product profiles, which are slow to load. Wait until
+        // m_pack exists, because by then the profiles have been loaded.
         loadRecentPlans();
     const ProductProfile *profile =
         session().isValidationDeferred() ? nullptr : session().profile();
