@@ -10,8 +10,8 @@ namespace das {
 /// The state of a wizard step, which determines the step's icon in the side panel.
 enum class StepState : quint8 { NotVisited, Complete, Warning, Error, Running, Locked, NotNeeded };
 
-/// The state and summary of a wizard step in the side panel. The page provides them, and
-/// combineStatusWithIssues() adds the page's errors and warnings.
+/// The state and summary that the side panel shows for a wizard step. PlanPage::status() returns
+/// this struct, and combineStatusWithIssues() adds the page's errors and warnings.
 struct StepStatus {
     QString summary = {}; ///< A few words about the page's values, such as "2 Spark masters".
     StepState state = StepState::Complete;
@@ -22,8 +22,8 @@ struct StepStatus {
     bool operator==(const StepStatus &) const = default;
 };
 
-/// The icon and the text with which a table cell shows a status. `icon` is the name of a file in
-/// resources/icons.
+/// The icon and the text that a table cell shows for a status. The icon is given as the name of a
+/// file in resources/icons.
 struct StateText {
     QString icon;
     QString words;
