@@ -4,9 +4,8 @@
 
 namespace das {
 
-/// A flat tool button with a chevron after its text. The chevron points down for a button that
-/// opens a menu, and right for a button that leads to another view. It also points down while the
-/// button is checked.
+/// A flat tool button with a chevron after its text. The chevron points down if the button opens a
+/// menu or is checked. It points right if the button leads to another view.
 class ChevronButton : public QToolButton {
     Q_OBJECT
 

@@ -26,7 +26,7 @@ QPushButton *newButton(const QString &text, const QString &objectName,
                        const QString &iconName = {});
 
 /// Sets `label` as the text of a button that corrects a validation issue. To keep the button
-/// narrow, a path such as "/opt/lib/driver.jar" is shortened to "driver.jar", and the tool tip
+/// narrow, a jar path such as "/opt/lib/driver.jar" is shortened to "driver.jar". The tool tip then
 /// shows the full label.
 void setFixButtonText(QAbstractButton &button, const QString &label);
 

@@ -14,7 +14,8 @@ namespace das {
 
 namespace {
 
-/// The label column is as wide as its longest label, within these limits in character widths.
+/// The minimum and maximum width of the form's label column, in characters. Between these limits,
+/// the longest label determines the width.
 constexpr qreal kMinLabelWidthChars = 17;
 constexpr qreal kMaxLabelWidthChars = 32;
 constexpr qreal kMaxWidthInLineHeights = 64; ///< The maximum form width, in line heights.

@@ -88,7 +88,8 @@ QLineEdit *FormRow::addLineEdit(const LineEditSpec &field)
                         if (edit->text() != text)
                             edit->setText(text);
                     });
-    // Use textChanged(), because dictation and completion change the text without textEdited().
+    // Connect to textChanged(), because Qt does not emit textEdited() for text that comes from
+    // dictation or completion.
     connect(edit, &QLineEdit::textChanged, this, [this, field](const QString &text) {
         const QString planKey = m_form.withActualConnectionName(field.fieldKey);
         const auto write = [&](ClusterPlan &plan) {

@@ -42,17 +42,18 @@ struct LineEditSpec {
     QString objectName;                 ///< The widget's object name, such as "clusterDomainEdit".
     qreal width = kNameFieldWidthChars; ///< The maximum width in characters, or kNoWidthLimit.
     QString placeholder = {};
-    /// An optional getter for the line edit's text. By default, the setting at `fieldKey` is shown.
+    /// An optional getter for the line edit's text. By default, the line edit shows the plan
+    /// setting that LineEditSpec::fieldKey names.
     std::function<QString(const ClusterPlan &)> read = {};
-    /// An optional setter that stores the typed text in the plan. By default, the text is stored in
-    /// the setting at `fieldKey`.
+    /// An optional setter that stores the typed text in the plan. By default, the text goes into
+    /// the plan setting that LineEditSpec::fieldKey names.
     std::function<void(ClusterPlan &, const QString &)> write = {};
     /// An optional function that updates the plan when the user presses Enter or leaves the field.
     std::function<void(ClusterPlan &)> onEditingFinished = {};
 };
 
-/// Describes a combo box for FormRow::addComboBox(). `read` returns the index of the item to
-/// select, and `write` stores the selected index in the plan.
+/// Describes a combo box for FormRow::addComboBox(). ComboBoxSpec::read returns the index of the
+/// item to select, and ComboBoxSpec::write stores the selected index in the plan.
 struct ComboBoxSpec {
     QString fieldKey;
     QString objectName;

@@ -124,8 +124,8 @@ int IssueStrip::expandedHeight(int width) const
                                            : row->sizeHint().height();
     }
     if (m_showsAllIssues)
-        // While the list shows all issues, it has no button to show more. Still reserve that
-        // button's height, so that the list does not shrink when the user clicks the button.
+        // The user has clicked the button that shows all issues, such as "4 more", and the button
+        // is gone. Add its height anyway, so that the click does not shrink the list.
         height += Grid(this).lines(2);
     return height;
 }
@@ -134,9 +134,8 @@ void IssueStrip::resizeEvent(QResizeEvent *event)
 {
     QFrame::resizeEvent(event);
     if (heightForWidth(width()) != height())
-        // Ask the parent layout to query this widget's height again. The issue list collapses if
-        // the table above it lacks space, and that space is not known until the page has been laid
-        // out once.
+        // Make the parent layout call heightForWidth() again. The result depends on the space left
+        // for the table above this list, which is known only after the first layout pass.
         updateGeometry();
     layOutChildren();
 }

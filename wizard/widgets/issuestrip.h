@@ -24,8 +24,8 @@ public:
     /// `settingPathPrefixes`, such as "nodes". The strip updates itself when the issues change.
     IssueStrip(PlanSession &session, QStringList settingPathPrefixes, QWidget *parent);
     void setSettingPathPrefixes(const QStringList &settingPathPrefixes);
-    /// Makes this issue list collapse to one line whenever `table`, the table above it, would
-    /// otherwise show too few rows. The user can then open the full list in a popover.
+    /// Makes this issue list collapse to one line whenever the `table` above it has room for too
+    /// few rows. The user can then open the full list in a popover.
     void collapseToMakeRoomFor(QTableView &table);
 
     QSize sizeHint() const override;
@@ -37,9 +37,9 @@ signals:
     /// Emitted when the user activates an issue. The page should focus the field of the affected
     /// setting, whose path is `planKey`, such as "nodes/1/port".
     void issueActivated(const QString &planKey);
-    /// Emitted after the user has clicked an issue's fix button, so that the page can focus the
-    /// corrected setting, whose path is `planKey`. The signal is not emitted if another issue's fix
-    /// button now has the focus.
+    /// Emitted after the user has applied an issue's automatic fix. The page should then focus the
+    /// field of the corrected setting, whose path is `planKey`. If the focus has moved on to the
+    /// next issue's fix button, the signal is not emitted, so that the focus stays there.
     void fixApplied(const QString &planKey);
 
 protected:

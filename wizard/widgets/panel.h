@@ -9,9 +9,9 @@ class Panel : public QFrame {
     Q_OBJECT
 
 public:
-    /// The panel's background colour: that of an input field (QPalette::Base), or that of the
-    /// window (QPalette::Window). ThemeDependent uses the first in a light theme and the second in
-    /// a dark theme, so that the outlines of controls on the panel stay visible.
+    /// The panel's background colour. InputField is QPalette::Base, and Window is QPalette::Window.
+    /// ThemeDependent means InputField in a light theme and Window in a dark theme, so that the
+    /// outlines of controls on the panel stay visible.
     enum class Background : quint8 { InputField, Window, ThemeDependent };
 
     explicit Panel(QWidget *parent = nullptr, Background background = Background::InputField);

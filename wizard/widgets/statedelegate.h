@@ -9,8 +9,8 @@ class StateDelegate : public QStyledItemDelegate {
     Q_OBJECT
 
 public:
-    /// The item data role for the name of a cell's icon, such as "running". In headerData(), a
-    /// model returns true for this role to mark a column that contains icons.
+    /// The item data role for the name of a cell's icon, such as "running". A model marks a column
+    /// as having icons by returning true from headerData() for this role.
     static constexpr int IconNameRole = Qt::UserRole;
 
     using QStyledItemDelegate::QStyledItemDelegate;
