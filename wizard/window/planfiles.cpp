@@ -87,8 +87,8 @@ void PlanFiles::saveAutomatically()
         (folder != m_session.defaultPlanFolder() || m_session.hasFileChangedOnDisk()))
         return;
     if (!hasPlanFile && !m_session.plan().source.isEmpty()) {
-        // Store the product zip's path as an absolute path. A relative path refers to the working
-        // folder now, but would refer to the plan file's folder once the plan is saved.
+        // Make the product zip's path absolute before the first save. A relative path is resolved
+        // against the working folder now, but against the plan file's folder after saving.
         const QString pack =
             QFileInfo(m_session.resolvePath(m_session.plan().source)).absoluteFilePath();
         m_session.update(tr("full path of the product pack"),

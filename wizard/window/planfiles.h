@@ -21,8 +21,8 @@ public:
 
     /// Opens a plan after offering to save the current one. Shows a file dialog if `path` is empty.
     void open(const QString &path = {});
-    /// Makes `plan` the session's unsaved plan after offering to save the current one, and then
-    /// calls `onStarted`.
+    /// Offers to save the current plan, and then replaces it with `plan`, which has no file yet.
+    /// Calls `onStarted` afterwards. If the user cancels or saving fails, the current plan stays.
     void startUnsavedPlan(const ClusterPlan &plan, const std::function<void()> &onStarted);
     void save();
     void saveAs();

@@ -142,9 +142,8 @@ void SetupWizard::offerRecovery()
     InterruptionMarker::reportInterruptedDeployment(*m_dialogs, [this](const QString &planFile) {
         if (m_session.filePath() != planFile)
             m_planFiles->open(planFile);
-        // Go to the Deploy page only if the plan of the interrupted deployment is now open. open()
-        // may have returned without opening it, because it is still asking whether to save the
-        // current plan.
+        // If the previous plan has unsaved changes, open() asks about them and returns before it
+        // has opened `planFile`. Go to the Deploy page only if `planFile` is open.
         if (m_session.filePath() == planFile)
             goToStep(u"write"_s);
     });
@@ -296,7 +295,8 @@ void SetupWizard::refreshSidePanel()
 {
     m_stepModel->setSteps(m_pages->steps());
     m_sidePanel->setIssueCounts(countIssues(m_session.allIssues()));
-    // Make the current step the list's current item, so that the arrow keys move from there.
+    // Move the keyboard cursor of the step list to the page being shown, so that the arrow keys
+    // start from there.
     if (!m_sidePanel->stepList()->hasFocus())
         m_sidePanel->stepList()->setCurrentIndex(m_stepModel->indexOfStep(currentStepId()));
 }
@@ -352,8 +352,8 @@ int SetupWizard::nextId() const
 
 bool SetupWizard::validateCurrentPage()
 {
-    // Save the plan on every click of Next, even if the page does not change. On the Deploy page,
-    // Next can start a deployment, and the plan should be saved before that.
+    // Save the plan on every click of Next, even if the wizard stays on the same page. On the
+    // Deploy page, Next can start a deployment, and the plan should be saved before that.
     m_planFiles->saveAutomatically();
     for (int id = currentId() + 1; id < m_pages->reviewPageIdIfSkipAllowed(currentId()); ++id)
         m_session.markStepVisited(stepIds()[id]);

@@ -22,8 +22,8 @@ public:
 
     /// Returns the footer's buttons in tab order.
     QList<QWidget *> tabStops() const;
-    /// Returns the footer button that should get the focus. In order of preference, this is Next if
-    /// it is usable, the button that shows the page's issue if it is visible, or Back.
+    /// Returns the footer button that should get the focus. This is Next if it is visible and
+    /// enabled. Otherwise, it is the button that shows the page's issue, or Back if that is hidden.
     QWidget *buttonToFocus() const;
     /// Updates the footer's buttons to match the wizard's current `page` and that page's validation
     /// `issues`.

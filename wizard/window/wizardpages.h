@@ -36,8 +36,8 @@ public:
     bool isPageNeeded(int id) { return ensurePage(id)->status().state != StepState::NotNeeded; }
     /// Returns the title and status of every step, for the step list in the side panel.
     QList<Step> steps();
-    /// Returns the issues that the side panel counts for page `id`. These are the issues of the
-    /// settings that the page edits, except that the Review page counts all issues of the plan.
+    /// Returns the issues that the side panel counts for page `id`. The Review page counts all
+    /// issues of the plan. Any other page counts only the issues in the settings that it edits.
     QList<Issue> issuesForStep(int id);
     /// Returns the ID of the page for the setting `settingPath`, such as "cluster/domain", or -1 if
     /// no page edits that setting.
@@ -48,8 +48,9 @@ public:
     /// Returns the ID of the next or previous page, skipping pages that do not apply to the plan.
     /// Returns -1 if there is no such page.
     int adjacentPageId(int id, bool forward);
-    /// Returns the ID of the first review page if the Next button can skip straight to it from page
-    /// `id`. Returns -1 if a page in between has errors or warnings, or if a password is missing.
+    /// Returns the ID of the Review page if the Next button on page `id` may jump straight there.
+    /// Returns -1 if a page in between has errors or warnings or is not created yet, or if the jump
+    /// would skip pages while a required password is missing.
     int reviewPageIdIfSkipAllowed(int id) const;
 
     /// Starts creating the remaining pages, one for each iteration of the event loop.
