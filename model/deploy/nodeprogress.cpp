@@ -26,8 +26,9 @@ void NodeProgress::fail(const NodeFailure &failure)
         message = knownError->known->translatedExplanation();
         remedy = knownError->known->translatedFix();
     } else if (!facts.awaitedTaskTypes.isEmpty()) {
-        // The server's start is blocked until more nodes join to run its scheduled tasks. Report
-        // that as the cause, because any earlier errors in the log did not stop the server.
+        // The server is waiting for more nodes to join the cluster and run its scheduled tasks.
+        // Report this wait as the cause of the failure. Earlier errors in the log did not stop the
+        // server, so they are not the cause.
         const Issue waiting = tooFewTaskExecutorsIssue(facts);
         message = waiting.message;
         remedy = waiting.fix.label;

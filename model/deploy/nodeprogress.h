@@ -39,8 +39,9 @@ struct NodeProgress {
 
     bool isBusy() const { return !activity.isEmpty(); }
     bool hasNewHostKey() const { return !newHostKey.isEmpty(); }
-    /// Marks the node as failed. If the log lines in `details` contain a recognized server error,
-    /// that error is reported as the cause instead of `failure`.
+    /// Marks the node as failed, and sets the members `message` and `remedy` from `failure`. If the
+    /// server's log (NodeProgress::details) shows a more specific cause, that cause is used
+    /// instead.
     void fail(const NodeFailure &failure);
     bool operator==(const NodeProgress &) const = default;
 };
@@ -49,8 +50,8 @@ struct NodeProgress {
 /// start.
 QList<NodeProgress> initialProgress(const ClusterPlan &plan);
 
-/// Sorts `nodes` into the deployment order given by `announcements`, the planned action of each
-/// node. Adds an entry for each announced node that `nodes` lacks.
+/// Sorts `nodes` into the order of `plannedActionMessages`, which describe what the deployment will
+/// do with each node. A node that has a message but is missing from `nodes` is added.
 void applyPlannedActions(QList<NodeProgress> &nodes,
                          const QList<PlannedActionMessage> &plannedActionMessages);
 

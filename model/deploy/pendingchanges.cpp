@@ -16,7 +16,8 @@ namespace {
 /// The hashes that one file has had across earlier deployments. An empty hash means that the file
 /// did not exist.
 struct FileHashHistory {
-    /// The hash before the first deployment, or after the last manual edit between two deployments.
+    /// The file's hash before the first deployment. If the file was edited by hand between two
+    /// deployments, this is the hash after the last such edit.
     QString original;
     QStringList deployed;
 };
@@ -38,8 +39,8 @@ QHash<QString, FileHashHistory> revisionsByPath(const NodeHistory &history)
 /// The result of comparing the hashes of a node's current files with the files to be deployed.
 struct FileHashComparison {
     QStringList differingFilePaths;
-    /// True if a user has edited a file on the node by hand. The install script then refuses to
-    /// overwrite it with a file derived from the product's original.
+    /// True if a user has edited a file on the node by hand. install.sh then refuses to overwrite
+    /// the edited file with one that was generated from the product pack.
     bool hasEditedFiles = false;
 };
 
@@ -151,9 +152,11 @@ PendingFileChange describeFileChange(const QString &path, const NodeChanges &edi
     return file;
 }
 
-/// Removes the files that are already up to date on the node from `bundle`, and returns the paths
-/// of the remaining files. A file counts as up to date if `edits` does not list it. Comparing
-/// contents would not work, because passwords are masked in the copy of the node's files.
+/// Removes from `bundle` the files that are already up to date on the node. Returns the paths of
+/// the remaining files.
+///
+/// `edits` lists the files that need a change. That list is used instead of comparing file
+/// contents, because the copy of the node's files has its passwords masked.
 QStringList dropUnchangedFiles(NodeChanges &bundle, const NodeChanges &edits)
 {
     QStringList paths;
@@ -174,9 +177,8 @@ Result<PendingChanges> computeNodePendingChanges(NodeChanges bundle, NodePlan no
                                                  const DeploymentInput &work)
 {
     node.templateNodeId.clear();
-    // By default, computeChanges() keeps the administrator's password of a node that is already
-    // configured. If this deployment sets that password, tell computeChanges() so, or it would not
-    // report the change.
+    // computeChanges() normally leaves the admin password of a configured node unchanged. If the
+    // bundle sets that password, enable `hasCustomAdminPassword` so that the change is reported.
     ClusterPlan plan = work.plan;
     plan.security.hasCustomAdminPassword |= std::ranges::any_of(bundle.files, setsAdminPassword);
     const Result<NodeChanges> edits =

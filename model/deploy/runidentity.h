@@ -18,11 +18,12 @@ public:
     /// Returns the user, computer and start time of this deployment. The text is shown to other
     /// administrators who find a node locked.
     const QString &holder() const { return m_lockHolderDescription; }
-    /// Sets whether this deployment may still have nodes locked. If it has none, the destructor
-    /// removes the file that marks this deployment for crash recovery.
+    /// Records whether this deployment may still hold locks on nodes. While this is true, the
+    /// destructor keeps the marker file, which allows a later run to take over those locks.
     void setHoldsLocks(bool holdsLocks) { m_holdsLocks = holdsLocks; }
 
-    /// Returns true if this user has started the run `id` on this computer, and it has ended.
+    /// Returns true if the deployment run `id` is no longer running and was started by the current
+    /// user on this computer.
     static bool isFinishedLocalRun(const QString &id);
 
 private:

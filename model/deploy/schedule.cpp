@@ -157,9 +157,12 @@ public:
         m_schedule.stopsServers = m_schedule.stopsServers || !nodes.isEmpty();
     }
 
-    /// Returns the finished schedule. Inserts a first step that locks all nodes against other
-    /// deployments, unless the schedule begins by installing files on all nodes, which locks them
-    /// too. An empty schedule gets that step only if `shouldLockIfEmpty` is true.
+    /// Returns the finished schedule, with a first step added that locks all nodes against other
+    /// deployments.
+    ///
+    /// Installing files also locks a node, so the step is omitted if the schedule begins by
+    /// installing files on all nodes. An empty schedule stays empty unless `shouldLockIfEmpty` is
+    /// true.
     Schedule takeSchedule(bool shouldLockIfEmpty = false)
     {
         const auto isPlannedNode = [this](const NodeStep &step) {
@@ -442,8 +445,9 @@ QList<KnownNode> findNodesToRemove(ScheduleBuilder &builder, const QList<KnownNo
     return nodesToRemove;
 }
 
-/// Returns true if a node needs a cleanup although its configuration may be current: it is still
-/// locked by an earlier deployment, or its deployment history does not list the node itself.
+/// Returns true if the deployment records on any node are out of date. This is the case if the node
+/// is still locked by an earlier deployment, or if the node is missing from its own list of
+/// deployed nodes.
 bool needsHistoryUpdate(const ClusterPlan &plan, const ClusterState &state)
 {
     return std::ranges::any_of(plan.nodes, [&state](const NodePlan &node) {
@@ -454,9 +458,9 @@ bool needsHistoryUpdate(const ClusterPlan &plan, const ClusterState &state)
     });
 }
 
-/// Returns the backups of each node that the next undo restores, oldest first. These are normally
-/// the backups of the last deployment. If an administrator has since installed files by hand, only
-/// the newest such installation is undone.
+/// Returns, for each node, the backups that the next undo restores, oldest first. These are
+/// normally the backups made by the last deployment. If an administrator has installed a bundle by
+/// hand since then, the result has only the newest backup of each such node.
 QHash<QString, QList<AppliedBackup>> backupsToRestore(const ClusterState &state)
 {
     const QString deployment = lastAppliedDeployment(state);

@@ -27,12 +27,15 @@ struct StopServer {};
 struct RestartServer {
     /// The nodes that take over this node's roles during the restart.
     QStringList failoverNodeIds = {};
-    /// Selects which files the server gets during the restart. Empty means the new files. A backup
-    /// name means that all changes after that backup are undone, and "-" undoes all changes.
+    /// Selects the files with which the server restarts:
+    /// - An empty string installs the new files.
+    /// - The name of a backup undoes all changes made after that backup.
+    /// - "-" undoes all changes.
     QString restoreTo = {};
 };
-/// An action that restarts an indexer node, without changing its files, because it is no longer a
-/// member of the indexing group. The deployment runs it on demand instead of scheduling it.
+/// An action that restarts an indexer node that has dropped out of the cluster's group of indexers.
+/// No files change. The action is never scheduled in advance; the deployment runs it when it
+/// detects the dropout.
 struct RejoinIndexer {};
 /// An action that undoes all file changes made after the backup `restoreTo`. It neither stops nor
 /// restarts the server.
@@ -49,9 +52,9 @@ struct RemoveNode {
     /// search index to the other nodes.
     bool handsOverIndexShards = false;
 };
-/// An action that holds back the clients of the standby event receiver until that node has become
-/// active. The deployment runs it on demand while the active receiver restarts, and only if the
-/// user allows the event ports to be closed temporarily.
+/// An action that keeps clients away from the standby event receiver until that node becomes the
+/// active receiver. It runs in parallel with the restart of the other receiver. It is used only if
+/// the user allows the event ports to be closed temporarily.
 struct HoldClientsUntilReceiverIsActive {};
 
 using NodeAction =
@@ -113,7 +116,10 @@ struct ScheduleInput {
 /// If a database password changes, all servers restart together, because servers with the old
 /// password would block the others (facts: databases, a changed password).
 ///
-/// Fails if a running node would leave the cluster when it restarts.
+/// Fails in these cases:
+/// - The cluster domain or the membership settings of a running node change.
+/// - A running node gets a new installation folder while a database password changes.
+/// - A previously removed node is added again, but another node now uses its search index ID.
 Result<Schedule> schedule(const ClusterPlan &plan, const ClusterState &state,
                           const ScheduleInput &input);
 
