@@ -18,9 +18,9 @@ QString rawValueForAlias(const SourceText &source, const QString &alias)
     return rawValue;
 }
 
-/// Fails for a password that ciphertool.sh cannot encrypt. The tool reads only up to the first
-/// closing bracket, and prompts for the password if the brackets are empty
-/// (facts: vault, ciphertool.sh).
+/// Fails if the password is empty or contains "]", because ciphertool.sh cannot encrypt it.
+/// Passwords are stored as alias=[password]. The tool stops reading at the first "]", and treats
+/// "[]" as a request to prompt for the password (facts: vault, ciphertool.sh).
 Result<> checkPasswordIsEncryptable(const SourceText &source, const EditOp &op)
 {
     if (op.value.isEmpty())

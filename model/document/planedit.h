@@ -23,18 +23,18 @@ enum class DocumentKind : quint8 { Xml, Properties, Shell, CipherText, Json };
 
 /// The operation that an EditOp performs.
 enum class EditVerb : quint8 {
-    /// Sets the value at `location`, which must match exactly one element, key or variable.
+    /// Sets the value at EditOp::location, which must match exactly one element, key or variable.
     Set,
     /// Sets the value like Set, but first uncomments the entry if it is commented out, or adds the
     /// entry if it is missing. Shell scripts do not support this operation.
     Uncomment,
-    /// Merges the XML fragment `value` into the element at `location`, or inserts the fragment if
-    /// the element is missing.
+    /// Merges the XML fragment EditOp::value into the element at EditOp::location. Inserts the
+    /// fragment if that element is missing.
     Ensure,
-    /// Makes the XML fragments in `items` the only child elements of the element at `location`,
-    /// which is added if it is missing.
+    /// Makes the XML fragments in EditOp::items the only children of the element at
+    /// EditOp::location. Adds that element if it is missing.
     SetChildren,
-    /// Sets an option of the java command in a shell script. `location` is "-Dname" or
+    /// Sets an option of the java command in a shell script. EditOp::location is "-Dname" or
     /// kMaxHeapJavaOption.
     JavaOption,
 };
@@ -73,8 +73,8 @@ struct EditOp {
     bool secret = false;
     /// If true, EditVerb::Ensure only inserts a missing element and never changes an existing one.
     bool insertsOnlyIfMissing = false;
-    /// The value that the product uses if the setting at `location` is missing or empty. Such a
-    /// setting is left unchanged if `value` equals this default.
+    /// The product's built-in default for this setting. If the file does not set a value and the
+    /// new value equals this default, the file is left unchanged.
     std::optional<QString> defaultValue;
     /// The untranslated explanation that the user sees next to the change.
     QString reason;

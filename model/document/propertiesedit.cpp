@@ -253,10 +253,11 @@ Result<QList<TextEdit>> planExistingKeyEdit(const SourceText &source,
                                  escapedValue(op.value, separator)}};
 }
 
-/// Returns the commented-out assignments to `key`, such as "#key=value". Ignores comments such as
-/// "#key is optional", whose value would contain whitespace.
+/// Returns the commented-out assignments to `key`, such as "#key=value". A comment with whitespace
+/// in its value, such as "#key is optional", counts as prose and is ignored.
 ///
-/// Each result spans its whole comment line, from `begin` to `valueSpan.end`.
+/// In each result, Property::begin and Property::valueSpan mark the start and the end of the
+/// comment line.
 QList<Property> commentedOutProperties(QStringView text, const QString &key)
 {
     QList<Property> commentedProperties;

@@ -15,6 +15,8 @@ struct Property {
 
 /// Decodes a Java properties file as ISO-8859-1. The functions in this header follow the rules of
 /// java.util.Properties.load(), which also apply to spark-defaults.conf.
+///
+/// Fails if SourceText::decode() rejects the bytes.
 Result<SourceText> decodeProperties(const QByteArray &bytes, const QString &file);
 /// Implements planEdit() for properties files. Fails if the operation is neither Set nor Uncomment,
 /// if the key is empty or duplicated, or if Set does not find the key.

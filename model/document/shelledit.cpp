@@ -264,8 +264,8 @@ Result<QList<TextEdit>> planHeapSizeEdit(const SourceText &source, const EditOp 
         return fail(Text::tr("Enter a heap size such as 4g or 2048m"), source.file());
     const std::optional<TextSpan> initialHeapSizeSpan =
         findHeapSizeSpan(source, *command, u"-Xms"_s);
-    // Fail if the script sets the initial heap size (-Xms) to something other than a number, such
-    // as a variable. It could then exceed the new maximum (-Xmx), and Java would not start.
+    // Java does not start if the initial heap size (-Xms) exceeds the maximum (-Xmx). That cannot
+    // be checked if -Xms is not a number, as in "-Xms$SIZE", so fail in that case.
     for (const ShellWord &word : initialHeapSizeSpan ? QList<ShellWord>() : command->options) {
         if (source.text().sliced(word.span.begin).startsWith(u"-Xms"))
             return fail(Text::tr("-Xms is not a number here; change the heap size in this file"),

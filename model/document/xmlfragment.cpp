@@ -24,8 +24,8 @@ bool hasOwnLine(const XmlFile &file, int element)
     return startsLine(file.source.text(), file.index.element(element).startTag.begin);
 }
 
-/// Returns the indentation of the line at `offset` without its prefix `outerIndent`. For example,
-/// a line indented by six spaces and an `outerIndent` of four spaces give two spaces.
+/// Returns how much deeper than `outerIndent` the line at `offset` is indented. For example, the
+/// result is two spaces if the line has six and `outerIndent` has four.
 ///
 /// The result is empty if other text precedes `offset` on the line, or if the line does not begin
 /// with `outerIndent`.
@@ -97,8 +97,8 @@ qsizetype elementIndentWidth(const XmlFile &fragment, int element)
 bool isInsideXmlValue(const XmlFile &fragment, qsizetype offset)
 {
     const QList<XmlElement> &elements = fragment.index.elements();
-    // Only the last XML element that starts at or before `offset` can have a value there. Find it
-    // as the predecessor of the first element that starts after `offset`.
+    // Find the last XML element that starts at or before `offset`. Only that element can have a
+    // value at `offset`.
     auto followingElement = std::upper_bound(elements.cbegin(), elements.cend(), offset,
                                              [](qsizetype position, const XmlElement &candidate) {
                                                  return position < candidate.startTag.begin;

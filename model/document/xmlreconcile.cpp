@@ -42,8 +42,8 @@ bool alreadyMatchesFragment(const XmlFile &file, int element, const FragmentElem
     return edits && edits->isEmpty();
 }
 
-/// Decides, when new XML is merged into an element of a file, which existing child element each new
-/// child element updates.
+/// A helper for merging new XML into an element of a file. For each new child element, it finds the
+/// existing child element to update.
 class ChildElementMatcher {
 public:
     ChildElementMatcher(const XmlFile &file, int parent, const FragmentElement &desiredElement)
