@@ -20,8 +20,8 @@ namespace {
 const QString kConfigFilePattern =
     u"repository/conf/(carbon\\.xml|datasources/(master|analytics|metrics)-datasources\\.xml)"_s;
 
-/// Patterns for the only files that may contain passwords: the servers' configuration files, their
-/// backups, the node bundles, and the temporary files that remain if the program is killed.
+/// Regular expressions for the paths of the files that may contain passwords. These are the
+/// servers' configuration files, backups of those files, node bundles and temporary files.
 const QStringList kAllowedPasswordFiles{
     u"cluster/homes/[^/]+/(das-setup-backup/[^/]+/(files|written|edited)/)?"_s + kConfigFilePattern,
     // A deployment that is killed leaves *.das-setup-new files behind, so these may contain

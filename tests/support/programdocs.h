@@ -21,8 +21,8 @@ QSet<QString> longOptionsIn(const QString &text);
 /// Returns the long options that `command` accepts.
 QSet<QString> acceptedLongOptions(const Command &command);
 
-/// Returns bash's tab completions for the last word of a command line. The shell runs in `folder`.
-/// In `typedWords`, pass "--out=x" as three words ("--out", "=", "x"), because bash splits it so.
+/// Returns bash's tab completions for the last word of `typedWords`. The shell runs in `folder`.
+/// Bash splits words at "=", so pass "--out=x" as three words: "--out", "=" and "x".
 QStringList bashCompletions(const QStringList &typedWords, const QString &folder = {});
 /// Returns fish's tab completions for the last word of `typedWords`. The shell runs in `folder`.
 QStringList fishCompletions(const QStringList &typedWords, const QString &folder = {});

@@ -194,8 +194,8 @@ void randomizeNodeHosts(ClusterPlan &plan, RandomChooser &chooser)
             areAllNodesOnOneHost ? 4000 + int(i) : (chooser.isTrueOneTimeIn(4) ? 4100 : 4000);
         node.portOffset +=
             areAllNodesOnOneHost ? int(i) * 10 : (chooser.isTrueOneTimeIn(4) ? 5 : 0);
-        // Never give dashboard nodes a shared host name. Importing such a cluster would mistake
-        // that name for the name of a load balancer.
+        // Some nodes share the host name das.example.com, but dashboard nodes never do. The cluster
+        // import would mistake their shared name for the name of a load balancer.
         const bool usesSharedHostName =
             chooser.isTrueOneTimeIn(4) && !node.roles.testFlag(Role::Dashboard);
         node.hostName = usesSharedHostName ? u"das.example.com"_s : node.id + u".example.com"_s;
@@ -203,8 +203,8 @@ void randomizeNodeHosts(ClusterPlan &plan, RandomChooser &chooser)
     }
 }
 
-/// Sets Hazelcast's well-known members, which a starting node contacts to join the cluster, to the
-/// nodes of a random role. For some random plans, it leaves the setting unchanged.
+/// Makes all nodes of a random role Hazelcast's well-known members, which a starting node contacts
+/// to join the cluster. In at least half of the calls, the plan stays unchanged.
 void randomizeWellKnownMembers(ClusterPlan &plan, RandomChooser &chooser)
 {
     const QList<NodePlan> wellKnownNodes =

@@ -78,7 +78,8 @@ QJsonDocument ScreenReader::read(const QString &page, const QStringList &argumen
 
 bool ScreenReader::startDisplay()
 {
-    // Without -noreset, Xvfb restarts when its last client leaves, and refuses clients meanwhile.
+    // Without -noreset, Xvfb restarts whenever its last client disconnects. It refuses new clients
+    // during that restart.
     m_displayServer.start(u"Xvfb"_s, {u"-displayfd"_s, u"1"_s, u"-nolisten"_s, u"tcp"_s,
                                       u"-noreset"_s, u"-screen"_s, u"0"_s, u"1600x1200x24"_s});
     if (!m_displayServer.waitForReadyRead(kScreenReaderTimeoutMs))

@@ -43,9 +43,9 @@ void SshCluster::start(const QStringList &nodes)
 {
     plan = samplePlanWithHomes(m_folder.path());
     plan.source = u"sample/wso2das-3.0.0-sample.zip"_s;
-    // Keep only one analyzer (Spark) node, by turning the second one into an indexer. Each analyzer
-    // needs a symbolic link at the same fixed path to its own installation folder. Two analyzers on
-    // this computer would compete for that path.
+    // Turn the second analyzer (Spark) node into an indexer, so that only one analyzer remains.
+    // Every analyzer creates a symbolic link at the same path. Two analyzers on one computer would
+    // overwrite each other's link.
     plan.nodes[3].roles = Role::Indexer;
     plan.spark.masterCount = 1;
     plan.spark.symbolicLink = path(u"links/das"_s);
@@ -79,8 +79,8 @@ void SshCluster::addHost(const NodePlan &node)
 
 void SshCluster::enablePreDeploymentChecks()
 {
-    // The fake services never accept a connection, so their listen backlog must be large enough for
-    // all connections of a test.
+    // The fake services listen on their ports but never call accept(). Every connection therefore
+    // stays in the listen backlog, which must be large enough for a whole test.
     constexpr int kListenBacklogSize = 1000;
     for (const NetworkEndpoint &endpoint :
          externalServiceEndpoints(*profileById(plan.product), plan)) {

@@ -28,17 +28,17 @@ public:
     /// Makes each fake server listen on `ports` when it next starts. A server binds to the IP
     /// address of its node, so all nodes must have different addresses.
     void setListeningPorts(const QList<int> &ports) const;
-    /// Makes the server in the installation folder `home` misbehave from its next start on. To turn
-    /// the fault off for all servers, pass an empty `home`. The values of `faultName` are:
-    /// - "port-taken": The server exits.
-    /// - "alone": The server forms a separate cluster.
+    /// Makes the fake server in the installation folder `home` fail whenever it starts. An empty
+    /// `home` turns the failure off again. `faultName` is one of these values:
+    /// - "port-taken": The server logs "Address already in use" and exits.
+    /// - "alone": The server does not join the other servers.
     /// - "refused": The server logs an error and hangs if its database password starts with
     ///   "refused".
     ///
-    /// To inject two other faults, create a file with one of these names in the installation
-    /// folder. The number in the file says how many server starts are affected:
-    /// - "dropouts": The indexer starts, but is not a member of its group.
-    /// - "leaderless-starts": The start waits forever for the leader of a group.
+    /// Two more failures do not use this function. To cause one, create a file with its name in the
+    /// installation folder, and write the number of affected starts into the file:
+    /// - "dropouts": The server logs that its index shard is assigned to no cluster member.
+    /// - "leaderless-starts": The server hangs while it looks for the leader of its cluster group.
     void injectServerFailure(const QString &faultName, const QString &home) const;
 
 private:

@@ -8,9 +8,9 @@ namespace das::test {
 
 /// A small imitation of the product pack (the zip from WSO2) of any supported version.
 ///
-/// It starts from the built-in sample files and applies the documented differences of that version
-/// (facts: versions, components). It does not use DAS Setup's own product descriptions
-/// (ProductProfile), so tests can use it to verify them.
+/// The class takes the built-in sample files and applies the documented differences of the
+/// requested version (facts: versions, components). It is independent of ProductProfile, so tests
+/// can check each ProductProfile against it.
 class StandInPack final : public PackSource {
 public:
     explicit StandInPack(const QString &productId);

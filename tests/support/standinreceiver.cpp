@@ -210,9 +210,9 @@ QByteArray StandInReceiver::respondToBinaryProtocol(const QByteArray &request)
     QByteArray receiver;
     QByteArray token;
     QDataStream(event) >> time >> stream >> receiver >> token;
-    // A real server loses events if an event receiver reuses the name of a removed one. Imitate
-    // this by dropping the events if the same definition file was loaded before (facts: clients,
-    // test stream in a pair).
+    // On a real server, an event receiver loses events if it has the same name as a receiver that
+    // was removed earlier. To imitate this, drop the events if the current receiver definition has
+    // been loaded more than once (facts: clients, test stream in a pair).
     const bool acceptsEvents = m_hasEventReceiver && m_loadedReceiverDefinitions.count(
                                                          m_loadedReceiverDefinitions.last()) == 1;
     if (acceptsEvents && m_clusterState.storesEvents && count == 1 &&

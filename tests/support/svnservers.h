@@ -8,11 +8,15 @@ namespace das::test {
 
 /// Runs svnserve and Apache with mod_dav_svn on 127.0.0.1. Both serve the same repositories:
 ///
-/// - "repo" has the folders "das", "used" (not empty), "secret" and "elsewhere". The user "writer"
-///   can write everywhere, "reader" can read everything except "secret", and the user "elsewhere"
-///   can write only to the folder "elsewhere". The constructor sets the password of all users.
 /// - "open" allows anonymous reads and writes.
-/// - "readable" allows anonymous reads; only users can write.
+/// - "readable" allows anonymous reads. Only signed-in users can write.
+/// - "repo" has the folders "das", "used" (not empty), "secret" and "elsewhere".
+///
+/// "repo" has three users, who share the password that is passed to the constructor:
+///
+/// - "writer" can write to every folder.
+/// - "reader" can read every folder except "secret".
+/// - "elsewhere" can write only to the folder "elsewhere".
 class SvnServers {
 public:
     /// The kinds of TLS certificate: a valid one, and three that clients must reject. Apache has

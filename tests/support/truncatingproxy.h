@@ -7,8 +7,9 @@ namespace das::test {
 
 /// A TCP proxy for a server on 127.0.0.1 that cuts off the server's responses.
 ///
-/// The proxy forwards `byteLimit` bytes from the server, counted over all connections. It then
-/// closes the connections if `closesAtLimit` is true, and otherwise stops responding.
+/// The proxy forwards only a limited number of bytes from the server, counted over all connections.
+/// At the limit, it either closes the connections or stops responding. The constructor's arguments
+/// set the limit and choose between these two behaviours.
 class TruncatingProxy {
 public:
     TruncatingProxy(int serverPort, int byteLimit, bool closesAtLimit);

@@ -13,11 +13,11 @@ namespace das::test {
 /// table in tests/data/values.
 struct ExpectedValue {
     QStringList nodes; ///< The node IDs; "*" selects all nodes.
-    /// The configuration file to check, relative to the installation folder. If the row lists the
-    /// files that must change (see kChangedFilesKeyword), this is the folder of those files.
+    /// The configuration file to check, relative to the installation folder. In a "(changed files)"
+    /// row, this is instead the folder in which the listed files must change.
     QString file;
-    /// The XML path, property key or Java option to look up. If this is kChangedFilesKeyword,
-    /// `values` lists the names of the files that must change.
+    /// The XML path, property key or Java option to look up. The special value "(changed files)"
+    /// means that the row lists the files that must change, not the values of a setting.
     QString place;
     QStringList values;
     QString where; ///< The row's location for failure messages, such as "table.txt:12".
@@ -35,11 +35,14 @@ inline constexpr QStringView kChangedFilesKeyword = u"(changed files)";
 /// absent. Lines that start with "#" are comments.
 Result<QList<ExpectedValue>> readValueTable(const QString &name);
 
-/// Returns all values at `place` in a file, using parsers that are independent of the program.
+/// Returns all values of the setting `place` in a configuration file. The function does not use DAS
+/// Setup's own parsers. The form of `place` depends on the file type:
 ///
-/// For XML, `place` is a path such as "/a/b[@name='x']/c[id='y']/@z". For a properties file, it is
-/// a key. For a launcher script, it is a "-Dname" option or an environment variable that java gets.
-/// Fails if the XML or the path is malformed, or if the launcher fails.
+/// - XML: a path such as "/a/b[@name='x']/c[id='y']/@z".
+/// - Properties file: a key.
+/// - Start script: a "-Dname" option or an environment variable that the script passes to Java.
+///
+/// Fails if the XML or the path is malformed, or if the start script fails.
 Result<QStringList> settingValuesInFile(const QString &file, const QByteArray &bytes,
                                         const QString &place);
 
