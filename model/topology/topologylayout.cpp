@@ -259,9 +259,9 @@ TopologyDiagram layoutTopology(const ClusterPlan &plan, const ProductProfile *pr
     groupLayout.dashboards.draw(diagram, groupLayout.dashboardsRect);
     addEventFlowArrows(diagram, groups, groupLayout, state);
 
-    // Compute where the cards begin in the rows at the bottom of the diagram (nodes without a role,
-    // and shared services). If the diagram has dashboard nodes, these cards are aligned with the
-    // left edge of the event store.
+    // The rows at the bottom of the diagram show the nodes without a role and the shared services.
+    // Compute the x coordinate of the first card in these rows. If the diagram has dashboard nodes,
+    // that card is aligned with the left edge of the event store.
     const QRectF bounds = boundsOfShapes(diagram);
     const qreal firstCardX =
         std::max(bounds.left() + kRowTitleColumnWidth,

@@ -24,8 +24,8 @@ struct Badge {
 /// The status that the cluster diagram shows for one node, service, ZooKeeper server or arrow.
 struct DiagramElementState {
     StatusMark mark = StatusMark::None;
-    /// The status text that the diagram shows, such as "Running". If it is empty, a default text
-    /// such as "Not tested" is derived from `mark`.
+    /// The status text that the diagram shows, such as "Running". If it is empty, the diagram shows
+    /// a default text for the element's StatusMark, such as "Not tested".
     QString status = {};
     QString issue = {}; ///< The message of the worst issue.
     QList<Badge> badges = {};
@@ -38,7 +38,7 @@ struct TopologyState {
     /// The state of each element of the drawing. The key is the ID of a card or an arrow, or the
     /// zooKeeperServerKey() of a ZooKeeper server.
     QMap<QString, DiagramElementState> elements;
-    // The numbers of issues in the whole plan.
+    // These members count the errors, warnings and hints of the whole plan.
     int errorCount = 0;
     int warningCount = 0;
     int hintCount = 0;
