@@ -115,8 +115,8 @@ public:
 
     Result<> stageBundles(DeploymentInput work, const ProgressCallback &progress)
     {
-        // An imported node keeps the optional passwords that its files already contain. Use
-        // placeholders only for those that the user has entered, and thus wants to replace.
+        // An imported node already has the optional passwords in its files. Replace such a password
+        // with a placeholder only if the user has entered a new one.
         DeploymentInput inputForImportedNodes = work;
         inputForImportedNodes.secrets = passwordPlaceholders(m_plan);
         for (const QString &name : optionalSecretNames(m_plan)) {
@@ -205,8 +205,8 @@ private:
         QString diff;
         for (const FileChange &file : changes.files)
             diff += m_diffCache.cachedUnifiedDiff(node.id, file).unified;
-        // Only the owner may read the bundle, because files from a previously configured product
-        // pack may contain passwords.
+        // Make the bundle readable only by its owner. If the product pack was already configured by
+        // hand, its files may contain real passwords.
         m_stagedOutput.add(u"bundles/"_s + host + u".zip"_s, m_previousNodeZip.bytes,
                            kPrivateFileMode);
         add(u"bundles/"_s + host + u".diff"_s, diff.toUtf8());

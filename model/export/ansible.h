@@ -19,6 +19,10 @@ Result<> checkAnsibleSupport(const ClusterPlan &plan);
 ///
 /// No passwords are written; the playbook reads them from the Ansible vault file. Existing settings
 /// and vault files of the same plan are kept. A failed or cancelled export leaves nothing behind.
+///
+/// Fails if checkAnsibleSupport() fails, if a node's changes cannot be computed, if `folder` cannot
+/// be written, or if `progress` cancels the export. By default, it also fails if `folder` contains
+/// the export of another plan.
 Result<ExportResult>
 writeAnsible(const DeploymentInput &work, const QString &folder,
              const ProgressCallback &progress = {},
@@ -27,6 +31,8 @@ writeAnsible(const DeploymentInput &work, const QString &folder,
 /// Writes the Ansible files that run one command of the node script (node.sh) on many hosts:
 /// ansible.cfg, step.yml and two plugins. Creates `folder` if necessary. The caller adds the
 /// inventory and the files that describe the command.
+///
+/// Fails if a file cannot be written.
 Result<> writeAnsibleStepRunnerFiles(const QString &folder);
 
 } // namespace das

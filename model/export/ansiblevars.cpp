@@ -144,8 +144,8 @@ QString passwordExpression(const ClusterPlan &plan, const DatabaseConnection &co
 }
 
 /// Writes the Ansible variable das_further_passwords, a dictionary of the plan's optional and
-/// generated passwords. The password of an individual database defaults to that of its database
-/// connection.
+/// generated passwords. If the vault has no password for a database, Ansible uses the password of
+/// that database's connection.
 void addOptionalPasswordVariables(YAML::Emitter &yaml, const ClusterPlan &plan)
 {
     const QStringList extraPasswordNames = optionalAndGeneratedPasswordNames(plan);

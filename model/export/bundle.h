@@ -36,9 +36,10 @@ class NodeBundles {
 public:
     NodeBundles(const ProductProfile &profile, const ClusterPlan &plan);
 
-    /// Returns the files of the bundle for `node`. Pass `topFolder` only if the bundle includes the
-    /// whole product pack. It names the top-level folder of the pack's zip, and is empty if the zip
-    /// has none.
+    /// Returns the files of the bundle for `node`.
+    ///
+    /// Pass `topFolder` only if the bundle includes the whole product pack. `topFolder` is the
+    /// top-level folder in the pack's zip, or an empty string if the zip has no such folder.
     QList<BundleFile> filesForNode(const NodePlan &node, const NodeChanges &changes,
                                    const std::optional<QString> &topFolder = {});
 
@@ -78,8 +79,12 @@ enum class BundleKind : quint8 { ChangedFiles, WholePack };
 /// `folder` if necessary. The files are staged in a hidden folder first, so a failed or cancelled
 /// export leaves nothing behind.
 ///
-/// BundleKind::WholePack fails if the product pack is not a zip, or if a node's files come from a
-/// snapshot (an imported copy of its configuration).
+/// Fails if a node's changes cannot be computed, if a node's name is not a unique and valid file
+/// name, if `folder` cannot be written, or if `progress` cancels the export. By default, it also
+/// fails if `folder` contains the export of another plan.
+///
+/// BundleKind::WholePack also fails if the product pack is not an intact zip, if the disk is too
+/// full, or if a node was imported from an existing installation.
 Result<ExportResult>
 writeBundles(const DeploymentInput &work, const QString &folder,
              const ProgressCallback &progress = {}, BundleKind kind = BundleKind::ChangedFiles,

@@ -28,9 +28,11 @@ QString nodeAddressWithPort(const ProductProfile &profile, const ClusterPlan &pl
 constexpr QChar kFailoverSeparator = u'|';
 constexpr QChar kLoadBalancingSeparator = u',';
 
-/// Returns one URL group with all receivers, so that each event goes to only one of them.
-/// `separator` selects failover or load balancing. With two groups, "{a},{b}", every request would
-/// be counted twice (facts: clients, receiver urls).
+/// Returns the URLs of all event receivers as one group, such as "{tcp://a:7611|tcp://b:7611}".
+/// `separator` selects failover or load balancing.
+///
+/// A publisher sends each event to one receiver of every group. With two groups, "{a},{b}", each
+/// event would be counted twice (facts: clients, receiver urls).
 QString receiverUrlGroup(const ProductProfile &profile, const ClusterPlan &plan,
                          QLatin1StringView scheme, QLatin1StringView portId,
                          QChar separator = kFailoverSeparator)
@@ -41,9 +43,9 @@ QString receiverUrlGroup(const ProductProfile &profile, const ClusterPlan &plan,
     return u'{' + addresses.join(separator) + u'}';
 }
 
-/// Returns the receiver URLs for the event publishers of any product, and for programs that use a
-/// DataPublisher. WSO2's agent derives the authentication URLs itself, by adding 100 to each port
-/// (DataPublisherUtil).
+/// Returns the URLs to which clients send events. They work for WSO2 products and for programs that
+/// use WSO2's Java class DataPublisher. Clients need no authentication URLs, because WSO2's class
+/// DataPublisherUtil derives them by adding 100 to each port.
 QString publisherUrls(const ProductProfile &profile, const ClusterPlan &plan)
 {
     const auto lines = [&](QChar separator) {

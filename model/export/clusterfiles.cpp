@@ -32,8 +32,8 @@ struct FirewallEndpoint {
     QStringList addresses;
 };
 
-/// Describes `nodes` as the source or destination of a firewall rule. The label is the name of a
-/// role if these are all the nodes with that role, and otherwise lists the node IDs.
+/// Returns the label and the addresses of `nodes` for a firewall rule. The label is "all nodes", a
+/// role followed by "nodes", or a list of node IDs.
 FirewallEndpoint firewallEndpointForNodes(const ClusterPlan &plan, const QList<NodePlan> &nodes)
 {
     QStringList ids;

@@ -21,9 +21,9 @@ struct NetworkEndpoint {
 QList<NetworkEndpoint> externalServiceEndpoints(const ProductProfile &profile,
                                                 const ClusterPlan &plan);
 
-/// Returns the ports of other nodes to which `node` connects. These are the cluster ports that both
-/// nodes open: HA between receivers, Spark between analyzers, and Hazelcast between all nodes
-/// (facts: ports, port list). Only the first 20 other nodes are included.
+/// Returns the ports on other nodes to which `node` connects. All nodes connect to each other's
+/// Hazelcast port. Receivers also connect to each other's high-availability ports, and analyzers to
+/// each other's Spark ports (facts: ports, port list). Only the first 20 other nodes are included.
 QList<NetworkEndpoint> peerEndpoints(const ClusterPlan &plan, const PortAllocator &ports,
                                      const NodePlan &node);
 

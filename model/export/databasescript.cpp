@@ -33,9 +33,9 @@ QString tableCreationCommands(const ProductProfile &profile, const ClusterPlan &
              nonStrictModeCommands, strictModeCommands);
 }
 
-/// Comments out the shell `commands` and adds a request to enter the database server's address.
-/// This is used if the plan has no host for the server, because the database client would then
-/// connect to the local computer.
+/// Returns the shell `commands` commented out, below a note that asks the user to fill in the
+/// database server's address. It is used if the plan lacks that address. Without an address, the
+/// commands would connect to the local computer.
 QString commentedOutCommands(const QString &title, const QString &commands)
 {
     static const QRegularExpression nonEmptyLineStartRegex(u"^(?=.)"_s,

@@ -26,8 +26,8 @@ struct PlannedDatabase {
 QList<PlannedDatabase> plannedDatabases(const ClusterPlan &plan);
 
 /// Returns the path of the SQL script that creates the tables, relative to the folder of the
-/// analytics server, or an empty string if no script creates them. Pass true for `isStrict` if the
-/// database server needs the StrictModeWorkaround.
+/// analytics server. Returns an empty string if there is no such script. Set `isStrict` for a MySQL
+/// server in strict mode (see StrictModeWorkaround).
 QString tableCreationScriptPath(const DatabaseType &type, const ProductProfile &profile,
                                 TableCreationMethod tables, bool isStrict);
 
@@ -69,8 +69,8 @@ inline const QString kCreationSqlFilePattern = u"create-databases*.sql"_s;
 QString createDatabasesCommand(const ClusterPlan &plan, const QString &sqlFile);
 
 /// Returns the shell commands that create all tables, one on each line. They must be run in the
-/// folder of any node's analytics server. Pass true for `isStrict` if the database server needs the
-/// StrictModeWorkaround.
+/// analytics server's folder, on any one node. Set `isStrict` for a MySQL server in strict mode
+/// (see StrictModeWorkaround).
 QString createTablesCommands(const ProductProfile &profile, const ClusterPlan &plan, bool isStrict);
 
 /// Returns the shell commands that create all tables on a database server of unknown version. If

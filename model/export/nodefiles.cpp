@@ -186,9 +186,9 @@ QList<EffectivePort> portsToOpen(const ProductProfile &profile, const ClusterPla
         if (port.peerKind == u"local"_s || port.peerKind == u"none"_s)
             continue;
         ports.append(port);
-        // Open a second Spark block manager port. The node that runs the Spark driver also runs an
-        // executor, and each needs its own port. Any analyzer node can become that node, and jobs
-        // hang if the port is closed.
+        // Spark's block manager needs two consecutive ports, because one node runs both the Spark
+        // driver and an executor. The driver can run on any analyzer node. Spark jobs hang if the
+        // second port is closed.
         if (port.id == u"spark.blockManager"_s) {
             ++port.number;
             ports.append(port);

@@ -38,8 +38,8 @@ const QString kCommonShellFileNames =
     u"output owner common server links hosts backups history pack move check undo service job "
     "events keystore observe status stream"_s;
 
-/// A node delays its first start until one of the nodes that must start before it responds. This
-/// constant limits how many of those nodes it tries to contact.
+/// Before its first start, a node waits until a node that is earlier in the start order responds.
+/// This is the maximum number of earlier nodes that it tries to contact.
 constexpr qsizetype kMaxEarlierNodesToWaitFor = 3;
 
 /// Returns the concatenated contents of shell files in resources/node/. `names` is a
@@ -276,9 +276,9 @@ QString NodeScripts::nodeShellVariables(const NodePlan &node, const NodeChanges 
             eventReceiverPorts.append(QString::number(port.number));
     }
     const QString &heapSize = node.heapSize.isEmpty() ? m_profile.traits.heapSize : node.heapSize;
-    // node.sh uses cluster_port to find the node's previous installation folder in a product
-    // update. Leave it empty, which disables that search, if the node was removed from the plan or
-    // has another address or folder there.
+    // During a product update, node.sh searches for the node's old installation folder by its
+    // cluster port. An empty cluster_port disables that search. Set the port only if the plan still
+    // contains this node with the same address and folder.
     const NodePlan *planned = m_plan.node(node.id);
     const bool matchesNodeInPlan =
         planned != nullptr && planned->ip == node.ip && planned->home == node.home;

@@ -219,7 +219,8 @@ QString systemdSetupCommands(const NodePlan &node)
 QStringList sparkSymlinkCommands(const ProductProfile &profile, const ClusterPlan &plan,
                                  const NodePlan &node)
 {
-    // Without -T, ln would create the link inside a folder that exists at that path.
+    // If the link's path is an existing folder, -T makes ln fail instead of creating the link
+    // inside that folder.
     QStringList commands;
     if (node.roles.testFlag(Role::Analyzer) && !plan.spark.symbolicLink.isEmpty()) {
         const QString folder = profile.analyticsFolder();

@@ -52,8 +52,9 @@ QList<RunbookStep> runbookSteps(const ProductProfile &profile, const ClusterPlan
 /// Returns the commands that stop each server and undo the installation of its bundle.
 QList<NodeCommand> restoreCommands(const ClusterPlan &plan);
 
-/// Returns the installation folder argument for a node.sh command line, with a leading space. It is
-/// empty if the plan specifies the folder, because node.sh then uses that folder by default.
+/// Returns a space and "$DAS_HOME", to be appended to a node.sh command line. Returns an empty
+/// string if the plan specifies the node's installation folder, because node.sh then uses that
+/// folder by default.
 QString homeFolderArgument(const NodePlan &node);
 
 /// Returns the shell commands that register the server as a systemd service. They extract a fresh

@@ -44,8 +44,8 @@ constexpr QLatin1StringView kHarmlessUrlParameters{
     "trustcertificatekeystoretype trustcertificatekeystoreurl truststore truststoretype type user "
     "username zerodatetimebehavior"};
 
-/// Returns rules that exempt from secret masking the values that `path` uses to select elements,
-/// such as "url" in [@name='url']. If these values were masked, `path` would no longer match.
+/// Returns the rules that keep the XML path `path` usable after a file's secrets have been masked.
+/// For example, the condition [@name='url'] matches only if the name attribute stays unmasked.
 QStringList maskingExemptionsForPredicates(const XmlPath &path)
 {
     QStringList exemptionRules;

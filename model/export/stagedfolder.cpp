@@ -70,8 +70,9 @@ QJsonObject recordedPlanIdentity(const QByteArray &record)
 /// Returns true if the plan being exported (`current`) is the one that was last exported to the
 /// output folder (`recorded`).
 ///
-/// A saved plan matches by its file path, or else by its cluster domain and a shared node address,
-/// because the file may have been moved. An unsaved plan matches only by its draft ID.
+/// A saved plan matches if its file path is the same. The file may have been moved, so the plan
+/// also matches if its cluster domain and at least one node address are the same. An unsaved plan
+/// matches only by its draft ID.
 bool isSamePlan(const QJsonObject &current, const QJsonObject &recorded)
 {
     if (current.contains(u"draft"_s))
@@ -156,9 +157,9 @@ private:
     bool m_isRollbackDisabled = false;
 };
 
-/// Removes the temporary folders that crashed or killed exports left in `target`, because they may
-/// contain passwords. Skips folders that a running export has locked or may still be creating, that
-/// is, those without the subfolder "new".
+/// Removes the temporary folders that crashed exports left in `target`, because they may contain
+/// passwords. A folder may belong to a running export if it is locked or has no subfolder "new"
+/// yet. Such a folder is kept.
 void removeAbandonedStagingFolders(const QString &target)
 {
     for (const QString &name :
@@ -278,7 +279,8 @@ Result<> StagedFolder::checkTargetPaths() const
     return {};
 }
 
-/// Returns whether the existing file `name` was edited, or was not created by this plan.
+/// Returns true if the export must back up the existing file `name` before replacing it. That is
+/// necessary if the user has edited the file, or if no earlier export of this plan wrote it.
 bool StagedFolder::mustPreserveExistingFile(const QString &name,
                                             const QByteArray &previousFileList) const
 {

@@ -26,8 +26,9 @@ enum class ForeignExportPolicy : quint8 {
 /// Returns true if exporting to `folder` would replace files that do not belong to the plan being
 /// exported.
 ///
-/// If `folder` records which plan was last exported there, that record decides. Otherwise the
-/// result is true if any of `names`, the files and folders to be written, already exists.
+/// If `folder` records which plan was last exported there, the result is true if that was another
+/// plan. Without such a record, the result is true if any of `names` exists in `folder`. `names`
+/// are the files and folders that the export will write.
 bool containsForeignFiles(const QString &folder, const DeploymentInput &work,
                           const QStringList &names);
 
@@ -67,13 +68,16 @@ public:
     /// Stages a file with the given contents. After a failure, which check() and place() return,
     /// further calls do nothing.
     void add(const QString &name, const QByteArray &bytes, QFileDevice::Permissions permissions);
-    /// Marks the files that match the wildcard `pattern` in the subfolder `folder` ("" or
-    /// "cluster/") as outdated, unless this export writes them again. place() renames outdated
-    /// files of an earlier export, so that nobody uses them by mistake.
+    /// Marks files of an earlier export as outdated, unless this export writes them again.
+    /// `pattern` is a wildcard pattern for their names, and `folder` is "" or "cluster/". place()
+    /// renames outdated files, so that nobody uses them by mistake.
     void markFilesAsOutdated(const QString &folder, const QString &pattern);
-    /// Moves all prepared files into the target folder, or restores the previous files on failure.
-    /// Existing files that are edited, outdated or not from this plan are renamed to backup copies.
-    /// Returns the paths of the new files and of those copies.
+    /// Moves all prepared files into the target folder. An existing file is renamed to a backup
+    /// copy if it is edited, outdated or not from this plan. Returns the paths of the new files and
+    /// of the backup copies.
+    ///
+    /// Fails if check() reports an error, if a folder or link is in the way of a file, or if a file
+    /// cannot be written or moved. The previous files are then restored.
     Result<QStringList> place();
 
 private:
@@ -96,8 +100,9 @@ private:
     /// The "hash  name" lines that record the files passed to add(). They are saved in the target
     /// folder, so that the next export can detect edits.
     QByteArray m_fileListLinesWithHash;
-    /// The remaining lines of the saved record of this export: the line that identifies the plan,
-    /// and one line without a hash for each file passed to stage().
+    /// Lines for the list of exported files that is saved in the target folder. The first line
+    /// identifies the plan. Each further line names a file that was passed to stage(), without a
+    /// hash.
     QByteArray m_fileListLinesWithoutHash;
 };
 

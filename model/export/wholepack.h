@@ -21,6 +21,8 @@ struct ProductPackZip {
 /// product are made by copying the pack's zip, so they need the zip file.
 Result<> checkPackIsNotFolder(const QString &source);
 
+/// Returns the size and the top-level folder of the product pack's zip at `source`. Fails if
+/// `source` is a folder or cannot be read as a zip.
 Result<ProductPackZip> openProductPackZip(const QString &source);
 
 /// Fails if the product pack was modified during the export. `originalFiles` maps paths in the pack

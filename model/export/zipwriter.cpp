@@ -64,7 +64,8 @@ Result<InMemoryZip> createZipInMemory(const QList<BundleFile> &files, const InMe
 {
     zip_error_t error;
     zip_error_init(&error);
-    // libzip reads from the previous archive until the new one is closed.
+    // Keep the previous zip open until the new zip is closed, because libzip copies the reused
+    // entries only then.
     const Result<ZipArchive> previousArchive = openZipFromBytes(previous.bytes, &error);
     if (!previousArchive)
         return tl::unexpected(previousArchive.error());

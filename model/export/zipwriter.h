@@ -13,6 +13,8 @@ struct InMemoryZip {
 /// Creates a zip of `files` in the given order, with their Unix modes. The same input always gives
 /// the same bytes. Files that `previous` also contains are copied from it without compressing them
 /// again.
+///
+/// Fails if `previous` is not a valid zip, or if libzip cannot write an entry.
 Result<InMemoryZip> createZipInMemory(const QList<BundleFile> &files,
                                       const InMemoryZip &previous = {});
 
