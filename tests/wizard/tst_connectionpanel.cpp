@@ -71,7 +71,7 @@ ProbeTask fakeZooKeeperTest(const QString &host, const QList<FakeCheckResult> &c
                               checkResults);
 }
 
-/// Shows the wizard page `step`, and replaces the connection tests of the plan with `tasks`.
+/// Shows one page of the wizard, with fake connection tests in place of the real ones.
 struct ConnectionPanelFixture {
     explicit ConnectionPanelFixture(const QString &step, const QList<ProbeTask> &tasks)
         : driver(samplePlan(Pattern::FullyDistributed, u"wso2das-3.0.0"_s))

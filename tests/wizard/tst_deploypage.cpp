@@ -148,8 +148,8 @@ private slots:
         const QString outputFolder = fixture.path(u"out"_s);
         ClusterPlan plan = fixture.driver.session().plan();
         plan.source = fixture.driver.session().resolvePath(plan.source);
-        // Turn off the security options, which need generated passwords. This test overwrites the
-        // session's passwords, and would lose the generated ones.
+        // Turn off the security options, because they need generated passwords. This test replaces
+        // all passwords of the session, which would delete the generated ones.
         plan.security = {};
         fixture.driver.fill(u"writeFolderEdit"_s, outputFolder);
         const auto createBundles = [&](const QString &password) {

@@ -37,7 +37,7 @@ struct SecurityTabFixture {
     {
         return folder.filePath(name + u".dasplan"_s);
     }
-    /// Waits until the passwords are saved, as a deployment does, and returns the result.
+    /// Saves the generated passwords, waits until the save has finished, and returns its result.
     Result<> savePasswordsAndWait()
     {
         std::optional<Result<>> result;

@@ -46,7 +46,8 @@ struct AllPagesDriver : test::WizardDriver {
         wizard().resize(1400, 1000);
     }
 
-    /// Shows every page, and every tab of each page, and calls `inspect` with its name.
+    /// Shows each page and each of its tabs in turn. Each time, calls `inspect` with the page's ID,
+    /// followed by the tab's title for every tab but the first.
     void visitPagesAndTabs(const std::function<void(const QString &pageName)> &inspect)
     {
         for (const QString &id : wizard().stepIds()) {

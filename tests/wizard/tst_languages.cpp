@@ -68,7 +68,8 @@ QString describeTexts(const QString &page, const QList<test::WindowText> &texts)
     return lines;
 }
 
-/// Prints `lines` and fails the test, unless they are empty. QVERIFY2 would truncate a long list.
+/// If `lines` is not empty, prints it and fails the test. QVERIFY2 is not used, because it
+/// truncates long messages.
 void failIfNotEmpty(const QString &lines)
 {
     if (lines.isEmpty())

@@ -269,8 +269,8 @@ private slots:
             fixture.detail().contains(u"receiver1 has edited files: carbon.xml"_s),
             qPrintable(fixture.detail()), test::kBackgroundWorkTimeoutMs);
         fixture.driver.saveScreenshot(u"backups-edited"_s);
-        // Click the button in the warning message, which excludes the node with edited files from
-        // the restore.
+        // The warning says that receiver1 has edited files. Its button excludes that node from the
+        // restore.
         fixture.driver.click(u"writeRemedyButton"_s);
         fixture.waitForRestoreButton(u"&Restore 6 nodes..."_s);
         fixture.driver.click(u"restoreButton"_s);

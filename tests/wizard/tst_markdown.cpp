@@ -83,9 +83,8 @@ private slots:
             const QStringList actualLines = renderDocuments(planWithHostileValue);
             const bool isJarPath = QByteArrayView(planField.where).endsWith("Jar") ||
                                    QByteArrayView(planField.where).endsWith("Jars");
-            // Skip test values that do not appear in full in the generated documents. This is the
-            // case if the value makes the plan invalid, or if it is a jar path with a slash, of
-            // which the documents show only the file name.
+            // Skip the test value if the documents cannot contain all of it. An invalid plan
+            // produces no documents. For a jar path, the documents show only the file name.
             if (actualLines.isEmpty() || (isJarPath && value.value.contains(u'/')))
                 continue;
             QStringList expected = linesForHarmlessValue;

@@ -252,7 +252,8 @@ void TestNodesPage::user_can_choose_the_meaning_of_pasted_columns()
     emit columnMeaningComboBox->activated(hostNameIndex);
     QTRY_COMPARE(preview->model()->index(0, 2).data().toString(), u"Host name"_s);
     m_driver->click(u"pasteAcceptButton"_s);
-    // No node is added: pasted rows that have no node name update the first existing nodes.
+    // The pasted rows have no node names, so they update the existing nodes from the top of the
+    // table. No node is added.
     QCOMPARE(plan().nodes.size(), 7);
     QCOMPARE(plan().nodes[0].hostName, u"x1"_s);
 }
@@ -384,8 +385,8 @@ void TestNodesPage::issue_list_leaves_room_for_the_node_table()
     m_driver->click(u"allOfPageButton"_s);
     const auto *issuesPopover = m_driver->find(u"findingsPopover"_s);
     QVERIFY(issuesPopover->isVisible());
-    QVERIFY(issuesPopover->findChildren<QPushButton *>().size() >
-            1); // The popover shows several fix buttons.
+    // The popover shows several fix buttons.
+    QVERIFY(issuesPopover->findChildren<QPushButton *>().size() > 1);
 }
 
 void TestNodesPage::empty_state_is_shown_only_without_nodes()

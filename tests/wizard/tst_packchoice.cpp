@@ -273,8 +273,8 @@ void TestPackChoice::traces_of_an_earlier_server_run_are_reported()
     QFETCH(QStringList, files);
     QFETCH(const QString, notice);
     test::WizardDriver driver(planForProduct(u"wso2das-"_s + version));
-    // This test disguises the sample product files (DAS 3.0.0) as later versions, which also have
-    // the file tasks-config.xml.
+    // The test makes the sample pack (DAS 3.0.0) look like a later version. Add tasks-config.xml,
+    // because the later versions have that file.
     files.append(u"repository/conf/etc/tasks-config.xml"_s);
     const QString folder = unpackSamplePack(driver.files(), files);
     QVERIFY_OK(writeFile(folder + u"/bin/version.txt"_s,
@@ -291,8 +291,8 @@ void TestPackChoice::traces_of_an_earlier_server_run_are_reported()
     QVERIFY2(noticeTitles.first().contains(notice), qPrintable(noticeTitles.first()));
     QCOMPARE(pageIssues.first().message, noticeTitles.first());
 
-    // The warning about the product pack also appears in the window's list of all issues.
-    // Activating it there opens the Product page.
+    // The window's list of all issues also contains the warning about the product pack. Activating
+    // that list entry opens the Product page.
     driver.session().markStepVisited(u"nodes"_s);
     QVERIFY(driver.wizard().goToStep(u"nodes"_s));
     driver.click(u"allFindingsButton"_s);

@@ -139,8 +139,8 @@ void TestPastedNodes::new_node_derives_its_values_from_its_name_and_other_nodes(
     // The pasted row for indexer3 has no roles, so the node inherits the role of the similarly
     // named nodes indexer1 and indexer2.
     QCOMPARE(m_plan.nodes[8].roles, Roles(Role::Indexer));
-    // Give existing nodes host names that are unrelated to their node names. A pasted node must
-    // then get its own name as its host name, and not the next in the series, "srv19".
+    // Give two nodes the host names srv17 and srv18, which are unrelated to their node names. The
+    // pasted node edge2 must then get the host name "edge2", not "srv19".
     m_plan.nodes[1].hostName = u"srv17.example"_s;
     m_plan.nodes[7].hostName = u"srv18.example"_s;
     pasteRows(u"edge2\treceiver\t10.0.0.3"_s);

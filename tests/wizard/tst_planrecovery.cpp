@@ -70,8 +70,8 @@ private slots:
             QFile::copy(crashedSessionFolder.filePath(recoveryFiles(crashedSessionFolder).first()),
                         folder + u"/recovery-1.json"_s));
 
-        // Answer "no" when the wizard asks whether to discard the recovered plan. Pressing Escape
-        // gives the same answer, so it must keep the plan.
+        // The wizard asks whether to discard the recovered plan. Answer "no", as the Escape key
+        // does. The wizard must then keep the plan.
         driver.dialogs().shouldAcceptQuestions = false;
         driver.wizard().offerRecovery();
         QCOMPARE(driver.session().plan().cluster.domain, u"unsaved"_s);

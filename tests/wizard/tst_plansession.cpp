@@ -119,7 +119,7 @@ private slots:
         session.resumeValidation();
         QCOMPARE(changedSpy.count(), 1);
         QVERIFY(!session.issues().isEmpty());
-        // Validation is already running, so another call must not emit issuesChanged() again.
+        // Validation has already been resumed, so a second call must not emit issuesChanged().
         session.resumeValidation();
         QCOMPARE(changedSpy.count(), 1);
     }
@@ -137,8 +137,8 @@ private slots:
         QVERIFY(isMissing(u"connections/main/host"_s));
         QVERIFY(isMissing(u"nodes/0/ip"_s));
 
-        // A field that the user has never filled in only counts as missing. Once the user has
-        // entered a value and cleared it again, the empty field is reported as an error.
+        // An empty field that the user has never edited is listed as missing, but shows no error.
+        // It shows an error after the user has entered a value and cleared it again.
         const auto setHost = [&session](const QString &host) {
             session.update(u"x"_s, [&](ClusterPlan &plan) { plan.connection().host = host; });
         };

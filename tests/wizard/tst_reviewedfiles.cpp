@@ -98,9 +98,9 @@ public:
         writtenFiles.removeIf(
             [&filesBefore](Files::iterator file) { return filesBefore[file.key()] == *file; });
         QCOMPARE(writtenFiles.keys(), reviewedFiles.keys());
-        // Each deployed file must have the content that the Review page showed. Skip this check if
-        // the plan was imported from saved copies (snapshots) of the nodes' files, because the
-        // Review page then shows placeholders instead of passwords.
+        // Each deployed file must have the content that the Review page showed. The exception is a
+        // plan that was imported from copies (snapshots) of the nodes' files. For such a plan, the
+        // Review page shows placeholders instead of passwords.
         for (const auto &[name, content] : writtenFiles.asKeyValueRange())
             QVERIFY2(content == reviewedFiles[name] ||
                          !driver.session().plan().nodes[0].snapshot.isEmpty(),

@@ -62,8 +62,8 @@ public:
         QTRY_COMPARE_WITH_TIMEOUT(headline(), u"7 nodes are ready"_s,
                                   test::kBackgroundWorkTimeoutMs);
     }
-    /// Presses Next to inspect the nodes, and again to deploy. Declines the confirmation that the
-    /// second press opens, and returns its text.
+    /// Presses Next twice: once to check the nodes, and once to deploy. Answers "no" to the
+    /// confirmation dialog that follows, and returns the dialog's text.
     QString confirmationTextAfterNodeCheck()
     {
         driver.dialogs().shouldAcceptQuestions = false;
@@ -364,8 +364,8 @@ private slots:
         InterruptionMarker runningDeploymentMarker;
         runningDeploymentMarker.begin(plan);
         fixture.driver.wizard().offerRecovery();
-        QCOMPARE(shownDialogTexts,
-                 QStringList()); // A deployment that is still running is not reported.
+        // A deployment that is still running is not reported as interrupted.
+        QCOMPARE(shownDialogTexts, QStringList());
         runningDeploymentMarker.end();
 
         // Simulate a program that was killed during a deployment, which leaves this setting behind.
@@ -381,8 +381,8 @@ private slots:
 
         QSettings().setValue(u"rollout/underWay"_s, plan);
         const ClusterPlan unsavedPlan = fixture.driver.session().plan();
-        // While the open plan has unsaved changes, the wizard must not replace it with the plan
-        // whose deployment was interrupted.
+        // Open a plan with unsaved changes. When the wizard then reports the interrupted
+        // deployment, it must not switch to that deployment's plan.
         fixture.driver.session().start(unsavedPlan, true);
         fixture.driver.wizard().goToStep(u"start"_s);
         fixture.driver.wizard().offerRecovery();

@@ -62,8 +62,8 @@ private slots:
             QCOMPARE(createDefaultPlan().product, profile.id);
             QCOMPARE(createDefaultPlan().pattern, profile.patterns.first());
         }
-        // The remembered product may be unknown, for example if a newer DAS Setup saved it. A new
-        // plan then uses the last built-in product.
+        // The settings may name a last-used product that this version of DAS Setup does not
+        // support. A new plan then uses the last product in builtInProfiles().
         saveLastUsedProduct(u"wso2sp-4.4.0"_s);
         QCOMPARE(createDefaultPlan().product, builtInProfiles().last().id);
     }

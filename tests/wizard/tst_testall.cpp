@@ -81,7 +81,7 @@ QList<ProbeTask> sampleConnectionTests()
                              u"Add it to the DNS"_s}})};
 }
 
-/// Shows the Review page, and replaces the connection tests of the plan with `tasks`.
+/// Shows the Review page, with fake connection tests in place of the real ones.
 struct ReviewPageFixture {
     explicit ReviewPageFixture(const QList<ProbeTask> &tasks,
                                const ClusterPlan &plan = samplePlan(Pattern::FullyDistributed,

@@ -45,7 +45,7 @@ ClusterPlan planWithNodeCount(int count)
     return plan;
 }
 
-/// Shows the Review page with the diagram of `plan`.
+/// Shows the Review page with the cluster diagram of a given plan.
 struct ReviewPageFixture {
     explicit ReviewPageFixture(const ClusterPlan &plan) : driver(plan)
     {

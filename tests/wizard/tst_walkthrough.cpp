@@ -123,8 +123,8 @@ void TestWalkthrough::bundles_equal_those_from_the_command_line_for_the_saved_pl
         QVERIFY2(wizardFiles.contains(node.id + u".zip"_s), qPrintable(node.id));
     const QMap<QString, QByteArray> filesCreatedByCli = readFilesBelow(m_user->path(u"command"_s));
     QCOMPARE(wizardFiles.keys(), filesCreatedByCli.keys());
-    // Skip .das-setup-files, because it records the name of the plan file. The wizard created its
-    // bundles before the plan had a file, so that name differs.
+    // Do not compare .das-setup-files, which records the name of the plan file. That name differs,
+    // because the wizard created its bundles before the plan was saved.
     for (auto file = wizardFiles.cbegin(); file != wizardFiles.cend(); ++file)
         if (file.key() != ".das-setup-files"_L1)
             QVERIFY2(file.value() == filesCreatedByCli[file.key()], qPrintable(file.key()));

@@ -34,7 +34,7 @@ namespace das {
 namespace {
 
 /// A test window with a placeholder for the node table and, below it, the list of validation issues
-/// (IssueStrip). The first `nodesWithoutAddress` nodes lack an address, to cause issues.
+/// (IssueStrip). To cause issues, the constructor clears the addresses of a given number of nodes.
 struct IssueStripWindow {
     explicit IssueStripWindow(int nodesWithoutAddress)
     {

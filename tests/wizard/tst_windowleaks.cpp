@@ -34,7 +34,8 @@ using test::SimulatedUser;
 
 namespace {
 
-// These passwords can be typed, and contain every character that some file format escapes.
+// These passwords contain the characters that need escaping in XML, URLs, properties files and
+// shell scripts. All of the characters can be typed on a keyboard.
 const QString kMySqlPassword = u"m&<\"'>\\%25=:#! Kq7vXz93Tm4 ]]>;$x"_s;
 const QString kSvnPassword = u"s&<\"'>\\%41/=: Wp5nRb82Yd6 ;$x"_s;
 
@@ -287,7 +288,7 @@ void TestWindowLeaks::revealed_password_is_hidden_when_its_page_is_left()
         tree->setCurrentIndex(row);
         wasPasswordShown = wasPasswordShown || containsTestPassword(diff->toPlainText().toUtf8());
         QTest::mouseClick(m_user->driver().find(u"copyDiffButton"_s), Qt::LeftButton);
-        verifyClipboardHasNoPassword(u"copyDiffButton"_s); // The copied diff is always masked.
+        verifyClipboardHasNoPassword(u"copyDiffButton"_s); // Copying always masks passwords.
     }
     QVERIFY(wasPasswordShown);
     goTo(u"databases"_s);
