@@ -285,9 +285,9 @@ void checkSplitBrainRisk(const RuleInput &input, Issues &issues)
                    manualFix(Text::tr("Restart one of them after a network failure")));
 }
 
-/// Reports a port offset below the default of Enterprise Integrator. Its analytics server needs the
-/// offset to avoid port conflicts with the integrator server on the same host
-/// (facts: ports, port offset).
+/// Reports an Enterprise Integrator node whose port offset is below the product's default. That
+/// product contains two servers, the integrator and the analytics server. The offset keeps their
+/// ports apart (facts: ports, port offset).
 void checkPortOffsetBelowDefault(const RuleInput &input, Issues &issues)
 {
     if (input.profile == nullptr || input.profile->analyticsFolder().isEmpty())

@@ -53,7 +53,8 @@ void checkEachMySqlConnection(const RuleInput &input, Issues &issues)
             check({input, connection, issues});
 }
 
-/// Returns the databases on this connection's server that all nodes share and the plan needs.
+/// Returns the plan's shared databases, such as the user database, that use the connection being
+/// checked. Databases that the plan does not need are omitted.
 QList<Database> sharedDatabasesOnConnection(const ConnectionRuleContext &context)
 {
     QList<Database> databases;
@@ -66,7 +67,8 @@ QList<Database> sharedDatabasesOnConnection(const ConnectionRuleContext &context
     return databases;
 }
 
-/// Returns true if at least one database builds its JDBC URL from the connection's host.
+/// Returns true if the connection's host name appears in at least one generated JDBC URL. The host
+/// name is unused if the user has entered a complete URL for every database.
 bool isHostUsedInAnyJdbcUrl(const ConnectionRuleContext &context)
 {
     const ClusterPlan &plan = context.input.plan;
@@ -209,8 +211,9 @@ void checkMissingDatabaseUser(const ConnectionRuleContext &context)
                          manualFix(Text::tr("Enter the database user")));
 }
 
-/// Returns the connection's URL parameters without those that contain a password. SQL Server
-/// separates parameters with semicolons, and a value in braces may contain one.
+/// Returns the connection's URL parameters, without the parameters that contain a password.
+///
+/// SQL Server separates parameters with semicolons, except inside braces, as in "password={a;b}".
 QString urlOptionsWithoutPasswords(const DatabaseConnection &connection)
 {
     static const QRegularExpression sqlServerOptionPattern(
@@ -393,9 +396,9 @@ const DatabaseType *databaseTypeForDriverClass(const ConnectionRuleContext &cont
 void checkDriverMatchesDatabaseType(const ConnectionRuleContext &context)
 {
     const DatabaseType &databaseType = *context.connection.type;
-    // Skip the check if the user has entered JDBC URLs for a different type of database server than
-    // the one selected. The configured driver class is then unused, because DAS Setup takes the
-    // default class for those URLs.
+    // The user may have selected MySQL, for example, but entered PostgreSQL URLs. DAS Setup then
+    // ignores the configured driver class and uses the default class for the URLs, so there is
+    // nothing to check.
     if (requiredJdbcDriverType(context.input.plan, context.connection) != &databaseType)
         return;
     if (const DatabaseType *type = databaseTypeForDriverClass(context);

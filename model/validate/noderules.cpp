@@ -22,8 +22,8 @@ void checkEachNode(const RuleInput &input, Issues &issues)
         check(input.plan, i, issues);
 }
 
-/// Returns the lowest index of a node that precedes the node at `index` and conflicts with it,
-/// according to `isConflict`. Returns -1 if there is no such node.
+/// Compares the node at `index` with each earlier node of the plan. Returns the index of the first
+/// earlier node for which `isConflict` returns true, or -1 if there is none.
 template <typename Predicate>
 qsizetype findEarlierConflictingNode(const ClusterPlan &plan, qsizetype index, Predicate isConflict)
 {

@@ -225,9 +225,9 @@ void checkMissingRecordInsertSql(const RuleInput &input, Issues &issues)
                              "an older version")));
 }
 
-/// Reports nodes that would not join the cluster. This happens if the plan keeps the existing
-/// member settings in axis2.xml, but a node's axis2.xml is still WSO2's default file
-/// (facts: clustering, members).
+/// Reports nodes that would not join the cluster because their axis2.xml is still WSO2's default
+/// file. The rule applies only if the plan tells DAS Setup to leave the membership settings in
+/// axis2.xml unchanged (facts: clustering, members).
 void checkMissingMembershipSettings(const RuleInput &input, Issues &issues)
 {
     if (input.plan.cluster.membership != Membership::KeepExisting)
@@ -319,8 +319,8 @@ void checkReceiverMailSettingsMatch(const RuleInput &input, Issues &issues)
     }
 }
 
-/// Reports a product pack whose cluster settings differ from the original files. Installation
-/// folders are skipped, because they are expected to be configured.
+/// Reports a product pack whose configuration files somebody has already edited. Every node would
+/// inherit those edits. Installation folders are not checked, because edits are normal there.
 void checkPreconfiguredProductPack(const RuleInput &input, Issues &issues)
 {
     for (const InspectedProductFiles &pack : allInspectedProductFiles(input)) {
@@ -339,9 +339,9 @@ void checkPreconfiguredProductPack(const RuleInput &input, Issues &issues)
     }
 }
 
-/// Returns true if a node gets its jar files from this product pack or installation folder. Missing
-/// jars need to be reported only in that case. A new node that is set up as a copy of another node
-/// gets its jars from the other node instead.
+/// Returns true if at least one node gets its jar files from `pack`, which is a product pack or an
+/// installation folder. If no node does, jars that are missing from `pack` do not matter. For
+/// example, a new node that is a copy of an existing node gets the existing node's jars.
 bool suppliesJarsToNode(const RuleInput &input, const InspectedProductFiles &pack)
 {
     if (pack.isInstallationFolder())
@@ -359,9 +359,9 @@ struct PacksLackingSameJars {
     QList<const InspectedProductFiles *> packs;
 
     bool hasSinglePack() const { return packs.size() == 1; }
-    /// Returns the plan setting on which to report the missing jars. If only one installation
-    /// folder lacks them, this is the setting for that folder, such as "nodes/1/home". Otherwise it
-    /// is `fallbackPlanKey`.
+    /// Returns the path of the plan setting to which the issue about the missing jars is attached.
+    /// If the group is a single installation folder, the path is that folder's, such as
+    /// "nodes/1/home". Otherwise the function returns `fallbackPlanKey`.
     QString planKey(const QString &fallbackPlanKey) const
     {
         return hasSinglePack() && packs.first()->isInstallationFolder() ? packs.first()->planKey

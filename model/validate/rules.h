@@ -24,8 +24,9 @@ private:
     friend QList<Issue> validate(const ClusterPlan &plan, const ProductProfile *profile,
                                  const PackInspectionResults &packs);
 
-    /// If a setting is reported for containing an IPv6 address, removes the other issues of that
-    /// setting. They would misleadingly call the address an invalid host name.
+    /// Removes follow-up errors caused by IPv6 addresses. If a setting already has an error about
+    /// an IPv6 address, any other issue about that setting, such as an invalid host name, is
+    /// removed.
     void removeMisleadingIpv6Issues();
 
     QString m_ruleId;
@@ -38,7 +39,8 @@ private:
 struct RuleInput {
     const ClusterPlan &plan;
     const ProductProfile *profile = nullptr;
-    /// One list of ports for each node, in plan order. Each list is empty if `profile` is null.
+    /// One list of ports for each node, in plan order. The lists are empty if the product is not
+    /// supported.
     QList<QList<EffectivePort>> ports;
     const PackInspectionResults &packs;
     QList<PlanValue> values;

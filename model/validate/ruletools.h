@@ -33,8 +33,9 @@ Fix absolutePathFix(const QString &path,
 bool isIpv4(QStringView text);
 /// Returns true if `host` is "localhost", "::1" or an address in 127.0.0.0/8.
 bool isLoopback(QStringView host);
-/// Returns true if all nodes have the same loopback address and can form a cluster on it. This is
-/// the case in the sandbox, a trial cluster on this computer (facts: clustering, addresses).
+/// Returns true if all nodes have the same IPv4 loopback address, and that address is not
+/// 127.0.0.1. The sandbox, a trial cluster on this computer, uses such an address
+/// (facts: clustering, addresses).
 bool isLoopbackCluster(const ClusterPlan &plan);
 /// Returns true if `text` is an RFC 1123 host name or an IPv4 address. Underscores are also
 /// accepted, because container names often contain them.

@@ -59,8 +59,9 @@ void checkPlanKeepsDefaultAdminPassword(const RuleInput &input, Issues &issues)
                    makeCustomAdminPasswordFix());
 }
 
-/// Reports existing nodes whose user-mgt.xml contains the default administrator password. This is
-/// only a hint, because a password change in the management console does not update that file.
+/// Reports existing nodes whose user-mgt.xml contains the default administrator password. The
+/// password may have been changed in the management console, which does not update that file. The
+/// issue is therefore only a hint.
 void checkDefaultAdminPassword(const RuleInput &input, Issues &issues)
 {
     addIssueForAffectedNodes(

@@ -177,8 +177,8 @@ void checkDfsDataDirIsAbsolute(const RuleInput &input, Issues &issues)
                }));
 }
 
-/// Reports short Hadoop host names, such as "hadoop1", that are missing from the plan's hosts
-/// table. Fully qualified names are not reported, because DNS usually resolves them
+/// Reports short Hadoop host names, such as "hadoop1", for which the plan has no /etc/hosts entry.
+/// Fully qualified names are not reported, because DNS usually resolves them
 /// (facts: clustering, host names).
 void checkUnlistedHadoopHostNames(const RuleInput &input, Issues &issues)
 {
