@@ -48,8 +48,8 @@ void readDatasources(PackFiles &files, Home &home)
 
 /// Looks up a value in registry.xml, for example the cacheId of the remoteInstance with a given ID.
 ///
-/// Searches the top-level elements of the type `element` for one that has `name` at `keyXmlPath`.
-/// Returns its value at `resultXmlPath`, or an empty ConfigValue if no element matches.
+/// Finds the top-level element with the tag `element` whose value at `keyXmlPath` equals `name`.
+/// Returns that element's value at `resultXmlPath`, or an empty ConfigValue if no element matches.
 ConfigValue resolveRegistryReference(PackFiles &files, const ConfigValue &name,
                                      const QString &element, const QString &keyXmlPath,
                                      const QString &resultXmlPath)
@@ -259,9 +259,9 @@ void collectRegistryElementNames(Home &home)
                                       : names.sharedRegistry.id;
 }
 
-/// Stores the names of the HBase and HDFS datasources in `home.names`. Also records which other DAS
-/// data stores use a different external database than the event store, so that a deployment leaves
-/// them unchanged.
+/// Stores the names of the HBase and HDFS datasources in `home.names`. Also records each DAS record
+/// store that has an external database of its own instead of sharing the event store's database. A
+/// deployment leaves those stores unchanged.
 void collectRecordStoreNames(Home &home)
 {
     const InstalledDatasource *eventStoreDatasource = home.findDatasource(

@@ -57,11 +57,13 @@ public:
     /// Returns the node's previous installation folder, or an empty string if the node does not
     /// move.
     ///
-    /// If the planned folder (NodePlan::home) has never been used, the function looks for a folder
-    /// that is configured with the node's cluster domain, address and port. It tries the folder
-    /// that the node was imported from, the target of the symbolic link for Spark, and the siblings
-    /// of the planned folder. A node with a `localFolder` never moves, because that folder is only
-    /// a copy.
+    /// If the folder in the plan (NodePlan::home) has never been used, the function searches for a
+    /// folder that is configured with the node's cluster domain, address and port. It tries:
+    /// - the folder from which the node was imported,
+    /// - the target of the symbolic link for Spark, and
+    /// - the folders next to NodePlan::home.
+    ///
+    /// A node never moves if NodePlan::localFolder is set, because that folder is only a copy.
     QString previousInstallationFolderOf(const NodePlan &node);
 
 private:
