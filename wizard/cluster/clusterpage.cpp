@@ -237,9 +237,8 @@ void ClusterPage::updateDiagram()
     m_diagramView->setDiagram(layoutTopology(plan(), session().profile(), state));
 }
 
-/// Draws attention to a node that has just failed by selecting it in the cluster diagram. Does not
-/// select it if the diagram already has a selection, or while the panel shows an end-to-end event
-/// test.
+/// Selects a node that has just failed in the cluster diagram, so that the user notices it. An
+/// existing selection is kept. Nothing is selected while the details panel shows a test event.
 void ClusterPage::selectNewlyFailedNode()
 {
     const QList<NodeDiagnosis> &nodes = m_cluster->diagnosis().nodes;

@@ -49,9 +49,10 @@ QList<IssueRow> nodeDiagnosisRows(const NodeDiagnosis &node)
     return rows;
 }
 
-/// Returns one list row for each step of the end-to-end test that sends an event through the
-/// cluster. Passed steps are listed last. Otherwise, the newest step comes first, except that
-/// clean-up steps follow the other steps.
+/// Returns one list row for each step of the test that sends an event through the cluster.
+///
+/// Steps that have not passed come before those that have. Within each of these two groups, the
+/// newest step comes first, and clean-up steps come last.
 QList<IssueRow> rowsForTestEventSteps(QList<TestEventStep> eventSteps)
 {
     std::ranges::reverse(eventSteps);
@@ -104,7 +105,7 @@ ClusterPanel::ClusterPanel(PlanSession &session, LiveCluster &cluster)
                                 m_copyPublisherSettingsButton})
         titleRow->addWidget(button);
     column->addLayout(titleRow);
-    // The panel draws a border around the list, to match the cluster diagram.
+    // Wrap the list in a Panel widget, which gives it the same border as the cluster diagram.
     auto *card = new Panel;
     const int margin = Grid(this).lines(1.0 / 6);
     card->setContentsMargins(margin, margin, margin, margin);

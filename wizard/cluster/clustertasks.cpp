@@ -75,8 +75,8 @@ void ClusterTasks::forgetPasswords()
 
 bool ClusterTasks::areNodesLocal() const
 {
-    // Check the nodes' addresses as well as their folders. A node on another host may have a copy
-    // of its folder on this computer, and that copy must not be monitored or started.
+    // A local folder does not prove that a node is local, because the folder may be a copy from
+    // another host. Such a copy must not be monitored or started, so also check the addresses.
     const ClusterPlan &plan = m_session.plan();
     return areAllNodeAddressesLocal(plan) &&
            areNodesOnThisComputer(plan, DeploymentState::of(m_session).access());

@@ -67,7 +67,8 @@ public:
     /// Cancels all tasks and waits for their threads.
     ~ClusterTasks() override;
 
-    /// Runs `function` for the session's current plan, whose product must be supported.
+    /// Runs `function` in a new worker thread, with the session's current plan. The plan's product
+    /// must be one that DAS Setup supports.
     std::shared_ptr<ClusterTask> start(const Function &function);
     void cancelAll();
     /// Discards the passwords that the dialogs have asked for, so that the next task asks again.

@@ -26,8 +26,11 @@ public:
     /// Returns true if the plan has a supported product, and every node has a valid ID, address and
     /// folder.
     bool canConnect() const;
-    /// Turns the periodic polling of the nodes on or off. Even when it is on, polling begins only
-    /// after the plan has been deployed over SSH or checkStatusNow() has been called.
+    /// Turns the periodic polling of the nodes on or off. Even when it is on, the nodes are polled
+    /// only if canConnect() is true and one of these conditions holds:
+    /// - The last deployment left the cluster running.
+    /// - The nodes are on this computer.
+    /// - checkStatusNow() has been called.
     void setPollingEnabled(bool isPollingEnabled);
     /// Signs in to the nodes again, and asks for their state.
     void checkStatusNow();
