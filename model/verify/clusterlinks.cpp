@@ -144,8 +144,8 @@ void ClusterMembershipGraph::inferMembershipFromLoggedDepartures()
     }
 }
 
-/// Records that running nodes are in the same cluster if the log of a stopped server shows that all
-/// of them had joined its cluster.
+/// Uses the logs of stopped servers as evidence of cluster membership. For example, if a stopped
+/// server logged that nodes B and C joined it, then B and C are recorded as being in one cluster.
 void ClusterMembershipGraph::inferMembershipFromStoppedNodeLogs()
 {
     for (qsizetype loggingNode = 0; loggingNode < m_nodeLogs.size(); ++loggingNode) {
@@ -170,9 +170,9 @@ bool ClusterMembershipGraph::hasServerStopped(qsizetype a) const
 bool ClusterMembershipGraph::isPresumedCrashed(qsizetype a) const
 {
     for (qsizetype b = 0; b < m_nodeLogs.size(); ++b) {
-        // Node `a` counts as down if node `b` logged that `a` left the cluster. The exception is
-        // that `a` also logged that `b` left: then both are running, and the network between them
-        // has failed.
+        // Node `a` has presumably crashed if node `b` logged that `a` left the cluster. If each
+        // node logged that the other left, however, both are running and only the network has
+        // failed.
         if (b != a && !hasServerStopped(b) && findMemberLeftLine(b, a) != nullptr &&
             findMemberLeftLine(a, b) == nullptr)
             return true;

@@ -25,9 +25,9 @@ void addLoggedErrors(const LogCheckInput &input, const QList<LoggedError> &error
                          .haveEventStoresStarted = facts.eventStoresStartedLine.isKnown()};
     if (facts.started.isKnown() || !facts.run.isKnown())
         times.started = logTimeToSeconds(facts.started.time);
-    // Advance the current time only for a running server. For a stopped server, it remains the time
-    // of the last log line. Its last errors then still count as recent, which matters because they
-    // may explain why it stopped.
+    // `times.now` starts as the time of the last log line. Advance it to the present only if the
+    // server is running. The last errors of a stopped server thus still count as recent, because
+    // they may explain why the server stopped.
     if (const std::optional<ProcessObservation> process = input.process();
         process && !input.isDown())
         times.now += process->logAgeSeconds;

@@ -74,8 +74,8 @@ bool hasDroppedOutOfIndexerGroup(const LogCheckInput &input, const IndexerGroupS
         return false;
     if (const QString id = findIndexerId(input); !id.isEmpty())
         return group.absentShardOwnerIds.contains(id);
-    // A server logs its indexer ID only at startup, and this log does not go back that far. Look
-    // for the node among the shard owners by its address instead.
+    // The node's indexer ID is unknown, because it is logged only at startup and the available log
+    // begins later. Search the shard owners for the node's address instead.
     const bool isListedAsShardOwner =
         std::ranges::any_of(group.logWithNewestShardMapping->shards, [&input](const auto &owners) {
             return std::ranges::any_of(owners, [&input](const ShardOwner &owner) {

@@ -283,9 +283,9 @@ QByteArray literalPrefixOfPattern(const LogLinePattern &row)
             qsizetype(std::min(pattern.size(), pattern.find_first_of("\\()[]{}.*+?|$")))};
 }
 
-/// Returns, for each logging Java class, the literal texts with which its patterns in
-/// kLogLinePatterns begin. They allow a fast pre-filter: a log message that contains none of them
-/// is skipped without being decoded.
+/// Maps the name of each Java logger to the literal prefixes of its patterns in kLogLinePatterns,
+/// such as "Starting WSO2 Carbon". For speed, a log message that contains none of its logger's
+/// prefixes is skipped without being decoded.
 QHash<QByteArray, QByteArrayList> literalPrefixesByLogger()
 {
     QHash<QByteArray, QByteArrayList> parts;
@@ -375,13 +375,14 @@ QStringList relevantLogSearchTexts()
 
 void updateFactsFromLogEvent(LogFacts &facts, const LogEvent &event)
 {
-    // A log event has no timestamp only if it is the JVM's message that Java could not start.
+    // The only log events without a timestamp are the JVM's own messages that it could not start.
     if (event.time.isEmpty()) {
         facts = {};
         facts.shutdownLogLine = factFromEvent(event, {});
     } else if (facts.shutdownLogLine.isKnown() && facts.shutdownLogLine.time.isEmpty()) {
-        // The log continues after a message that Java could not start. That message must have come
-        // from another process, so forget that the server was recorded as stopped.
+        // An earlier line said that the JVM could not start, so the server was recorded as stopped.
+        // But the server is still logging, so that line came from another process. Discard the
+        // record.
         facts = {};
     }
     if (!facts.first.isKnown())

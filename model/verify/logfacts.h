@@ -49,8 +49,8 @@ struct LogFacts {
     LogFact started; ///< The line "WSO2 Carbon started". Its value is the startup time in seconds.
     LogFact shutdownLogLine;
     LogFact awaitedOsgiServices; ///< The OSGi services that the startup last waited for.
-    /// Set while the server's startup waits for the leader of an analytics cluster group (facts:
-    /// clustering, lost leader flag).
+    /// The log line "Checking for leader of the Group". It is set only while the starting server is
+    /// waiting for the leader of the analytics nodes (facts: clustering, lost leader flag).
     LogFact waitingForLeaderLogLine;
     QMap<QString, int> ports; ///< The ports that the server has opened, by EffectivePort::id.
 
@@ -62,7 +62,8 @@ struct LogFacts {
     LogFact localMemberAddress;
     LogFact localMemberId;
     LogFact electedAsCoordinatorLine;
-    LogFact groupLeader; ///< The address of the node that leads the data service.
+    /// The "host:port" of the node that was elected leader of WSO2's analytics data service.
+    LogFact groupLeader;
     QMap<QString, LoggedClusterMember> members; ///< The other cluster members, by address.
 
     LogFact sparkLocalModeLine;
@@ -89,7 +90,8 @@ struct LogFacts {
     LogFact shardOwnersLogLine;      ///< The last log line that lists the index shards' owners.
     QList<QList<ShardOwner>> shards; ///< The owners of each shard, as this node last saw them.
     LogFact registryStartedLine;
-    LogFact mount; ///< The last mounted registry.
+    /// The last log line "Connected to mount at ...", which names a mounted shared registry.
+    LogFact mount;
     /// The last log line in which this node asks the other nodes to synchronize their artifacts.
     LogFact lastSentSyncRequestLine;
     /// The IDs of the latest artifact synchronization requests that the node has sent.

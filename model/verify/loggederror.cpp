@@ -19,8 +19,8 @@ constexpr qsizetype kMaxDistinctErrors = 20;
 /// The maximum number of characters of a log line that are shown to the user. It is large because
 /// the cause of an error often comes at the end of the line.
 constexpr qsizetype kMaxLogExcerptLength = 400;
-/// If an error message is longer than this, it is truncated and shown after its root cause instead
-/// of before it.
+/// An error is normally shown as "message Caused by: cause". A message with more characters than
+/// this is truncated, and the error is shown as "cause: message..." instead.
 constexpr qsizetype kMaxMessagePrefixLength = 160;
 /// Repetitions of a logged error that are at most this far apart count as one burst. Only longer
 /// pauses are used to estimate how often the error recurs.
@@ -81,8 +81,9 @@ void dropRarestErrorIfFull(QList<LoggedError> &errors)
         }));
 }
 
-/// Returns for how long an error must be absent before it counts as ended. An error that recurs
-/// regularly, such as that of a nightly script, must be absent for several of its intervals.
+/// Returns how much time must pass without a repetition before `error` counts as resolved. The time
+/// is based on the error's interval if the error recurs regularly, as that of a nightly script
+/// does.
 std::chrono::seconds errorFreeTimeUntilResolved(const LoggedError &error)
 {
     constexpr int kErrorFreeIntervalsUntilResolved = 3;

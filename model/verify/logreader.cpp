@@ -158,7 +158,7 @@ std::string withoutAnsiColours(std::string_view line)
     return QString::fromLatin1(line).remove(colour).toLatin1().toStdString();
 }
 
-/// A line of the server without the decorations that terminals and container tools add.
+/// A log line without the colour codes and prefixes that terminals and container tools add.
 struct StrippedLogLine {
     std::string_view text;
     std::string_view container; ///< The container's name, if the line had one.

@@ -79,8 +79,8 @@ public:
 
     /// Returns the number of complete lines that precede the next input in the current file.
     qint64 lineCount() const { return m_lineCount; }
-    /// If the input mixes the output of several containers, as `docker compose logs` can, returns
-    /// the name of a container other than the first. Otherwise returns an empty string.
+    /// Returns the name of a second container if the input mixes the logs of several containers, as
+    /// the output of `docker compose logs` can. Otherwise returns an empty string.
     const QString &otherContainerName() const { return m_otherContainerName; }
 
 private:

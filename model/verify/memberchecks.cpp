@@ -94,8 +94,9 @@ void checkHazelcastHostMatchesPlan(const LogCheckInput &input)
                        configurationMismatchAdvice());
 }
 
-/// Reports a node that has left the cluster according to the other nodes' logs, although its server
-/// is not known to have stopped.
+/// Reports a node that dropped out of the cluster unexpectedly: another node logged "Member left"
+/// for it. The check is skipped if the node logged a shutdown, or if its host reports that the
+/// process has ended.
 void checkNodeLeftClusterUnexpectedly(const LogCheckInput &input)
 {
     const std::optional<ProcessObservation> process = input.process();
@@ -120,7 +121,8 @@ void checkNodeLeftClusterUnexpectedly(const LogCheckInput &input)
                        Text::tr("Check its host, then start the server"));
 }
 
-/// Reports the nodes on the other side of a network partition.
+/// Reports a network partition: this node has logged "Member left" for nodes that are still
+/// running.
 void checkNetworkPartition(const LogCheckInput &input)
 {
     const auto isRunningButDisconnected = [&input](const LogCheckInput &other) {
@@ -139,8 +141,9 @@ void checkNetworkPartition(const LogCheckInput &input)
                    Text::tr("Open the cluster port in both directions, then restart one of them"));
 }
 
-/// Returns true if the node's log may omit cluster members. Only WSO2's built-in membership schemes
-/// are known to log every member that joins.
+/// Returns true if members may have joined a running node without appearing in its log. This is
+/// possible if the log begins after the server's start, or if the node uses a membership scheme
+/// other than WSO2's "wka", "multicast" and "aws".
 bool logMayOmitMembers(const LogCheckInput &input)
 {
     static const QStringList schemesThatLogMembers{u""_s, u"wka"_s, u"multicast"_s, u"aws"_s};

@@ -141,8 +141,9 @@ void checkActiveReceiverExists(const LogCheckInput &input)
             Text::tr("Compare domain and members, then restart this receiver"));
 }
 
-/// Reports a receiver that no longer passes events to its peer although the peer is not known to be
-/// down (facts: event processing, lost peer address).
+/// Reports a receiver that has stopped forwarding events to the other receiver of its
+/// high-availability pair (facts: event processing, lost peer address). The check is skipped while
+/// either receiver is down or starting.
 void checkHaPeerConnected(const LogCheckInput &input)
 {
     const auto isReceiverDownOrStarting = [](const LogCheckInput &node) {
