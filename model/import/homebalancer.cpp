@@ -49,9 +49,9 @@ void checkProxyPort(ImportState &state, const ImportedInstallation &home)
          Severity::Hint});
 }
 
-/// Warns if the dashboard portal uses the node's own host name together with the load balancer's
-/// port. Dashboards then stay empty unless the load balancer runs on that host (facts: clients,
-/// public name).
+/// Warns if the dashboard portal loads its content from the node's own address, but with the load
+/// balancer's port. Dashboards then stay empty, unless the load balancer runs on the node's host
+/// (facts: clients, public name).
 void checkPortalAddress(ImportState &state, const ImportedInstallation &home)
 {
     const ConfigValue host = home.settingValue(u"portal.hostName"_s);

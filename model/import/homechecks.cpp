@@ -50,8 +50,8 @@ void checkConfigurationFiles(ImportState &state, const ImportedInstallation &hom
     }
 }
 
-/// Reports a missing or empty datasource reference. `referrer` is the display name of the component
-/// that needs the datasource, such as "the mounted registry".
+/// Reports a missing or empty datasource reference. `dependentComponentName` is the display name of
+/// the component that needs the datasource, such as "the mounted registry".
 void reportMissingDatasource(ImportState &state, const ImportedInstallation &home,
                              const QString &dependentComponentName, const ConfigValue &name)
 {

@@ -123,8 +123,9 @@ struct ImportedDatabase {
 
 /// Collects each node's connection settings, such as host and user, for one database.
 ///
-/// If `isDatabaseMandatory` is true, reports the nodes that use an embedded H2 database instead of
-/// a server. They are not reported if `mayUseEmbeddedH2Database` is true and no node uses a server.
+/// If `isDatabaseMandatory` is true, each node that uses an embedded H2 database gets an issue. As
+/// an exception, H2 is accepted if `mayUseEmbeddedH2Database` is true and no node uses a database
+/// server.
 void collectDatasourceFields(ImportState &state, ImportedDatabase &importedDatabase,
                              bool mayUseEmbeddedH2Database, bool isDatabaseMandatory)
 {
@@ -225,9 +226,9 @@ void addConnectionToPlan(ImportState &state, const QList<ImportedDatabase> &data
     }
 }
 
-/// Each node has a private registry database. If these are on different servers, this function
-/// chooses a connection of the plan that has their JDBC driver, or adds one. Does nothing if the
-/// nodes use different drivers.
+/// Chooses the plan's database connection for the nodes' local registry databases. The function
+/// applies only if those databases are on different servers but use the same JDBC driver. It picks
+/// a connection with that driver, or adds one.
 void chooseLocalRegistryConnection(ClusterPlan &plan, const ImportedDatabase &localRegistry)
 {
     const NodeValues driverClassNames = localRegistry.nodeValues.value(u"driverClass"_s);

@@ -50,8 +50,9 @@ void checkAnnouncedAddress(ImportState &state, QSet<QString> &importedNodeEndpoi
     const QString soleUnknownMemberEndpoint =
         unknownMemberEndpoints.size() == 1 ? *unknownMemberEndpoints.cbegin() : QString();
     const QString host = hostFromEndpoint(soleUnknownMemberEndpoint);
-    // Returns true if the node uses `host` for high-availability event synchronization, but another
-    // address for clustering. The unmatched member list entry then probably refers to this node.
+    // `host` comes from the only member list entry that matches no node. That entry probably means
+    // a node that uses `host` to synchronize events, but has another address for clustering. This
+    // lambda returns true for such a node.
     const auto syncsEventsOnUnknownMemberHost = [&](const ImportedInstallation &home) {
         return home.names.address != host && home.settingValue(u"ha.eventSync"_s).text == host;
     };

@@ -20,8 +20,8 @@ NodeValues settingValuesOnPurgingNodes(const ImportState &state, const QString &
     return values;
 }
 
-/// Reports a node on which purging is enabled but lists no table, or also deletes the product's
-/// summary tables.
+/// Checks the list of tables from which a node periodically deletes old events. Warns if the list
+/// is empty, or if it covers all tables and so includes the product's summary tables.
 void checkPurgedTables(ImportState &state, const ImportedInstallation &home)
 {
     const QStringList &tables = home.names.purgedTables;

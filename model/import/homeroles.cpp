@@ -62,9 +62,9 @@ bool looksLikeReceiver(const ImportedInstallation &home)
 
 /// Guesses the roles of the nodes whose roles are unknown.
 ///
-/// A node in high-availability mode becomes an event receiver. If the cluster would have no
-/// receiver, the first of these nodes becomes one. Nodes with Spark settings become analyzers. If
-/// no node has Spark settings, all of these nodes become analyzers.
+/// Each such node starts with all roles, and may lose two of them:
+/// - It stays an event receiver only if it looks like one, or if the cluster has no receiver yet.
+/// - It stays an analyzer only if it has Spark settings, or if no node has any.
 void guessRolesFromSettings(QList<ImportedInstallation> &homes)
 {
     const bool anyNodeHasSparkSettings = std::ranges::any_of(homes, hasSparkSettings);

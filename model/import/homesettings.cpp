@@ -53,11 +53,12 @@ void importSettingForEachNode(ImportState &state, const QString &key, const QStr
     }
 }
 
-/// Imports one setting from the nodes' files into the plan. The placeholder in `editRule` names the
-/// plan's field: for example, "${spark.masterCount}" stands for "spark/masterCount".
+/// Imports one setting from the nodes' files into the plan. The value of `editRule` says where to
+/// store the setting. For example, "${spark.masterCount}" selects the plan's field
+/// "spark/masterCount".
 ///
-/// A setting without such a field may still be listed in the import summary and compared across the
-/// nodes.
+/// If the plan has no field for the setting, the setting may still appear in the import summary and
+/// be compared across the nodes.
 void importSettingOfEditRule(ImportState &state, const EditRule &editRule)
 {
     static const QRegularExpression placeholderRegex(uR"(\A\$\{(\w+)\.(\w+)\}\z)"_s);

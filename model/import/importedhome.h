@@ -40,9 +40,9 @@ struct ImportedInstallation : Home {
     ConfigValue settingValue(const QString &settingId) const { return values.value(settingId); }
     QString nodePlanKey() const { return u"nodes/%1"_s.arg(nodeIndex); }
     bool hasInMemberList(const QString &member) const { return names.members.contains(member); }
-    /// Detects a user-mgt.xml that points to the node's private registry database although a shared
-    /// user datasource is defined. Returns that unused datasource, or nullptr unless there is
-    /// exactly one.
+    /// Detects a configuration mistake: the node defines a datasource for the shared user database,
+    /// but user-mgt.xml still points to the node's local registry database. Returns the unused
+    /// datasource. Returns nullptr if there is no such datasource, or more than one.
     const InstalledDatasource *unusedUserDatasource() const;
     /// Returns true if the node ignores this setting because its feature is disabled or missing.
     bool isSettingUnused(const QString &settingId) const;

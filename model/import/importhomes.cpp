@@ -49,9 +49,9 @@ void readDeployedRoles(ImportedInstallation &home, DeployedPlanCache &planCache)
         home.declaredRoles = node->roles;
 }
 
-/// Leaves out of the import a server that joins the cluster only to provide a quorum against split
-/// brain (facts: clustering, split brain). It is recognized by having only embedded databases. If
-/// it were in the plan, it would be given a part of the search index.
+/// Excludes a tie-breaker server from the import. Such a server joins the cluster only to provide a
+/// majority after a network split (facts: clustering, split brain). It is recognized by having only
+/// embedded databases. It must not be in the plan, or it would get a part of the search index.
 void omitTieBreakerServer(ImportState &state)
 {
     const auto tieBreakerNode =

@@ -70,8 +70,10 @@ struct ImportedCluster {
 /// Reconstructs a plan from configured installation folders, without importing any password.
 ///
 /// Each setting gets the value that most nodes have. Differing and missing values become issues
-/// with file and line. Settings that the files do not contain, such as `source`, `hosts` and the
-/// origin of jars, keep their defaults. Unknown roles are guessed and reported with a warning.
+/// with file and line. Plan settings that are not in the nodes' files, such as the paths of the
+/// product pack and of the jars, keep their defaults. Unknown roles are guessed and reported with a
+/// warning.
+///
 /// Fails, with file and line, if a file cannot be read or parsed.
 Result<ImportedCluster> importHomes(const OpenedInstallations &opened);
 

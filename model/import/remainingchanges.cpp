@@ -32,8 +32,9 @@ void reportFileChange(ImportState &state, const ImportedInstallation &home, cons
     if (std::ranges::any_of(state.issues, isErrorOrWarningForFile) ||
         std::ranges::count(state.additionalIssueLocations, path, &FileLocation::file) > 0)
         return;
-    // After an earlier deployment to this folder, `file.changes` is relative to the product's
-    // original file instead of the current one. The individual changes are then not listed.
+    // If DAS Setup has deployed to this folder before, `file.changes` describes the differences
+    // from the product's original file, not from the node's current file. Such changes would
+    // mislead the user, so they are not listed.
     const bool areChangesRelativeToCurrentFile =
         home.snapshot != nullptr || !QFileInfo::exists(backupFolder(home.path));
     const auto isAlreadyReported = [&](const Change &change) {
