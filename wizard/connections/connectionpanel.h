@@ -19,8 +19,8 @@ struct ConnectionPanelOptions {
     QStringList probes;
     /// If true, the panel groups the results by server. If false, it lists every test step.
     bool groupsResultsByServer = false;
-    /// The sentence that assures the user after a connection test that the test did no harm, such
-    /// as "Nothing was changed." It is appended to the status line.
+    /// A sentence that is appended to the status line after a connection test, such as "Nothing was
+    /// changed."
     QString nothingChangedMessage;
     /// An optional function that builds the result rows. If it is set, the panel does not build its
     /// own rows for each server or test step.
@@ -70,8 +70,8 @@ private:
     QPushButton *m_testButton;
     SecondaryLabel *m_statusLabel;
     ConnectionResults *m_resultsView;
-    QString m_temporaryStatusText; ///< A temporary message that replaces the test status; see
-                                   ///< showNote().
+    /// The message from showNote(). If it is set, it is shown instead of the test status.
+    QString m_temporaryStatusText;
     bool m_isPasswordMissing = false;
     bool m_wasTestRunning = false;
 };

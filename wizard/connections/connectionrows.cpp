@@ -105,7 +105,8 @@ QString prefixWithServerName(const ConnectionTest &test, const QString &summary)
     return test.task.target + u": "_s + summary;
 }
 
-/// Returns one row that summarizes all checks of a server that has no warnings or failures so far.
+/// Returns a single row that summarizes all checks of one server. It is used for servers whose
+/// checks have reported no warning or failure.
 ConnectionResultRow overviewRowForServer(const ConnectionTest &test)
 {
     ConnectionResultRow row{.title = connectionTestTitle(test.task.probe),

@@ -37,8 +37,9 @@ QList<ConnectionResultRow> resultRowPerTestStep(const QList<ConnectionTest> &tes
 QList<ConnectionResultRow> rowsGroupedByServer(const QList<ConnectionTest> &tests,
                                                qsizetype maxRows);
 
-/// Returns a list of strings from the details of a connection test report. For example, the key
-/// "missing" gives the names of the missing databases. The list is empty if the key is absent.
+/// Returns the list of strings that a connection test has stored in `report` under `reportKey`. For
+/// example, the key "missing" gives the names of the missing databases. The list is empty if the
+/// key is absent.
 QStringList stringListFromReport(const ProbeReport &report, const QString &reportKey);
 
 /// Returns the display name of a kind of connection test: "HBase" for "hbase". Returns `probe`

@@ -16,8 +16,8 @@ StepStatus statusWithPendingTests(const StepStatus &pageStatus, const Connection
 
 /// Returns the status line of a connection test, such as "Testing 2 of 4. You can keep working."
 ///
-/// Returns an empty string if no test has run. After the test, the line ends with
-/// `nothingChangedMessage`, a sentence such as "Nothing was changed."
+/// Returns an empty string if no test has run. `nothingChangedMessage` is a sentence such as
+/// "Nothing was changed." It is appended after a test has ended, unless the results are outdated.
 QString connectionTestStatusLine(const ConnectionTestCounts &counts, qsizetype finishedCount,
                                  qsizetype totalCount, const QString &nothingChangedMessage);
 

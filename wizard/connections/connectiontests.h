@@ -57,8 +57,8 @@ struct ConnectionTestCounts {
 
 /// Runs the connection tests for the plan of a session and keeps their results.
 ///
-/// The tests run in worker threads, so no function blocks. Many functions take a `probeNames` list,
-/// which selects the kinds of test by name, such as "hbase". An empty list selects all kinds.
+/// The tests run in worker threads, so no function blocks. Many member functions take a list of
+/// names, such as "hbase", that selects the kinds of test. An empty list selects all kinds.
 class ConnectionTests : public QObject {
     Q_OBJECT
 
@@ -73,8 +73,9 @@ public:
 
     /// Returns each server or host name to test, together with its latest test results.
     ///
-    /// After a test has run, the list keeps the tested servers until the next test, even if the
-    /// plan changes. Before that, it follows the plan with a short delay.
+    /// Before the first test, the list is built from the plan, and is updated shortly after each
+    /// edit. After a test, the list contains the servers that were tested. Editing the plan then
+    /// does not change which servers are listed until the next test starts.
     QList<ConnectionTest> tests(const QStringList &probeNames = {}) const;
     ConnectionTestCounts counts(const QStringList &probeNames = {}) const;
     /// Returns the test results that are still valid for the current settings. For an unfinished
