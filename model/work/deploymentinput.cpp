@@ -21,9 +21,9 @@ namespace das {
 
 namespace {
 
-/// Returns true if the node is on this computer and was deployed to after its snapshot (the saved
-/// copy of its configuration) was taken. The modification time of its backup folder serves as the
-/// time of the last deployment.
+/// Returns true if the node's snapshot (the saved copy of its configuration) is older than the last
+/// deployment to the node. The time of that deployment is the modification time of the node's
+/// backup folder. Always returns false for a node on another computer.
 bool isSnapshotOutdatedByLocalDeployment(const NodePlan &node)
 {
     const QFileInfo backupFolderInfo(backupFolder(node.folderOnThisComputer()));
@@ -62,8 +62,8 @@ Result<NodeChanges> DeploymentChangeCalculator::changesFor(const NodeSource &nod
     return changes;
 }
 
-/// Returns the reason to refuse a new node that would lack the custom user stores of an existing
-/// node, or an empty string if the node may be deployed.
+/// Returns an error message if a new node would lack the custom user stores, such as LDAP, that an
+/// existing node has. Otherwise returns an empty string.
 QString DeploymentChangeCalculator::userStoreMismatchReason(const NodeSource &nodeSource)
 {
     const ProductProfile &profile = *m_input.profile;
@@ -92,8 +92,8 @@ QString DeploymentChangeCalculator::userStoreMismatchReason(const NodeSource &no
 Result<NodeChanges> DeploymentChangeCalculator::changesForInstallationFolder(const NodePlan &node)
 {
     if (!node.snapshot.isEmpty() && node.localFolder.isEmpty()) {
-        // Refuse if the node's snapshot was taken on another host. The node is then remote, and a
-        // local folder with the same path is not its installation folder.
+        // If the node's snapshot was taken on another host, the node is remote. Refuse it, because
+        // a folder with the same path on this computer would not be the node's installation folder.
         const Result<Snapshot> snapshot = openSnapshot(node.snapshot);
         if (snapshot && snapshot->host != QSysInfo::machineHostName())
             return fail(Text::tr("%1 is on another host, %2; deploy over SSH, or create bundles")

@@ -55,8 +55,8 @@ struct NodeSource {
 /// Returns true if `folder` does not exist or contains nothing.
 bool isMissingOrEmpty(const QString &folder);
 
-/// Returns true if the product pack must be unpacked into the node's `localFolder`, because that
-/// folder is missing or empty.
+/// Returns true if `node.localFolder` names a missing or empty folder. A deployment must then
+/// unpack the product pack into that folder.
 bool needsUnpacking(const NodePlan &node);
 
 /// Returns the source from which each node's bundle is computed: the node's snapshot if it has one,
@@ -67,15 +67,15 @@ QList<NodeSource> nodeSourcesForBundles(const DeploymentInput &input);
 /// product pack. A snapshot takes precedence over NodePlan::home, unless that folder was deployed
 /// to after the snapshot was taken.
 ///
-/// During a product update, a node may not have moved to its new installation folder yet. Its
-/// `localFolder` in the result is then the old folder.
+/// During a product update, a node may still be in its old installation folder. In the result,
+/// NodePlan::localFolder is then set to the old folder.
 QList<NodeSource> currentNodeSources(const DeploymentInput &input);
 
 /// Returns true if all nodes already contain their passwords, so that the user need not enter them.
 ///
-/// A node is assumed to contain them if it was configured outside of DAS Setup. That means that its
-/// settings differ from the product's defaults, and that they are read from a snapshot or from a
-/// folder that DAS Setup has never deployed to.
+/// A node is assumed to have its passwords if somebody configured it without DAS Setup. Two
+/// conditions must hold for that. The node's settings differ from the product's defaults. The
+/// settings come from a snapshot, or from a folder that DAS Setup has never deployed to.
 bool allNodesHavePasswords(const QList<NodeSource> &nodeSources, const ProductProfile &profile);
 
 /// Computes the file changes for one node after another, and reuses an opened pack between them.
@@ -105,8 +105,9 @@ private:
     std::optional<NodePlan> m_firstNodeWithCustomUserStore;
 };
 
-/// Processes the changes of the node at `index`, possibly in parallel with other nodes. The
-/// returned callbacks are called one at a time, in the order of the nodes.
+/// Processes the file changes of the node at `index`, possibly in parallel with other nodes.
+/// Returns a completion callback, or an error that makes forEachNode() fail. The completion
+/// callbacks are called one at a time, in the order of the nodes.
 using NodeTask = std::function<Result<JobCompletionCallback>(int index, const NodeChanges &changes,
                                                              const CancelCheck &isCancelled)>;
 

@@ -25,9 +25,9 @@ QStringList certificateNames(const ClusterPlan &plan);
 /// for example.
 bool isValidCertificateName(const QString &name);
 
-/// Returns the plan's host names and addresses that `certificate` does not cover. For a certificate
-/// from a certificate authority, it omits names that the servers do not need and that authorities
-/// do not certify, such as IP addresses.
+/// Returns the plan's host names and addresses that `certificate` does not cover. If a certificate
+/// authority issued the certificate, IP addresses are not required, because authorities do not
+/// certify them. In that case, "localhost" is not required either if the plan has a load balancer.
 QStringList hostNamesMissingFromCertificate(const ServerCertificate &certificate,
                                             const ClusterPlan &plan);
 
@@ -50,13 +50,13 @@ struct KeyPair {
 
 /// Makes sure that the plan has a key pair, and writes its certificate file.
 ///
-/// If the plan has no keystore, one is created beside `planFile`. A PKCS #12 keystore is copied
-/// there in the JKS format. No existing key is ever replaced. A renewed certificate keeps its key
-/// and its names, and gets the names that the plan has added.
+/// If the plan has no keystore, one is created next to `planFile`. If the plan's keystore has the
+/// PKCS #12 format, a JKS copy is saved next to `planFile`. An existing private key is never
+/// replaced. Renewing a certificate keeps its host names and adds the plan's new host names.
 ///
-/// The function runs keytool, and blocks for a few seconds. It fails without changing a keystore if
-/// keytool is missing, if readClusterKey() fails, or if a certificate of an authority is to be
-/// renewed.
+/// The function runs keytool, and blocks for a few seconds. It fails if keytool is missing, if
+/// readClusterKey() fails, or if a file cannot be written. It also fails if it is asked to renew a
+/// certificate that is not self-signed. A failure leaves the existing keystore unchanged.
 Result<KeyPair> ensureKeyPairExists(const ClusterPlan &plan, const QString &planFile,
                                     const QString &password, CertificateRenewal renewal);
 

@@ -83,8 +83,8 @@ public:
     }
 
     /// Returns true if the passwords in `secrets` suffice to compute the configuration files of all
-    /// nodes. If a node is refused even with all passwords, and for the same reason, that refusal
-    /// does not count as a missing password.
+    /// nodes. A node can also be refused for a reason that has nothing to do with passwords. To
+    /// recognize and ignore such a refusal, the computation is repeated with all passwords.
     bool hasAllRequiredPasswords(const Secrets &secrets) const
     {
         DeploymentInput inputWithFewerPasswords = m_input;
