@@ -24,8 +24,8 @@ QString databaseKeyringKey(DatabaseConnection connection, const QString &url, co
         connection.host = parsedUrl->host;
         connection.port = parsedUrl->port.toInt();
     }
-    // On Oracle, each database is a separate user. If the plan names no user, all these users share
-    // one password, so the keyring key contains "*" instead of a user name.
+    // On Oracle, each database has its own database user. If the plan specifies no user name, one
+    // password applies to all those users. The keyring key then contains "*" as the user name.
     const bool usersShareOnePassword =
         user.isEmpty() && connection.type->usesUserSchemasAsDatabases;
     if (connection.host.isEmpty() || (user.isEmpty() && !usersShareOnePassword))
