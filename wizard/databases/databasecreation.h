@@ -19,8 +19,8 @@ class DatabaseCreation : public QObject {
     Q_OBJECT
 
 public:
-    /// A function that creates the databases and returns their names. It must return soon after
-    /// `isCancelled` returns true.
+    /// A function that creates the databases and returns their names. It fails if a database or its
+    /// tables cannot be created. It must return soon after `isCancelled` returns true.
     using DatabaseCreator =
         std::function<Result<QStringList>(const ProbeInput &input, const CancelCheck &isCancelled)>;
 

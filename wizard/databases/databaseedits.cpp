@@ -137,8 +137,8 @@ void setUrl(DatabaseConnection &connection, const QString &url)
     connection.url = url;
     const std::optional<DatabaseUrl> parsedUrl = readJdbcUrl(url);
     if (!parsedUrl) {
-        // The URL could not be parsed. Try again without a subprotocol such as "loadbalance:" in
-        // jdbc:mysql:loadbalance://db1,db2/, to find a host for the connection test.
+        // The connection test needs a host, but the URL could not be parsed. Parse it again without
+        // its subprotocol, such as "loadbalance:" in jdbc:mysql:loadbalance://db1,db2/.
         static const QRegularExpression subprotocolPattern(u"\\A(jdbc:[a-z]+:)[a-z:+]+(?=//)"_s);
         const std::optional<DatabaseUrl> urlWithoutSubprotocol =
             readJdbcUrl(QString(url).replace(subprotocolPattern, u"\\1"_s));

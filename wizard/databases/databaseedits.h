@@ -30,7 +30,8 @@ void changeConnectionType(ClusterPlan &plan, const QString &name, const Database
 /// exactly, the connection also stores the URL itself.
 void setUrl(DatabaseConnection &connection, const QString &url);
 /// Clears the connection's custom JDBC URL if the host, port and parameter fields generate an
-/// equivalent URL. Any password in the custom URL is discarded.
+/// equivalent URL. The comparison ignores a password in the custom URL, so that password is lost
+/// when the URL is cleared.
 void clearRedundantCustomUrl(DatabaseConnection &connection);
 
 /// Returns whether any shared database has its own user name, which overrides the user name of the

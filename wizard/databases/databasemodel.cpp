@@ -191,9 +191,9 @@ DatabaseRow DatabaseModel::rowForSharedDatabase(const SharedDatabase &sharedData
     row.password = m_session.secrets().contains(databasePasswordName(sharedDatabase.key))
                        ? QString(8, u'●')
                        : tr("same as above");
-    // Look up whether the connection test found this database. A database with a custom JDBC URL is
-    // tested through an extra connection, so use a copy of the plan that has these extra
-    // connections.
+    // Look up whether the connection test found this database. If a database has a custom JDBC URL,
+    // the test adds a separate connection for that URL. Add the same connections here, so that the
+    // test results can be matched.
     const ClusterPlan planWithUrlConnections = withConnectionsAddedFromJdbcUrls(plan);
     const Database &testedDatabase = planWithUrlConnections.databases.*sharedDatabase.member;
     row.state =
