@@ -19,7 +19,8 @@ toolchain=${XDG_CACHE_HOME:-$HOME/.cache}/das-setup/toolchain-$(sha256sum <packa
 if [ ! -f "$toolchain/complete" ]; then
     rm -rf "$toolchain" build/portable
     micromamba create --yes --quiet --prefix "$toolchain" --channel conda-forge --file packaging/portable/conda-packages
-    # conda-forge lacks these three libraries for Qt 6. Debian's builds of them need nothing newer than glibc 2.17.
+    # conda-forge has no suitable builds of dtl, the ZooKeeper client and QtKeychain for Qt 6, so copy Debian's. Those builds work
+    # with glibc 2.17.
     cp -R /usr/include/dtl /usr/include/zookeeper /usr/include/qt6keychain "$toolchain/include"
     cp -P /usr/lib/x86_64-linux-gnu/libzookeeper_mt.a /usr/lib/x86_64-linux-gnu/libqt6keychain.so* "$toolchain/lib"
     touch "$toolchain/complete"

@@ -5,7 +5,8 @@
 export CCACHE_BASEDIR="$PWD" CCACHE_DEPEND=1
 export CCACHE_SLOPPINESS=pch_defines,time_macros,include_file_mtime,include_file_ctime,locale
 
-# has_program NAME: also finds a server program, whose folder is not in the PATH of an ordinary user.
+# has_program NAME: succeeds if the program is installed. Besides the PATH, it searches /usr/sbin and /usr/libexec, where server
+# programs are installed.
 has_program() { command -v "$1" >/dev/null || [ -x "/usr/sbin/$1" ] || [ -x "/usr/libexec/$1" ]; }
 
 # install_missing FILE...: installs the Debian packages that the files list, one per line, unless they are installed.

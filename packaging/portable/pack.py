@@ -31,7 +31,8 @@ QT_PLUGINS = [
 ]
 MARIADB_PLUGINS = ["caching_sha2_password.so", "client_ed25519.so", "sha256_password.so"]
 FONTS = ["DejaVuSans.ttf", "SourceCodePro-Bold.ttf", "SourceCodePro-Regular.ttf"]
-# No file of the download comes from these conda-forge packages, but their code is compiled into the programs.
+# These conda-forge packages are header-only libraries. Their code is compiled into the programs, although none of their files is
+# shipped.
 HEADER_ONLY_PACKAGES = ["cli11", "cpp-expected", "rapidjson"]
 # portable.sh copies libraries from these Debian packages into the toolchain.
 DEBIAN_PACKAGES = {"libdtl-dev": "BSD-3-Clause", "libqt6keychain1": "BSD-3-Clause", "libzookeeper-mt-dev": "Apache-2.0"}
