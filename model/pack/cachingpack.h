@@ -12,8 +12,8 @@ namespace das {
 class CachingPack final : public PackSource {
 public:
     /// Switches to reading from `pack`, which is not copied and must stay alive. Returns true if
-    /// the cache is still valid because `pack` has the same content. Otherwise the cache is
-    /// cleared.
+    /// all cached files and folder listings are identical in `pack`. Otherwise clears the cache and
+    /// returns false.
     bool setPack(const PackSource &pack);
     const PackSource &pack() const { return *m_underlyingPack; }
 

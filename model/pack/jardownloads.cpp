@@ -49,8 +49,9 @@ QByteArray pomXmlForDownloading(const QList<JarDownloadInfo> &jars)
                .toUtf8();
 }
 
-/// Runs Maven to download `jars` into `folder`, and returns whether it succeeded. Fails if Maven is
-/// not installed or cannot reach its repository, or if the folder cannot be written.
+/// Runs Maven to download `jars` into `folder`. Returns an error if Maven is not installed, if it
+/// cannot reach its repository, or if the folder cannot be written. Otherwise returns whether Maven
+/// exited successfully.
 Result<bool> runMaven(const QList<JarDownloadInfo> &jars, const QTemporaryDir &folder,
                       const ProgressCallback &progress)
 {
@@ -108,8 +109,8 @@ Result<QString> storeDownloadedJar(const JarDownloadInfo &jar, const QTemporaryD
     });
 }
 
-/// Returns true if the plan is configured for another JDBC driver than `jar`: a connection for
-/// which `jar` is the recommended driver has a non-default driver class.
+/// Returns true if the plan asks for a different JDBC driver than `jar`. This is the case if a
+/// database connection would normally use `jar`, but specifies a non-default driver class.
 bool conflictsWithDriverClass(const ClusterPlan &plan, const JarDownloadInfo &jar)
 {
     return std::ranges::any_of(plan.connections, [&jar](const DatabaseConnection &connection) {
@@ -119,9 +120,9 @@ bool conflictsWithDriverClass(const ClusterPlan &plan, const JarDownloadInfo &ja
     });
 }
 
-/// Finds out which jars the product pack and the nodes' installations contain. Treats the jars in
-/// `downloadedNames` as not installed on the nodes, so that they are added to the plan even if an
-/// earlier deployment has already installed them.
+/// Finds out which jars the product pack and the nodes' installation folders contain. The jars in
+/// `downloadedNames` are left out of the nodes' results. The caller then adds those jars to the
+/// plan, even if an earlier deployment has installed them.
 PackInspectionResults inspectPacksIgnoringJars(const ClusterPlan &plan, const QString &packPath,
                                                const QStringList &downloadedNames)
 {
