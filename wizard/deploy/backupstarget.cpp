@@ -184,8 +184,8 @@ void BackupsTarget::confirm(const std::function<void(bool)> &answer)
 void BackupsTarget::start()
 {
     QStringList homes;
-    // Overwrite files that were edited after the deployment only if the Backups table has warned
-    // the user about edits on one of the selected nodes.
+    // By default, the restore refuses to overwrite files that were edited after the deployment.
+    // Allow it if the Backups table has already warned about edited files on a selected node.
     EditedFilePolicy editedFilePolicy = EditedFilePolicy::Refuse;
     for (const BackupRow &home : selectedNodes()) {
         homes.append(home.home);

@@ -11,7 +11,8 @@ class QPushButton;
 namespace das {
 
 /// The Backups tab. It shows what the last deployment changed, and undoes that deployment after a
-/// confirmation. It has its own button for this, because Next must never restore files.
+/// confirmation. The tab has its own Restore button, because the wizard's Next button must never
+/// restore files.
 class BackupsTarget : public DeployTarget {
     Q_OBJECT
 

@@ -30,7 +30,7 @@ public:
                 QObject *parent = nullptr);
 
     /// Marks `row` as in progress, earlier rows as done and later rows as waiting. Skipped rows
-    /// keep their state and are not counted.
+    /// keep their state. `row` is an index among the rows that are not skipped.
     void setRowInProgress(int row);
     /// Sets the state of all rows except the skipped ones.
     void setStateOfAllRows(DeployState state);

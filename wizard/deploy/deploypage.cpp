@@ -192,9 +192,13 @@ void DeployPage::load(const ClusterPlan & /*plan*/)
     refresh();
 }
 
-/// Returns the deployment method to preselect. A plan that is tied to folders on this computer,
-/// such as the trial cluster, gets the method that writes into local folders. Other plans get the
-/// method that the user chose last, if there is one.
+/// Returns the deployment method to preselect. The method that writes into local folders is
+/// preselected in these cases:
+/// - The plan is the trial cluster.
+/// - The plan assigns a local folder to a node.
+/// - The plan has no product pack, and a node's folder exists on this computer.
+///
+/// Otherwise, the method that the user chose last is preselected, if there is one.
 DeployTarget *DeployPage::defaultDeployMethod() const
 {
     const auto hasLocalFolder = [](const NodePlan &node) {
@@ -319,8 +323,8 @@ void DeployPage::onPlannedChangesUpdated()
 {
     if (!isVisible() && m_target != m_bundlesMethod &&
         PlannedChanges::of(session()).preview().hasChanges())
-        discardDeploymentResult(); // There are new changes to deploy, so the old result is
-                                   // outdated.
+        // There are new changes to deploy, so the last result is outdated.
+        discardDeploymentResult();
     if (isVisible() && m_phase == DeployPhase::Ready)
         refresh();
     else
@@ -430,8 +434,8 @@ void DeployPage::finish(DeployPhase finalPhase, const DeployMessage &message)
                                                QTime::currentTime().toString(u"HH:mm"_s)),
                                       message};
     if (finalPhase == DeployPhase::Written && m_target != m_bundlesMethod)
-        // Clear the issues that the cluster import found in the nodes' files, because the
-        // deployment has just replaced those files.
+        // Importing the cluster may have reported issues in the nodes' configuration files. The
+        // deployment has just replaced those files, so clear the issues.
         session().setImportIssues({});
     // Recompute the list of file changes to deploy, because the nodes' files may have changed.
     // After a stopped or failed SSH deployment, keep the old list, which is needed to resume it.

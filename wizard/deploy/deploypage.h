@@ -33,8 +33,9 @@ public:
     QString helpText() const override;
     bool focusField(const QString &planKey) override;
     bool blocksNavigation() const override;
-    /// Starts the deployment, and returns true only once it is complete. On the Backups tab, it
-    /// switches to the Deploy tab instead.
+    /// Handles the Next button. Returns true if nothing is left to deploy. Otherwise, starts the
+    /// deployment if it is ready, and returns false. If the Backups tab is open, the function only
+    /// switches to the Deploy tab.
     bool validatePage() override;
 
     /// Sets the function that opens a folder, so that tests do not start a real file manager.

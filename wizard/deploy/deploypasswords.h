@@ -16,8 +16,8 @@ class DeployPasswords : public QWidget {
 public:
     explicit DeployPasswords(PlanSession &session);
 
-    /// Shows the fields of the passwords in `names`. Fields that are visible stay, because the user
-    /// may be typing in them.
+    /// Shows the fields for the passwords in `names`. Other fields that are already visible are not
+    /// hidden, because the user may be typing in one.
     void showMissingPasswordFields(const QStringList &names);
     void hideAll();
 

@@ -95,9 +95,9 @@ FoundBackups findBackups(const ClusterPlan &plan)
         found.problem = localDeployment.error();
         return found;
     }
-    // Find out whether the newest deployment went over SSH (it has a history record) or into local
-    // folders (it has backups there). An SSH deployment to this computer leaves both. It is still
-    // recognized as SSH, because its record is written after its backups.
+    // Find out whether the newest deployment used SSH or local folders. An SSH deployment leaves a
+    // history record, and a local deployment leaves backups in the folders. An SSH deployment to
+    // this computer leaves both, but writes the record last, so the newer of the two decides.
     const QList<DeploymentRecord> records = deploymentRecords(plan);
     if (!records.isEmpty() &&
         (localDeployment->sets.isEmpty() || records.first().time >= localDeployment->time))

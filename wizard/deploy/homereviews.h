@@ -31,9 +31,11 @@ struct FolderInspection {
 QFuture<QList<FolderInspection>> inspectNodeFoldersAsync(const DeploymentInput &work,
                                                          const Result<ClusterPreview> &preview);
 
-/// Assigns each node a subfolder of `parent` as its installation folder on this computer. Prefers
-/// an existing installation that is named after the node's ID or its installation path. Otherwise,
-/// uses `parent`/NODE_ID.
+/// Assigns each node a subfolder of `parent` as its installation folder on this computer.
+///
+/// For the node "indexer1" with the installation path /opt/das, the function looks for an existing
+/// installation in "indexer1" and then in "indexer1/das". It also tries "das" if no other node's
+/// path ends in that name. If it finds no installation, it assigns "indexer1".
 void assignLocalFolders(ClusterPlan &plan, const QString &parent);
 
 /// The installation folder of a node on this computer.
@@ -42,9 +44,9 @@ struct NodeFolder {
     QString path;
 };
 
-/// Asks the user whether to continue if servers are running in `folders`, and passes the decision
-/// to `answer`. A server may have been started since the folders were reviewed. If no server is
-/// running, `answer` is called with true at once.
+/// Checks whether servers are running in `folders`, because one may have been started since the
+/// review. If so, asks the user whether to continue, and passes the decision to `answer`. If not,
+/// calls `answer` with true immediately.
 void confirmIfServersRunning(const QList<NodeFolder> &folders, const ProductProfile *profile,
                              Dialogs &dialogs, const std::function<void(bool)> &answer);
 

@@ -7,8 +7,9 @@
 
 namespace das {
 
-/// The estimated time to start one group of servers; a deployment starts the groups one after
-/// another. One server takes about a minute, but not all servers of a group start at once.
+/// A deployment starts the servers in groups, one group after another. This is the estimated time
+/// for one group. It is longer than the minute that one server needs, because the servers of a
+/// group do not all start at once.
 inline constexpr int kStartMinutesPerServerGroup = 3;
 
 /// Checks over SSH whether the nodes are ready for a deployment. The check runs in a worker thread

@@ -15,9 +15,8 @@ QString deploymentStepIcon(const NodeProgress &node, DeploymentStep step)
         return step == DeploymentStep::Reached ? u"ok"_s : u"todo"_s;
     if (node.step >= step)
         return u"ok"_s;
-    // Check whether this column's `step` is the one that the node is working towards. For a
-    // configured node, that is also "Started", because the intermediate step "Starting" has no
-    // column.
+    // Each table column shows one `step`. Check whether it is the node's next step. The step
+    // "Starting" has no column, so "Started" counts as the next step after "Configured".
     const bool isNextStep =
         int(step) == int(node.step) + 1 ||
         (step == DeploymentStep::Started && node.step == DeploymentStep::Configured);

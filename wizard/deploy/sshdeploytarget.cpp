@@ -525,8 +525,8 @@ int SshDeployTarget::rollingUpdateNodeCount() const
 
 int SshDeployTarget::countNodesThatReachedStep(DeploymentStep step) const
 {
-    // Joined is the last step of a successful deployment. The enum values after it (Restored and
-    // Removed) are not further progress, so do not count them as having passed `step`.
+    // Restored and Removed come after Joined in the enum, but Joined is the last step of a
+    // deployment. A restored or removed node must not count as having reached an earlier step.
     const DeploymentStep last = std::max(step, DeploymentStep::Joined);
     return int(std::ranges::count_if(m_model->rows(), [step, last](const NodeProgress &node) {
         return node.step >= step && node.step <= last;

@@ -16,9 +16,9 @@ class NodeProgressModel;
 
 /// Deploys to the nodes over SSH, and undoes such a deployment, as the command line does.
 ///
-/// deploy() asks for confirmations in a worker thread, where no dialog can be shown. This class
-/// therefore answers "no", which ends the run, and then asks the user. If the user agrees, the next
-/// run answers "yes".
+/// deploy() runs in a worker thread, where its confirmation callbacks cannot show a dialog. The
+/// callbacks therefore answer "no", which ends the run. This class then asks the user. If the user
+/// agrees, the callbacks answer "yes" in the next run.
 class SshDeployTarget : public DeployTarget {
     Q_OBJECT
 
@@ -51,7 +51,8 @@ public:
 private:
     /// The confirmations that the last deployment run needed, and that the user has yet to give.
     struct PendingConfirmations {
-        /// Who started another, unfinished deployment to these nodes. Empty if there is none.
+        /// The person who started an earlier deployment to these nodes that has not finished. Empty
+        /// if there is no such deployment.
         QString unfinishedDeploymentAuthor;
         std::optional<DeploymentReview> review;
     };

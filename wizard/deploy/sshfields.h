@@ -18,7 +18,8 @@ class SshFields : public QWidget {
 public:
     explicit SshFields(PlanSession &session);
 
-    /// Shows or hides the option to create databases, which needs the database password.
+    /// Shows or hides the check box that creates the databases. The caller hides it while the
+    /// database password is unknown.
     void setCanCreateDatabases(bool canCreateDatabases);
     bool createsDatabases() const;
     /// Returns true if the user allows a temporary firewall rule that closes the event ports of a
@@ -28,7 +29,8 @@ public:
     QWidget *fieldForSetting(const QString &planKey) const;
 
 signals:
-    /// Emitted when the user has entered a password. The other fields change the plan.
+    /// Emitted when the user has entered a password. The other fields need no such signal, because
+    /// they edit the plan directly.
     void passwordEdited();
 
 private:
@@ -42,7 +44,7 @@ private:
     void store(const QString &planKey);
 
     PlanSession &m_session;
-    QMap<QString, QLineEdit *> m_lineEditBySettingPath; ///< The fields by plan key.
+    QMap<QString, QLineEdit *> m_lineEditBySettingPath; ///< Keyed by paths like "ssh/user".
     QCheckBox *m_createDatabasesCheckBox = nullptr;
     QCheckBox *m_closeEventPortsCheckBox = nullptr;
     bool m_canCreateDatabases = true;
