@@ -37,9 +37,9 @@ make_link() { # LINK TARGET
     (umask 022 && mkdir -p -- "$(dirname -- "$1")" && ln -s -- "$2" "$1")
 }
 
-# Creates or removes the symbolic links that are listed in the file RECORD ("link" or "unlink") of the backup $backup. This
-# function runs as the owner of the installation folder. If root started the script, links that the owner cannot change are
-# skipped, and root changes them later.
+# Creates or removes the symbolic links that are listed in the file $backup/RECORD. RECORD is "link" or "unlink". The function
+# runs as the owner of the installation folder, who may lack permission to change some links. If root started the script, those
+# links are skipped here and changed later by root.
 switch_links() { # RECORD
     [ -f "$backup/$1" ] || return 0
     while IFS= read -r link; do
@@ -166,8 +166,9 @@ track_original_in_backup() { # BEFORE AFTER PATH
     [ "$current_hash" != "$2" ] || is_deployed=1
 }
 
-# Installs one of the two sets of files that the backup $backup contains. SIDE is "written" for the newly deployed files, or
-# "files" for the previous ones. All files are first copied next to their targets and verified, and only then renamed.
+# Copies the files of the backup $backup into the installation folder. A backup has two versions of each file: SIDE "written"
+# selects the newly deployed version, and SIDE "files" the previous one. All files are first copied next to their targets and
+# verified, and only then renamed.
 switch_files() { # SIDE
     side=$1
     trap '' HUP INT TERM # The switch takes only a moment, and must not be interrupted.

@@ -104,7 +104,8 @@ check_limits() {
     fi
 }
 
-# Resolves a name as the server will, that is, after a deployment has written the hosts file.
+# Prints the IP address that the host name NAME will have after the deployment. If NAME does not resolve yet, the function
+# searches the lines that the deployment will add to /etc/hosts.
 lookup() { # NAME
     found_address=$(resolve "$1")
     [ -n "$found_address" ] || [ -z "$manages_hosts" ] || found_address=$(say "$hosts_lines" | address_in_lines "$1")
@@ -130,7 +131,8 @@ check_address() {
     fi
 }
 
-# Spark's executors fail on a host that cannot resolve its own name; a server only warns (facts: spark, own host name).
+# Checks that this host can resolve its own name. A failure is an error if the node runs Spark, whose executors need the name. On
+# other nodes it is only a warning (facts: spark, own host name).
 check_own_name() {
     host_name=$(uname -n)
     advice="this host cannot resolve its own name: add the line \"${own_address:-$address} $host_name\" to /etc/hosts"

@@ -12,8 +12,8 @@ earlier_home planned_home next_home'
 
 trap '' PIPE # The reader of the output can disappear at any time.
 
-# Runs a function of this script in a new shell, which the command PREFIX starts. The shell gets the script through a pipe, because
-# it may not have permission to read the file.
+# Runs a function of this script in a new shell. PREFIX is the command that starts the shell, for example as another user. That
+# user may be unable to read the script file, so the script is passed through a pipe.
 run_in_new_shell() ( # PREFIX FUNCTION [ARGUMENT...]
     prefix=$1
     cd / || exit 3 # The new user may not be allowed to enter the current folder.
@@ -101,7 +101,8 @@ is_home_empty() {
     ! as_owner ls -A -- "$home" | grep -q -v -x -e 'das-setup-.*' -e 'lost+found' || as_owner test -d "$backups/pack.ready"
 }
 
-# Finds the installation folder that the command names, and its owner. Sets `is_missing` if no product is unpacked there yet.
+# Sets `home` to the installation folder that was given on the command line, and finds its owner. Sets `is_missing` if no product
+# is unpacked there yet.
 locate_folder() {
     is_run_by_root=0 is_missing=1 become=''
     if [ ! -d "$folder_argument" ]; then

@@ -29,8 +29,9 @@ print_record() {
     printf '%s\n' "own=$identity" "id=$deployment" "run=$run_id" "start=$start_command" "server=$previous_server" "restart=$needs_restart"
 }
 
-# Prints the server's start command for the currently installed files. It is read from the newest applied backup. Fallback values
-# are needed, because earlier versions of DAS Setup did not record it there.
+# Prints the command that starts the server with the currently installed files. The command is recorded in the newest backup that
+# has not been restored. Earlier versions of DAS Setup did not record it, so the fallbacks are --previous-start and then
+# $start_command.
 current_start_command() {
     find_backups
     read_record "$backup" start
@@ -41,8 +42,9 @@ append_history() { # LINES
     printf '\nown=%s\n%s\n' "$identity" "$1" >>"$backups/history" || refuse "$backups/history cannot be written: free some disk space"
 }
 
-# Exits with an error if this deployment does not hold the node's deployment lock, or if somebody else has deployed since it
-# inspected the node. With --acquire, the function takes the lock if it is free or if --take-over names its holder.
+# Exits with an error unless this deployment holds the node's deployment lock. Also exits with an error if somebody else has
+# deployed to the node since this deployment inspected it. With --acquire, the function takes the lock if the lock is free, or if
+# --take-over names the current holder.
 verify_deployment_lock() {
     umask 077
     run_lock=$backups/deployment-lock

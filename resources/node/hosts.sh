@@ -39,7 +39,8 @@ print_hosts_block() {
     fi
 }
 
-# Prints the hosts file with LINES as the block of this cluster. Without lines, the block is removed.
+# Prints the hosts file, with LINES between this cluster's markers "BEGIN das-setup" and "END das-setup". If LINES is empty, the
+# markers and the lines between them are left out.
 print_hosts_file() { # LINES
     lines=$1 domain=$domain awk '
         function print_block() { if (ENVIRON["lines"] != "" && !is_printed++) print first "\n" ENVIRON["lines"] "\n" last }

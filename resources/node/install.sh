@@ -55,9 +55,9 @@ compare_without_passwords() { # PATH LINES SHA256
     [ "$(sed "$blanking" <"$home/$1" | hash_of_input)" != "$3" ] || is_same_without_passwords=1
 }
 
-# Removes other users' access to a file that contains a password. The file's group keeps its read permission in two cases, in
-# which the server may depend on it: root owns the file but the group is not root's, or the file was already closed to other
-# users.
+# Restricts the permissions of a file that contains a password. "Others" lose all access. The group loses its access too, except
+# in two cases in which the server may read the file through the group. In the first, the file belongs to root and to a group
+# other than root. In the second, the file was not world-readable to begin with.
 restrict_permissions() { # FILE
     if [ -n "$(find -H "$1" -prune \( -user 0 ! -group 0 -o ! -perm -004 \))" ]; then
         chmod g-wx,o= -- "$1"
@@ -79,7 +79,8 @@ reject_installation() {
     is_refused=1
 }
 
-# Sets `outside_link` to the first symbolic link in PATH that leads out of the installation folder or to nothing. Fails if there is none.
+# Checks each component of the file path PATH for a symbolic link that is dangling or points outside the installation folder. Sets
+# `outside_link` to the first such link. Fails if there is none.
 find_link_to_outside() { # PATH
     outside_link=$home remaining_path=$1/
     while [ -n "$remaining_path" ]; do
@@ -137,8 +138,8 @@ verify_link() { # LINK KIND
     esac
 }
 
-# Checks in advance that a symbolic link that needs root's permissions can be created. Such links are created after the
-# configuration files are written, which is too late to cancel the installation.
+# If only root can create the symbolic link LINK, checks now that creating it will work. Root creates its links after the
+# configuration files are written, when it is too late to cancel the installation.
 verify_link_of_root() { # LINK KIND
     as_owner test -w "$(existing_parent "$1")" || verify_link "$@"
 }

@@ -90,9 +90,9 @@ is_waiting_for_task_servers() {
     [ $((now - last_progress)) -gt 30 ]
 }
 
-# Succeeds if the starting server has been waiting for the leader of its cluster group for two minutes (less with a short
-# timeout). This means that Hazelcast has lost the flag that the cluster's first node sets. Restoring this node's files would not
-# help: all nodes must be stopped and started again (facts: clustering, lost leader flag).
+# Succeeds if the starting server has been waiting for the leader of the analytics nodes for more than two minutes, or for more
+# than half of $timeout. Such a wait means that Hazelcast has lost a flag that only the first node of an empty cluster sets. The
+# only remedy is to stop all nodes and start them again (facts: clustering, lost leader flag).
 is_waiting_for_leader() {
     case $log_matches in
     *urging* | *"Indexing Initialized"*) leader_found_at=$now ;;
@@ -285,8 +285,9 @@ print_job_result() {
     return 3
 }
 
-# Exits with an error if the server could not be started. A job calls this function before it changes anything. For example, a
-# server that last ran as another user has left files that the owner of the installation folder cannot write.
+# Checks that it will be possible to start the server, and exits with an error otherwise. A job calls this function before it
+# changes anything. One obstacle is a server that last ran as another user, because the folder's owner cannot write the files that
+# it left.
 require_startable() {
     find_java
     [ "$user" = 0 ] || return 0

@@ -32,7 +32,7 @@ print_certificates() { # FILE
         }'
 }
 
-# Prints the public part of a keystore as bytes, as DAS Setup reads it from a snapshot.
+# Prints the public part of a keystore in binary form instead of hexadecimal. Snapshots store it in this form.
 print_public_part() { # FILE
     print_certificates "$1" | awk '
         function digit(at) { return index("0123456789abcdef", substr($0, at, 1)) - 1 }

@@ -10,6 +10,7 @@
 #     update-notes.txt  the differences that the administrator should review
 
 # The following functions find the node's current installation folder. model/home/previoushome.cpp follows the same rules.
+# `usage_marker_files` lists the files that show that a node has used a folder.
 
 usage_marker_files="$log ${analytics_folder:-.}/wso2carbon.pid $index_id_files das-setup-backup/pack-files das-setup-backup/received-files"
 
@@ -25,9 +26,9 @@ has_same_owner() { # FOLDER
     [ "$(stat -L -c %u -- "$1" 2>/dev/null)" = "$owner" ]
 }
 
-# Finds the node's current installation folder, and stores it in `last_home`. Each move leaves a file moved-to that names the next
-# folder, and the function follows this chain from $home. It never follows it into another user's folder, because the owner of
-# $home could have forged the file.
+# Sets `last_home` to the node's current installation folder. When a node moves, its old folder gets a file "moved-to" with the
+# path of the new folder. The function follows these files, starting at $home. It stops before a folder that belongs to another
+# user, because the owner of $home could have forged the file.
 follow_moves() {
     last_home=$home visited=$newline$home$newline
     while [ -f "$last_home/das-setup-backup/moved-to" ]; do
@@ -79,8 +80,8 @@ find_predecessor() {
     if [ "$candidates" != "${candidates%"$newline"*}" ]; then
         refuse "several folders contain $node: $(say "$candidates" | cut -d ' ' -f 2- | tr '\n' ' ')- move the outdated ones out of $parent"
     fi
-    # Any user can create a folder that imitates this node's previous installation. The node therefore moves only from a folder that
-    # has the same owner as the new one, or that the caller has named.
+    # Any user can create a folder that imitates this node's previous installation. The old folder is therefore trusted only if it
+    # has the same owner as the new folder, or if the caller has named the old folder explicitly.
     if [ -z "$is_missing" ]; then
         [ "$account" = "$last_account" ] || refuse "$node is in $last_home, which belongs to $last_account. To move it, run: chown -R $last_account: '$home'"
     elif [ "$user" = 0 ] && [ "$last_home" != "$earlier_home" ] && [ "$last_home" != "$snapshot_home" ]; then
@@ -89,15 +90,17 @@ find_predecessor() {
     fi
 }
 
-# Succeeds if the node may move its data and settings from an older installation into $home. This is allowed only if $home is the
-# folder in the plan, or if --from is given. A trial installation in some other folder therefore never moves the real node.
+# Succeeds if the node's data and settings may be moved from an older installation into $home. This is allowed if $home is the
+# installation folder in the plan, if the plan names no folder, or if --from is given. The restriction keeps a trial installation
+# in another folder from taking over the real node.
 is_node_target_folder() {
     [ -n "$cluster_port" ] || return 1
     # shellcheck disable=SC3013 # Every current shell has -ef.
     [ -n "$earlier_home" ] || [ -z "$plan_home" ] || [ "$home" = "${plan_home%/}" ] || [ "$home" -ef "$plan_home" ]
 }
 
-# If the node is currently installed in another folder than $home, sets `home` to that folder and `planned_home` to the requested one.
+# During a product update, the node may still be installed in an older folder instead of the requested folder $home. In that case,
+# the function saves the requested folder in `planned_home` and sets `home` to the older folder.
 enter_current_home() {
     planned_home='' last_home=$home last_account=${account:-}
     if [ -z "$is_missing" ] && { was_used_by_node "$home" || [ -f "$backups/moved-to" ]; }; then
@@ -156,7 +159,8 @@ prepare_move() {
     next_home=$(CDPATH='' cd -- "$next_home" && pwd -P) || exit 2
 }
 
-# Prints the installation folder to which "undo" must move the node back, or nothing if the undone backups include no move.
+# If a deployment that is being undone moved the node to a new installation folder, prints the node's previous folder. Otherwise
+# prints nothing.
 print_home_before_undo() {
     find_backups
     for name in $applied_backups; do
@@ -215,8 +219,9 @@ copy_to_next_home() { # PATH
     move_to_replaced_folder "$1" && make_folder "$parent" && cp -a -- "$home/$1" "$next_home/$1"
 }
 
-# Copies a configuration file of the node over the new pack's version. Adds a line to update-notes.txt if the two files differ in more
-# than the changes that deployments made.
+# Copies the configuration file PATH from the node's old installation folder to the new one, replacing the new product pack's
+# version. If that version differs from the node's file as it was before any deployment, a note in update-notes.txt asks the
+# administrator to compare the two.
 copy_setting() { # PATH
     if is_listed "$1" "$next_backups/pack-files"; then
         find_original "$1"
@@ -237,7 +242,8 @@ has_other_version() { # PATH
         grep -q -x -F -e "${1%/*}/${jar_name%%[-_][0-9]*}"
 }
 
-# Copies an application or a jar, unless the new pack has its own version, which may contain the fixes of the update.
+# Copies an application or a jar that the user has added to the node into the new installation folder. If the new product pack has
+# its own version of the file, that version is kept, because it may contain fixes.
 copy_addition() { # PATH
     if is_listed "$1" "$next_backups/pack-files" || has_other_version "$1"; then
         add_update_note "$1" "The pack's version is used. If you had changed this file, compare it with the one in $home."
@@ -312,8 +318,8 @@ copy_backups() {
     done
 }
 
-# Records the move as a backup without files, which only names the previous installation folder. "undo" moves the node back to that
-# folder.
+# Records the move to a new installation folder, so that "undo" can reverse it. The record is a backup that contains no files,
+# only the path of the previous folder.
 add_backup_of_move() {
     start_command=$(current_start_command)
     find_backups
@@ -359,8 +365,8 @@ fill_next_home() { # install|undo
     fi
 }
 
-# The following functions complete a move: they point the symbolic links, the systemd unit and the old folder to the new
-# installation folder.
+# The following functions complete the node's move to a new installation folder. They update the symbolic links and the systemd
+# unit, and record the new path in the old folder.
 
 retarget_link() { # LINK KIND
     is_link_into_home "$1" || return 0
@@ -425,7 +431,8 @@ move_node() { # install|undo
     [ -n "$porcelain" ] || say "$node has moved to $home. $next_home remains, but do not start its server."
 }
 
-# The command "move", for deployments into local folders: moves the node, and installs nothing.
+# Implements the command "move", which deployments to folders on this computer use. It moves the node's data and settings to a new
+# installation folder, but does not install the bundle's files.
 run_move() {
     find_home
     [ -n "$planned_home" ] || refuse "no other folder of this computer contains $node"

@@ -79,8 +79,8 @@ print_open_ports() { # PROCESS
         END { if (is_readable) print "ports=" ports }'
 }
 
-# Reports Spark's executors that have ended in the last ten minutes. Each has a folder in work/, and logs only there
-# (facts: spark, executors).
+# Reports the Spark executors that have exited in the last ten minutes. An executor logs only to its own folder in work/, so the
+# function reads those folders (facts: spark, executors).
 print_ended_executors() {
     set -- "$server_home"/work/app-*
     shift "$(($# - 1))"
@@ -94,7 +94,8 @@ print_ended_executors() {
     done
 }
 
-# Prints the alias and the location of the server's key, each on a line, as carbon.xml names them outside of comments.
+# Prints two lines from the KeyStore element of carbon.xml: the alias of the server's key, and the path of the keystore. XML
+# comments are ignored.
 print_keystore_settings() {
     [ -f "$home/$configuration/carbon.xml" ] || return 0 # Reading a named pipe would block forever.
     # The size limit keeps a damaged file from stalling the command, because mawk is very slow on huge records.

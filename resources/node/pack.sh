@@ -61,7 +61,8 @@ unpack_home() {
     [ -z "$is_missing" ] || refuse "$folder_argument: bin/version.txt is missing: unpack the product pack there"
 }
 
-# Empties the installation folder, or fails if it contains more than the pack, such as logs, data or a patch.
+# Empties the installation folder if it contains only the unchanged product pack. Fails if anything was added, such as logs, data
+# or a patch.
 delete_unchanged_pack() {
     read -r pack_checksum <"$backups/unpacked"
     [ "$pack_checksum" = incomplete ] || [ "$pack_checksum" = "$(checksum_of_pack)" ] || return 1

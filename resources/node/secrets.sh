@@ -358,8 +358,8 @@ function emit_json(text,    size, token) {
 
 # shellcheck disable=SC2016
 masking_lines_program='
-# Masks an unknown key of a properties file. If it begins with a known key, that part stays readable, so that the import can report a
-# missing separator between key and value.
+# Masks an unknown key of a properties file. Such a key may be a known key and its value with the "=" missing. If it begins with a
+# known key, that prefix therefore stays readable, so that DAS Setup can report the mistake.
 function mask_key(key,    size) {
     for (size = length(key) < 80 ? length(key) : 80; size > 0; size--)
         if (("key " substr(key, 1, size)) in rules && substr(key, size + 1, 1) != ".")
@@ -442,7 +442,7 @@ function mask_words(line, is_command,    result, size) {
     return result line
 }
 
-# Keeps the name of the variable and the heap sizes in an assignment such as JVM_MEM_OPTS="-Xms256m -Xmx1024m".
+# Masks an assignment such as JVM_MEM_OPTS="-Xms256m -Xmx1024m". Only the variable name and the heap sizes stay readable.
 function mask_heap_assignment(line,    result, start, size) {
     result = substr(line, 1, index(line, "="))
     line = substr(line, length(result) + 1)

@@ -41,7 +41,8 @@ find_java() {
 # 3 and 7 seconds.
 connect_seconds=10
 
-# Prints the result of a TCP connection: open, refused, silent, untested if this host has no tool for it, or the system's message.
+# Tries a TCP connection to HOST:PORT, and prints the result: "open", "refused", "silent" (timed out), "untested" (this host has
+# no tool for the test), or an error message.
 connect() { # HOST PORT
     if [ -z "$1" ]; then
         echo "its name does not resolve to an IPv4 address"

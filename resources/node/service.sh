@@ -59,7 +59,8 @@ WantedBy=multi-user.target
 UNIT
 }
 
-# Prints another unit or init script that starts this server. With both, two servers would start at boot.
+# Prints the path of an existing systemd unit or init script that starts this server and was not written by DAS Setup. Adding a
+# unit next to it would start the server twice at boot.
 find_other_service() {
     [ ! -e "$unit" ] || return 0
     grep -l -s -F -e "/$launcher" /etc/systemd/system/*.service /usr/lib/systemd/system/*.service /etc/init.d/* | while IFS= read -r file; do
@@ -98,8 +99,8 @@ ensure_service() {
     uses_service=1
 }
 
-# If an administrator starts the server by hand and a systemd unit exists, makes the start use that unit. This does not apply to
-# deployments, which request systemd with the option --service.
+# Makes a manual start of the server go through systemd if the server's unit is installed. Deployments are not affected, because
+# they request systemd explicitly with --service.
 use_existing_service() {
     [ ! -e "$unit" ] || [ -n "$run_id" ] || wants_service=1
 }

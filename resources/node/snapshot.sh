@@ -44,7 +44,7 @@ snapshot_paths() {
     done' "$home" "$1"
 }
 
-# Prints the files to which the aliases of Secure Vault refer.
+# Prints the paths of the XML files that take passwords from Secure Vault, according to cipher-tool.properties.
 snapshot_aliased_files() {
     case $configuration in
     */analytics/conf) server=${configuration%conf} ;;

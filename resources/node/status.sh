@@ -49,7 +49,8 @@ has_awaited_members() {
     done
 }
 
-# Waits until the members of --wait-for have joined, the server has ended, or the time is over.
+# Waits until the cluster members listed in --wait-for have joined, and then prints all members. Stops waiting if the server exits
+# or the timeout expires.
 wait_for_members() {
     deadline=$(($(date +%s) + timeout))
     until member_lines=$newline$(print_members) && has_awaited_members; do
@@ -130,7 +131,8 @@ is_link_ready() { # LINK KIND
     [ "$link_state" = ready ]
 }
 
-# Succeeds if the hosts file, the links and the service are as a deployment would leave them.
+# Succeeds if /etc/hosts, the symbolic links for Spark and the systemd unit are all up to date, so that a deployment would not
+# change them.
 is_host_prepared() {
     find_if_manages_hosts
     each_link is_link_ready || return 1

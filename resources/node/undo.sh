@@ -1,7 +1,7 @@
 # The command "undo": restores the backups of the last deployment, or all backups after the one that --to names.
 
-# Prints the name of the newest backup that "undo" must not restore because it is older than the last deployment. Prints - if
-# there is none.
+# Prints the name of the newest backup from before the last deployment, or - if there is none. "undo" restores only the backups
+# that are newer than this one.
 find_undo_target() {
     find_backups
     read_record "$backup" id
@@ -104,7 +104,8 @@ restore_last_backup() {
     remove_script_copy || :
 }
 
-# Prints the links and folders that the last backup records. Fails if nothing is left to restore.
+# Prints the symbolic links and folders that the last installation created, as listed in its backup. Fails if there is no backup
+# to restore.
 print_recorded_paths() {
     has_backup_to_restore || return 1
     cat -- "$backup/link" "$backup/folders" 2>/dev/null || :
