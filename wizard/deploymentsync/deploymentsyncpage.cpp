@@ -56,9 +56,9 @@ DeploymentSyncPage::DeploymentSyncPage(PlanSession &session)
     m_form->addAdvancedRow()->addCheckBox(u"deploymentSync/appendTenantId"_s,
                                           u"appendTenantIdCheck"_s);
     addJarRow();
-    // Show issues about the SVN client libraries at the bottom of the page. Showing them at their
-    // input field would expand the Advanced section, which most users do not need, because the
-    // wizard can download the libraries.
+    // Show issues about the SVN client libraries at the bottom of the page, not at their input
+    // field. That field is in the Advanced section, and an issue there would expand the section.
+    // Most users do not need the field, because the wizard can download the libraries.
     m_form->setIssueExclusionFilter(
         [](const Issue &issue) { return issue.where == kClientJarsKey; });
     m_form->addWidget(newIssueStrip({kSyncKindKey, kClientJarsKey}, u"syncFindings"_s));
