@@ -1,6 +1,6 @@
 <!-- Sets the administrator's password (facts: registry, administrator). If the plan enables Secure
-     Vault, the password is afterwards moved into cipher-text.properties. If it is already in Secure
-     Vault, the last rule sets it there directly. -->
+     Vault, the password is afterwards moved into cipher-text.properties. If the node already keeps
+     the password in Secure Vault, the last rule writes it to that file directly. -->
 <part>
     <file path="${product.configuration}/user-mgt.xml" kind="xml">
         <set id="admin.password" at="/UserManager/Realm/Configuration/AdminUser/Password" value="${admin.password}" secret="true"

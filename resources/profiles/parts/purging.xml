@@ -1,5 +1,5 @@
-<!-- Turns on the task that deletes old events. Each product lists its tables in a part
-     purged-tables-*.xml. An existing schedule is kept (facts: event store, purging). -->
+<!-- Turns on the task that deletes old events. The tables to purge are listed for each product in
+     the files purged-tables-*.xml. An existing schedule is kept (facts: event store, purging). -->
 <part>
     <file path="${product.configuration}/analytics/analytics-config.xml" kind="xml" when="eventStore.keepDays">
         <uncomment id="purging.enabled" at="/analytics-dataservice-configuration/analytics-data-purging/purging-enable"
