@@ -158,11 +158,11 @@ void runApply(CommandContext &context)
         return context.reportError(ExitFailure, homes.error());
     for (const LocalFolderChanges &home : *homes) {
         if (home.changes.files.isEmpty())
-            // No file changes in this installation folder, so do not warn about a running server
-            // there.
+            // The deployment changes no file in this folder, so a server that runs there needs no
+            // warning.
             packs->homes.remove(home.changes.home);
-        // Do not ask the user to confirm a running server in the folder that a node moves out of.
-        // deployLocally() refuses the move in that case, whatever the answer is.
+        // If a node moves and its server still runs in the old folder, deployLocally() fails. So do
+        // not ask the user whether to deploy anyway.
         packs->homes.remove(home.previousHome);
     }
     printPackWarnings(*work, *packs, context);

@@ -204,9 +204,9 @@ void parseAndRunCommand(const QStringList &arguments, CommandContext &context)
     try {
         rootParser.parse(parserArguments);
     } catch (const CLI::ParseError &parseError) {
-        // The argument parser reports --help and --version as errors with exit code 0. Let it print
-        // their text only if it recognized all arguments, so that "help MISTYPED-COMMAND" is
-        // reported as a usage error.
+        // CLI11 throws a ParseError with exit code 0 for --help and --version. Print the help or
+        // version only if all arguments were recognized. For example, `das-setup help chekc` must
+        // be a usage error.
         if (parseError.get_exit_code() == 0 && rootParser.remaining().empty()) {
             rootParser.exit(parseError, context.streams.out);
             return;

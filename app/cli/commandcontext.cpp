@@ -221,9 +221,9 @@ std::optional<PackInspectionResults> inspectNodeSources(const QList<NodeSource> 
         else
             packs.homes.insert(path, packInspectionResult);
     }
-    // A plan can keep the Hazelcast membership settings that the nodes already have. Validation
-    // needs those settings, but the product zip does not contain them. So also read them from the
-    // installation folders that the loop above has not inspected.
+    // With Membership::KeepExisting, validation needs each node's current Hazelcast settings. If
+    // the loop above read the product zip for a node, those settings are still unknown. Read them
+    // from the node's installation folder.
     for (const auto &[node, path] : nodeSources) {
         if (work.plan.cluster.membership == Membership::KeepExisting && path == work.source)
             packs.homes.insert(

@@ -69,14 +69,15 @@ struct CommandContext {
 };
 
 /// Reads a plan file and makes its relative paths absolute. Passwords are not loaded. If the plan's
-/// product is not supported, `profile` in the result is nullptr.
+/// product is not supported, DeploymentInput::profile is nullptr.
 ///
 /// If the file cannot be read or parsed, prints the error, sets the exit code to ExitUsage and
 /// returns std::nullopt.
 std::optional<DeploymentInput> loadPlan(const QString &file, CommandContext &context);
 
-/// Loads a plan like loadPlan(), but also fails with ExitUsage if its product is not supported.
-/// Jars that were downloaded earlier are added to the plan if the nodes lack them.
+/// Loads a plan like loadPlan(), but also fails with ExitUsage if its product is not supported. If
+/// the nodes lack a jar, such as a JDBC driver, that DAS Setup has already downloaded, the jar is
+/// added to the loaded plan.
 std::optional<DeploymentInput> loadSupportedPlan(const QString &file, CommandContext &context);
 
 /// Loads and validates the plan file that is named on the command line. If the plan is unreadable

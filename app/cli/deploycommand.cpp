@@ -30,7 +30,8 @@ bool isRemovedNodeSkipped(const NodeProgress &node)
     return node.step == DeploymentStep::Waiting && node.group == 0 && !node.plannedAction.isEmpty();
 }
 
-/// Returns the untranslated first word of a node's progress line, such as "joined".
+/// Returns the keyword for a node's deployment progress, such as "waiting", "started" or "failed".
+/// The keyword is not translated.
 QString progressKeyword(const NodeProgress &node)
 {
     static const QStringList words{u"waiting"_s, u"reached"_s, u"configured"_s, u"starting"_s,
@@ -273,8 +274,8 @@ void runDeploy(CommandContext &context)
 
 /// Returns the installation folders in `folders` that the last deployment has changed.
 ///
-/// Returns all of `folders` if a folder or its backups are missing or unreadable, or if a
-/// deployment was interrupted. The restore that follows handles these cases.
+/// Returns `folders` unfiltered if a folder is missing, if no backup can be read, or if a
+/// deployment was interrupted. The undo command deals with these cases later.
 QStringList foldersOfLastDeployment(const QStringList &folders)
 {
     const Result<LocalDeployment> deployment = lastDeployment(folders);

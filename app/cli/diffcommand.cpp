@@ -26,8 +26,8 @@ QJsonObject toJson(const QString &nodeId, const FileChange &file, const FileDiff
             {u"diff"_s, diff.unified}};
 }
 
-/// Prints two diffs for each deployed file: original against deployed, and deployed against
-/// current. Sets the exit code to ExitIssuesFound if a file has changed since the deployment.
+/// Prints two diffs for each deployed file: what the deployments changed, and what was edited
+/// afterwards. Sets the exit code to ExitIssuesFound if a file was edited afterwards.
 void printDiffsOfDeployedFiles(const QList<NodePlan> &nodes, CommandContext &context)
 {
     const auto printDiffs = [&](const QString &nodeId, const FileChange &file,

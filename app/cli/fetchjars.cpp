@@ -10,8 +10,9 @@ namespace das {
 
 namespace {
 
-/// Returns the path of a manually downloaded jar that replaces `jar`. If there is none, fails with
-/// `downloadError` and the address of the download page.
+/// Called after the download of `jar` has failed. Searches this computer for a substitute that the
+/// user has downloaded by hand, and returns its path. If there is none, fails with the message of
+/// `downloadError` and the URL of the download page.
 Result<QString> findManuallyDownloadedJar(const JarDownloadInfo &jar, const Error &downloadError)
 {
     const JarDownloadInfo replacement = jarForManualDownload(jar);

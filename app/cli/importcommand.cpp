@@ -136,8 +136,9 @@ void runImport(CommandContext &context)
     }
     const QString planPath = context.text(u"--out"_s);
     const QString folder = newSnapshotFolder();
-    // An import over SSH downloads the nodes' configuration files to `folder`. Delete the download
-    // afterwards if --out is given. Otherwise keep it, because the printed plan refers to it.
+    // An import over SSH downloads the nodes' configuration files to `folder`. With --out, that
+    // folder is deleted at the end. Without --out, the plan is printed and contains paths into the
+    // folder, so the folder must stay.
     const auto downloadFolderCleanup =
         qScopeGuard([&] { return planPath.isEmpty() || QDir(folder).removeRecursively(); });
     const std::optional<ImportedCluster> imported =

@@ -42,8 +42,8 @@ Result<> saveKeystorePathInPlanFile(const QString &planFile, const QString &keys
         });
 }
 
-/// Checks that the key pair can be created or renewed. Checks that need the keystore password are
-/// not made here.
+/// Fails if the key pair cannot be created or renewed, for example because keytool is missing. The
+/// keystore is not opened, so its password is not needed yet.
 Result<> checkKeyPairPrerequisites(const DeploymentInput &work, CertificateRenewal renewal)
 {
     const QString &keystore = work.plan.security.keystore;
@@ -58,7 +58,8 @@ Result<> checkKeyPairPrerequisites(const DeploymentInput &work, CertificateRenew
         [] { return findKeytool().map([](const QString & /*path*/) {}); });
 }
 
-/// Returns the password of the plan's keystore. For a new keystore, it is generated if necessary.
+/// Returns the password of the plan's keystore. If the plan has no keystore yet and no password is
+/// stored, generates and saves a password.
 Result<QString> keystorePassword(ClusterPlan plan, const CommandContext &context)
 {
     const QStringList name{kKeystorePasswordName};

@@ -18,8 +18,8 @@ constexpr double kMaxTimeoutSeconds = 3600;
 
 QString formatProbeReport(const ProbeReport &report)
 {
-    // The text output says "warning". probeStatusName() returns "warned" instead, because existing
-    // scripts expect that spelling in the JSON output.
+    // Print "warning" in the text output. The JSON output keeps the spelling "warned" from
+    // probeStatusName(), because existing scripts expect it.
     const QString status =
         report.status == ProbeStatus::Warned ? u"warning"_s : probeStatusName(report.status);
     QString line = status + u"  "_s + report.probe + u"  "_s + report.target + u"  "_s +

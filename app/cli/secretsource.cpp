@@ -48,8 +48,9 @@ private:
     bool m_isStdinTerminal = false;
 };
 
-/// Returns true for the SSH, administrator and keystore passwords. They are loaded only if a
-/// command asks for them by name, and the user is prompted only if they are required.
+/// Returns true for the SSH, administrator and keystore passwords. readSecrets() returns these
+/// passwords only if its caller lists them. It prompts for them only if they are listed as
+/// required.
 bool isPasswordLoadedOnDemand(const QString &name)
 {
     return name == kSshPasswordName || name == kAdminPasswordName || name == kKeystorePasswordName;
@@ -222,8 +223,8 @@ bool loadSecrets(DeploymentInput &work, const QStringList &requiredNames, Comman
 
 namespace {
 
-/// Returns an administrator's password when none is stored. Generates one for a new cluster. If the
-/// cluster already has a password, prompts for it, and fails if none is entered.
+/// Obtains the WSO2 administrator's password when none is stored. For a new cluster, generates a
+/// password. If the cluster already has one, prompts the user for it, and fails if none is entered.
 Result<QString> obtainAdminPassword(const DeploymentInput &work, const CommandContext &context)
 {
     if (!hasAdminPasswordAlready(work.plan, *work.profile)) {

@@ -12,7 +12,7 @@ namespace das {
 /// accessible to other users. The error never contains a password.
 ///
 /// The result contains the passwords of the SSH user, the administrator and the keystore only if
-/// one of the two lists names them.
+/// `requiredNames` or `optionalPasswordNames` lists them.
 Result<Secrets> readSecrets(const QString &secretsFile, const QStringList &requiredNames,
                             const ClusterPlan &plan, const CommandContext &context,
                             const QStringList &optionalPasswordNames = {});
@@ -33,8 +33,8 @@ bool loadSecrets(DeploymentInput &work, const QStringList &requiredNames, Comman
 /// Collects all passwords that the plan needs and stores them in `work`. Returns false on failure.
 /// If `arePasswordsOptional` is true, a missing database or Subversion password is not a failure.
 ///
-/// The administrator's password of a new cluster is generated if the plan needs one and no source
-/// has it. It is saved beside the plan, except for a preview and with --dry-run.
+/// If a new cluster needs an administrator's password and none is stored, one is generated. It is
+/// saved in the secrets file beside the plan, except in a preview or a dry run.
 bool loadPlanSecrets(DeploymentInput &work, bool arePasswordsOptional, CommandContext &context);
 
 /// Prompts for a password without echoing it. Returns nothing if there is no terminal or no input.

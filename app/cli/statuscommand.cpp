@@ -214,8 +214,8 @@ bool canInspectNodes(const DeploymentInput &work, const MonitorOptions &options)
     });
 }
 
-/// Returns `files` with additional log files: a node without an entry gets the log from its
-/// installation folder on this computer.
+/// Completes `files`, the log files by node ID. For each node without an entry, adds the logs from
+/// the node's installation folder on this computer, if there are any.
 FilesByNode withLocalLogFilesAdded(FilesByNode files, const DeploymentInput &work)
 {
     for (const NodePlan &node : work.plan.nodes) {
