@@ -17,7 +17,8 @@ QString exportFileSuffix(ExportFormat format);
 struct DiagramExportData {
     ClusterPlan plan;
     const ProductProfile *profile = nullptr;
-    /// The texts of the HTML report. SVG and PNG files use only the members `name` and `state`.
+    /// The title, date and test results for the HTML report. SVG and PNG files use only the title
+    /// (ReportDetails::name) and the test results (ReportDetails::state).
     ReportDetails reportDetails;
     QFont font;
     QString generatedByText = {}; ///< The program name and export date to print; may be empty.

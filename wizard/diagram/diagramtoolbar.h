@@ -9,14 +9,16 @@ namespace das {
 
 class ElidedLabel;
 
-/// The row above the drawing, with the buttons "Test all" and "Export" and their progress.
+/// The tool bar above the cluster diagram. It has the buttons "Test all" and "Export", and a label
+/// that shows the progress of a test or an export.
 class DiagramToolBar : public ToolRow {
     Q_OBJECT
 
 public:
     DiagramToolBar();
 
-    /// Shows the state of the connection tests. An empty `text` keeps the current text.
+    /// Updates the "Test all" button, and shows `text` in the progress label unless it is empty.
+    /// The button is disabled if `hasTargets` is false, which means that there is nothing to test.
     void showTestState(bool isRunning, bool hasTargets, const QString &text);
     /// Shows the progress of an export. No other export can begin while `busy` is true.
     void showProgress(const QString &text, bool busy);

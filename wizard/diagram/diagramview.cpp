@@ -159,8 +159,8 @@ void DiagramView::changeEvent(QEvent *event)
 void DiagramView::focusInEvent(QFocusEvent * /*event*/)
 {
     viewport()->update();
-    // Qt announces this view to screen readers after the focus event. Queue the announcement of the
-    // selected card, so that it comes later and is not replaced by Qt's.
+    // After this event, Qt tells screen readers that the whole view has the focus. Queue the
+    // announcement of the selected card, so that screen readers receive it last.
     QMetaObject::invokeMethod(this, &DiagramView::announceFocusedCard, Qt::QueuedConnection);
 }
 

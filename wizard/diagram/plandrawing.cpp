@@ -151,8 +151,9 @@ void PlanDrawing::fixSelectedCardIssue()
         m_session.applyFix(*issue);
 }
 
-/// Returns the most severe issue of the selected node or service. A validation issue takes
-/// precedence over an equally severe result of a connection test.
+/// Returns the issue to show for the selected node or service. This is its most severe validation
+/// issue or, if it has none, its first issue from the cluster import. A connection test result is
+/// returned instead if it is more severe, or if there is no other issue.
 std::optional<Issue> PlanDrawing::worstIssueOfSelectedCard() const
 {
     const QString id = m_view->selectedCard().id;

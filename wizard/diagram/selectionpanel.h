@@ -12,8 +12,9 @@ namespace das {
 class ElidedLabel;
 class StateIcon;
 
-/// Shows the selected node or service with its worst issue and its ports. The panel has the same
-/// height for every selection, so that the drawing above it does not move between them.
+/// Shows the ports and the most severe issue of the node or service that is selected in the cluster
+/// diagram. The panel's height is the same for every selection, so that the diagram does not move
+/// when the selection changes.
 class SelectionPanel : public Panel {
     Q_OBJECT
 
