@@ -421,8 +421,9 @@
     <error id="tls.untrusted" severity="warning" signs="PKIX path building failed|Received fatal alert: certificate_unknown"
            means="One side of a connection does not trust the other's certificate"
            cure="Import the server's certificate into the client's client-truststore.jks"/>
-    <!-- These errors mean that events are lost on their way to the event store (facts: logs, lost
-         events). They come last, because the entries above identify their causes. -->
+    <!-- These errors mean that events are lost on their way to the event store
+         (facts: logs, lost events). The first matching entry is used, so these come last: an entry
+         above may match the same log event and name the cause. -->
     <!-- The log text of the next entry comes from a user report on GitHub: wso2/analytics-apim#894. -->
     <error id="events.denied" kind="sporadic" logger="Authenticator" signs="wrong userName or password"
            means="A publisher is refused because of its password, so its events are lost"
