@@ -82,11 +82,9 @@ Result<QList<HomeChanges>> resolveFoldersWithChanges(QList<HomeChanges> homes)
     return homes;
 }
 
-/// Returns `mode`, the new permissions for the existing file `targetPath`, with the file's
-/// group-read bit preserved if the server may need it. The server is assumed to read the file
-/// through its group in two cases:
-/// - The file is not world-readable.
-/// - The file's owner is root, but its group is not.
+/// Returns the permissions to set on the existing file `targetPath`. The result is `mode`, plus the
+/// file's current group-read bit if the server may depend on that bit. This is assumed if the file
+/// is not world-readable, or if it belongs to root and a non-root group, such as root:wso2.
 int modeWithGroupReadIfNeeded(const QString &targetPath, int mode)
 {
     const std::optional<struct stat> status = readFileStatus(targetPath).value_or(std::nullopt);

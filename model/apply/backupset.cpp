@@ -52,8 +52,8 @@ Result<QList<BackupFileRecord>> readBackupFileList(const QString &path)
     return files;
 }
 
-/// Returns the name of the file in which a backup lists the symbolic links that the deployment
-/// removed (if `isRemovedByDeployment` is true) or created.
+/// Returns the name of a backup's list of symbolic links: "unlink" for the links that the
+/// deployment removed, or "link" for the links that it created.
 QString symlinkListFileName(bool isRemovedByDeployment)
 {
     return isRemovedByDeployment ? u"unlink"_s : u"link"_s;

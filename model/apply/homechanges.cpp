@@ -95,16 +95,16 @@ Result<NodeChanges> computeInstallationFolderChanges(NodeChangeCalculator &chang
     Result<QList<DeployedFile>> deployedFiles = readDeployedFiles(node.folderOnThisComputer());
     if (!deployedFiles)
         return tl::unexpected(deployedFiles.error());
-    // If an earlier deployment installed a keystore and this plan has none, reverting the deployed
-    // files would bring back WSO2's default key. Revert none of them in that case, because several
-    // contain the password of the installed keystore.
+    // Special case: an earlier deployment installed a keystore, but this plan has none. Reverting
+    // the keystore would bring back WSO2's default key, so it is kept. Several configuration files
+    // contain its password, so no other file is reverted either.
     const QString keystorePath = deployedKeystorePaths(changeCalculator.profile()).first();
     if (!hasKeystoreFile(changeCalculator.plan()) &&
         std::ranges::find(*deployedFiles, keystorePath, &DeployedFile::path) !=
             deployedFiles->end())
         deployedFiles->clear();
-    // Do not restore the original keystore after ciphertool.sh has encrypted the passwords with the
-    // deployed key, because they could no longer be decrypted (facts: vault, new key).
+    // If ciphertool.sh has encrypted the passwords with the deployed key, keep the deployed
+    // keystore. The original keystore could not decrypt them (facts: vault, new key).
     PackFiles currentFiles(home, changeCalculator.profile());
     const bool mustKeepKeystore = isVaultEncrypted(changeCalculator.profile(), currentFiles);
     deployedFiles->removeIf([mustKeepKeystore](const DeployedFile &file) {

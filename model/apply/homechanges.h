@@ -7,13 +7,13 @@ namespace das {
 /// Returns the file changes that bring the installation folder `home` of `node` in line with the
 /// plan. Fails if the backups cannot be read or the changes cannot be computed.
 ///
-/// The changes start from the original files in the backups, so that edits of an earlier plan are
-/// reverted. Added jars, and files that a user edited after their deployment, are not reverted. A
-/// change with empty new content removes the file. If an earlier plan has installed a keystore and
-/// this plan has none, the changes start from the current files instead, and the node keeps its
-/// key.
+/// The plan is applied to the original files from the backups, which reverts the edits of earlier
+/// plans. A change with empty new content removes the file. Added jars and manually edited files
+/// are not reverted. If an earlier plan installed a keystore and this plan has none, nothing is
+/// reverted, so that the node keeps its key.
 ///
-/// This function replaces the pack of `changeCalculator`, so call setPack() before reusing it.
+/// This function points `changeCalculator` at other input files. Call its setPack() before using it
+/// again.
 Result<NodeChanges> computeInstallationFolderChanges(NodeChangeCalculator &changeCalculator,
                                                      const NodePlan &node, const PackSource &home);
 

@@ -23,8 +23,9 @@ QDateTime backupTime(const QString &name)
     return time.toLocalTime();
 }
 
-/// Returns whether `deployment` created the backup `backupSet`. The node.sh script gives each
-/// folder's backup a different name, so such backups are matched by their creation time instead.
+/// Returns whether `deployment` created the backup `backupSet`. The backups of one deployment
+/// normally have the same name. Backups made by the node.sh script do not, so they are matched by
+/// their creation time.
 bool belongsToDeployment(const LocalDeployment &deployment, const BackupSet &backupSet)
 {
     const QList<BackupSet> &sets = deployment.sets;

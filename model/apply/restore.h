@@ -17,14 +17,14 @@ struct LocalDeployment {
 /// Returns the newest deployment to the installation folders `homes` that has not been undone. If
 /// there is none, the result contains no backups. Fails if the backups cannot be read.
 ///
-/// Users run the node.sh script once per folder, so runs within 15 minutes count as one
-/// deployment.
+/// A user who deploys by hand runs the node.sh script once for each folder. Such runs count as one
+/// deployment if they happen within 15 minutes.
 Result<LocalDeployment> lastDeployment(const QStringList &homes);
 
 /// A file that changes when a backup is restored.
 struct FileToRestore {
-    /// Describes the change that the restore makes: `before` is the file's current hash, and
-    /// `after` is the hash of the restored content.
+    /// Describes the change that the restore makes. `file.before` is the hash of the current
+    /// content, and `file.after` is the hash of the content to restore.
     BackupFileRecord file;
     /// The path at which the backup stores the content to restore. Nothing is stored there if the
     /// deployment created the file.

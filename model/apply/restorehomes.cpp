@@ -19,8 +19,8 @@ namespace das {
 
 namespace {
 
-/// Returns the content of the file at `path`. An empty `hash` means that the file does not exist,
-/// so the result is then empty.
+/// Returns the content of the file at `path`. `hash` is the file's recorded hash, which is empty
+/// for a file that does not exist. In that case, returns an empty array without reading.
 Result<QByteArray> readIfPresent(const QString &hash, const QString &path)
 {
     return hash.isEmpty() ? QByteArray() : readRegularFile(path);
@@ -167,8 +167,8 @@ bool wasFullyDeployed(const BackupSet &backup)
 
 /// Locks the installation folders `homes` and returns the newest backup of each.
 ///
-/// An interrupted deployment must be undone first, in all its folders at once. If there is one, the
-/// result contains only its backups, including those in folders that `homes` does not list.
+/// If a deployment was interrupted, only the backups of that deployment are returned, because it
+/// must be undone first. These backups can be in folders that `homes` does not list.
 Result<QList<BackupSet>> lockAndFindBackupsToRestore(const QStringList &homes,
                                                      std::vector<HomeLock> &locks)
 {

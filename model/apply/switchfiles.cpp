@@ -19,8 +19,8 @@ struct StagedFileChange {
     QString target; ///< The path of the file, with symbolic links resolved.
     /// The temporary copy next to `target`. Empty if the file is to be removed.
     QString stagedCopyPath;
-    std::optional<struct stat>
-        targetStatusWhenStaged; ///< Used to detect concurrent edits of `target`.
+    /// The file status at the time of staging, used to detect a concurrent edit of the file.
+    std::optional<struct stat> targetStatusWhenStaged;
 };
 
 /// Returns the temporary path for the new version of `target`. The path has an extra suffix, so
@@ -133,8 +133,9 @@ bool isSymlinkInto(const QString &link, const QString &home)
            resolvedTarget.startsWith(QFileInfo(home).canonicalFilePath() + u'/');
 }
 
-/// Creates or removes the symbolic links that the backup lists, to reach the state before or after
-/// the deployment. A link that now points outside the installation folder is never removed.
+/// Creates or removes the symbolic links that `backup` lists, so that they match `version`: the
+/// state before or after the deployment. A link is removed only if it still points into the
+/// installation folder.
 Result<> updateSymlinks(const BackupSet &backup, FileVersion version)
 {
     for (const BackupSymlinkRecord &link : backup.changedSymlinks) {

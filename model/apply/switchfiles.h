@@ -12,8 +12,11 @@ enum class FileVersion : quint8 { BeforeDeployment, AfterDeployment };
 /// folders. A deployment installs the new version, and a restore installs the old one.
 ///
 /// Each file is first written under a temporary name, verified by SHA-256 and synced to disk. Only
-/// then are the files renamed into place. If that fails halfway, install the other version to roll
-/// back. A file that a user has edited makes a deployment fail, and is skipped by a restore.
+/// then are the files renamed into place.
+///
+/// Fails if a file or link cannot be written, or if a copy in a backup is damaged. Some files may
+/// then be replaced already; to roll back, call the function with the other `version`. If a user
+/// has edited a file, a deployment fails, whereas a restore skips that file.
 Result<> switchFilesToVersion(const QList<BackupSet> &backups, FileVersion version);
 
 /// Returns the full path of the file `path` in the installation folder `home`. If the file's parent
