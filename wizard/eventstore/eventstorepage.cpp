@@ -144,8 +144,8 @@ void EventStorePage::addZooKeeperQuorumRow()
     setHelp(*quorumEdit,
             tr("Sets hbase.zookeeper.quorum in analytics-datasources.xml. Separate the "
                "hosts with commas."));
-    // Replace the field's text only if the plan lists different hosts. Otherwise, each keystroke
-    // would reformat the text that the user is typing.
+    // The callback updates the field from the plan, but only if the two list different hosts.
+    // Otherwise, each keystroke would reformat the text that the user is typing.
     m_zooKeeperQuorumRow->addField(tr("&ZooKeeper quorum"), quorumEdit,
                                    u"eventStore/zookeeperQuorum"_s, kNoWidthLimit,
                                    [quorumEdit](const ClusterPlan &plan) {
