@@ -16,11 +16,13 @@ if(DAS_FUZZ)
     add_subdirectory(fuzz)
 endif()
 
-# These headers are precompiled once for all tests, so they must be compiled only with macros that every test defines.
+# These headers are precompiled once and shared by all tests. The precompiled header must therefore not be built with a macro that
+# some test does not define.
 set(DAS_TEST_HEADERS
     <QByteArray> <QDir> <QFile> <QHash> <QJsonArray> <QJsonDocument> <QJsonObject> <QList> <QProcess>
     <QRegularExpression> <QString> <QStringList> <QTemporaryDir> <QTest> <algorithm> <functional> <memory> <optional>)
-# The test programs reuse a header that was precompiled for a library, so they need the same -fPIC option.
+# The precompiled header is built for the library das_testheaders, and the test programs reuse it. Reuse requires the same
+# compiler options, so all targets get -fPIC.
 add_compile_options(-fPIC)
 add_library(das_testheaders STATIC support/treesnapshot.cpp)
 target_include_directories(das_testheaders PUBLIC ${CMAKE_CURRENT_SOURCE_DIR})
@@ -357,7 +359,9 @@ target_link_libraries(tst_keyring PRIVATE Qt6::DBus)
 target_link_libraries(tst_keyringpasswords PRIVATE Qt6::DBus)
 target_compile_definitions(tst_screenreader PRIVATE DAS_WIZARD_PROGRAM="$<TARGET_FILE:das-setup-wizard>")
 add_dependencies(tst_screenreader das-setup-wizard)
-# tst_testall must operate the window before its connection tests time out, so it runs alone.
+# tst_testall has to operate the window while database connection tests are still in progress. It runs alone, so that other tests
+# cannot delay it until those connections time out.
 set_tests_properties(tst_testall PROPERTIES RUN_SERIAL ON)
-# tst_remoteimport searches this computer for running servers. It runs alone, so that it finds none of another test.
+# tst_remoteimport searches this computer for running servers. It runs alone, so that it cannot find a server that another test
+# has started.
 set_tests_properties(tst_remoteimport PROPERTIES RUN_SERIAL ON)
