@@ -20,9 +20,9 @@ const QString kAdminPasswordRuleId = u"admin.password"_s;
 AdministratorInfo readAdministrator(PackFiles &files, const ProductProfile &profile,
                                     const ClusterPlan &plan)
 {
-    // A node of an existing cluster must keep its administrator's password. Such a node is
-    // recognized by a user-mgt.xml that differs from the product's original. If the plan names no
-    // product zip, as after an import, any edited configuration file counts.
+    // A node of an existing cluster must keep its administrator's password. A node counts as
+    // existing if its user-mgt.xml differs from the product's original. If the plan has no product
+    // zip, as after an import, a difference in any configuration file is enough.
     const QStringList editedFiles = files.editedFiles();
     const bool isPartOfExistingCluster =
         plan.source.isEmpty() ? !editedFiles.isEmpty()
@@ -63,8 +63,8 @@ bool setsAdminPassword(const FileChange &file)
 
 bool replacesAdminPassword(const FileChange &file)
 {
-    // Compare the old and the new user-mgt.xml with their passwords masked. On a first deployment
-    // they still differ, because the datasource changes too.
+    // Check whether the old and the new user-mgt.xml differ only in passwords. This is false for a
+    // first deployment, which also changes the datasource.
     return setsAdminPassword(file) && withPasswordsMasked(QString::fromUtf8(file.before)) ==
                                           withPasswordsMasked(QString::fromUtf8(file.after));
 }

@@ -14,8 +14,9 @@ namespace das {
 AdministratorInfo readAdministrator(PackFiles &files, const ProductProfile &profile,
                                     const ClusterPlan &plan);
 
-/// Returns the administrator's password in `files`, an empty string if it is in Secure Vault, or
-/// std::nullopt if they still have the default of the product pack.
+/// Returns the administrator's password from a node's configuration `files`. Returns an empty
+/// string if the password is in Secure Vault. Returns std::nullopt if the setting is missing or is
+/// still the default, "admin".
 std::optional<QString> customAdminPassword(PackFiles &files);
 
 /// Fails if `password` breaks the rule of the product's default user store, which requires 5 to 30

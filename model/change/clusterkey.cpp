@@ -52,8 +52,9 @@ Result<> addCertificateToTruststore(const ProductProfile &profile, const PackSou
         Text::tr("The truststore %1 is not changed, because it has its own password, format or "
                  "folder; import the cluster's certificate there with keytool -importcert")
             .arg(location);
-    // DAS Setup reads only the .jks files in the keystore's folder from a remote node. It cannot
-    // edit any other truststore, so ask the user to import the certificate by hand.
+    // DAS Setup can edit the truststore only if it is a .jks file in the same folder as the
+    // keystore, because only those files are downloaded from a node. Otherwise, ask the user to
+    // import the certificate by hand.
     if (!path.endsWith(".jks"_L1) ||
         path.section(u'/', 0, -2) != keystorePath.section(u'/', 0, -2)) {
         changes.notes.append(manualImportNote);

@@ -118,9 +118,9 @@ Result<QList<FileChange>> jarsToCopy(const ProductProfile &profile,
                 return tl::unexpected(jarOnNode.error());
             const bool isNew = !jarOnNode->has_value();
             const QByteArray existingJarBytes = isNew ? QByteArray() : (*jarOnNode)->bytes;
-            // Skip a jar that the node already has. If the node's jar cannot be read, look for its
-            // file name instead, because a downloaded copy of a node's configuration lists the jars
-            // without their contents.
+            // Skip a jar that the node already has. A downloaded copy of a node's configuration has
+            // only the names of the jars, not their contents. So if read() found no file, look for
+            // the name in the folder listing.
             if (isNew ? pack.fileNames(copyRule.destinationFolder)
                             .contains(jarVariables[u"item.fileName"_s])
                       : existingJarBytes == *bytes)
@@ -248,12 +248,12 @@ QString findMissingPasswordName(const TemplateVariables &templateVariables,
                : QString();
 }
 
-/// Marks `changes` as not deployable if the node could not fill in one of their passwords. Also
-/// removes the changed files from `changes.unchangedFiles`.
+/// Marks `changes` as not deployable if a changed file needs a password that the node cannot
+/// supply. Also removes the changed files from `changes.unchangedFiles`.
 ///
-/// In a downloaded copy of a node's configuration, placeholders replace the passwords. During a
-/// deployment, the node replaces each placeholder with the password from its current version of the
-/// same file. That fails for a placeholder which the changes add to a file.
+/// In a downloaded copy of a node's configuration, each password is replaced by a placeholder.
+/// During a deployment, the node fills in the real passwords from its own version of the same file.
+/// So the node cannot fill in a placeholder that is new to a file.
 void rejectUnresolvablePasswordPlaceholders(NodeChanges &changes)
 {
     for (const FileChange &file : std::as_const(changes.files)) {

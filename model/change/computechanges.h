@@ -87,7 +87,8 @@ Result<NodeChanges> computeChanges(const ProductProfile &profile, const ClusterP
                                    const PackSource &pack);
 
 /// Predicts for each node whether a deployment will write its roles into its start script, without
-/// reading any file. Only `nodeId` and `areRolesSetInStartScript` are set in the results.
+/// reading any file. Each returned NodeChanges has only its members `nodeId` and
+/// `areRolesSetInStartScript` set.
 QList<NodeChanges> predictStartScriptChanges(const ProductProfile &profile,
                                              const ClusterPlan &plan);
 

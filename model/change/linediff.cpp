@@ -59,7 +59,8 @@ struct DecodedFile {
 struct CommonLines {
     /// An ID for each line. Equal lines have equal IDs.
     std::vector<int> lineContentIds;
-    /// The 0-based position of each line, where 0 is the first line that differs between the files.
+    /// The position of each line in its file, counted from the first line that differs between the
+    /// two versions. That line has position 0.
     std::vector<size_t> linePositions;
 
     void appendLine(int lineContentId, size_t lineIndex)

@@ -136,9 +136,9 @@ void replaceTemplateNodeAddresses(Snapshot &files, const ClusterPlan &plan,
              templateNode.*addressMember == plan.cluster.loadBalancerHostName) ||
             (addressMember != &NodePlan::ip &&
              std::ranges::any_of(plan.nodes, sharesAddressWithTemplate)))
-            // Do not replace this address in the copied files, because it is not specific to the
-            // node from which they were copied. It is empty, "localhost", or a shared host name
-            // such as a load balancer's.
+            // Leave this address unchanged in the copied files, because it does not identify a
+            // single node. It is empty, "localhost", or a shared host name such as a load
+            // balancer's.
             continue;
         const QString oldAddressPattern = addressPattern(templateNode.*addressMember);
         const QString replacementAddress =
