@@ -24,8 +24,8 @@ QFont widgetOrDefaultFont(const QWidget *widget)
     return widget != nullptr ? widget->font() : QApplication::font();
 }
 
-/// Returns `option` with a lighter QPalette::Window colour. Qt's Fusion style derives outlines from
-/// that colour, so they would otherwise be invisible in a dark theme.
+/// Returns `option` with a lighter QPalette::Window colour. Qt's Fusion style derives its outline
+/// colour from QPalette::Window. Without this change, outlines are invisible in a dark theme.
 template <typename Option>
 Option withVisibleOutline(Option option)
 {
@@ -58,9 +58,9 @@ QString withBidiIsolates(const QString &text)
         u"([-+\u2212/~.&$<{]*[A-Za-z0-9]"
         "(?:(?:[!-'*+/0-9<-~\u2212 -]|[.,:;](?! [^0-9])|\\([!-'*-~ ]*\\))*"
         "(?:[A-Za-z0-9/%}>*+]|\\([!-'*-~ ]*\\)))?)"_s);
-    // Remove any Unicode bidi isolate characters from the translation, because they are added again
-    // below around whole phrases. With isolates around single words, the phrase "7611 Thrift" would
-    // appear as "Thrift 7611" in right-to-left text.
+    // A translation may already have Unicode bidi isolates around single words. These would make
+    // the phrase "7611 Thrift" appear as "Thrift 7611" in right-to-left text. Remove them here; the
+    // code below adds isolates around whole phrases.
     static const QRegularExpression bidiIsolatePattern(u"[\u2066-\u2069]"_s);
     const QString textWithoutDirectionMarks = QString(text).remove(bidiIsolatePattern);
     return QString(textWithoutDirectionMarks)

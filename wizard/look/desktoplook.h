@@ -7,8 +7,9 @@ namespace das {
 /// Sets the application's style and palette. The base style is the desktop's style, or Qt's Fusion
 /// if the user has chosen a light or dark colour scheme.
 ///
-/// The environment variable DAS_SETUP_PALETTE ("light" or "dark") overrides that choice and also
-/// fixes the font size, so that screenshots and tests look the same on every desktop.
+/// The environment variable DAS_SETUP_PALETTE ("light" or "dark") overrides the user's colour
+/// scheme. It also sets a constant font size, so that screenshots and tests look the same on every
+/// desktop.
 void applyStyleAndPalette();
 
 /// Returns the user's colour scheme: "light", "dark", or an empty string for the desktop's colours.
