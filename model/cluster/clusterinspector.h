@@ -20,8 +20,8 @@ struct NodeOutput {
     QByteArray output = {};
 };
 
-/// Interprets the exit code and output of node.sh. `otherErrors` is used as the cause of a failure
-/// if the output has none.
+/// Converts the exit code and output of the helper script node.sh to a NodeOutput. If the script
+/// failed without printing a reason, the last line of `otherErrors` becomes the reason.
 NodeOutput parseNodeOutput(int exitCode, const QByteArray &output, const QString &otherErrors = {});
 
 /// Runs a command on this computer as the current user, in the way that SshSession runs it on a
@@ -79,8 +79,8 @@ public:
     /// Generates the shell script node.sh for the node `name`, with `changes` as the files to
     /// install.
     QByteArray script(const QString &name, const NodeChanges &changes);
-    /// Generates a shorter node.sh script for the node `name`, which lacks the commands `install`
-    /// and `snapshot`.
+    /// Generates the shell script node.sh for the node `name`. This overload makes a shorter script
+    /// by leaving out the subcommands `install` and `snapshot`.
     QByteArray script(const QString &name);
 
 private:

@@ -10,9 +10,8 @@ namespace das {
 
 namespace {
 
-/// Returns a copy of `work` for inspecting the nodes. If they are inspected on this computer
-/// instead of over SSH, each node's `home` is set to the path of its installation folder on this
-/// computer.
+/// If the nodes are installed on this computer, returns `work` with each NodePlan::home set to the
+/// node's local installation folder. Otherwise returns `work` unchanged.
 DeploymentInput withLocalInstallationFolders(DeploymentInput work, const HostSettings &settings)
 {
     if (settings.areNodesInstalledLocally) {
@@ -34,8 +33,8 @@ bool areNodesOnThisComputer(const ClusterPlan &plan, const SshAccess &access)
     QSet<QString> folders;
     for (const NodePlan &node : plan.nodes)
         folders.insert(QFileInfo(node.folderOnThisComputer()).canonicalFilePath());
-    // The nodes count as local only if each has its own existing folder. Two nodes with the same
-    // path must be on different hosts.
+    // The nodes count as local only if each has its own existing folder on this computer. If two
+    // nodes have the same path, they are evidently meant for different hosts.
     return access == SshAccess() && !folders.contains(QString()) &&
            folders.size() == plan.nodes.size();
 }

@@ -9,8 +9,8 @@ namespace das {
 
 namespace {
 
-/// Returns true if `known`, a node from the deployment history, is still in the plan and only looks
-/// removed because its installation folder was renamed.
+/// Returns true if `known`, a node from the deployment history, is a node of the plan whose
+/// installation folder has since been renamed. Such a node must not be treated as removed.
 bool wasFolderRenamed(const KnownNode &known, const ClusterPlan &plan, const ClusterState &state)
 {
     return std::ranges::any_of(plan.nodes, [&](const NodePlan &node) {

@@ -44,8 +44,8 @@ struct ExitedSparkExecutor {
 /// The observed state of one node: its server process, files, lock and history.
 struct NodeState {
     QString node; ///< The node's ID, or KnownNode::displayName() if the plan no longer has it.
-    /// The time of the inspection. It is invalid if the host was not contacted and only `log` is
-    /// known.
+    /// The time of the inspection. It is invalid if the state comes from a log file alone, without
+    /// contacting the host.
     QDateTime observedAt = {};
     /// Set if the node could not be inspected. All following members are then unknown.
     std::optional<NodeFailure> failure = {};
@@ -68,9 +68,8 @@ struct NodeState {
     QHash<QString, QString> fileHashes = {};
     QStringList jarNames = {}; ///< The jars in the folders for drivers and OSGi bundles.
     QString indexId = {};      ///< The index node ID. Empty if the server has never run.
-    /// The other cluster members, as "address:port", that have joined and not left according to
-    /// this server's log. The list can be incomplete, because a server does not log the members
-    /// that were there before it (facts: logs, members).
+    /// The other cluster members, as "address:port", according to this server's log. A server logs
+    /// only the members that join after it, so older members can be missing (facts: logs, members).
     QStringList members = {};
     /// True if the server log still contains the lines from the server's start.
     bool logContainsServerStart = false;
@@ -116,8 +115,9 @@ NodeState readNodeState(const QString &node, const QList<KeyValueLine> &lines,
 QSet<QString> nodesInClusterWith(const QString &memberId, const ClusterPlan &plan,
                                  const ClusterState &state);
 
-/// Returns the nodes that earlier deployments recorded, but that the plan no longer has at the same
-/// address and folder. Invalid entries are skipped, because the records on a host can be edited.
+/// Returns the nodes that are in the deployment history but no longer in the plan. Nodes are
+/// compared by address and installation folder. Invalid history entries are skipped, because the
+/// history files on the hosts can be edited.
 QList<KnownNode> nodesMissingFromPlan(const ClusterPlan &plan, const ClusterState &state);
 
 } // namespace das

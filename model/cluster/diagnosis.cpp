@@ -36,9 +36,9 @@ bool isLogOfEarlierRun(const NodeState &state, const LogFacts &log)
     const qint64 maxSecondsSinceProcessStart = state.serverUptimeSeconds + kLogAgeToleranceSeconds;
     if (!log.first.isKnown() || state.logAgeSeconds > maxSecondsSinceProcessStart)
         return true;
-    // Compute how long ago the last server start in the log happened, to compare it with the uptime
-    // of the process. The log file's age alone is not enough, because a new process appends a few
-    // lines before it logs its start.
+    // If the server start in the log is older than the process, an earlier process wrote it. The
+    // modification time of the log cannot show this, because a new process appends a few lines
+    // before it logs its own start.
     const qint64 secondsSinceLoggedStart =
         state.logAgeSeconds + logTimeToSeconds(log.last.time) - logTimeToSeconds(log.first.time);
     return secondsSinceLoggedStart > maxSecondsSinceProcessStart && mayNotHaveLoggedYet(state);

@@ -52,9 +52,9 @@ StatusMark statusMarkForEventStep(const QList<TestEventStep> &eventSteps, TestEv
 {
     QList<StatusMark> marks;
     for (const TestEventStep &eventStep : eventSteps) {
-        // The diagram has no arrow for the sign-in, so a running or failed sign-in is shown on the
-        // arrow for sending. A passed sign-in is not shown, because it does not mean that an event
-        // was sent.
+        // The diagram has no arrow for the sign-in step, so the arrow for sending the event shows
+        // its status. A successful sign-in is not shown, because it would look as if the event had
+        // been sent.
         const bool isRunningOrFailedSignIn = eventStep.kind == TestEventStepKind::SignIn &&
                                              kind == TestEventStepKind::Send &&
                                              eventStep.outcome != TestEventStepOutcome::Passed;

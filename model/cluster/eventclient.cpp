@@ -22,7 +22,8 @@ struct BinaryReply {
     enum Kind : char { Acknowledgement = 0, Exception = 1, Session = 2 };
 
     Kind kind = Acknowledgement;
-    /// The session ID if `kind` is Session, or the server's error message if it is Exception.
+    /// The server's text: the session ID in a Session reply, or the error message in an Exception
+    /// reply.
     QByteArray text = {};
 };
 

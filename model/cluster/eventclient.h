@@ -32,10 +32,14 @@ public:
                 CancelCheck isCancelled);
 
     /// Tests the user name and password by signing in to the server's event port and signing out
-    /// again. Returns false if the server refuses them.
+    /// again. Returns false if the password or user name is wrong. Fails if the TLS connection
+    /// fails, if the reply is not understood, or if the server reports another error.
     NodeResult<bool> canSignIn() const;
-    /// Sends one event of the test stream, and waits for its acknowledgement. `token` must consist
-    /// of lower-case letters and digits, so that the index treats it as one word.
+    /// Sends one test event and waits for its acknowledgement. `token` identifies the event. It
+    /// must consist of lower-case letters and digits, so that the search index treats it as one
+    /// word.
+    ///
+    /// Fails if the connection or the sign-in fails, or if the server refuses the event.
     NodeResult<> send(const QString &receiver, const QString &token) const;
     /// Returns whether the event store contains the event. Fails if the request fails or its
     /// response is not understood.

@@ -22,9 +22,9 @@ bool isEssentialPort(const EffectivePort &port, const ClusterPlan &plan)
 
 /// Adds an issue if the server does not listen on some of `ports`.
 ///
-/// A node that was set up by hand may use other ports than the plan, so the issue is normally a
-/// warning. It is an error if all ports are closed, or if the log contains the server's start and
-/// so shows the ports in use.
+/// The issue is an error if all ports are closed. It is also an error if the log includes the
+/// server's startup, which gives the real port numbers. Otherwise it is only a warning, because a
+/// node that was set up by hand may use other ports than the plan says.
 void checkOpenPorts(const QList<EffectivePort> &ports, const QList<int> &openPorts,
                     const LogFacts &log, QList<Issue> &issues)
 {

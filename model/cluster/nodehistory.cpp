@@ -35,10 +35,11 @@ KnownNode parseKnownNode(const QString &text)
     return {fields.value(0), fields.value(1), fields.value(2)};
 }
 
-/// Returns the entries of the deployment history that belong to this node, oldest first.
+/// Returns the entries of the deployment history that belong to the node `identity`, oldest first.
 ///
-/// A node's address, folder or cluster domain can change between deployments. The entries are
-/// therefore read from newest to oldest, and each is compared with the next newer one.
+/// A node's address, folder or cluster domain can change between deployments. So the function walks
+/// back from the newest entry, and stops at the first entry that describes a different node than
+/// its successor.
 QList<Record> historyEntriesOfNode(const QList<Record> &entries, NodeIdentity identity)
 {
     QList<Record> matchingEntries;
@@ -105,9 +106,9 @@ Record historyEntryFromLegacyJson(const QJsonObject &legacyClusterJson)
     return entry;
 }
 
-/// Builds the deployment record for a backup that DAS Setup 1.0 made. `legacyClusterJson` is that
-/// version's cluster.json, which lists the deployments. Returns an empty record if none of them
-/// made the backup.
+/// Returns the details of the DAS Setup 1.0 deployment that created the backup `backupName`, in the
+/// current record format. Version 1.0 listed its deployments in cluster.json, which is passed as
+/// `legacyClusterJson`. Returns an empty record if no deployment matches.
 Record legacyBackupRecord(const QJsonObject &legacyClusterJson, const QString &backupName)
 {
     QJsonArray legacyDeployments = legacyClusterJson["earlier"_L1].toArray();
@@ -126,13 +127,12 @@ Record legacyBackupRecord(const QJsonObject &legacyClusterJson, const QString &b
     return {};
 }
 
-/// A backup as listed in the output of `node.sh status`, with the raw lines of the file that
-/// describes its deployment. `hasDeploymentRecord` is true if that file exists, even if it is
-/// empty.
+/// A backup as listed in the output of `node.sh status`.
 struct BackupFromStatusOutput {
     AppliedBackup backup;
+    /// True if the backup has a file that describes its deployment, even an empty one.
     bool hasDeploymentRecord = false;
-    Record record = {};
+    Record record = {}; ///< The fields of the file that describes the deployment.
 };
 
 BackupFileRecord parseBackupFileRecord(const QString &line)

@@ -28,25 +28,28 @@ struct ServerIdentity {
     QStringList names = {};
 };
 
-/// A blocking TCP connection for one short exchange. Its functions fail once the connection is half
-/// a minute old, or when `isCancelled` returns true.
+/// A blocking TCP connection for one short exchange. Its functions fail 30 seconds after the object
+/// was created, or when the constructor's `isCancelled` callback returns true.
 class ServerConnection {
 public:
     ServerConnection(ServerIdentity server, int port, CancelCheck isCancelled);
     ~ServerConnection();
     Q_DISABLE_COPY_MOVE(ServerConnection)
 
-    /// Connects without encryption.
+    /// Connects without encryption. Fails if the server refuses the connection or cannot be
+    /// reached.
     NodeResult<> open();
-    /// Connects with TLS. Fails, without sending any data, if the server's certificate is not one
-    /// that the ServerIdentity allows.
+    /// Connects with TLS. Fails if the connection or the handshake fails. Also fails, before any
+    /// data is sent, if the server's certificate does not match the ServerIdentity.
     NodeResult<> openEncrypted();
 
     /// Queues `bytes` for sending. They are sent during the next read.
     void write(const QByteArray &bytes);
-    /// Reads exactly `size` bytes.
+    /// Reads exactly `size` bytes. Fails if they do not arrive, or if `size` is negative or more
+    /// than a megabyte.
     NodeResult<QByteArray> read(qint64 size);
-    /// Reads until the server closes the connection. Fails if it sends more than a megabyte.
+    /// Reads until the server closes the connection. Fails if the server sends nothing, sends a
+    /// megabyte or more, or keeps the connection open.
     NodeResult<QByteArray> readToEnd();
 
     /// Returns "ADDRESS:PORT".

@@ -7,7 +7,8 @@
 namespace das {
 
 /// Records the outcome and duration of each step of the test that sends an event through the
-/// cluster, and reports the steps to the caller. `options` must outlive the object.
+/// cluster, and reports the steps to the caller. The constructor's argument must outlive the
+/// object.
 class TestEventRecorder {
 public:
     explicit TestEventRecorder(const TestEventOptions &options) : m_options(options) {}

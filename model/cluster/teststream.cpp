@@ -98,9 +98,9 @@ bool TestStream::deploy()
     return false;
 }
 
-/// Removes an event stream that an earlier test has left behind, and waits until the servers have
-/// undeployed it. Otherwise this test could mistake the old stream for its own, and lose it
-/// halfway.
+/// Removes the event stream that an earlier test has left behind, and waits until the receivers
+/// have undeployed it. Otherwise the old stream could be mistaken for the new one, and then
+/// disappear in the middle of this test.
 void TestStream::removeLeftoverStream()
 {
     const auto isRemovedEverywhere = [&] {

@@ -5,8 +5,8 @@
 namespace das {
 
 /// Temporarily deploys the event stream that the servers need in order to accept a test event, and
-/// removes it afterwards. Each step is recorded in `log`. The constructor's arguments must outlive
-/// the object.
+/// removes it afterwards. Each step is reported to a TestEventRecorder. The constructor's arguments
+/// must outlive the object.
 class TestStream {
 public:
     /// Prepares the test stream for `receivers`, which are the IDs of the running receivers.
