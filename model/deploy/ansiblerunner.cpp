@@ -25,9 +25,9 @@ namespace {
 
 constexpr int kPollIntervalMs = 200;
 constexpr int kExitTimeoutMs = 5000;
-/// The maximum number of batches (groups of parallel steps) per ansible-playbook process. Each
-/// batch uses one playbook, and playbooks cannot be added to a running process. A new process is
-/// therefore started after this many batches.
+/// The maximum number of batches (groups of parallel steps) that one ansible-playbook process runs.
+/// Each batch needs its own playbook, and all playbooks must be passed when the process starts.
+/// After this many batches, a new process is started.
 constexpr qsizetype kMaxBatchesPerAnsibleProcess = 32;
 /// das_progress.py prints this line when a batch has ended and the process waits for the next one.
 constexpr QByteArrayView kAnsibleReadyLine = "ready\n";

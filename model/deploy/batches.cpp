@@ -113,8 +113,8 @@ QStringList lockArguments(DeploymentRun &run, const QString &node)
     const NodeState &stateWhenScheduled = *run.clusterStateWhenScheduled.find(node);
     QStringList arguments{u"--run"_s, run.identity.id(), u"--seen-backup"_s,
                           stateWhenScheduled.newestBackup};
-    // Acquire the lock with the first step on a node. Also acquire it while the installation folder
-    // is missing, because the node can only be locked once that folder exists.
+    // The first step on a node acquires the node's deployment lock. A node cannot be locked until
+    // its installation folder exists, so later steps try again while that folder is missing.
     if (!run.lockedNodes.contains(node) || !run.state.find(node)->isInstalled) {
         arguments += {u"--acquire"_s, u"--by"_s, run.identity.holder()};
         if (stateWhenScheduled.lock)
@@ -127,9 +127,9 @@ QStringList lockArguments(DeploymentRun &run, const QString &node)
     return arguments;
 }
 
-/// Returns the server's start command for the backup that a rollback restores, or an empty string
-/// if that backup is unknown. `arguments` is the rollback's node.sh command line. node.sh cannot
-/// read the start command from a backup of DAS Setup 1.0, so the caller passes it.
+/// Returns the command with which to start the server after a rollback, or an empty string if it is
+/// unknown. `arguments` is the rollback's node.sh command line, which selects the backup. node.sh
+/// needs this value because it cannot read it from a backup of DAS Setup 1.0.
 QString previousStartCommand(const NodeState &state, const QStringList &arguments)
 {
     const qsizetype restoreTo = arguments.indexOf("--to"_L1);
@@ -187,8 +187,9 @@ QString findPartnerReceiver(const DeploymentRun &run, const QString &node)
 /// Runs the steps of `batch` (a group of steps that run in parallel), and returns their outputs in
 /// the same order.
 ///
-/// When an event receiver restarts, a step may be appended that waits until its partner has taken
-/// over. If that step fails, only some events are lost, so the deployment continues.
+/// If a receiver restarts with its event ports blocked, an extra step waits until the other
+/// receiver of the high-availability pair is active. A failure of that extra step only loses some
+/// events, so it does not stop the deployment.
 Result<QList<NodeOutput>> runStepsInParallel(DeploymentRun &run, const StepBatch &batch)
 {
     run.showActivity(nodesOfBatch(batch), actionDetails(batch.first()).activity);
@@ -277,8 +278,8 @@ void recordStepResult(DeploymentRun &run, const NodeStep &step, const NodeOutput
     run.state.update(state);
 }
 
-/// Rolls back the nodes on which `batch` has changed files, after the installation has failed on
-/// one of its nodes.
+/// Called when installing the files has failed on one node of `batch`. Rolls back every node on
+/// which the batch has changed files.
 Result<> revertInstallation(DeploymentRun &run, const StepBatch &batch,
                             const QList<NodeOutput> &outputs)
 {
@@ -358,8 +359,8 @@ QStringList waitUntilJoined(DeploymentRun &run, const QStringList &started,
     nodesToWaitFor.removeIf([&](const QString &node) {
         return observerState.members.contains(run.inspector.node(node).endpoint());
     });
-    // A server logs only the members that join after it. If a node joined before `observerNode`,
-    // only that node's own log shows the connection, so read those logs too.
+    // A server logs only the members that join after it. So a node that joined first is missing
+    // from the log of `observerNode`. Look for `observerNode` in that node's log instead.
     run.inspect(nodesToWaitFor);
     nodesToWaitFor.removeIf([&](const QString &node) {
         const NodeState &state = *run.state.find(node);
@@ -410,9 +411,11 @@ Result<> runBatch(DeploymentRun &run, const StepBatch &batch)
                : Result<>();
 }
 
-/// Returns the ID of a running indexer node that has dropped out of the cluster's group of
-/// indexers, or an empty string. Reads the logs of all indexers and of the nodes `observerNodes`.
-/// Pass recently started nodes there, because their logs have the newest member list.
+/// Returns the ID of an indexer node that is running but has dropped out of the cluster's group of
+/// indexers. Returns an empty string if there is none.
+///
+/// Reads the logs of all indexers and of `observerNodes`. Pass recently started nodes as
+/// `observerNodes`, because their logs have the newest member list.
 QString findIndexerMissingFromCluster(DeploymentRun &run, const QStringList &observerNodes)
 {
     QStringList nodes = run.nodeIds();

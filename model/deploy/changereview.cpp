@@ -39,8 +39,8 @@ QList<FileChange> fileChangesSinceDeployment(const QList<FileChange> &deployed,
             file->before = earlier.after;
             file->isNew = false;
             file->changes = settingChangesSinceDeployment(earlier.changes, file->changes);
-            // A file that the plan no longer changes is reverted, unless it is a jar that a
-            // deployment added.
+            // The plan no longer changes this file, so revert it. Jars that an earlier deployment
+            // added are kept.
         } else if (!earlier.isNew || !earlier.path.endsWith(".jar"_L1)) {
             planned.append({earlier.path,
                             earlier.after,
@@ -55,9 +55,9 @@ QList<FileChange> fileChangesSinceDeployment(const QList<FileChange> &deployed,
     return planned;
 }
 
-/// Recomputes the list of changed settings that is displayed for each file, so that its old values
-/// come from the node's current installation instead of the product's original files. The file
-/// contents to deploy stay the same.
+/// Makes the preview show the node's current settings as the old values, instead of the product's
+/// defaults. Only the displayed lists (FileChange::changes) are replaced. The file contents to
+/// deploy stay the same.
 void takeOldValuesFromFolder(NodeChanges &changes, const NodeSource &source,
                              const DeploymentInput &work)
 {

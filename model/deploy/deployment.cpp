@@ -186,13 +186,13 @@ NodeCommandLine hostCheckCommand(const DeploymentRun &run, const QString &node)
 {
     const NodeState &state = *run.state.find(node);
     qint64 requiredFreeMegabytes = run.settings.freeMegabytes;
-    if (state.needsProductUnpacked) // During unpacking, the host briefly holds the product pack
-                                    // twice.
+    // While the product pack is being unpacked, the host briefly needs space for two copies.
+    if (state.needsProductUnpacked)
         requiredFreeMegabytes += 2 * QFileInfo(run.work.source).size() / kBytesPerMegabyte;
     QStringList arguments{u"check"_s, u"--free-megabytes"_s,
                           QString::number(requiredFreeMegabytes)};
-    // Skip the check of the host's prerequisites if the user has turned it off. Also skip it if the
-    // server is already running, unless the user has asked only for a check.
+    // Skip the check of the host's prerequisites if the user has turned it off. A deployment also
+    // skips it for a server that is already running. A check-only run does not.
     if (!run.settings.isHostCheckEnabled || run.options.skipsHostChecks ||
         (state.isRunning() && !run.isCheckOnly()))
         arguments.append(u"--no-host-check"_s);
@@ -276,8 +276,9 @@ Result<> checkHosts(DeploymentRun &run)
     return {};
 }
 
-/// Returns a description of the user whose deployment has locked one of the nodes, or an empty
-/// string if there is none. A lock left by a finished run on this computer is ignored.
+/// If another deployment has locked one of the nodes, returns who started that deployment, for
+/// display. Otherwise returns an empty string. Stale locks of finished deployments from this
+/// computer are ignored.
 QString findConflictingLockHolder(const DeploymentRun &run)
 {
     for (const QString &node : run.nodeIds()) {
@@ -288,7 +289,7 @@ QString findConflictingLockHolder(const DeploymentRun &run)
     return {};
 }
 
-/// Returns the receivers for which the schedule has an action of the type `Action`.
+/// Returns the IDs of the receiver nodes that are scheduled for an `Action`, such as RestartServer.
 template <typename Action>
 QStringList receiversWithAction(const DeploymentRun &run)
 {
@@ -304,7 +305,8 @@ QStringList receiversWithAction(const DeploymentRun &run)
 }
 
 /// If a receiver will restart, asks the user whether a firewall rule may block its event ports
-/// during the restart, which reduces event loss. If so, checks that the hosts support the rule.
+/// during the restart. Blocking them reduces event loss. If the user agrees, checks that the
+/// receivers' hosts support the rule.
 Result<> offerToCloseEventPorts(DeploymentRun &run)
 {
     const std::function<bool()> &confirm = run.options.confirmClosingEventPorts;

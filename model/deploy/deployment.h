@@ -38,8 +38,8 @@ struct DeploymentReview {
     /// A warning for the user about the events that may be lost while servers are stopped. It is
     /// empty if no server stops.
     QString eventLossWarning = {};
-    QStringList nodesMovingToNewFolder =
-        {}; ///< The nodes that move to another installation folder.
+    /// The nodes that move to another installation folder.
+    QStringList nodesMovingToNewFolder = {};
 };
 
 /// Creates the databases from this computer, and returns a summary for the user. It must return
@@ -51,7 +51,8 @@ struct DeploymentOptions {
     DeploymentKind kind = DeploymentKind::Deploy;
     SshAccess access = {};
     /// The path of an optional YAML file with host and SSH settings, in the format of the
-    /// settings.yml that `das-setup ansible` writes. Its SSH settings override `access`.
+    /// settings.yml that `das-setup ansible` writes. The file's SSH settings override
+    /// DeploymentOptions::access.
     QString settingsFile = {};
     bool skipsHostChecks = false; ///< True to deploy even to hosts that fail their check.
     /// The IDs of the nodes that the user has excluded from this deployment.

@@ -143,8 +143,8 @@ void recordDeployment(const ClusterPlan &plan, DeploymentKind kind,
              deploymentRecordFolder() + now.toString(u"/yyyyMMdd'T'HHmmsszzz'Z.json'"_s),
              planKeystoreHash(plan)});
     }
-    // Store in the newest deployment record whether the cluster is now running. If this deployment
-    // changed no files, it has added no record, so the previous deployment's record is updated.
+    // Only the newest record stores that the cluster is running. A deployment that changed no files
+    // adds no record, so the newest record can be that of an earlier deployment.
     const bool isRunning = !isUndo && std::ranges::all_of(nodes, hasJoinedCluster);
     for (DeploymentRecord &record : records) {
         record.isRunning = isRunning && &record == &records.first();

@@ -28,9 +28,9 @@ QString planKeystoreHash(const ClusterPlan &plan);
 /// newest first.
 QList<DeploymentRecord> deploymentRecords(const ClusterPlan &plan);
 
-/// Returns true if a node of `plan` already has a custom administrator's password, so that a newly
-/// generated one would not work. The answer is based on the nodes' files on this computer and on
-/// the records of past deployments.
+/// Returns true if the administrator's password on a node of `plan` is no longer the default. A
+/// newly generated password would not work there. Only the nodes' files on this computer and the
+/// records of past deployments are consulted.
 bool hasAdminPasswordAlready(const ClusterPlan &plan, const ProductProfile &profile);
 
 /// Records which nodes a run has changed or restored. A failure to save is only logged.

@@ -9,7 +9,7 @@
 namespace das {
 
 /// The data that all stages of one deployment share, such as the SSH session, the nodes' state and
-/// the schedule. `runOptions` must outlive the object.
+/// the schedule. The DeploymentOptions must outlive the object.
 struct DeploymentRun {
     DeploymentRun(DeploymentInput clusterWork, const DeploymentOptions &runOptions,
                   SshAccess access, HostSettings hostSettings);

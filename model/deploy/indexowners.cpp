@@ -93,8 +93,8 @@ QString IndexOwners::recordedIndexNodeId(const QString &node) const
     return {};
 }
 
-/// Returns the node of the plan that uses or will inherit the search index ID `id`, ignoring
-/// `node`. Returns an empty string if there is none.
+/// Returns the ID of a node, other than `node`, that has or will inherit the search index ID `id`.
+/// Returns an empty string if the plan has no such node.
 QString IndexOwners::findOtherNodeWithId(const QString &id, const QString &node) const
 {
     for (const NodePlan &other : m_plan.nodes) {
@@ -111,8 +111,8 @@ QString IndexOwners::findOtherNodeWithId(const QString &id, const QString &node)
 /// node of the plan uses them.
 QStringList IndexOwners::unusedIndexNodeIds(const QList<KnownNode> &leaving) const
 {
-    // The search index ID of an absent server may belong to a node that this deployment skips. So
-    // reuse such an ID only if the IDs of all nodes in the plan are known.
+    // A shard owner that is not in the cluster may be a node that this deployment merely skips. So
+    // give its ID to a new indexer only if the search index IDs of all planned nodes are known.
     const bool areAllIndexIdsKnown =
         std::ranges::all_of(m_plan.nodes, [this](const NodePlan &node) {
             return m_state.find(node.id) != nullptr || !recordedIndexNodeId(node.id).isEmpty();

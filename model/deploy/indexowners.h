@@ -16,7 +16,7 @@ public:
     /// shards a node owns. A node that had an ID before gets it back. A new indexer inherits the ID
     /// of an indexer that is in `leaving` or is no longer in the cluster.
     ///
-    /// Fails if a removed node returns with an ID that another node has inherited since.
+    /// Fails if a previously removed node is added again, and another node now uses its old ID.
     Result<> assignIndexNodeIds(const QStringList &starting, const QList<KnownNode> &leaving);
 
     /// Returns the ID that assignIndexNodeIds() has chosen for `node`, or an empty string.

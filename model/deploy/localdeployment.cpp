@@ -74,9 +74,8 @@ Result<> checkLocalFolders(const DeploymentInput &work, const QList<LocalFolderC
     return {};
 }
 
-/// Unpacks the product zip into the node's new installation folder. If the node moves there from a
-/// folder with another owner, the new folder is given to that owner. Otherwise the move would fail,
-/// because both folders must belong to the same user.
+/// Unpacks the product zip into the node's new installation folder. If the node is moving, the new
+/// folder gets the owner of the old folder, because a move requires both to have the same owner.
 Result<> unpackLocalFolder(const DeploymentInput &work, const LocalFolderChanges &folder,
                            const CancelCheck &isCancelled)
 {
@@ -129,8 +128,8 @@ struct FolderMoveUndoInfo {
 };
 
 /// If the last deployment moved a node from another installation folder into `home`, returns the
-/// data needed to undo that. The two newest backups are examined, because a deployment that moves a
-/// node and also changes its files creates two.
+/// data needed to undo the move. The move and the file changes each create a backup, so the two
+/// newest backups are examined.
 std::optional<FolderMoveUndoInfo> findLastMoveIntoFolder(const QString &home)
 {
     const FolderOwnerScope actAsFolderOwner({home});

@@ -31,8 +31,9 @@ std::optional<FolderMove> localFolderMove(const NodeSource &source, const Cluste
 /// Unpacks the product pack where it is missing, moves nodes one at a time, and then writes the
 /// changes to all folders or to none.
 ///
-/// Fails before the first change if the pack is needed and is not a zip, or if the server of a
-/// moving node runs. After a later failure, unpacked folders remain and moved nodes stay moved.
+/// Fails without changing anything if the pack must be unpacked but is not a zip, or if a node that
+/// must move is running. Also fails if unpacking, moving or writing fails. Folders that were
+/// already unpacked or moved then stay as they are.
 Result<LocalDeploymentResult> deployLocally(const DeploymentInput &work,
                                             const QList<LocalFolderChanges> &folders,
                                             const ProgressCallback &progress = {});
@@ -41,7 +42,7 @@ Result<LocalDeploymentResult> deployLocally(const DeploymentInput &work,
 /// the node moves back, and the result lists its previous folder.
 ///
 /// Fails in the same cases as restoreInstallationFolders(). Also fails if a node that must move
-/// back is running, or if a node has moved out of one of `homes`.
+/// back is running, or if `homes` lists the old folder of a node that has moved.
 Result<RestoreOutcome> undoLocally(const QStringList &homes, EditedFilePolicy editedFilePolicy);
 
 } // namespace das
