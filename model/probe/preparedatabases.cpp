@@ -14,8 +14,8 @@ namespace {
 /// the pack cannot be read.
 Result<TableScriptsByPath> readTableScripts(const DeploymentInput &work)
 {
-    // If no product pack (the zip from WSO2) is given, the nodes are already installed. Their
-    // tables then exist, so no SQL scripts are needed.
+    // Without a product pack (the zip from WSO2), there are no scripts to read. The nodes are then
+    // already installed, so their tables exist.
     if (work.source.isEmpty())
         return {};
     const Result<std::unique_ptr<PackSource>> pack = openPackOfProduct(*work.profile, work.source);

@@ -13,16 +13,16 @@ struct PreparedDatabases {
     QStringList databasesWithNewTables;
 };
 
-/// Returns the database servers on which DAS Setup cannot create databases, so that an
-/// administrator must do it. Each list entry is a copy of the plan with only that one server.
+/// Returns the database servers whose databases an administrator must create, because DAS Setup
+/// cannot do that for their database type. Each entry is a copy of the plan with only one server.
 QList<ClusterPlan> serverPlansNeedingAdministrator(const ClusterPlan &plan);
 
 /// Returns true if the product pack can be read and contains scripts that create tables.
 bool hasTableScripts(const DeploymentInput &work);
 
 /// Creates the plan's missing databases, and creates the product's tables in empty databases. Skips
-/// servers on which only an administrator can do this. Fails if the product's zip file cannot be
-/// read, a database operation fails or the call is cancelled.
+/// the servers that serverPlansNeedingAdministrator() returns. Fails if the product's zip file
+/// cannot be read, a database operation fails or the call is cancelled.
 Result<PreparedDatabases> prepareDatabases(const DeploymentInput &work,
                                            const CancelCheck &isCancelled = {});
 

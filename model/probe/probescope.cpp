@@ -26,8 +26,8 @@ ProbeScope databaseTestScope(const ProbeInput &input)
     scope.plan.databases = input.plan.databases;
     scope.plan.eventStore.kind = input.plan.eventStore.kind;
     scope.plan.eventStore.innoDb = input.plan.eventStore.innoDb;
-    // Copy only those node settings that affect the database connection test. Besides the node's
-    // own database, these are its roles, because they determine how many connections it opens.
+    // Copy only the node settings that affect the database connection test: the node's local
+    // database and its roles. The roles determine how many connections the node opens.
     for (const NodePlan &node : input.plan.nodes) {
         NodePlan strippedNode;
         strippedNode.id = node.id;
@@ -46,8 +46,8 @@ ProbeScope databaseTestScope(const ProbeInput &input)
     return scope;
 }
 
-/// Returns the plan settings that affect the ZooKeeper, HBase and HDFS tests. They include all of
-/// the plan's /etc/hosts entries, because these servers can redirect a client to any other host.
+/// Returns the plan settings that affect the ZooKeeper, HBase and HDFS tests. The result includes
+/// all of the plan's /etc/hosts entries, because those servers can redirect a client to any host.
 ProbeScope hadoopTestScope(const ProbeInput &input)
 {
     const EventStorePlan &store = input.plan.eventStore;
@@ -73,8 +73,8 @@ ProbeScope svnTestScope(const ProbeInput &input)
     return scope;
 }
 
-/// Returns the plan settings that affect the test for free ports on this computer. These are the
-/// nodes' ports and their installation folders, in which the test looks for running servers.
+/// Returns the plan settings that affect the test for free ports on this computer: the nodes' ports
+/// and installation folders. The test looks for running servers in those folders.
 ProbeScope hostsTestScope(const ProbeInput &input)
 {
     ProbeScope scope;

@@ -34,10 +34,10 @@ SocketFailure toSocketFailure(QAbstractSocket::SocketError error)
     }
 }
 
-/// Returns true if the last QAbstractSocket::waitFor...() call ended without a real socket error.
+/// Returns true if the last QAbstractSocket::waitFor...() call only timed out.
 ///
-/// UnknownSocketError counts as a timeout because Qt sometimes sets no error code: when only TLS
-/// protocol data arrived, and in Qt 6.8 also when the computer is busy.
+/// UnknownSocketError also counts as a timeout, because Qt does not always set an error code. Qt
+/// sets none if only TLS protocol data arrived. Qt 6.8 may also set none on a busy computer.
 bool isTimeoutError(const QAbstractSocket &socket)
 {
     return socket.error() == QAbstractSocket::SocketTimeoutError ||

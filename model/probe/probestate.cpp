@@ -80,8 +80,9 @@ QString findServerVersion(const QList<ProbeReport> &reports)
     return {};
 }
 
-/// Updates the status icon of a diagram element if the test result is worse than the one shown. A
-/// passed test for free ports changes nothing, because it does not show that a server works.
+/// Updates the status icon of a diagram element if the test result is worse than the one shown. The
+/// test for free ports never marks an element as passed, because a free port does not prove that a
+/// server works.
 void showReportOnDiagramElement(DiagramElementState &element, const ProbeReport &worstTargetReport)
 {
     const StatusMark mark = toDiagramStatusMark(worstTargetReport.status);

@@ -193,9 +193,8 @@ CheckResult zeroDatesRejectedWarning(const QString &script)
                   .arg(script)};
 }
 
-/// Returns advice on switching the user database to UTF-8, so that the names of DAS users can
-/// contain non-Latin letters. Returns an empty string if UTF-8 is already enabled or cannot be
-/// used.
+/// Returns advice on how to allow non-Latin letters in DAS user names, by switching the database or
+/// the JDBC URL to UTF-8. Returns an empty string if UTF-8 is already in use or cannot be used.
 QString userNameEncodingHint(const ProbeInput &input, const MySqlServer &server)
 {
     const QString usersDatabase = server.findSchemaName(input.plan.databases.users.name);

@@ -15,7 +15,8 @@ namespace {
 constexpr unsigned kStatementBinlogErrorCode = 1665;
 constexpr unsigned kGroupReplicationErrorCode = 3098;
 
-/// Returns whether MySQL (3750) or MariaDB (1173) has refused to create a table without a key.
+/// Returns whether the error `code` means that a new table must have a primary key. The code is
+/// 3750 in MySQL and 1173 in MariaDB.
 bool isMissingPrimaryKeyError(unsigned code)
 {
     return code == 3750 || code == 1173;
@@ -47,8 +48,9 @@ QStringList testWriteStatements(const ProbeInput &input, const MySqlServer &serv
     const QString table = (server.tablesWithoutPrimaryKey + server.tablesWithPrimaryKey).value(0);
     if (!table.isEmpty())
         return {u"START TRANSACTION"_s, u"DELETE FROM %1 WHERE 1 = 0"_s.arg(table)};
-    // Skip the test write if the server uses binlog_format=STATEMENT. MySQL would refuse the write
-    // at the isolation level READ COMMITTED, and would replicate the temporary test table.
+    // The test below writes to a temporary table. Skip it if the server uses
+    // binlog_format=STATEMENT. Such a server would replicate the temporary table, and refuses
+    // writes at the isolation level READ COMMITTED.
     if (usesStatementBasedBinlog(server))
         return {};
     for (const PlannedDatabase &database : plannedDatabases(input.plan)) {

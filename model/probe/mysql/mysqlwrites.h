@@ -1,8 +1,8 @@
 #pragma once
 
 /// \file
-/// Finds out whether a MySQL server accepts the writes of the nodes. The binary log, replication
-/// and restrictions on tables can each make it refuse them, although the user has all privileges.
+/// Finds out whether the nodes can write to a MySQL server. Even if the user has all privileges, a
+/// write can fail because of the binary log, replication or restrictions on tables.
 
 #include "probe/mysql/mysqlserver.h"
 

@@ -55,7 +55,8 @@ bool checkReachabilityAndTls(ProbeRun &run, const DatabaseConnection &server,
     return true;
 }
 
-/// The database users to sign in as, and the errors for users whose handshake has already failed.
+/// The sign-ins to attempt, one per database user. A user whose handshake has failed gets an error
+/// instead of an attempt.
 struct SignInAttempts {
     /// One session for each user whose handshake succeeded.
     QList<SqlSession> sessions;

@@ -153,9 +153,9 @@ QByteArray PostgresAuthDowngradeGuard::blockMessageIfDowngrade(const QByteArray 
     const int authCode = readInt32(serverMessage, kPostgresHeaderSize);
     if (authCode == kAuthOkCode)
         m_state = State::SignedIn;
-    // Block a password request that is weaker than the one on the first connection to this server.
-    // Weaker methods have lower codes. If the first connection needed no password, allow only
-    // SCRAM, the strongest method.
+    // Block the request if its authentication method is weaker than the method that the server
+    // requested on the first connection. Weaker methods have lower codes. If the first connection
+    // needed no password, allow only SCRAM, the strongest method.
     if (isPasswordRequest(authCode) &&
         authCode < (isPasswordRequest(int(m_initialAuthMethod)) ? int(m_initialAuthMethod)
                                                                 : kAuthScramCode)) {

@@ -33,7 +33,8 @@ private:
 };
 
 /// Starts a relay (a local TCP proxy) to a PostgreSQL server. The relay blocks authentication
-/// downgrades. Clients connect to it without TLS; it uses TLS to the server if `handshake` did.
+/// downgrades. Clients connect to the relay without TLS. The relay connects to the server with TLS
+/// if `handshake.tlsVersion` is set.
 std::unique_ptr<Relay> startPostgresRelay(const PostgresHandshake &handshake, int port);
 
 } // namespace das

@@ -201,8 +201,8 @@ CheckResult checkConnectionLimits(const ProbeInput &input, const PostgresServer 
     QMap<QString, int> poolCountByDatabase;
     QSet<QString> countedDatasourcePurposes;
     for (const PostgresDatasource &datasource : server.datasources) {
-        // Count the connection pools of a single node. Every node has its own local registry
-        // database and connects to no other node's, so only one of those databases is counted.
+        // Count the connection pools of a single node. The list has one local registry datasource
+        // for each node, but a node uses only its own. Count that kind of datasource only once.
         if (countedDatasourcePurposes.contains(datasource.purpose))
             continue;
         countedDatasourcePurposes.insert(datasource.purpose);

@@ -20,7 +20,7 @@ struct PostgresSchema {
     /// True if the user has the USAGE and CREATE privileges on the schema.
     bool canCreateTables = false;
     int tableCount = 0;
-    /// The number of tables in the schema that the user cannot both read and write.
+    /// The number of tables in the schema on which the user lacks SELECT, INSERT, UPDATE or DELETE.
     int inaccessibleTableCount = 0;
     /// The names of a few WSO2 tables in the schema, which are used to test write access. Tables
     /// without a primary key are listed first.
@@ -58,7 +58,7 @@ struct PostgresServer {
     bool isWritable = true;
     /// The value of max_connections minus the connections reserved for superusers.
     int maxConnections = 0;
-    /// The number of open connections, not counting the connection of this test.
+    /// The number of connections that other clients have open on the server.
     int otherClientConnectionCount = 0;
     /// The users that signed in successfully, keyed by user name.
     QMap<QString, PostgresUser> users;

@@ -52,8 +52,8 @@ struct PostgresHandshake {
     QString address;
     /// The database that was named in the startup packet.
     QString database;
-    /// The database to try instead if the connection pooler PgBouncer is not configured for
-    /// `database`. This is the first database that the plan assigns to the user.
+    /// The first database that the plan assigns to the user. The sign-in falls back to it if the
+    /// connection pooler PgBouncer does not know the database in the startup packet.
     QString fallbackDatabase;
     /// True if TLS was requested and the server agreed to use it.
     bool offersTls = false;
@@ -82,15 +82,15 @@ TlsMode postgresTlsMode(const QString &urlOptions);
 
 /// Asks the server which authentication method `user` must use. No password is sent.
 ///
-/// Tries the database "postgres" first, and then the user's own database if pg_hba.conf denies
-/// access. Fails if the server is unreachable, refuses the user, lacks required TLS, or requests a
-/// clear-text password without TLS.
+/// Tries the database "postgres" first. If the server refuses that database, tries the first
+/// database that the plan assigns to `user`. Fails if the server is unreachable, refuses the user,
+/// lacks required TLS, or requests a clear-text password without TLS.
 PostgresHandshakeResult performPostgresHandshake(ProbeRun &run, const DatabaseConnection &server,
                                                  const QList<PlannedDatasource> &datasources,
                                                  const QString &user);
 
-/// Returns whether the server refuses a connection of the main user because of a parameter in the
-/// startup packet. No password is sent.
+/// Connects as `server.user` with the startup parameter `name` set to `value`, and returns whether
+/// the server refuses that parameter. No password is sent.
 bool refusesStartupParameter(ProbeRun &run, const DatabaseConnection &server,
                              const QString &database, const QString &name, const QString &value);
 

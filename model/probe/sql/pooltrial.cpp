@@ -17,9 +17,9 @@ constexpr const char *kTestPreparedStatementName = "das_setup_test";
 
 /// Calls a function of libpq, PostgreSQL's client library, and returns whether it succeeded.
 ///
-/// The test must prepare statements through the wire protocol, as the JDBC driver does.
-/// QSqlQuery::prepare() cannot do that, because it sends the SQL command PREPARE. libpq is loaded
-/// at run time, so that users of other databases do not need it.
+/// libpq is needed to prepare a statement through the wire protocol, as the JDBC driver does.
+/// QSqlQuery::prepare() sends the SQL command PREPARE instead. libpq is loaded at run time, so that
+/// users of other databases do not need it.
 template <typename... Arguments>
 bool callLibpq(const QSqlDatabase &database, const char *functionName, Arguments... arguments)
 {
@@ -55,17 +55,18 @@ struct SqlStatementRunner {
     }
 };
 
-/// Returns true if a connection pooler shares PostgreSQL connections between clients. This is
-/// detected from the server's process IDs: one client sees several IDs, or both see the same ID.
+/// Returns true if a connection pooler shares PostgreSQL connections between clients. The clients
+/// `first` and `second` each ask repeatedly for the ID of their server process. Connections are
+/// shared if a client's ID changes, or if the two clients get the same ID.
 bool poolerSharesServerConnections(SqlStatementRunner &runner, const QSqlDatabase &first,
                                    const QSqlDatabase &second)
 {
     const QString query = u"SELECT pg_backend_pid()"_s;
     QSet<QString> serverPidsOfFirstClient;
     QSet<QString> serverPidsOfSecondClient;
-    // The two test connections each ask twice in a row which server process serves them. If they
-    // strictly took turns, a round-robin connection pooler could give each the same process every
-    // time, and would go unnoticed.
+    // The two clients query the server in an irregular order. If they strictly alternated, a
+    // round-robin connection pooler could always give each client the same server process, and the
+    // pooler would go unnoticed.
     for (const bool isFirst : {true, true, false, false, true, false})
         (isFirst ? serverPidsOfFirstClient : serverPidsOfSecondClient)
             .insert(runner.run(isFirst ? first : second, query));
@@ -81,10 +82,10 @@ bool preparedStatementSurvivesCommit(SqlStatementRunner &runner, const QSqlDatab
     if (runner.error.isEmpty() &&
         !callLibpq(database, "PQprepare", kTestPreparedStatementName, "SELECT 1", 0, nullArgument))
         runner.error = u"PQprepare failed"_s;
-    // A connection pooler that supports prepared statements renames them on the server. If the
-    // statement still has its original name, the pooler lacks that support, and the statement would
-    // leak to other clients. It is then removed before the transaction ends. A crash before that
-    // point is harmless, because the pooler closes the server connection.
+    // Look for the prepared statement under its original name. A connection pooler that supports
+    // prepared statements would have renamed it. If the name is unchanged, other clients could see
+    // the statement, so remove it before the commit. If this program crashes first, the pooler
+    // closes the server connection, which also removes the statement.
     const QString name = QString::fromLatin1(kTestPreparedStatementName);
     const QString findStatementByNameSql =
         u"SELECT name FROM pg_prepared_statements WHERE name = '%1'"_s;

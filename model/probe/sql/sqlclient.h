@@ -18,8 +18,9 @@ struct SqlSession {
     /// The database to open instead if the connection pooler PgBouncer is not configured for
     /// `database`.
     QString fallbackDatabase = {};
-    /// If true, the session starts by testing whether prepared statements work through a connection
-    /// pooler (see tryPreparedStatement()). That outcome precedes the results of `statements`.
+    /// If true, the session first tests whether prepared statements work through a connection
+    /// pooler (see tryPreparedStatement()). The result of that test is then the first entry of
+    /// SqlSessionResult::rowsPerStatement.
     bool triesPreparedStatement = false;
 };
 

@@ -129,9 +129,9 @@ QStringList reportDatabasesAndPrivileges(ProbeRun &run, const ProbeInput &input,
     return databasesResult.facts[u"missing"_s].toVariant().toStringList();
 }
 
-/// Tests the server through ODBC and returns the names of the databases found to be missing.
-/// Without ODBC, nothing is tested and the list is empty. Returns std::nullopt if the sign-in
-/// failed.
+/// Signs in through ODBC and returns the names of the planned databases that do not exist. Returns
+/// std::nullopt if the sign-in fails. If no ODBC driver is available, reports a warning and returns
+/// an empty list.
 std::optional<QStringList> testWithOdbc(ProbeRun &run, const ProbeInput &input,
                                         const QString &address)
 {

@@ -21,8 +21,8 @@ struct HttpHead {
     QString server;
     /// The unparsed Date header, which gives the time of the server's clock.
     QString date;
-    /// True if HTTP Basic authentication must not be used: the server requires authentication
-    /// (status 401), but its WWW-Authenticate headers do not offer Basic.
+    /// True if the server requires authentication (status 401) but does not offer the Basic scheme.
+    /// The password must then not be sent with HTTP Basic authentication.
     bool forbidsBasicAuth = false;
 
     bool operator==(const HttpHead &) const = default;

@@ -157,8 +157,8 @@ bool SvnConnectionTest::checkReadAccess()
     }
     const QJsonObject facts{{u"missingFolders"_s, m_repository.missingCheckoutFolders.join(u'/')},
                             {u"isFilled"_s, m_repository.checkoutFolderHasFiles}};
-    // Existing files in the repository deserve a warning. When a node first synchronizes with
-    // Subversion, they overwrite the node's local files of the same names.
+    // Warn if the repository already contains files. A new node's first checkout would replace the
+    // node's local files that have the same names.
     if (m_repository.checkoutFolderHasFiles)
         m_run.report(kReadAccessCheckId, ProbeStatus::Warned,
                      Text::tr("The repository already contains files. They replace folders of the "

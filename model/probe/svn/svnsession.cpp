@@ -209,12 +209,12 @@ bool SvnSession::moveToExistingParentFolder(SvnRepository &repository)
     }
 }
 
-/// Tests write access inside a transaction that is never committed, by creating the missing folders
-/// and setting a Subversion property.
+/// Creates the missing folders and sets a Subversion property, in order to test write access. The
+/// transaction is never committed.
 ///
-/// An HTTP server checks write access to a folder only when the folder changes, and setting the
-/// property is such a change. With the older HTTP protocol that DAS uses, creating a folder also
-/// needs write access to its parent.
+/// The property is needed because an HTTP server checks write access only for folders that change.
+/// Over HTTP, the property is also set on the existing parent folder. DAS uses an older HTTP
+/// protocol, in which creating a folder needs write access to the parent.
 svn_error_t *SvnSession::makeTestCommitChanges(const svn_delta_editor_t &editor, void *editBaton,
                                                const SvnRepository &repository)
 {

@@ -35,8 +35,8 @@ struct SvnRepository {
     QString root;
     QString uuid;
     qint64 revision = -1;
-    /// The folders on the nodes' checkout path that do not exist in the repository yet, parents
-    /// first. DAS creates them with its first commit.
+    /// The components of the checkout folder's path that do not exist in the repository yet,
+    /// parents first. DAS creates these folders with its first commit.
     QStringList missingCheckoutFolders;
     /// True if the folder that the nodes check out exists and is not empty.
     bool checkoutFolderHasFiles = false;
