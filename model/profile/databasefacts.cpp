@@ -45,7 +45,7 @@ QList<NodeDatabaseSettings> databaseCountPerNode(const ClusterPlan &plan, const 
 /// password is stored in Secure Vault.
 ///
 /// The databases that Spark uses have separate flags, because Spark usually cannot read Secure
-/// Vault. The argument `tables` tells these databases from the others.
+/// Vault. Those databases are recognised by how their tables are created (`tables`).
 QString secureVaultFlagName(TableCreationMethod tables)
 {
     if (tables == TableCreationMethod::CreatedAtRuntime || tables == TableCreationMethod::Manual)
@@ -54,9 +54,11 @@ QString secureVaultFlagName(TableCreationMethod tables)
                                                                 : u"vault.isOn"_s;
 }
 
-/// Returns the JDBC URL to write to the datasource. If the existing URL is equivalent to the
-/// planned one, it is kept, unless it contains a password that must be replaced. Keystore passwords
-/// in the existing URL are carried over to a new URL, because the JDBC driver needs them.
+/// Returns the JDBC URL to write to the datasource.
+///
+/// The existing URL is kept if it is equivalent to the planned URL and contains no password that
+/// must be replaced. Otherwise the result is the planned URL, plus any keystore passwords from the
+/// existing URL, which the JDBC driver still needs.
 QString urlToWrite(const NodeDatabaseSettings &nodeDatabase, const DatasourceInfo &datasource,
                    bool hasPassword = true)
 {
@@ -69,8 +71,8 @@ QString urlToWrite(const NodeDatabaseSettings &nodeDatabase, const DatasourceInf
 
 /// Returns the password to write to the datasource, or std::nullopt to keep the existing password.
 ///
-/// Returns an empty string if the datasource switches to the plan's main database user and no
-/// password was supplied. This clears the previous user's password.
+/// If the datasource switches to the user of the plan's first connection and no password was
+/// entered, the result is an empty string. This erases the previous user's password.
 std::optional<QString> passwordToWrite(const NodeDatabaseSettings &nodeDatabase,
                                        const ClusterPlan &plan, const Secrets &secrets,
                                        const DatasourceInfo &datasource)
@@ -79,8 +81,8 @@ std::optional<QString> passwordToWrite(const NodeDatabaseSettings &nodeDatabase,
     if (secrets.contains(datasourcePasswordName))
         return secrets.value(datasourcePasswordName);
     const DatabaseConnection &connection = plan.connectionForDatabase(nodeDatabase.database);
-    // Keep the existing password if the datasource continues to sign in as a database user of its
-    // own. The password that was entered for the connection belongs to a different user.
+    // A datasource can have a different database user than the plan's connection. If the datasource
+    // keeps that user, keep its password too. The connection's password would be wrong for it.
     const bool isUserChanged =
         effectiveUser(datasource.url, datasource.user) != nodeDatabase.user &&
         (nodeDatabase.hasNodeSpecificUrl || nodeDatabase.database.url.isEmpty());
@@ -127,8 +129,8 @@ void addDatasourceVariables(TemplateVariables &variables, const NodeDatabaseSett
     const QString variablePrefix = nodeDatabase.key + u'.';
     const QString url = urlToWrite(nodeDatabase, datasource,
                                    variables.satisfies(variablePrefix + u"hasPassword"_s));
-    // Leave <username> unchanged if the datasource already signs in as the planned user. That user
-    // may come from the JDBC URL, which takes precedence over <username>.
+    // Leave <username> unchanged if the datasource already signs in as the planned user. <username>
+    // may then contain another name, because a user name in the JDBC URL takes precedence.
     const bool shouldKeepCurrentUserName =
         !datasource.user.isEmpty() && url == datasource.url &&
         effectiveUser(datasource.url, datasource.user) == nodeDatabase.user;
@@ -153,9 +155,10 @@ void addDatasourceVariables(TemplateVariables &variables, const NodeDatabaseSett
     variables.flags[variablePrefix + u"needsQuery"_s] =
         isDb2 ? !datasource.url.startsWith(kDb2Scheme)
               : currentDatabaseType != &type && (currentDatabaseType != nullptr || !isMySql(type));
-    // On SQL Server and PostgreSQL, the product's built-in SQL needs corrections. Apply them only
-    // to a datasource that is being moved to such a server. A database that is already in use has
-    // its tables, and its server may be too old for the corrected SQL.
+    // The product's built-in SQL needs corrections for SQL Server and PostgreSQL. Apply the
+    // corrections only when a datasource switches to one of these database types. If the datasource
+    // already uses that type, its tables exist, and its server may be too old for the corrected
+    // SQL.
     const bool isDatabaseTypeChanged =
         nodeDatabase.isConfiguredByPlan && currentDatabaseType != &type;
     const bool holdsAnalyticsRecords = nodeDatabase.tables == TableCreationMethod::CreatedAtRuntime;

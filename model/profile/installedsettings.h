@@ -37,8 +37,8 @@ struct RegistryInstanceInfo {
 
 /// Describes where a node's configuration files store the administrator's password.
 struct AdministratorInfo {
-    /// True if the files are those of an existing cluster, which keeps its password unless the plan
-    /// asks for a change.
+    /// True if the node already belongs to a cluster. A deployment then keeps the administrator's
+    /// password, unless the plan asks for a new one.
     bool belongsToExistingCluster = false;
     bool isInVault = false; ///< True if user-mgt.xml has a Secure Vault alias for the password.
     /// True if analytics-data-config.xml contains the administrator's password, with which the node
@@ -62,11 +62,11 @@ struct InstalledSettings {
     RegistryInstanceInfo sharedRegistry;
     /// The <remoteInstance> element for a config registry (/_system/config) with its own database.
     RegistryInstanceInfo configRegistry;
-    /// The ID of the <remoteInstance> element in registry.xml that provides the registry path
-    /// /_system/config. It applies only if that path has no database of its own.
+    /// The ID of the <remoteInstance> element in registry.xml from which /_system/config is
+    /// mounted. It is ignored if the plan has a separate database for the config registry.
     QString configMountInstanceId;
-    /// The names of the analytics record stores, such as "EVENT_STORE_WO", that the user has moved
-    /// to a database of their own. A deployment leaves these stores unchanged.
+    /// The names of the analytics record stores, such as "EVENT_STORE_WO", that use a different
+    /// database than the event store. A deployment leaves these stores unchanged.
     QSet<QString> recordStoresWithOwnDatabase;
     /// The address that the node announces to the cluster (localMemberHost in axis2.xml).
     QString address;
@@ -101,15 +101,15 @@ struct InstalledSettings {
     bool isLocalMemberHostPlaceholder = false;
     /// True if the event processor runs in distributed mode on Apache Storm.
     bool usesStorm = false;
-    /// True if the launcher passes -DportOffset, which overrides the port offset in carbon.xml.
+    /// True if the start script sets -DportOffset, which overrides the port offset in carbon.xml.
     bool launcherSetsPortOffset = false;
     /// True if the node already runs the event processor as a high-availability (HA) worker.
     bool isHighAvailabilityWorker = false;
     /// True if the node is a presenter in high-availability mode, which means that it displays
     /// events but does not process them (facts: event processing, modes).
     bool isPresenter = false;
-    /// The value of carbon.spark.master that selects the embedded Spark cluster on this node. It is
-    /// written if the plan names no external Spark cluster.
+    /// The value to write to carbon.spark.master if the plan names no external Spark cluster:
+    /// "local" or "carbon". With this value, the analyzers form their own Spark cluster.
     QString embeddedSparkMasterValue;
 };
 

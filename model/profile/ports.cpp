@@ -94,8 +94,9 @@ std::optional<int> PortAllocator::findFreePortOffset(qsizetype nodeIndex) const
         const auto isPortFree = [&](const EffectivePort &port) {
             const bool isDuplicate = nodePorts.contains(port.number);
             nodePorts.insert(port.number);
-            // Accept the first port even if another node uses it. It is the Hazelcast port, which
-            // ignores the port offset, so no other offset would resolve that collision.
+            // The first port in the list is the Hazelcast port, which ignores the port offset.
+            // Accept that port even if another node uses it, because no offset could resolve the
+            // collision.
             return !isDuplicate && isValidPortNumber(port.number) &&
                    (nodePorts.size() == 1 || !occupiedPorts.contains(port.number));
         };

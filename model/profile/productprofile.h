@@ -1,10 +1,10 @@
 #pragma once
 
 /// \file
-/// A product profile describes one supported product version: its folders, its ports, and the
-/// rules for editing its configuration files so that it becomes a cluster node. Profiles are read
-/// from resources/profiles/. change/ applies the rules, and pack/ and import/ use them to read
-/// existing settings.
+/// A product profile describes one supported product version: its folders, its ports, and the rules
+/// for editing its configuration files so that it becomes a cluster node. Profiles are read from
+/// resources/profiles/. The code in model/change/ applies the rules. The code in model/pack/ and
+/// model/import/ uses the rules to read existing settings.
 #include "document/planedit.h"
 #include "plan/clusterplan.h"
 
@@ -100,7 +100,7 @@ struct ProductTraits {
     /// True if the product has EVENT_STORE_WO, a write-optimized record store for events
     /// (facts: event store, stores).
     bool hasWriteOptimizedStore = false;
-    /// True if the launcher supports the option -dashboardNode (facts: launcher, role options).
+    /// True if the start script has the option -dashboardNode (facts: launcher, role options).
     bool hasDashboardNodeLauncherOption = true;
     /// True if the product includes WSO2 Machine Learner, which the flag -DdisableMl turns off
     /// (facts: launcher, flags).
@@ -113,9 +113,9 @@ struct ProductTraits {
     bool hasMySqlStrictModeScript = false;
     /// True if a hazelcast.xml file overrides axis2.xml (facts: clustering, hazelcast.xml).
     bool readsHazelcastXml = false;
-    /// The paths at which the server may store the ID that identifies its share of the search
-    /// index (facts: event store, node id). The paths are relative to the installation folder,
-    /// newest location first. Empty if the product stores no such ID.
+    /// The files in which a server may store its index node ID, which identifies its share of the
+    /// search index (facts: event store, node id). The paths are relative to the installation
+    /// folder, newest location first. Empty if the product stores no such ID.
     QStringList indexNodeIdPaths;
     /// True if the port offset also shifts the event processor's high-availability ports, 11224 and
     /// 10005 (facts: ports, port offset).
@@ -126,8 +126,8 @@ struct ProductTraits {
     QString heapSize;
     /// True if Spark's executors can read passwords from Secure Vault (facts: vault, spark).
     bool sparkExecutorsCanReadVault = false;
-    /// True if Spark can use API Manager's statistics database with its password in Secure Vault,
-    /// even if `sparkExecutorsCanReadVault` is false (facts: vault, spark).
+    /// True if the password of API Manager's statistics database may be stored in Secure Vault,
+    /// even in a version whose Spark executors cannot read the vault (facts: vault, spark).
     bool canEncryptStatisticsDbPassword = false;
     /// True if the product pack has the files that ciphertool.sh needs
     /// (facts: vault, ciphertool.sh).
@@ -138,7 +138,7 @@ struct ProductTraits {
     /// True if the product requires Java 8. Otherwise it also runs on Java 7
     /// (facts: versions, java).
     bool needsJava8 = false;
-    /// True if HA mode can save the event processor's state to disk
+    /// True if the event processor can save its state to disk in high-availability mode
     /// (facts: event processing, state).
     bool supportsHaPersistence = false;
     /// The value of carbon.spark.master that makes the analyzers form their own Spark cluster. It

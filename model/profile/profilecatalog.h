@@ -1,8 +1,7 @@
 #pragma once
 
 /// \file
-/// Gives the rest of the program access to the product profiles that are
-/// compiled in as Qt resources.
+/// Provides the built-in product profiles, which are compiled in as Qt resources.
 #include "profile/productprofile.h"
 #include "support/result.h"
 

@@ -12,8 +12,9 @@ inline const QStringList kPurgeAllTablesPatterns{u".*"_s};
 /// EventStorePlan::eventRetentionDays (facts: event store, purged tables).
 QStringList plannedPurgedTables(const ProductProfile &profile);
 
-/// Returns true if `tables` is a customized list of tables to purge. A deployment keeps such a
-/// list, because adding tables would delete records that the user wants to keep.
+/// Returns true if `tables`, the list of tables to purge, is neither empty nor WSO2's default. A
+/// deployment leaves such a list unchanged, because a longer list would delete records that the
+/// user wants to keep.
 bool isCustomPurgedTableList(const QStringList &tables);
 
 } // namespace das

@@ -7,9 +7,10 @@
 
 namespace das {
 
-/// Returns the Java system properties, such as "disableIndexing", that restrict a server to `roles`
-/// when set to true. The list is empty if the node has all roles, or if an option of the start
-/// script such as -receiverNode is used instead (facts: launcher, flags).
+/// Returns the Java system properties, such as "disableIndexing", that must be set to true so that
+/// a server performs only `roles`. The list is empty if `roles` contains all roles. It is also
+/// empty if the start script has an option for the role, such as -receiverNode
+/// (facts: launcher, flags).
 QStringList javaPropertiesForRoles(const ProductProfile &profile, Roles roles);
 
 /// Returns the address to put in the environment variable SPARK_LOCAL_IP, or an empty string if the

@@ -49,7 +49,7 @@ public:
     /// Records an error that already has a file name and line, such as one from an included file.
     void recordError(const Error &error);
 
-    /// Returns the first error that was recorded, or success if there was none.
+    /// Fails with the first error that was recorded. Succeeds if there was none.
     Result<> result() const;
 
 private:

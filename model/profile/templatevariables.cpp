@@ -16,9 +16,9 @@ namespace {
 /// Returns the taskServerCount setting, which is the number of nodes that a starting server waits
 /// for before it schedules tasks (facts: clustering, task servers).
 ///
-/// The result is 2 if the plan has at least two receivers and two analyzers, and 1 otherwise. It is
-/// also 1 if exactly one node is both receiver and analyzer. That node starts before the other
-/// analyzers, so it must not wait for them.
+/// The result is 2 if the plan has at least two receivers and two analyzers, and 1 otherwise. There
+/// is one exception: if exactly one node is both receiver and analyzer, the result is 1. That node
+/// starts before the other analyzers, so it must not wait for them.
 int taskServerCount(const ClusterPlan &plan)
 {
     const auto countNodesWith = [&plan](Roles roles) {
@@ -191,9 +191,9 @@ void addLoadBalancerVariables(TemplateVariables &variables, const ClusterPlan &p
     variables.texts[u"balancer.name"_s] = name;
     variables.texts[u"balancer.port"_s] = QString::number(kPublicHttpsPort);
     variables.flags[u"balancer.configuresNode"_s] = isPlanned && servesDashboards;
-    // If Subversion is used, nodes without the dashboard role also get the load balancer settings
-    // of the dashboard portal. Subversion synchronizes the portal's folder between all nodes, so
-    // their copies must be identical.
+    // Subversion synchronizes the folder of the dashboard portal between all nodes, so all copies
+    // must be identical. With Subversion, every node therefore gets the portal's load balancer
+    // settings, even a node without the dashboard role.
     variables.flags[u"balancer.configuresPortal"_s] =
         isPlanned && (servesDashboards || plan.deploymentSync.kind == DeploymentSyncKind::Svn);
     if (!isPlanned || !servesDashboards)
@@ -220,8 +220,8 @@ TemplateVariables conditionFlagsFor(const ProductProfile &profile, const Cluster
     const ProductTraits &traits = profile.traits;
     // Only analyzers read spark-defaults.conf (facts: spark, settings).
     const bool runsSpark = node.roles.testFlag(Role::Analyzer);
-    // Unless the product's Spark can read Secure Vault, nodes that run Spark must keep the
-    // passwords of the analytics databases in plain text (facts: vault, spark).
+    // In some product versions, Spark cannot read Secure Vault. Nodes that run Spark must then keep
+    // the passwords of the analytics databases in plain text (facts: vault, spark).
     const bool usesSecureVault = plan.cluster.usesSecureVault;
     const bool vaultHoldsAnalyticsPasswords =
         usesSecureVault && (traits.sparkExecutorsCanReadVault || !runsSpark);

@@ -1,8 +1,9 @@
 #pragma once
 
-/// \file Computes the template variables of a node. The rules for editing configuration files use
-/// these variables in ${name} placeholders and `when` conditions. The code in change/ and import/
-/// evaluates those rules. This file is unrelated to productfacts.h.
+/// \file
+/// Computes the template variables of a node. The rules for editing configuration files use these
+/// variables in ${name} placeholders and when="..." conditions. The code in model/change/ and
+/// model/import/ evaluates those rules.
 #include "plan/secrets.h"
 #include "profile/installedsettings.h"
 
@@ -18,7 +19,7 @@ using TextMap = QMap<QString, QString>;
 struct TemplateVariables {
     /// The values of the ${name} placeholders, keyed by name.
     TextMap texts = {};
-    /// The boolean values that `when` conditions test, keyed by name.
+    /// The boolean values that a profile's when="..." conditions test, keyed by name.
     QMap<QString, bool> flags = {};
     /// The lists that a profile's `for-each` attribute can iterate over, keyed by name. Each item
     /// supplies placeholders such as ${item.path}.
