@@ -59,9 +59,9 @@ ClusterMembership readClusterMembership(const Snapshot &snapshot)
             members};
 }
 
-/// Removes those of the WSO2 servers found on `host` that belong to another cluster. First, it
-/// removes the servers whose Hazelcast port is not in `ports`. Then, if any remaining server
-/// announces `host` as its address, it removes the servers that announce a different address.
+/// Removes the servers that belong to another cluster from `servers`, which were all found on
+/// `host`. A server is removed if its Hazelcast port is not in `ports`. If some of the remaining
+/// servers have `host` as their cluster address, only those are kept.
 void removeServersOfOtherClusters(QList<Snapshot> &servers, const QString &host,
                                   const QStringList &ports)
 {
@@ -175,8 +175,8 @@ Result<ImportedCluster> RemoteImport::import(const QString &folder, const QStrin
             return tl::unexpected(written.error());
     }
     auto opened = openInstallations(files + paths, product);
-    // Use the in-memory copies of the nodes' configuration instead of those that were just read
-    // back from disk. The saved copies lack some files that the import compares between the nodes.
+    // Replace each snapshot that was just read from disk with its original in memory. A saved
+    // snapshot lacks some of the configuration files that the import compares between the nodes.
     for (qsizetype i = 0; opened && i < m_snapshots.size(); ++i)
         opened->homes[std::size_t(i)].pack = std::make_unique<Snapshot>(m_snapshots[i]);
     Result<ImportedCluster> cluster =

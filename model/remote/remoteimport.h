@@ -24,9 +24,10 @@ public:
     /// an address overrides the SSH user in `access`.
     explicit RemoteImport(const QStringList &addresses = {}, SshAccess access = {});
 
-    /// Runs the import until it is finished or needs an answer from the user. Calling run() again
-    /// answers the pending question with yes. Fails if no configuration can be read from one of the
-    /// entered addresses. An unreadable cluster member only causes an issue.
+    /// Runs the import until it is finished or has a question() for the user. To answer yes, call
+    /// run() again. Fails if the call is cancelled, or if no configuration can be read from one of
+    /// the entered addresses. If only a discovered cluster member cannot be read, the import
+    /// continues with a warning.
     Result<> run(const CancelCheck &isCancelled);
 
     Question question() const { return m_pendingQuestion; }
@@ -43,6 +44,9 @@ public:
     /// Saves the configuration that run() has fetched in `folder`, and imports the cluster from it.
     /// `paths` can name further nodes, as local installation folders or snapshot files. Call this
     /// function after run() has finished without a pending question.
+    ///
+    /// Fails if run() has fetched nothing, if a file cannot be written to `folder`, or if the
+    /// nodes' files cannot be opened or imported.
     Result<ImportedCluster> import(const QString &folder, const QString &product = {},
                                    const QStringList &paths = {}) const;
 

@@ -10,11 +10,13 @@ namespace {
 /// sudo password travel only through shell variables and pipes, so they appear neither in the
 /// process list nor in sudo's log.
 ///
-/// sudo receives the password, a marker line and the script on standard input. If sudo needs no
-/// password, it leaves that line unread, so the shell skips everything up to the marker. The
-/// password is verified in a separate call first, because sudo would take the script's lines as
-/// further attempts. Without a password, sudo is checked only after a failure, to find out whether
-/// sudo or the script has failed.
+/// The standard input of sudo consists of the password, a marker line and the script. If sudo needs
+/// no password, the password line stays unread. The shell therefore skips everything up to the
+/// marker.
+///
+/// A separate call verifies the password first. After a wrong password, sudo would read the
+/// script's lines as further password attempts. If there is no password, the script is run at once.
+/// If that run fails, a separate call finds out whether sudo was the cause.
 constexpr QByteArrayView kRemoteShellFunctions = R"sh(
 das_inner='while read -r das_line && [ "$das_line" != '$das_marker' ]; do :; done; unset das_line
 das_script=$(cat); echo '$das_marker'-begin; echo '$das_marker'-begin >&2; eval "$das_script"'
@@ -85,8 +87,8 @@ QByteArray privilegeWrapperName(RemoteCommand::Privilege privilege)
     return "das_as_user";
 }
 
-/// Returns the standard input for the remote shell. Its braces make the shell read all input before
-/// it runs anything, so input that was cut short has no effect.
+/// Returns the shell code to send to the remote shell's standard input. The code is enclosed in
+/// braces, so the shell runs nothing until all of it has arrived.
 QByteArray remoteShellInput(const RemoteCommand &command, const RemoteShellOptions &options)
 {
     QByteArray input = "{\ndas_marker=" + options.marker;
@@ -134,10 +136,10 @@ SshCall makeRemoteShellCall(const RemoteCommand &command, const SshConnection &c
     // The login shell may be tcsh or fish, so the command uses only syntax that all shells share.
     QString remoteCommand = u"sh"_s;
     if (options.usesTerminal) {
-        // When ssh allocates a terminal on the host, the terminal would echo and alter the script
-        // that is sent. The remote command therefore switches it to raw mode, and then prints a
-        // marker to request the script. A terminal cannot signal the end of input, so `head` reads
-        // a fixed size.
+        // A terminal on the host would echo and alter the script that is sent. The remote command
+        // therefore switches the terminal to raw mode first, and then prints a marker to request
+        // the script. A raw terminal cannot signal the end of input, so `head` reads an exact byte
+        // count.
         call.readyForInputMarker = options.marker + "-ready";
         remoteCommand = uR"(sh -c "stty raw -echo && echo %1 && head -c %2 | sh")"_s.arg(
             QString::fromLatin1(call.readyForInputMarker), QString::number(call.input.size()));

@@ -18,9 +18,8 @@ public:
     RunFolder(const RunFolder &) = delete;
     RunFolder &operator=(const RunFolder &) = delete;
 
-    /// Fails if the folder, its lock or its marker file could not be created. Do not store
-    /// passwords in the folder then, because the clean-up after a crash skips folders without the
-    /// marker file.
+    /// Fails if the folder could not be created, locked or marked as a RunFolder. After a failure,
+    /// do not store passwords in the folder, because it might not be removed after a crash.
     const Result<> &check() const { return m_state; }
     QString path() const { return m_folder.path(); }
     QString filePath(const QString &name) const { return m_folder.filePath(name); }

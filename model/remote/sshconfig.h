@@ -13,7 +13,7 @@ QString userSshFolder();
 /// HostName to its Host alias. Connecting through the alias applies the user's settings for that
 /// host.
 ///
-/// An address is omitted if it has several aliases, or if it appears on a Host line itself.
+/// A HostName is omitted if it has several aliases, or if a Host line lists that name directly.
 QHash<QString, QString> readHostAliases(const QString &sshFolder);
 
 } // namespace das

@@ -100,7 +100,7 @@ public:
     ~SshProcess()
     {
         if (m_pid > 0) {
-            ::kill(-m_pid, SIGKILL); // Killing the group also ends the ssh for a jump host.
+            ::kill(-m_pid, SIGKILL); // The group includes any ssh process for a jump host.
             ::waitpid(m_pid, nullptr, 0);
         }
         for (int *descriptor : {&m_streams.input, &m_streams.output, &m_streams.errors})
@@ -164,10 +164,9 @@ private:
             m_writtenBytes += count;
     }
 
-    /// Returns true and stores the exit code if ssh has exited. If `areOutputStreamsClosed` is
-    /// true, ssh is about to exit, so the function waits for it. Otherwise the function does not
-    /// block. Open streams do not prove that ssh still runs, because its ProxyCommand can keep them
-    /// open.
+    /// Returns true and stores the exit code if ssh has exited. Blocks only if
+    /// `areOutputStreamsClosed` is true, because ssh is then about to exit. The streams can also
+    /// stay open after ssh has exited, because its ProxyCommand inherits them.
     bool collectExitCode(bool areOutputStreamsClosed)
     {
         int status = -1;

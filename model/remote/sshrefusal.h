@@ -27,8 +27,8 @@ struct SshRefusal {
 };
 
 /// Translates the error output of ssh, sudo or Ansible's SSH connection into a cause and a remedy.
-/// `user` is the SSH user and may be empty. Unrecognized output gives Kind::Other and its last
-/// line.
+/// `user` is the SSH user and may be empty. If the error is not recognized, the kind is Kind::Other
+/// and the cause is the last line of `errorOutput`.
 SshRefusal explainSshError(const QString &errorOutput, const QString &user);
 
 /// Returns the last line of `errorOutput`, shortened and without control characters.

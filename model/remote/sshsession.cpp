@@ -67,8 +67,8 @@ QString identityFileOption(QString path)
     return u"-oIdentityFile="_s + path;
 }
 
-/// Returns the ssh options for password authentication. Ansible appends options that turn it off,
-/// so these options must come first: ssh uses the first value of each option.
+/// Returns the ssh options for password authentication. ssh uses the first value of each option.
+/// These options must therefore precede Ansible's, which turn password authentication off.
 QStringList sshPasswordOptions(bool hasPassword)
 {
     if (!hasPassword)

@@ -32,10 +32,11 @@ enum class PasswordKind : quint8 { Ssh, Sudo };
 /// The callbacks through which an SSH session asks the user to trust host keys or to enter
 /// passwords. A callback that is not set counts as the answer no.
 struct SignInCallbacks {
-    /// Asks whether ssh may add `keys` to the known hosts. A changed key is never offered.
+    /// Asks the user whether ssh may add `keys` to the known_hosts file. The callback is never
+    /// called for a known host whose key has changed.
     std::function<bool(const QList<HostKey> &keys)> trustHostKeys = {};
-    /// Asks the user for the SSH or sudo password that `host` requires. A session asks for each of
-    /// the two at most once. Return an empty string to decline.
+    /// Asks the user for the SSH or sudo password that `host` requires. A session asks at most once
+    /// for each kind of password. The callback returns an empty string if the user declines.
     std::function<QString(PasswordKind kind, const QString &host)> askForPassword = {};
 };
 
@@ -112,7 +113,7 @@ private:
         bool sudoNeedsTerminal = false;
         bool sudoNeedsPassword = false;
         bool isSudoPasswordAccepted = false;
-        /// The error from sudo if it denied access although it was given the password. Once this is
+        /// The error with which sudo refused a command after the password was sent. Once this is
         /// set, the password is not sent again.
         std::optional<SshRefusal> sudoRefusal = {};
         /// Set if the host has denied access. The session does not try again, because repeated
