@@ -22,8 +22,9 @@ constexpr int kServerPollMs = 50;
 constexpr int kServerStartTimeoutMs = 120'000;
 constexpr int kServerStopTimeoutMs = 30'000;
 
-/// Makes the kernel send SIGTERM to `process` when the calling thread ends. The process also gets
-/// its own session, so that Ctrl-C reaches only this program, which stops its servers in order.
+/// Makes the kernel send SIGTERM to `process` when the calling thread ends. Also gives `process`
+/// its own session, so that Ctrl-C does not reach it. DAS Setup can then stop its servers in the
+/// right order.
 void tieProcessToCurrentThread(QProcess &process)
 {
     process.setChildProcessModifier([parent = ::getpid()] {

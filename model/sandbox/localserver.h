@@ -11,7 +11,8 @@ namespace das {
 /// the sbin folders and /usr/libexec, where Red Hat installs the MariaDB server.
 QString findProgram(const QString &name);
 
-/// Runs a program to its end. Fails with its last output if it does not succeed or is cancelled.
+/// Runs a program and waits for it to end. Fails if the program cannot be started, exits with an
+/// error or is cancelled. If the program ran, the error contains the last lines of its output.
 Result<> runToCompletion(const QString &program, const QStringList &arguments,
                          const CancelCheck &isCancelled = {});
 
@@ -38,15 +39,15 @@ public:
     ~LocalServer() { stop(); }
     Q_DISABLE_COPY_MOVE(LocalServer)
 
-    /// Starts the server and waits until it is ready. Fails if it ends, is not ready within two
-    /// minutes, or if the call is cancelled.
+    /// Starts the server and waits until it is ready. Fails if the server cannot be started, exits
+    /// or is not ready within two minutes, or if the call is cancelled.
     Result<> start(const LocalServerCommand &command, const CancelCheck &isCancelled = {});
     /// Asks the server to shut down, and kills it if it has not ended after 30 seconds.
     void stop();
     /// Kills the server without an orderly shutdown.
     void kill();
 
-    /// Fails with the end of the server's log if the server is not running.
+    /// Fails if the server is not running. The error contains the last lines of the server's log.
     Result<> checkIsRunning();
     qint64 processId() const { return m_process.processId(); }
 

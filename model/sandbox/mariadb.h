@@ -4,9 +4,11 @@
 
 namespace das {
 
-/// Initialises a MariaDB data folder with mariadb-install-db, unless `dataFolder` already exists. A
-/// failure leaves no partial data folder. `options` are passed to mariadb-install-db; by default,
-/// no database user can sign in over TCP.
+/// Initialises a MariaDB data folder with mariadb-install-db, unless `dataFolder` already exists.
+/// `options` are passed to mariadb-install-db; by default, no database user can sign in over TCP.
+///
+/// Fails if the folder cannot be created, or if mariadb-install-db fails or is cancelled. A failure
+/// leaves no partial data folder.
 Result<> createMariaDbData(const QString &dataFolder, const QStringList &options = {},
                            const CancelCheck &isCancelled = {});
 

@@ -37,10 +37,14 @@ public:
     explicit Sandbox(SandboxOptions options);
 
     /// Starts MariaDB and Subversion, creates the databases and unpacks the nodes' installation
-    /// folders, but does not deploy the plan. If the product pack contains a runnable server, it
-    /// also downloads the missing jars.
+    /// folders, but does not deploy the plan. If the product pack contains a runnable server, this
+    /// function also downloads the missing jars.
+    ///
+    /// Fails if a required program is missing, if the folder holds other files or a running
+    /// sandbox, if the plan or the product pack is unusable, or if one of the steps above fails.
     Result<> start();
-    /// Starts the servers of the nodes, one after the other. Deploy the plan first.
+    /// Starts the servers of the nodes, one after the other. Deploy the plan first. Fails as soon
+    /// as a node cannot be started, or if the call is cancelled.
     Result<> startNodes();
     /// Fails if the database server or the Subversion server has ended.
     Result<> checkDatabaseAndSvnRunning();

@@ -10,8 +10,8 @@ namespace das {
 
 namespace {
 
-/// A shell script that stops the sandbox's nodes when its standard input closes. It first ends any
-/// server start that is in progress, because that would block "node.sh stop".
+/// A shell script that stops the sandbox's nodes when its standard input closes. If a node is still
+/// starting, the script first kills the start job, which would block "node.sh stop".
 const QString kWatchdogScript = uR"(
 read -r _
 while [ $# -gt 0 ]; do

@@ -13,8 +13,8 @@ namespace das {
 
 namespace {
 
-/// The IP address of the sandbox's nodes. It differs from 127.0.0.1, which does not work as the
-/// address of a cluster member (facts: clustering, addresses).
+/// The IP address of the sandbox's nodes. A cluster member cannot use 127.0.0.1, so this is another
+/// loopback address (facts: clustering, addresses).
 const QString kSandboxNodeAddress = u"127.0.0.2"_s;
 const QString kSandboxDatabaseAndSvnAddress = u"127.0.0.1"_s;
 

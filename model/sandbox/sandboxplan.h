@@ -13,8 +13,8 @@ ClusterPlan sandboxPlan(const ProductProfile &profile, const QString &folder);
 /// installation folder that does not belong to the sandbox in `folder`.
 bool isSandboxPlan(const ClusterPlan &plan, const QString &folder);
 
-/// Moves the database server, the Subversion server and the nodes of a sandbox to other ports if
-/// theirs are in use on this computer.
+/// Replaces each port in the sandbox's `plan` that is already in use on this computer. This covers
+/// the database server, the Subversion server and the nodes.
 void useFreePorts(ClusterPlan &plan, const ProductProfile &profile);
 
 } // namespace das

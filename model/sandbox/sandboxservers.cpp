@@ -18,8 +18,9 @@ struct RequiredProgram {
     QLatin1StringView debianPackage;
 };
 
-/// The programs that the sandbox needs, and the Debian packages that contain them. The "-core"
-/// packages are named because the full package mariadb-server would also install a system service.
+/// The programs that the sandbox needs, and the Debian packages that contain them. The list
+/// recommends mariadb-server-core instead of mariadb-server, which would also install a system
+/// service.
 constexpr std::array kSandboxPrograms{
     RequiredProgram{"mariadbd"_L1, "mariadb-server-core"_L1},
     RequiredProgram{"mariadb-install-db"_L1, "mariadb-server-core"_L1},
