@@ -38,7 +38,7 @@ bool isDevOrProcPath(const QString &path)
 /// Follows symbolic links and returns the final path, which does not have to exist.
 QString resolveSymlinks(QString path)
 {
-    constexpr int kMaxSymlinkDepth = 40; // The Linux kernel follows at most as many links.
+    constexpr int kMaxSymlinkDepth = 40; // The Linux kernel has the same limit.
     for (int i = 0; i < kMaxSymlinkDepth && !isDevOrProcPath(path) && QFileInfo(path).isSymLink();
          ++i)
         path = QFileInfo(path).symLinkTarget();

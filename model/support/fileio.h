@@ -26,8 +26,9 @@ Result<QByteArray> readRegularFile(const QString &path);
 /// Atomically replaces the file at `path` by writing a temporary file and renaming it. Symbolic
 /// links are followed, and devices and pipes are written directly. Fails on an I/O error.
 ///
-/// A new file gets `permissions`. An existing file keeps its own, unless `permissions` is
-/// kPrivateFileMode. If the process runs as root, an existing file also keeps its owner.
+/// A new file gets `permissions`. An existing file keeps its permissions, except that
+/// kPrivateFileMode is always applied. If the process runs as root, an existing file also keeps its
+/// owner.
 Result<> writeFile(const QString &path, const QByteArray &bytes,
                    QFileDevice::Permissions permissions);
 

@@ -48,7 +48,7 @@ private:
 };
 
 /// Returns a locale of the same language that uses the digits 0 to 9. Addresses, ports and counts
-/// are always shown with these digits, and a page must not mix two numeral systems.
+/// are always shown with these digits, so all other numbers must use them too.
 QLocale withWesternDigits(const QLocale &locale)
 {
     if (locale.zeroDigit() == u'0')
