@@ -14,8 +14,8 @@ struct Card {
     QString name;
     QString address;
     QString roles = {};
-    /// True if the node's box in the diagram lists its roles. This is needed when the node has more
-    /// roles than the title of its group, such as "Receivers", names.
+    /// True if the card lists the node's roles. A node with several roles needs this, because the
+    /// title of its group, such as "Receivers", names only one role.
     bool showsRoles = false;
     DiagramElementState state = {};
 };

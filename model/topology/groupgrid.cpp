@@ -105,8 +105,8 @@ QMarginsF GroupGrid::margins() const
 {
     if (m_sideTitleWidth > 0)
         return {m_sideTitleWidth + kGroupPadding, kGroupPadding + 5, kGroupPadding, kGroupPadding};
-    // A high-availability pair needs more room: above, so that its caption does not touch the
-    // cards' badges, and below, for the failover note.
+    // A high-availability pair needs larger margins. The top margin keeps the group's caption away
+    // from the cards' badges. The bottom margin holds the failover note.
     return {kGroupPadding, kGroupTitleHeight + (m_cardGroup->isHighAvailabilityPair ? 6 : 0),
             kGroupPadding,
             kGroupPadding + (m_cardGroup->isHighAvailabilityPair ? kFailoverNoteHeight : 0)};

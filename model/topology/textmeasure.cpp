@@ -93,7 +93,7 @@ QString elidedMiddle(const QString &text, qreal width, qreal pixelSize, bool bol
     QString textAfterEllipsis;
     qsizetype first = 0;
     qsizetype last = parts.size() - 1;
-    // Keep characters from the beginning and the end alternately, until the width is used up.
+    // Take characters alternately from the start and the end of the text, for as long as they fit.
     for (bool atStart = true; first <= last; atStart = !atStart) {
         const QStringView part = parts[atStart ? first : last];
         remainingEms -= graphemeWidthInEms(part, bold);

@@ -4,9 +4,9 @@
 
 namespace das {
 
-/// Estimates the width of `text` without a font, so that a file and the screen get the same layout.
-/// The estimate suits DejaVu Sans, the widest common font.
-/// East Asian characters and pictographs take 1 em.
+/// Estimates the width of `text` without using a font, so that the diagram has the same layout on
+/// screen and in exported files. The estimate suits DejaVu Sans, the widest common font. East Asian
+/// characters and pictographs take 1 em.
 qreal textWidth(const QString &text, qreal pixelSize, bool bold = false);
 
 /// Returns `text`, with its middle replaced by an ellipsis if it is wider than `width`.
