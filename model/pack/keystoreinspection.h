@@ -19,8 +19,8 @@ struct ProductProfile;
 /// the host names of all nodes.
 inline constexpr QLatin1StringView kNewKeystorePathPlaceholder{"new"};
 
-/// Returns true if the plan refers to a keystore file, rather than to none or to
-/// kNewKeystorePathPlaceholder.
+/// Returns true if the plan has the path of a keystore file. Returns false if the path is empty or
+/// is kNewKeystorePathPlaceholder.
 bool hasKeystoreFile(const ClusterPlan &plan);
 
 /// The result of inspecting a keystore. It contains neither passwords nor private keys.

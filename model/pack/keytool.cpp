@@ -123,8 +123,9 @@ Result<QByteArray> generateKeystore(const QStringList &names, const QString &pas
     constexpr qsizetype kMaxCommonNameLength = 64; // The limit is from RFC 5280, appendix A.1.
     const QString subject =
         u"CN=%1, O=Analytics cluster"_s.arg(names.value(0).left(kMaxCommonNameLength));
-    // Mark the new certificate as a certificate authority (CA). A Java client that trusts it will
-    // then also trust a later renewal with the same key, without a change to its truststore
+    // Mark the new certificate as a certificate authority (CA). Suppose that a Java client trusts
+    // this certificate, and the certificate is later renewed with the same key. Because of the CA
+    // mark, the client trusts the renewed certificate too, and its truststore needs no change
     // (facts: vault, renewed certificate).
     const QStringList arguments{
         u"-genkeypair"_s, u"-keyalg"_s, u"RSA"_s,

@@ -4,12 +4,13 @@
 
 namespace das {
 
-/// Returns the titles of the JDBC drivers, such as "MySQL Connector/J", that the plan's databases
-/// need and that a node certainly lacks. `jarFileNames` lists all jars that the node will have in
-/// its driver and dropins folders.
+/// Returns the names of the JDBC drivers, such as "MySQL Connector/J", that the plan's databases
+/// need but a node does not have. `jarFileNames` lists all jars that the node will have in its
+/// driver folder and its "dropins" folder.
 ///
-/// A driver is not reported if the plan supplies its jar. The driver for an unknown JDBC URL scheme
-/// is not reported if any of the jars cannot be identified, because that jar could be the driver.
+/// A driver is not reported if the plan supplies its jar. For an unknown kind of database, such as
+/// jdbc:db2, any unidentified jar could be the driver. Such a driver is therefore reported only if
+/// all jars are identified.
 QStringList missingDriverNames(const ClusterPlan &plan, const QStringList &jarFileNames);
 
 } // namespace das

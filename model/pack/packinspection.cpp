@@ -168,8 +168,9 @@ PackInspectionResult inspectPackFiles(const PackSource &pack, const ProductProfi
     inspection.installedJarNames = pack.fileNames(profile.driverFolder);
     inspection.installedJarNames.removeIf(
         [](const QString &name) { return !name.endsWith(".jar"_L1); });
-    // Check whether the Subversion library SVNKit is installed as an OSGi bundle. Ignore files
-    // named svnkit_*_1.0.0.jar, which the server generates automatically from plain jars.
+    // Check whether the Subversion library SVNKit is installed as an OSGi bundle. A file named
+    // svnkit_*_1.0.0.jar does not count, because it is only a copy that the server has generated
+    // from a plain jar.
     static const QRegularExpression svnKitJarPattern(
         u"\\Asvnkit(?!_.*_1\\.0\\.0\\.jar).*\\.jar\\z"_s,
         QRegularExpression::CaseInsensitiveOption);

@@ -110,16 +110,18 @@ struct PackInspectionResults {
     bool operator==(const PackInspectionResults &) const = default;
 };
 
-/// Returns the process ID of the server that runs from this installation folder, or 0 if none does.
+/// Returns the process ID of the server that runs from the installation folder `pack`. Returns 0 if
+/// the server is not running.
 qint64 serverProcessId(const PackSource &pack, const ProductProfile &profile);
 
 /// Inspects a pack of a known product. It blocks on file access, so avoid it in the GUI thread.
 PackInspectionResult inspectPackFiles(const PackSource &pack, const ProductProfile &profile);
 
 /// Returns the names of the user stores (sources of user accounts, such as LDAP) that an
-/// administrator has configured in place of, or in addition to, WSO2's default database store. The
-/// list has the class name of a non-default primary store, and then the file names of secondary
-/// stores.
+/// administrator has configured. WSO2's default store, a database, is not included.
+///
+/// If the primary store is not the default, the list starts with its Java class name. The file
+/// names of the secondary stores follow.
 QStringList customUserStores(const PackSource &pack, const ProductProfile &profile);
 
 /// Returns whether `path` can be opened as a pack and has settings that differ from the originals.

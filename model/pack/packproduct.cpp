@@ -16,8 +16,8 @@ namespace {
 const QString kVersionFilePath = u"bin/version.txt"_s;
 constexpr auto kEnterpriseIntegratorName = "WSO2 Enterprise Integrator"_L1;
 
-/// A WSO2 product, and its first version that DAS Setup does not support. From that version on, the
-/// product's analytics are based on WSO2 Stream Processor instead of DAS.
+/// The version from which a WSO2 product uses WSO2 Stream Processor for its analytics, instead of
+/// DAS. DAS Setup does not support this version or later ones.
 struct ProductVersionLimit {
     QLatin1StringView name;
     QVersionNumber firstUnsupportedVersion;
@@ -103,9 +103,11 @@ QString kernelVersion(const PackSource &pack)
     return parseProductVersion(QString::fromUtf8((*line)->bytes.trimmed())).toString();
 }
 
-/// Returns the supported products that match the pack's product name and its version of Carbon,
-/// WSO2's server platform. The name may appear either in carbon.xml or in `versionLine`, because
-/// users sometimes change the name in carbon.xml.
+/// Returns the profiles of the supported products that the pack could be. A profile must match the
+/// pack's product name and the pack's version of Carbon, WSO2's server platform.
+///
+/// The product name is looked for in carbon.xml and in `versionLine`, the text of bin/version.txt.
+/// One match is enough, because users sometimes change the name in carbon.xml.
 QList<const ProductProfile *> matchingProfiles(const PackSource &pack, const QString &versionLine)
 {
     const QString carbonKernelVersion = kernelVersion(pack);
@@ -136,9 +138,9 @@ const ProductProfile *findProfile(const QString &versionLine, const QString &pre
     return matchingProfile == builtInProfiles().end() ? nullptr : &*matchingProfile;
 }
 
-/// Decides which product a pack is when several product profiles match it. Returns the candidate
-/// with the ID `preferredProfileId` if there is one, and otherwise a candidate whose ID occurs in
-/// `packPath`. Returns nullptr if the choice remains ambiguous.
+/// Chooses one of the product profiles that match a pack. The candidate with the ID
+/// `preferredProfileId` is the first choice. The second choice is a candidate whose ID occurs in
+/// `packPath`. Otherwise returns the only candidate, or nullptr if there is not exactly one.
 const ProductProfile *chooseProfile(const QList<const ProductProfile *> &candidates,
                                     const QString &preferredProfileId, const QString &packPath)
 {

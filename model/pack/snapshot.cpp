@@ -33,9 +33,11 @@ bool parseFileEntry(const QByteArray &bytes, const QString &line, qsizetype &off
     return true;
 }
 
-/// Parses one line of the file list that records which artifacts are deployed on a node. The key
-/// "applications" starts the list. The key "application" adds one file, whose `value` is "HASH
-/// PATH". Other keys are ignored.
+/// Parses one line of a snapshot (a saved node configuration) if the line is about deployed
+/// artifacts. `key` is the first word of the line, and `value` is the rest.
+///
+/// The line "applications" starts the list of artifacts. The line "application HASH PATH" adds one
+/// file to the list. Other lines are ignored.
 void parseDeployedArtifactLine(const QString &key, const QString &value, Snapshot &snapshot)
 {
     if (key == "applications"_L1)
@@ -46,10 +48,11 @@ void parseDeployedArtifactLine(const QString &key, const QString &value, Snapsho
                                       value.section(u' ', 0, 0).remove(u'-').toLatin1());
 }
 
-/// Parses the extra copies of a node's configuration files that are used to find differences
-/// between nodes. They may follow the main part of a snapshot, each marked with the keyword
-/// "comparable". Stores them in Snapshot::filesForNodeComparison and advances `offset` past them.
-/// Returns false if a copy is truncated.
+/// Parses the "comparable" entries that may follow a snapshot (a saved node configuration). Each
+/// entry is a copy of a configuration file that is used only to find differences between nodes.
+///
+/// Stores the copies in Snapshot::filesForNodeComparison and advances `offset` past them. Returns
+/// false if a copy is truncated.
 bool parseFilesForNodeComparison(const QByteArray &bytes, qsizetype &offset, Snapshot &snapshot)
 {
     while (QByteArrayView(bytes).sliced(offset).startsWith("comparable ")) {
@@ -119,8 +122,8 @@ QByteArray escapedForCipherTextFile(const QString &password)
     return editedText ? editedText->bytes().sliced(3).chopped(1) : QByteArray();
 }
 
-/// Returns every escaped or encoded form in which the passwords in `secrets` may appear in the file
-/// with the content `bytes`.
+/// Returns the ways in which a configuration file could spell the passwords in `secrets`. For
+/// example, "a&b" may be written as "a&amp;b". `bytes` is the content of the file.
 QList<QByteArray> encodedPasswordVariants(const QByteArray &bytes, const Secrets &secrets)
 {
     const Result<SourceText> xml = decodeDocument(DocumentKind::Xml, bytes, {});
@@ -176,8 +179,9 @@ Result<QList<Snapshot>> readSnapshots(const QByteArray &bytes, const QString &fi
 bool isSnapshotFile(const QString &path)
 {
     QFile file(path);
-    // Ignore the line ending after the file's first line. A file whose line endings were converted
-    // to CRLF is then reported as a damaged snapshot, instead of as an unknown kind of file.
+    // Compare the first line without its line ending. If an editor has converted a snapshot to
+    // CRLF, the file is still recognized. The user is then told that the snapshot is damaged, not
+    // that the file type is unknown.
     return QFileInfo(path).isFile() && file.open(QIODevice::ReadOnly) &&
            file.read(kSnapshotHeader.size() - 1) == kSnapshotHeader.chopped(1);
 }
@@ -206,8 +210,8 @@ Snapshot withKnownPasswordsUnmasked(Snapshot snapshot, const QByteArray &salt,
         if (placeholders.isEmpty())
             continue;
         for (const QByteArray &encodedPassword : encodedPasswordVariants(file, secrets)) {
-            // Trim the password before hashing it. The script snapshot.sh did the same on the node,
-            // and the two hashes must match.
+            // The script snapshot.sh trims each password on the node before hashing it. Trim the
+            // password here too, so that the hashes can be compared.
             const QByteArray text = encodedPassword.trimmed();
             const QByteArray digest = sha256HexDigest(salt + text).toLatin1();
             for (const QString &placeholder : placeholders) {

@@ -35,12 +35,12 @@ struct Snapshot final : PackSource {
     /// hexadecimal) of the password that it hides. The map is empty unless snapshot.sh, the script
     /// that copies the files, was given a salt in the variable `digest_salt`.
     QMap<QString, QByteArray> passwordHashByPlaceholder;
-    /// Extra copies of the configuration files, keyed by path, for finding differences between
-    /// nodes. Each secret in them is replaced by a placeholder with its checksum, so that different
-    /// secrets can be detected.
+    /// A second copy of each configuration file, keyed by path. These copies are used only to find
+    /// differences between nodes. Each secret is replaced with a placeholder that contains its
+    /// checksum, so nodes with different secrets have different copies.
     ///
-    /// These copies are never saved to disk. The map is empty unless snapshot.sh ran with the
-    /// variable `wants_comparison`.
+    /// The copies are never saved to disk. The map is empty unless the shell variable
+    /// wants_comparison was set for snapshot.sh, the script that copies the files.
     QMap<QString, QByteArray> filesForNodeComparison;
     /// The raw output of snapshot.sh, the script that copied this configuration from the node.
     QByteArray bytes;
@@ -51,8 +51,9 @@ struct Snapshot final : PackSource {
 };
 
 /// Parses the output of snapshot.sh, the script that copies a node's configuration. Returns one
-/// Snapshot for each configuration in the output, and skips any text before the first. Fails if one
-/// is truncated or damaged. `file` is only used in the error.
+/// Snapshot for each configuration in the output. Text before the first configuration is skipped.
+///
+/// Fails if a configuration is truncated or damaged. `file` is used only in the error.
 Result<QList<Snapshot>> readSnapshots(const QByteArray &bytes, const QString &file);
 
 /// Returns whether `path` is a saved copy of a node's configuration, judging by the file's first
@@ -62,13 +63,15 @@ bool isSnapshotFile(const QString &path);
 /// Reads a snapshot file. Fails if it is unreadable, damaged or contains several snapshots.
 Result<Snapshot> openSnapshot(const QString &path);
 
-/// Puts known passwords back into a copy of a node's configuration, in which snapshot.sh has
-/// replaced all passwords with placeholders. A placeholder is replaced if its hash matches one of
-/// `secrets`. `salt` must be the salt that the script used for the hashes (`digest_salt`).
+/// Returns `snapshot` with the known passwords filled in again.
+///
+/// When snapshot.sh copies a node's files, it replaces each password with a placeholder and records
+/// a hash of the password. If a password in `secrets` has the same hash, it replaces the
+/// placeholder. `salt` must be the salt that the script used. Snapshot::bytes is left unchanged.
 ///
 /// Use the result only to find out whether a deployment changes a password. Do not create a node
-/// bundle from it: the node compares a bundle with files in which all passwords are masked.
-/// Snapshot::bytes is left unchanged.
+/// bundle from the result. A bundle must be based on masked files, because the node masks all
+/// passwords before it compares its own files with the bundle.
 Snapshot withKnownPasswordsUnmasked(Snapshot snapshot, const QByteArray &salt,
                                     const Secrets &secrets);
 
