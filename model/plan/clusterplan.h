@@ -111,8 +111,8 @@ struct DatabaseConnection {
     bool operator==(const DatabaseConnection &) const = default;
 };
 
-/// Describes one database of the cluster, such as the user database. If its user or URL is empty,
-/// the value is taken from the DatabaseConnection that it refers to.
+/// Describes one database of the cluster, such as the user database. An empty `user` or `url` is
+/// derived from the database's DatabaseConnection.
 struct Database {
     /// True if the nodes keep using the embedded H2 file database of the product pack.
     bool isEmbedded = false;
@@ -126,8 +126,8 @@ struct Database {
     QString url = {};
     QJsonObject unknownKeys = {};
 
-    /// Returns true if the plan sets a name, user or URL for this database. A deployment does not
-    /// change the datasource of a database that has none of them.
+    /// Returns true if the database is not embedded and the plan sets its name, user or URL.
+    /// If the plan sets none of the three, a deployment leaves the datasource unchanged.
     bool isPlanned() const
     {
         return !isEmbedded && !(name.isEmpty() && user.isEmpty() && url.isEmpty());
@@ -152,8 +152,8 @@ struct Databases {
     Database statistics;
     /// An optional database of IP address locations for API Manager and Identity Server Analytics.
     Database geolocation;
-    /// The default database settings for the local registries. Each node has such a registry
-    /// database for itself, and NodePlan::database holds its name.
+    /// The settings that the nodes' local registry databases have in common. Each node has a
+    /// registry database of its own, whose name is in NodePlan::database.
     Database local;
     QJsonObject unknownKeys;
 
@@ -217,8 +217,8 @@ struct DeploymentSyncPlan {
 
 struct ClusterSettings {
     QString domain;
-    /// A starting node joins the cluster by contacting the nodes that have this role. WSO2 calls
-    /// them the well-known members. If no role is set, each node contacts all other nodes.
+    /// The role of the nodes that a starting node contacts in order to join the cluster. WSO2 calls
+    /// these nodes the well-known members. With std::nullopt, all nodes are well-known members.
     std::optional<Role> wellKnownMembers;
     Membership membership = Membership::WellKnownAddresses;
     /// True if passwords are stored encrypted in WSO2's Secure Vault (facts: vault, secure vault).
@@ -238,9 +238,9 @@ struct SparkPlan {
     /// The master URL of an external Spark cluster. If it is empty, the analyzer nodes run Spark.
     QString master;
     int masterCount = 1;
-    /// The path of a symbolic link to the installation folder, which is the same on all nodes that
-    /// run Spark. Spark needs identical paths on these nodes, and the link provides one even if the
-    /// real folders differ. Empty if no link is used.
+    /// The path of a symbolic link, such as "/home/das_symlink". On each node that runs Spark, the
+    /// link points to the installation folder. Spark needs the same path on all nodes, even if
+    /// their installation folders differ. Empty if no link is used.
     QString symbolicLink;
     QJsonObject unknownKeys;
 
@@ -269,8 +269,8 @@ struct SecurityPlan {
     bool operator==(const SecurityPlan &) const = default;
 };
 
-/// Describes how this computer signs in to the nodes' hosts. An empty member, or port 0, leaves the
-/// choice to the user's SSH configuration.
+/// Describes how this computer signs in to the nodes' hosts. If a value is empty or the port is 0,
+/// the user's SSH configuration applies.
 struct SshPlan {
     QString user;
     int port = 0;
@@ -301,22 +301,23 @@ struct NodePlan {
     QString managementHostName;
     /// The name of the database that holds the node's local registry (datasource WSO2_CARBON_DB).
     QString database;
-    // The next three members override the default user, schema and URL of the node's local registry
-    // database. An empty value keeps the default.
+    // The user, schema and URL of this node's local registry database. If one of them is empty, the
+    // value in Databases::local applies.
     QString databaseUser;
     QString databaseSchema;
     QString databaseUrl;
     /// The installation folder on the node's host. For Enterprise Integrator, this is the root
     /// folder of the product pack, not wso2/analytics.
     QString home;
-    /// An optional folder on this computer to which a local deployment writes instead of to `home`.
-    /// For example, it can be a copy of the installation that is later moved to the node's host.
+    /// An optional folder on this computer that stands in for the node's installation folder. For
+    /// example, it can be a copy that is later moved to the node's host. If it is set, a local
+    /// deployment changes this folder instead of `home`.
     QString localFolder;
     /// The path of the node's snapshot, a single file in which its configuration files are saved.
     /// If it is set, a deployment starts from the saved files instead of those of the product pack.
     QString snapshot;
-    /// The ID of an existing node that serves as a template: a new node copies its configuration,
-    /// keystores and jars. In the plan file, this setting is named "like".
+    /// For a new node, the ID of the existing node from which the configuration, keystores and jars
+    /// are copied. In the plan file, this setting is named "like".
     QString templateNodeId;
     QJsonObject unknownKeys;
 

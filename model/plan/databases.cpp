@@ -304,8 +304,7 @@ QStringList sharedDatabaseNames(const ClusterPlan &plan)
 
 QString suggestLocalDatabaseName(const ClusterPlan &plan, qsizetype nodeIndex)
 {
-    // The database name is cut to this length, so that a number can still be appended to make it
-    // unique.
+    // Limit the length of the suggested database name, to leave room for a suffix such as "_2".
     constexpr qsizetype kMaxBaseNameLength = 60;
     static const QRegularExpression invalidCharacters(u"[^A-Za-z0-9_]"_s);
     const QString id = plan.nodes[nodeIndex].id;

@@ -38,8 +38,9 @@ enum class KeyPresence : quint8 {
     Optional,
     /// The key is optional, and is written only if its value differs from the default.
     OmittedIfDefault,
-    /// The key is required only if its feature is selected. HBase keys are required if the plan
-    /// stores events in HBase, and Subversion keys if it synchronizes artifacts through Subversion.
+    /// The key belongs to HBase or Subversion. An HBase key is required only if the plan stores
+    /// events in HBase. A Subversion key is required only if the plan synchronizes artifacts
+    /// through Subversion.
     RequiredForHBaseOrSvn,
 };
 
@@ -103,25 +104,29 @@ QString withWildcardForFirstConnectionName(const ClusterPlan &plan, const QStrin
 /// Returns the settings of the node's own registry database. Values that the node does not set are
 /// taken from the defaults in Databases::local.
 Database localRegistryDatabase(const ClusterPlan &plan, const NodePlan &node);
-/// Returns the JDBC URL of `database`. The database's own URL takes precedence over its connection.
+/// Returns the JDBC URL of `database`. If `database.url` is empty, the URL is built from the
+/// settings of the database's connection.
 QString jdbcUrl(const ClusterPlan &plan, const Database &database);
 /// Returns the JDBC URL of the node's local registry.
 QString jdbcUrl(const ClusterPlan &plan, const NodePlan &node);
-/// Returns a copy of the plan that uses only the database server of `connection`, so that each
-/// server can be handled separately. To hide the databases on other servers, the copy marks shared
-/// databases as embedded and clears the names of the nodes' own databases.
+/// Returns a copy of the plan that contains only the databases on the server of `connection`.
+/// Callers use it to handle one database server at a time.
+///
+/// In the copy, a shared database on another server is marked as embedded. If a node's local
+/// registry is on another server, NodePlan::database is empty.
 ClusterPlan planForSingleDatabaseServer(const ClusterPlan &plan,
                                         const DatabaseConnection &connection);
 /// Returns the name under which Secrets stores the password of the connection's database user.
 QString passwordName(const ClusterPlan &plan, const DatabaseConnection &connection);
-/// Returns the password of the connection's database user, or std::nullopt if it is unknown. A
-/// connection without a password of its own uses that of the plan's first connection, provided that
-/// both have the same server and user.
+/// Returns the password of the connection's database user, or std::nullopt if it is unknown.
+///
+/// `secrets` may have no entry for `connection`. If the plan's first connection has the same server
+/// and user, the password of the first connection is then returned.
 std::optional<QString> findConnectionPassword(const ClusterPlan &plan, const Secrets &secrets,
                                               const DatabaseConnection &connection);
-/// Returns a copy of `secrets` in which the password of `connection` is the main database password
-/// (kDatabasePasswordName). Use it with a plan in which `connection` is the only connection, as
-/// returned by planForSingleDatabaseServer().
+/// Returns a copy of `secrets` in which the password of `connection` is stored under
+/// kDatabasePasswordName, the name for a plan's first connection. Use the copy together with the
+/// plan that planForSingleDatabaseServer() returns.
 Secrets secretsForConnection(const ClusterPlan &plan, const Secrets &secrets,
                              const DatabaseConnection &connection);
 /// Returns the names of the passwords that the plan's connections require.
@@ -132,15 +137,17 @@ QString databasePasswordName(const QString &databaseKey);
 /// Returns the password names, such as "databases.users.password", of the databases that have their
 /// own database user. These passwords are optional and default to the connection's password.
 QStringList perDatabasePasswordNames(const ClusterPlan &plan);
-/// Converts the name of a password to the slash-separated form with which issues refer to a
-/// setting. For example, "databases.users.password" becomes "databases/users/password".
+/// Converts the name of a password to the path by which errors and the wizard's forms identify it.
+/// For example, "databases.users.password" becomes "databases/users/password".
 QString planKeyForPassword(const QString &passwordName);
 /// Returns the name of the database. On Oracle, an empty name defaults to the database user,
 /// because Oracle keeps each user's tables in a schema of the same name.
 QString effectiveDatabaseName(const ClusterPlan &plan, const Database &database);
-/// Returns the user name for signing in to `database`. This is the database's own user if the plan
-/// sets one, and otherwise the connection's user. Oracle is an exception: there each database is a
-/// user's schema, so the database name is tried before the connection's user.
+/// Returns the user name for signing in to `database`. This is `database.user` if it is set, and
+/// otherwise the connection's user.
+///
+/// On Oracle, each database is the schema of a user with the same name. If `database.user` is empty
+/// there, the database name is returned, unless that is empty too.
 QString effectiveDatabaseUser(const ClusterPlan &plan, const Database &database);
 /// Returns the database user for the node's local registry.
 QString effectiveDatabaseUser(const ClusterPlan &plan, const NodePlan &node);

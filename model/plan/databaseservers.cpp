@@ -19,8 +19,8 @@ struct DatabaseWithUrl {
 /// lack some, because a database can name its server directly in a JDBC URL.
 struct PlanWithAllConnections {
     ClusterPlan plan;
-    /// The databases whose JDBC URLs name a server that had no connection yet. One connection was
-    /// added to `plan` for each of them, in the same order.
+    /// For each connection that was appended to `plan`, the database whose JDBC URL named the new
+    /// server. The list has the same order as the appended connections.
     QList<DatabaseWithUrl> databasesWithNewConnection;
 
     /// Returns the name of the plan's connection to the database server in `url`.
@@ -38,8 +38,8 @@ struct PlanWithAllConnections {
             });
         if (existingConnection != plan.connections.end())
             return existingConnection->name;
-        // If `baseConnection` has neither a host nor a URL yet, fill it in with the server from
-        // `url` instead of adding another connection to the plan.
+        // If `baseConnection` has no server yet, store the server from `url` in `baseConnection`.
+        // The plan then needs no additional connection.
         const auto baseConnectionInPlan =
             std::ranges::find(plan.connections, baseConnection.name, &DatabaseConnection::name);
         if (baseConnectionInPlan->host.isEmpty() && baseConnectionInPlan->url.isEmpty())
@@ -99,9 +99,9 @@ PlanWithAllConnections planWithAllConnections(const ClusterPlan &plan)
     return completedPlan;
 }
 
-/// Makes `server` sign in with the user and password of `databaseWithUrl`. This is for a server
-/// that the plan names only in that database's JDBC URL, and that therefore has no credentials of
-/// its own.
+/// Copies the user and password of the database `databaseWithUrl` to `server`. A server needs this
+/// if it appears only in the JDBC URL of that database, because the plan then has no credentials
+/// for the server.
 void copyDatabaseCredentialsToServer(const ClusterPlan &plan,
                                      const DatabaseWithUrl &databaseWithUrl, DatabaseServer &server)
 {
@@ -116,8 +116,8 @@ void copyDatabaseCredentialsToServer(const ClusterPlan &plan,
         server.secrets.remove(kDatabasePasswordName);
 }
 
-/// Returns the JDBC URLs of the shared databases that use `connection`. If there are none, returns
-/// the URLs of the nodes' own registry databases, provided that those use `connection`.
+/// Returns the JDBC URLs of the shared databases that use `connection`. If only the nodes' local
+/// registry databases use `connection`, returns their URLs instead.
 QStringList jdbcUrlsUsingConnection(const ClusterPlan &plan, const DatabaseConnection &connection)
 {
     QStringList urls;

@@ -46,7 +46,7 @@ QString postgreSqlClientCommand(const DatabaseConnection &connection, const QStr
 }
 
 /// Returns the shell command that runs `script` with Oracle's SQL*Plus client. WSO2's Oracle
-/// scripts need SQL*Plus because they end their statements with a slash.
+/// scripts end each statement with a slash, which is SQL*Plus syntax.
 QString oracleClientCommand(const DatabaseConnection &connection, const QString &user,
                             const QString &script, bool /*disablesStrictMode*/)
 {
@@ -105,9 +105,10 @@ QString postgreSqlCreationSql(const DatabaseConnection &connection, const QStrin
     return sql;
 }
 
-/// Returns the SQL*Plus statements that create an Oracle user. A name with special characters must
-/// be quoted, which makes it case-sensitive. It is written in upper case, because Oracle converts
-/// the name to upper case when the user signs in.
+/// Returns the SQL*Plus statements that create an Oracle user.
+///
+/// A user name with special characters is quoted and converted to upper case. Oracle treats a
+/// quoted name as case-sensitive, but looks for the upper-case name when the user signs in.
 QString oracleCreationSql(const DatabaseConnection &connection, const QString &user,
                           bool /*usesLatin1Charset*/)
 {

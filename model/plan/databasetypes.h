@@ -179,17 +179,17 @@ bool isEmbeddedUrl(const QString &url);
 /// Returns true if both JDBC URLs have the same components, ignoring the user. URLs that cannot be
 /// parsed are compared as text.
 bool isSameUrl(const QString &url, const QString &other);
-/// Returns the database user that the JDBC driver will actually sign in with. A datasource can name
-/// a user both in its `url` and in a separate `user` setting, and the server type decides which of
-/// the two wins.
+/// Returns the database user that the JDBC driver signs in with. A datasource can name one user
+/// inside its `url` and another in its `user` setting. In that case,
+/// DatabaseType::doesUserInUrlTakePrecedence decides which user is returned.
 QString effectiveUser(const QString &url, const QString &user);
 /// Returns the JDBC driver class for `url`. Normally this is the class that is set in `connection`.
 /// If no class is set, or `url` is for another type of database server, returns the default class
 /// for that server type.
 QString driverClassForUrl(const DatabaseConnection &connection, const QString &url);
 
-/// A JDBC URL in which the database name is replaced with a placeholder, together with that name.
-/// This form is used for URLs that are too complex to be parsed into host, port and parameters.
+/// A JDBC URL that is split into a database name and the rest of the URL. This form is used for
+/// URLs that are too complex to be parsed into host, port and parameters.
 struct UrlTemplate {
     QString url; ///< The URL with the placeholder {database} in place of the database name.
     QString database;
@@ -201,12 +201,12 @@ std::optional<UrlTemplate> readUrlTemplate(const QString &url);
 
 /// Returns `url` without the password in "user:password@" and without any password parameters.
 QString withoutUrlPassword(const QString &url);
-/// Returns the new JDBC `url` with the keystore password parameters of `previousUrl` appended. This
-/// preserves a node's existing passwords, which a URL that is generated from the plan never
-/// contains.
+/// Copies keystore password parameters, such as "trustStorePassword=...", from `previousUrl` to the
+/// JDBC `url`, and returns the result. A URL that is generated from the plan has no passwords, so a
+/// node would otherwise lose them.
 ///
-/// Appends nothing if `url` cannot be parsed or has no URL parameters of its own, or if the two
-/// URLs are for different server types.
+/// Returns `url` unchanged if it cannot be parsed or has no URL parameters, or if the two URLs are
+/// for different server types.
 QString withKeystorePasswordsCopied(QString url, const QString &previousUrl);
 /// Returns true if the name of the URL parameter `option` ("key=value") contains "password".
 bool isPasswordOption(const QString &option);

@@ -147,8 +147,8 @@ std::optional<DatabaseUrl> readSqlServerUrl(const QString &url)
     urlComponents.type = databaseTypeOfUrl(url);
     urlComponents.host = match.captured(1);
     urlComponents.port = match.captured(3);
-    // A SQL Server URL can have both an instance name and a port. The JDBC driver then ignores the
-    // instance name, so the name is stored only if there is no port.
+    // If a SQL Server URL has both an instance name and a port, the JDBC driver ignores the
+    // instance name. Do the same here.
     if (urlComponents.port.isEmpty()) {
         urlComponents.port = QString::number(urlComponents.type->port);
         urlComponents.instance = match.captured(2);

@@ -179,9 +179,10 @@ public:
         }
     }
 
-    /// Returns the members of the JSON object that are not known plan settings. If an unknown key
-    /// looks like a misspelling of a missing required key, also changes the "missing key" error to
-    /// "Did you mean ...?".
+    /// Returns the members of the JSON object that are not known plan settings.
+    ///
+    /// An unknown key may be a misspelling of a required key that was reported as missing. In that
+    /// case, the recorded error is replaced with "unknown key. Did you mean ...?".
     QJsonObject unknownKeys()
     {
         QJsonObject unreadMembers;
@@ -360,8 +361,8 @@ void readVersion1Plan(PlanSectionReader &root, ClusterPlan &plan)
     visitVersionIndependentSections(root, plan);
 }
 
-/// Records an error if a database names a connection that does not exist. Such a database would
-/// otherwise silently use the first connection.
+/// Records an error if a database names a connection that does not exist. Without this check, the
+/// database would silently use the plan's first connection.
 void checkConnectionReferences(ReadErrorRecorder &errorRecorder, const JsonNode &tree,
                                const ClusterPlan &plan)
 {
@@ -419,8 +420,8 @@ Result<ClusterPlan> planFromJson(const QByteArray &json, const QString &file)
     PlanSectionReader root(errorRecorder, *tree, {});
     const int version = readFormatVersion(root, *tree);
     ClusterPlan plan;
-    // Read the "eventStore" section before the others. It says whether events are stored in HBase
-    // or in a database, and thus whether the plan file must describe a database for them.
+    // Read the "eventStore" section first, because it decides which other keys are required. The
+    // plan file needs an event database only if the events are not stored in HBase.
     root.visitObject("eventStore"_L1, plan.eventStore);
     if (version == 1)
         readVersion1Plan(root, plan);

@@ -14,8 +14,8 @@ namespace das {
 
 namespace {
 
-/// Writes a plan as JSON, as a visitor for visitPlanSection(). It keeps the keys in call order,
-/// whereas QJsonDocument would sort them.
+/// Writes a plan as JSON. visitPlanSection() passes the values to this visitor, which writes them
+/// in the same order. QJsonDocument is not used, because it would sort the keys.
 class PlanWriter {
 public:
     PlanWriter() { m_writer.SetIndent(' ', 2); }

@@ -37,9 +37,11 @@ const Setting *settingForPlanKey(const QString &planKey);
 /// or a comma-separated list.
 QString valueToText(const QVariant &value);
 
-/// Converts `text` to a value for a plan setting; this is the inverse of valueToText().
-/// `currentValueOfSetting` is the setting's current value, and determines the type of the result.
-/// Returns an invalid QVariant if the text is not a valid number or an allowed keyword.
+/// Converts `text` to a value for a plan setting. This is the inverse of valueToText(). The result
+/// has the same type as the value in `currentValueOfSetting`.
+///
+/// Returns an invalid QVariant if the setting needs a number or one of a set of keywords, and
+/// `text` is something else.
 QVariant valueFromText(const QString &text, const PlanValue &currentValueOfSetting);
 
 } // namespace das

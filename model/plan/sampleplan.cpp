@@ -70,8 +70,9 @@ bool isDasProduct(const QString &productId)
     return shortProductName(productId) == "das"_L1;
 }
 
-/// Returns `node` with host names, database and installation folder derived from its ID, following
-/// the naming in WSO2's guide.
+/// Returns a copy of `node` with example host names, an example database name and an example
+/// installation folder. For example, the node "receiver1" gets the host name
+/// "receiver1.example.com".
 NodePlan withExampleSettings(NodePlan node, const QString &productId)
 {
     const QString productPrefix = shortProductName(productId);

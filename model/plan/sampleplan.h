@@ -4,8 +4,8 @@
 
 namespace das {
 
-/// The default time in seconds after which a new plan's cluster removes an unresponsive member
-/// (facts: clustering, heartbeat).
+/// The value of ClusterSettings::failoverSeconds in a new plan. The cluster removes a member that
+/// has not responded for this many seconds (facts: clustering, heartbeat).
 inline constexpr int kRecommendedFailoverSeconds = 30;
 
 /// Returns a complete plan with the given deployment pattern and product. The fully distributed

@@ -21,8 +21,8 @@ QStringList symlinkPathsForSpark(const ClusterPlan &plan, const NodePlan &node)
     QStringList installationPathsOnSameHost{normalizedInstallationPath(node)};
     for (const NodePlan &otherNode : plan.nodes) {
         if (otherNode.home == node.home)
-            // No symbolic link is needed for a node with the same installation path. This is the
-            // usual case, so it is tested first to keep large plans fast.
+            // If both nodes have the same installation path, no symbolic link is needed. This is
+            // the usual case, so it is tested first to keep large plans fast.
             continue;
         if (!node.ip.isEmpty() && otherNode.ip == node.ip)
             installationPathsOnSameHost.append(normalizedInstallationPath(otherNode));

@@ -12,9 +12,10 @@ bool runsSparkWorker(const ClusterPlan &plan, const NodePlan &node);
 
 /// Returns the paths at which `node` needs a symbolic link to its installation folder.
 ///
-/// The Spark driver sends its own file paths to the executors on all analyzer nodes. Each analyzer
-/// therefore needs a link at the installation path of every other analyzer, unless that path
-/// already exists on its host (facts: spark, different folders).
+/// The Spark driver on one analyzer node sends its own file paths to the other analyzers. For
+/// example, if another analyzer is installed in /opt/das2, then /opt/das2 must also exist on the
+/// host of `node`. No link is needed if a node on that host is installed there
+/// (facts: spark, different folders).
 QStringList symlinkPathsForSpark(const ClusterPlan &plan, const NodePlan &node);
 
 } // namespace das
