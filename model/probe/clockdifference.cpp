@@ -19,9 +19,9 @@ CheckResult checkClockDifference(const QString &server, const QDateTime &serverT
                                  const QDateTime &localTime,
                                  std::chrono::milliseconds serverTimePrecision)
 {
-    // The server reports a rounded-down time, for example in whole seconds, so only a range for the
-    // clock difference is known. To avoid false warnings, report the value in that range that is
-    // closest to zero.
+    // The server rounds its time down, for example to whole seconds. The true clock difference
+    // therefore lies between a lower and an upper bound. To avoid false warnings, report the
+    // smallest difference that is possible within these bounds.
     const qint64 differenceLowerBoundMs = localTime.msecsTo(serverTime);
     const qint64 differenceUpperBoundMs = differenceLowerBoundMs + serverTimePrecision.count();
     const qint64 clockDifferenceMs = differenceLowerBoundMs > 0
