@@ -79,9 +79,10 @@ void reportResult(ProbeRun &run, const QString &check, const CheckResult &result
 CheckResult combineIssues(const QList<CheckResult> &issues, const QString &successSummary,
                           const QString &successHint, const QJsonObject &facts);
 
-/// Reports that the database connection is encrypted. This test does not verify the server's
-/// certificate. If the nodes' JDBC driver will verify it, the report is therefore only a warning
-/// that their connection might still fail.
+/// Reports that the database connection is encrypted. The check normally passes.
+///
+/// The result is a warning if the nodes' JDBC driver will verify the server's certificate. This
+/// test does not verify the certificate, so the nodes might still fail to connect.
 void reportEncryptedConnection(ProbeRun &run, const TlsMode &tlsMode, const QString &version,
                                const QString &fixHint, const QJsonObject &facts);
 

@@ -18,12 +18,15 @@ using TableStatementsProvider = std::function<Result<QStringList>(bool useStrict
 /// The functions that test and set up one type of database server, such as MySQL. The plan passed
 /// to each function must contain only one database server.
 struct DatabaseClient {
-    /// The IDs of the checks that this server type supports. Left empty if it supports every check.
+    /// The IDs of the checks that this server type supports. An empty list means all checks.
     QStringList checks = {};
     /// Runs the connection test and reports its checks to `run`.
     void (*test)(ProbeRun &run, const ProbeInput &input) = nullptr;
-    /// Creates the missing databases. Appends each new name to `createdDatabases`, even if a later
-    /// step fails. This pointer is null if only an administrator can create databases.
+    /// Creates the missing databases, and appends their names to `createdDatabases`. Fails if the
+    /// connection, the sign-in or an SQL statement fails. The list then still names the databases
+    /// that were created before the failure.
+    ///
+    /// This pointer is null if only an administrator can create databases.
     Result<> (*createDatabases)(ProbeRun &run, const ProbeInput &input,
                                 QStringList &createdDatabases) = nullptr;
     /// Creates the product's tables if the database is empty. Returns true if tables were created.

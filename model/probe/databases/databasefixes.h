@@ -1,8 +1,8 @@
 #pragma once
 
 /// \file
-/// Declares the fixes that a database test can offer. The test names a fix in the details of its
-/// report, so that `das-setup test --json` prints it. The wizard shows it as a button.
+/// Declares the automatic fixes that a database test can offer. The test puts the ID of a fix into
+/// its report. `das-setup test --json` prints that ID, and the wizard shows a button for the fix.
 
 #include "plan/issue.h"
 
@@ -22,9 +22,9 @@ inline constexpr QLatin1StringView kPrepareThresholdFixId{"prepare-threshold"};
 /// Unlike the other fixes, it does not change the plan.
 inline constexpr QLatin1StringView kCreateTablesFixId{"create-tables"};
 
-/// Returns the automatic fix with the ID `fixId`, such as "use-innodb", that a database test has
-/// suggested for the server `target` ("host:port"). Returns an empty Fix unless the fix is a change
-/// to the plan.
+/// Returns the change to the plan for a fix that a database test has suggested. `fixId` is an ID
+/// such as "use-innodb", and `target` is the tested server as "host:port". Returns an empty Fix for
+/// an unknown ID and for "create-tables", which does not change the plan.
 Fix fixSuggestedByDatabaseTest(const QString &fixId, const QString &target);
 
 } // namespace das

@@ -8,8 +8,9 @@ namespace das {
 
 namespace {
 
-/// Returns the connection test context (ProbeRun) that the database functions need for their time
-/// limit and cancellation. No test is running here, so its reports are discarded.
+/// Returns a ProbeRun that discards all reports. The functions that create databases and tables
+/// need a ProbeRun for their time limit and for cancellation, although they are not connection
+/// tests.
 ProbeRun createSilentProbeRun(const ProbeInput &input, std::chrono::milliseconds timeBudget,
                               const CancelCheck &isCancelled)
 {
@@ -61,8 +62,8 @@ Result<QStringList> tableCreationStatements(const ProbeInput &input,
 Result<> createTablesOnServer(const ProbeInput &input, const TableScriptsByPath &scripts,
                               const CancelCheck &isCancelled, QStringList &databasesWithNewTables)
 {
-    // Collect the databases whose tables are created by one of WSO2's SQL scripts. If several
-    // datasources share a database, keep only the first, so that each database is handled once.
+    // Collect the databases whose tables are created by WSO2's SQL scripts. Several datasources may
+    // share a database, so list only one datasource for each database.
     QList<PlannedDatasource> datasources;
     QHash<QString, QList<TableCreationMethod>> creationMethodsByDatabase;
     for (const PlannedDatasource &datasource : plannedDatasources(input)) {
