@@ -76,9 +76,9 @@ void checkHBaseVersion(ProbeRun &run, const HBaseRegistry &registry)
                {{u"version"_s, oldestVersion}});
 }
 
-/// Checks that the host name of each HBase server either resolves on this computer or has an IP
-/// address in the plan. Warns if the two addresses differ. If a name has no address at all, skips
-/// the remaining checks and returns false.
+/// Checks that each HBase server's host name has an IP address, either from a DNS lookup on this
+/// computer or from the plan. Warns if the lookup and the plan disagree. If a name has no address
+/// at all, skips the remaining checks and returns false.
 bool checkHostNamesResolve(ProbeRun &run, const HBaseRegistry &registry)
 {
     const QStringList hostNames = registry.hosts();

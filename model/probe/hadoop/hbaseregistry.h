@@ -31,11 +31,11 @@ struct HBaseRegistry {
     bool isMetaTableServerRunning() const;
 };
 
-/// Reads the list of HBase servers below the parent znode of `store`, from the first server of
-/// `quorum` that responds.
+/// Reads the list of HBase servers from ZooKeeper, below the path `store.znodeParent`. `quorum`
+/// lists the ZooKeeper hosts, of which the first that responds is used.
 ///
-/// Fails if the HBase znodes are missing or unreadable. If no ZooKeeper server responds, the error
-/// has the status Skipped, because the separate ZooKeeper test already reports that failure.
+/// Fails if the HBase znodes are missing or unreadable. Also fails if no ZooKeeper server responds.
+/// That error has the status Skipped, because the separate ZooKeeper test already reports it.
 tl::expected<HBaseRegistry, CheckResult> readHBaseRegistry(ProbeRun &run, const QStringList &quorum,
                                                            const EventStorePlan &store);
 

@@ -23,7 +23,7 @@ struct HBaseServer {
     /// read.
     bool hasLegacyZnodeFormat = false;
 
-    /// Compares host, port and start code, and ignores the format of the znode.
+    /// Compares the host, the port and the start time. The format of the znode is ignored.
     bool operator==(const HBaseServer &other) const
     {
         return host == other.host && port == other.port && startTimeMs == other.startTimeMs;

@@ -39,8 +39,8 @@ constexpr double kMinFreeSpaceRatio = 0.05;
 struct NameNodeAddress {
     QString host;
     int port = 0;
-    /// False if the hdfs:// URL has no port, as in "hdfs://mycluster". Such a name may stand for a
-    /// high-availability group of NameNodes instead of a host.
+    /// False if the hdfs:// URL has no port, as in "hdfs://mycluster". In that case, "mycluster"
+    /// may not be a host, but the name of a high-availability group of NameNodes.
     bool hasExplicitPort = true;
 };
 
@@ -74,9 +74,10 @@ QString firstErrorLine(const HadoopReply &reply, const ProbeRun &run)
     return run.redacted(reply.message.section(u'\n', 0, 0));
 }
 
-/// Adds advice to the connection error `fault` if the HDFS URL has a common mistake. The URL may
-/// name a high-availability nameservice instead of a host, or the NameNode's web port instead of
-/// its RPC port. Otherwise returns `fault` unchanged.
+/// Returns the connection error `fault`, or a more helpful error if the HDFS URL has one of these
+/// common mistakes:
+/// - The URL names a high-availability group of NameNodes instead of a host.
+/// - The URL has the NameNode's web port instead of its RPC port.
 ProbeError withHintAboutHdfsUrl(const ProbeError &fault, ProbeRun &run, const NameNode &nameNode,
                                 const NameNodeAddress &target)
 {
@@ -139,8 +140,8 @@ void reportNameNodeVersion(ProbeRun &run, NameNode &nameNode, const HadoopReply 
                isVersionTooOld ? Text::tr("DAS needs Hadoop 2.6.0 or later") : QString(), facts);
 }
 
-/// Reports the high-availability state of the NameNode. Returns false and skips the remaining
-/// checks unless the NameNode is active.
+/// Reports whether the NameNode is active, and returns true if it is. For a standby or observer
+/// NameNode, skips the remaining checks and returns false.
 bool checkNameNodeIsActive(ProbeRun &run, NameNode &nameNode, const HadoopReply &stats)
 {
     static const QStringList highAvailabilityStateNames{u"initializing"_s, u"active"_s,
@@ -148,9 +149,9 @@ bool checkNameNodeIsActive(ProbeRun &run, NameNode &nameNode, const HadoopReply 
     const auto status =
         parseReplyBody<wire::ServiceStatus>(nameNode.call(kHighAvailabilityStatusMethod));
     QString state = stats.failedWithException("StandbyException"_L1) ? u"standby"_s : u"active"_s;
-    // Only the states "standby" (2) and "observer" (3) show that the NameNode is not active. The
-    // state "initializing" (0) is ignored, because a working NameNode without high availability
-    // reports it too.
+    // Treat the NameNode as inactive if it reports the state "standby" (2) or "observer" (3).
+    // Ignore the state "initializing" (0), which a working NameNode also reports if high
+    // availability is off.
     if (status && status->state() > 1 && status->state() < highAvailabilityStateNames.size())
         state = highAvailabilityStateNames.at(status->state());
     if (state == "active"_L1) {
