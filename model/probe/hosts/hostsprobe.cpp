@@ -19,7 +19,7 @@ namespace {
 const QString kHostsProbeName = u"hosts"_s;
 const QString kPortsCheckId = u"ports"_s;
 
-/// Formats ports as a comma-separated list, such as "9443 (Web console and services (HTTPS))".
+/// Returns a comma-separated list in which each port has the form "NUMBER (DESCRIPTION)".
 QString formatPortList(const QList<EffectivePort> &ports)
 {
     QStringList portDescriptions;
@@ -37,8 +37,10 @@ QJsonArray portNumbers(const QList<EffectivePort> &ports)
 }
 
 /// Returns the process ID of the node's DAS server from wso2carbon.pid, or 0 if the server is not
-/// running. The file is looked up in the installation folder, and then next to the bin folder of
-/// `startScriptPath`, such as wso2/analytics.
+/// running.
+///
+/// The file is normally in the installation folder. If `startScriptPath` is in a subfolder, as in
+/// "wso2/analytics/bin/wso2server.sh", then wso2/analytics/wso2carbon.pid is tried too.
 qint64 runningServerPid(const NodePlan &node, const QString &startScriptPath)
 {
     if (const qint64 pid = readServerPid(node.home + u"/wso2carbon.pid"_s))
