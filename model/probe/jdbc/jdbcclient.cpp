@@ -25,8 +25,9 @@ QString findJavaExecutable()
                                         : javaHomeExecutable;
 }
 
-/// Returns the datasources to open with the JDBC driver, skipping any that repeat the URL and user
-/// of an earlier one. Each node has its own registry database, but only the first node's is tested.
+/// Returns the datasources to test with the JDBC driver. Of several datasources with the same URL
+/// and user, only one is returned. Of the nodes' local registry databases, only one is returned
+/// too. The databases in `databasesToSkip` are left out.
 QList<PlannedDatasource> datasourcesToOpen(const ProbeInput &input,
                                            const QStringList &databasesToSkip)
 {
