@@ -40,9 +40,11 @@ bool dropCreatedTables(MySqlSession &session, const QStringList &statements)
     return haveAllStatementsSucceeded;
 }
 
-/// Adds an invisible primary key column to a CREATE TABLE statement that has no primary key, and
-/// returns other statements unchanged. MySQL's own option for this
-/// (sql_generate_invisible_primary_key) needs administrator privileges, and MariaDB lacks it
+/// Adds an invisible primary key column to a CREATE TABLE statement that has no primary key.
+/// Returns other statements unchanged.
+///
+/// MySQL can add such a column itself (sql_generate_invisible_primary_key). That option is not
+/// used, because it needs administrator privileges and MariaDB lacks it
 /// (facts: databases, primary keys).
 QString withPrimaryKey(QString statement)
 {

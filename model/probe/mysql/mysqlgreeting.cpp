@@ -60,8 +60,8 @@ QString MySqlVersion::text() const
 
 MySqlVersion mySqlVersion(QStringView text)
 {
-    // The pattern allows for the prefix "5.5.5-", which MariaDB 10 puts before its real version for
-    // compatibility with old MySQL replicas.
+    // Skip the prefix "5.5.5-". MariaDB 10 puts it before its real version, for compatibility with
+    // old MySQL replicas.
     static const QRegularExpression pattern(
         u"\\A(?:5\\.5\\.5-(?=\\d))?(\\d{1,4})\\.(\\d{1,4})(?:\\.(\\d{1,4}))?"_s);
     const QRegularExpressionMatch match = pattern.match(text);

@@ -104,9 +104,9 @@ bool MySqlServer::refusesZeroDates() const
 
 bool MySqlServer::needsMySql57TableScript() const
 {
-    // WSO2 has a special table creation script for servers that reject the date 0000-00-00. It
-    // needs MariaDB or at least MySQL 5.6, because MySQL 5.5 lets only one column per table default
-    // to the current time.
+    // WSO2 has a special table creation script for servers that reject the date 0000-00-00. That
+    // script does not work on MySQL 5.5, where only one column per table may default to the current
+    // time.
     return refusesZeroDates() && (version.isMariaDb || version.isMySqlAtLeast(5, 6));
 }
 

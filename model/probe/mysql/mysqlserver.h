@@ -52,8 +52,8 @@ struct MySqlServer {
     /// The table names of the planned databases, keyed by database name.
     QMap<QString, QStringList> tables;
     /// The WSO2 registry and user management tables (REG_* and UM_*) that have no primary key, each
-    /// as a quoted "database.table". With MySQL group replication, the list covers all databases
-    /// that WSO2's main SQL script sets up. Otherwise it covers only the first of them.
+    /// as a quoted "database.table". Normally only the first database with such tables is examined.
+    /// If the server uses group replication, all of these databases are examined.
     QStringList tablesWithoutPrimaryKey;
     /// The WSO2 registry and user management tables (REG_* and UM_*) that were found to have a
     /// primary key, each as a quoted "database.table".
@@ -88,7 +88,8 @@ struct MySqlServer {
     /// server rejects the date 0000-00-00 that the standard script contains.
     bool needsMySql57TableScript() const;
     bool usesGroupReplication() const;
-    /// Returns whether the server refuses tables without a primary key, or writes to such tables.
+    /// Returns whether every table needs a primary key on this server. Group replication requires
+    /// one, and so do the settings sql_require_primary_key and innodb_force_primary_key.
     bool requiresPrimaryKeys() const;
     /// Returns whether the server accepts kInvisiblePrimaryKeySql, as MySQL 8.0.23 and MariaDB 10.3
     /// do.

@@ -73,9 +73,9 @@ void MySqlSession::interruptBlockedCall(int socketDescriptor)
     ::shutdown(socketDescriptor, SHUT_RDWR);
 }
 
-/// Returns true if the server's greeting does not offer TLS, although an earlier greeting did.
-/// Without this check, the MySQL client library might sign in unencrypted. The greeting stays in
-/// the socket for the library to read.
+/// Returns true if the server's greeting packet does not offer TLS or cannot be parsed. It is
+/// called when the sign-in requires TLS, because the MySQL client library might otherwise sign in
+/// unencrypted. The greeting is only peeked at, so that the library can still read it.
 bool MySqlSession::detectTlsDowngrade()
 {
     constexpr qsizetype kPacketHeaderBytes = 4;
