@@ -22,7 +22,7 @@ struct NodeDatabaseSettings {
     bool hasNodeSpecificUrl = false; ///< True if the node overrides the JDBC URL of this database.
 };
 
-QList<NodeDatabaseSettings> databaseCountPerNode(const ClusterPlan &plan, const NodePlan &node)
+QList<NodeDatabaseSettings> nodeDatabaseSettings(const ClusterPlan &plan, const NodePlan &node)
 {
     const Database localRegistry = localRegistryDatabase(plan, node);
     QList<NodeDatabaseSettings> databases{
@@ -210,7 +210,7 @@ void addDatabaseVariables(TemplateVariables &variables, const ClusterPlan &plan,
                           const NodePlan &node, const Secrets &secrets,
                           const InstalledSettings &installedSettings)
 {
-    for (const NodeDatabaseSettings &nodeDatabase : databaseCountPerNode(plan, node)) {
+    for (const NodeDatabaseSettings &nodeDatabase : nodeDatabaseSettings(plan, node)) {
         const DatasourceInfo datasource =
             installedSettings.datasourcesByDatabaseKey.value(nodeDatabase.key);
         addPasswordVariables(variables, nodeDatabase, datasource,
