@@ -25,15 +25,15 @@ QString deploymentTimeText(const QDateTime &dateTime)
 BackupRow toBackupRow(const NodePlan &node, const QList<FileToRestore> &files)
 {
     BackupRow home{.node = node.id, .home = node.folderOnThisComputer(), .files = files};
-    QDateTime firstManualEditTimeText;
+    QDateTime firstManualEditTime;
     for (const FileToRestore &file : editedFiles(home)) {
         const QFileInfo info(node.folderOnThisComputer() + u'/' + file.file.path);
         const QDateTime time = info.exists() ? info.lastModified() : QDateTime::currentDateTime();
-        firstManualEditTimeText =
-            firstManualEditTimeText.isValid() ? std::min(firstManualEditTimeText, time) : time;
+        firstManualEditTime =
+            firstManualEditTime.isValid() ? std::min(firstManualEditTime, time) : time;
     }
     home.firstManualEditTimeText =
-        firstManualEditTimeText.isValid() ? deploymentTimeText(firstManualEditTimeText) : QString();
+        firstManualEditTime.isValid() ? deploymentTimeText(firstManualEditTime) : QString();
     return home;
 }
 
