@@ -43,7 +43,7 @@ TestEventStep firstStepThatDidNotPass(const TestEventResult &result)
     return eventStep == result.eventSteps.end() ? TestEventStep() : *eventStep;
 }
 
-QString firstStepThatDidNotPass(const TestEventResult &result)
+QString summaryOfFirstStepThatDidNotPass(const TestEventResult &result)
 {
     return stepSummaries({{firstStepThatDidNotPass(result)}}).first();
 }
@@ -225,7 +225,8 @@ private slots:
         QSslConfiguration::setDefaultConfiguration(tlsWithTrustedCertificate);
         FakeClusterFixture cluster(m_localhostTls);
         cluster.servers[u"dashboard"_s]->httpsServer.setSslConfiguration(m_exampleComTls);
-        QCOMPARE(firstStepThatDidNotPass(cluster.send()), u"store dashboard not-read-back"_s);
+        QCOMPARE(summaryOfFirstStepThatDidNotPass(cluster.send()),
+                 u"store dashboard not-read-back"_s);
         QVERIFY(!cluster.sharedServerState.receivedBytes.contains("Authorization"));
         cluster.plan.nodes.last().hostName = u"das.example.com"_s;
         QVERIFY(cluster.send().hasPassed);
@@ -236,7 +237,7 @@ private slots:
         FakeClusterFixture cluster(m_localhostTls);
         cluster.servers[u"receiver1"_s]->eventServer.close();
         const TestEventResult result = cluster.send();
-        QCOMPARE(firstStepThatDidNotPass(result), u"send receiver1 failed"_s);
+        QCOMPARE(summaryOfFirstStepThatDidNotPass(result), u"send receiver1 failed"_s);
         QVERIFY(firstStepThatDidNotPass(result).message.contains(u":21611 "_s));
         QVERIFY(stepSummaries(result).contains(u"index dashboard passed"_s));
         QVERIFY(!result.hasPassed);
@@ -256,7 +257,7 @@ private slots:
         FakeClusterFixture cluster(m_localhostTls);
         cluster.nodeThatIgnoresArtifacts = u"receiver2"_s;
         const TestEventResult result = cluster.send();
-        QCOMPARE(firstStepThatDidNotPass(result), u"deploy-stream receiver2 failed"_s);
+        QCOMPARE(summaryOfFirstStepThatDidNotPass(result), u"deploy-stream receiver2 failed"_s);
         QVERIFY(firstStepThatDidNotPass(result).remedy.contains(u"Subversion"_s));
         QCOMPARE(cluster.sharedServerState.unencryptedBytes, QByteArray());
         QCOMPARE(cluster.remainingArtifactFiles(), QStringList());
@@ -286,7 +287,7 @@ private slots:
         QVERIFY(cluster.send().hasPassed);
         cluster.sharedServerState.storesEvents = false;
         const TestEventResult result = cluster.send();
-        QCOMPARE(firstStepThatDidNotPass(result), u"store dashboard failed"_s);
+        QCOMPARE(summaryOfFirstStepThatDidNotPass(result), u"store dashboard failed"_s);
         QVERIFY(!stepSummaries(result).join(u' ').contains(u"index"_s));
         QCOMPARE(cluster.remainingArtifactFiles(), QStringList());
     }
@@ -300,7 +301,7 @@ private slots:
         // arrive, this long timeout would make the test hang.
         cluster.options.eventArrivalTimeout = 1h;
         const TestEventResult result = cluster.send();
-        QCOMPARE(firstStepThatDidNotPass(result), u"index dashboard failed"_s);
+        QCOMPARE(summaryOfFirstStepThatDidNotPass(result), u"index dashboard failed"_s);
         QVERIFY(firstStepThatDidNotPass(result).remedy.startsWith(u"Start the indexers"_s));
     }
 
@@ -332,7 +333,7 @@ private slots:
         FakeClusterFixture cluster(m_localhostTls);
         cluster.sharedServerState.httpResponses.insert(request, response);
         const TestEventResult result = cluster.send();
-        QCOMPARE(firstStepThatDidNotPass(result), step);
+        QCOMPARE(summaryOfFirstStepThatDidNotPass(result), step);
         QVERIFY(result.summary.contains(u"could not be read back"_s));
     }
 
@@ -360,7 +361,7 @@ private slots:
             cluster.home(u"receiver1"_s) + u"/repository/deployment/server/eventsink"_s;
         QVERIFY(writeFile(fileInPlaceOfFolder, {}, kPublicFileMode));
         const TestEventResult result = cluster.send();
-        QCOMPARE(firstStepThatDidNotPass(result), u"deploy-stream receiver1 failed"_s);
+        QCOMPARE(summaryOfFirstStepThatDidNotPass(result), u"deploy-stream receiver1 failed"_s);
         QVERIFY(firstStepThatDidNotPass(result).message.contains(fileInPlaceOfFolder));
         QCOMPARE(cluster.remainingArtifactFiles(), QStringList{fileInPlaceOfFolder});
     }
