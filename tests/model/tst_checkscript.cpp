@@ -2,6 +2,7 @@
 #include "support/standinserver.h"
 
 #include <QScopeGuard>
+#include <QSysInfo>
 #include <QTcpServer>
 #include <QTest>
 
@@ -19,6 +20,14 @@ class TestCheckScript : public QObject {
 
     std::unique_ptr<BundleScriptFixture> m_fixture;
     QTcpServer m_dummyTcpListener;
+    const QByteArray m_originalPath = qgetenv("PATH");
+
+    /// Creates the shell script `name`, which "node.sh" finds before the installed program.
+    void replaceProgram(const QString &name, const QByteArray &script) const
+    {
+        BundleScriptFixture::createFile(m_fixture->folder.filePath(u"tools/"_s + name),
+                                        "#!/bin/sh\n" + script + '\n', 0755);
+    }
 
     ScriptRun runCheck(const QByteArray &javaVersion = "1.8.0_292",
                        const QStringList &options = {}) const
@@ -60,6 +69,11 @@ private slots:
     void init()
     {
         m_fixture = std::make_unique<BundleScriptFixture>();
+        qputenv("PATH", m_fixture->folder.filePath(u"tools:"_s).toLocal8Bit() + m_originalPath);
+        // The tests must also pass on a computer that cannot resolve its own name.
+        replaceProgram(u"getent"_s, "[ \"$2\" != '" + QSysInfo::machineHostName().toLocal8Bit() +
+                                        "' ] || set -- \"$1\" localhost\n"
+                                        "exec /usr/bin/getent \"$@\"");
         QVERIFY(m_dummyTcpListener.isListening() ||
                 m_dummyTcpListener.listen(QHostAddress::LocalHost));
         m_fixture->node.ip = u"127.0.0.1"_s;
@@ -148,12 +162,7 @@ private slots:
     void subversion_warns_of_a_missing_user_home_directory_data() { addShellRows(); }
     void subversion_warns_of_a_missing_user_home_directory()
     {
-        const QByteArray path = qgetenv("PATH");
-        const auto restoreEnvironment = qScopeGuard([&path] { qputenv("PATH", path); });
-        BundleScriptFixture::createFile(m_fixture->folder.filePath(u"tools/getent"_s),
-                                        "#!/bin/sh\necho wso2:x:999:999::/nonexistent:/bin/sh\n",
-                                        0755);
-        qputenv("PATH", m_fixture->folder.filePath(u"tools:"_s).toLocal8Bit() + path);
+        replaceProgram(u"getent"_s, "echo wso2:x:999:999::/nonexistent:/bin/sh");
         const QString warning = u"warning  the SVN client needs /nonexistent/.subversion"_s;
         m_fixture->plan.deploymentSync.kind = DeploymentSyncKind::None;
         QVERIFY(!runCheck().output.contains(warning));
@@ -202,11 +211,7 @@ private slots:
     }
     void host_that_cannot_resolve_its_own_name_is_reported()
     {
-        const QByteArray path = qgetenv("PATH");
-        const auto restoreEnvironment = qScopeGuard([&path] { qputenv("PATH", path); });
-        BundleScriptFixture::createFile(m_fixture->folder.filePath(u"tools/uname"_s),
-                                        "#!/bin/sh\necho own.invalid\n", 0755);
-        qputenv("PATH", m_fixture->folder.filePath(u"tools:"_s).toLocal8Bit() + path);
+        replaceProgram(u"uname"_s, "echo own.invalid");
         const QString unresolvedHostNameMessage =
             u"this host cannot resolve its own name: add the line \"127.0.0.1 own.invalid\""_s;
         const ScriptRun analyzer = runCheck();
