@@ -67,10 +67,13 @@ hosts() {
 # Checks that a second build gives identical packages.
 reproducible() { sh packaging/samepackage.sh; }
 
-# Checks that packaging/run.sh and packaging/test.sh, which the README tells newcomers to run, work in a clean Debian 12 and 13.
+# Checks that packaging/run.sh and packaging/test.sh, which the README tells newcomers to run, work in a clean Debian 12 and 13,
+# as root and as a user with sudo.
 readme() {
-    sh packaging/tryreadme.sh bookworm
-    sh packaging/tryreadme.sh trixie
+    for release in bookworm trixie; do
+        sh packaging/tryreadme.sh "$release" root
+        sh packaging/tryreadme.sh "$release" newcomer
+    done
 }
 
 # Runs the tests that packaging/test.sh leaves out.

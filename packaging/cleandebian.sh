@@ -41,6 +41,7 @@ mkdir "$root/ccache"
 # shellcheck disable=SC2016 # The inner shell expands the variables.
 unshare --mount --pid --fork --kill-child sh -euc '
     root=$1
+    mount --bind "$root" "$root" # Tests can create mount namespaces only if the root folder is a mount point.
     mount -t proc proc "$root/proc"
     mount --rbind /dev "$root/dev"
     mount --bind "$2" "$root/var/cache/apt/archives"
