@@ -193,7 +193,9 @@ void TestPlanJson::invalid_version_2_content_is_refused_data()
            u"21: databases/users/type: \"derby\" is not valid; use \"h2\""_s);
     addRow("external master", "\"masterCount\"", "\"master\": \"http://x\", \"masterCount\"",
            u"spark/master: \"http://x\" is not valid; use \"spark://host:port\""_s);
-    addRow("relative znode", "\"/hbase\"", "\"\"",
+    addRow("relative znode", "\"/hbase\"", "\"hbase\"",
+           u"eventStore/znodeParent: \"hbase\" is not valid; use \"/hbase\""_s);
+    addRow("empty znode", "\"/hbase\"", "\"\"",
            u"eventStore/znodeParent: \"\" is not valid; use \"/hbase\""_s);
     addRow("unknown connection", "\"connection\": \"main\"", "\"connection\": \"x\"",
            u"20: databases/users/connection: \"x\" is not valid; use main"_s);
