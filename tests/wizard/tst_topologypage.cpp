@@ -97,6 +97,18 @@ private slots:
         QCOMPARE(fixture.view->selectedCard().id, QString());
     }
 
+    void details_panel_shows_the_most_severe_issue_of_the_card()
+    {
+        ReviewPageFixture fixture(samplePlan(Pattern::FullyDistributed, u"wso2das-3.0.0"_s));
+        const auto issue = [](Severity severity, const QString &message) {
+            return Issue{u"import.test"_s, severity, u"nodes/1/port"_s, message};
+        };
+        fixture.driver.session().setImportIssues(
+            {issue(Severity::Warning, u"A warning"_s), issue(Severity::Error, u"An error"_s)});
+        fixture.view->selectCard(u"node:receiver2"_s);
+        QCOMPARE(fixture.labelText(u"topologySelectionFinding"_s), u"An error"_s);
+    }
+
     void details_panel_appears_on_selection_and_has_a_constant_height()
     {
         ReviewPageFixture fixture(planWithSharedAddress());

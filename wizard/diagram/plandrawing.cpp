@@ -151,20 +151,21 @@ void PlanDrawing::fixSelectedCardIssue()
         m_session.applyFix(*issue);
 }
 
-/// Returns the issue to show for the selected node or service. This is its most severe validation
-/// issue or, if it has none, its first issue from the cluster import. A connection test result is
-/// returned instead if it is more severe, or if there is no other issue.
+/// Returns the most severe issue of the selected node or service. Among equally severe issues, a
+/// validation issue comes first, then an issue of the cluster import, then a connection test
+/// result.
 std::optional<Issue> PlanDrawing::worstIssueOfSelectedCard() const
 {
     const QString id = m_view->selectedCard().id;
-    std::optional<Issue> connectionTestIssue = connectionIssueOfSelectedCard();
-    for (const Issue &issue : m_session.issues() + m_session.importIssues()) {
-        if (boxIdForPlanKey(issue.where, m_session.plan()) == id)
-            return connectionTestIssue && connectionTestIssue->severity > issue.severity
-                       ? connectionTestIssue
-                       : issue;
-    }
-    return connectionTestIssue;
+    QList<Issue> issues = m_session.issues() + m_session.importIssues();
+    issues.removeIf([this, &id](const Issue &issue) {
+        return boxIdForPlanKey(issue.where, m_session.plan()) != id;
+    });
+    if (const std::optional<Issue> connectionTestIssue = connectionIssueOfSelectedCard())
+        issues.append(*connectionTestIssue);
+    if (issues.isEmpty())
+        return std::nullopt;
+    return *std::ranges::max_element(issues, {}, &Issue::severity);
 }
 
 /// Returns the most severe connection test failure or warning of the selected node or service.
